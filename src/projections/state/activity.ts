@@ -197,10 +197,10 @@ export type ItemOf<Type> = ActivityItem & { readonly type: Type };
 export const newestItem = <Type extends ActivityItem['type']>(
   activity: readonly ActivityItem[],
   type: Type,
-  fits: (item: ItemOf<Type>) => boolean = () => true,
+  matches: (item: ItemOf<Type>) => boolean = () => true,
 ): ItemOf<Type> | undefined =>
   activity.findLast(
-    (item): item is ItemOf<Type> => item.type === type && fits(item as ItemOf<Type>),
+    (item): item is ItemOf<Type> => item.type === type && matches(item as ItemOf<Type>),
   );
 
 /** The maximum number of items. The oldest is dropped first. */

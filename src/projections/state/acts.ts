@@ -1,5 +1,5 @@
-// Defines how a command or a PD operator is recorded. It is stored as data, not text, because the wording depends on who
-// acted, which only the page knows.
+// Defines how a command or a PD operator is recorded. It is stored as data, not text, because its wording depends on
+// who acted, and only the page knows that.
 
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';

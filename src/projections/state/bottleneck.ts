@@ -9,10 +9,7 @@ export const FULL = 0.9;
 export type RateLimit = Readonly<
   /** No workload is running, too little time has passed since the last change, or nothing limits throughput. */
   | { type: 'stopped' | 'measuring' | 'keeps-up' }
-  /**
-   * Requests are stuck. The `regions` have no working leader that the client can reach, and the `silent` stores do not
-   * answer.
-   */
+  /** Requests are stuck: the client can reach no working leader for `regions`, and the `silent` stores do not answer. */
   | { type: 'outage'; regions: readonly RegionId[]; silent: readonly NodeId[] }
   /** PD is moving replicas or leaders of busy Regions, or has only just finished. */
   | { type: 'moving' }
@@ -60,9 +57,7 @@ export interface WaitShare extends Omit<LoadWait, 'weight'> {
   readonly share: number;
 }
 
-/**
- * A measurement of the traffic. Rates are per second, averaged over a window that is `seconds` long and ends at `at`.
- */
+/** A measurement of the traffic. Rates are per second, averaged over a window that is `seconds` long and ends at `at`. */
 export interface TrafficReading {
   readonly at: Micros;
   readonly seconds: number;
@@ -81,19 +76,13 @@ export interface TrafficReading {
   readonly waits: readonly WaitShare[];
   /** The Regions that answered requests. */
   readonly regions: readonly RegionId[];
-  /**
-   * `stores` lists the working stores. Of these, the `full` ones are at their limit, and the `idle` ones have no replica
-   * of a busy Region.
-   */
+  /** The working stores. The `full` ones are at their limit, and the `idle` ones have no replica of a busy Region. */
   readonly stores: readonly NodeId[];
   readonly full: readonly NodeId[];
   readonly idle: readonly NodeId[];
 }
 
-/**
- * Returns the calls per second that missed their deadline. Takes the maximum, because a client and a store may both count
- * the same call.
- */
+/** Returns the rate of late calls. The counts are not summed, because a client and a store may count the same call. */
 export const lateRate = ({ timedOut, expired }: TrafficReading): number =>
   Math.max(timedOut, expired);
 

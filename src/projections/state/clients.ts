@@ -218,7 +218,7 @@ export interface Operation {
   } | null;
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome | null;
-  /** The values that the keys read have in the other key space (raw or transactional) when the operation ends. */
+  /** For each key that was read, its value in the other key space (raw or transactional) when the operation ends. */
   readonly unseen: readonly UnseenPair[];
   /** The operation wrote a key that its pessimistic transaction had not locked. */
   readonly isUnlocked?: boolean;

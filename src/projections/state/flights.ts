@@ -36,21 +36,21 @@ const INDEX_THRESHOLD = 128;
 /** An index is built on the first query of a long list. It is derived from the list, so it can be dropped at any time. */
 const indexes = new WeakMap<World['flights'], FlightIndex>();
 
-function join(groups: Groups, key: number | null, flight: Flight): void {
+function addTo(groups: Groups, key: number | null, flight: Flight): void {
   groups.set(key, pushed(groups.get(key) ?? NONE, flight));
 }
 
-function leave(groups: Groups, key: number | null, flight: Flight): void {
+function removeFrom(groups: Groups, key: number | null, flight: Flight): void {
   const group = must(groups.get(key), 'a registered message');
   if (group.length === 1) groups.delete(key);
   else group.splice(group.indexOf(flight), 1);
 }
 
-function updateIndex(index: FlightIndex | undefined, change: typeof join, flight: Flight): void {
+function updateIndex(index: FlightIndex | undefined, change: typeof addTo, flight: Flight): void {
   if (index === undefined) return;
   change(index.byNumber, flight.sent.n, flight);
   change(index.byRegion, flight.region, flight);
-  tally(index, flight, change === join ? 1 : -1);
+  tally(index, flight, change === addTo ? 1 : -1);
 }
 
 function tally(index: FlightIndex | undefined, flight: Flight, by: 1 | -1): void {
@@ -61,7 +61,7 @@ function indexFor(flights: World['flights']): FlightIndex {
   let index = indexes.get(flights);
   if (index === undefined) {
     indexes.set(flights, (index = { byNumber: new Map(), byRegion: new Map(), tallies: [] }));
-    for (const flight of flights) updateIndex(index, join, flight);
+    for (const flight of flights) updateIndex(index, addTo, flight);
   }
   return index;
 }
@@ -87,7 +87,7 @@ function ownFlights(world: World): Flight[] {
 export function addFlight(world: World, flight: Flight): void {
   const flights = ownFlights(world);
   flights.push(flight);
-  updateIndex(indexes.get(flights), join, flight);
+  updateIndex(indexes.get(flights), addTo, flight);
 }
 
 /** Replaces the flight with the same `id`, or adds the flight if there is none. */
@@ -107,7 +107,7 @@ export function endFlight(world: World, flight: Flight): void {
   // Use `shift` in the common case that the oldest message ends first, because it is cheaper than `splice`.
   if (flights[0] === flight) flights.shift();
   else flights.splice(flights.indexOf(flight), 1);
-  updateIndex(indexes.get(flights), leave, flight);
+  updateIndex(indexes.get(flights), removeFrom, flight);
 }
 
 /** Returns every in-flight copy of a message, the original first. */

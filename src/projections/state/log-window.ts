@@ -1,5 +1,4 @@
-// Maintains a contiguous window of the newest entries in a replica's Raft log as it is appended to, truncated and
-// compacted.
+// Keeps a contiguous window of the newest entries in a replica's Raft log through appends, truncation and compaction.
 
 import type { Micros } from '../../tikv/ids.ts';
 import { own, type Writable } from './copy-on-write.ts';
@@ -26,12 +25,12 @@ export function appendEntries(
 ): void {
   const kept = own(world, log, 'entries');
   for (const entry of entries) {
-    const place = entry.index - log.firstKept;
-    if (kept[place]?.term === entry.term) continue;
-    if (place < 0 || place > kept.length) {
+    const offset = entry.index - log.firstKept;
+    if (kept[offset]?.term === entry.term) continue;
+    if (offset < 0 || offset > kept.length) {
       kept.length = 0;
       log.firstKept = entry.index;
-    } else if (place < kept.length) kept.length = place;
+    } else if (offset < kept.length) kept.length = offset;
     kept.push(entry);
   }
   log.lastIndex = entries.at(-1)?.index ?? log.lastIndex;
@@ -58,9 +57,9 @@ export function fillEntries(
 /** Removes all entries from `from` onward after a conflict. */
 export function truncateLog(log: Writable<LogWindow>, from: number, at: Micros): void {
   if (from > log.lastIndex) return;
-  const place = Math.max(0, from - log.firstKept);
-  log.removed = { at, from, entries: log.entries.slice(place) };
-  log.entries = log.entries.slice(0, place);
+  const offset = Math.max(0, from - log.firstKept);
+  log.removed = { at, from, entries: log.entries.slice(offset) };
+  log.entries = log.entries.slice(0, offset);
   log.lastIndex = from - 1;
   log.firstKept = Math.min(log.firstKept, from);
 }

@@ -39,14 +39,14 @@ export const membersFrom = (conf: ConfState): RegionMembers => ({
 
 /** Derives the membership from the roles of the Region's peers. */
 export function membersOf(region: Region): RegionMembers {
-  const of = (...roles: PeerRole[]): PeerId[] =>
+  const withRole = (...roles: PeerRole[]): PeerId[] =>
     region.peers.filter(({ role }) => roles.includes(role)).map(({ id }) => id);
-  const changing = of('IncomingVoter', 'DemotingVoter').length > 0;
+  const changing = withRole('IncomingVoter', 'DemotingVoter').length > 0;
   return {
-    incoming: of('Voter', 'IncomingVoter'),
-    outgoing: changing ? of('Voter', 'DemotingVoter') : [],
-    learners: of('Learner'),
-    demoting: of('DemotingVoter'),
+    incoming: withRole('Voter', 'IncomingVoter'),
+    outgoing: changing ? withRole('Voter', 'DemotingVoter') : [],
+    learners: withRole('Learner'),
+    demoting: withRole('DemotingVoter'),
   };
 }
 

@@ -56,10 +56,7 @@ export interface Flight {
   readonly moved: 'delayed' | 'hurried' | 'released' | null;
   /** When the user started holding the message in place. */
   readonly heldAt: Micros | null;
-  /**
-   * Why the message will be lost, once that is known. `receiver-down` is only a prediction, and is cleared if the
-   * receiver restarts in time.
-   */
+  /** Why the message will be lost, if known. `receiver-down` is only a prediction, which a timely restart clears. */
   readonly doomed: PendingLoss | null;
   /** The message's content, for the inspector. */
   readonly message: NodeMessage;

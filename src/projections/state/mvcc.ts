@@ -256,10 +256,7 @@ export interface DestroyedRows {
   readonly rows: readonly KeyVersions[];
   /** The number of the disk write, once it has begun. */
   readonly write: number | null;
-  /**
-   * When the deletion becomes durable. Null until the disk acknowledges the write, which a disk that fakes syncs does too
-   * early.
-   */
+  /** When the deletion becomes durable, or null until the disk acknowledges it. A disk that fakes syncs does so too early. */
   readonly durableAt: Micros | null;
 }
 

@@ -168,9 +168,8 @@ export function storeCounts(pd: PdState, id: StoreId): { regions: number; leader
  */
 export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: number }[] {
   const up = Object.values(pd.stores).filter(({ state }) => state === 'Up');
-  const found: { store: StoreInfo; regions: number }[] = [];
-  for (const store of Object.values(pd.stores)) {
-    if (store.state !== 'Offline' && store.state !== 'Down') continue;
+  return Object.values(pd.stores).flatMap((store) => {
+    if (store.state !== 'Offline' && store.state !== 'Down') return [];
     const stuck = Object.values(pd.regions).filter(({ region: { id, peers } }) => {
       const isOn = (wanted: StoreId) => peers.some(({ storeId }) => storeId === wanted);
       const isExtra = peers.length > (pd.maxReplicas ?? peers.length);
@@ -181,7 +180,6 @@ export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: n
         operatorOn(pd, id) === null
       );
     });
-    if (stuck.length > 0) found.push({ store, regions: stuck.length });
-  }
-  return found;
+    return stuck.length > 0 ? { store, regions: stuck.length } : [];
+  });
 }

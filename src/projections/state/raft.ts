@@ -1,5 +1,4 @@
-// Defines the state of one replica: its role, term, election timer, votes, log, durable state, and a leader's progress
-// tracking.
+// Defines the state of one replica: its role, term, election timer, votes, log, durable state and replication progress.
 
 import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { Majority, RegionMembers } from './membership.ts';

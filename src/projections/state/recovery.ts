@@ -56,10 +56,7 @@ export interface RecoveryState {
   readonly losses: readonly RecoveryLoss[];
   /** The most recently applied entries across all Regions, oldest first. */
   readonly applied: readonly AppliedEntry[];
-  /**
-   * Raw keys that a recovery has removed from a merged Region. They are kept here until a replica of their old Region
-   * also becomes a force leader.
-   */
+  /** Raw keys that a recovery removed from a merged Region, kept until their old Region also gets a force leader. */
   readonly unplaced: readonly (readonly [Bytes, Bytes])[];
   /** The unapplied raw writes in the logs of outdated replicas. A salvage adds them to the data. */
   readonly salvageable: Readonly<Record<string, readonly EntryContent[]>>;
@@ -103,8 +100,7 @@ export function lacks(survivor: SurvivingLog, { region, index, term }: EntryPlac
   if (survivor === null) return true;
   if (region.id === survivor.region.id)
     return index > survivor.applied && survivor.tail[index - survivor.applied - 1] !== term;
-  // The entry is from another Region, so the survivor lacks it only if it came after a split or merge that the survivor
-  // missed.
+  // The survivor lacks another Region's entry only if the entry came after a split or merge that the survivor missed.
   return region.epoch.version > survivor.region.epoch.version;
 }
 

@@ -9,7 +9,6 @@ export const keyIndexOf = ({ data }: RegionState, key: string): number =>
 
 /** Returns a key's value, or null if it has none. */
 export function dataAt(region: RegionState, key: string): string | null {
-  const place = keyIndexOf(region, key);
-  const found = region.data[place];
+  const found = region.data[keyIndexOf(region, key)];
   return found?.[0] === key ? found[1] : null;
 }

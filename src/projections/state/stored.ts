@@ -17,10 +17,7 @@ export interface RawRow {
 
 export type StoredRow = RawRow | KeyVersions;
 
-/**
- * Sorted rows, split into short non-empty pages. A write replaces one page, so saved copies of the world share all the
- * others.
- */
+/** Sorted rows, split into short non-empty pages. A write replaces one page, so saved worlds share all the others. */
 export type Pages = readonly (readonly RawRow[])[];
 
 /** A change to a row, with its previous value. Applied data is not synced right away, so a restart may revert the change. */
@@ -40,10 +37,7 @@ export interface AppliedData {
   readonly raw: Pages;
   /** Recent changes that a restart could revert, oldest first. */
   readonly changes: readonly RowChange[];
-  /**
-   * For each Region, the newest entry dropped from `changes`. If a replica restarts from an earlier entry, its rows are
-   * unknown.
-   */
+  /** The newest entry dropped from `changes`, per Region. If a replica restarts from an earlier one, its rows are unknown. */
   readonly forgotten: Readonly<Record<RegionId, number>>;
   /** The key ranges in which the store may have keys that are not tracked here. */
   readonly gaps: readonly Bounds[];
@@ -77,7 +71,7 @@ export function rowAt<Each extends StoredRow>(
   return row?.key === key ? row : undefined;
 }
 
-function placesIn<Each>(
+function indexRange<Each>(
   sorted: readonly Each[],
   { startKey, endKey }: Bounds,
   rowOf: (each: Each) => StoredRow,
@@ -88,10 +82,10 @@ function placesIn<Each>(
 }
 
 export const rowsIn = <Each extends StoredRow>(sorted: readonly Each[], range: Bounds): Each[] =>
-  sorted.slice(...placesIn(sorted, range, (row) => row));
+  sorted.slice(...indexRange(sorted, range, (row) => row));
 
 export function rawRowsIn(pages: Pages, range: Bounds): RawRow[] {
-  const [first, last] = placesIn(pages, range, (page) => page.at(-1)!);
+  const [first, last] = indexRange(pages, range, (page) => page.at(-1)!);
   // Use `concat`, because `flat` is many times slower.
   return rowsIn(([] as RawRow[]).concat(...pages.slice(first, last + 1)), range);
 }

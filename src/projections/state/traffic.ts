@@ -1,5 +1,4 @@
-// Per-second traffic statistics: requests, latencies, queues and CPU use. They are kept even after the journal records
-// behind them have been discarded.
+// Per-second traffic statistics (requests, latencies, queues and CPU use), which outlive their journal records.
 
 import type { Load } from '../../tikv/client/load.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -13,10 +12,7 @@ export interface Traffic {
   readonly current: SecondCounts;
   /** Each store's request queue. A request counts as queued until it has been served. */
   readonly queues: Readonly<Record<NodeId, Queue>>;
-  /**
-   * The total rate that the workloads request, in operations per second. It has been accumulated into `current.wanted`
-   * up to the time `countedTo`.
-   */
+  /** The workloads' total requested rate, in operations per second. `current.wanted` includes it up to `countedTo`. */
   readonly demand: { readonly rate: number; readonly countedTo: Micros };
   /**
    * The store and Region of each response that will reach its client after the current second ends. It is counted in the

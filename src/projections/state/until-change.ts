@@ -4,16 +4,16 @@
 import type { StableWorld } from './world.ts';
 
 /**
- * Caches `work` until the world changes. `StableWorld` hides the top-level fields that messages change, but `work` must
- * also avoid the nested ones: a link's counts, a client's calls, a paused node's waiting messages, and a replica's
- * `heardAt` and leader. Do not call this while applying a record, and do not mutate the result.
+ * Caches `compute` until the world changes. `StableWorld` hides the top-level fields that messages change, but
+ * `compute` must also avoid the nested ones: a link's counts, a client's calls, a paused node's waiting messages, and a
+ * replica's `heardAt` and leader. Do not call this while applying a record, and do not mutate the result.
  */
-export function untilChange<T>(work: (world: StableWorld) => T): (world: StableWorld) => T {
+export function untilChange<T>(compute: (world: StableWorld) => T): (world: StableWorld) => T {
   const cache = new WeakMap<StableWorld, { readonly changes: number; readonly answer: T }>();
   return (world) => {
-    const known = cache.get(world);
-    if (known?.changes === world.changes) return known.answer;
-    const answer = work(world);
+    const cached = cache.get(world);
+    if (cached?.changes === world.changes) return cached.answer;
+    const answer = compute(world);
     cache.set(world, { changes: world.changes, answer });
     return answer;
   };

@@ -1,5 +1,4 @@
-// Defines the list of the user's latest commands, which the narrator follows. It excludes commands that Loom issues
-// behind the scenes.
+// Defines the list of the user's latest commands, which the narrator follows. Loom's own commands are not included.
 
 import type { Command } from '../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';

@@ -26,10 +26,7 @@ import { linkTiming, type Geography, type LinkTiming } from '../../sim/geography
 import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {
-  /**
-   * The time of the last journal record applied to this world. The screen may show a later time, which is passed to
-   * selectors separately.
-   */
+  /** The time of the last record applied to this world. The screen may show a later time, which selectors get separately. */
   readonly at: Micros;
   /** The number of journal records applied to this world. */
   readonly records: number;
@@ -82,9 +79,7 @@ export interface World {
   readonly verdict?: LoadVerdict;
   readonly timeline: Timeline;
   readonly traffic: Traffic;
-  /**
-   * The items of the activity list. The field cannot be renamed, because outside programs read it through `state()`.
-   */
+  /** The items of the activity list. The field cannot be renamed, because outside programs read it through `state()`. */
   readonly history: readonly ActivityItem[];
   /** The actions that can be undone, oldest first. */
   readonly undo: readonly UndoStep[];
@@ -148,10 +143,7 @@ export function newWorld(): World {
   };
 }
 
-/**
- * Returns the default latency and jitter. A link uses them unless it has its own, or a distance is set between its nodes'
- * zones.
- */
+/** Returns the default latency and jitter, which apply unless a link has its own or its zones have a set distance. */
 export const defaultTiming = ({ settings }: StableWorld): LinkTiming => ({
   latency: microsOf(settings['network.latency']),
   jitter: microsOf(settings['network.jitter']),

@@ -89,9 +89,9 @@ const logIn = ({ raft_log: rows = [] }: DiskImage, region: RegionId): Entry[] =>
     typeof key === 'object' && key[0] === region ? [entry as unknown as Entry] : [],
   );
 
-export function replicaDisk(disk: InspectedDisk, asked: ReplicaQuery): ReplicaDisk {
+export function replicaDisk(disk: InspectedDisk, query: ReplicaQuery): ReplicaDisk {
   const { durable, written } = disk;
-  const { region, around = '' } = asked;
+  const { region, around = '' } = query;
   const state = stateIn(written, 'region_state', region);
   const described = state === null || state.state === 'Tombstone' ? null : state.region;
   const applyState = stateIn(written, 'apply_state', region);
@@ -107,8 +107,8 @@ export function replicaDisk(disk: InspectedDisk, asked: ReplicaQuery): ReplicaDi
   const family = (cf: Cf): DiskFamily => {
     const all = described === null ? [] : rowsOf(disk, cf, described);
     unsyncedRows += all.filter(({ durability }) => durability !== 'synced').length;
-    const sought = countWhile(all, ({ key }) => key < around);
-    const from = Math.max(0, Math.min(sought - ROWS_MAX / 2, all.length - ROWS_MAX));
+    const center = countWhile(all, ({ key }) => key < around);
+    const from = Math.max(0, Math.min(center - ROWS_MAX / 2, all.length - ROWS_MAX));
     const rows = all.slice(from, from + ROWS_MAX).map((row) => {
       const last = writers.get(cf + row.key);
       const isFromEntry =
@@ -122,7 +122,7 @@ export function replicaDisk(disk: InspectedDisk, asked: ReplicaQuery): ReplicaDi
   const hardStateIn = (image: DiskImage): HardState | null =>
     stateIn(image, 'raft_state', region)?.hardState ?? null;
   return {
-    ...asked,
+    ...query,
     described,
     hardState: { written: hardStateIn(written), durable: hardStateIn(durable) },
     applyState,
@@ -154,10 +154,7 @@ function loggedRows({ entry, durability }: StoredEntry): (DiskRow & { cf: Cf })[
     .map(({ cf, key, value }) => ({ cf, key, value, durability: 'logged', entry: entry.index }));
 }
 
-/**
- * Returns the Region's log on this disk, without entries that were overwritten after a conflict, so that each index
- * appears once.
- */
+/** Returns the Region's log on this disk. Entries overwritten after a conflict are omitted, so each index is unique. */
 function logOf(disk: InspectedDisk, region: RegionId): StoredEntry[] {
   const durable = new Map(logIn(disk.durable, region).map((entry) => [entry.index, entry]));
   const written = logIn(disk.written, region).map((entry) => {
@@ -174,10 +171,10 @@ function logOf(disk: InspectedDisk, region: RegionId): StoredEntry[] {
  * new value, then with the durable one.
  */
 function rowsOf(disk: InspectedDisk, cf: Cf, region: Region): Omit<DiskRow, 'entry'>[] {
-  const held = (image: DiskImage): (readonly [Bytes, Bytes])[] =>
+  const regionRows = (image: DiskImage): (readonly [Bytes, Bytes])[] =>
     bytesOn(image, `cf_${cf}`).filter(([key]) => regionHolds(region, key));
-  const durable = new Map(held(disk.durable));
-  const written = held(disk.written).map(([key, value]) => {
+  const durable = new Map(regionRows(disk.durable));
+  const written = regionRows(disk.written).map(([key, value]) => {
     const isSynced = durable.get(key) === value;
     if (isSynced) durable.delete(key);
     return { key, value, durability: isSynced ? 'synced' : 'unsynced' } as const;
@@ -198,8 +195,7 @@ function writersOf(applied: readonly Entry[], newestVersion: number) {
     // Stop at a merge, because it brings in rows that were written by another Region's log.
     if (admin?.type === 'commit-merge') break;
     if (admin?.type === 'batch-split' || admin?.type.endsWith('-merge')) version = epoch.version;
-    // Skip an entry proposed at a different epoch version (for another key range), because it is rejected at apply time
-    // and writes nothing.
+    // An entry proposed at a different epoch version is rejected at apply time, so it writes nothing.
     if (epoch.version !== version) continue;
     for (const op of ops.toReversed())
       if (op.type !== 'delete-range' && !writers.has(op.cf + op.key))

@@ -17,7 +17,7 @@ import { isInPast, laneOf, type CausalPast } from './happens-before.ts';
 import { markSpecOf, type NodeEventType, type MarkShape } from './marks.ts';
 import { RoutineFilter } from './routine.ts';
 
-interface Placed {
+interface ItemBase {
   /** The record's number in the journal. For a message, this is its send record. */
   readonly n: number;
   readonly at: Micros;
@@ -25,7 +25,7 @@ interface Placed {
   readonly region: RegionId | null;
 }
 
-export interface DiagramArrow extends Placed {
+export interface DiagramArrow extends ItemBase {
   readonly type: 'message';
   readonly from: NodeId;
   readonly to: NodeId;
@@ -39,7 +39,7 @@ export interface DiagramArrow extends Placed {
   end: { readonly n: number; readonly at: Micros; readonly lost: boolean } | null;
 }
 
-export interface DiagramMark extends Placed {
+export interface DiagramMark extends ItemBase {
   readonly type: 'mark';
   /** The node whose lane shows the mark. Null for a command that targets no single node, such as a partition. */
   readonly lane: NodeId | null;
@@ -111,13 +111,10 @@ export class Diagram {
 
   /** Discards everything older than `at`. */
   forgetBefore(at: Micros): void {
-    const countBefore = <T>(list: T[], when: (each: T) => Micros) =>
-      countWhile(list, (each) => when(each) < at);
-    this.items.splice(
-      0,
-      countBefore(this.items, (item) => item.at),
-    );
-    this.heartbeats.splice(0, countBefore(this.heartbeats, Number));
+    const expired = countWhile(this.items, (item) => item.at < at);
+    this.items.splice(0, expired);
+    const expiredHeartbeats = countWhile(this.heartbeats, (sentAt) => sentAt < at);
+    this.heartbeats.splice(0, expiredHeartbeats);
     for (const [id, arrow] of this.#arrows) {
       if (arrow.at >= at) break;
       this.#arrows.delete(id);
@@ -131,13 +128,10 @@ export class Diagram {
 
   /** Returns the items that begin in the span, and the messages in flight at its start. */
   within({ from, to }: Interval): DiagramItem[] {
-    const begun = this.items.slice(
-      0,
-      countWhile(this.items, ({ at }) => at <= to),
-    );
-    return begun.filter(
-      (item) => item.at >= from || (item.type === 'message' && (item.end?.at ?? to) > from),
-    );
+    const end = countWhile(this.items, ({ at }) => at <= to);
+    const isVisible = (item: DiagramItem): boolean =>
+      item.at >= from || (item.type === 'message' && (item.end?.at ?? to) > from);
+    return this.items.slice(0, end).filter(isVisible);
   }
 
   #take(record: JournalRecord, world: World): void {
@@ -161,28 +155,25 @@ export class Diagram {
       if (!this.changes.has(lane)) this.changes.set(lane, []);
       this.changes.get(lane)?.push({ at, region, state, term: 'term' in event ? event.term : 0 });
     }
-    const isOfNode = event.type.startsWith('node/');
-    const sign = isOurs || isOfNode ? markSpecOf(event) : null;
+    const isNodeEvent = event.type.startsWith('node/');
+    const sign = isOurs || isNodeEvent ? markSpecOf(event) : null;
     if (sign === null) return;
     const [shape, label] = sign;
-    if (!isOfNode) this.#reach(at);
-    const command = isOfNode ? this.#replaceCommand(record) : null;
+    if (!isNodeEvent) this.#extendSpan(at);
+    const command = isNodeEvent ? this.#replaceCommand(record) : null;
     this.items.push({ type: 'mark', n, at, label, region, lane, shape, command });
   }
 
-  #reach(at: Micros): void {
+  #extendSpan(at: Micros): void {
     this.ownSpan = { from: this.ownSpan?.from ?? at, to: at };
   }
 
-  /**
-   * Removes the mark of the command behind a node event, such as a kill, because the event is drawn on the node's lane
-   * instead.
-   */
+  /** Removes the mark of the command that caused a node event, such as a kill, because the event has its own mark. */
   #replaceCommand({ cause }: JournalRecord): number | null {
     const issued = this.#command;
     if (issued === null || cause === null || !sameId(issued.id, cause)) return null;
-    const place = countWhile(this.items, ({ n }) => n < issued.n);
-    if (this.items[place]?.n === issued.n) this.items.splice(place, 1);
+    const index = countWhile(this.items, ({ n }) => n < issued.n);
+    if (this.items[index]?.n === issued.n) this.items.splice(index, 1);
     return issued.n;
   }
 
@@ -214,7 +205,7 @@ export class Diagram {
       due,
       end: null,
     };
-    this.#reach(at);
+    this.#extendSpan(at);
     this.items.push(arrow);
     this.#arrows.set(idText(id), arrow);
   }
@@ -226,12 +217,12 @@ export class Diagram {
     else if (event.type === 'network/rescheduled') arrow.due = event.arrivesAt ?? event.lostAt;
     else {
       const end = { n, at, lost: event.type === 'network/lost' };
-      this.#reach(at);
+      this.#extendSpan(at);
       if (arrow.end === null) arrow.end = end;
       else {
-        const place = countWhile(this.items, (item) => item.n <= arrow.n);
+        const index = countWhile(this.items, (item) => item.n <= arrow.n);
         const label = t('{label} (duplicate)', { label: arrow.label });
-        this.items.splice(place, 0, { ...arrow, label, end });
+        this.items.splice(index, 0, { ...arrow, label, end });
       }
     }
   }
@@ -241,7 +232,7 @@ export class Diagram {
 export const recordOf = (item: DiagramItem): number =>
   item.type === 'message' ? (item.end?.n ?? item.n) : item.n;
 
-/** Checks whether an item is in an event's causal past. A message counts only if its arrival is. */
+/** Checks whether an item is in an event's causal past. A message counts only if it arrived within that past. */
 export const isItemInPast = (past: CausalPast, item: DiagramItem): boolean =>
   item.type === 'mark'
     ? isInPast(past, item.lane, item.n)

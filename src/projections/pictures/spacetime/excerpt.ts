@@ -17,9 +17,9 @@ export interface Excerpt {
 }
 
 /** Returns the latest items in a range. If some do not fit, the span starts at the first one that does. */
-export function excerptOf(diagram: Diagram, range: Interval, most: number): Excerpt {
+export function excerptOf(diagram: Diagram, range: Interval, limit: number): Excerpt {
   const all = diagram.within(range);
-  const items = all.slice(-most);
+  const items = all.slice(-limit);
   const omitted = all.length - items.length;
   const from = omitted > 0 ? Math.max(range.from, items[0]!.at) : range.from;
   return { span: { from, to: range.to }, items, omitted };
@@ -40,10 +40,7 @@ export interface StatePeriod extends Interval {
   readonly term: number;
 }
 
-/**
- * Returns a node's state changes. If the journal has dropped the change behind its current state, that state is taken
- * from `world`.
- */
+/** Returns a node's state changes. If the journal no longer has the last change, the state is taken from `world`. */
 function changesOf(diagram: Diagram, world: World, node: NodeId): LaneChange[] {
   const changes = diagram.changes.get(node) ?? [];
   const known = new Set(changes.map(({ region }) => region));

@@ -31,8 +31,8 @@ export function regionOfRecord({ event }: JournalRecord): RegionId | null {
 }
 
 /**
- * Creates the filter for `focus`. `records` is the journal so far. It is needed to find a transaction's first operation,
- * which starts before the transaction has a timestamp.
+ * Creates the filter for `focus`. It searches `records`, the journal so far, for a transaction's first operation, which
+ * starts before the transaction has a timestamp.
  */
 export function filterFor(focus: DiagramFocus, records: readonly JournalRecord[]): RecordFilter {
   if (focus.type === 'all') return () => true;
@@ -112,8 +112,7 @@ class OperationTracker {
     if (event.type === 'client/op-ended') queue.delete(op);
     if (event.type === 'client/txn-ended' && event.startTs === this.#startTs)
       this.#txnClient = null;
-    // When an operation ends, attribute the client's next call to the next queued operation, because no event announces
-    // that it has started.
+    // No event marks the start of a queued operation, so when one operation ends, assume that the next one starts.
     const isOver = event.type === 'client/op-ended' || 'startTs' in event;
     const [next = op] = isOver ? queue : [];
     this.#newest.set(id.node, { op: next, at });

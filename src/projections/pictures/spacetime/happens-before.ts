@@ -19,18 +19,18 @@ export function laneOf({ id, event }: JournalRecord): NodeId | null {
 export function pastOf(records: readonly JournalRecord[], n: number): CausalPast {
   const past = new Map<NodeId, number>();
   const sends = new Set<string>();
-  const place = n - (records[0]?.n ?? 0);
-  if (place >= records.length) return past;
-  for (let i = place; i >= 0; i--) {
+  const index = n - (records[0]?.n ?? 0);
+  if (index >= records.length) return past;
+  for (let i = index; i >= 0; i--) {
     const record = records[i]!;
     const { event, id } = record;
     const lane = laneOf(record);
     if (lane === null) {
-      if (i === place && 'sent' in event) sends.add(idText(event.sent));
+      if (i === index && 'sent' in event) sends.add(idText(event.sent));
       continue;
     }
     if (!past.has(lane)) {
-      if (i !== place && !(event.type === 'network/sent' && sends.has(idText(id)))) continue;
+      if (i !== index && !(event.type === 'network/sent' && sends.has(idText(id)))) continue;
       past.set(lane, record.n);
     }
     if (event.type === 'network/delivered' && !past.has(event.sent.node))

@@ -36,10 +36,7 @@ const KILLED = {
 
 const noMark = (): null => null;
 
-/**
- * Returns the mark for a successful operation. Only a committed write gets the green check, which the legend calls
- * “committed”.
- */
+/** Returns the mark for a successful operation. Only a committed write gets the green “committed” check. */
 function resultMark(result: ClientResult): MarkSpec {
   if (result.type === 'buffered') return ['step', t('buffered')];
   const isCommitted =

@@ -21,9 +21,9 @@ const withEntities = (text: string): string =>
 
 function escaped(text: string): string {
   const visible = escapeControls(text);
-  let most = LONGEST_TEXT;
-  while (withEntities(clipped(visible, most)).length > LONGEST_ESCAPED) most--;
-  return withEntities(clipped(visible, most));
+  let limit = LONGEST_TEXT;
+  while (withEntities(clipped(visible, limit)).length > LONGEST_ESCAPED) limit--;
+  return withEntities(clipped(visible, limit));
 }
 
 // Untranslated: this is Mermaid's syntax.
@@ -67,10 +67,7 @@ export function mermaidOf(diagram: Diagram, range: Interval): string {
           ? t('{time} later', { time })
           : t(
               '{time} later, after {beats, plural, one {# routine message} other {# routine messages}}',
-              {
-                time,
-                beats,
-              },
+              { time, beats },
             ),
       );
     }

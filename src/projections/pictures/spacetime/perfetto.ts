@@ -111,17 +111,10 @@ export class TraceWriter {
   #span(track: Track, { event, n }: JournalRecord, ts: Micros): void {
     const open = (key: string, name: string, since = ts): void => {
       this.#close(track, key, ts);
-      const span = { name, id: `0x${n.toString(16)}` };
-      track.open.set(key, span);
-      this.#emit({
-        ph: 'b',
-        name,
-        id2: { local: span.id },
-        pid: track.pid,
-        tid: track.pid,
-        ts: since,
-        args: {},
-      });
+      const { pid } = track;
+      const id = `0x${n.toString(16)}`;
+      track.open.set(key, { name, id });
+      this.#emit({ ph: 'b', name, id2: { local: id }, pid, tid: pid, ts: since, args: {} });
     };
     const close = (key: string): void => this.#close(track, key, ts);
     switch (event.type) {

@@ -72,31 +72,31 @@ export function axisOf(
   return segments;
 }
 
-const between = (value: number, [a, b]: readonly number[], [c, d]: readonly number[]): number =>
+const rescale = (value: number, [a, b]: readonly number[], [c, d]: readonly number[]): number =>
   a === b ? c! : c! + Math.min(1, Math.max(0, (value - a!) / (b! - a!))) * (d! - c!);
 
 export function xAt(axis: readonly AxisSegment[], at: Micros): number {
   const { from, to, left, right } = axis.find((each) => at <= each.to) ?? axis.at(-1)!;
-  return between(at, [from, to], [left, right]);
+  return rescale(at, [from, to], [left, right]);
 }
 
 export function timeAtX(axis: readonly AxisSegment[], x: number): Micros {
   const { from, to, left, right } = axis.find((each) => x <= each.right) ?? axis.at(-1)!;
-  return Math.round(between(x, [left, right], [from, to]));
+  return Math.round(rescale(x, [left, right], [from, to]));
 }
 
-/** Returns tick times at round values outside the collapsed periods, with a spacing of at least `apart`. */
-export function ticksOf(axis: readonly AxisSegment[], apart: number): Micros[] {
+/** Returns tick times at round values outside the collapsed periods, at least `spacing` apart on the axis. */
+export function ticksOf(axis: readonly AxisSegment[], spacing: number): Micros[] {
   const ticks: Micros[] = [];
   for (const { from, to, left, right, folded } of axis) {
     if (folded || right <= left) continue;
-    const least = Math.max(1000, (apart * (to - from)) / (right - left));
+    const minStep = Math.max(1000, (spacing * (to - from)) / (right - left));
     let decade = 1000;
-    while (decade * 10 <= least) decade *= 10;
-    const step = decade * ([1, 2, 5].find((factor) => factor * decade >= least) ?? 10);
+    while (decade * 10 <= minStep) decade *= 10;
+    const step = decade * ([1, 2, 5].find((factor) => factor * decade >= minStep) ?? 10);
     for (let at = Math.ceil(from / step) * step; at <= to; at += step) {
       const before = ticks.at(-1);
-      if (before === undefined || xAt(axis, at) - xAt(axis, before) > apart - 1) ticks.push(at);
+      if (before === undefined || xAt(axis, at) - xAt(axis, before) > spacing - 1) ticks.push(at);
     }
   }
   return ticks;

@@ -38,16 +38,14 @@ export function incidentRows(
     };
   });
   const steps = units.flatMap(({ attempts }) => attempts.flatMap((attempt) => attempt.steps));
-  return incidents.flatMap(({ n, at, node, event }, place): StepsRow | [] => {
+  return incidents.flatMap(({ n, at, node, event }, index): StepsRow | [] => {
     const client = node in world.clients ? node : null;
-    if (
-      !spans.some(
-        (span) => span.from < n && n <= span.to && span.client === (client ?? span.client),
-      )
-    )
-      return [];
-    const row = (known: Partial<StepsRow>): StepsRow =>
-      newRow({ type: 'incident', n, client, ...known });
+    const isRelevant = spans.some(
+      (span) => span.from < n && n <= span.to && span.client === (client ?? span.client),
+    );
+    if (!isRelevant) return [];
+    const row = (fields: Partial<StepsRow>): StepsRow =>
+      newRow({ type: 'incident', n, client, ...fields });
     if (event.type === 'fault') {
       const { command } = event.given;
       const label = commandClause(
@@ -66,7 +64,7 @@ export function incidentRows(
       });
     }
     if (event.type === 'client-died') {
-      const before = incidents[place - 1];
+      const before = incidents[index - 1];
       const isReported = before?.event.type === 'fault' && before.node === node && before.at === at;
       return isReported
         ? []
@@ -82,7 +80,7 @@ export function incidentRows(
           n < (step.endN ?? Infinity) &&
           (step.keys.length === 0 || step.keys.some((key) => regionKeys.includes(shown(key)))),
       );
-    if (regionKeys.length === 0 || (isRoutine && incidents[place - 1]?.event.type !== 'fault'))
+    if (regionKeys.length === 0 || (isRoutine && incidents[index - 1]?.event.type !== 'fault'))
       return [];
     return event.type === 'split'
       ? row({ label: t('The Region of {keys} split', { keys: listed(regionKeys) }) })

@@ -55,10 +55,7 @@ function rowAt(rows: readonly StepsRow[], n: number): number {
   return next < 0 ? rows.length : next;
 }
 
-/**
- * Builds each key's stack of versions and locks. Also returns the rows, with a spacer row added for each version that no
- * listed step wrote.
- */
+/** Builds each key's stack of versions and locks, and adds a spacer row for each version that no listed step wrote. */
 export function stackKeys(
   world: World,
   now: Micros,
@@ -113,8 +110,7 @@ export function stackKeys(
     locks: locks.flatMap((lock): StackedLock | [] => {
       const from = rowAt(rows, lock.n);
       const to = lock.endN === null ? null : rowAt(rows, lock.endN);
-      // Skip a lock that starts and ends within one row. A hidden transaction may have removed it during a collapsed
-      // step.
+      // Skip a lock that starts and ends within one row, as when a hidden transaction removes it in a collapsed step.
       if (to !== null && to <= from) return [];
       const holder = txnName(world, lock.startTs);
       const life = to === null ? timeLeftOf(world, now, key, lock) : null;

@@ -50,7 +50,7 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
   const isOwn = lockTs === attempt.startTs;
   const links = (type: KeyLink['type']): KeyLink[] =>
     group.map(({ key }) => ({ key, type, lockTs }));
-  const decides =
+  const commitNote =
     isOwn && txnOf(world, lockTs)?.committedAt === part.at
       ? t('{name} is committed', { name: holder })
       : undefined;
@@ -61,8 +61,8 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
     case 'prewritten':
       return {
         label: stageNames('prewrite', isPessimistic, keys)[0],
-        note: decides ?? (isPessimistic ? undefined : t('prewrite')),
-        tone: decides ? 'commit' : 'lock',
+        note: commitNote ?? (isPessimistic ? undefined : t('prewrite')),
+        tone: commitNote ? 'commit' : 'lock',
         links: links('lock'),
       };
     case 'committed':
@@ -70,7 +70,7 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
         label: isOwn
           ? t('Commit {keys} at {ts}', { keys, ts: tsWord(world, part.commitTs) })
           : t('Commit {keys} for {holder}', { keys, holder }),
-        note: decides,
+        note: commitNote,
         tone: 'commit',
         links: links('commit'),
       };
@@ -103,8 +103,7 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
     }
     case 'asked':
       return {
-        // If the status check rolled back an expired primary, the rollback has its own row, so this one shows only the
-        // response.
+        // If the status check rolled back an expired primary, the rollback has its own row. Show only the response here.
         label: step.parts.some(
           ({ type, key, n }) => type === 'unlocked' && key === part.key && n < part.n,
         )
@@ -164,25 +163,24 @@ export function plannedRows({ world, attempt, step }: StepContext): StepsRow[] {
   return stages.flatMap(({ kind, keys }) => {
     if (kind === 'read' || kind === 'lock') return [];
     const does = kind === 'prewrite' || kind === 'one-phase' ? 'prewrite' : 'commit';
-    // For a paused commit, count only prewrites that succeeded. One that was rejected after a split still has to be
-    // resent.
+    // For a paused commit, count only successful prewrites, because a prewrite rejected after a split must be resent.
     const mustSucceed = does === 'prewrite' && death === undefined;
     const sent = txn.calls.filter(
       (call) => call.does === does && (call.hasSucceeded || !mustSucceed),
     );
-    const isOver = (key: string): boolean =>
+    const isDone = (key: string): boolean =>
       sent.some((call) => call.keys.includes(key)) ||
       (mustSucceed && step.parts.some((part) => part.type === 'prewritten' && part.key === key)) ||
       (txn.committedAt !== null &&
         !histories
           .get(key)
           ?.locks.some((lock) => lock.startTs === txn.startTs && (lock.endN ?? Infinity) > n));
-    const left = keys.filter((key) => !isOver(key));
-    if (left.length === 0) return [];
-    const [label] = stageNames(kind, txn.pessimistic, shortList(left.map(shown)));
+    const remaining = keys.filter((key) => !isDone(key));
+    if (remaining.length === 0) return [];
+    const [label] = stageNames(kind, txn.pessimistic, shortList(remaining.map(shown)));
     const note = death === undefined ? t('not sent yet') : t('never sent');
     return newRow({
-      id: `${step.n}/${kind}/${left[0]}`,
+      id: `${step.n}/${kind}/${remaining[0]}`,
       type: 'planned',
       n: n + 0.5,
       label,

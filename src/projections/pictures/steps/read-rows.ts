@@ -1,5 +1,4 @@
-// Describes a read's result in the steps table: the value, the version it came from, and why it was not the newest
-// version.
+// Describes a read's result in the steps table: the value, its version, and why a newer version was not visible.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -57,8 +56,8 @@ function sourceOf(
   const all = [{ commitTs: 0, value: null }, ...versions];
   // Match versions by value, because with a TiKV rule switched off, a read can return a version that its timestamp would
   // not select.
-  const alike = all.filter((each) => each.value === value);
-  const source = alike.findLast(({ commitTs }) => commitTs <= readTs) ?? alike[0];
+  const matches = all.filter((each) => each.value === value);
+  const source = matches.findLast(({ commitTs }) => commitTs <= readTs) ?? matches[0];
   if (source === undefined) return {};
   const link: KeyLink = { key, type: 'read', commitTs: source.commitTs };
   const newer = versions.find(({ commitTs }) => commitTs > Math.max(readTs, source.commitTs));

@@ -18,10 +18,7 @@ export interface KeyLink {
 
 export interface StepsRow {
   readonly id: string;
-  /**
-   * The kind of row. A `gap` is a spacer for a version that no listed step wrote. An `unsent` step sent no request of its
-   * own.
-   */
+  /** A `gap` row is a spacer for a version that no listed step wrote. An `unsent` row is a step that sent no request. */
   readonly type: StepKind | StepPart['type'] | 'start' | 'planned' | 'unsent' | 'incident' | 'gap';
   /** The row's position in the journal. */
   readonly n: number;
@@ -55,8 +52,8 @@ export interface StepsRow {
   readonly undo?: { readonly at: Micros; readonly command: Command };
 }
 
-export const newRow = (known: Pick<StepsRow, 'type' | 'n'> & Partial<StepsRow>): StepsRow => ({
-  id: `${known.type}/${known.n}/${known.label ?? ''}`,
+export const newRow = (fields: Pick<StepsRow, 'type' | 'n'> & Partial<StepsRow>): StepsRow => ({
+  id: `${fields.type}/${fields.n}/${fields.label ?? ''}`,
   client: null,
   txn: '',
   startTs: null,
@@ -64,5 +61,5 @@ export const newRow = (known: Pick<StepsRow, 'type' | 'n'> & Partial<StepsRow>):
   tone: 'plain',
   links: [],
   changes: [],
-  ...known,
+  ...fields,
 });

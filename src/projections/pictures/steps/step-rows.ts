@@ -15,10 +15,7 @@ export interface StepRows {
   /** The step as one collapsed row, or null if one row cannot show it. */
   readonly folded: StepsRow | null;
   readonly unfolded: readonly StepsRow[];
-  /**
-   * True if the detail rows add nothing to the collapsed row. They are then needed only if another client's row comes
-   * between them.
-   */
+  /** Whether the collapsed row says it all, so that detail rows are needed only if another client's row intervenes. */
   readonly isSimple: boolean;
 }
 
@@ -122,11 +119,11 @@ function resultOf(context: StepContext): Partial<StepsRow> {
       ...(step.does === 'lock' && !attempt.mode.pessimistic && { note: t('at the commit') }),
       ...locking,
     };
-  const isAlone = attempt.mark?.mode === 'none';
-  if (step.does === 'rollback') return isAlone ? { note: t('undoes nothing') } : {};
-  if (step.does === 'commit' && isAlone) return { tone: 'commit', note: t('does nothing') };
+  const isAutocommit = attempt.mark?.mode === 'none';
+  if (step.does === 'rollback') return isAutocommit ? { note: t('undoes nothing') } : {};
+  if (step.does === 'commit' && isAutocommit) return { tone: 'commit', note: t('does nothing') };
   const isUnsent = attempt.end === null && attempt.steps.at(-1)?.does !== 'commit';
-  if (step.does !== 'commit' && !isAlone)
+  if (step.does !== 'commit' && !isAutocommit)
     return { note: isUnsent ? t('not sent yet') : t('buffered'), ...locking };
   const commitTs = commitTsOf(world, attempt);
   return {
@@ -169,11 +166,7 @@ function failureOf({ world, attempt, step }: StepContext): Partial<StepsRow> {
   const links = [{ key, type: 'refused' } as const];
   if (kind === 'AlreadyExist')
     return { note: t('{key} exists already', { key: shown(key) }), links };
-  return {
-    note:
-      kind === 'TxnLockNotFound'
-        ? t('its lock on {key} is gone', { key: shown(key) })
-        : t('refused'),
-    links,
-  };
+  const note =
+    kind === 'TxnLockNotFound' ? t('its lock on {key} is gone', { key: shown(key) }) : t('refused');
+  return { note, links };
 }

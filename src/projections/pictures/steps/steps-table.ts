@@ -61,7 +61,7 @@ export function stepsTable(world: World, now: Micros, options: StepsTableOptions
   const units =
     only === undefined
       ? eligible.filter(
-          ({ status }, place) => status === 'open' || place >= eligible.length - JUDGED_MAX - older,
+          ({ status }, index) => status === 'open' || index >= eligible.length - JUDGED_MAX - older,
         )
       : all.filter(({ attempts }) => attempts.some(({ startTs }) => startTs === only));
   const ranked = rankedKeys(world, units, options.keys ?? []);
@@ -82,10 +82,7 @@ export function stepsTable(world: World, now: Micros, options: StepsTableOptions
   };
 }
 
-/**
- * Checks whether an attempt is a scan from the user's request form. Such a scan gets its timestamp from one of Loom's
- * internal transactions.
- */
+/** Whether an attempt is a scan from the request form, which borrows an internal transaction's timestamp. */
 const isUserScan = ({ steps }: WorkUnit['attempts'][number]): boolean => steps[0]?.does === 'scan';
 
 /** Ranks the keys to show: first the newest step's, then those that several transactions use, then the most recently used. */

@@ -65,11 +65,10 @@ export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
   viewRowOf(resolveView(name).view).namedIn === 'lessons';
 
 /** Checks whether a picture is tall enough that the lesson text must make room for it on a phone. */
-export const isTall = (name: DemoView | null): boolean =>
-  resolveView(name).hasSides === true ||
-  resolveView(name).pins === 'given' ||
-  replacesCluster(name) ||
-  (resolveView(name).topic ?? 'stores') !== 'stores';
+export function isTall(name: DemoView | null): boolean {
+  const { hasSides, pins, topic = 'stores' } = resolveView(name);
+  return hasSides === true || pins === 'given' || replacesCluster(name) || topic !== 'stores';
+}
 
 /** Checks whether a demo shows this view on the Present screen instead of on the workbench. */
 export const isLarge = (name: DemoView): boolean =>

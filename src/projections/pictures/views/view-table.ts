@@ -5,7 +5,7 @@
 import { t } from '../../../language/translate.ts';
 import type { ViewMenuEntry, ViewRow } from './view-row.ts';
 
-const OF_KEYS = {
+const KEYS_VIEW = {
   family: 'keys',
   namedIn: 'lessons',
   address: 'keys',
@@ -208,7 +208,7 @@ export const VIEWS = {
     about: () => t('the step’s `schedule`'),
   },
   map: {
-    ...OF_KEYS,
+    ...KEYS_VIEW,
     about: () => t('all keys in order'),
     entry: () => ({ label: t('Keys'), title: t('Keys: all of them in order, with their Regions') }),
     // Untranslated: the old name was only ever used in English.
@@ -221,7 +221,7 @@ export const VIEWS = {
     },
   },
   versions: {
-    ...OF_KEYS,
+    ...KEYS_VIEW,
     address: 'versions',
     manual: 'views.md#versions',
     about: () => t('each key’s versions as rows on disk'),
@@ -237,7 +237,7 @@ export const VIEWS = {
     },
   },
   'range-or-hash': {
-    ...OF_KEYS,
+    ...KEYS_VIEW,
     about: () => t('the keys beside a cluster that hashes them'),
     marks: {
       range: () => t('the cluster that places keys by range'),
@@ -248,7 +248,7 @@ export const VIEWS = {
     },
   },
   'client-map': {
-    ...OF_KEYS,
+    ...KEYS_VIEW,
     about: () => t('a client’s cached Regions'),
     marks: {
       epoch: () => t('the epochs of the true Regions'),

@@ -13,17 +13,11 @@ export interface KeyAccess {
   readonly step: TxnStep;
   readonly key: Bytes;
   readonly value: Bytes | null;
-  /**
-   * A write's commit timestamp, or the timestamp at which a read saw the key. Null if the access never left the client's
-   * write buffer.
-   */
+  /** A write's commit timestamp or a read's timestamp. Null if the access never left the client's write buffer. */
   readonly ts: number | null;
 }
 
-/**
- * Returns what a step saw for each of `keys`. A scan also sees which keys in its range are absent, up to the point where
- * it hit its limit.
- */
+/** Returns what a step saw for each of `keys`. A scan also sees which keys are absent, up to where it hit its limit. */
 export function seenBy(
   { values, range, endN, failure }: TxnStep,
   keys: readonly Bytes[],
@@ -41,8 +35,7 @@ export function seenBy(
 export function readTsOf(attempt: TxnAttempt, step: TxnStep, key: Bytes): number | null {
   const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
   if (earlier.some(({ isBuffered }) => isBuffered)) return null;
-  // Find the step that actually locked this key, because a key is locked only once, and a scan locks only the keys in its
-  // snapshot.
+  // Find the step that locked this key. A key is locked only once, and a scan locks only the keys in its snapshot.
   const locker =
     step.isLocking && step.keys.includes(key)
       ? [...earlier, step].findLast(({ forUpdate }) => forUpdate?.keys.includes(key))

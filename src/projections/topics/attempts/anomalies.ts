@@ -12,10 +12,7 @@ export interface Anomaly {
     /** An aborted transaction's write was not undone. */
     | 'not-undone'
     | 'non-repeatable-read'
-    /**
-     * Like a non-repeatable read, but the reader then wrote the key, and only the application knows which of the two
-     * values it used.
-     */
+    /** A non-repeatable read followed by a write to the key. Only the application knows which value it used. */
     | 'changed-before-write'
     | 'read-skew'
     | 'phantom'
@@ -27,10 +24,7 @@ export interface Anomaly {
   readonly keys: readonly Bytes[];
   /** The steps that prove the anomaly, as `TxnStep.n`. */
   readonly steps: readonly number[];
-  /**
-   * Whether the first of `steps` found no value. For a phantom, true means that the key was added, and false that it was
-   * removed.
-   */
+  /** Whether the first of `steps` found no value. For a phantom, this means that the key was added, not removed. */
   readonly wasMissing: boolean;
 }
 
@@ -60,17 +54,17 @@ export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
   const reads = accesses
     .filter(({ type, ts }) => type === 'read' && ts !== null)
     .filter(isCommitted);
-  const sources = reads.flatMap((read): Edge[] => {
+  const readsFrom = reads.flatMap((read): Edge[] => {
     const write = writes.findLast(
       ({ key, ts }) => key === read.key && Number(ts) <= Number(read.ts),
     );
     return write && write.unit !== read.unit ? [[write, read]] : [];
   });
-  const dirty = sources.find(([write]) => !isCommitted(write));
+  const dirty = readsFrom.find(([write]) => !isCommitted(write));
   if (dirty !== undefined) return anomaly('dirty-read', [dirty.toReversed()]);
-  const kept = writes.filter(isCommitted);
-  const overtaken = [...reads, ...kept].flatMap((first) =>
-    kept
+  const committed = writes.filter(isCommitted);
+  const overwrites = [...reads, ...committed].flatMap((first) =>
+    committed
       .filter(
         ({ key, unit, ts }) =>
           key === first.key && unit !== first.unit && Number(ts) > Number(first.ts),
@@ -78,14 +72,14 @@ export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
       .filter(({ value }) => first.type === 'write' || value !== first.value)
       .map((write): Edge => [first, write]),
   );
-  const cycles = shortestCycles([...overtaken, ...sources]).map((edges) =>
+  const cycles = shortestCycles([...overwrites, ...readsFrom]).map((edges) =>
     anomaly(kindOf(edges, accesses), edges),
   );
   const named = RANKING.flatMap((kind) => cycles.filter((cycle) => cycle.kind === kind))[0];
-  const left = writes.findLast(
+  const leftover = writes.findLast(
     (write) => !isCommitted(write) && write === writes.findLast(({ key }) => key === write.key),
   );
-  return named ?? (left ? anomaly('not-undone', [[left]]) : anomaly('circle', []));
+  return named ?? (leftover ? anomaly('not-undone', [[leftover]]) : anomaly('circle', []));
 }
 
 const isCommitted = ({ unit }: KeyAccess): boolean => unit.status === 'committed';
@@ -104,15 +98,14 @@ const RANKING: readonly Anomaly['kind'][] = [
 
 /** Finds the shortest dependency cycles. Each cycle is listed once for every edge at which it can start. */
 function shortestCycles(edges: readonly Edge[]): Edge[][] {
-  // Keep one edge per pair of transactions when searching for longer cycles, because only two-edge cycles map to named
-  // anomalies.
+  // Only two-edge cycles map to named anomalies, so one edge per pair of transactions is enough for longer ones.
   const distinct = edges.filter(
     (edge) =>
       edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),
   );
-  const longer = (paths: readonly Edge[][], by: readonly Edge[]): Edge[][] =>
+  const extend = (paths: readonly Edge[][], candidates: readonly Edge[]): Edge[][] =>
     paths.flatMap((path) =>
-      by
+      candidates
         .filter(
           ([from, to]) =>
             from.unit === path.at(-1)?.[1].unit && path.every(([, seen]) => seen.unit !== to.unit),
@@ -120,12 +113,10 @@ function shortestCycles(edges: readonly Edge[]): Edge[][] {
         .map((edge) => [...path, edge]),
     );
   const isClosed = (path: readonly Edge[]): boolean => path[0]?.[0].unit === path.at(-1)?.[1].unit;
-  let cycles = longer(
-    edges.map((edge) => [edge]),
-    edges,
-  ).filter(isClosed);
+  const singles = edges.map((edge) => [edge]);
+  let cycles = extend(singles, edges).filter(isClosed);
   for (let paths = distinct.map((edge) => [edge]); cycles.length === 0 && paths.length > 0;) {
-    paths = longer(paths, distinct);
+    paths = extend(paths, distinct);
     cycles = paths.filter(isClosed);
   }
   return cycles;

@@ -101,7 +101,7 @@ export interface TxnAttempt {
 }
 
 export const newAttempt = (
-  known: Pick<TxnAttempt, 'client' | 'from' | 'n'> & Partial<TxnAttempt>,
+  fields: Pick<TxnAttempt, 'client' | 'from' | 'n'> & Partial<TxnAttempt>,
 ): TxnAttempt => ({
   name: '',
   startTs: null,
@@ -117,7 +117,7 @@ export const newAttempt = (
   steps: [],
   writes: [],
   finishing: [],
-  ...known,
+  ...fields,
 });
 
 /** Checks whether a transaction only sets up the initial data. Lessons and challenges name these `setup…` or `reset…`. */

@@ -38,7 +38,7 @@ interface Session {
   readonly aside: Map<number, Session>;
   /** The `marked` event that describes the operation about to start. */
   marked: LoggedOf<'marked'> | null;
-  /** The first operation of the step that the client was given last. */
+  /** The first operation of the client's latest step. */
   press: QueuedOp['press'];
   /** The client's latest attempt, which may have ended. */
   last: TxnAttempt | null;
@@ -47,17 +47,14 @@ interface Session {
 }
 
 /** Caches each world's history until its transaction log grows, which is rare compared with rendering. */
-const cache = new WeakMap<
-  World,
-  { readonly newest: TxnLogEntry | undefined; readonly account: TxnHistory }
->();
+const cache = new WeakMap<World, { newest: TxnLogEntry | undefined; history: TxnHistory }>();
 
 /** Returns the transaction history. The result is cached and shared, so callers must not mutate it. */
 export function txnHistoryOf(world: World): TxnHistory {
   const { log } = world.transactions;
   const newest = log.at(-1);
   const cached = cache.get(world);
-  if (cached !== undefined && cached.newest === newest) return cached.account;
+  if (cached !== undefined && cached.newest === newest) return cached.history;
   const txnHistory: TxnHistory = { attempts: [], keys: new Map(), incidents: [] };
   const sessions = new Map<NodeId, Session>();
   for (const entry of log) {
@@ -74,13 +71,13 @@ export function txnHistoryOf(world: World): TxnHistory {
       attempts,
     };
     sessions.set(client, session);
-    take(txnHistory, session, entry);
+    applyEntry(txnHistory, session, entry);
   }
-  cache.set(world, { newest, account: txnHistory });
+  cache.set(world, { newest, history: txnHistory });
   return txnHistory;
 }
 
-function take(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry): void {
+function applyEntry(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry): void {
   const { attempts, keys, incidents } = txnHistory;
   const { event } = entry;
   switch (event.type) {
@@ -113,10 +110,8 @@ function take(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry): voi
     case 'client-died':
       for (const attempt of attempts)
         if (attempt.client === entry.node && attempt.end === null) finish(attempt, entry, 'died');
-      Object.assign(session, {
-        queue: [],
-        hasDied: session.last !== null || session.aside.size > 0,
-      });
+      session.queue = [];
+      session.hasDied = session.last !== null || session.aside.size > 0;
       return void incidents.push({ ...entry, event });
     case 'fault':
     case 'elected':
@@ -141,25 +136,21 @@ function finish(attempt: TxnAttempt, { n, at }: LogPosition, end: TxnAttempt['en
 }
 
 /** Starts the first operation in the queue. */
-function startNext(session: Session, moment: LogPosition): void {
+function startNext(session: Session, position: LogPosition): void {
   const isStandalone = ({ request }: QueuedOp): boolean =>
     request.type === 'read' && (request.at !== null || running(session) === null);
   for (let [first] = session.queue; first && isStandalone(first); [first] = session.queue) {
-    const own: Session = {
-      ...session,
-      queue: session.queue.splice(0, 1),
-      aside: new Map(),
-      last: null,
-    };
-    session.aside.set(first.op, own);
+    const queue = session.queue.splice(0, 1);
+    const readSession: Session = { ...session, queue, aside: new Map(), last: null };
+    session.aside.set(first.op, readSession);
     session.hasDied = false;
     // Use the read's own record number, because several reads may start at once and every step needs a unique number.
-    start(own, { n: first.n, at: moment.at });
+    start(readSession, { n: first.n, at: position.at });
   }
-  start(session, moment);
+  start(session, position);
 }
 
-function start(session: Session, moment: LogPosition): void {
+function start(session: Session, position: LogPosition): void {
   const [queued] = session.queue;
   if (queued === undefined) return;
   const { request, mark } = queued;
@@ -170,8 +161,8 @@ function start(session: Session, moment: LogPosition): void {
   if (attempt === null) {
     attempt = newAttempt({
       client: session.client,
-      from: moment.at,
-      n: moment.n,
+      from: position.at,
+      n: position.n,
       isAfterRestart: session.hasDied,
       ...(begins && { name: request.name ?? '', mode: request }),
       ...(mark === null && { origin: 'setup' }),
@@ -179,61 +170,62 @@ function start(session: Session, moment: LogPosition): void {
     session.attempts.push(attempt);
     Object.assign(session, { last: attempt, hasDied: false });
   }
-  startStage(attempt, moment.at, request);
-  startStep(attempt, moment, queued);
+  startStage(attempt, position.at, request);
+  startStep(attempt, position, queued);
   for (const next of session.queue.slice(1)) describeStep(attempt, next);
 }
 
-function follow(session: Session, moment: LogPosition, event: ClientEvent): void {
+function follow(session: Session, position: LogPosition, event: ClientEvent): void {
   const aside = 'op' in event ? session.aside.get(event.op) : undefined;
-  if (aside !== undefined) return follow(aside, moment, event);
+  if (aside !== undefined) return follow(aside, position, event);
   const attempt = running(session);
   const [first] = session.queue;
   if (event.type === 'client/op-started') {
     const { marked, queue } = session;
     const mark = marked?.op === event.op ? marked.step : undefined;
     if (!mark?.follows) session.press = event.op;
-    const queued = { ...event, n: moment.n, mark, press: session.press };
-    if (queue.push(queued) === 1) startNext(session, moment);
+    const queued = { ...event, n: position.n, mark, press: session.press };
+    if (queue.push(queued) === 1) startNext(session, position);
     else if (attempt !== null) describeStep(attempt, queued);
   } else if (event.type === 'client/op-ended') {
     session.queue = session.queue.filter(({ op }) => op !== event.op);
     if (first?.op !== event.op) return;
-    if (session.last !== null) answerStep(session.last, moment.n, event);
-    if (attempt !== null) answer(attempt, moment, event);
-    startNext(session, moment);
+    if (session.last !== null) answerStep(session.last, position.n, event);
+    if (attempt !== null) endOperation(attempt, position, event);
+    startNext(session, position);
   } else if ('op' in event && event.op === first?.op) {
     const { request } = first;
     if (attempt === null) {
-      if (event.type === 'client/backed-off' && event.kind === 'txnRestart') start(session, moment);
+      if (event.type === 'client/backed-off' && event.kind === 'txnRestart')
+        start(session, position);
       return;
     }
     if (request.type === 'move') {
       if (event.type === 'client/txn-buffered') readForMove(attempt, request, event);
-      implyStep(attempt, moment, event);
+      implyStep(attempt, position, event);
     }
-    followStage(attempt, moment.at, event);
-    advance(attempt, moment, event);
+    followStage(attempt, position.at, event);
+    advance(attempt, position, event);
   }
 }
 
-function answer(
+function endOperation(
   attempt: TxnAttempt,
-  moment: LogPosition,
+  position: LogPosition,
   { request, outcome }: LoggedOf<'client/op-ended'>,
 ): void {
   const stage = openStage(attempt);
   if (stage !== undefined && outcome.status === 'ok')
     Object.assign(stage, { values: valuesIn(request, outcome.result) ?? [], trouble: null });
   else if (stage !== undefined) stage.trouble ??= 'refused';
-  closeStage(attempt, moment.at);
+  closeStage(attempt, position.at);
   // End the attempt if it has no start timestamp, because it was then a standalone read or a failed `begin`.
   if (attempt.startTs === null)
-    finish(attempt, moment, outcome.status === 'ok' ? 'read' : 'failed');
+    finish(attempt, position, outcome.status === 'ok' ? 'read' : 'failed');
 }
 
-function advance(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): void {
-  followStep(attempt, moment, event);
+function advance(attempt: TxnAttempt, position: LogPosition, event: ClientEvent): void {
+  followStep(attempt, position, event);
   if (event.type === 'client/txn-begun') {
     const { name, startTs, mode } = event;
     Object.assign(attempt, { name, startTs, mode, end: null, endN: null });
@@ -243,7 +235,7 @@ function advance(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): 
   } else if (event.type === 'client/txn-ended') {
     const { status, commitTs } = event;
     attempt.commitTs = commitTs;
-    finish(attempt, moment, status === 'committed' && commitTs === null ? 'read' : status);
+    finish(attempt, position, status === 'committed' && commitTs === null ? 'read' : status);
   }
 }
 
@@ -266,10 +258,10 @@ function readForMove(
  */
 function followProgram(
   { client, attempts }: Session,
-  moment: LogPosition,
+  position: LogPosition,
   logged: LoggedOf<'program' | 'program-read'>,
 ): void {
-  const { n, at } = moment;
+  const { n, at } = position;
   const event = logged.type === 'program' ? logged.event : logged;
   if (!('startTs' in event)) return;
   const { startTs } = event;
@@ -282,8 +274,8 @@ function followProgram(
   if (event.type === 'program-read') {
     const { values } = event;
     const keys = values.map(([key]) => key);
-    return addStep(attempt, moment, { does: 'read', op: -1, keys, values, endN: n });
+    return addStep(attempt, position, { does: 'read', op: -1, keys, values, endN: n });
   }
-  implyStep(attempt, moment, event);
-  advance(attempt, moment, event);
+  implyStep(attempt, position, event);
+  advance(attempt, position, event);
 }

@@ -44,16 +44,10 @@ export function followKey(
   if (event.type === 'key/locked') {
     const { primary, value, isPrewrite: isPrewritten } = event;
     if (held) Object.assign(held, { primary, value, isPrewritten });
-    else
-      locks.push({
-        n,
-        endN: null,
-        startTs,
-        primary,
-        value,
-        isPrewritten,
-        isPessimistic: !isPrewritten,
-      });
+    else {
+      const isPessimistic = !isPrewritten;
+      locks.push({ n, endN: null, startTs, primary, value, isPrewritten, isPessimistic });
+    }
     const step = owner?.steps.findLast(
       ({ forUpdate }) => isPrewritten || forUpdate?.keys.includes(key),
     );
@@ -74,7 +68,7 @@ function endLock(
   if (lock) lock.endN = part.n;
   // Find the owner's step that may have released the lock. A one-phase commit, a rollback and a failed statement all
   // release pessimistic locks without announcing it in an earlier event.
-  const own = owner?.steps.findLast(
+  const ownerStep = owner?.steps.findLast(
     ({ does, forUpdate }) =>
       !lock?.isPessimistic ||
       does === 'commit' ||
@@ -82,15 +76,14 @@ function endLock(
       forUpdate?.keys.includes(part.key),
   );
   const endsQuietly =
-    part.type === 'committed' || own?.does === 'rollback' || owner?.end !== 'died';
+    part.type === 'committed' || ownerStep?.does === 'rollback' || owner?.end !== 'died';
   const isOwn =
     owner?.origin === 'program' ||
     owner?.finishing.includes(part.key) ||
     (!lock?.isPrewritten && endsQuietly);
-  (isOwn
-    ? own
-    : (resolverOf(attempts, part.lockTs) ?? (lock?.isPrewritten ? undefined : own))
-  )?.parts.push(part);
+  const fallback = lock?.isPrewritten ? undefined : ownerStep;
+  const step = isOwn ? ownerStep : (resolverOf(attempts, part.lockTs) ?? fallback);
+  step?.parts.push(part);
 }
 
 /**
@@ -113,29 +106,25 @@ function resolverOf(attempts: readonly TxnAttempt[], holder: number): TxnStep | 
   return encounters.toSorted((a, b) => a.n - b.n).at(-1)?.step;
 }
 
-/**
- * Attributes a lock's removal to the client that removed it. `endLock` can only guess, because several clients may have
- * tried.
- */
+/** Attributes a lock's removal to the right client. `endLock` can only guess, because several clients may have tried. */
 export function creditRemover(
   attempts: readonly TxnAttempt[],
   at: Micros,
   { keys, startTs, by }: LoggedOf<'resolved'>,
 ): void {
-  const theirs = attempts.filter(({ client }) => client === (by ?? client));
-  const resolver = resolverOf(theirs, startTs);
-  const isMeant = (part: StepPart): boolean =>
+  const candidates = attempts.filter(({ client }) => client === (by ?? client));
+  const resolver = resolverOf(candidates, startTs);
+  const isRemoval = (part: StepPart): boolean =>
     part.at === at &&
     part.lockTs === startTs &&
     keys.includes(part.key) &&
     (part.type === 'committed' || part.type === 'unlocked');
   for (const attempt of attempts) {
-    // Keep attributing the removal to the lock's owner if it sent the request, as it does to release its pessimistic
-    // locks.
+    // The lock's owner keeps the credit if it sent the request, as it does to release its pessimistic locks.
     const isOwn = attempt.startTs === startTs && attempt.client === by;
     if (isOwn && resolver === undefined) continue;
     for (const { parts } of attempt.steps)
-      for (const part of parts.filter(isMeant)) {
+      for (const part of parts.filter(isRemoval)) {
         parts.splice(parts.indexOf(part), 1);
         resolver?.parts.push(part);
       }

@@ -21,8 +21,7 @@ function open(
 ): void {
   closeStage(attempt, at);
   const last = attempt.stages.at(-1);
-  // Merge the previous stage into this one if it only fetched the start timestamp or took no time, since it is too brief
-  // to draw.
+  // Absorb a previous stage that is too brief to draw, because it took no time or only fetched the start timestamp.
   const isAbsorbed =
     last?.to === at && (last.does === 'begin' || (last.from === at && last.does !== 'read'));
   if (isAbsorbed) attempt.stages.pop();

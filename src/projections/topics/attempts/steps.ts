@@ -38,17 +38,17 @@ export const isReading = ({ does }: TxnStep): boolean =>
 export function addStep(
   attempt: TxnAttempt,
   { n, at }: LogPosition,
-  known: Pick<TxnStep, 'does' | 'op'> & Partial<TxnStep>,
+  fields: Pick<TxnStep, 'does' | 'op'> & Partial<TxnStep>,
 ): void {
   const blank = { keys: [], isBuffered: false, values: null, parts: [], endN: null, failure: null };
-  attempt.steps.push({ ...blank, n, at, ops: [known.op], ...known });
+  attempt.steps.push({ ...blank, n, at, ops: [fields.op], ...fields });
 }
 
 /** Starts or continues a step when a request starts running. */
-export function startStep(attempt: TxnAttempt, moment: LogPosition, queued: QueuedOp): void {
+export function startStep(attempt: TxnAttempt, position: LogPosition, queued: QueuedOp): void {
   const { op, request, mark, press } = queued;
-  const ofMove = attempt.mode.pessimistic ? 'lock' : 'read';
-  const does = mark?.does ?? (request.type === 'move' ? ofMove : KINDS[request.type]);
+  const moveKind = attempt.mode.pessimistic ? 'lock' : 'read';
+  const does = mark?.does ?? (request.type === 'move' ? moveKind : KINDS[request.type]);
   if (does === undefined) return;
   if (mark?.group === attempt.name) attempt.mark = mark;
   const last = attempt.steps.at(-1);
@@ -56,7 +56,7 @@ export function startStep(attempt: TxnAttempt, moment: LogPosition, queued: Queu
     last.ops.push(op);
     last.endN = null;
     if (last.failure === null && last.values === null) last.op = op;
-  } else addStep(attempt, moment, { does, op, press });
+  } else addStep(attempt, position, { does, op, press });
   describeStep(attempt, queued);
 }
 
@@ -100,23 +100,23 @@ export function answerStep(
 }
 
 /** Infers steps from a client's events, for a bank transfer or an external program, neither of which issues statements. */
-export function implyStep(attempt: TxnAttempt, moment: LogPosition, event: ClientEvent): void {
+export function implyStep(attempt: TxnAttempt, position: LogPosition, event: ClientEvent): void {
   const last = attempt.steps.at(-1);
   const next: typeof addStep = (...args) => {
-    if (last !== undefined) last.endN ??= moment.n;
+    if (last !== undefined) last.endN ??= position.n;
     addStep(...args);
   };
   if (event.type === 'client/txn-buffered' && last?.does !== 'commit') {
     const { op, key, value } = event;
     const does = value === null ? 'delete' : 'write';
-    next(attempt, moment, { does, op, keys: [key], value, endN: moment.n });
+    next(attempt, position, { does, op, keys: [key], value, endN: position.n });
   } else if (event.type === 'client/txn-locking') {
     const isRetry = last?.does === 'lock' && event.keys.every((key) => last.keys.includes(key));
-    if (!isRetry) next(attempt, moment, { does: 'lock', op: event.op, keys: event.keys });
+    if (!isRetry) next(attempt, position, { does: 'lock', op: event.op, keys: event.keys });
   } else if (event.type === 'client/txn-prewriting' && last?.does !== 'commit')
-    next(attempt, moment, { does: 'commit', op: event.op });
+    next(attempt, position, { does: 'commit', op: event.op });
   else if (event.type === 'client/txn-ended' && last?.does !== 'commit')
-    next(attempt, moment, { does: 'rollback', op: event.op });
+    next(attempt, position, { does: 'rollback', op: event.op });
 }
 
 export function followStep(

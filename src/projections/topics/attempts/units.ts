@@ -28,10 +28,7 @@ function modeOf({ mark, mode }: TxnAttempt): Mode {
   return mode.pessimistic ? 'pessimistic' : 'optimistic';
 }
 
-/**
- * Returns an attempt's commit timestamp. The stores' state is checked too, because a transaction can commit without its
- * client knowing.
- */
+/** Returns an attempt's commit timestamp, even if the transaction committed without its client knowing. */
 export function commitTsOf(world: World, { commitTs, startTs }: TxnAttempt): number | null {
   const txn = commitTs === null && startTs !== null ? txnOf(world, startTs) : null;
   if (txn === null || txn.committedAt === null) return commitTs;
@@ -73,19 +70,15 @@ export function unitsOf(world: World): WorkUnit[] {
     if (mode !== 'none' || mark?.does === 'commit' || mark?.does === 'rollback')
       Object.assign(unit, { status: outcomeOf(world, attempt), endN: attempt.endN ?? Infinity });
   }
-  // In "no transaction" mode, check separately whether the client died, because no attempt is open between steps to
-  // record it.
+  // In "no transaction" mode, no attempt is open between steps, so look for a client's death separately.
   for (const unit of units.filter(({ mode }) => mode === 'none')) {
     const death = incidents.find(
       ({ n, node, event }) =>
         event.type === 'client-died' && node === unit.client && n > unit.n && n <= unit.endN,
     );
     if (death !== undefined) Object.assign(unit, { status: 'aborted', endN: death.n });
-    if (
-      unit.status !== 'open' &&
-      unit.attempts.some((each) => outcomeOf(world, each) === 'unknown')
-    )
-      unit.status = 'unknown';
+    const isUnknown = (attempt: TxnAttempt) => outcomeOf(world, attempt) === 'unknown';
+    if (unit.status !== 'open' && unit.attempts.some(isUnknown)) unit.status = 'unknown';
   }
   return units;
 }
@@ -96,13 +89,13 @@ export const openUnit = (units: readonly WorkUnit[], client: NodeId): WorkUnit |
 
 /** Returns the latest group of transactions that overlap, directly or transitively, excluding standalone and historical reads. */
 export function newestOverlap(units: readonly WorkUnit[]): WorkUnit[] {
-  let set: WorkUnit[] = [];
+  let group: WorkUnit[] = [];
   let endN = -1;
   for (const unit of units) {
     if (unit.name === '' || unit.attempts[0]?.mode.at !== undefined) continue;
-    if (unit.n > endN) set = [];
-    set.push(unit);
+    if (unit.n > endN) group = [];
+    group.push(unit);
     endN = Math.max(endN, unit.endN);
   }
-  return set;
+  return group;
 }

@@ -15,7 +15,7 @@ import { commitTsOf, newestOverlap, unitsOf, type WorkUnit } from './units.ts';
 export const JUDGED_MAX = 6;
 
 export type SerialVerdict = Readonly<
-  { /** The record with which the last of them ended. */ n: number } & (
+  { /** The number of the record that ended the last transaction. */ n: number } & (
     | { type: 'serial'; order: readonly string[]; aborted: readonly string[] }
     | { type: 'wrong'; anomaly: Anomaly }
     | { type: 'unjudged'; why: 'many' | 'unknown' | 'unseen' }
@@ -61,10 +61,7 @@ export function judgeUnits(world: World, units: readonly WorkUnit[]): SerialVerd
   };
 }
 
-/**
- * Checks that all relevant steps are known. An external program's client library hides some, and the log omits old
- * transactions.
- */
+/** Checks that all relevant steps are known. External client libraries hide some, and the log drops old transactions. */
 function isFullyKnown(world: World, units: readonly WorkUnit[]): boolean {
   const { attempts, erasedN = -1 } = txnHistoryOf(world);
   const judged = units.flatMap((unit) => unit.attempts);
@@ -100,35 +97,24 @@ export function valueAt(world: World, key: Bytes, ts: number): Bytes | null {
 }
 
 function serialOrder(
-  left: readonly WorkUnit[],
+  remaining: readonly WorkUnit[],
   accesses: readonly KeyAccess[],
   values: Values,
   end: Values,
 ): WorkUnit[] | null {
-  if (left.length === 0)
+  if (remaining.length === 0)
     return [...end].every(([key, value]) => values.get(key) === value) ? [] : null;
-  for (const first of left) {
-    const after = runAlone(
-      accesses.filter(({ unit }) => unit === first),
-      values,
-    );
-    const rest =
-      after &&
-      serialOrder(
-        left.filter((unit) => unit !== first),
-        accesses,
-        after,
-        end,
-      );
+  for (const first of remaining) {
+    const own = accesses.filter(({ unit }) => unit === first);
+    const others = remaining.filter((unit) => unit !== first);
+    const after = runAlone(own, values);
+    const rest = after && serialOrder(others, accesses, after, end);
     if (rest !== null) return [first, ...rest];
   }
   return null;
 }
 
-/**
- * Replays one transaction on `before` and returns the resulting values, or null if a read would differ or an insert would
- * fail.
- */
+/** Replays one transaction and returns the new values, or null if a read would differ or an insert would fail. */
 function runAlone(accesses: readonly KeyAccess[], before: Values): Values | null {
   const values = new Map(before);
   for (const { type, step, key, value } of accesses) {

@@ -17,8 +17,7 @@ export function transferInFocus({ transfers }: Bank): TrackedTxn | null {
     buffer.length === 0 && txn.met.some((met) => met.client === client && met.status !== null);
   const open = transfers.find(isOpen);
   if (open === undefined) return transfers.at(-1) ?? null;
-  // If the open transaction is a reader that has resolved a dead client's locks, keep describing the dead client's
-  // transaction.
+  // If the open transaction is a reader that resolved a dead client's locks, keep describing the dead client's transaction.
   return transfers.find((txn) => txn.phase === 'abandoned' && isSettledBy(txn, open)) ?? open;
 }
 

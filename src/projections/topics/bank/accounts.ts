@@ -22,7 +22,7 @@ export function transferOf(world: World, { buffer, startTs }: TrackedTxn): Trans
     const before = versions === null ? null : settledRead(world, versions, startTs).value;
     return isNumber(before) && isNumber(value) ? { key, by: Number(value) - Number(before) } : null;
   });
-  const [pays, gets] = changes.toSorted((a, b) => (a?.by ?? 0) - (b?.by ?? 0));
-  if (!pays || !gets || gets.by <= 0 || pays.by + gets.by !== 0) return null;
-  return { amount: gets.by, from: pays.key, to: gets.key };
+  const [debit, credit] = changes.toSorted((a, b) => (a?.by ?? 0) - (b?.by ?? 0));
+  if (!debit || !credit || credit.by <= 0 || debit.by + credit.by !== 0) return null;
+  return { amount: credit.by, from: debit.key, to: credit.key };
 }

@@ -7,7 +7,7 @@ import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Operation } from '../../state/clients.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { regionOfKey, versionsOfKey } from '../transactions/key-lookup.ts';
-import { isBalance, type KeyVersions, type TrackedTxn } from '../../state/mvcc.ts';
+import { isBalance, type KeyVersions, type TrackedTxn, isVersion } from '../../state/mvcc.ts';
 import { canDecide, storesOf } from '../cluster/selectors.ts';
 import {
   asksPrimary,
@@ -55,10 +55,7 @@ export interface Bank {
   readonly isMoney: boolean;
 }
 
-/**
- * Why a read's result cannot be predicted: PD issues no timestamps, a Region has no majority, or a disabled rule causes a
- * race.
- */
+/** Why a read is unpredictable: PD issues no timestamps, a Region has no majority, or a disabled rule causes a race. */
 export type BankOutage =
   | { readonly type: 'pd' | 'race' }
   | { readonly type: 'region'; readonly key: Bytes };
@@ -91,7 +88,7 @@ export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank 
 }
 
 function outageOf(world: World, keys: readonly Bytes[]): BankOutage | null {
-  const runs = (node: NodeId) => world.nodes[node]?.status === 'up';
+  const isUp = (node: NodeId) => world.nodes[node]?.status === 'up';
   if (pdLeader(world) === null) return { type: 'pd' };
   // Detect a race: a reader waits on each of an async commit's locks, and unless it checks the primary, it acts on
   // whichever lock expires first.
@@ -106,8 +103,8 @@ function outageOf(world: World, keys: readonly Bytes[]): BankOutage | null {
     region === null ||
     storesOf(world).some(
       (store) =>
-        runs(store) &&
-        canDecide(world, region, (voter) => runs(voter) && canTalk(world, store, voter)),
+        isUp(store) &&
+        canDecide(world, region, (voter) => isUp(voter) && canTalk(world, store, voter)),
     );
   const key = keys.find((each) => !isServed(regionOfKey(world, each)));
   return key === undefined ? null : { type: 'region', key };
@@ -148,9 +145,7 @@ function lastChange(
   transfers: readonly TrackedTxn[],
 ): Pick<BankAccount, 'state' | 'txn' | 'other'> {
   const endOf = ({ keys }: TrackedTxn) => keys.find(({ key }) => key === versions.key)?.end;
-  const newest = versions.writes.find(
-    ({ writeType }) => writeType === 'Put' || writeType === 'Delete',
-  );
+  const newest = versions.writes.find(isVersion);
   const committed = transfers.findLast(
     (txn) => endOf(txn) === 'committed' && txn.startTs === newest?.startTs,
   );
@@ -175,8 +170,8 @@ function transfersOf(world: World, keys: readonly Bytes[]): TrackedTxn[] {
   const newest = all.at(-1);
   if (newest === undefined) return [];
   return all.filter((txn) => {
-    const over = finishedAt(txn);
-    return txn === newest || over === null || over > newest.begunAt;
+    const endedAt = finishedAt(txn);
+    return txn === newest || endedAt === null || endedAt > newest.begunAt;
   });
 }
 

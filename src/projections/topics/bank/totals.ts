@@ -21,8 +21,8 @@ export interface Totals {
 export function totalsOf(bank: Bank): Totals | null {
   const { accounts, stored, read, isWrong, outage } = bank;
   if (stored === null || accounts.length < 2) return null;
-  const sum = (of: 'stored' | 'read'): string =>
-    `${accounts.map((account) => account[of]).join(' + ')} = ${bank[of]}`;
+  const sum = (field: 'stored' | 'read'): string =>
+    `${accounts.map((account) => account[field]).join(' + ')} = ${bank[field]}`;
   const unknown = outage?.type === 'race' ? t('uncertain') : t('no answer');
   return {
     stored: sum('stored'),

@@ -75,10 +75,7 @@ function blockingLocks(world: World, client: NodeId): BlockingLock[] {
   return pendingOf(world, client).locks.filter(({ by }) => open.some(({ op }) => op === by.op));
 }
 
-/**
- * Checks whether a client has a call or backoff pending that does more than poll a lock, such as the commit of a
- * secondary key.
- */
+/** Checks for a pending call or backoff that does more than poll a lock, such as the commit of a secondary key. */
 export function hasWorkPending(
   world: World,
   client: NodeId,

@@ -11,8 +11,9 @@ import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 import type { LostEntry, Operation, HiddenCause } from '../../state/clients.ts';
 import type { TrackedTxn } from '../../state/mvcc.ts';
 import { isRecovering, type AppliedEntry } from '../../state/recovery.ts';
-import { linkKey, type World } from '../../state/world.ts';
+import type { World } from '../../state/world.ts';
 import { canDecide, isAlive, leaderOf, votingReplicas } from '../cluster/selectors.ts';
+import { canTalk } from '../cluster/reach.ts';
 
 /** Returns the hidden cause of an outcome, if any. `world` is the state when the operation ends. */
 export function hiddenCauseOf(
@@ -20,8 +21,7 @@ export function hiddenCauseOf(
   operation: Operation,
   outcome: ClientOutcome,
 ): HiddenCause | null {
-  // Check for a lost lock even if the operation did not fail, because a commit can succeed or stay undetermined despite
-  // one.
+  // Check for a lost lock even if the operation did not fail, because a commit can lose a lock and still succeed.
   const lock = outcome.status === 'failed' ? null : lostLockOfCommit(world, operation);
   if (lock !== null) return lock;
   if (outcome.status === 'ok') return lostRead(world, operation.request);
@@ -62,8 +62,7 @@ export function blockingCauseOf(
     if (needsRecovery && !isFinished) return { type: 'recovery', hasFailed: isOver };
   }
   if (region === null || to === null || !mayBeDisk(error)) return null;
-  const isCut = [linkKey(client, to), linkKey(to, client)].some((key) => world.links[key]?.cut);
-  const stores = isCut ? [] : hungFor(world, region);
+  const stores = canTalk(world, client, to) ? hungDisks(world, region) : [];
   return stores.length === 0 ? null : { type: 'hung-disk', stores };
 }
 
@@ -87,19 +86,16 @@ const hangs = ({ nodes }: World, store: NodeId): boolean =>
   nodes[store].writes.length > 0;
 
 /** Returns the hung disks that block a Region or its merge target: the leader's, and those that a majority needs. */
-function hungFor(world: World, region: RegionId): NodeId[] {
-  const own = (id: RegionId): NodeId[] => {
-    const hasMajority = canDecide(
-      world,
-      id,
-      (store) => isAlive(world, store) && !hangs(world, store),
-    );
+function hungDisks(world: World, region: RegionId): NodeId[] {
+  const hungIn = (id: RegionId): NodeId[] => {
+    const isWorking = (store: NodeId) => isAlive(world, store) && !hangs(world, store);
+    const hasMajority = canDecide(world, id, isWorking);
     return votingReplicas(world, id)
       .filter(({ store, role }) => hangs(world, store) && (role === 'leader' || !hasMajority))
       .map(({ store }) => store);
   };
   const target = leaderOf(world, region)?.mergingInto;
-  return [...new Set([...own(region), ...(target === undefined ? [] : own(target))])];
+  return [...new Set([...hungIn(region), ...(target === undefined ? [] : hungIn(target))])];
 }
 
 function lostRead(world: World, request: ClientRequest): HiddenCause | null {

@@ -18,8 +18,7 @@ export function areQueuesSteady(world: World, locks: readonly BlockingLock[]): b
   if (world.flights.some((flight) => isDetecting(world, flight)) || hasCycle(locks)) return false;
   const oldest = Math.max(...ages);
   if (oldest <= WAIT_FOR_LOCK_TIMEOUT / 2) return true;
-  // Waiters with staggered timeouts are never all freshly queued, so settle for the moment just after one of them has
-  // requeued.
+  // Waiters with staggered timeouts are never all freshly queued, so settle for a moment just after one has requeued.
   const trip = slowestTrip(world, locks);
   const round = WAIT_FOR_LOCK_TIMEOUT + TRIPS_TO_QUEUE * trip;
   const newest = Math.min(...ages);
@@ -33,10 +32,7 @@ function slowestTrip(world: World, locks: readonly BlockingLock[]): Micros {
   return Math.max(defaultTiming(world).latency, ...links.map(({ latency }) => latency));
 }
 
-/**
- * Checks whether a message is part of deadlock detection. That includes a store's Region lookups, which only serve to
- * find the detector.
- */
+/** Checks whether a message is part of deadlock detection, including a store's Region lookups to find the detector. */
 function isDetecting({ clients }: World, { message, from, to, arrivesAt }: Flight): boolean {
   if (arrivesAt === null || from in clients || to in clients) return false;
   if (message.type === 'pd-request') return message.call.type === 'get-region';
@@ -44,10 +40,7 @@ function isDetecting({ clients }: World, { message, from, to, arrivesAt }: Fligh
   return message.type === 'deadlock-request' || message.type === 'deadlock-response';
 }
 
-/**
- * Checks for a wait cycle that is still unresolved. If the detector missed one of the waits, it finds the cycle on a
- * later retry.
- */
+/** Checks for an unresolved wait cycle. If the detector missed one of the waits, it finds the cycle on a later retry. */
 function hasCycle(locks: readonly BlockingLock[]): boolean {
   const behindWaiters = locks.filter(({ lockTs }) =>
     locks.some(

@@ -46,8 +46,8 @@ const pairsAt = (world: World, space: KeySpace, keys: readonly Bytes[]): UnseenP
 export function valueIn(world: World, space: KeySpace, key: Bytes): Bytes | null {
   if (space === 'raw') {
     const bound = boundOf('raw', key);
-    const home = Object.values(world.regions).find(({ region }) => regionHolds(region, bound));
-    return home === undefined ? null : dataAt(home, key);
+    const owner = Object.values(world.regions).find(({ region }) => regionHolds(region, bound));
+    return owner === undefined ? null : dataAt(owner, key);
   }
   const rows = Object.values(world.transactions.versions).flatMap(
     (store) => store.find((each) => each.key === key) ?? [],

@@ -1,5 +1,4 @@
-// Explains which version a read returned, and why it was not the newest. The headline, the “Why?” explanation and the
-// console share these sentences.
+// Explains which version a read returned and why it was not the newest, for the headline, “Why?” and the console.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Operation } from '../../state/clients.ts';
@@ -78,11 +77,7 @@ function newestWords(world: World, moment: string, { keys }: ReadDetails): strin
   );
   return t(
     '{moment}, and got each key’s newest version{hasMore, select, true {, such as} other {:}} {versions}.',
-    {
-      hasMore: keys.length > 2,
-      moment,
-      versions: listed(versions),
-    },
+    { hasMore: keys.length > 2, moment, versions: listed(versions) },
   );
 }
 

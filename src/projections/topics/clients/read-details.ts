@@ -14,10 +14,7 @@ import { stepAround } from './step-requests.ts';
 
 const KEYS_EXPLAINED = 3;
 
-/**
- * Infers the versions behind a read that has just ended. Returns null if it read no transactional key, or if the known
- * versions do not explain its result.
- */
+/** Infers the versions behind a finished read. Returns null if it read no transactional key or cannot be explained. */
 export function readDetailsOf(
   world: World,
   operation: Operation,
@@ -26,12 +23,12 @@ export function readDetailsOf(
   const answers = answersOf(world, operation.request, result);
   if (answers === null) return null;
   const txn = txnOf(world, operation.txnTs ?? -1);
-  const moment = momentOf(world, operation, txn);
+  const moment = timestampOf(world, operation, txn);
   const keys: KeyReadDetails[] = [];
   for (const [key, value] of answers) {
     const read: KeyReadDetails | null = txn?.buffer.some(([each]) => each === key)
       ? { key, value, source: 'own', version: null, newer: null, pending: null }
-      : keyReading(world, operation, moment.ts, [key, value]);
+      : keyDetails(world, operation, moment.ts, [key, value]);
     if (read === null) return null;
     // For a scan, skip keys that have been absent for a long time, because the request did not ask for them by name.
     if (result.type !== 'scan' || value !== null || relevanceOf(read) > 0) keys.push(read);
@@ -63,7 +60,7 @@ function answersOf(
   return [...result.pairs, ...missing.map(answer)];
 }
 
-function momentOf(
+function timestampOf(
   world: World,
   { op, request, readTs, tries = [] }: Operation,
   txn: TrackedTxn | null,
@@ -77,7 +74,7 @@ function momentOf(
   return { basis: isFresh ? 'fresh' : 'start', ts };
 }
 
-function keyReading(
+function keyDetails(
   world: World,
   { op, txnTs, startedAt }: Operation,
   ts: number | null,

@@ -71,11 +71,8 @@ export function requestWords(request: ClientRequest): string {
   return assertNever(request);
 }
 
-function beginWords({
-  name,
-  pessimistic,
-  readCommitted,
-}: Extract<ClientRequest, { type: 'begin' }>): string {
+function beginWords(request: Extract<ClientRequest, { type: 'begin' }>): string {
+  const { name, pessimistic, readCommitted } = request;
   if (readCommitted && name !== null)
     return t('begin read-committed transaction {txn}', { txn: name });
   if (name === null)
@@ -91,12 +88,12 @@ export const pairWords = (key: Bytes, value: Bytes): string => `${shown(key)} = 
 /** Lists the first items and counts the rest: `a, b, c and 7 more`. */
 export function firstFew<Item>(
   items: readonly Item[],
-  most: number,
+  limit: number,
   words: (item: Item) => string,
 ): string {
-  const first = series(items.slice(0, most).map((item) => words(item)));
-  return items.length > most
-    ? t('{first} and {count, number} more', { first, count: items.length - most })
+  const first = series(items.slice(0, limit).map((item) => words(item)));
+  return items.length > limit
+    ? t('{first} and {count, number} more', { first, count: items.length - limit })
     : first;
 }
 

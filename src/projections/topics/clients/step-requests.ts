@@ -1,5 +1,4 @@
-// Groups the requests that make up one transaction step, such as `begin`, `lock` and `put`, so that sentences can
-// describe them as one.
+// Groups the requests of one transaction step, such as `begin`, `lock` and `put`, so that they are described together.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -66,11 +65,11 @@ export function stepAround(world: World, op: number | null): IssuedStep | null {
 
 /** Returns the step that these commands make up, or null if they are not a step. Unlike `stepAround`, this needs no `World`. */
 export function stepInCommands(
-  asked: readonly Command[],
+  commands: readonly Command[],
   step: StepMark | undefined,
 ): (Pick<IssuedStep, 'does' | 'request'> & Pick<Operation, 'client'>) | null {
   // The main request is the last one, except in a scan, where the lock requests come after it.
-  const main = asked.at(step?.does === 'scan' ? 0 : -1);
+  const main = commands.at(step?.does === 'scan' ? 0 : -1);
   if (step === undefined || main?.type !== 'request') return null;
   return { does: step.does, request: main.request, client: main.client };
 }
@@ -80,9 +79,9 @@ export function operationOfCommand(world: World, issued: UserCommand): Operation
   if (issued.command.type !== 'continue-commit')
     return stepAround(world, issued.op)?.asked ?? operation(world, issued.op ?? -1);
   const { ended = [], open = [] } = world.clients[issued.command.client] ?? {};
-  const isMeant = ({ request, startedAt, txnTs }: Operation): boolean =>
+  const isStepwiseCommit = ({ request, startedAt, txnTs }: Operation): boolean =>
     'stepwise' in request && startedAt <= issued.at && txnTs !== undefined;
-  return [...ended, ...open].findLast(isMeant) ?? null;
+  return [...ended, ...open].findLast(isStepwiseCommit) ?? null;
 }
 
 /** The name of the operation's transaction, or of its client if it has none. */
@@ -95,8 +94,7 @@ export function txnStepWords({ does, request }: Pick<IssuedStep, 'does' | 'reque
   if (does === 'commit')
     return 'stepwise' in request ? t('commit step by step') : t('commit (context: a step)');
   if (does === 'rollback') return t('roll back (context: a step)');
-  // A write step may consist of only its lock request so far, because the write is issued once the lock is granted or
-  // queued.
+  // A write step may have only its lock request so far, because the write is issued once the lock is granted or queued.
   if (does === 'write' && request.type === 'lock') return t('write {keys}', { keys });
   if (does === 'delete' && request.type === 'lock') return t('delete {keys}', { keys });
   if (does === 'lock' && keys !== '') return t('lock {keys}', { keys });

@@ -37,10 +37,7 @@ interface CategoryInfo {
 }
 
 export const EVENT_CATEGORIES: readonly CategoryInfo[] = [
-  {
-    id: 'election',
-    sources: ofTypes('raft/became-candidate', 'raft/became-leader'),
-  },
+  { id: 'election', sources: ofTypes('raft/became-candidate', 'raft/became-leader') },
   {
     id: 'commit',
     sources: [matching('raft/committed', 'e.by == "quorum"', (event) => event.by === 'quorum')],
@@ -85,10 +82,7 @@ export const EVENT_CATEGORIES: readonly CategoryInfo[] = [
       ),
     ],
   },
-  {
-    id: 'answer',
-    sources: ofTypes('client/op-ended'),
-  },
+  { id: 'answer', sources: ofTypes('client/op-ended') },
   {
     id: 'region',
     sources: ofTypes(

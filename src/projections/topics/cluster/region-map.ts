@@ -1,5 +1,5 @@
-// Maps the key space to Regions in key order, with each Region's stores, and checks which stores can reach a majority. A
-// value is cached only if it depends solely on Region metadata.
+// Lists the Regions in key order with their stores, and checks which stores can reach a majority. A value is cached
+// only if it depends solely on Region metadata.
 
 import { compareBytes, type Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -29,8 +29,8 @@ const cache = new WeakMap<Region, MappedRegion>();
 
 /** Returns a Region together with the values derived from its metadata. */
 export function mapped(region: Region): MappedRegion {
-  const old = cache.get(region);
-  if (old !== undefined) return old;
+  const cached = cache.get(region);
+  if (cached !== undefined) return cached;
   const result = {
     id: region.id,
     region,
@@ -47,9 +47,10 @@ export function mapped(region: Region): MappedRegion {
 
 /** Formats a Region's bound as a user key, decoded and without its key space prefix. */
 export function keyText(bound: Bytes): string {
-  const plain = decodeBytes(bound) ?? bound;
-  const prefixed = plain.startsWith(RAW_PREFIX) || plain.startsWith(TXN_PREFIX);
-  return printable(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
+  const decoded = decodeBytes(bound);
+  if (decoded === null) return printable(bound);
+  const prefixed = decoded.startsWith(RAW_PREFIX) || decoded.startsWith(TXN_PREFIX);
+  return printable(prefixed ? decoded.slice(1) : decoded);
 }
 
 /** Names a range whose ends are already formatted. */
@@ -91,13 +92,13 @@ export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId
   return found !== undefined && regionHolds(found, key) ? found.id : null;
 }
 
+/** Whether the link from `from` to `to` is open. The opposite direction may be cut. */
 export const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut !== true;
 
 /** Whether the link works in both directions and `b` is processing messages, which a paused store does not. */
 export const reaches = (world: StableWorld, a: NodeId, b: NodeId): boolean =>
-  isAlive(world, a) &&
-  (a === b || (world.nodes[b]?.status === 'up' && passes(world, a, b) && passes(world, b, a)));
+  isAlive(world, a) && (a === b || (world.nodes[b]?.status === 'up' && canTalk(world, a, b)));
 
 /**
  * Groups the stores by connectivity, in numeric order. A partition yields several groups. A one-way cut does not split a
@@ -105,15 +106,15 @@ export const reaches = (world: StableWorld, a: NodeId, b: NodeId): boolean =>
  */
 export function groupsOf(world: StableWorld): NodeId[][] {
   const groups: NodeId[][] = [];
-  const left = new Set(storesOf(world));
-  for (const first of left) {
+  const ungrouped = new Set(storesOf(world));
+  for (const first of ungrouped) {
     const group = [first];
-    left.delete(first);
+    ungrouped.delete(first);
     for (const member of group)
-      for (const other of left)
+      for (const other of ungrouped)
         if (passes(world, member, other) || passes(world, other, member)) {
           group.push(other);
-          left.delete(other);
+          ungrouped.delete(other);
         }
     groups.push(storesOf(world).filter((store) => group.includes(store)));
   }

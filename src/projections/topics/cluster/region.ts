@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../../tikv/ids.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
-import { mapped, type MappedRegion } from './region-map.ts';
+import { mapped } from './region-map.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 
@@ -22,8 +22,7 @@ export function peerName(world: World, region: RegionId, peer: PeerId): string {
 }
 
 /** Describes the range, as in `d to h`, with `−∞` and `+∞` at the ends of the key space. */
-export const regionRangeWords = (region: Region): string => endsWords(mapped(region));
-
-function endsWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+export function regionRangeWords(region: Region): string {
+  const { from, to } = mapped(region);
   return t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
 }

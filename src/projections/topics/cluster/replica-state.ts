@@ -57,9 +57,6 @@ export function readMethodOf(path: ServedPath, state: ReplicaState): ReadMethod 
   return state === 'learner' ? state : 'follower';
 }
 
-/**
- * Checks whether an EpochNotMatch error means that the store, and not the client, missed a split or merge. `version` is
- * the one that the client sent.
- */
+/** Checks whether EpochNotMatch means that the store missed a split or merge. `version` is the client's epoch version. */
 export const hasOlderEpoch = (error: RegionError, version: number): boolean =>
   error.type === 'EpochNotMatch' && (error.currentRegions[0]?.epoch.version ?? version) < version;

@@ -98,8 +98,8 @@ export function canDecide(
   has: (store: NodeId) => boolean,
 ): boolean {
   const peers = world.regions[region]?.region.peers ?? [];
-  const those = peers.filter(({ storeId }) => has(storeNode(storeId))).map(({ id }) => id);
-  return isQuorum(membersIn(world, region), (peer) => those.includes(peer));
+  const matching = peers.filter(({ storeId }) => has(storeNode(storeId))).map(({ id }) => id);
+  return isQuorum(membersIn(world, region), (peer) => matching.includes(peer));
 }
 
 /** The replicas of a Region that vote. */
@@ -122,10 +122,10 @@ export function openOperations(world: World): Operation[] {
 /** Returns the default name for the next transaction: `C` after `B`, and `A2` after `Z`. */
 export function nextTransaction(world: World, skipped = 0): string {
   const begun = world.transactions.list.map(({ name }) => name);
-  const asked = openOperations(world).map(({ request }) => {
-    return 'name' in request ? (request.name ?? '') : '';
-  });
-  const next = Math.max(-1, ...[...begun, ...asked].map(letterNumber)) + 1 + skipped;
+  const requested = openOperations(world).map(({ request }) =>
+    'name' in request ? (request.name ?? '') : '',
+  );
+  const next = Math.max(-1, ...[...begun, ...requested].map(letterNumber)) + 1 + skipped;
   const round = Math.floor(next / 26) + 1;
   return `${String.fromCharCode(65 + (next % 26))}${round === 1 ? '' : round}`;
 }
@@ -149,8 +149,8 @@ export function operation(world: World, op: number): Operation | null {
 /** Finds the client operation that made this call. Returns null if it is unknown or too old to be kept. */
 export function operationOfCall(world: World, node: NodeId, call: number): Operation | null {
   const client = world.clients[node];
-  const made = ({ calls }: Operation) => calls.includes(call);
-  return client?.open.find(made) ?? client?.ended.findLast(made) ?? null;
+  const hasCall = ({ calls }: Operation) => calls.includes(call);
+  return client?.open.find(hasCall) ?? client?.ended.findLast(hasCall) ?? null;
 }
 
 /**

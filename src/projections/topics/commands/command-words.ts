@@ -41,10 +41,7 @@ const COMMANDS: WordsTable<Command['type']> = {
   ...settingCommands,
 };
 
-/**
- * Looks up a command's wording. The cast is needed because the compiler cannot tell that the entry matches the command's
- * type.
- */
+/** Looks up a command's wording. Without the cast, the compiler cannot tell that the entry matches the command's type. */
 const commandWords = ({ type }: Command): CommandWords<Command> =>
   COMMANDS[type] as unknown as CommandWords<Command>;
 
@@ -88,11 +85,11 @@ function lineOf(issued: IssuedCommand, context: LineFacts): EventLine | null {
   const { command } = issued;
   const line = commandWords(command).line?.(command, context);
   if (line === undefined) return null;
-  const usual = { glyph: glyphOf(issued), family: 'faults', nodes: nodesOf(command) } as const;
-  return { ...usual, ...(Array.isArray(line) ? { parts: line } : line) };
+  const defaults = { glyph: glyphOf(issued), family: 'faults', nodes: nodesOf(command) } as const;
+  return { ...defaults, ...(Array.isArray(line) ? { parts: line } : line) };
 }
 
-const tellingOf = (issued: IssuedCommand, perspective: Perspective): LineFacts => ({
+const factsOf = (issued: IssuedCommand, perspective: Perspective): LineFacts => ({
   ...issued,
   ...namesOf(issued.command, issued),
   actor: issuerOf(issued, perspective),
@@ -101,7 +98,7 @@ const tellingOf = (issued: IssuedCommand, perspective: Perspective): LineFacts =
 
 /** Returns a command's line in the event list, or null if another event reports it. */
 export function commandLine(issued: IssuedCommand, perspective = AS_USER): EventLine | null {
-  const line = lineOf(issued, tellingOf(issued, perspective));
+  const line = lineOf(issued, factsOf(issued, perspective));
   return line && { ...line, act: { type: 'command', given: issued } };
 }
 
@@ -113,7 +110,7 @@ export function commandText(issued: IssuedCommand, perspective = AS_USER): strin
 
 /** Like `commandText`, but as a clause with any subject, for use in another sentence: `we killed S1`. */
 export function commandClause(issued: IssuedCommand, actor: string): string {
-  const context = { ...tellingOf(issued, AS_USER), actor };
+  const context = { ...factsOf(issued, AS_USER), actor };
   return textOfParts(lineOf(issued, context)?.parts ?? []);
 }
 
@@ -121,7 +118,7 @@ export function commandClause(issued: IssuedCommand, actor: string): string {
 export function ownClause(issued: IssuedCommand, perspective: Perspective): string | null {
   const { clause } = commandWords(issued.command);
   if (clause === 'bold') return boldText(commandLine(issued, perspective)?.parts ?? []);
-  return clause?.(issued.command, tellingOf(issued, perspective)) ?? null;
+  return clause?.(issued.command, factsOf(issued, perspective)) ?? null;
 }
 
 export function commandIcon(command: Command): CommandIcon | null {

@@ -1,5 +1,4 @@
-// Defines the inverse of each command, for Undo. The table is used while folding records, so it holds only data and no
-// text.
+// Defines the inverse of each command, for Undo. The table is used while applying records, so it holds no text.
 
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -11,19 +10,16 @@ import { must } from '../../../base/assert.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { linksAmong } from '../../../sim/commands/fault.ts';
 import { hasCuts } from '../cluster/reach.ts';
+import { byType, type ByType } from '../../../base/by-type.ts';
 
 /** The commands that undo a command, in order, or the reason why it is irreversible. Null if Undo ignores it. */
 type Undo = readonly Command[] | Irreversible | null;
-
-type Inverse<C> = (command: C, world: World) => Undo;
 
 const noUndo = (): null => null;
 const onItsWay = (): Undo => ({ type: 'on-its-way' });
 const movedOn = (): Undo => ({ type: 'moved-on' });
 
-const INVERSES: {
-  readonly [Type in Command['type']]: Inverse<Extract<Command, { readonly type: Type }>>;
-} = {
+const INVERSES: ByType<Command, Undo, [world: World]> = {
   kill: ({ node }) => [{ type: 'restart', node }],
   'kill-at': ({ node }, { clients }) => [
     { type: 'kill-at', node, step: clients[node]?.trap ?? null },
@@ -34,12 +30,12 @@ const INVERSES: {
   destroy: ({ node }) => ({ type: 'disk-gone', node }),
   join: noUndo,
   label: ({ type, node }, { geography }) => [{ type, node, labels: geography.labels[node] ?? [] }],
-  disk: (command, { nodes: known }) => {
-    const node = known[command.node];
+  disk: (command, { nodes }) => {
+    const node = nodes[command.node];
     return node === undefined ? [] : [{ ...command, fault: node.diskFault }];
   },
-  skew: (command, { nodes: known }) => {
-    const node = known[command.node];
+  skew: (command, { nodes }) => {
+    const node = nodes[command.node];
     if (node === undefined) return [];
     const { offset, ppm } = node.clock;
     return [{ ...command, offset, ppm }];
@@ -93,12 +89,8 @@ const INVERSES: {
   upgrade: noUndo,
 };
 
-/**
- * Returns the inverse of a command, given the state before it. The cast is needed because the compiler cannot tell that
- * the entry matches the command's type.
- */
-export const inverseOf: Inverse<Command> = (command, world) =>
-  (INVERSES[command.type] as Inverse<Command>)(command, world);
+/** Returns the inverse of a command, given the state before it. */
+export const inverseOf = (command: Command, world: World): Undo => byType(INVERSES, command, world);
 
 function earlierTraffic({ clients }: World, client: NodeId): Undo {
   const load = clients[client]?.load?.load;

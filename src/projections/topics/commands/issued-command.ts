@@ -1,5 +1,4 @@
-// Captures the few facts about the cluster that are needed to describe a command, so that its event list line can be
-// written later.
+// Captures the few facts about the cluster that are needed to describe a command later, in the event list.
 
 import { equalPlain } from '../../../base/plain.ts';
 import type { Command } from '../../../sim/command.ts';

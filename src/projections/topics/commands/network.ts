@@ -73,23 +73,23 @@ export const networkCommands: WordsTable<NetworkCommand['type']> = {
     whatIf: null,
   },
   latency: {
-    line: ({ a, b, latency, jitter }, facts) => {
+    line: ({ a, b, latency: micros, jitter }, facts) => {
+      const { actor } = facts;
+      const nodes = namesIn(facts, [a, b]);
+      const latency = duration(micros);
       if (facts.restoresLinks)
         return rich(
           '<strong>{actor} restored the latency between {nodes}</strong> to its normal {latency}',
-          { actor: facts.actor, nodes: namesIn(facts, [a, b]), latency: duration(latency) },
+          { actor, nodes, latency },
         );
-      const clause = t('{actor} set the latency between {nodes} to {latency}', {
-        actor: facts.actor,
-        nodes: namesIn(facts, [a, b]),
-        latency: duration(latency),
+      const action = t('{actor} set the latency between {nodes} to {latency}', {
+        actor,
+        nodes,
+        latency,
       });
       return jitter === 0
-        ? rich('<strong>{action}</strong>', { action: clause })
-        : rich('<strong>{action}</strong>, ± {jitter}', {
-            action: clause,
-            jitter: duration(jitter),
-          });
+        ? rich('<strong>{action}</strong>', { action })
+        : rich('<strong>{action}</strong>, ± {jitter}', { action, jitter: duration(jitter) });
     },
     mark: ({ a, b }, world) =>
       world.restoresLinks
@@ -300,16 +300,16 @@ const bothWays = (world: WithPds, a: NodeId, b: NodeId): string =>
   `${nameIn(world, a)}–${nameIn(world, b)}`;
 
 /** Adds the sender and the receiver, if the command names them, to a clause such as `You released every message`. */
-function withEnds(clause: string, ends: LinkPattern, world: WithPds): TextPart[] {
+function withEnds(action: string, ends: LinkPattern, world: WithPds): TextPart[] {
   const from = ends.from && nameIn(world, ends.from);
   const to = ends.to && nameIn(world, ends.to);
   if (from === null)
     return to === null
-      ? rich('<strong>{action}</strong>', { action: clause })
-      : rich('<strong>{action}</strong> to {to}', { action: clause, to });
+      ? rich('<strong>{action}</strong>', { action })
+      : rich('<strong>{action}</strong> to {to}', { action, to });
   return to === null
-    ? rich('<strong>{action}</strong> from {from}', { action: clause, from })
-    : rich('<strong>{action}</strong> from {from} to {to}', { action: clause, from, to });
+    ? rich('<strong>{action}</strong> from {from}', { action, from })
+    : rich('<strong>{action}</strong> from {from} to {to}', { action, from, to });
 }
 
 function messageLine(

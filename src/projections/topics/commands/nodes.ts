@@ -1,5 +1,4 @@
-// Defines the event list text and short labels for the commands that act on nodes, disks and clocks, including power cuts
-// and crashed worker threads.
+// Defines the event list text and short labels for commands on nodes, disks and clocks, including power cuts and crashes.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { NodesCommand } from '../../../sim/commands/nodes.ts';
@@ -180,21 +179,21 @@ export const nodeCommands: WordsTable<NodesCommand['type']> = {
 };
 
 /** Adds what the node was doing to a clause such as `You killed S1`. */
-function withRole(clause: string, standing: LineFacts['standing']): TextPart[] {
-  switch (standing?.type) {
+function withRole(action: string, role: LineFacts['standing']): TextPart[] {
+  switch (role?.type) {
     case undefined:
-      return rich('<strong>{action}</strong>', { action: clause });
+      return rich('<strong>{action}</strong>', { action });
     case 'leader':
       return rich('<strong>{action}</strong>, the leader of term {term}', {
-        action: clause,
-        term: standing.term,
+        action,
+        term: role.term,
       });
     case 'pd-leader':
-      return rich('<strong>{action}</strong>, PD’s leader', { action: clause });
+      return rich('<strong>{action}</strong>, PD’s leader', { action });
     case 'paused':
-      return rich('<strong>{action}</strong>, which was paused', { action: clause });
+      return rich('<strong>{action}</strong>, which was paused', { action });
     case 'candidate':
-      return rich('<strong>{action}</strong>, which was asking for votes', { action: clause });
+      return rich('<strong>{action}</strong>, which was asking for votes', { action });
   }
 }
 
@@ -212,15 +211,15 @@ function skewParts(command: CommandOf<'skew'>, { actor, node }: LineFacts): Text
   );
 }
 
-function diskLine({ fault: diskFault }: CommandOf<'disk'>, { actor, node }: LineFacts): TextPart[] {
-  switch (diskFault.type) {
+function diskLine({ fault }: CommandOf<'disk'>, { actor, node }: LineFacts): TextPart[] {
+  switch (fault.type) {
     case 'none':
       return rich('<strong>{actor} repaired the disk of {node}</strong>', { actor, node });
     case 'slow':
       return rich('<strong>{actor} slowed down the disk of {node}</strong> by {delay}', {
         actor,
         node,
-        delay: duration(diskFault.by),
+        delay: duration(fault.by),
       });
     case 'stuck':
       return rich('<strong>{actor} blocked the disk of {node}</strong>: writes never finish', {

@@ -1,5 +1,4 @@
-// Defines the event list text and short labels for requests to PD. PD reports its response or rejection in a separate
-// event.
+// Defines the event list text and short labels for requests to PD. PD's response is a separate event.
 
 import { printable } from '../../../base/printable.ts';
 import { rich, t } from '../../../language/translate.ts';

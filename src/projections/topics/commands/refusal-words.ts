@@ -13,11 +13,9 @@ import { advice } from '../wording/advice.ts';
 /** A sentence that says what is wrong, and optional advice for a user who typed the command. */
 type Words = readonly [problem: string, advice?: string | null];
 
-type Table = {
-  readonly [Kind in CommandRefusal['kind']]: (
-    refusal: CommandRefusal & { readonly kind: Kind },
-  ) => Words;
-};
+type RefusalOf<Kind> = CommandRefusal & { readonly kind: Kind };
+
+type Table = { readonly [Kind in CommandRefusal['kind']]: (refusal: RefusalOf<Kind>) => Words };
 
 /** What a node was asked to do, as an infinitive phrase that completes “so it cannot …”. */
 const TASKS: Readonly<Record<NodeTask, () => string>> = {
@@ -235,14 +233,10 @@ const WORDS: Table = {
   'bad-setting': ({ problem }) => [problem],
 };
 
-// Untranslated: This is a console line.
+// Untranslated: this is a console command.
 const WAIT_FOR_PD = 'wait until {pdLeader()}';
 
-function noPowerWords({
-  node,
-  isDestroyed,
-  fault,
-}: CommandRefusal & { readonly kind: 'no-power' }): Words {
+function noPowerWords({ node, isDestroyed, fault }: RefusalOf<'no-power'>): Words {
   const name = nameOf(node);
   const problem =
     fault === 'kill'
@@ -257,10 +251,7 @@ function noPowerWords({
   return isDestroyed ? [problem] : [problem, startIt(node)];
 }
 
-/**
- * Looks up a refusal's wording. The cast is needed because the compiler cannot tell that the entry matches the refusal's
- * kind.
- */
+/** Looks up a refusal's wording. Without the cast, the compiler cannot tell that the entry matches the refusal's kind. */
 const wordsFor = (refusal: CommandRefusal): Words =>
   (WORDS[refusal.kind] as (refusal: CommandRefusal) => Words)(refusal);
 

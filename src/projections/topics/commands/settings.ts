@@ -1,5 +1,4 @@
-// Defines the event list text and short labels for the commands that change settings or the seed, or deliberately break
-// protocol rules.
+// Defines the event list text and short labels for the commands that change settings, protocol rules or the seed.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { SettingsCommand } from '../../../sim/commands/settings.ts';

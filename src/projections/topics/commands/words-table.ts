@@ -1,5 +1,4 @@
-// Defines the tables that describe commands in words, one per command family. The compiler requires an entry for every
-// command.
+// Defines the tables that describe commands in words, one per command family. Every command must have an entry.
 
 import { t, type TextPart } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -16,11 +15,9 @@ export interface CommandMark {
   readonly kind: 'fault' | 'mend' | 'asked';
 }
 
-/** The display names of the node and link that a command acts on. Each is empty if the command has none. */
+/** The display names of a command's node (`S1`) and link (`S1 to S2`). Each is empty if the command has none. */
 export interface CommandNames {
-  /** The node's name, such as `S1`. */
   readonly node: string;
-  /** The link's name, such as `S1 to S2`. */
   readonly link: string;
 }
 

@@ -6,9 +6,8 @@ import type { Query, RecordOf } from './search.ts';
 import { isSameInput } from './queue-turns.ts';
 
 /**
- * The journal records that a node wrote while handling one input, such as a message or a timer. They all have the same
- * time and cause. If the node set a timer or started a disk write, the later records that result from it name the first
- * record of this list as their cause.
+ * The records that a node wrote while handling one input. They all have the same time and cause. If the node set a
+ * timer or started a disk write, the resulting records name the first record in this list as their cause.
  */
 export type InputRecords = readonly [JournalRecord, ...JournalRecord[]];
 

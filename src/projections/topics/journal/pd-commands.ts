@@ -1,4 +1,4 @@
-// Translations of the messages with which PD refuses commands, used by journal-sentences.ts.
+// Translates the messages with which PD refuses commands. Used by journal-sentences.ts.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../state/format.ts';

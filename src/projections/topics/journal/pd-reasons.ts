@@ -1,5 +1,4 @@
-// Translations of PD's reasons for ending an operator or a recovery, or for refusing a node's call, used by
-// journal-sentences.ts.
+// Translates PD's reasons for ending an operator or a recovery, or for refusing a call. Used by journal-sentences.ts.
 
 import { t } from '../../../language/translate.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';

@@ -8,7 +8,7 @@ import type { RecordOf } from './search.ts';
 /** The journal record of a request leaving a store's queue, either served or dropped. */
 export type QueueTurn = RecordOf<'cpu/served' | 'cpu/dropped'>;
 
-type Numbered = (n: number) => JournalRecord | null | undefined;
+type RecordLookup = (n: number) => JournalRecord | null | undefined;
 
 /** Checks whether a node wrote both records while handling the same message, timer or command. */
 export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
@@ -20,7 +20,7 @@ export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
  * Scans backward for the queued request that a record belongs to. In each step, a store serves one request and may then
  * drop others. The messages that it sends are recorded after all of its events.
  */
-function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
+function turnOf(record: JournalRecord, recordAt: RecordLookup): QueueTurn | null {
   const subject = record.event;
   const isDropOf = ({ client, request }: QueueTurn['event']): boolean =>
     subject.type === 'network/sent'
@@ -30,9 +30,9 @@ function turnOf(record: JournalRecord, numbered: Numbered): QueueTurn | null {
         subject.client === client &&
         subject.request === request;
   for (
-    let other: ReturnType<Numbered> = record;
+    let other: ReturnType<RecordLookup> = record;
     other?.at === record.at;
-    other = numbered(other.n - 1)
+    other = recordAt(other.n - 1)
   ) {
     const { id, event } = other;
     if (id.node === WORLD) continue;
@@ -49,13 +49,13 @@ const requests = new WeakMap<QueueTurn, RecordId | null>();
  * Returns a record's `cause`. For work on a queued request, returns the request's message instead, or null if that
  * message's arrival is no longer in the journal.
  */
-export function ownCause(record: JournalRecord, numbered: Numbered): RecordId | null {
+export function ownCause(record: JournalRecord, recordAt: RecordLookup): RecordId | null {
   const { id, cause } = record;
-  const turn = id.node !== WORLD && cause?.node === id.node ? turnOf(record, numbered) : null;
+  const turn = id.node !== WORLD && cause?.node === id.node ? turnOf(record, recordAt) : null;
   if (turn === null) return cause;
   const { client, request } = turn.event;
   for (let n = turn.n - 1; !requests.has(turn); n--) {
-    const other = numbered(n);
+    const other = recordAt(n);
     if (!other) return null;
     const { event } = other;
     if (event.type === 'cpu/queued' && event.client === client && event.request === request)

@@ -10,7 +10,7 @@ export type SentenceValues = readonly [string, string, string, string, string];
  * is itself an engine message.
  */
 export type SentenceEntry = readonly [
-  pinned: string,
+  template: string,
   words: (values: SentenceValues, inner: (sentence: string) => string) => string,
 ];
 

@@ -1,4 +1,4 @@
-// Translations of the reasons that stores and clients write into the journal, used by journal-sentences.ts.
+// Translates the reasons that stores and clients write into the journal. Used by journal-sentences.ts.
 
 import { t } from '../../../language/translate.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';

@@ -11,6 +11,7 @@ import { linkKey, type World } from '../../state/world.ts';
 import { behaveAlike } from './link.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { bringsBack } from '../../../sim/commands/fault.ts';
+import { hasCuts } from '../cluster/reach.ts';
 
 /** One direction of a link, or both if they are in the same state. */
 export type LinkPair = readonly [link: LinkState, back?: LinkState];
@@ -37,10 +38,10 @@ export interface ActiveFault {
 }
 
 function active(fault: Fault, ...repair: Command[]): ActiveFault {
-  return { key: [fault.type, ...placeOf(fault)].join(' '), fault, mend: repair };
+  return { key: [fault.type, ...keyParts(fault)].join(' '), fault, mend: repair };
 }
 
-function placeOf(fault: Fault): (string | null)[] {
+function keyParts(fault: Fault): (string | null)[] {
   if ('node' in fault) return [fault.node];
   if ('hold' in fault) return [fault.hold.kind, fault.hold.from, fault.hold.to];
   return 'pair' in fault ? linksOf(fault.pair).map(({ from, to }) => linkKey(from, to)) : [];
@@ -67,17 +68,16 @@ export function activeFaults(world: World): ActiveFault[] {
 export function repairAll(world: World): Command[] {
   const faults = activeFaults(world);
   const commands: Command[] = [];
-  if (Object.values(world.links).some((link) => link.cut))
-    commands.push({ type: 'heal', node: null });
+  if (hasCuts(world)) commands.push({ type: 'heal', node: null });
   for (const link of Object.values(world.links))
     if (link.changed) commands.push(resetLink(world, link));
   if (isHolding(world)) commands.push({ type: 'release', message: null });
-  const ofNodes = faults
-    .flatMap(({ mend: repair }) => repair)
+  const nodeRepairs = faults
+    .flatMap(({ mend }) => mend)
     .filter((each) => faultOf(each)?.links.length === 0);
-  const starts = ofNodes.filter((command) => bringsBack(faultOf(command)));
+  const starts = nodeRepairs.filter((command) => bringsBack(faultOf(command)));
   // Repair disks and clocks before restarting their nodes.
-  return [...commands, ...ofNodes.filter((command) => !starts.includes(command)), ...starts];
+  return [...commands, ...nodeRepairs.filter((command) => !starts.includes(command)), ...starts];
 }
 
 function nodeFaults({ id: node, status, incarnation, diskFault, clock }: NodeState): ActiveFault[] {
@@ -167,9 +167,7 @@ function heldMessages(world: World): ActiveFault[] {
   if (count > 0 && world.holds.length === 0) return [active({ type: 'held', count }, releaseAll)];
   return world.holds.map((hold) => {
     const holdsAll = hold.kind === null && hold.from === null && hold.to === null;
-    return active(
-      { type: 'hold', hold },
-      holdsAll ? releaseAll : { type: 'release-kind', ...hold },
-    );
+    const release: Command = holdsAll ? releaseAll : { type: 'release-kind', ...hold };
+    return active({ type: 'hold', hold }, release);
   });
 }

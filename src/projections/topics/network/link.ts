@@ -1,5 +1,4 @@
-// Computes the cells (squares) of the network links table. Each shows the state and message rate from one store to
-// another.
+// Computes the cells (squares) of the links table. Each shows the state and message rate from one store to another.
 
 import type { Command } from '../../../sim/command.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
@@ -31,11 +30,11 @@ export const linkSquares = (world: World, stores: readonly NodeId[], now: Micros
   stores.map((from) => stores.map((to) => linkSquare(world, from, to, now)));
 
 function linkSquare(world: World, from: NodeId, to: NodeId, now: Micros): LinkSquare {
-  const usual = newLink(world, from, to);
-  const link = world.links[linkKey(from, to)] ?? usual;
+  const defaults = newLink(world, from, to);
+  const link = world.links[linkKey(from, to)] ?? defaults;
   const gone = [from, to].find((node) => !isAlive(world, node));
   const state = from === to ? 'self' : link.cut ? 'cut' : gone === undefined ? 'open' : 'down';
-  const slow = link.latency > usual.latency || link.jitter > usual.jitter;
+  const slow = link.latency > defaults.latency || link.jitter > defaults.jitter;
   const lossy = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
   const rate = rateOf(link, now);
   const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
@@ -55,8 +54,8 @@ export function isLinkRepair(world: World, command: Command): boolean {
   if (fault?.timing === undefined) return false;
   const { latency, jitter } = fault.timing;
   return linksAmong(fault, Object.keys(world.nodes)).every(({ from, to }) => {
-    const usual = newLink(world, from, to);
-    return latency === usual.latency && jitter <= usual.jitter;
+    const defaults = newLink(world, from, to);
+    return latency === defaults.latency && jitter <= defaults.jitter;
   });
 }
 

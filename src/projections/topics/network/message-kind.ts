@@ -1,5 +1,4 @@
-// Classifies a message for drawing and counting: its kind, whether it accepts or rejects, and how many entries it
-// carries.
+// Classifies a message for drawing and counting: its kind, whether it accepts or rejects, and its number of entries.
 
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';

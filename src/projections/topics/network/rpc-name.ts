@@ -5,6 +5,7 @@ import { assertNever } from '../../../base/assert.ts';
 import type { NodeMessage } from '../../../tikv/node/message.ts';
 import type { PdCall } from '../../../tikv/pd/message.ts';
 import type { TxnRequest } from '../../../tikv/txn/request.ts';
+import { capital } from '../../state/format.ts';
 
 const PD_CALLS: Readonly<Partial<Record<string, string>>> = {
   'get-region-by-id': 'GetRegionByID',
@@ -52,7 +53,7 @@ export function rpcName(message: NodeMessage): string {
     case 'health-check-response':
     case 'check-leader':
     case 'check-leader-response':
-      return capitals(message.type);
+      return pascalCase(message.type);
     case 'pd-request':
       return pdName(message.call.type);
     // PD sends its orders on the response stream of Region heartbeats.
@@ -66,13 +67,9 @@ export function rpcName(message: NodeMessage): string {
   return assertNever(message);
 }
 
-const capitals = (name: string): string =>
-  name
-    .split('-')
-    .map((word) => word.slice(0, 1).toUpperCase() + word.slice(1))
-    .join('');
+const pascalCase = (name: string): string => name.split('-').map(capital).join('');
 
 const rawName = (type: string): string =>
-  type === 'raw-cas' ? 'RawCompareAndSwap' : capitals(type);
-const txnName = (type: string): string => TXN_CALLS[type] ?? `Kv${capitals(type)}`;
-const pdName = (type: string): string => PD_CALLS[type] ?? capitals(type);
+  type === 'raw-cas' ? 'RawCompareAndSwap' : pascalCase(type);
+const txnName = (type: string): string => TXN_CALLS[type] ?? `Kv${pascalCase(type)}`;
+const pdName = (type: string): string => PD_CALLS[type] ?? pascalCase(type);

@@ -27,10 +27,7 @@ export function squareName(square: LinkSquare): string {
   ]);
 }
 
-/**
- * Describes a link, as in `S1 to S2: 30 ms ± 10 ms, 14 messages a second`. Callers omit the rate if the cell already
- * shows it.
- */
+/** Describes a link, as in `S1 to S2: 30 ms ± 10 ms, 14 messages a second`. */
 export function squareWords(square: LinkSquare, withRate = true): string {
   const quality = square.state === 'cut' ? t('cut') : linkWords(square.properties);
   return t('{link}: {state}', {

@@ -9,14 +9,14 @@ import type { StableWorld } from '../../state/world.ts';
 import { mapped, rangeName } from '../cluster/region-map.ts';
 
 /** A move must be measured for at least this many seconds, because a one-second count is mostly noise. */
-const LEAST_SECONDS = 2;
+const MIN_SECONDS = 2;
 /** A move is significant if it carries this share of all requests, or half of an average Region's share if that is less. */
 const BUSY_SHARE = 0.08;
 /** The maximum number of moves to describe individually. Beyond that, only the count is given. */
-const MOST_NAMED = 2;
+const MAX_NAMED = 2;
 
 const isMeasured = ({ seconds, allRequests }: MoveMark): boolean =>
-  seconds >= LEAST_SECONDS && allRequests > 0;
+  seconds >= MIN_SECONDS && allRequests > 0;
 
 export const movedLoad = (move: MoveMark): boolean =>
   isMeasured(move) && move.requests >= move.allRequests * Math.min(BUSY_SHARE, 0.5 / move.regions);
@@ -53,8 +53,7 @@ function withMove(inEffect: readonly MoveMark[], move: MoveMark): readonly MoveM
   );
   if (before === undefined) return [...inEffect, move];
   const others = inEffect.filter((each) => each !== before);
-  // If the Region has split or merged since the earlier move, credit only the new move, because the earlier one was not
-  // enough.
+  // If the Region has split or merged since the earlier move, that move was not enough, so credit only the new one.
   if (before.region.epoch.version !== region.epoch.version) return [...others, move];
   if (before.from === move.to) return others;
   return before.by === move.by
@@ -75,7 +74,7 @@ export function creditSentences({ carried, idle, splits }: MoveCredits): string[
     ),
     ...movers.flatMap((by) => {
       const moves = carried.filter((move) => move.by === by);
-      return moves.length > MOST_NAMED ? countedWords(by, moves) : moves.map(carriedWords);
+      return moves.length > MAX_NAMED ? countedWords(by, moves) : moves.map(carriedWords);
     }),
     ...idle.map((move) =>
       t('Your move of “{range}” changed little, because that Region was nearly idle.', {

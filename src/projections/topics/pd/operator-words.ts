@@ -143,22 +143,12 @@ const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
   leaders: ({ from, fromCount, to, toCount }) =>
     t(
       '{from} has {fromCount, plural, one {# leader} other {# leaders}} and {to} has {toCount, number}',
-      {
-        from: store(from),
-        fromCount,
-        to: store(to),
-        toCount,
-      },
+      { from: store(from), fromCount, to: store(to), toCount },
     ),
   size: ({ from, fromSize, to, toSize }) =>
     t(
       'the Regions on {from} count as {fromSize, plural, one {# byte} other {# bytes}} and those on {to} as {toSize, number}',
-      {
-        from: store(from),
-        fromSize,
-        to: store(to),
-        toSize,
-      },
+      { from: store(from), fromSize, to: store(to), toSize },
     ),
   flow: ({ flow, dimension, rate, from, fromRate, to, toRate }) =>
     dimension === 'queries'

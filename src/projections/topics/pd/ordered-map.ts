@@ -53,8 +53,8 @@ const cache = perLanguage(
 );
 
 export function orderedMap(world: World): OrderedMap {
-  const known = cache().get(world);
-  if (known?.changes === world.changes) return known.map;
+  const cached = cache().get(world);
+  if (cached?.changes === world.changes) return cached.map;
   const map = readMap(world);
   cache().set(world, { changes: world.changes, map });
   return map;
@@ -64,8 +64,8 @@ function readMap(world: World): OrderedMap {
   const regions = mapRegions(world);
   const entries = new Map(regions.map(({ id }) => [id, rawEntries(world, id)]));
   for (const entry of txnEntries(world)) {
-    const home = regionAt(regions, boundOf('txn', entry.key));
-    if (home !== null) entries.get(home)?.push(entry);
+    const owner = regionAt(regions, boundOf('txn', entry.key));
+    if (owner !== null) entries.get(owner)?.push(entry);
   }
   const used = new Set([
     ...regions.map(({ region }) => keyOfBound(region.startKey)?.space),

@@ -32,8 +32,8 @@ export const stepDownReason = (why: StepDownReason): string => STEP_DOWN_REASONS
 export function canElect(world: StableWorld): boolean {
   const members = pdMembers(world);
   const running = members.filter((member) => world.nodes[member]?.status === 'up');
-  const around = (member: NodeId) => running.filter((other) => canTalk(world, member, other));
-  return running.some((member) => around(member).length * 2 > members.length);
+  const reachable = (member: NodeId) => running.filter((other) => canTalk(world, member, other));
+  return running.some((member) => reachable(member).length * 2 > members.length);
 }
 
 /** Describes what PD's members are waiting for while they have no leader. */
@@ -94,13 +94,13 @@ export function groupWords(world: StableWorld): readonly [what: string, then: st
   const working = members.filter(
     (member) => world.nodes[member]?.status === 'up' && canTalk(world, leader, member),
   ).length;
-  const then =
+  const outlook =
     working * 2 < members.length
       ? t('It cannot reach a majority, so its lease is running out.')
       : (working - 1) * 2 > members.length
         ? t('If {leader} fails, the others elect a new leader.', { leader: name })
         : t('If one more member fails, PD stops.');
-  return [t('{leader} leads PD.', { leader: name }), then];
+  return [t('{leader} leads PD.', { leader: name }), outlook];
 }
 
 const MEMBER_SENTENCES: Readonly<Record<MemberState, (member: string) => string>> = {

@@ -58,11 +58,11 @@ export function explainCall(
   return { head, say, stamp };
 }
 
-/** Returns the latest cluster event (note) between `from` and `to` that satisfies `fits`. */
-function noteNear(log: CallLog, from: Micros, to: Micros, fits: (note: CallNote) => boolean) {
+/** Returns the latest cluster event (note) between `from` and `to` that satisfies `matches`. */
+function lastNote(log: CallLog, from: Micros, to: Micros, matches: (note: CallNote) => boolean) {
   return log.items.findLast(
     (item): item is CallNote =>
-      item.type === 'note' && item.at >= from && item.at <= to && fits(item),
+      item.type === 'note' && item.at >= from && item.at <= to && matches(item),
   );
 }
 
@@ -80,7 +80,7 @@ function normalWords(world: World, log: CallLog, call: ApiCall): string {
       'The keys are locked, but the client has not sent the commit. If it never does, the next client that meets an expired lock rolls the transaction back.',
     );
   const hasLookup = call.requests.some(({ part }) => part === 'lookup');
-  const note = noteNear(log, call.at, call.at + took, () => true);
+  const note = lastNote(log, call.at, call.at + took, () => true);
   return paragraph([
     hasLookup ? t('The client first asked PD where the key lives, and cached the answer.') : null,
     workWords(call, deciding),
@@ -151,7 +151,7 @@ function failureWords(world: World, log: CallLog, call: ApiCall): string {
       status === 'ok' ? null : t('The client has not tried again.'),
     ]);
   const store = nodeName(last.to);
-  const elected = noteNear(
+  const elected = lastNote(
     log,
     first.sentAt,
     last.sentAt,
@@ -191,14 +191,14 @@ interface Diagnosis {
 }
 
 function diagnose(log: CallLog, call: ApiCall, failed: ProgramRpc): Diagnosis {
-  const named = leaderNamed(failed);
-  if (named === null) return { cause: null, symptom: t('PD knew no leader of the Region') };
-  if (named !== undefined) {
+  const leader = leaderNamed(failed);
+  if (leader === null) return { cause: null, symptom: t('PD knew no leader of the Region') };
+  if (leader !== undefined) {
     const until = failed.endedAt ?? Infinity;
-    const note = noteNear(log, 0, until, ({ node, what }) => node === named && what === 'killed');
+    const note = lastNote(log, 0, until, ({ node, what }) => node === leader && what === 'killed');
     return {
       cause:
-        note === undefined ? t('{node} was killed.', { node: nodeName(named) }) : haltWords(note),
+        note === undefined ? t('{node} was killed.', { node: nodeName(leader) }) : haltWords(note),
       symptom: t('PD still named it as the leader'),
     };
   }
@@ -224,7 +224,7 @@ function haltWords(note: CallNote): string {
 
 function diagnoseSilence(log: CallLog, { to, endedAt, silence }: ProgramRpc): Diagnosis {
   const until = endedAt ?? Infinity;
-  const note = noteNear(log, 0, until, ({ node, what }) => node === to && what !== 'leads');
+  const note = lastNote(log, 0, until, ({ node, what }) => node === to && what !== 'leads');
   const isUnreachable = silence === 'unreachable';
   if (note?.what === 'killed' || note?.what === 'paused')
     return {
@@ -246,7 +246,7 @@ function refusalCause(log: CallLog, call: ApiCall, failed: ProgramRpc): string |
   if (regionError?.type === 'NotLeader') {
     if (regionError.leader === null) return t('{store} named no leader to try.', { store });
     const begun = log.items.find((item) => item.type === 'call' && item.startTs === call.startTs);
-    const moved = noteNear(
+    const moved = lastNote(
       log,
       begun?.at ?? 0,
       failed.endedAt ?? Infinity,

@@ -100,12 +100,10 @@ export class CallLog {
   readonly #blocked = new Recent<number, ApiCall>();
   readonly #leaders = new Map<RegionId, NodeId>();
   readonly #killed = new Set<NodeId>();
-  /**
-   * PD lookups that returned no live leader. Loom never sees a request to a dead store's closed port, only the lookup
-   * before it.
-   */
+  /** PD lookups that returned no live leader. Loom sees only the lookup, never the request to a dead store's closed port. */
   readonly #deadEnds = new WeakSet<CallRequest>();
-  readonly #asked = new Map<RegionId, NodeId>();
+  /** The store that the program last contacted for each Region. */
+  readonly #contacted = new Map<RegionId, NodeId>();
 
   /** The duration at which a call counts as slow. */
   get slow(): Micros {
@@ -160,7 +158,7 @@ export class CallLog {
   ): { call: ApiCall; request: CallRequest } | null {
     const { type } = message.request;
     const startTs = requestStartTs(message);
-    this.#asked.set(message.context.regionId, exchange.to);
+    this.#contacted.set(message.context.regionId, exchange.to);
     if (NOT_API_CALLS.test(type)) return null;
     const name = NAMES[type] ?? type.replace('raw-', '');
     const commit = this.#last.get([startTs, 'commit'].join(' '));
@@ -214,13 +212,13 @@ export class CallLog {
     const isWhole = name === 'commit' || name === 'rollback' || name.startsWith('batch-');
     const [key = ''] = requestKeys(exchange.message);
     const value = requestWrites(exchange.message)[0]?.[1]?.slice(0, 64) ?? '';
-    const shape =
+    const signature =
       isWhole && startTs !== null ? `${startTs} ${name}` : `${startTs} ${name} ${key} ${value}`;
-    const last = this.#last.get(shape);
+    const last = this.#last.get(signature);
     if (last !== undefined && continuesCall(last, exchange)) return last;
     if (startTs !== null) this.#begin(startTs);
     const call = this.#newCall(name, startTs, exchange.sentAt);
-    this.#last.set(shape, call);
+    this.#last.set(signature, call);
     return call;
   }
 
@@ -239,10 +237,10 @@ export class CallLog {
     this.#claim(call, stamp, { ...stamp, part });
   }
 
-  #claim(call: ApiCall, other: CallRequest, as = other): void {
-    const place = this.others.lastIndexOf(other);
-    if (place >= 0) this.others.splice(place, 1);
-    this.#add(call, as);
+  #claim(call: ApiCall, other: CallRequest, request = other): void {
+    const index = this.others.lastIndexOf(other);
+    if (index >= 0) this.others.splice(index, 1);
+    this.#add(call, request);
   }
 
   #add(call: ApiCall, request: CallRequest): void {
@@ -254,23 +252,16 @@ export class CallLog {
       requests.splice(REQUESTS_KEPT / 2, 1);
       call.dropped += 1;
     }
-    const place = sentAt < call.at ? this.items.lastIndexOf(call) : -1;
+    const index = sentAt < call.at ? this.items.lastIndexOf(call) : -1;
     call.at = Math.min(call.at, sentAt);
-    if (place < 0) return;
-    this.items.splice(place, 1);
+    if (index < 0) return;
+    this.items.splice(index, 1);
     this.#list(call);
   }
 
   #newCall(name: string, startTs: number | null, at: Micros): ApiCall {
-    const call: ApiCall = {
-      type: 'call',
-      id: ++this.#ids,
-      name,
-      startTs,
-      at,
-      requests: [],
-      dropped: 0,
-    };
+    const id = ++this.#ids;
+    const call: ApiCall = { type: 'call', id, name, startTs, at, requests: [], dropped: 0 };
     this.calls += 1;
     this.#list(call);
     return call;
@@ -313,11 +304,11 @@ export class CallLog {
   }
 
   #elected(id: RegionId, node: NodeId, at: Micros): void {
-    const asked = this.#asked.get(id);
-    const before = this.#leaders.get(id) ?? asked;
+    const contacted = this.#contacted.get(id);
+    const before = this.#leaders.get(id) ?? contacted;
     this.#leaders.set(id, node);
-    if (asked !== undefined && before !== node)
-      this.#note({ at, node, what: 'leads', region: { id, isNews: asked !== node } });
+    if (contacted !== undefined && before !== node)
+      this.#note({ at, node, what: 'leads', region: { id, isNews: contacted !== node } });
   }
 
   #note(note: Omit<CallNote, 'type' | 'id'>): void {

@@ -96,14 +96,14 @@ export interface CallFilter {
 export function callsMatching(log: CallLog, filter: CallFilter, now: Micros): readonly CallItem[] {
   const { key, slow, errors } = filter;
   if (key === '' && !slow && !errors) return log.items;
-  const names = ({ exchange }: CallRequest): boolean =>
+  const hasKey = ({ exchange }: CallRequest): boolean =>
     requestKeys(exchange.message).some((each) => printable(each).includes(key));
   return log.items.filter((item) =>
     item.type === 'note'
       ? slow || errors
       : (!slow || callDuration(item, now) >= log.slow) &&
         (!errors || hasProblem(item)) &&
-        (key === '' || item.requests.some(names)),
+        (key === '' || item.requests.some(hasKey)),
   );
 }
 

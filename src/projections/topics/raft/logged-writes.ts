@@ -18,8 +18,8 @@ export interface LoggedWrite {
 /** Returns the replica's log entries after `index`. For a store that is down, only entries on disk count. */
 export function entriesAfter(world: StableWorld, replica: Replica, index: number): LogEntry[] {
   const { entries, firstKept } = replica.log;
-  const placeAfter = (each: number): number => Math.max(0, each + 1 - firstKept);
-  return entries.slice(placeAfter(index), placeAfter(lastIndexOf(world, replica)));
+  const offsetAfter = (each: number): number => Math.max(0, each + 1 - firstKept);
+  return entries.slice(offsetAfter(index), offsetAfter(lastIndexOf(world, replica)));
 }
 
 /** Returns the final value of each key that these entries write. */

@@ -80,11 +80,11 @@ export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastSta
   const [created = null, destroyed = null] = PEER_LIFECYCLE.map((type) =>
     last(query, type, limit, isOurs),
   );
-  const made = latest([started, created]);
+  const origin = latest([started, created]);
   // The replica may have been created before the oldest record that the journal still holds.
-  const isOld = made === null && destroyed === null && (life?.n ?? -1) < query.records.wholeFrom;
-  const present = query.world.replicas[store]?.[region];
-  const exists = isOld ? present !== undefined : isAfter(made, destroyed, life);
+  const isOld = origin === null && destroyed === null && (life?.n ?? -1) < query.records.wholeFrom;
+  const current = query.world.replicas[store]?.[region];
+  const exists = isOld ? current !== undefined : isAfter(origin, destroyed, life);
   const change = lastRole(query, member, limit);
   const role = change === null ? roleOnTimeline(query, member, at) : ROLE_AFTER[change.event.type];
   const transfer = last(query, 'raft/transfer-started', limit, isOurs);
@@ -93,7 +93,7 @@ export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastSta
     isDown: life !== null && life.event.type !== 'node/booted',
     isStarting: isAfter(life, opened),
     role: exists ? (change === null || isAfter(change, life, destroyed) ? role : 'follower') : null,
-    hasData: isOld ? present?.initialized === true : made === started && peers.length > 0,
+    hasData: isOld ? current?.initialized === true : origin === started && peers.length > 0,
     isLearner: peers.some((peer) => storeNode(peer.storeId) === store && peer.role === 'Learner'),
     isTransferring: isAfter(transfer, change, last(query, 'raft/transfer-aborted', limit, isOurs)),
   });

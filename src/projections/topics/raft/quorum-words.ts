@@ -1,5 +1,4 @@
-// Describes how many voters must agree: one majority, or in a joint configuration a majority of both the old and new
-// voters.
+// Describes how many voters must agree: one majority, or a majority of both sets in a joint configuration.
 
 import { t } from '../../../language/translate.ts';
 import type { Majority } from '../../state/membership.ts';

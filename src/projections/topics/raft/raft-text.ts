@@ -107,15 +107,15 @@ export function raftLogText(world: World, region: RegionId, index: number | null
 
 /** Returns one line for each term that the entry has on any store. More than one indicates a conflict. */
 function entryLines(world: World, replicas: readonly Replica[], index: number): string[] {
-  const having = replicas.flatMap((replica) => {
+  const copies = replicas.flatMap((replica) => {
     const entry = entryAt(replica.log, index);
     return entry === null ? [] : [{ replica, entry }];
   });
-  const terms = [...new Set(having.map(({ entry }) => entry.term))].toSorted((a, b) => a - b);
+  const terms = [...new Set(copies.map(({ entry }) => entry.term))].toSorted((a, b) => a - b);
   return terms.map((term) => {
-    const those = having.filter(({ entry }) => entry.term === term);
-    const content = those[0] === undefined ? '' : contentWords(world, those[0].entry.content);
-    const where = those.map(({ replica }) =>
+    const ofTerm = copies.filter(({ entry }) => entry.term === term);
+    const content = ofTerm[0] === undefined ? '' : contentWords(world, ofTerm[0].entry.content);
+    const where = ofTerm.map(({ replica }) =>
       t('{store} {state}', {
         store: nodeName(replica.store),
         state: entryStateWords(world, replica, index),
@@ -148,35 +148,36 @@ export function operationHistoryText(world: World, key: Bytes | null): string {
     return key === null
       ? t('No client has sent a request yet.')
       : t('No client has asked for {key}.', { key: shown(key) });
-  const listedOnes = all.slice(-OPERATIONS_LISTED);
-  const earlier = all.length - listedOnes.length;
+  const recent = all.slice(-OPERATIONS_LISTED);
+  const earlier = all.length - recent.length;
   return [
     ...(earlier === 0 ? [] : [t('({earlier} earlier)', { earlier })]),
-    ...listedOnes.map(operationLine),
+    ...recent.map(operationLine),
   ].join('\n');
 }
 
 function operationLine(operation: Operation): string {
-  const { op, client, request, startedAt, endedAt } = operation;
+  const { op, startedAt, endedAt } = operation;
   const status = operationStatus(operation);
   const start = clock(startedAt);
   const when = endedAt === null ? start : t('{start} to {end}', { start, end: clock(endedAt) });
-  const me = nodeName(client);
+  const client = nodeName(operation.client);
   if ('outcome' in status) {
-    const what = endedWords(me, { ...operation, outcome: status.outcome });
+    const what = endedWords(client, { ...operation, outcome: status.outcome });
     return t('{op}. {when} {what}.', { op, when, what });
   }
+  const request = requestWords(operation.request);
   return status.kind === 'abandoned'
     ? t('{op}. {when} {client} asked to {request}, then lost its power.', {
         op,
         when,
-        client: me,
-        request: requestWords(request),
+        client,
+        request,
       })
     : t('{op}. {when} {client} asked to {request}, and has no answer yet.', {
         op,
         when,
-        client: me,
-        request: requestWords(request),
+        client,
+        request,
       });
 }

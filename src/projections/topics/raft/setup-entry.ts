@@ -14,6 +14,6 @@ export function isSetupEntry(
   // Match transactions by name, because their secondary keys are committed after the client operation has ended.
   if (content.type === 'txn') return txnOf(world, content.startTs)?.name === SETUP_TXN;
   return world.samples.setupEntries.some(
-    (it) => it.index === index && it.term === term && it.region === region,
+    (entry) => entry.index === index && entry.term === term && entry.region === region,
   );
 }

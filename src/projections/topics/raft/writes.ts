@@ -19,7 +19,7 @@ export interface RecentWrite {
 type HasEntry = 'yes' | 'open' | 'memory';
 
 /** Returns each key's newest value in any log, in write order. */
-export function recentWrites(world: World, region: RegionId, most: number): RecentWrite[] {
+export function recentWrites(world: World, region: RegionId, limit: number): RecentWrite[] {
   const found = new Map<Bytes, RecentWrite & { entry: { index: number; term: number } }>();
   for (const { log } of replicasOf(world, region))
     for (const { index, term, content } of log.entries) {
@@ -33,7 +33,7 @@ export function recentWrites(world: World, region: RegionId, most: number): Rece
   const older = (world.regions[region]?.data ?? [])
     .filter(([key]) => !found.has(key))
     .map(([key, value]) => ({ key, value, entry: null }));
-  return [...older, ...logged].slice(-most);
+  return [...older, ...logged].slice(-limit);
 }
 
 /** Returns the entry's status on this replica. An entry on disk counts as committed once any replica knows that it is. */

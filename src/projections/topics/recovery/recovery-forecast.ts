@@ -68,10 +68,7 @@ export interface RecoveryForecast {
   readonly torn: readonly TornTxn[];
   /** Every transaction, open or finished, that will or may lose a write or a lock. */
   readonly transactions: readonly TxnForecast[];
-  /**
-   * Confirmed writes that are lost even though their Region keeps its majority, because their commit record is in another
-   * Region that loses it.
-   */
+  /** Confirmed writes that are lost although their Region keeps its majority, because their commit record is lost. */
   readonly lostElsewhere: readonly LostWrite[];
 }
 
@@ -101,29 +98,29 @@ const holds = ({ region }: RecoveredRange, space: KeySpace, key: Bytes): boolean
 export function forecastRecovery(world: World, named: readonly StoreId[]): RecoveryForecast {
   const tombstones = Object.values(world.pd.stores).filter(({ state }) => state === 'Tombstone');
   const gone = [...named, ...tombstones.map(({ id }) => id)];
-  const rescues = recoveredRangesOf(world, gone);
-  const transactions = forecastTransactions(world, rescues);
-  const ofTxns = transactions.flatMap((txn) => confirmedWritesLost(world, txn));
+  const ranges = recoveredRangesOf(world, gone);
+  const transactions = forecastTransactions(world, ranges);
+  const txnWrites = transactions.flatMap((txn) => confirmedWritesLost(world, txn));
   return {
     failed: named,
-    regions: rescues.map((rescue) => forecastRegion(world, rescue, ofTxns, gone)),
+    regions: ranges.map((range) => forecastRegion(world, range, txnWrites, gone)),
     torn: transactions
       .filter(({ kept, lost }) => kept.length > 0 && lost.length > 0)
       .map(({ name, kept, lost }) => ({ name, kept, lost })),
     transactions,
-    lostElsewhere: ofTxns.filter(({ key }) => !rescues.some((each) => holds(each, 'txn', key))),
+    lostElsewhere: txnWrites.filter(({ key }) => !ranges.some((each) => holds(each, 'txn', key))),
   };
 }
 
 function forecastRegion(
   world: World,
-  rescue: RecoveredRange,
-  ofTxns: readonly LostWrite[],
+  range: RecoveredRange,
+  txnWrites: readonly LostWrite[],
   gone: readonly StoreId[],
 ): RegionForecast {
-  const { region, store, log, pending, mergesInto, isSalvaged } = rescue;
+  const { region, store, log, pending, mergesInto, isSalvaged } = range;
   const operations = Object.values(world.clients).flatMap(({ ended, open }) => [...ended, ...open]);
-  const isInside = ([key]: Write): boolean => holds(rescue, 'raw', key);
+  const isInside = ([key]: Write): boolean => holds(range, 'raw', key);
   const entries = world.recovery.applied.filter((entry) => lacksWithin(region, log, entry));
   const writes = entries.flatMap((entry) =>
     rawWritesOf(entry)
@@ -140,7 +137,7 @@ function forecastRegion(
     return (
       content.type === 'txn' &&
       (content.does === 'commit' || content.does === 'prewrite' || content.does === 'push') &&
-      content.keys.some((key) => holds(rescue, 'txn', key)) &&
+      content.keys.some((key) => holds(range, 'txn', key)) &&
       !world.transactions.list.some(({ startTs }) => startTs === content.startTs)
     );
   };
@@ -150,9 +147,9 @@ function forecastRegion(
     survivor: store,
     mergesInto,
     isSalvaged,
-    atRiskOn: storeAtRisk(world, rescue, gone),
+    atRiskOn: storeAtRisk(world, range, gone),
     isCatchingUp: entries.length > 0 && isCatchingUp(world, region, gone),
-    lost: [...raw, ...ofTxns.filter(({ key }) => holds(rescue, 'txn', key))].toSorted(
+    lost: [...raw, ...txnWrites.filter(({ key }) => holds(range, 'txn', key))].toSorted(
       (a, b) => a.confirmedAt - b.confirmedAt,
     ),
     unconfirmed: writes
@@ -177,7 +174,7 @@ function writerOf(
   key: Bytes,
   value: Bytes | null,
 ): Operation | undefined {
-  const asks = ({ request }: Operation): boolean => {
+  const isWriter = ({ request }: Operation): boolean => {
     switch (request.type) {
       case 'put':
       case 'cas':
@@ -192,11 +189,11 @@ function writerOf(
         return value === null && request.type === 'delete-range' && isInRange(key, request);
     }
   };
-  const fitting = operations.filter((each) => each.startedAt <= at && asks(each));
-  const confirmed = fitting.filter(
+  const matching = operations.filter((each) => each.startedAt <= at && isWriter(each));
+  const confirmed = matching.filter(
     ({ outcome, endedAt }) => outcome?.status === 'ok' && (endedAt ?? 0) >= at,
   );
-  return confirmed[0] ?? fitting.findLast(({ outcome }) => outcome?.status !== 'ok');
+  return confirmed[0] ?? matching.findLast(({ outcome }) => outcome?.status !== 'ok');
 }
 
 /** Returns the raw writes in the survivor's unapplied entries, expanding each range delete into single-key deletes. */

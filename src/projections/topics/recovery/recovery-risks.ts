@@ -14,18 +14,16 @@ import { isRecovering } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
 import { startsFromDisk, type RecoveredRange } from './recovery-survivors.ts';
 
-/**
- * Returns the store that could still delete the last copy of the keys in `rescue`, or null if there is no such risk.
- */
+/** Returns the store that could still delete the last copy of the keys in `range`, or null if there is no such risk. */
 export function storeAtRisk(
   world: World,
-  rescue: RecoveredRange,
+  range: RecoveredRange,
   failed: readonly StoreId[],
 ): NodeId | null {
-  const { store, holder = store } = rescue;
+  const { store, holder = store } = range;
   // If `holder` differs from `store`, it has the only copy of these keys and has yet to apply a split. A surviving
   // leader may send it a snapshot from after the split, which lacks the keys. That can happen even during the recovery.
-  return holder !== store || isAtRisk(world, rescue, failed) ? holder : null;
+  return holder !== store || isAtRisk(world, range, failed) ? holder : null;
 }
 
 function isAtRisk(

@@ -48,15 +48,12 @@ function survivorsOn(world: World, store: StoreId): Survivor[] {
     const lastIndex = isDown ? disk.lastIndex : log.lastIndex;
     const lastTerm = entryAt(log, lastIndex)?.term ?? disk.lastTerm;
     const applied = isDown ? Math.min(replica.applied, lastIndex) : replica.applied;
-    const place = { term, lastTerm, lastIndex, applied };
-    return [{ ...place, store, region, isForced: false, hasCommitMerge: false }];
+    const position = { term, lastTerm, lastIndex, applied };
+    return [{ ...position, store, region, isForced: false, hasCommitMerge: false }];
   });
 }
 
-/**
- * The split and merge commands, which bump the Region's epoch version. Writes after one of them in the log have a stale
- * epoch and are rejected.
- */
+/** Splits and merges bump the Region's epoch version, so later writes in the log have a stale epoch and are rejected. */
 const ENDS_EPOCH = ['batch-split', 'prepare-merge', 'commit-merge', 'rollback-merge'];
 
 interface Tail {
@@ -95,8 +92,7 @@ function reportsOf(world: World, failed: readonly StoreId[]) {
     .map(({ number }) => number)
     .filter((store) => !failed.includes(store));
   const survivors = stores.flatMap((store) => survivorsOn(world, store));
-  // If a voter's store has no replica of the Region, the voter was either removed or cannot get its data without a
-  // leader.
+  // A voter whose store has no replica of the Region was either removed or cannot get its data without a leader.
   const tombstones = newestRegions(survivors).flatMap(({ id }) =>
     stores
       .filter((store) => world.replicas[storeNode(store)]?.[id] === undefined)
@@ -122,7 +118,7 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
    * Builds a range that continues from this survivor's log. `logged` gives the id of the Region whose log covers the
    * keys, and the last epoch version in which they received surviving writes.
    */
-  const from = (
+  const rangeFrom = (
     { best, tail }: (typeof chosen)[number],
     region: Region,
     logged: Region,
@@ -137,13 +133,13 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
   const complete = chosen.map((own): RecoveredRange => {
     const { region } = own;
     const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
-    if (target === undefined) return from(own, region, region);
+    if (target === undefined) return rangeFrom(own, region, region);
     // CommitMerge carries the source's log up to PrepareMerge. After that, the source's keys depend on the target's log.
     const { id } = target.region;
-    return { ...from(target, region, { ...afterPrepare(region), id }), mergesInto: id };
+    return { ...rangeFrom(target, region, { ...afterPrepare(region), id }), mergesInto: id };
   });
   const needed = complete.filter(
-    (rescue) => lost.some(({ id }) => id === rescue.region.id) || isOutrun(world, rescue, failed),
+    (range) => lost.some(({ id }) => id === range.region.id) || isOutrun(world, range, failed),
   );
   const { remnants, holes } = remnantsOf(reports);
   const salvaged = remnants.flatMap(({ holder, ranges, mayCatchUp }) =>
@@ -151,9 +147,9 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
       const region = { ...holder.region, ...range };
       const leading = chosen.find((each) => each.region.id === region.id);
       if (mayCatchUp && leading !== undefined)
-        return { ...from(leading, region, holder.region), holder: storeNode(holder.store) };
+        return { ...rangeFrom(leading, region, holder.region), holder: storeNode(holder.store) };
       const own = { region, best: holder, tail: tailOf(world, holder) };
-      return { ...from(own, region, holder.region), isSalvaged: true };
+      return { ...rangeFrom(own, region, holder.region), isSalvaged: true };
     }),
   );
   const empty = holes.map((hole): RecoveredRange => {
@@ -163,7 +159,7 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
   // Any keys not covered above still belong to a chosen survivor, which has yet to apply the split that moves them.
   const placed = [...complete, ...salvaged, ...empty].map(({ region }) => region);
   const unsplit = chosen.flatMap((own) =>
-    partsOutside(own.best.region, placed).map((part) => from(own, part, own.best.region)),
+    partsOutside(own.best.region, placed).map((part) => rangeFrom(own, part, own.best.region)),
   );
   return [...needed, ...salvaged, ...unsplit, ...empty].toSorted((a, b) =>
     a.region.startKey < b.region.startKey ? -1 : 1,

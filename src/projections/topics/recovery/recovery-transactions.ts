@@ -64,35 +64,32 @@ interface KeyState {
 
 export function forecastTransactions(
   world: World,
-  rescues: readonly RecoveredRange[],
+  ranges: readonly RecoveredRange[],
 ): TxnForecast[] {
-  if (rescues.length === 0) return [];
+  if (ranges.length === 0) return [];
   const entries = world.recovery.applied.filter(({ content }) => content.type === 'txn');
   return world.transactions.list.flatMap((txn) => {
     const keys = new Set([
       ...txn.buffer.map(([key]) => key),
       ...txn.asked.flatMap((asked) => asked.keys),
     ]);
-    const states = [...keys]
-      .toSorted()
-      .map((key) => stateOf(world, { txn, key, entries, rescues }));
+    const states = [...keys].toSorted().map((key) => stateOf(world, txn, key, entries, ranges));
     const isTouched = states.some(({ before, after }) => before !== after);
     return (isTouched ? harmTo(world, txn, states) : null) ?? [];
   });
 }
 
-interface Place {
-  readonly txn: TrackedTxn;
-  readonly key: Bytes;
-  readonly entries: readonly AppliedEntry[];
-  readonly rescues: readonly RecoveredRange[];
-}
-
-function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState {
+function stateOf(
+  world: World,
+  txn: TrackedTxn,
+  key: Bytes,
+  entries: readonly AppliedEntry[],
+  ranges: readonly RecoveredRange[],
+): KeyState {
   const bound = boundOf('txn', key);
-  const rescue = rescues.find(({ region }) => regionHolds(region, bound));
+  const range = ranges.find(({ region }) => regionHolds(region, bound));
   const onKey = entries.filter(({ content }) => 'keys' in content && content.keys.includes(key));
-  const surviving = onKey.filter((entry) => rescue === undefined || !lacks(rescue.log, entry));
+  const surviving = onKey.filter((entry) => range === undefined || !lacks(range.log, entry));
   const known = txn.keys.find((each) => each.key === key);
   const markAfter = (contents: readonly EntryContent[], first: Mark): Mark =>
     withRollbackMarks(contents, txn, key).reduce((mark, content): Mark => {
@@ -104,9 +101,9 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
   const first = forgottenMark(world, txn, key);
   const contents = (some: readonly AppliedEntry[]) => some.map(({ content }) => content);
   const before = markAfter(contents(onKey), first);
-  const firstKept = rescue?.log === null ? 'none' : first;
+  const firstKept = range?.log === null ? 'none' : first;
   const kept = markAfter(contents(surviving), firstKept);
-  const after = markAfter([...contents(surviving), ...(rescue?.pending ?? [])], firstKept);
+  const after = markAfter([...contents(surviving), ...(range?.pending ?? [])], firstKept);
   // If the client has not heard about a rollback, it still believes that it holds the prewrite lock.
   const isRollbackUnheard =
     txn.endedAt === null &&
@@ -223,11 +220,11 @@ function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): Txn
   const status = STATUSES[phase];
   const outcomeOf = outcomesIn(world, txn, states);
   const written = states.filter(({ key }) => txn.buffer.some(([each]) => each === key));
-  const having = (outcome: WriteOutcome) =>
+  const keysWith = (outcome: WriteOutcome) =>
     written.filter((state) => outcomeOf(state) === outcome).map(({ key }) => key);
-  const kept = having('kept');
-  const lost = having('lost');
-  const undecided = having('undecided');
+  const kept = keysWith('kept');
+  const lost = keysWith('lost');
+  const undecided = keysWith('undecided');
   if (written.length > 0 && kept.length === written.length) return null;
   const withoutLock = states.filter(({ lacksLock }) => lacksLock);
   // Ignore a lost lock whose prewrite is still unacknowledged, because the committing client will resend it.
@@ -242,8 +239,7 @@ function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): Txn
   const isOver = isRolledBack || phase === 'failed' || phase === 'rolled-back';
   const wasCommitted = txn.committedAt !== null && !isOver;
   const mayTear = kept.length > 0 || (lost.length > 0 && undecided.length > 0);
-  // Losing a rollback is harmful too: a reader may have cached it, and would roll back locks that the client writes
-  // later.
+  // Losing a rollback is harmful too, because a reader that has cached it would roll back the client's later locks.
   const losesRollback =
     txn.endedAt === null && states.some(({ before }) => before === 'rolled-back');
   const isHarmed = mayTear || wasCommitted || ((lostLocks.length > 0 || losesRollback) && !isOver);
@@ -257,7 +253,7 @@ function outcomesIn(
   txn: TrackedTxn,
   states: readonly KeyState[],
 ): (state: KeyState) => WriteOutcome {
-  const verdict = resolutionOf(txn, states);
+  const resolution = resolutionOf(txn, states);
   const node = world.nodes[txn.client];
   const isAlive =
     (node?.status === 'up' || node?.status === 'paused') && node.bootedAt <= txn.begunAt;
@@ -297,7 +293,7 @@ function outcomesIn(
     if (after === 'rolled-back') return 'lost';
     if (after !== 'prewritten')
       return mayContinue && !hasAck('prewrite', key) ? 'undecided' : 'lost';
-    if (verdict === 'commit') return mayBeRolledBack ? 'undecided' : 'kept';
-    return verdict === 'rollback' && !mayBeCommitted(key) ? 'lost' : 'undecided';
+    if (resolution === 'commit') return mayBeRolledBack ? 'undecided' : 'kept';
+    return resolution === 'rollback' && !mayBeCommitted(key) ? 'lost' : 'undecided';
   };
 }

@@ -62,7 +62,7 @@ const lossSentence = ({ lost }: TxnForecast): string =>
   t('It will lose {writes}.', { writes: itsWrites(lost) });
 
 /** Explains what decides whether the transaction's undecided writes survive. Returns null if there are none. */
-function doubtSentence({ standing: status, undecided }: TxnForecast): string | null {
+function undecidedSentence({ standing: status, undecided }: TxnForecast): string | null {
   if (undecided.length === 0) return null;
   const writes = itsWrites(undecided);
   return status === 'committing'
@@ -73,7 +73,7 @@ function doubtSentence({ standing: status, undecided }: TxnForecast): string | n
       );
 }
 
-function doubtHeadline({
+function undecidedHeadline({
   name: txn,
   standing: status,
   kept,
@@ -106,7 +106,7 @@ export function harmWords(forecast: TxnForecast): readonly [what: string, how: s
             kept: keysWord(kept),
             lost: keysWord(lost),
           }),
-          doubtSentence(forecast),
+          undecidedSentence(forecast),
         ]),
       ];
     case 'torn-if-it-commits':
@@ -119,11 +119,11 @@ export function harmWords(forecast: TxnForecast): readonly [what: string, how: s
       ];
     case 'in-doubt':
       return [
-        doubtHeadline(forecast),
+        undecidedHeadline(forecast),
         paragraph([
           kept.length > 0 ? t('It stays on {keys}.', { keys: keysWord(kept) }) : null,
           lost.length > 0 ? lossSentence(forecast) : null,
-          doubtSentence(forecast),
+          undecidedSentence(forecast),
         ]),
       ];
     case 'undone':

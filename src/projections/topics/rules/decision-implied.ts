@@ -34,10 +34,7 @@ export interface ImpliedVerdict {
   readonly holds: boolean;
   /** The facts that the rule was given, or null if they cannot be reconstructed from the journal. */
   readonly facts: Verdict['facts'] | null;
-  /**
-   * True if `facts` were inferred from the outcome. They are then valid only if the rule was not switched off or
-   * replaced.
-   */
+  /** Whether `facts` were inferred from the outcome, and so hold only if the rule was not switched off or replaced. */
   readonly assumesRule?: true;
 }
 
@@ -60,8 +57,7 @@ const no = (rule: string, facts: ImpliedVerdict['facts']): ImpliedVerdict => ({
 
 const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/became-pre-candidate': electionTimeout,
-  // A new candidate picks a new random election timeout and records it. Skip that record to find the timeout that
-  // expired.
+  // A new candidate records a new random election timeout. Skip that record to find the timeout that expired.
   'raft/became-candidate': (query, record) => {
     const drawn = timerSetRightBefore(query, record);
     return drawn && electionTimeout(query, drawn);
@@ -71,12 +67,8 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/persisted': (query, record) => tooFewCopies(query, record, record.event.index),
   'raft/progress-changed': (query, record) => {
     const { region, peer, matched } = record.event;
-    const before = last(
-      query,
-      'raft/progress-changed',
-      record,
-      having({ region, peer }, record.id.node),
-    );
+    const isPeer = having({ region, peer }, record.id.node);
+    const before = last(query, 'raft/progress-changed', record, isPeer);
     return matched > (before?.event.matched ?? matched)
       ? tooFewCopies(query, record, matched)
       : null;
@@ -157,10 +149,7 @@ function electionTimeout(query: Query, record: OfReplica): ImpliedVerdict | null
   return yes('raft/election-timeout', { electionElapsed, randomizedElectionTimeout });
 }
 
-/**
- * Returns the Region's voters at this record, or null if they are unknown. It also returns null in a joint
- * configuration, where the old and the new voters are counted separately.
- */
+/** Returns the Region's voters at this record, or null if they are unknown or the configuration is joint. */
 function votersAt(query: Query, record: OfReplica): Peer[] | null {
   const replica = replicaOf(record);
   const region = lastStart(query, replica, record) && regionAt(query, replica, record);
@@ -319,8 +308,7 @@ function waitingSecondaries(
   if (during(query, 'client/txn-committing', lifetime, isOurs)[0]?.n !== record.n) return null;
   const prewritten = last(query, 'client/txn-prewriting', record, isOurs)?.event.keys ?? [];
   const keys = prewritten.filter((key) => !batch.includes(key));
-  // A key that is inserted and then deleted is prewritten without a lock, so a deleted key is not necessarily a
-  // secondary.
+  // A deleted key might not be a secondary, because a key that is inserted and then deleted is prewritten without a lock.
   const mayBeUnlocked = during(query, 'client/txn-buffered', lifetime, isOurs).some(
     ({ event }) => event.value === null && keys.includes(event.key),
   );
@@ -358,10 +346,7 @@ function cachedRoute(query: Query, record: RecordOf<'client/routed'>): ImpliedVe
   return yes('client/cache-covers-key', facts);
 }
 
-/**
- * Returns a Region's bound as a user would type it, or null if it is not a raw key. Decoded raw keys compare in the
- * same order as encoded ones.
- */
+/** Returns a Region's bound as a user would type it, or null if it is not a raw key. Decoding preserves key order. */
 function rawBound(encoded: string): string | null {
   if (encoded === '') return '';
   const key = decodeBytes(encoded);
@@ -426,8 +411,6 @@ function readWithoutRaft(
   const changed = last(query, 'raftstore/safe-ts-changed', record, isOf(replicaOf(record)));
   const isKnown = changed !== null && isSinceStart(query, changed, record);
   const sent = callSent(query, client, request, record);
-  return yes(
-    'resolved-ts/read-within-safe-ts',
-    isKnown ? staleReadFacts(sent, changed.event.safeTs) : null,
-  );
+  const facts = isKnown ? staleReadFacts(sent, changed.event.safeTs) : null;
+  return yes('resolved-ts/read-within-safe-ts', facts);
 }

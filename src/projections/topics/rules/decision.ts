@@ -20,9 +20,6 @@ export interface Decision {
   readonly override: RuleOverride | null;
   /** The recorded verdict, or null if the journal has none. */
   readonly holds: boolean | null;
-  /**
-   * The predicate's inputs by name, or null if the journal lacks one that the result depends on. `TS_MAX` is
-   * represented as `'max'`.
-   */
+  /** The predicate's inputs by name, or null if the journal lacks a required one. `TS_MAX` is represented as `'max'`. */
   readonly values: Readonly<Record<string, Plain>> | null;
 }

@@ -40,8 +40,7 @@ export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
 export function decisionOf(query: Query, record: JournalRecord, verdict: Verdict): Decision {
   const rule = must(ruleById(verdict.rule), `the rule ${verdict.rule}`);
   const override = switchBehind(query, record, verdict, rule);
-  // In an exercise, the built-in rule still handles edge cases, so credit the student's expression only if `written` is
-  // set.
+  // An exercise leaves edge cases to the built-in rule, so credit the student's expression only if `written` is set.
   const written = 'written' in verdict.facts ? writtenDecision(query, record, verdict, rule) : null;
   const { holds } = verdict;
   return (
@@ -79,9 +78,7 @@ const noValuesNeeded = (rule: AnyRule, override: RuleOverride | null): Decision[
     ? {}
     : null;
 
-/**
- * Returns the decision made by a student's expression that replaced the rule, or null if no such expression decided.
- */
+/** Returns the decision made by a student's expression that replaced the rule, or null if no such expression decided. */
 function writtenDecision(
   query: Query,
   record: JournalRecord,
@@ -96,14 +93,10 @@ function writtenDecision(
       .find((answers) => answers.length > 0) ?? [];
   if (answer === undefined)
     return override?.type === 'written' ? { ...decision, override, values: null } : null;
-  // If a rule is both rewritten and switched off, the node still evaluates the student's expression, but ignores its
-  // result.
+  // If a rule is both rewritten and switched off, the node evaluates the student's expression but ignores the result.
   if (answer.rule === rule.id && override?.type === 'switch') return null;
-  return {
-    ...decision,
-    override: overrideBy(answer),
-    values: others.length === 0 ? answer.facts : null,
-  };
+  const values = others.length === 0 ? answer.facts : null;
+  return { ...decision, override: overrideBy(answer), values };
 }
 
 const overrideBy = ({ rule: name, text }: RuleAnswer): RuleOverride => ({
