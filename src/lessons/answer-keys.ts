@@ -1,10 +1,9 @@
-// The answer keys for every revision of the built-in lessons, stories and cases, so that submissions for an earlier
-// revision can still be graded. Append rows, and never change or remove one. answer-keys.slow.test.ts reports which rows
-// to add.
+// The answer keys for every revision of the built-in lessons, so that old submissions can still be graded. Append rows,
+// but never change or remove one. answer-keys.slow.test.ts reports which rows to add.
 
 import type { AnswerKey } from '../grading/lesson-revision.ts';
 
-/** Maps the step id of each question to the ids of its options, with the correct one first. */
+/** Maps each question's step id to its option ids, separated by spaces, with the correct one first. */
 export type AnswerKeyRow = readonly [lesson: string, questions: Readonly<Record<string, string>>];
 
 // Untranslated: these are ids.
@@ -67,7 +66,7 @@ export const KEY_ROWS: readonly AnswerKeyRow[] = [
   ['versions-seek', { read: '70 25 nothing', collect: 'two three four' }],
   ['who-can-win', { enough: 'yes no', elected: 's2 s3 neither', 'caught-up': 'gets-it stays' }],
   ['write-done', { answered: 'two one three', safe: 'no yes' }],
-  // Submissions for the remaining answer keys do record the lesson revision.
+  // Submissions for the rows below do record the lesson revision.
   ['elect', { 'runs-out': 'not-yet at-once', leads: 'one two' }],
   ['figure-8', { 'on-most': 'unsafe safe' }],
   ['four-stores', { half: 'no yes', overlap: 'no yes' }],
@@ -83,8 +82,8 @@ export const KEY_ROWS: readonly AnswerKeyRow[] = [
 /** Returns a lesson's answer keys, oldest first. Empty if the lesson is not built in or has no questions. */
 export const answerKeysOf = (lesson: string): AnswerKey[] =>
   KEY_ROWS.filter(([id]) => id === lesson).map(([, questions]) =>
-    Object.entries(questions).map(([id, words]) => {
-      const options = words.split(' ');
+    Object.entries(questions).map(([id, optionIds]) => {
+      const options = optionIds.split(' ');
       return { id, options, right: options[0] ?? '' };
     }),
   );

@@ -1,5 +1,4 @@
-// Collects the English texts of the built-in lessons, experiments and puzzles, for the `texts` section of each
-// translation file.
+// Collects the English texts of the built-in lessons, experiments and puzzles, for the translation files' `texts` section.
 
 import { textsOfExperiment } from '../experiments/experiment-file.ts';
 import { mainText, type LocalizedText } from '../language/authored.ts';

@@ -166,10 +166,7 @@ const scenesIn = (chapter: Chapter | null): SceneSource[] =>
     (scene) => !OPENINGS.includes(scene),
   );
 
-/**
- * The scenes that teachers can choose from, grouped by chapter, then the operator drills. Chapter openings and closings
- * are omitted for brevity.
- */
+/** The scenes that teachers can choose from, by chapter, then the operator drills. Openings and closings are left out. */
 export const SCENE_GROUPS: readonly SceneGroup[] = [
   ...CHAPTERS.map((chapter) => ({ title: chapter.title, scenes: scenesIn(chapter) })),
   { title: () => t('For operators'), scenes: scenesIn(null) },

@@ -1,6 +1,5 @@
-// Search keywords: the standard technical terms for each course item, which the lessons' plain wording often lacks. They
-// are kept out of the scenes because scene fields are stored in links and files. Each translation lists the terms used in
-// its language.
+// Search keywords for each course item: the standard technical terms that the lessons' plain wording often avoids. They
+// live outside the scenes because scene fields are stored in links and files. Each translation lists its own terms.
 
 import { t } from '../language/translate.ts';
 import { familyOf, type ItemFamily, type ItemPlace } from './road.ts';
@@ -139,5 +138,5 @@ export const KEYWORDS: Readonly<Record<ItemFamily, ById>> = {
   puzzle: PUZZLES,
 };
 
-/** The terms are separated by commas. */
+/** Returns an item's keywords, separated by commas. */
 export const keywordsOf = (item: ItemPlace): string => KEYWORDS[familyOf(item)][item.id]?.() ?? '';

@@ -11,18 +11,18 @@ import { RETIRED } from './challenges/retired.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from './experiments/all.ts';
 import { ITEMS } from './road.ts';
 
-const read = new Map<string, Scene[]>();
+const cache = new Map<string, Scene[]>();
 
 export const LIBRARY: Library = {
   sceneIds: BUILT_IN.map(({ id }) => id),
   revisions(id) {
     const revisions =
-      read.get(id) ??
+      cache.get(id) ??
       [...RETIRED, ...BUILT_IN]
         .filter((source) => source.id === id)
         .map((source) => readScene(source))
-        .flatMap((each) => (each.ok ? [each.scene] : []));
-    if (revisions.length > 0) read.set(id, revisions);
+        .flatMap((result) => (result.ok ? [result.scene] : []));
+    if (revisions.length > 0) cache.set(id, revisions);
     return revisions;
   },
   answerKeys: answerKeysOf,

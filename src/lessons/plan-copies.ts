@@ -20,15 +20,12 @@ export function hasTestedSeeds({ id }: Assignment, task: Task): boolean {
   );
 }
 
-export const isSuperseded = (assignment: Assignment, among: readonly Assignment[]): boolean =>
-  among.some(
+export const isSuperseded = (assignment: Assignment, others: readonly Assignment[]): boolean =>
+  others.some(
     (other) => other.id === assignment.id && revisionNumber(other) > revisionNumber(assignment),
   );
 
-/**
- * Lists the assignment's other revisions, for grading submissions made with them. A teacher's copy overrides the built-in
- * one.
- */
+/** Lists the assignment's other revisions, for grading their submissions. A teacher's copy overrides the built-in one. */
 export function otherRevisions(
   assignment: Assignment,
   stored: readonly Assignment[],

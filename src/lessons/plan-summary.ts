@@ -12,12 +12,12 @@ export interface ChapterSummary {
   readonly points: readonly string[];
 }
 
-/** Checks whether to summarize each chapter in one sentence. A slide fits the full takeaways of only three chapters. */
+/** Whether each chapter gets only one sentence. A slide has room for the full takeaways of only three chapters. */
 export const isBrief = (chapters: number): boolean => chapters > 3;
 
 /**
- * Returns a lesson's takeaways, which come from its questions. If there are none, as in a chapter's closing, it uses the
- * last step's title, provided that step runs a transaction schedule.
+ * Returns a lesson's takeaways, which come from its questions. A lesson without any, such as a chapter's closing, uses
+ * the title of its last step if that step runs a transaction schedule.
  */
 function pointsOfTask(task: Task): string[] {
   if (task.kind !== 'lesson') return [];
@@ -31,13 +31,13 @@ function pointsOfTask(task: Task): string[] {
 /** Summarizes the meeting by chapter. Homework is excluded, because its takeaways would give away the answers. */
 export function summarizeMeeting(schedule: readonly Slot[]): ChapterSummary[] {
   const shown = schedule.filter(({ kind }) => kind !== 'homework').flatMap(({ tasks }) => tasks);
-  const among = (ids: readonly string[]): Task[] =>
+  const tasksFor = (ids: readonly string[]): Task[] =>
     ids.flatMap((id) => shown.find((task) => placeOfTask(task)?.id === id) ?? []);
-  const covered = CHAPTERS.filter(({ stops }) => among(stops).length > 0);
+  const covered = CHAPTERS.filter(({ stops }) => tasksFor(stops).length > 0);
   return covered.map((chapter) => ({
     chapter,
     points: isBrief(covered.length)
       ? [chapter.about()]
-      : among([...chapter.stops, chapterSceneId(chapter, 'closing')]).flatMap(pointsOfTask),
+      : tasksFor([...chapter.stops, chapterSceneId(chapter, 'closing')]).flatMap(pointsOfTask),
   }));
 }

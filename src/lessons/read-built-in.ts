@@ -5,4 +5,4 @@ import { readScene } from '../scenes/scene-reader.ts';
 import { BUILT_IN } from './catalogue.ts';
 
 export const readBuiltIn = (sources: readonly SceneSource[] = BUILT_IN): Scene[] =>
-  sources.map((source) => readScene(source)).flatMap((read) => (read.ok ? [read.scene] : []));
+  sources.map((source) => readScene(source)).flatMap((result) => (result.ok ? [result.scene] : []));

@@ -1,6 +1,6 @@
-// Defines the road (the course map): its chapters, their stops (core lessons) and the optional items. This sets the order
-// of all lists. It holds only ids, so a page can look up a position without loading a lesson. To add an item, put its id
-// in a list here.
+// Defines the course map (the “road”): its chapters, their core lessons (“stops”) and the optional items, in the order
+// that all lists use. It holds only ids, so a page can find an item's position without loading a lesson. To add an
+// item, put its id in a list here.
 
 import { t } from '../language/translate.ts';
 
@@ -163,7 +163,7 @@ const DRILLS: readonly string[] = [
   'lost-majority',
 ];
 
-/** Maps each optional item that uses terms from a later chapter to the number of the lesson that teaches them. */
+/** For each optional item that uses terms from a later chapter, the number of the core lesson that teaches them. */
 const AFTER_STOP: ReadonlyMap<string, number> = new Map([
   ['disruptive', 4],
   ['pre-vote', 4],

@@ -65,10 +65,7 @@ function partOf(block: Block): Part {
 const partsOf = ({ blocks, retired }: Meeting, revision: number): Part[] =>
   (retired[revision - 1] ?? blocks).map(partOf);
 
-/**
- * Returns the minutes that the plan allots to a task, or the task's own estimate for homework and tasks that the teacher
- * added.
- */
+/** Returns the minutes that the plan allots to a task. Homework and teacher-added tasks use their own estimate. */
 export const minutesFor = ({ allowed }: Part, task: Task): number =>
   allowed?.get(keyOf(task)) ?? taskMinutes(task);
 
@@ -128,7 +125,7 @@ function blocksFor(assigned: readonly Part[], assignment: Assignment): TaskBlock
     .map((block, i) => ({ ...block, number: i + 1 }));
 }
 
-const filled = (part: Omit<Part, 'tasks'>, block: TaskBlock): Part => ({
+const withBlock = (part: Omit<Part, 'tasks'>, block: TaskBlock): Part => ({
   ...part,
   block,
   tasks: block.tasks.map(({ task }) => task),
@@ -138,23 +135,23 @@ const filled = (part: Omit<Part, 'tasks'>, block: TaskBlock): Part => ({
  * Applies the teacher's edits to the plan. Emptied blocks are dropped with their discussion, and new blocks follow the
  * last assigned one.
  */
-function adapted(parts: readonly Part[], assignment: Assignment): Part[] {
+function applyEdits(parts: readonly Part[], assignment: Assignment): Part[] {
   const assigned = parts.filter(isAssigned);
   const blocks = blocksFor(assigned, assignment);
   return parts.flatMap((part) => {
     if (!isAssigned(part)) return part;
-    const own = blocks.filter(({ id }) => assigned[id - 1] === part);
+    const planned = blocks.filter(({ id }) => assigned[id - 1] === part);
     const added = part === assigned.at(-1) ? blocks.filter(({ id }) => id > assigned.length) : [];
     return [
-      ...own.map((block) => filled(part, block)),
-      ...added.map((block) => filled({ kind: part.kind }, block)),
+      ...planned.map((block) => withBlock(part, block)),
+      ...added.map((block) => withBlock({ kind: part.kind }, block)),
     ];
   });
 }
 
 export function scheduleOf(meeting: Meeting, assignment = assignmentOf(meeting)): Slot[] {
   let to = 0;
-  return adapted(partsOf(meeting, revisionNumber(assignment)), assignment).map((part) => {
+  return applyEdits(partsOf(meeting, revisionNumber(assignment)), assignment).map((part) => {
     const from = to;
     if (part.kind !== 'homework') to += minutesOfTasks(part) + (part.talk?.minutes ?? 0);
     return { ...part, from, to };

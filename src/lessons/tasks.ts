@@ -13,8 +13,8 @@ export function taskAt(place: ItemPlace): Task | null {
       return LIBRARY.rules.find(({ id }) => id === place.id) ?? null;
     case 'experiment': {
       const experiment = LIBRARY.experiment(place.id);
-      const read = experiment && experimentTask(experiment, false);
-      return read?.ok ? read.task : null;
+      const result = experiment && experimentTask(experiment, false);
+      return result?.ok ? result.task : null;
     }
     case 'puzzle': {
       const puzzle = LIBRARY.puzzles.find(({ id }) => id === place.id);
@@ -36,8 +36,8 @@ export const isCustomTask = (task: Task): boolean =>
 export const placeOfTask = (task: Task): ItemPlace | null =>
   isCustomTask(task) ? null : placeOf(task.id, 'scene' in task ? 'scene' : task.kind);
 
-/** The default duration of each kind of task. Only lessons and challenges can override it with their own estimate. */
-const USUAL_MINUTES = { lesson: 5, experiment: 5, puzzle: 5, challenge: 10, rule: 10 } as const;
+/** Only lessons and challenges can override these defaults with their own estimate. */
+const DEFAULT_MINUTES = { lesson: 5, experiment: 5, puzzle: 5, challenge: 10, rule: 10 } as const;
 
 /** Chapter openings and closings are short: at most four steps and no questions. */
 const OPENING_OR_CLOSING_MINUTES = 2;
@@ -45,7 +45,7 @@ const OPENING_OR_CLOSING_MINUTES = 2;
 export function taskMinutes(task: Task): number {
   const place = placeOfTask(task);
   if (place !== null && isOpeningOrClosing(place)) return OPENING_OR_CLOSING_MINUTES;
-  return ('scene' in task ? task.scene.minutes : null) ?? USUAL_MINUTES[task.kind];
+  return ('scene' in task ? task.scene.minutes : null) ?? DEFAULT_MINUTES[task.kind];
 }
 
 export const totalMinutes = (tasks: readonly Task[]): number =>

@@ -1,4 +1,4 @@
-// A puzzle in which a confirmed write is lost, and the student must work out which rule the stores broke.
+// A challenge in which a confirmed write is lost, and the student must work out which rule the stores broke.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

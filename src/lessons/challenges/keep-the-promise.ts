@@ -2,7 +2,7 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
-const strike = (store: string) => [
+const killAndRestart = (store: string) => [
   `kill ${store}`,
   'wait 2500ms',
   `restart ${store}`,
@@ -61,7 +61,7 @@ export const keepThePromise = defineScene({
       'Three of five stores are enough, as long as they are up to date.',
       'Bring a store back before you kill the next one.',
     ],
-    solution: [['s1', 's2', 's3', 's4'].flatMap(strike)],
+    solution: [['s1', 's2', 's3', 's4'].flatMap(killAndRestart)],
     wrong: [['kill s1', 'kill s2', 'kill s3', 'wait 8s']],
   },
 });

@@ -1,5 +1,5 @@
-// A challenge with three cases, in each of which the cluster cannot keep up for a different reason. The task and tools
-// are always the same, so only the measurements show which fix is needed. No tool changes the load or a setting.
+// Three challenges in which the cluster cannot keep up, each for a different reason. They share the same task and
+// commands, so only the measurements show which fix is needed. The student cannot change the load or a setting.
 
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
 import { BUSY_STORES, PUT_EVERYONE, SPLIT_UNEVENLY, splitEvenly } from '../scenes/busy-stores.ts';

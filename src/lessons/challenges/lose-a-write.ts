@@ -14,7 +14,7 @@ const ATTACK = [
   'wait until {op(4).ended} within 10s',
 ];
 
-/** Checks that the rule was turned off before the write. Students may try several rules, but only that one caused the loss. */
+/** Holds if the rule was turned off before the write, and so caused the loss. Students may try several rules. */
 const offSinceWrite = (rule: string): string =>
   `ruleOff('${rule}') && last('command/given', e => e.command.type == 'mutate').t <= ops().find(o => o.key == 'joe').started`;
 

@@ -6,7 +6,7 @@ import type { SceneSource } from '../../scenes/scene-format.ts';
 
 const S1_FIRST = { s1: '1100ms', s2: '1900ms', s3: '1900ms' };
 
-/** This revision also counted as solved if one of the two candidates won and was later replaced. */
+/** This revision counted as solved even if one of the two candidates won and was later replaced. */
 const noWinner: SceneSource = {
   format: 'loom/1',
   id: 'no-winner',

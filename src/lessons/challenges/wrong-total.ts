@@ -5,7 +5,7 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT } from '../scenes/accounts.ts';
 import { ACCOUNTS } from '../scenes/race-setup.ts';
 
-const HALFWAY = [
+const READ_MID_COMMIT = [
   'kill c1 at before-secondary-commit',
   'c1: move 30 ann bob',
   "wait until {!client('c1').up} within 10s",
@@ -58,7 +58,7 @@ export const wrongTotal = defineScene({
       'Make that moment last: kill the client in the middle of its commit.',
       'A reader would find the lock and clean up. Which rule makes it look?',
     ],
-    solution: [['mutate M20 on', ...HALFWAY]],
-    wrong: [HALFWAY, ['mutate M26 on', ...HALFWAY]],
+    solution: [['mutate M20 on', ...READ_MID_COMMIT]],
+    wrong: [READ_MID_COMMIT, ['mutate M26 on', ...READ_MID_COMMIT]],
   },
 });

@@ -1,5 +1,4 @@
-// An experiment that compares the three commit protocols on two keys of one Region. Two of them take the same time, so it
-// also counts log entries.
+// An experiment that compares the three commit protocols in one Region. Two are equally fast, so it also counts log entries.
 
 export const commitPaths = {
   format: 'loom-experiment/1',

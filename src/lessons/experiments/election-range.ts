@@ -1,4 +1,4 @@
-// Figure 16 of the Raft paper: five servers, no pre-vote, a heartbeat every 75 ms, and a broadcast that takes 15 ms.
+// Reproduces Figure 16 of the Raft paper: five servers, no pre-vote, a heartbeat every 75 ms and a 15 ms broadcast time.
 
 export const electionRange = {
   format: 'loom-experiment/1',

@@ -1,5 +1,4 @@
-// An experiment on replica count. Each run has random store failures, and the result is the fraction of runs that can
-// write.
+// An experiment on replica count. Stores fail at random in each run, and the result is the share of runs that can write.
 
 export const replicas = {
   format: 'loom-experiment/1',

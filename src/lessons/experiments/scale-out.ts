@@ -22,7 +22,7 @@ export const scaleOut = {
       'schedule.leader-schedule-limit': 8,
       'schedule.region-schedule-limit': 8,
       'schedule.hot-region-schedule-limit': 0,
-      // No leader fails here, so reducing heartbeats and lease renewals has no effect except to speed up the run.
+      // No leader fails here, so fewer heartbeats and lease renewals only make the run faster.
       'raftstore.raft-heartbeat-ticks': 5,
       'raftstore.check-leader-lease-interval': 3_600_000,
     },

@@ -1,5 +1,4 @@
-// The built-in experiments' source data, in course order. Code that only lists them can import this without loading the
-// parser.
+// The built-in experiments' source data, in course order. Code can list them from here without loading the parser.
 
 import { commitPaths } from './commit-paths.ts';
 import { distance } from './distance.ts';

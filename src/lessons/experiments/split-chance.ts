@@ -1,5 +1,4 @@
-// An experiment on the chance of a split vote when one of five stores dies, for comparison with section 9.2 of Ongaro's
-// dissertation.
+// An experiment on the chance of a split vote when one of five stores dies, as in section 9.2 of Ongaro's dissertation.
 
 export const splitChance = {
   format: 'loom-experiment/1',

@@ -17,7 +17,7 @@ export interface Starter {
 const ELECT = `- until: leader('r1') != null
 `;
 
-/** A first write fills the client's Region cache, so that the Region lookup is not included in the measured times. */
+/** A first write fills the client's Region cache, so that the measured times exclude the Region lookup. */
 const WARM_UP = `${ELECT}- do: put ann 0
   until: op(1).ended
 - until: 1s
@@ -30,7 +30,7 @@ const row = (name: string, label: string, value: string, unit = ''): MeasureRow 
   unit,
 });
 
-const ofOperation = (label: string): [MeasureRow, ...MeasureRow[]] => [
+const opMeasures = (label: string): [MeasureRow, ...MeasureRow[]] => [
   row('time', label, 'now - op(2).started', 'ms'),
   row('ok', t('Operations that succeed'), 'op(2).ok == true'),
   row('attempts', t('Requests sent'), 'op(2).attempts'),
@@ -63,22 +63,22 @@ export const starters = (): Starter[] => [
   {
     title: t('A client writes'),
     steps: oneOperation('put ann 1'),
-    measures: ofOperation(t('Time for one write')),
+    measures: opMeasures(t('Time for one write')),
   },
   {
     title: t('A client reads'),
     steps: oneOperation('get ann'),
-    measures: ofOperation(t('Time for one read')),
+    measures: opMeasures(t('Time for one read')),
   },
   {
     title: t('A client writes as the leader dies'),
     steps: oneOperation('[kill leader, put ann 1]'),
-    measures: ofOperation(t('Time for one write')),
+    measures: opMeasures(t('Time for one write')),
   },
   {
     title: t('A client writes while the leader’s links lose messages'),
     steps: `${oneOperation('put ann 1', LOSE_MESSAGES)}  within: 3s\n`,
-    measures: ofOperation(t('Time for one write')),
+    measures: opMeasures(t('Time for one write')),
     axis: { knob: FREE_NAME, values: '0, 20, 40, 60', label: t('Messages lost'), unit: '%' },
   },
   {

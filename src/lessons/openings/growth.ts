@@ -1,5 +1,4 @@
-// The growth chapter's opening and closing. Three stores join an overloaded cluster, and stay idle unless data is moved
-// to them.
+// The growth chapter's opening and closing. Three stores join an overloaded cluster, and stay idle unless they get data.
 
 import { BUSY_STORES, PUT_EVERYONE } from '../scenes/busy-stores.ts';
 import { definePair } from './pair.ts';

@@ -1,10 +1,9 @@
-// The log chapter's opening and closing. The leader dies just after confirming a write, which is lost unless it was
-// already replicated.
+// The log chapter's opening and closing. The leader confirms a write and dies. The write survives only if it was replicated.
 
 import { STEADY } from '../scenes/accounts.ts';
 import { answeredOrLate, definePair } from './pair.ts';
 
-/** The cluster has a second client for the final read, so that the first client keeps showing its confirmed write. */
+/** A second client does the final read, so that the first keeps showing its confirmed write. */
 const CLUSTER = { stores: 3, clients: 2, config: STEADY };
 
 export const LOG = definePair('log', {

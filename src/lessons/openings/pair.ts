@@ -5,7 +5,7 @@ import { defineScene, type SceneSource, type StepSource } from '../../scenes/sce
 
 type Side = 'opening' | 'closing';
 
-/** A step's result in the opening or the closing. It cannot contain commands, so both always inject the same faults. */
+/** A step's result in the opening or the closing. It has no commands, so the two scenes always inject the same faults. */
 type Outcome = Pick<StepSource, 'until' | 'bind' | 'expect' | 'highlight' | 'title' | 'say'>;
 
 /** Fields specific to the opening or the closing override the shared ones. */

@@ -1,10 +1,9 @@
-// The Regions chapter's opening and closing. Traffic doubles twice, and a single leader cannot keep up even though its
-// followers are idle.
+// The Regions chapter's opening and closing. Traffic doubles twice, and overloads a single leader while its followers idle.
 
 import { BUSY_STORES, PUT_EVERYONE } from '../scenes/busy-stores.ts';
 import { definePair } from './pair.ts';
 
-/** Use a read-only load. Followers do not serve reads, so all the work visibly falls on the leader. */
+/** A read-only load. Followers do not serve reads, so all the work visibly falls on the leader. */
 const reads = (rate: number): string => `load traffic ${rate}/s --reads 100%`;
 
 const THREE_REGIONS = { 'coprocessor.region-split-keys': 34, 'coprocessor.region-max-keys': 40 };

@@ -27,8 +27,8 @@ export const APPLICATION = [
 ];
 
 /**
- * True once a repair is done: every Region has three voters, all on running stores. Conditions are evaluated after every
- * journal record, so this one, like the challenges' own, does a cheap check before calling `regions()`.
+ * True once a repair is done: every Region has three voters, all on running stores. Conditions are evaluated after
+ * every journal record, so this and the challenges' own conditions do a cheap check before calling `regions()`.
  */
 export const THREE_VOTERS =
   "seen('pd/operator-ended') && regions().every(r => r.voters.length == 3 && r.voters.every(s => store(s).up))";

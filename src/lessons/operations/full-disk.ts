@@ -1,10 +1,9 @@
-// An operator challenge with two of three disks full. Writes are rejected, but membership changes still work, so replicas
-// can be moved.
+// An operator challenge with two of three disks full. Writes fail, but membership changes work, so replicas can still move.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';
 
-const JOINED = ['join s4', 'join s5', "wait until {stores().every(s => s.pd == 'Up')}"];
+const JOIN_TWO_STORES = ['join s4', 'join s5', "wait until {stores().every(s => s.pd == 'Up')}"];
 
 export const fullDisk = defineScene({
   id: 'full-disk',
@@ -61,7 +60,7 @@ export const fullDisk = defineScene({
     ],
     solution: [
       [
-        ...JOINED,
+        ...JOIN_TWO_STORES,
         'store delete s2',
         'store delete s3',
         "wait until {store('s2').pd == 'Tombstone' && store('s3').pd == 'Tombstone'}",

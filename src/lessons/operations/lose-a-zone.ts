@@ -1,5 +1,4 @@
-// An operator challenge in which one store has the wrong zone label, so PD wrongly believes that the replicas span all
-// zones.
+// An operator challenge in which a wrong zone label makes PD believe that the replicas span all zones.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';

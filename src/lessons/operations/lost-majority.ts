@@ -1,5 +1,4 @@
-// An operator challenge with two of three disks lost. Unsafe recovery lets the last store continue, but loses a write
-// that it never received.
+// An operator challenge with two of three disks lost. Unsafe recovery revives the Region, but loses a confirmed write.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { THREE_VOTERS } from './cluster.ts';

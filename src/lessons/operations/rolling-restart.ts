@@ -3,7 +3,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { APPLICATION, ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
 
-const restarted = (store: string): string[] => [
+const evictAndRestart = (store: string): string[] => [
   `scheduler add evict-leader-scheduler ${store}`,
   `wait until {store('${store}').leads.length == 0 && operators().length == 0}`,
   `kill ${store}`,
@@ -74,7 +74,7 @@ export const rollingRestart = defineScene({
       'Run “scheduler add evict-leader-scheduler s1”, and wait until “store” shows 0 leaders for S1.',
       'Kill and restart S1, and run “scheduler remove evict-leader-scheduler s1”. Then do the same for the next store.',
     ],
-    solution: [['s1', 's2', 's3'].flatMap(restarted)],
+    solution: [['s1', 's2', 's3'].flatMap(evictAndRestart)],
     wrong: [
       ['kill s1', 'restart s1', 'kill s2', 'restart s2', 'kill s3', 'restart s3'],
       ['kill c1'],

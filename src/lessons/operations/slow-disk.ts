@@ -1,5 +1,4 @@
-// An operator challenge in which a disk hangs but its store still sends heartbeats, so nothing fails over until PD uses
-// slow scores.
+// An operator challenge in which a disk hangs but heartbeats continue, so nothing fails over until PD uses slow scores.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { APPLICATION, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';

@@ -2,7 +2,7 @@
 
 import type { SceneSource, StepSource } from '../../scenes/scene-format.ts';
 
-/** Disables PD's leader and replica balancing, so that it makes no moves that are unrelated to the lesson. */
+/** Disables PD's leader and replica balancing, so that no unrelated moves disturb the lesson. */
 export const STILL_PD = {
   'schedule.leader-schedule-limit': 0,
   'schedule.region-schedule-limit': 0,
@@ -15,7 +15,7 @@ export const STEADY = {
   ...STILL_PD,
 };
 
-/** Settings that make each account split into its own Region. */
+/** Settings that split each account into its own Region. */
 export const KEYS_APART = {
   ...STEADY,
   'coprocessor.region-split-keys': 1,

@@ -17,7 +17,7 @@ export const BUSY_STORES = {
   'client.rpc-timeout': 8000,
 } as const;
 
-/** Pad the values. Older engine versions measure load only in bytes, and would miss two hot Regions on a saturated store. */
+/** A long value, because older engine versions measure load only in bytes and would miss two hot Regions on a busy store. */
 const VALUE = '0'.repeat(20);
 
 /** Writes every key that `load traffic` uses, in two batches because they do not fit on one console line. */

@@ -2,7 +2,7 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
-const TIMERS = 'set-timer s2 60s s3 60s s4 60s';
+const LONG_TIMEOUTS = 'set-timer s2 60s s3 60s s4 60s';
 /** Drops one of the append messages from S5 that the lesson is holding back. */
 const DROP_FROM_S5 = "drop {messages().find(m => m.kind == 'append' && m.from == 's5').id}";
 const WITH_WINNERS = ['terms', 'winners'];
@@ -48,7 +48,7 @@ export const figure8 = defineScene({
     },
     {
       id: 'another',
-      do: ['kill s1', 'hold MsgAppend from s5', TIMERS, 'campaign s5'],
+      do: ['kill s1', 'hold MsgAppend from s5', LONG_TIMEOUTS, 'campaign s5'],
       until: "leader('r1') == 's5' && peer('s5').persisted == $x",
       within: '5s',
       bind: { $second: "peer('s5').term" },

@@ -8,10 +8,7 @@ const COMMIT_TS = 694681601;
 
 const ANSWER = "last('client/outside-answered').answer";
 
-/**
- * Formats a message as a quoted JSON argument for a console command. Backslashes are doubled, because the console
- * unescapes the argument before parsing it.
- */
+/** Formats a message as a quoted JSON argument. Backslashes are doubled, because the console unescapes arguments first. */
 const quoted = (message: object): string =>
   `'${JSON.stringify(message).replaceAll('\\', '\\\\').replaceAll('\xfb', '\\xfb')}'`;
 

@@ -1,5 +1,4 @@
-// A lesson in which an oversized Region splits. The split is a log entry that each store applies locally, so no data is
-// copied.
+// A lesson in which an oversized Region splits. Each store applies the split from its log, so no data is copied.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

@@ -1,11 +1,10 @@
-// A lesson on a Region that gets more requests than one store can serve. Moving it only moves the queue, but splitting it
-// helps.
+// A lesson on a Region that is too busy for one store. Moving it only moves the queue, but splitting it helps.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';
 import { BUSY_STORES, SPLIT_UNEVENLY } from './busy-stores.ts';
 
-/** Measure over the last second, so that the lesson's text matches the charts beside it. */
+/** These cover only the last second, so that the lesson's text matches the charts beside it. */
 const DONE = 'traffic(1).done';
 const TYPICAL_SECONDS = 'round(traffic(1).median / 100) / 10';
 

@@ -1,5 +1,4 @@
-// A lesson on lease reads. An isolated leader serves reads until its lease expires, then stops rather than risk a stale
-// read.
+// A lesson on lease reads. An isolated leader serves reads until its lease expires, then stops rather than return stale data.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

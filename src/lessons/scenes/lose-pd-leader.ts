@@ -77,8 +77,8 @@ export const losePdLeader = defineScene({
       say: 'PD2 cannot know which timestamp PD1 gave out last. It knows only the [saved bound](mark:bound), which PD1 never passed. So PD2 [jumps above it](mark:jump), even though we set its clock 4 seconds slow.',
       try: {
         say: 'Drag PD2’s clock as far back as it goes. Does its timestamp fall below the bound?',
-        // Restart from the `skip` step, where PD2's clock is still far behind, so any offset applies immediately even
-        // though clocks never run backward.
+        // Restart from the `skip` step, where PD2's clock is still far behind. Clocks never run backward, but from
+        // there any offset takes effect immediately.
         from: 'skip',
         handles: [
           {

@@ -6,7 +6,7 @@ import { ALL_ENDED, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.t
 const LEADERS_ARE_SPREAD =
   'stores().every(s => s.leads.length >= 1) && operators().length == 0 && quiet()';
 
-const SOUGHT = 'ann bob dan eve fay gus ivy joe kim max pam tom zoe'.split(' ');
+const SEEK_KEYS = 'ann bob dan eve fay gus ivy joe kim max pam tom zoe'.split(' ');
 
 export const oneMap = defineScene({
   id: 'one-map',
@@ -36,8 +36,7 @@ export const oneMap = defineScene({
     {
       id: 'regions',
       action: { label: 'Cut it into three', on: 'region:r1' },
-      // Split at keys that do not exist yet. An existing key on a Region boundary would give away the next question's
-      // answer.
+      // Split at keys that do not exist yet. An existing key on a boundary would give away the next answer.
       do: ['operator add split-region r1 --keys eli --keys joe'],
       until: `regions().length == 3 && ${LEADERS_ARE_SPREAD}`,
       bind: { $before: "key('ivy').region", $after: "key('kim').region" },
@@ -122,7 +121,7 @@ export const oneMap = defineScene({
         say: 'Make one scan ask all three stores. Drag Seek, then press Call Next.',
         from: 'seek',
         handles: [
-          { name: '$from', on: 'seek', values: SOUGHT, start: 'fay', label: '{{$from}}' },
+          { name: '$from', on: 'seek', values: SEEK_KEYS, start: 'fay', label: '{{$from}}' },
           {
             name: '$keys',
             on: 'next',

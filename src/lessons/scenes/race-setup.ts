@@ -12,7 +12,7 @@ export const ACCOUNTS: StepSource = {
   say: 'The accounts [ann](key:ann) and [bob](key:bob) have 100 each. The total is 200, and no transfer may change it.',
 };
 
-/** Steps that create two accounts in different Regions. They use the `bank` picture, because the Race figure shows no Regions. */
+/** Creates two accounts in different Regions. These steps use the `bank` picture, because the Race figure shows no Regions. */
 export const ACCOUNTS_APART: readonly StepSource[] = [
   { ...ACCOUNTS, picture: 'bank' },
   {

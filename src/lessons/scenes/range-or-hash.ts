@@ -1,6 +1,5 @@
-// A lesson on range and hash partitioning. Ranges make scans cheap but concentrate increasing keys, and hashing does the
-// opposite. The script drives a cluster with ranges, and the picture repeats its requests on a second cluster that hashes
-// its keys.
+// A lesson on range and hash partitioning. Ranges make scans cheap but concentrate increasing keys, and hashing does
+// the opposite. The script drives the range-partitioned cluster, and the picture repeats its requests on a hashed one.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';

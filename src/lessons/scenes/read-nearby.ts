@@ -154,8 +154,7 @@ export const readNearby = defineScene({
       id: 'lock',
       show: ['no-replicas', 'no-read'],
       action: { label: 'Write 40, but hold its commit' },
-      // Use a pessimistic transaction because it keeps renewing its lock, which would otherwise expire after three
-      // seconds.
+      // Use a pessimistic transaction, which keeps renewing its lock. Otherwise the lock would expire after 3 seconds.
       do: [
         'hold kv-commit from c1',
         'c1: begin pessimistic as B',

@@ -1,5 +1,4 @@
-// A lesson in which PD removes an isolated store's replica. The store rejoins and learns of the removal without
-// disrupting the Region.
+// A lesson in which PD removes an isolated store's replica. The store rejoins and finds out, without disrupting the Region.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

@@ -1,5 +1,4 @@
-// A lesson in which a Region splits while a write is in flight. The store rejects the write, and its error lists the new
-// Regions.
+// A lesson in which a Region splits while a write is in flight. The store rejects the write and returns the new Regions.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

@@ -1,5 +1,4 @@
-// A lesson on split votes. Three stores ask for votes at the same moment, so none wins until random election timeouts
-// break the tie.
+// A lesson on split votes. Three stores campaign at the same moment, and none wins until random timeouts break the tie.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';

@@ -1,13 +1,12 @@
-// Defines the handles (controls) of the Majority figure: each store's power, and the number of replicas. After each
-// change, c1 attempts a write.
+// Defines the Majority figure's controls for store power and replica count. After each change, c1 attempts a write.
 
 import type { HandleSource, TrySource } from '../../scenes/scene-format.ts';
 
-/** Holds when a majority of the voters is down. Every wait also ends on this condition, since no progress is possible. */
+/** Holds when at least half of the voters are down. The waits below also end then, because no progress is possible. */
 const STOPPED =
   "region('r1').voters.filter(s => store(s).up).length * 2 <= region('r1').voters.length";
 
-/** Creates a power switch for each of these stores, which kills or restarts it on a click. */
+/** Creates a power switch for each store. A click kills or restarts the store. */
 export const powerOf = (...stores: string[]): HandleSource[] =>
   stores.map((store) => ({
     name: `$${store}`,
@@ -17,12 +16,9 @@ export const powerOf = (...stores: string[]): HandleSource[] =>
     do: [`{{$${store}}} ${store}`],
   }));
 
-/**
- * Creates the replica count control. If the new count is not reached, the setting reverts so that it cannot take effect
- * unexpectedly later.
- */
-export function replicasUpTo(most: number, start: number): HandleSource {
-  const values = Array.from({ length: most }, (_, i) => i + 1);
+/** Creates the replica count control. If the new count is not reached, the setting reverts so that it cannot apply later. */
+export function replicasUpTo(max: number, start: number): HandleSource {
+  const values = Array.from({ length: max }, (_, i) => i + 1);
   return {
     name: '$replicas',
     on: 'replicas',

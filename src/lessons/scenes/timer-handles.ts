@@ -1,4 +1,4 @@
-// Defines the handles (draggable controls in a figure) that the election lessons share.
+// Defines the draggable controls that the election lessons share.
 
 import type { HandleSource } from '../../scenes/scene-format.ts';
 
@@ -7,10 +7,7 @@ const stepsOf = (first: number, last: number, step: number): number[] =>
 
 const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
-/**
- * Creates a draggable control for a store's election timeout, from 1 s to `longest` in 100 ms ticks. It sets a variable
- * such as `$s1`.
- */
+/** Creates a control that sets a variable such as `$s1` to a store's election timeout, from 1 s to `longest` ms. */
 export function timerHandle(store: string, start: number, longest = 1900): HandleSource {
   const values = stepsOf(1000, longest, 100);
   return { name: `$${store}`, on: `timer:${store}`, values, start, label: values.map(inSeconds) };
@@ -19,8 +16,8 @@ export function timerHandle(store: string, start: number, longest = 1900): Handl
 const RETURN_STEP = 400;
 
 /**
- * Cuts off S3 for `$away` milliseconds. It misses one write, and the client tries another once S3 is back. `start` is the
- * control's initial value, and must match how long the lesson's own steps cut off S3.
+ * Creates the control that cuts off S3 for `$away` milliseconds. S3 misses one write, and the client sends another once
+ * it is back. `start` is the initial value, and must match how long the lesson's own steps cut off S3.
  */
 export function returnOfS3(start: number, longest: number) {
   const values = stepsOf(start % RETURN_STEP || RETURN_STEP, longest, RETURN_STEP);

@@ -4,7 +4,7 @@ import type { StepSource } from '../../scenes/scene-format.ts';
 
 export const ALL_ENDED = 'ops().every(o => o.ended)';
 
-/** Wait until the leader has sent PD a heartbeat, because PD cannot split the Region before that. */
+/** Holds once the leader has sent PD a heartbeat. PD cannot split the Region before that. */
 export const PD_IS_READY = 'now > 3000 && quiet()';
 
 export const FOUR_REGIONS: Omit<StepSource, 'say'> = {

@@ -61,8 +61,7 @@ export const twoBecomeOne = defineScene({
     {
       id: 'line-up',
       do: ['config set max-merge-region-keys 3'],
-      // Wait for step 3 of PD's operator to finish a second time. The first time was during an earlier move of this
-      // Region's replica.
+      // Wait for step 3 of PD's operator to finish a second time. The first time was during the earlier replica move.
       until: "count('pd/operator-step-finished', e => e.regionId == 1005 && e.step == 3) == 2",
       expect: ["seen('raftstore/snapshot-installed', e => e.node == 's3' && e.region == 1005)"],
       picture: 'regions',

@@ -1,7 +1,7 @@
-// A lesson in which a reader recovers an async commit whose client died: once with all locks in place, and once with one
-// missing.
+// A lesson in which a reader recovers a dead client's async commit, first with all locks in place and then with one missing.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { linesOf } from './race-setup.ts';
 
 const KEYS = "['ann', 'bob', 'eve']";
 
@@ -17,9 +17,7 @@ export const txnAsyncRecovery = defineScene({
   script: [
     {
       id: 'accounts',
-      do: ['begin as setup', 'put ann 100', 'put bob 100', 'put eve 100', 'commit'].map(
-        (line) => `c2: ${line}`,
-      ),
+      do: linesOf('c2', ['begin as setup', 'put ann 100', 'put bob 100', 'put eve 100', 'commit']),
       until: "txn('setup').phase == 'done' && now > 3000 && quiet()",
       highlight: ['key:ann', 'key:bob', 'key:eve'],
       title: 'Three accounts have 100 each.',

@@ -1,5 +1,4 @@
-// A lesson that runs the same conflict with optimistic and pessimistic transactions. The former waste work, and the
-// latter wait.
+// A lesson that runs one conflict twice. Optimistic transactions waste work, while pessimistic ones wait.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
@@ -12,19 +11,19 @@ const refill = (name: string): string[] =>
   linesOf('c1', [`begin as ${name}`, 'put ann 100', 'put bob 100', 'put joe 100', 'commit']);
 
 /**
- * Returns a condition that becomes true 100 ms after operation `op` ends. Callers pass the commit that resets the
- * balances, so that the step ends just after c1 has begun its transfer.
+ * Holds from 100 ms after operation `op` ends. If `op` is the commit that resets the balances, c1 has just begun its
+ * transfer by then.
  */
 const soonAfter = (op: number): string => `op(${op}).ended && now >= op(${op}).at + 100`;
 
 const ALL_FINISHED = `${ALL_DONE} && locks().length == 0`;
 
-const round = (name: string, way: string): string[] => [
+const round = (name: string, mode: string): string[] => [
   ...refill(name),
   `wait until {${ALL_FINISHED}}`,
-  `c1: move 30 ann bob ${way}`.trim(),
+  `c1: move 30 ann bob ${mode}`.trim(),
   WAIT_FOR_C2,
-  `c2: move 30 ann joe ${way}`.trim(),
+  `c2: move 30 ann joe ${mode}`.trim(),
   `wait until {${ALL_FINISHED}}`,
 ];
 

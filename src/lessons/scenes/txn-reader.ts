@@ -1,5 +1,4 @@
-// A lesson in which a reader finds a lock and, instead of waiting, forces the writer to commit after the read's
-// timestamp.
+// A lesson in which a reader finds a lock and, instead of waiting, forces the writer to commit after the read timestamp.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';
@@ -96,8 +95,7 @@ export const txnReader = defineScene({
         ],
         answer: "client('c2').last.value == '100' ? 'old' : 'new'",
         rule: 'All reads of a transaction see the same moment.',
-        // Point to the step with the first read, because the second read is served from the client's cache and never
-        // evaluates this rule.
+        // Point to the first read. The second is served from the client's cache, so it never evaluates this rule.
         decidedBy: { rule: 'mvcc/version-visible', step: 'reads' },
       },
       action: { label: 'Let B read ann again' },

@@ -1,5 +1,4 @@
-// A lesson on write conflicts. Two clients change the same key, and the second commit is rejected and retried, so no
-// update is lost.
+// A lesson on write conflicts. Two clients change one key, and the second commit fails and is retried, so no update is lost.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
@@ -11,7 +10,7 @@ export const txnSameKey = defineScene({
   minutes: 4,
   seed: 3,
   ...ACCOUNTS_IN_TABLE,
-  // Deposits change the total, so this lesson declares no accounts whose sum must stay the same.
+  // Declare no accounts, because deposits change the total and would fail the check that it stays constant.
   cluster: { ...ACCOUNTS_IN_TABLE.cluster, accounts: [] },
   setup: hundredEach('ann'),
   script: [

@@ -1,5 +1,4 @@
-// A lesson on write skew. Two transactions are each correct, but together they break a constraint. Locking the keys they
-// read fixes it.
+// A lesson on write skew. Two correct transactions together break a constraint, unless they lock the keys that they read.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';

@@ -1,5 +1,4 @@
-// A lesson in which a Region splits during a commit. The store rejects the commit, and the client retries in the new
-// Region.
+// A lesson in which a Region splits during a commit. The store rejects the commit, and the client retries in the new Region.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';

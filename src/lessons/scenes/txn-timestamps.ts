@@ -5,7 +5,8 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';
 import { ACCOUNTS_IN_TABLE, hundredEach } from './table-setup.ts';
 
-const commitOf = (newest: number): string => `position(versions('bob')[${newest}].commitTs)`;
+/** Returns an expression for the commit timestamp of one of bob's versions, where index 0 is the newest. */
+const commitOf = (index: number): string => `position(versions('bob')[${index}].commitTs)`;
 
 export const txnTimestamps = defineScene({
   id: 'txn-timestamps',
@@ -13,7 +14,7 @@ export const txnTimestamps = defineScene({
   minutes: 5,
   seed: 3,
   ...ACCOUNTS_IN_TABLE,
-  // Declare no accounts, which disables the check that their total is constant. Deposits in this lesson change the total.
+  // Declare no accounts, because deposits change the total and would fail the check that it stays constant.
   cluster: { ...ACCOUNTS_IN_TABLE.cluster, accounts: [] },
   setup: hundredEach('bob'),
   script: [

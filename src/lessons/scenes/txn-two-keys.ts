@@ -4,10 +4,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, KEYS_APART, TWO_REGIONS } from './accounts.ts';
 
-/**
- * True once every replica has caught up. Steps check this because a lagging follower would make the picture contradict
- * their text.
- */
+/** True once every replica has caught up. A lagging follower would make the picture contradict a step's text. */
 const ALL_APPLIED = 'regions().every(r => r.stores.every(s => peer(s, r.id).applied == r.applied))';
 
 export const txnTwoKeys = defineScene({

@@ -1,5 +1,4 @@
-// A lesson on when a write is done: once a majority has it. The leader's copy is not enough, but not every store is
-// needed.
+// A lesson on when a write is done: once a majority has it, not just the leader and not necessarily every store.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,5 +1,4 @@
-// A lesson about a real bug. A new leader computes an async commit's timestamp, unaware of reads that the old leader
-// served.
+// A lesson about a real bug. A new leader picks an async commit's timestamp without knowing about the old leader's reads.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, TWO_REGIONS } from '../scenes/accounts.ts';

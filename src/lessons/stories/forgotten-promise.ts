@@ -1,5 +1,4 @@
-// A lesson about a real bug. A store restarts and votes immediately, while the old leader still trusts a lease that this
-// store helped renew.
+// A lesson about a real bug. A store helps renew the leader's lease, then restarts and votes before that lease expires.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

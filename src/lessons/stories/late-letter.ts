@@ -1,5 +1,4 @@
-// A lesson about a real bug. A leader aborts a leadership transfer and trusts its lease again, but its delayed
-// MsgTimeoutNow then arrives.
+// A lesson about a real bug. A leader aborts a transfer and trusts its lease again, and then its late MsgTimeoutNow arrives.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

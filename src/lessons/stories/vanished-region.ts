@@ -1,5 +1,4 @@
-// A lesson about a real bug. A leader keeps serving lease reads after the other stores have merged its Region into
-// another.
+// A lesson about a real bug. A leader keeps serving lease reads after the other stores have merged its Region away.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

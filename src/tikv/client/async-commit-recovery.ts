@@ -24,6 +24,7 @@ interface Recovered {
 interface Tally {
   readonly startTs: number;
   commitTs: number;
+  /** True once a secondary is found without a lock. `commitTs` is then that key's outcome. */
   isMissing: boolean;
   /** True if a secondary has a non-async lock, which means that the transaction fell back to two-phase commit. */
   isOrdinary: boolean;
@@ -61,11 +62,7 @@ function* check(calls: Calls, keys: readonly Bytes[], tally: Tally): Part<void> 
   yield* together(batches.map((batch) => checkBatch(calls.fork(), batch, tally)));
 }
 
-function* checkBatch(
-  calls: Calls,
-  batch: Batch<{ readonly key: Bytes }>,
-  tally: Tally,
-): Part<void> {
+function* checkBatch(calls: Calls, batch: Batch, tally: Tally): Part<void> {
   const keys = batch.items.map(({ key }) => key);
   const { startTs } = tally;
   const response = yield* sendBatch(calls, batch, () => ({
@@ -86,7 +83,7 @@ function* checkBatch(
     const isTorn = tally.isMissing && (commitTs === 0) !== (tally.commitTs === 0);
     if (isTorn && isOn(commitRecordDecides, calls.broken))
       tally.commitTs = Math.max(tally.commitTs, commitTs);
-    else countMissing(tally, commitTs);
+    else recordMissing(tally, commitTs);
     return;
   }
   for (const { useAsyncCommit, minCommitTs } of locks) {
@@ -95,15 +92,12 @@ function* checkBatch(
   }
 }
 
-/**
- * Records the outcome found on a key without a lock, which applies to the whole transaction. A `commitTs` of 0 means a
- * rollback.
- */
-function countMissing(tally: Tally, commitTs: number): void {
-  const isWrong = tally.isMissing
+/** Records the outcome of a key without a lock, which applies to the whole transaction. A `commitTs` of 0 means a rollback. */
+function recordMissing(tally: Tally, commitTs: number): void {
+  const disagrees = tally.isMissing
     ? tally.commitTs !== commitTs
     : commitTs !== 0 && commitTs < tally.commitTs;
-  if (isWrong) {
+  if (disagrees) {
     const reason = `the keys of transaction ${tally.startTs} disagree: ${tally.commitTs}, ${commitTs}`;
     throw failed({ type: 'txn-refused', error: { kind: 'Other', reason } });
   }

@@ -50,6 +50,6 @@ export function waitMs(kind: BackoffKind, attempt: number, rng: Rng): number {
   for (let n = 0; n < attempt && wait < capMs; n++) wait *= 2;
   wait = Math.min(wait, capMs);
   const half = Math.floor(wait / 2);
-  const drawn = between(rng, 0, half);
-  return equalJitter ? wait - half + drawn : wait;
+  const jitter = between(rng, 0, half);
+  return equalJitter ? wait - half + jitter : wait;
 }

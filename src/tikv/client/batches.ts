@@ -15,7 +15,7 @@ interface Keyed {
   readonly key: Bytes;
 }
 
-export interface Batch<T extends Keyed> {
+export interface Batch<T extends Keyed = Keyed> {
   readonly regionId: RegionId;
   /** A batch always has at least one item. */
   readonly items: readonly T[];
@@ -30,10 +30,10 @@ export interface Batch<T extends Keyed> {
 export function* batchesOf<T extends Keyed>(
   calls: Calls,
   items: readonly T[],
-  of: { readonly primary: Bytes | null; readonly sizeOf?: (item: T) => number },
+  options: { readonly primary: Bytes | null; readonly sizeOf?: (item: T) => number },
   space: KeySpace = 'txn',
 ): Part<Batch<T>[]> {
-  const { primary, sizeOf = ({ key }) => key.length } = of;
+  const { primary, sizeOf = ({ key }) => key.length } = options;
   const batches: { regionId: RegionId; items: T[]; isPrimary: boolean }[] = [];
   let region = null;
   let size = 0;
@@ -76,23 +76,23 @@ export function* sendBatch<T extends Keyed>(
 }
 
 /** A request to send for a list of keys, whose responses are ignored. */
-interface ToKeys {
+interface Job {
   /** The batch containing this key must complete before the others are sent. If null, all batches are sent at once. */
   readonly primary: Bytes | null;
   readonly make: (keys: readonly Bytes[]) => StoreRequest;
 }
 
 /** Sends the request for all keys, in batches, and waits until every Region has answered. */
-export function* forAllKeys(calls: Calls, keys: readonly Bytes[], what: ToKeys): Part<void> {
+export function* forAllKeys(calls: Calls, keys: readonly Bytes[], job: Job): Part<void> {
   const items = keys.map((key) => ({ key }));
-  const batches = yield* batchesOf(calls, items, { primary: what.primary });
+  const batches = yield* batchesOf(calls, items, { primary: job.primary });
   const first = batches[0]?.isPrimary === true ? batches.shift() : undefined;
-  if (first !== undefined) yield* forBatch(calls, first, what);
-  yield* together(batches.map((batch) => forBatch(calls.fork(), batch, what)));
+  if (first !== undefined) yield* forBatch(calls, first, job);
+  yield* together(batches.map((batch) => forBatch(calls.fork(), batch, job)));
 }
 
-function* forBatch(calls: Calls, batch: Batch<Keyed>, what: ToKeys): Part<void> {
+function* forBatch(calls: Calls, batch: Batch, job: Job): Part<void> {
   const keys = batch.items.map(({ key }) => key);
-  const response = yield* sendBatch(calls, batch, () => what.make(keys));
-  if (response === null) yield* forAllKeys(calls, keys, what);
+  const response = yield* sendBatch(calls, batch, () => job.make(keys));
+  if (response === null) yield* forAllKeys(calls, keys, job);
 }

@@ -1,5 +1,4 @@
-// Caches the outcomes of transactions whose locks a client has encountered. (client-go: txnkv/txnlock/lock_resolver.go
-// saveResolved)
+// Caches the outcomes of transactions whose locks the client met. (client-go: txnkv/txnlock/lock_resolver.go saveResolved)
 
 import type { TxnOutcome } from './wait.ts';
 

@@ -84,9 +84,7 @@ interface Saved {
   readonly trap: CommitStep | null;
 }
 
-/**
- * Identifies the part of an operation that is waiting for an answer. An operation can have several concurrent parts.
- */
+/** Identifies which of an operation's concurrent parts (fibers) is waiting for an answer. */
 interface WaitingPart {
   readonly running: RunningOperation;
   readonly part: number;
@@ -126,16 +124,16 @@ export class KvClient {
     this.labels = state?.labels ?? options.labels ?? [];
     this.#nextCall = state?.nextCall ?? options.firstCall;
     this.#trap = state?.trap ?? null;
-    for (const kept of state?.operations ?? [])
-      this.#running.set(kept.op, new RunningOperation(kept, kept));
+    for (const operation of state?.operations ?? [])
+      this.#running.set(operation.op, new RunningOperation(operation, operation));
   }
 
   // ---- starting an operation ------------------------------------------------------------------------------
 
   /** Starts an operation, or queues it if it must wait for an earlier operation of the session. */
-  request(op: number, asked: ClientRequest): void {
+  request(op: number, original: ClientRequest): void {
     const { sink } = this.#options;
-    const request = this.#session.meant({ op, request: asked });
+    const request = this.#session.meant({ op, request: original });
     sink.emit({ type: 'client/op-started', op, request });
     if (this.#running.size >= OPERATIONS_MAX)
       return this.#refuse(op, request, { type: 'too-many-operations', limit: OPERATIONS_MAX });
@@ -162,35 +160,35 @@ export class KvClient {
     for (;;) {
       this.#clearCanceled(running);
       if (running.outcome !== null && !running.isReported) this.#report(running, running.outcome);
-      const asked = running.take();
-      if (asked === null) break;
-      const answer = this.#carryOut({ running, part: asked.fiber }, asked.wait);
-      if (answer !== null) running.feed(asked.fiber, answer);
+      const next = running.take();
+      if (next === null) break;
+      const answer = this.#carryOut({ running, part: next.fiber }, next.wait);
+      if (answer !== null) running.feed(next.fiber, answer);
     }
     if (running.isOver) this.#running.delete(op);
   }
 
   /** Performs the request that an operation yielded. Returns the result, or null if it will arrive later by message or timer. */
-  #carryOut(asker: WaitingPart, wait: Wait): WaitResult | null {
+  #carryOut(waiter: WaitingPart, wait: Wait): WaitResult | null {
     const done = { type: 'done' } as const;
     const { now } = this.#options.sink;
     switch (wait.type) {
       case 'locate':
-        return this.#locate(asker, wait);
+        return this.#locate(waiter, wait);
       case 'call':
-        return this.#callStore(asker, wait);
+        return this.#callStore(waiter, wait);
       case 'timestamp':
-        return this.#callPd(asker, { type: 'tso', count: 1 });
+        return this.#callPd(waiter, { type: 'tso', count: 1 });
       case 'load-stores':
-        return this.#callPd(asker, { type: 'get-all-stores' });
+        return this.#callPd(waiter, { type: 'get-all-stores' });
       case 'ask-pd':
-        return this.#callPd(asker, wait.call, wait.atMostMs);
+        return this.#callPd(waiter, wait.call, wait.atMostMs);
       case 'back-off':
-        return this.#backOff(asker, wait);
+        return this.#backOff(waiter, wait);
       case 'rest':
-        return this.#sleep(asker, wait.ms);
+        return this.#sleep(waiter, wait.ms);
       case 'tell':
-        this.#emit({ ...wait.event, op: asker.running.op });
+        this.#emit({ ...wait.event, op: waiter.running.op });
         return done;
       case 'clock':
         return { type: 'clock', now };
@@ -200,9 +198,9 @@ export class KvClient {
         this.#session.note(wait.startTs, wait.change);
         return done;
       case 'reach':
-        return this.#reach(asker, wait);
+        return this.#reach(waiter, wait);
       case 'did': {
-        const { op } = asker.running;
+        const { op } = waiter.running;
         const changed = this.#session.did({ op, request: wait.request }, wait.outcome, now);
         if (changed !== null) this.#emit(changed);
         return { type: 'open-txn', txn: this.#session.txn };
@@ -216,7 +214,7 @@ export class KvClient {
         this.#memory.forgetOutcome(wait.startTs);
         return done;
       case 'avoid-store':
-        if (this.#tracksHealth(asker.running.request)) this.#health.onFailure(wait.store);
+        if (this.#tracksHealth(waiter.running.request)) this.#health.onFailure(wait.store);
         return done;
       case 'recall': {
         const { unreachable } = this.#health;
@@ -248,16 +246,16 @@ export class KvClient {
   // ---- sending requests -----------------------------------------------------------------------------------
 
   /** Finds a key's Region in the cache. PD is asked only on a miss or a reload, so most requests never involve it. */
-  #locate(asker: WaitingPart, wait: Extract<Wait, { type: 'locate' }>): WaitResult | null {
+  #locate(waiter: WaitingPart, wait: Extract<Wait, { type: 'locate' }>): WaitResult | null {
     const cached = this.#cache.locate(wait.key);
     if (cached !== null && !wait.reloads)
       return { type: 'located', region: cached.region, leader: cached.leader, cached: true };
-    return this.#callPd(asker, { type: 'get-region', key: wait.key });
+    return this.#callPd(waiter, { type: 'get-region', key: wait.key });
   }
 
   /** Sends a request to one replica. It carries the Region's epoch, so that the store can detect an outdated route. */
-  #callStore(asker: WaitingPart, wait: Extract<Wait, { type: 'call' }>): null {
-    const { running } = asker;
+  #callStore(waiter: WaitingPart, wait: Extract<Wait, { type: 'call' }>): null {
+    const { running } = waiter;
     const { region, peer, request, attempt, cached } = wait;
     const { settings, broken } = this.#options;
     // Request a lease read for everything but raw writes, because even a transactional write first reads a snapshot.
@@ -273,14 +271,14 @@ export class KvClient {
     };
     const { op } = running;
     this.#emit({ type: 'client/routed', op, regionId: region.id, to, attempt, cached });
-    const id = this.#beginCall(asker, timeoutOf(request, settings, broken.rules));
+    const id = this.#beginCall(waiter, timeoutOf(request, settings, broken.rules));
     this.#options.sink.send(to, messageOf(id, context, request));
     return null;
   }
 
-  #callPd(asker: WaitingPart, call: PdCall, atMostMs = Infinity): null {
+  #callPd(waiter: WaitingPart, call: PdCall, atMostMs = Infinity): null {
     const timeoutMs = Math.min(atMostMs, this.#options.settings['client.rpc-timeout']);
-    this.#pd.send(this.#beginCall(asker, microsOf(timeoutMs)), call);
+    this.#pd.send(this.#beginCall(waiter, microsOf(timeoutMs)), call);
     return null;
   }
 
@@ -368,11 +366,11 @@ export class KvClient {
     if (this.#pd.onTimer(name)) return;
     if (name === REFRESH_TIMER) return this.refresh();
     const [kind, ...numbers] = name.split('/');
-    const [number = 0, part = 0] = numbers.map(Number);
-    if (kind === 'call') this.#endCall(number, { type: 'timed-out' });
-    if (kind === HEALTH_TIMER) this.#checkHealth(number);
+    const [id = 0, part = 0] = numbers.map(Number);
+    if (kind === 'call') this.#endCall(id, { type: 'timed-out' });
+    if (kind === HEALTH_TIMER) this.#checkHealth(id);
     if (kind !== 'sleep') return;
-    const running = this.#running.get(number);
+    const running = this.#running.get(id);
     const ms = running?.sleeps.get(part);
     if (running === undefined || ms === undefined) return;
     running.sleeps.delete(part);
@@ -388,19 +386,19 @@ export class KvClient {
     if (!this.#pd.onUnreachable(to, call)) this.onSendFailed(call);
   }
 
-  #backOff(asker: WaitingPart, wait: Extract<Wait, { type: 'back-off' }>): null {
+  #backOff(waiter: WaitingPart, wait: Extract<Wait, { type: 'back-off' }>): null {
     const { kind, attempt, error } = wait;
-    const drawn = waitMs(kind, attempt, this.#options.rng);
-    const ms = Math.max(1, Math.min(drawn, wait.atMostMs ?? Infinity));
-    const { op } = asker.running;
+    const delay = waitMs(kind, attempt, this.#options.rng);
+    const ms = Math.max(1, Math.min(delay, wait.atMostMs ?? Infinity));
+    const { op } = waiter.running;
     this.#emit({ type: 'client/backed-off', op, error, kind, waitMs: ms });
-    return this.#sleep(asker, ms);
+    return this.#sleep(waiter, ms);
   }
 
-  #sleep(asker: WaitingPart, ms: number): null {
+  #sleep(waiter: WaitingPart, ms: number): null {
     const { sink } = this.#options;
-    asker.running.sleeps.set(asker.part, ms);
-    sink.timer(sleepTimer(asker), sink.now + microsOf(ms));
+    waiter.running.sleeps.set(waiter.part, ms);
+    sink.timer(sleepTimer(waiter), sink.now + microsOf(ms));
     return null;
   }
 
@@ -420,9 +418,8 @@ export class KvClient {
   }
 
   /**
-   * Counts a raw write that timed out. After repeated timeouts, the client drops the cached Regions that this store
-   * leads, so that the next write asks PD for the leader. (client-go calls invalidateReplicaStore after a failed health
-   * check.)
+   * Counts a raw write that timed out. After repeated timeouts, drops the cached Regions that this store leads, so that
+   * the next write asks PD for the leader. (client-go calls invalidateReplicaStore after a failed health check.)
    */
   #onWriteTimedOut(store: NodeId): void {
     const count = (this.#timeouts.get(store) ?? 0) + 1;
@@ -524,8 +521,8 @@ export class KvClient {
 
   /**
    * Called when one of a commit's fibers reaches a step. Kills the client if a failpoint is set there, or pauses a
-   * single-stepped commit. If this fiber got there early (before the primary is locked or the outcome is reported), it
-   * just waits for the others.
+   * single-stepped commit. A fiber that arrives early (before the primary is locked or the outcome is reported) just
+   * waits for the others.
    */
   #reach({ running, part }: WaitingPart, wait: Reach): WaitResult | null {
     const { step, startTs, follows = false } = wait;

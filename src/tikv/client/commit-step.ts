@@ -1,5 +1,4 @@
-// The steps at which a commit can be paused or its client killed. (client-go has failpoints there:
-// txnkv/transaction/2pc.go)
+// The steps at which a commit can be paused or its client killed. (client-go: failpoints in txnkv/transaction/2pc.go)
 
 /** The steps in order. A single-Region transaction skips `between-locks` and `before-secondary-commit`. */
 export const COMMIT_STEPS = [

@@ -142,9 +142,7 @@ function fitsAsyncCommit(mutations: readonly KeyMutation[]): boolean {
 
 interface Prewritten {
   readonly locked: readonly KeyMutation[];
-  /**
-   * A commit timestamp from before the prewrite. It is null unless `commitTsAfterPrewrite` is switched off or replaced.
-   */
+  /** A commit timestamp from before the prewrite. Null unless `commitTsAfterPrewrite` is switched off or replaced. */
   readonly earlyTs: number | null;
 }
 
@@ -208,19 +206,19 @@ function* commitPrimary(
   calls.decides = () => true;
   let commitTs = firstTs;
   yield { type: 'reach', step: 'before-primary-commit', startTs };
-  let own = keysOf(batch.items);
+  let keys = keysOf(batch.items);
   let splitOff: Bytes[][] = [];
   for (;;) {
-    const event = { type: 'client/txn-committing', startTs, commitTs, primary, keys: own } as const;
+    const event = { type: 'client/txn-committing', startTs, commitTs, primary, keys } as const;
     yield { type: 'tell', event };
-    const request = { type: 'commit', keys: own, startTs, commitTs } as const;
-    const items = own.map((key) => ({ key }));
+    const request = { type: 'commit', keys, startTs, commitTs } as const;
+    const items = keys.map((key) => ({ key }));
     const response = yield* sendBatch(calls, { ...batch, items }, () => request);
     if (response === null) {
       // The Region has split, so the client regroups the keys and retries with the batch that contains the primary.
       const parts = yield* batchesOf(calls, items, { primary });
       const [first = [], ...others] = parts.map((part) => keysOf(part.items));
-      own = first;
+      keys = first;
       splitOff = [...others, ...splitOff];
       continue;
     }
@@ -266,8 +264,8 @@ interface Rest {
 }
 
 function commitKeys(calls: Calls, { startTs }: Committing, { keys, commitTs }: Rest): Part<void> {
-  const make = (own: readonly Bytes[]) =>
-    ({ type: 'commit', keys: own, startTs, commitTs }) as const;
+  const make = (batchKeys: readonly Bytes[]) =>
+    ({ type: 'commit', keys: batchKeys, startTs, commitTs }) as const;
   return forAllKeys(calls, keys.toSorted(), { primary: null, make });
 }
 
@@ -278,10 +276,10 @@ function* rollBack(calls: Calls, txn: Committing): Part<void> {
   if (path === '1pc' && !isPessimistic) return;
   const keys = keysOf(mutations);
   yield { type: 'tell', event: { type: 'client/txn-cleaning', startTs, commitTs: null, keys } };
-  const make = (own: readonly Bytes[]) =>
+  const make = (batchKeys: readonly Bytes[]) =>
     path === '1pc'
-      ? ({ type: 'pessimistic-rollback', keys: own, startTs, forUpdateTs } as const)
-      : ({ type: 'rollback', keys: own, startTs } as const);
+      ? ({ type: 'pessimistic-rollback', keys: batchKeys, startTs, forUpdateTs } as const)
+      : ({ type: 'rollback', keys: batchKeys, startTs } as const);
   yield* forAllKeys(calls, keys, { primary, make });
 }
 

@@ -1,5 +1,4 @@
-// Describes why a client waits, and why an operation ended without a result. `projections/topics/clients` turns these
-// into sentences.
+// The reasons why a client waits or an operation ends without a result. `projections/topics/clients` puts them into words.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId } from '../ids.ts';

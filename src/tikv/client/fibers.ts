@@ -23,6 +23,7 @@ interface Fiber {
 interface Group {
   readonly parent: Fiber;
   readonly until: Fork['until'];
+  /** The number of fibers that have not ended yet, or -1 once the parent has resumed. */
   left: number;
   failure: { readonly thrown: unknown } | null;
 }
@@ -31,7 +32,7 @@ type Step = IteratorResult<Wait | Fork, unknown>;
 
 export class Fibers {
   readonly #fibers = new Map<number, Fiber>();
-  readonly #asked: FiberRequest[] = [];
+  readonly #requests: FiberRequest[] = [];
   readonly #dropped: number[] = [];
   #next = 0;
   /** The operation's outcome. Background parts may still be running. */
@@ -47,7 +48,7 @@ export class Fibers {
 
   /** Returns the next request that a part has yielded, or null if all parts are waiting. */
   take(): FiberRequest | null {
-    return this.#asked.shift() ?? null;
+    return this.#requests.shift() ?? null;
   }
 
   /** Returns the fibers that were canceled, so that their pending calls and timers can be cleared. */
@@ -58,35 +59,35 @@ export class Fibers {
   feed(id: number, answer: WaitResult): void {
     const fiber = this.#fibers.get(id);
     assert(fiber !== undefined, 'the part that gets an answer is at work');
-    this.#go(fiber, () => fiber.body.next(answer));
+    this.#resume(fiber, () => fiber.body.next(answer));
   }
 
   #start(body: Part<unknown>, group: Group | null): void {
     const fiber: Fiber = { id: this.#next++, body, group };
     this.#fibers.set(fiber.id, fiber);
-    this.#go(fiber, () => body.next());
+    this.#resume(fiber, () => body.next());
   }
 
-  #go(fiber: Fiber, step: () => Step): void {
-    let done: Step;
+  #resume(fiber: Fiber, step: () => Step): void {
+    let result: Step;
     try {
-      done = step();
+      result = step();
     } catch (thrown) {
       // Rethrow an `Error`, which indicates a bug in Loom. Operations that fail normally throw other values.
       if (thrown instanceof Error) throw thrown;
       return this.#end(fiber, { thrown });
     }
-    if (done.done === true) {
-      if (fiber.id === 0) this.outcome = done.value as ClientOutcome;
+    if (result.done === true) {
+      if (fiber.id === 0) this.outcome = result.value as ClientOutcome;
       this.#end(fiber, null);
-    } else if (done.value.type === 'fork') this.#fork(fiber, done.value);
-    else this.#asked.push({ fiber: fiber.id, wait: done.value });
+    } else if (result.value.type === 'fork') this.#fork(fiber, result.value);
+    else this.#requests.push({ fiber: fiber.id, wait: result.value });
   }
 
   #fork(parent: Fiber, { parts, until }: Fork): void {
     if (until === 'none') {
       for (const part of parts) this.#start(part, null);
-      return this.#go(parent, () => parent.body.next({ type: 'done' }));
+      return this.#resume(parent, () => parent.body.next({ type: 'done' }));
     }
     // Count one extra part, so that the parent does not resume before all parts have started.
     const group: Group = { parent, until, left: parts.length + 1, failure: null };
@@ -115,7 +116,7 @@ export class Fibers {
     if (group.left !== 0) return;
     group.left = -1;
     const { parent, failure: first } = group;
-    this.#go(parent, () =>
+    this.#resume(parent, () =>
       first === null ? parent.body.next({ type: 'done' }) : parent.body.throw(first.thrown),
     );
   }
@@ -125,8 +126,8 @@ export class Fibers {
       if (fiber.group !== group) continue;
       this.#fibers.delete(fiber.id);
       this.#dropped.push(fiber.id);
-      const place = this.#asked.findIndex((asked) => asked.fiber === fiber.id);
-      if (place >= 0) this.#asked.splice(place, 1);
+      const index = this.#requests.findIndex((request) => request.fiber === fiber.id);
+      if (index >= 0) this.#requests.splice(index, 1);
       for (const inner of this.#groupsOf(fiber)) this.#dropGroup(inner);
     }
   }

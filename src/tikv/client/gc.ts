@@ -4,7 +4,7 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
+import { encodeKey } from '../mvcc/key.ts';
 import { composeTs } from '../mvcc/timestamp.ts';
 import { safePointBehindReaders } from '../pd/gc-rules.ts';
 import { holds } from '../rules/decide.ts';
@@ -13,6 +13,7 @@ import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
 import { LOCKED, resolveLocksForGc } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import { recall, type Part } from './wait.ts';
+import { nextStartKey } from './snapshot.ts';
 
 /** Each request asks for at most this many locks. (client-go: GCScanLockLimit) */
 const LOCKS_MAX = 1024;
@@ -26,25 +27,24 @@ export function* collectGarbage(
   const granted = yield* calls.gcState({
     type: 'advance-txn-safe-point',
     target: Math.min(target, now),
-    // Unless the user chose the safe point, it must stay behind all active readers, but only PD knows who they are. So
-    // ask the safety rule about the worst case, a reader at timestamp 0. If the rule forbids passing it, have PD check
-    // the real readers.
+    // Unless the user chose the safe point, it must stay behind all active readers, which only PD knows. So evaluate
+    // the safety rule for the worst case, a reader at timestamp 0. If the rule forbids passing that reader, have PD
+    // check the real ones.
     behindReaders:
       wanted === null &&
       !holds(safePointBehindReaders, { safePoint: target, oldestReader: 0 }, calls.broken),
   });
   const safePoint = granted.txnSafePoint;
-  // Resolve the old locks unless the safety rule is disabled. Nothing has been scanned yet, so tell the rule that one
-  // lock is left.
+  // Resolve the old locks unless the safety rule is disabled. Nothing is scanned yet, so assume that one lock is left.
   if (!holds(resolvedBeforeGc, { locksLeft: 1 }, calls.broken))
-    yield* everyRegion((region) => resolveRegion(calls.anew(), region, safePoint));
+    yield* everyRegion((startKey) => resolveRegion(calls.anew(), startKey, safePoint));
   // Other clients may have cached the old safe point. This pause lets their caches expire, even if their clocks run 10%
   // slow and this client's clock runs 10% fast.
   const { goodFor } = (yield* recall()).heard;
   yield { type: 'rest', ms: Math.max(2 * SAFE_POINT_GOOD_FOR, Math.ceil(1.3 * goodFor)) };
   yield* calls.gcState({ type: 'advance-gc-safe-point', target: safePoint });
   let deleted = 0;
-  yield* everyRegion(function* ({ startKey }) {
+  yield* everyRegion(function* (startKey) {
     const request = { type: 'gc', safePoint, keys: null, scanKey: null } as const;
     const { response, region } = yield* calls.anew().send(encodeKey(startKey), request);
     assert(response.type === 'gc', 'a collection is answered as one');
@@ -54,19 +54,13 @@ export function* collectGarbage(
   return { safePoint, deleted };
 }
 
-interface From {
-  readonly startKey: Bytes;
-}
-
 /** Visits the Regions in key order. `visit` returns the next Region's start key, or null after the last one. */
-function* everyRegion(visit: (from: From) => Part<Bytes | null>): Part<void> {
-  for (let startKey: Bytes | null = ''; startKey !== null;) startKey = yield* visit({ startKey });
+function* everyRegion(visit: (startKey: Bytes) => Part<Bytes | null>): Part<void> {
+  for (let startKey: Bytes | null = ''; startKey !== null;) startKey = yield* visit(startKey);
 }
 
-/**
- * Resolves a Region's locks up to the safe point, even if they have not expired. Returns the next Region's start key.
- */
-function* resolveRegion(calls: Calls, { startKey }: From, safePoint: number): Part<Bytes | null> {
+/** Resolves a Region's locks up to the safe point, even unexpired ones. Returns the next Region's start key. */
+function* resolveRegion(calls: Calls, startKey: Bytes, safePoint: number): Part<Bytes | null> {
   for (let scanKey = startKey; ;) {
     const { response, region } = yield* calls.send(encodeKey(scanKey), {
       type: 'scan-lock',
@@ -86,8 +80,4 @@ function* resolveRegion(calls: Calls, { startKey }: From, safePoint: number): Pa
     if (response.locks.length < LOCKS_MAX || last === undefined) return nextStartKey(region.endKey);
     scanKey = last.key;
   }
-}
-
-function nextStartKey(endKey: Bytes): Bytes | null {
-  return endKey === '' || endKey >= TXN_RANGE.to ? null : decodeKey(endKey, 'write');
 }

@@ -53,7 +53,7 @@ function* beat(calls: Calls, { startTs, primary, heartbeat }: HeartbeatTarget): 
     const request = { type: 'txn-heart-beat', primary, startTs, adviseTtl } as const;
     try {
       const { response } = yield* calls.anew().send(encodeKey(primary), request);
-      // Stop the heartbeats, because the lock is gone.
+      // A refusal means that the lock is gone.
       if (response.type === 'refused') return;
       failures = 0;
     } catch (end) {

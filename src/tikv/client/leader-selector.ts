@@ -29,7 +29,7 @@ export class LeaderSelector implements Selector {
   /** The presumed leader, or null until PD or a store has named one. */
   leader: Peer | null;
   #target: Peer | null;
-  #asked: Peer | null = null;
+  #lastPeer: Peer | null = null;
   #first: Peer | null;
 
   constructor(backoffer: Backoffer, { region, leader }: CachedRegion, options: Options = {}) {
@@ -51,7 +51,7 @@ export class LeaderSelector implements Selector {
     if (this.wasFirst) this.#first = null;
     const peer = this.#first ?? this.#target;
     if (peer === null) return null;
-    this.#asked = peer;
+    this.#lastPeer = peer;
     const attempts = (this.#attempts.get(peer.id) ?? 0) + 1;
     this.#attempts.set(peer.id, attempts);
     return attempts > REPLICA_ATTEMPTS_MAX ? null : peer;
@@ -138,11 +138,12 @@ export class LeaderSelector implements Selector {
   }
 
   get #last(): Peer {
-    return must(this.#asked, 'the replica that was asked');
+    return must(this.#lastPeer, 'the replica that was asked');
   }
 
+  /** Whether the last attempt went to the replica in the `first` option. */
   get wasFirst(): boolean {
-    return this.#asked !== null && this.#asked === this.#first;
+    return this.#lastPeer !== null && this.#lastPeer === this.#first;
   }
 
   *onExhausted(): Part<null> {

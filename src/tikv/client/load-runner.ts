@@ -22,10 +22,10 @@ export const LOAD_TIMER = 'load';
 
 /** Each client, and each restart of it, gets its own range of ids for load operations, far above the ids of user operations. */
 const PER_CLIENT = 1_000_000_000_000;
-const PER_LIFE = 100_000_000;
+const PER_RESTART = 100_000_000;
 
 export const firstLoadOp = (client: number, incarnation: number): number =>
-  client * PER_CLIENT + incarnation * PER_LIFE;
+  client * PER_CLIENT + incarnation * PER_RESTART;
 
 export const isLoadOp = (op: number): boolean => op >= PER_CLIENT;
 
@@ -37,7 +37,7 @@ export interface LoadRunnerParts {
   /** The load operations that have not been answered yet. */
   readonly unanswered: () => readonly ClientRequest[];
   readonly regionOf: TrafficClient['regionOf'];
-  /** The client has no transaction open, and none is waiting to begin. */
+  /** Whether the client has no transaction open or waiting to begin. */
   readonly isFree: () => boolean;
 }
 

@@ -91,14 +91,14 @@ export const plannedNames = (load: Load): string[] =>
     : [];
 
 /** Returns a person's account. Every balance is a round number, so that any two accounts can be used for a transfer. */
-function personAt(load: Load, place: number): { key: string; value: string } {
+function personAt(load: Load, index: number): { key: string; value: string } {
   const { round = 1 } = load;
   const first = firstNames(load);
-  const later = place - first.length;
+  const later = index - first.length;
   const key =
-    first[place] ??
+    first[index] ??
     namesOfRound(round + 1 + Math.floor(later / PEOPLE.length))[later % PEOPLE.length]!;
-  return { key, value: `${30 + 10 * ((place * 3) % 7)}` };
+  return { key, value: `${30 + 10 * ((index * 3) % 7)}` };
 }
 
 /** Builds a transaction that writes the next `count` names. */

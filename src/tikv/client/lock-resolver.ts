@@ -1,6 +1,6 @@
-// Resolves other transactions' locks. The client always asks the lock's primary first, because only it knows the
-// outcome, and then commits or rolls back the lock to match. A writer waits until the lock is gone. A reader continues
-// as soon as it knows enough, while the cleanup runs in the background. (client-go: txnkv/txnlock/lock_resolver.go)
+// Resolves other transactions' locks. The client first asks the lock's primary, which alone knows the outcome, and then
+// commits or rolls back the lock to match. A writer waits until the lock is gone. A reader continues as soon as it
+// knows enough, while the cleanup runs in the background. (client-go: txnkv/txnlock/lock_resolver.go)
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -21,7 +21,7 @@ import { failed, inBackground, type TxnOutcome, type Part } from './wait.ts';
 export const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
 
 export type EncounteredLock = Extract<PlainTxnError, { kind: 'KeyIsLocked' }>;
-type Checked = Extract<TxnAnswer, { type: 'check-txn-status' }>;
+type CheckResponse = Extract<TxnAnswer, { type: 'check-txn-status' }>;
 
 /** The status of a lock's transaction, according to its primary key. */
 type Status =
@@ -59,26 +59,23 @@ interface Resolution {
   readonly committed: readonly number[];
 }
 
-interface Found {
+interface LockStatus {
   readonly lock: EncounteredLock;
   readonly status: Status;
 }
 
-/**
- * Checks the status of each lock's transaction, and resolves the lock if the transaction has ended. The result tells
- * the caller whether it must wait for any remaining locks.
- */
+/** Resolves the locks of transactions that have ended. The result says whether the caller must wait for the others. */
 export function* resolveLocks(
   calls: Calls,
   locks: readonly EncounteredLock[],
   by: Resolver,
 ): Part<Resolution> {
   for (const { key, primary, lockVersion } of locks) {
-    const met = { ...eventFields(by, key, lockVersion as number), primary };
-    yield { type: 'tell', event: { type: 'client/lock-met', ...met } };
+    const fields = { ...eventFields(by, key, lockVersion as number), primary };
+    yield { type: 'tell', event: { type: 'client/lock-met', ...fields } };
   }
   const now = yield* calls.timestamp();
-  const found: Found[] = [];
+  const found: LockStatus[] = [];
   for (const lock of locks) {
     const status = yield* statusOf(calls, lock, { by, now });
     yield { type: 'tell', event: settledEvent(by, lock, status) };
@@ -87,7 +84,7 @@ export function* resolveLocks(
   const cleaning = cleanUp(by.forRead ? calls.anew() : calls, found);
   if (by.forRead) yield* inBackground(cleaning);
   else yield* cleaning;
-  const resolution = summary(found, by);
+  const resolution = summarize(found, by);
   if (resolution.waitMs === null)
     for (const lock of locks) yield* calls.backoffer.retry(obstacleOf(lock), 'txnLock', LOCKED);
   return resolution;
@@ -100,14 +97,14 @@ const eventFields = ({ startTs }: Caller, key: Bytes, lockTs: number) => ({ star
 function settledEvent(by: Resolver, lock: EncounteredLock, status: Status): ClientTxnEvent {
   const commitTs = status.type === 'over' ? status.outcome.commitTs : null;
   const outcome = commitTs === null ? 'rolled-back' : 'committed';
-  const what = eventFields(by, lock.key, lock.lockVersion as number);
+  const fields = eventFields(by, lock.key, lock.lockVersion as number);
   // Forcing a transaction to commit later lets a reader ignore its lock, but a writer still has to wait for the lock.
-  const running = status.type === 'pushed' && !by.forRead ? 'alive' : status.type;
-  const found = running === 'over' ? outcome : running;
-  return { type: 'client/lock-settled', ...what, status: found, commitTs };
+  const state = status.type === 'pushed' && !by.forRead ? 'alive' : status.type;
+  const reported = state === 'over' ? outcome : state;
+  return { type: 'client/lock-settled', ...fields, status: reported, commitTs };
 }
 
-function summary(found: readonly Found[], { callerStartTs, forRead }: Resolver): Resolution {
+function summarize(found: readonly LockStatus[], { callerStartTs, forRead }: Resolver): Resolution {
   const passed: number[] = [];
   const committed: number[] = [];
   let waitMs: number | null = null;
@@ -211,7 +208,7 @@ function* checkTxnStatus(
 function* statusOfLockedPrimary(
   calls: Calls,
   lock: EncounteredLock,
-  checked: Checked,
+  checked: CheckResponse,
   { now, forceSyncCommit }: StatusQuery,
 ): Part<Status | null> {
   const expiresAt = physicalOf(lock.lockVersion as number) + (checked.lockTtl as number);
@@ -227,7 +224,7 @@ function* statusOfLockedPrimary(
  * A primary without a lock normally means that the transaction has committed or rolled back. But if the client ran into
  * only a pessimistic lock, the store may have left the outcome undecided.
  */
-function* statusOfUnlockedPrimary(lock: EncounteredLock, checked: Checked): Part<Status> {
+function* statusOfUnlockedPrimary(lock: EncounteredLock, checked: CheckResponse): Part<Status> {
   const { action } = checked;
   const isCommitted = checked.commitTs !== 0;
   const isLeftOpen =
@@ -279,11 +276,8 @@ function* cacheOutcome(outcome: TxnOutcome, keys: readonly Bytes[]): Part<Status
  * Resolves the locks of transactions that have ended. For a small transaction, the client names the keys to resolve.
  * For a large one, it asks the store to resolve all of that transaction's locks in the Region.
  */
-function* cleanUp(calls: Calls, found: readonly Found[]): Part<void> {
-  const small = new Map<
-    TxnOutcome['startTs'],
-    { readonly outcome: TxnOutcome; readonly keys: Bytes[] }
-  >();
+function* cleanUp(calls: Calls, found: readonly LockStatus[]): Part<void> {
+  const small = new Map<number, { readonly outcome: TxnOutcome; readonly keys: Bytes[] }>();
   for (const { lock, status } of found) {
     if (lock.lockType === 'PessimisticLock') {
       const isGone = status.type === 'unlocked' && lock.key === lock.primary;
@@ -294,9 +288,9 @@ function* cleanUp(calls: Calls, found: readonly Found[]): Part<void> {
       if (keys.length === 1 && (lock.txnSize as number) >= RESOLVE_LOCK_LITE_BELOW)
         yield* resolveAll(calls, outcome, lock.key);
       else {
-        const met = small.get(outcome.startTs) ?? { outcome, keys: [] };
-        small.set(outcome.startTs, met);
-        met.keys.push(...keys);
+        const group = small.get(outcome.startTs) ?? { outcome, keys: [] };
+        small.set(outcome.startTs, group);
+        group.keys.push(...keys);
       }
     }
   }
@@ -311,15 +305,9 @@ function* resolveAll(calls: Calls, { startTs, commitTs }: TxnOutcome, key: Bytes
 
 function resolveKeys(calls: Calls, outcome: TxnOutcome, keys: readonly Bytes[]): Part<void> {
   const { startTs, commitTs } = outcome;
-  return forAllKeys(calls, [...new Set(keys)].toSorted(), {
-    primary: null,
-    make: (own) => ({
-      type: 'resolve-lock-lite',
-      startTs,
-      commitTs: commitTs ?? 0,
-      keys: own,
-    }),
-  });
+  const make = (batchKeys: readonly Bytes[]) =>
+    ({ type: 'resolve-lock-lite', startTs, commitTs: commitTs ?? 0, keys: batchKeys }) as const;
+  return forAllKeys(calls, [...new Set(keys)].toSorted(), { primary: null, make });
 }
 
 /** Removes one pessimistic lock, without affecting the outcome of its transaction. */
@@ -343,7 +331,7 @@ type ScannedLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
  */
 export function* resolveLocksForGc(calls: Calls, locks: readonly ScannedLock[]): Part<void> {
   const by = { startTs: 0, callerStartTs: 0 };
-  const found: Found[] = [];
+  const found: LockStatus[] = [];
   for (const info of locks) {
     // A TTL of 0 makes the lock count as expired.
     const lock: EncounteredLock = { kind: 'KeyIsLocked', ...info, lockTtl: 0 };

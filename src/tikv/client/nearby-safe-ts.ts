@@ -20,16 +20,16 @@ import { recall, together, type Part } from './wait.ts';
 
 /** Returns the newest timestamp at which the nearest replicas can serve all the keys, or 0 if that is unknown. */
 export function* nearbySafeTs(calls: Calls, keys: readonly Bytes[], path: StalePath): Part<Ts> {
-  const known: Ts[] = [];
+  const timestamps: Ts[] = [];
   const find = isOn(tryEveryReplica, calls.broken) ? askInTurn : askOnce;
   function* ask(startKey: Bytes, last: Bytes): Part<void> {
     const request = { type: 'get-store-safe-ts', startKey, endKey: `${last}\0` } as const;
-    known.push(yield* find(calls, request, path));
+    timestamps.push(yield* find(calls, request, path));
   }
   const sorted = keys.toSorted().map((key) => ({ key }));
   const batches = yield* batchesOf(calls, sorted, { primary: null });
   yield* together(batches.map(({ items }) => ask(items[0]!.key, items.at(-1)!.key)));
-  return known.length === 0 ? 0 : Math.min(...known);
+  return timestamps.length === 0 ? 0 : Math.min(...timestamps);
 }
 
 function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath): Part<Ts> {
@@ -59,9 +59,7 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
   }
 }
 
-/**
- * Asks a single replica, and gives up if it does not answer. This runs only while `client/try-every-replica` is off.
- */
+/** Asks a single replica, and gives up if it does not answer. Used only while `client/try-every-replica` is off. */
 function* askOnce(calls: Calls, request: StoreSafeTsRequest, path: StalePath): Part<Ts> {
   const located = yield* calls.locate(encodeKey(request.startKey));
   const peer = (yield* singleChoice(path, located)) ?? located.leader;

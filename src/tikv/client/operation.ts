@@ -137,10 +137,7 @@ function* runInTxn(
   }
 }
 
-/**
- * Clears the transaction's cached values if the user chose a read path, such as a follower read, so that the read reaches
- * a store.
- */
+/** Clears the transaction's cached values if the user chose a read path, so that the read really reaches a store. */
 const forPath = ({ path }: Calls, txn: OpenTxn): OpenTxn =>
   path === null ? txn : { ...txn, snapshot: { ...txn.snapshot, values: [] } };
 
@@ -185,7 +182,7 @@ function* lock(
   if (txn.mode.pessimistic !== true) {
     if (onlyIfExists && isOn(optionsInTransactions, calls.broken))
       throw failed({ type: 'not-pessimistic' });
-    const locks = withRows(txn.locks, rememberedOnly(keys));
+    const locks = withRows(txn.locks, deferredLocks(keys));
     yield { type: 'note', startTs: txn.startTs, change: { locks } };
     return [];
   }
@@ -196,7 +193,8 @@ function* lock(
   });
 }
 
-const rememberedOnly = (keys: readonly Bytes[]): HeldLock[] =>
+/** An optimistic transaction only remembers the keys to lock, and locks them when it commits. */
+const deferredLocks = (keys: readonly Bytes[]): HeldLock[] =>
   [...new Set(keys)].map((key) => ({ key, value: null }));
 
 /** Releases a transaction's locks. An optimistic transaction has none, because it writes nothing before it commits. */

@@ -20,16 +20,14 @@ import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts'
 import { clock, Ended, failed, inBackground, quietly, together, type Part } from './wait.ts';
 
 /**
- * If a statement's own locks were part of a deadlock, it releases them and pauses for this many milliseconds, so that the
- * waiting transactions can take them before it retries.
+ * A statement whose own locks were part of a deadlock releases them and pauses this long, so that the waiting
+ * transactions can take them before it retries.
  */
-const AFTER_DEADLOCK = 5;
+const DEADLOCK_PAUSE_MS = 5;
 
 export interface Statement {
   readonly keys: readonly Bytes[];
-  /**
-   * How many milliseconds to wait for a lock. With 0 the statement does not wait, and with null it waits indefinitely.
-   */
+  /** How many milliseconds to wait for a lock. 0 means no wait, and null means no limit. */
   readonly waitMs: number | null;
   readonly onlyIfExists: boolean;
   /** If true, the statement fails when one of the keys already exists. */
@@ -57,12 +55,12 @@ export function* lockKeys(
     for (;;) {
       forUpdateTs = yield* calls.anew().timestamp();
       const attempt = new Attempt(txn, { ...statement, keys: wanted }, { forUpdateTs, begunAt });
-      const own = calls.anew();
-      own.onUnanswered = (request) => {
+      const attemptCalls = calls.anew();
+      attemptCalls.onUnanswered = (request) => {
         if (request.type === 'acquire-pessimistic-lock')
           for (const { key } of request.keys) unanswered.add(key);
       };
-      const locked = yield* attempt.run(own);
+      const locked = yield* attempt.run(attemptCalls);
       if (!('type' in locked)) return withRows(held, locked);
       yield* calls.backoffer.retry('statement', 'txnRestart', locked, STATEMENT_RETRIES_AT_ONCE);
     }
@@ -151,8 +149,8 @@ class Attempt {
     yield* together(batches.map((batch) => this.#lockRegion(calls.fork(), batch)));
   }
 
-  *#lockRegion(calls: Calls, batch: Batch<{ readonly key: Bytes }>): Part<void> {
-    const keys = batch.items.map(({ key }) => key);
+  *#lockRegion(calls: Calls, batch: Batch): Part<void> {
+    const keys = keysOf(batch.items);
     for (;;) {
       const request = this.#request(keys, yield* clock());
       const response = yield* sendBatch(calls, batch, () => request);
@@ -216,9 +214,9 @@ class Attempt {
       locks.push(error);
     }
     const by = { startTs: this.#txn.startTs, callerStartTs: 0, forRead: false };
-    const { waitMs: isBlocked } = yield* resolveLocks(calls.aside(), locks, by);
+    const { waitMs: blockedMs } = yield* resolveLocks(calls.aside(), locks, by);
     const { waitMs } = this.#statement;
-    if (isBlocked === null || waitMs === null) return;
+    if (blockedMs === null || waitMs === null) return;
     const [lock] = locks;
     if (lock === undefined) return;
     const { key, lockVersion } = lock;
@@ -228,10 +226,7 @@ class Attempt {
     if (waitedMs >= waitMs) throw failed({ type: 'lock-wait-timeout', waitMs, ...fields });
   }
 
-  /**
-   * Releases the locks of this failed attempt. Returns the error if the statement should run again, and throws
-   * otherwise.
-   */
+  /** Releases this failed attempt's locks. Returns the error if the statement should run again, and throws otherwise. */
   *#failed(calls: Calls, end: Ended): Part<CallError> {
     const { keys } = this.#statement;
     const { startTs, primary } = this.#txn;
@@ -244,7 +239,7 @@ class Attempt {
       error?.kind === 'Deadlock' && keys.some((key) => keyHash(key) === error.deadlockKeyHash);
     if (isOwnCycle) {
       yield* release;
-      yield { type: 'rest', ms: AFTER_DEADLOCK };
+      yield { type: 'rest', ms: DEADLOCK_PAUSE_MS };
       return { type: 'refused', error: 'Deadlock' };
     }
     if (!holdsNothing) yield* inBackground(release);
@@ -262,11 +257,10 @@ function refusalOf({ outcome }: Ended): PlainTxnError | null {
 export function releaseLocks(
   calls: Calls,
   keys: readonly Bytes[],
-  of: { readonly startTs: number; readonly forUpdateTs: number },
+  { startTs, forUpdateTs }: { readonly startTs: number; readonly forUpdateTs: number },
 ): Part<void> {
-  const { startTs, forUpdateTs } = of;
   return forAllKeys(calls, keys, {
     primary: null,
-    make: (own) => ({ type: 'pessimistic-rollback', keys: own, startTs, forUpdateTs }),
+    make: (batchKeys) => ({ type: 'pessimistic-rollback', keys: batchKeys, startTs, forUpdateTs }),
   });
 }

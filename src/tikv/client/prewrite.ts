@@ -57,9 +57,7 @@ export interface Committing {
 
 const sizeOf = ({ key, value }: KeyMutation): number => key.length + value.length;
 
-/**
- * Groups the keys into batches by Region, and prewrites them in parallel. `isAgain` is true when keys are regrouped.
- */
+/** Groups the keys into batches by Region, and prewrites them in parallel. `isAgain` means that they are being regrouped. */
 export function* prewriteAll(
   calls: Calls,
   txn: Committing,
@@ -130,9 +128,7 @@ function* prewriteUntilLocked(
   }
 }
 
-/**
- * A large optimistic transaction needs heartbeats to keep its locks alive. A pessimistic one is already sending them.
- */
+/** A large optimistic transaction needs heartbeats to keep its locks alive. A pessimistic one already sends them. */
 const isLarge = ({ isPessimistic, mutations }: Committing): boolean =>
   !isPessimistic && sizeOfAll(mutations) > TTL_REFRESHED_TXN_SIZE;
 
@@ -190,10 +186,7 @@ function* noteLocked(
   }
 }
 
-/**
- * Prepares for a retry by resolving or waiting for the blocking locks. Throws if a retry cannot help, such as after a
- * write conflict.
- */
+/** Resolves or waits for the blocking locks before a retry. Throws if a retry cannot help, as after a write conflict. */
 function* handleErrors(
   calls: Calls,
   txn: Committing,

@@ -8,6 +8,7 @@ import { batchesOf, sendBatch } from './batches.ts';
 import type { Answered, Calls } from './region-request.ts';
 import type { ClientOutcome, RawClientRequest } from './request.ts';
 import { Ended, together, type Part, type StoreResponse } from './wait.ts';
+import { keysOf } from './transaction.ts';
 
 interface Item {
   readonly key: Bytes;
@@ -24,26 +25,26 @@ interface Progress {
 type Make = (items: readonly Item[]) => RawRequest;
 
 /** Sends the parts in parallel, and regroups a part if its Region has split. */
-function* sendAll(calls: Calls, items: readonly Item[], make: Make, so: Progress): Part<void> {
+function* sendAll(calls: Calls, items: readonly Item[], make: Make, total: Progress): Part<void> {
   const sizeOf = ({ key, value }: Item) => key.length + value.length;
   const batches = yield* batchesOf(calls, items, { primary: null, sizeOf }, 'raw');
   yield* together(
     batches.map(function* (batch): Part<void> {
-      const own = calls.fork();
+      const forked = calls.fork();
       try {
-        const answer = yield* sendBatch(own, batch, () => make(batch.items), 'raw');
-        if (answer === null) return yield* sendAll(own, batch.items, make, so);
-        so.answers.push(answer);
-        so.done += batch.items.length;
+        const answer = yield* sendBatch(forked, batch, () => make(batch.items), 'raw');
+        if (answer === null) return yield* sendAll(forked, batch.items, make, total);
+        total.answers.push(answer);
+        total.done += batch.items.length;
       } catch (end) {
         if (!(end instanceof Ended)) throw end;
-        so.ends.push(end.outcome);
+        total.ends.push(end.outcome);
       }
     }),
   );
 }
 
-/** If a key appears twice, the last value wins. */
+/** Sorts the pairs by key and sends them. If a key appears twice, the last value wins. */
 function* send(calls: Calls, pairs: readonly RawPair[], make: Make): Part<Progress> {
   const values = new Map(pairs);
   const items = [...values.keys()].toSorted().map((key) => ({ key, value: values.get(key) ?? '' }));
@@ -52,18 +53,14 @@ function* send(calls: Calls, pairs: readonly RawPair[], make: Make): Part<Progre
   return progress;
 }
 
-/**
- * Turns a failure into an undetermined outcome if part of the command was written, because `failed` promises that nothing
- * happened.
- */
-const after = (done: number, outcome: ClientOutcome): Ended =>
+/** Makes a failure undetermined if part of the command was written, because `failed` promises that nothing happened. */
+const endAfter = (done: number, outcome: ClientOutcome): Ended =>
   new Ended(
     outcome.status === 'failed' && done > 0
       ? { status: 'undetermined', why: { type: 'partly-done', done, rest: outcome.why } }
       : outcome,
   );
 
-const keysOf = (items: readonly Item[]): Bytes[] => items.map(({ key }) => key);
 const withoutValues = (keys: readonly Bytes[]): RawPair[] => keys.map((key) => [key, '']);
 
 export function* batchGet(calls: Calls, keys: readonly Bytes[]): Part<RawPair[]> {
@@ -88,23 +85,23 @@ export function* batchWrite(
         keys: keysOf(items),
       }));
   const end = ends.find(({ status }) => status === 'undetermined') ?? ends[0];
-  if (end !== undefined) throw after(done, end);
+  if (end !== undefined) throw endAfter(done, end);
 }
 
 export function* deleteRange(
   calls: Calls,
   { from, to, space }: Extract<RawClientRequest, { type: 'delete-range' }>,
 ): Part<void> {
-  const keys = space ?? 'raw';
-  const upper = upperBoundOf(keys, to);
+  const keySpace = space ?? 'raw';
+  const upper = upperBoundOf(keySpace, to);
   /** Returns the key at which a Region ends inside the range, or null if the Region reaches the end of the range. */
   const endIn = (bound: Bytes): Bytes | null =>
     bound === '' || bound >= upper ? null : (keyOfBound(bound)?.key ?? null);
   let startKey: Bytes | null = from;
-  for (let done = 0; startKey !== null && boundOf(keys, startKey) < upper; done++) {
+  for (let done = 0; startKey !== null && boundOf(keySpace, startKey) < upper; done++) {
     const first: Bytes = startKey;
     try {
-      const answered: Answered = yield* calls.send(boundOf(keys, startKey), ({ region }) => ({
+      const answered: Answered = yield* calls.send(boundOf(keySpace, startKey), ({ region }) => ({
         type: 'raw-delete-range',
         startKey: first,
         endKey: endIn(region.endKey) ?? to,
@@ -112,7 +109,7 @@ export function* deleteRange(
       }));
       startKey = endIn(answered.region.endKey);
     } catch (end) {
-      throw end instanceof Ended ? after(done, end.outcome) : end;
+      throw end instanceof Ended ? endAfter(done, end.outcome) : end;
     }
   }
 }

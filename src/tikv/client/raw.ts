@@ -58,17 +58,14 @@ export function* runRaw(calls: Calls, request: RawClientRequest): Part<ClientRes
 
 type Scan = Extract<RawClientRequest, { type: 'scan' }>;
 
-/**
- * Scans the part of the range that lies in the Region containing `place`, and adds the results to `pairs`. Returns that
- * Region.
- */
+/** Scans the part of the range in the Region that contains `routeKey`, appends to `pairs`, and returns that Region. */
 function* scanPart(
   calls: Calls,
   { limit, reverse, keyOnly }: Scan,
-  part: { readonly place: Bytes; readonly startKey: Bytes; readonly endKey: Bytes },
+  part: { readonly routeKey: Bytes; readonly startKey: Bytes; readonly endKey: Bytes },
   pairs: RawPair[],
 ): Part<Region> {
-  const { response, region } = yield* calls.send(part.place, {
+  const { response, region } = yield* calls.send(part.routeKey, {
     type: 'raw-scan',
     startKey: part.startKey,
     endKey: part.endKey,
@@ -85,7 +82,7 @@ function* scanPart(
 function* scan(calls: Calls, request: Scan): Part<RawPair[]> {
   const pairs: RawPair[] = [];
   for (let startKey = request.from; ;) {
-    const part = { place: encodeRawKey(startKey), startKey, endKey: request.to };
+    const part = { routeKey: encodeRawKey(startKey), startKey, endKey: request.to };
     const region = yield* scanPart(calls, request, part, pairs);
     const next = decodeRawKey(region.endKey);
     if (next === null || pairs.length >= request.limit) return pairs;
@@ -98,11 +95,8 @@ function* scan(calls: Calls, request: Scan): Part<RawPair[]> {
 function* scanBack(calls: Calls, request: Scan): Part<RawPair[]> {
   const pairs: RawPair[] = [];
   for (let startKey = request.to; ;) {
-    const part = {
-      place: justBefore(upperBoundOf('raw', startKey)),
-      startKey,
-      endKey: request.from,
-    };
+    const routeKey = justBefore(upperBoundOf('raw', startKey));
+    const part = { routeKey, startKey, endKey: request.from };
     const region = yield* scanPart(calls, request, part, pairs);
     const next = decodeRawKey(region.startKey);
     if (next === null || next <= request.from || pairs.length >= request.limit) return pairs;

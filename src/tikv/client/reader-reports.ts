@@ -39,8 +39,8 @@ export function* reportReader(
   kind: 'transaction' | 'read',
 ): Part<void> {
   const { broken } = calls;
-  const named = isOn(withdrawOwnReport, broken) && { reader };
-  const call = { type: 'report-min-start-ts', startTs, ...named } as const;
+  const readerField = isOn(withdrawOwnReport, broken) && { reader };
+  const call = { type: 'report-min-start-ts', startTs, ...readerField } as const;
   /** Sends one report, and returns the milliseconds to wait before the next. */
   function* report(): Part<number> {
     if (!isOn(keepReporting, broken)) yield* calls.anew().gcState(call);
@@ -50,11 +50,11 @@ export function* reportReader(
     }
     return REPORT_READER_EVERY;
   }
-  let isKnown = isOld;
+  let hasReported = isOld;
   for (let ms = isOld ? yield* report() : REPORT_READER_EVERY; ; ms = yield* report()) {
     yield { type: 'rest', ms };
     if (kind === 'transaction' && !(yield* isKept(startTs, null))) break;
-    isKnown = true;
+    hasReported = true;
   }
-  if (isKnown) yield* calls.anew().gcState({ ...call, startTs: null });
+  if (hasReported) yield* calls.anew().gcState({ ...call, startTs: null });
 }

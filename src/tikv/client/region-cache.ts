@@ -29,20 +29,17 @@ export class RegionCache {
     return null;
   }
 
-  /**
-   * Adds a Region and evicts the cached Regions that overlap it. If any of those has a newer epoch, it changes nothing
-   * and returns false.
-   */
+  /** Adds a Region and evicts those that overlap it. Returns false and changes nothing if any of them has a newer epoch. */
   insert(cached: CachedRegion): boolean {
     const { region } = cached;
-    const others = [...this.#regions.values()].filter((other) =>
+    const overlapping = [...this.#regions.values()].filter((other) =>
       regionsOverlap(other.region, region),
     );
     const isNewer = ({ region: { id, epoch } }: CachedRegion) =>
       epoch.version > region.epoch.version ||
       (id === region.id && epoch.confVer > region.epoch.confVer);
-    if (others.some(isNewer)) return false;
-    for (const other of others) this.#regions.delete(other.region.id);
+    if (overlapping.some(isNewer)) return false;
+    for (const other of overlapping) this.#regions.delete(other.region.id);
     this.#regions.set(region.id, cached);
     return true;
   }

@@ -62,10 +62,7 @@ export class Calls {
   path: ReadPath | StalePath | null = null;
   readonly #atLeader = new Set<RegionId>();
   #silent = new Set<StoreId>();
-  /**
-   * Returns whether the call would commit a transaction. Such a call is not retried after a store has reported an
-   * undetermined result.
-   */
+  /** Returns whether the call would commit a transaction. If so, it is not retried after an undetermined result. */
   decides: () => boolean = () => false;
 
   constructor(backoffer: Backoffer) {

@@ -29,9 +29,7 @@ export interface ReplicaRead {
 
 interface Attempt {
   readonly peer: Peer;
-  /**
-   * How the replica is asked to read: from its own data, as the leader, or after getting a read index from the leader.
-   */
+  /** How the replica is asked to read: from its own data, as the leader, or with a read index from the leader. */
   readonly way: 'stale' | 'leader' | 'replica';
 }
 
@@ -65,15 +63,15 @@ export function* rankReplicas(
   const all = region.peers.map((peer) => {
     const { storeId } = peer;
     const store = heard.stores.find(({ id }) => id === storeId);
-    const answers = !silent.has(storeId);
-    const isNamed = answers && storeId === path.store;
+    const responds = !silent.has(storeId);
+    const isNamed = responds && storeId === path.store;
     const leads = peer.id === leader?.id;
     return {
       peer,
       // A store that is marked unreachable may have recovered since its last health check. It still gets a try if the
       // user asked for that store, or if the read has used up its backoff time.
-      isCandidate: !unreachable.includes(storeId) || isNamed || (answers && backoffer.isSpent),
-      trust: Number(answers) + Number(isNamed),
+      isCandidate: !unreachable.includes(storeId) || isNamed || (responds && backoffer.isSpent),
+      trust: Number(responds) + Number(isNamed),
       nearness: sharedLabels(labels, store),
       role: Number(leads === hasLabels),
     };
@@ -118,7 +116,7 @@ export class ReplicaSelector implements Selector {
   readonly #at: Ts;
   #leader: Peer | null;
   /** The attempts made so far in the current pass. */
-  #made: Attempt[] = [];
+  #attempts: Attempt[] = [];
   /** The replicas that are ruled out for the rest of this pass. */
   #excluded: Peer[] = [];
   #pdFailure: CallError | null = null;
@@ -133,14 +131,14 @@ export class ReplicaSelector implements Selector {
   }
 
   get #last(): Attempt {
-    return must(this.#made.at(-1), 'the last attempt of a pass');
+    return must(this.#attempts.at(-1), 'the last attempt of a pass');
   }
 
   *next(): Part<Choice | null> {
     for (;;) {
       const attempt = yield* this.#choose();
       if (attempt !== undefined) {
-        this.#made.push(attempt);
+        this.#attempts.push(attempt);
         const how = yield* this.#contextFor(attempt);
         if (how !== null) return { peer: attempt.peer, how };
       } else if (yield* this.#endPass()) return null;
@@ -155,28 +153,26 @@ export class ReplicaSelector implements Selector {
     const { path, silent, atLeader } = this.#read;
     const region = this.#region;
     const ranked = yield* rankReplicas(this.#read, { region, leader: this.#leader });
-    const each = (way: Attempt['way']): Attempt[] => ranked.map((peer) => ({ peer, way }));
-    const answers = ({ peer }: Attempt): boolean => !silent.has(peer.storeId);
+    const via = (way: Attempt['way']): Attempt[] => ranked.map((peer) => ({ peer, way }));
+    const responds = ({ peer }: Attempt): boolean => !silent.has(peer.storeId);
     const lacksNamed = path.store !== null && peerOn(region, path.store) === undefined;
-    const startsAtBest = this.#made.length === 0 && !lacksNamed && !atLeader.has(region.id);
-    const open = [
-      ...(startsAtBest ? each(path.type).slice(0, 1) : []),
+    const startsAtBest = this.#attempts.length === 0 && !lacksNamed && !atLeader.has(region.id);
+    const untried = [
+      ...(startsAtBest ? via(path.type).slice(0, 1) : []),
       // A leader that did not answer may have lost its majority, so it gets no more leader reads. It may still serve a
       // stale read.
-      ...each('leader').filter((one) => one.peer.id === this.#leader?.id && answers(one)),
-      ...each(path.type),
-      ...each('replica'),
+      ...via('leader').filter((each) => each.peer.id === this.#leader?.id && responds(each)),
+      ...via(path.type),
+      ...via('replica'),
     ].filter(
       ({ peer, way }) =>
         !this.#excluded.includes(peer) &&
-        !this.#made.some((made) => made.peer === peer && made.way === way),
+        !this.#attempts.some((past) => past.peer === peer && past.way === way),
     );
-    return open.find(answers) ?? open[0];
+    return untried.find(responds) ?? untried[0];
   }
 
-  /**
-   * Returns the read options for an attempt, or null if it must be skipped because PD could not confirm the timestamp.
-   */
+  /** Returns the attempt's read options, or null if it must be skipped because PD could not confirm the timestamp. */
   *#contextFor({ peer, way }: Attempt): Part<ReadContext | null> {
     const { path } = this.#read;
     if (path.type === 'replica') return { read: way === 'leader' ? 'read-index' : 'replica' };
@@ -212,7 +208,7 @@ export class ReplicaSelector implements Selector {
   *#endPass(): Part<boolean> {
     const failure = this.#pdFailure ?? this.#failure;
     if (yield* endPass(this.#read, this.#region, failure, this.#isBusy)) return true;
-    this.#made = [];
+    this.#attempts = [];
     this.#excluded = [];
     this.#pdFailure = null;
     this.#isBusy = false;

@@ -9,26 +9,26 @@ import { isRaw, isRawOnly } from './request.ts';
 import { newTxn, withWrite, type OpenTxn } from './transaction.ts';
 import type { TxnChange } from './wait.ts';
 
-interface Asked {
+interface Operation {
   readonly op: number;
   readonly request: ClientRequest;
 }
 
-interface Running extends Asked {
+interface Running extends Operation {
   readonly since: Micros;
 }
 
 export interface SavedSession {
   readonly txn: OpenTxn | null;
   readonly running: Running | null;
-  readonly queue: readonly Asked[];
+  readonly queue: readonly Operation[];
 }
 
 export class ClientSession {
   #txn: OpenTxn | null;
   /** The session's operation in progress. */
   #running: Running | null;
-  readonly #queue: Asked[];
+  readonly #queue: Operation[];
 
   constructor(saved?: SavedSession) {
     this.#txn = saved?.txn ?? null;
@@ -37,7 +37,7 @@ export class ClientSession {
   }
 
   /** Interprets a request in context: `put` inside a transaction becomes `txn-put`, and an unnamed transaction gets a name. */
-  meant({ op, request }: Asked): ClientRequest {
+  meant({ op, request }: Operation): ClientRequest {
     if (request.type === 'begin') return { ...request, name: request.name ?? `t${op}` };
     if (request.type === 'move') return { ...request, name: request.name ?? `m${op}` };
     if (!this.#willBeOpen()) return request;
@@ -57,25 +57,25 @@ export class ClientSession {
 
   /** Returns whether a transaction will be open after all pending requests have succeeded. */
   #willBeOpen(): boolean {
-    const asked = this.#running === null ? this.#queue : [this.#running, ...this.#queue];
-    const last = asked.findLast(({ request: { type } }) => ENDS.includes(type));
+    const pending = this.#running === null ? this.#queue : [this.#running, ...this.#queue];
+    const last = pending.findLast(({ request: { type } }) => BOUNDARIES.includes(type));
     return last === undefined ? this.#txn !== null : last.request.type === 'begin';
   }
 
   /** Queues the request and returns true if it has to wait for its turn. */
-  waits(asked: Asked): boolean {
+  waits(operation: Operation): boolean {
     if (this.#running === null && this.#queue.length === 0) return false;
-    this.#queue.push(asked);
+    this.#queue.push(operation);
     return true;
   }
 
   /** Dequeues the next request, unless one is still running. */
-  next(): Asked | null {
+  next(): Operation | null {
     return this.#running === null ? (this.#queue.shift() ?? null) : null;
   }
 
   /** Begins the request and returns null, or returns the reason why it cannot run now. */
-  begin({ op, request }: Asked, now: Micros): Failure | null {
+  begin({ op, request }: Operation, now: Micros): Failure | null {
     if (!this.#belongs(request) && !isRawOnly(request)) return null;
     const refusal = this.#refusal(request);
     if (refusal === null && !isRawOnly(request)) this.#running = { op, request, since: now };
@@ -94,7 +94,7 @@ export class ClientSession {
     if (request.type === 'begin' || isRawOnly(request) || request.type === 'move')
       return txn === null ? null : { type: 'transaction-open', name: txn.name };
     if (txn === null) return { type: 'no-transaction' };
-    if (txn.mode.at !== undefined && CHANGES.includes(request.type))
+    if (txn.mode.at !== undefined && WRITES.includes(request.type))
       return { type: 'read-only', name: txn.name };
     const named = request.type === 'commit' || request.type === 'rollback' ? request.name : null;
     return named === null || named === txn.name
@@ -103,10 +103,11 @@ export class ClientSession {
   }
 
   /** The open transaction, if this operation belongs to it. */
-  txnOf({ request }: Asked): OpenTxn | null {
+  txnOf({ request }: Operation): OpenTxn | null {
     return this.#belongs(request) ? this.#txn : null;
   }
 
+  /** Returns whether the transaction is still open and, unless `heartbeat` is null, still uses that heartbeat loop. */
   isKept(startTs: number, heartbeat: number | null): boolean {
     if (this.#txn?.startTs !== startTs) return false;
     return heartbeat === null || this.#txn.heartbeat === heartbeat;
@@ -133,13 +134,12 @@ export class ClientSession {
   }
 
   /** Applies the outcome of a request, or of one of its steps, to the transaction. */
-  did({ op, request }: Asked, outcome: ClientOutcome, now: Micros): ClientEvent | null {
+  did({ op, request }: Operation, outcome: ClientOutcome, now: Micros): ClientEvent | null {
     if (request.type === 'begin') {
       if (outcome.status !== 'ok' || outcome.result.type !== 'begin') return null;
       const { startTs, name } = outcome.result;
       const mode = modeOf(request);
-      // Leave `visibleAt` unset for a transaction at a past timestamp, whose versions may already have been garbage
-      // collected.
+      // Leave `visibleAt` unset for a past timestamp, whose versions may already have been garbage collected.
       const visibleAt = mode.at === undefined ? (this.#running?.since ?? null) : null;
       this.#txn = newTxn({ name, startTs, begunAt: now, visibleAt }, mode);
       return { type: 'client/txn-begun', op, name, startTs, mode };
@@ -165,8 +165,8 @@ export class ClientSession {
   }
 }
 
-const ENDS: readonly ClientRequest['type'][] = ['begin', 'commit', 'rollback', 'move'];
-const CHANGES: readonly ClientRequest['type'][] = ['txn-put', 'txn-delete', 'insert', 'lock'];
+const BOUNDARIES: readonly ClientRequest['type'][] = ['begin', 'commit', 'rollback', 'move'];
+const WRITES: readonly ClientRequest['type'][] = ['txn-put', 'txn-delete', 'insert', 'lock'];
 
 function modeOf(request: Extract<ClientRequest, { type: 'begin' }>): TxnMode {
   const { type: _type, name: _name, ...mode } = request;

@@ -46,10 +46,10 @@ export function* singleChoiceSelector(
   const isFirstTry = !atLeader.has(regionId);
   atLeader.add(regionId);
   const first = isFirstTry ? yield* singleChoice(path, located) : null;
-  const search = new LeaderSelector(backoffer, located, { first });
+  const selector = new LeaderSelector(backoffer, located, { first });
 
   function* contextFor(peer: Peer): Part<ReadContext> {
-    const { wasFirst, leader } = search;
+    const { wasFirst, leader } = selector;
     if (path.type === 'replica')
       return { read: wasFirst || peer.storeId === path.store ? 'replica' : 'read-index' };
     const isUnchecked = at > (yield* recall()).heard.timestamp;
@@ -64,24 +64,23 @@ export function* singleChoiceSelector(
 
   return {
     *next() {
-      const peer = search.pick();
+      const peer = selector.pick();
       if (peer !== null) return { peer, how: yield* contextFor(peer) };
       // `onExhausted` drops the cached Region, which stale reads at older timestamps could still use while PD is down.
       // Asking for a timestamp first ensures that the Region is dropped only if PD is reachable.
       if (isStale) yield* timestamp();
-      return yield* search.onExhausted();
+      return yield* selector.onExhausted();
     },
     *onResponse() {
       if (isStale) return;
-      if (search.wasFirst) atLeader.delete(regionId);
-      else yield* search.onResponse();
+      if (selector.wasFirst) atLeader.delete(regionId);
+      else yield* selector.onResponse();
     },
-    onSendFailure: (error) => search.onSendFailure(error),
+    onSendFailure: (error) => selector.onSendFailure(error),
     *onRegionError(error) {
-      if (yield* search.onRegionError(error)) return true;
-      // The replica refused only because the cached Region was outdated, so the retry does not need to go to the leader
-      // first.
-      if (isStale && search.wasFirst && error.type === 'EpochNotMatch') atLeader.delete(regionId);
+      if (yield* selector.onRegionError(error)) return true;
+      // The replica refused only because the cached Region was outdated, so the retry need not start at the leader.
+      if (isStale && selector.wasFirst && error.type === 'EpochNotMatch') atLeader.delete(regionId);
       return false;
     },
   };

@@ -107,11 +107,11 @@ export class Reader {
   /** Reads the keys from all their Regions in parallel, and returns those that exist, in order. */
   *getAll(keys: readonly Bytes[]): Part<(readonly [Bytes, Bytes])[]> {
     const wanted = [...new Set(keys)].toSorted();
-    const asked = wanted.filter((key) => this.#cached(key) === undefined);
+    const uncached = wanted.filter((key) => this.#cached(key) === undefined);
     const found = new Map<Bytes, Bytes>();
-    yield* this.#fetchAll(this.#calls, asked, found);
-    if (asked.length > 0) yield* this.#checkVisibility();
-    const read = asked.map((key) => ({ key, value: found.get(key) ?? null }));
+    yield* this.#fetchAll(this.#calls, uncached, found);
+    if (uncached.length > 0) yield* this.#checkVisibility();
+    const read = uncached.map((key) => ({ key, value: found.get(key) ?? null }));
     this.#values = withRows(this.#values, read);
     return wanted.flatMap((key) => {
       const value = found.get(key) ?? this.#cached(key)?.value ?? null;
@@ -126,11 +126,7 @@ export class Reader {
   }
 
   /** Reads a batch of keys from one Region. It resolves the locks that it meets, and then reads those keys again. */
-  *#fetchBatch(
-    calls: Calls,
-    batch: Batch<{ readonly key: Bytes }>,
-    found: Map<Bytes, Bytes>,
-  ): Part<void> {
+  *#fetchBatch(calls: Calls, batch: Batch, found: Map<Bytes, Bytes>): Part<void> {
     for (let { items } = batch; items.length > 0;) {
       const keys = items.map(({ key }) => key);
       const response = yield* sendBatch(calls, { ...batch, items }, () => ({
@@ -153,12 +149,12 @@ export class Reader {
   *scan({ from, to, limit }: Range): Part<Map<Bytes, Bytes>> {
     const found = new Map<Bytes, Bytes>();
     for (let startKey: Bytes | null = from; startKey !== null && found.size < limit;) {
-      const most = Math.min(SCAN_BATCH, limit - found.size);
+      const batchLimit = Math.min(SCAN_BATCH, limit - found.size);
       const { response, region }: Answered = yield* this.#calls.send(encodeKey(startKey), {
         type: 'scan',
         startKey,
         endKey: to === '' ? null : to,
-        limit: most,
+        limit: batchLimit,
         reverse: false,
         keyOnly: false,
         ...this.#requestFields(),
@@ -174,7 +170,7 @@ export class Reader {
       }
       const last = response.pairs.at(-1);
       startKey =
-        response.pairs.length === most && last !== undefined
+        response.pairs.length === batchLimit && last !== undefined
           ? `${last.key}\0`
           : nextStartKey(region.endKey, to);
       if (startKey !== null && to !== '' && startKey >= to) startKey = null;
@@ -217,7 +213,7 @@ export function* txnGet(calls: Calls, txn: OpenTxn, key: Bytes): Part<Bytes | nu
   const own = txn.writes.find((write) => write.key === key);
   if (own !== undefined) return own.value;
   const value = yield* reader.get(key);
-  yield* remember(txn, reader);
+  yield* saveSnapshot(txn, reader);
   return value;
 }
 
@@ -230,7 +226,7 @@ export function* txnGetAll(
   const reader = yield* readerOf(calls, txn);
   const others = keys.filter((key) => !own.some((write) => write.key === key));
   const found = new Map(yield* reader.getAll(others));
-  yield* remember(txn, reader);
+  yield* saveSnapshot(txn, reader);
   return overlaid(found, own);
 }
 
@@ -245,7 +241,7 @@ export function* txnScan(
   const reader = yield* readerOf(calls, txn);
   // Each buffered write could delete one of the results, so the scan asks for one extra result per write.
   const found = yield* reader.scan({ from, to, limit: limit + own.length });
-  yield* remember(txn, reader);
+  yield* saveSnapshot(txn, reader);
   return overlaid(found, own).slice(0, limit);
 }
 
@@ -261,7 +257,7 @@ function* readerOf(calls: Calls, { mode, snapshot, startTs, visibleAt }: OpenTxn
   return new Reader(calls, newSnapshot(readTs), askedAt, startTs);
 }
 
-function* remember({ startTs }: OpenTxn, { snapshot }: Reader): Part<void> {
+function* saveSnapshot({ startTs }: OpenTxn, { snapshot }: Reader): Part<void> {
   yield { type: 'note', startTs, change: { snapshot } };
 }
 
@@ -273,7 +269,7 @@ function overlaid(found: Map<Bytes, Bytes>, own: OpenTxn['writes']): (readonly [
 }
 
 /** The key at which a scan continues after a Region, or null if it is finished. */
-function nextStartKey(endKey: Bytes, to: Bytes): Bytes | null {
+export function nextStartKey(endKey: Bytes, to: Bytes = ''): Bytes | null {
   // The scan is finished if this Region extends past the last transactional key.
   if (endKey === '' || endKey >= TXN_RANGE.to) return null;
   const next = decodeKey(endKey, 'write');
