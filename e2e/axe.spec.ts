@@ -89,7 +89,7 @@ const STATES: readonly State[] = [
   },
 ];
 
-test('axe: whatever opens', async ({ page }) => {
+test('axe finds no problems in any menu, panel or dialog', async ({ page }) => {
   await showStaticPage(page, still);
   for (const { name, open, part = '[role=dialog]' } of STATES) {
     await open(page);
@@ -100,7 +100,7 @@ test('axe: whatever opens', async ({ page }) => {
   }
 });
 
-test('axe: the phone, with a sheet', async ({ page }) => {
+test('axe finds no problems on a phone with a sheet open', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await showStaticPage(page, still);
   expect(await axeFindings(page)).toEqual([]);
@@ -108,7 +108,9 @@ test('axe: the phone, with a sheet', async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('axe: menu, settings of a link, messages, notices', async ({ page }) => {
+test('axe finds no problems in the context menu, link settings, message list and notices', async ({
+  page,
+}) => {
   await openTableCluster(page);
   for (const line of ['kill s2', 'cut s1 s3', 'hold MsgAppend', 'put a 1', 'wait 100ms'])
     await run(page, line);

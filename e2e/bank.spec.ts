@@ -14,9 +14,10 @@ import { settled } from './support/settled.ts';
 const headline = (page: Page) => sidePanel(page).getByRole('heading', { level: 2 });
 const account = (page: Page, key: string) =>
   page.locator(`.replica-card[data-mark=leader] [data-key="${key}"]`);
-const quiet = (page: Page) => page.evaluate(() => window.lab.until('quiet()', { within: '30s' }));
+const waitUntilQuiet = (page: Page) =>
+  page.evaluate(() => window.lab.until('quiet()', { within: '30s' }));
 
-const deaths = (page: Page): Promise<number> =>
+const countKilledClients = (page: Page): Promise<number> =>
   page.evaluate(
     async () =>
       (await window.lab.state()).transactions.list.filter(({ killedAt }) => killedAt).length,
@@ -27,7 +28,7 @@ const deaths = (page: Page): Promise<number> =>
  * returns.
  */
 async function staysLocked(page: Page): Promise<boolean> {
-  await quiet(page);
+  await waitUntilQuiet(page);
   const { met } = await page.evaluate(() =>
     window.lab.until('locks().length == 0', { within: '500ms' }),
   );
@@ -50,10 +51,10 @@ async function openBank(page: Page): Promise<void> {
   await openLoom(page, '?host=one&storage=memory&seed=7');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await byPalette(page, 'Open the bank');
-  await expect(move(page)).toBeVisible({ timeout: 60_000 });
+  await expect(moveButton(page)).toBeVisible({ timeout: 60_000 });
 }
 
-const move = (page: Page) =>
+const moveButton = (page: Page) =>
   page.getByRole('button', { name: 'Move 30 from ann to bob', exact: true });
 
 test('one click moves money between two Regions', async ({ page }) => {
@@ -66,7 +67,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   });
   expect(new Set(leaders).size, 'each account has a leader of its own').toBe(2);
 
-  await move(page).click();
+  await moveButton(page).click();
   await page.evaluate(() => window.lab.until('locks().length == 2'));
   // Time stops automatically when the client has its response and bob is still locked.
   const goOn = page.getByRole('button', { name: 'Go on' });
@@ -80,7 +81,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   expect(await smallTexts(page)).toEqual([]);
   await shoot(page, 'bank-live');
   await goOn.click();
-  await quiet(page);
+  await waitUntilQuiet(page);
   await expect(headline(page)).toHaveText('Both changed. No money is lost.');
   await expect.poll(() => balances(page)).toBe('70 130');
 
@@ -94,7 +95,7 @@ test('one click moves money between two Regions', async ({ page }) => {
     expect(await headline(page).textContent()).toMatch(/locked (?:ann|bob) first|starts? over/);
   }).toPass({ intervals: [0], timeout: 60_000 });
   await page.evaluate(() => window.lab.until("txns().some(t => t.phase == 'failed')"));
-  await quiet(page);
+  await waitUntilQuiet(page);
   await run(page, 'wait 1s');
   await expect.poll(() => balances(page)).toBe('10 190');
 
@@ -106,18 +107,16 @@ test('one click moves money between two Regions', async ({ page }) => {
   await expect.poll(speed).toBe(OPENING_SPEED);
 });
 
-test('a transfer ends the pause that the bank made', async ({ page }) => {
+test('starting another transfer resumes time after the bank pauses it', async ({ page }) => {
   await openBank(page);
-  await move(page).click();
+  await moveButton(page).click();
   await page.evaluate(() => window.lab.until('locks().length == 2'));
   await expect(page.getByRole('button', { name: 'Go on' })).toBeVisible({ timeout: 90_000 });
   await page.getByRole('button', { name: 'c2: Move 30' }).click();
   await expect.poll(() => page.evaluate(() => window.lab.status().playing)).toBe(true);
 });
 
-test('a client dies at each of five steps, and the outcome is the one that was foretold', async ({
-  page,
-}) => {
+test('killing the client at each of five steps gives the predicted outcome', async ({ page }) => {
   await openBank(page);
   await page.evaluate(() => window.lab.run('speed 1s'));
   const places = page.locator('.dying-place');
@@ -133,7 +132,7 @@ test('a client dies at each of five steps, and the outcome is the one that was f
     await expect(places).toHaveCount(5);
     const foretold = (await places.nth(place).getAttribute('data-ends')) ?? '';
     await places.nth(place).click();
-    await expect.poll(() => deaths(page)).toBe(place + 1);
+    await expect.poll(() => countKilledClients(page)).toBe(place + 1);
     // Clearing the locks takes at most three clicks: a read, a wait and another read. Nothing else touches a dead
     // client's locks.
     for (let presses = 0; presses < 3 && (await staysLocked(page)); presses++) await next.click();
@@ -144,7 +143,7 @@ test('a client dies at each of five steps, and the outcome is the one that was f
   }
 });
 
-test('accounts that share a Region are in sight at every size', async ({ page }) => {
+test('accounts in the same Region are visible at every window size', async ({ page }) => {
   const open = ['begin as open', 'put ann 100', 'put bob 100', 'commit open', 4];
   const records = await recorded(3, { clients: 2 }, [3.1, ...open, 'move 30 ann bob', 4.4]);
   await page.addInitScript(() =>
@@ -166,7 +165,7 @@ test('accounts that share a Region are in sight at every size', async ({ page })
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('without the bank, a selected transfer has its steps, its totals and the places to die', async ({
+test('outside the bank, a selected transfer shows its steps, its totals and where to kill the client', async ({
   page,
 }) => {
   await openLoom(page, '?host=one&storage=memory&seed=7');
@@ -206,7 +205,7 @@ test('a phone shows both accounts in a lesson and in a challenge', async ({ page
   await expect(account(page, 'bob')).toContainText('counts as 130');
 });
 
-test('a short phone shows what there is to choose from', async ({ page }) => {
+test('a short phone screen keeps the choices visible', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await openLoom(page, '?host=one&storage=memory&scene=txn-two-keys');
   await playUntil(page, page.locator('.lesson-show'));

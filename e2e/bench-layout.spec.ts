@@ -87,7 +87,7 @@ test('40 Regions fit every size with every panel and in every view', async ({ pa
   ).toEqual([]);
 });
 
-test('on a short phone, the notice of a lost majority leaves the survivor in sight', async ({
+test('on a short phone screen, the lost-majority notice does not cover the surviving store', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -97,7 +97,7 @@ test('on a short phone, the notice of a lost majority leaves the survivor in sig
   await expect(page.locator('.replica-card')).toBeInViewport({ ratio: 1 });
 });
 
-test('the calm workbench has its seven actions and at most 36 other controls, and the picture has half of the screen @ci', async ({
+test('the idle workbench has seven actions, at most 36 other controls, and a picture that fills half the screen @ci', async ({
   page,
 }) => {
   await openBench(page, 3, SLOW_WRITE);

@@ -38,7 +38,7 @@ for (const [name, browser] of [
   ['Firefox', firefox],
   ['WebKit', webkit],
 ] as const) {
-  test(`a tour in ${name}`, async ({ launch, baseURL }) => {
+  test(`the page works in ${name}`, async ({ launch, baseURL }) => {
     const page = await launch(browser);
     await tourOf(page, `${baseURL}/${QUERY}`);
     await test.step('each restart gets a new worker', async () => {
@@ -54,12 +54,12 @@ for (const [name, browser] of [
     });
   });
 
-  test(`a tour of the single file in ${name}`, async ({ launch }, { outputDir }) => {
+  test(`the single-file build works in ${name}`, async ({ launch }, { outputDir }) => {
     await tourOfSingleFile(await launch(browser), outputDir, QUERY);
   });
 }
 
-test('in WebKit, a page in the back/forward cache frees its cluster, and works when you return', async ({
+test('in WebKit, a page in the back/forward cache releases its cluster and works again when restored', async ({
   launch,
   baseURL,
 }) => {

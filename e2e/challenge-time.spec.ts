@@ -17,16 +17,18 @@ async function attempt(page: Page, scene: string, lines: readonly string[]): Pro
 const NO_MAJORITY = ['kill s1', 'kill s2', 'kill s3', 'put bob 1'];
 const speedOf = (page: Page) => page.evaluate(() => window.lab.status().speed);
 
-test('a challenge that waits out its time counts down, and hurries by itself', async ({ page }) => {
+test('a challenge that only needs time to pass shows a countdown and speeds up automatically', async ({
+  page,
+}) => {
   await attempt(page, 'stop-writes', []);
   // This polls on every frame, and virtual time only advances once per frame, so it cannot miss the speedup.
-  const hurried = page.waitForFunction(() => Number(window.lab.status().speed) > 36_000);
+  const spedUp = page.waitForFunction(() => Number(window.lab.status().speed) > 36_000);
   for (const line of NO_MAJORITY) await run(page, line);
   await expect(page.getByRole('timer')).toHaveText(/^If this lasts another \d\.\d\ss, you win\.$/);
-  await hurried;
+  await spedUp;
 });
 
-test('Speed up runs to the win, also from a pause, and time is slow again afterward', async ({
+test('Speed up runs until the win, even when paused, and then restores the normal speed', async ({
   page,
 }) => {
   await attempt(page, 'stop-writes', [...NO_MAJORITY, 'stop']);
@@ -36,7 +38,7 @@ test('Speed up runs to the win, also from a pause, and time is slow again afterw
   await expect.poll(() => speedOf(page)).toBe(36_000);
 });
 
-test('a frozen leader’s card still says that it leads', async ({ page }) => {
+test('a paused leader’s card still shows it as the leader', async ({ page }) => {
   await attempt(page, 'two-leaders', ['pause s1', 'campaign s2', 'speed max']);
   await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
   await expect(page.locator('.replica-card[data-mark=leader]')).toHaveText([/^leader/, /^leader/]);

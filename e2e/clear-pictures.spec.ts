@@ -44,7 +44,7 @@ test('a phone shows every store of a partition, and every Region of the map', as
   }
 });
 
-test('buttons, names and notes keep clear of the picture’s lines', async ({ page }) => {
+test('buttons, names and notes do not overlap the picture’s lines', async ({ page }) => {
   await open(page, 'partition', 2);
   await expectApart(page, '.step-target button', '.cluster-tear');
   await open(page, 'majorities-closing', 2);
@@ -58,7 +58,7 @@ test('buttons, names and notes keep clear of the picture’s lines', async ({ pa
   expect(line!.y + line!.height).toBeGreaterThan(lastRow.y);
 });
 
-test('in a talk, a cut’s label covers no queue’s count', async ({ page }) => {
+test('in presentation mode, a cut link’s label does not cover a queue count', async ({ page }) => {
   await openStopped(page, `?traffic&present&${FAST}`);
   const joins = ['join s4', 'join s5', 'join s6', 'join s7'];
   for (const line of [...joins, 'transfer-leader r1 s2', 'load traffic 200/s', 'wait 2s'])

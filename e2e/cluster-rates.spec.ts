@@ -16,6 +16,7 @@ async function run(page: Page, ...lines: string[]): Promise<void> {
   await settled(page);
 }
 
+/** Performs the gesture, and returns the commands that it issued as console lines. */
 async function linesOf(page: Page, gesture: () => Promise<unknown>): Promise<string[]> {
   const { length } = await commands(page);
   await gesture();
@@ -29,7 +30,9 @@ test.beforeEach(async ({ page }) => {
   await run(page, 'wait 4s', ...settings.map((it) => `config set ${it}`), 'load traffic 30/s');
 });
 
-test('each control of the clients’ card gives one line, also on a phone', async ({ page }) => {
+test('each control on the traffic card issues one command, on a desktop and on a phone', async ({
+  page,
+}) => {
   const button = (name: string) =>
     page.locator('.traffic-card, .traffic-sheet').getByRole('button', { name, exact: true });
   const click = (name: string) => linesOf(page, () => button(name).click());
@@ -61,7 +64,7 @@ test('each control of the clients’ card gives one line, also on a phone', asyn
   expect(await page.evaluate(layoutFaults)).toEqual([]);
 });
 
-test('rows keep their places when messages come back, and take the usual gestures', async ({
+test('rows stay in place when messages reappear, and respond to the usual gestures', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 700 });

@@ -22,7 +22,7 @@ async function show(page: Page, fixture: HandJournal | Promise<HandJournal>): Pr
   await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
 }
 
-async function backToDesk(page: Page): Promise<void> {
+async function resizeToDesktop(page: Page): Promise<void> {
   await page.setViewportSize({ width: 1440, height: 900 });
   await settled(page);
 }
@@ -40,18 +40,20 @@ test('a dead store fits every size, and passes axe', async ({ page }) => {
   await fitsEverySize(page, 'a dead store');
   // The window is still at the last size, so this scans the phone layout.
   expect(await axeFindings(page)).toEqual([]);
-  await backToDesk(page);
+  await resizeToDesktop(page);
   await expectAccessibleWithDetails(page);
 });
 
 test('300 Regions fit every size, and pass axe', async ({ page }) => {
   await show(page, bigFixture());
   await fitsEverySize(page, '300 Regions');
-  await backToDesk(page);
+  await resizeToDesktop(page);
   await expectAccessibleWithDetails(page);
 });
 
-test('every replica has its name, and the arrows lead from one to the next', async ({ page }) => {
+test('every replica has an accessible name, and the arrow keys move between replicas', async ({
+  page,
+}) => {
   await show(page, deadStoreFixture());
   const grid = page.getByRole('grid', { name: /^Replicas/ });
   const replica = (name: RegExp) => grid.getByRole('gridcell', { name });
@@ -83,7 +85,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
   await expect(inspector.getByRole('heading', { name: 'Its part in Region 1021' })).toBeVisible();
 });
 
-test('a Region is looked at, opened, and the way leads back @ci', async ({ page }) => {
+test('a Region can be inspected, opened and closed again @ci', async ({ page }) => {
   await show(page, deadStoreFixture());
   await page.getByRole('main').getByRole('button', { name: /^S1,/ }).focus();
   for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
@@ -100,7 +102,7 @@ test('a Region is looked at, opened, and the way leads back @ci', async ({ page 
   await expect(page.getByRole('button', { name: /in focus$/ })).toHaveCount(0);
 });
 
-test('of 300 Regions those that need attention are named, and one can be chosen', async ({
+test('with 300 Regions, those that need attention are listed and can be selected', async ({
   page,
 }) => {
   await show(page, bigFixture());
@@ -110,10 +112,10 @@ test('of 300 Regions those that need attention are named, and one can be chosen'
   expect(await page.evaluate(() => document.querySelectorAll('*').length)).toBeLessThan(1500);
 });
 
-test('a torn network fits every size, and says which side can write', async ({ page }) => {
+test('a network partition fits every size, and shows which side can write', async ({ page }) => {
   await show(page, partitionFixture());
   await fitsEverySize(page, 'partition');
-  await backToDesk(page);
+  await resizeToDesktop(page);
   await expect(page.locator('.store-group')).toHaveText([
     /a majority in 2 of 8 Regions/,
     /a majority in 6 of 8 Regions/,
@@ -123,7 +125,7 @@ test('a torn network fits every size, and says which side can write', async ({ p
   await expect(entityToolbar(page)).toHaveAccessibleName(/S1.*S2/);
 });
 
-test('a split says who has applied it, and fits every size', async ({ page }) => {
+test('a split shows which stores have applied it, and fits every size', async ({ page }) => {
   await show(page, splitFixture());
   await expect(page.getByText(/not split yet/).first()).toBeVisible();
   await fitsEverySize(page, 'split');
@@ -143,12 +145,12 @@ test('clients and PD can be selected', async ({ page }) => {
   await expect(page.locator('.deck')).not.toContainText('Elections');
 });
 
-test('transactions are selected by pointer and by keyboard, and Race is one key away', async ({
+test('transactions can be selected by pointer or keyboard, and one key opens the Race view', async ({
   page,
 }) => {
   await show(page, txnFixture());
   await fitsEverySize(page, 'transactions');
-  await backToDesk(page);
+  await resizeToDesktop(page);
   const transactions = page.getByRole('button', { name: /^Its transaction/ });
   await expect(transactions).toHaveCount(3);
   await expect(page.getByRole('button', { name: /^max, .*locked by B/ })).toHaveCount(3);
@@ -175,7 +177,7 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
   await expect(transactions).toHaveCount(3);
 });
 
-test('two transactions that wait for each other are a circle', async ({ page }) => {
+test('two transactions that wait for each other are shown as a cycle', async ({ page }) => {
   await show(page, deadlockFixture());
   await expect(page.getByRole('heading', { name: /deadlock, so B has to give way/ })).toBeVisible();
   await fitsEverySize(page, 'deadlock');

@@ -12,16 +12,16 @@ async function runAll(page: Page, lines: readonly string[]): Promise<void> {
   for (const line of lines) await run(page, line);
 }
 
-async function drag(thing: Locator, onto: Locator): Promise<void> {
-  await settled(thing.page());
-  await thing.hover();
-  await thing.page().mouse.down();
+async function drag(source: Locator, onto: Locator): Promise<void> {
+  await settled(source.page());
+  await source.hover();
+  await source.page().mouse.down();
   await onto.hover({ force: true });
 }
 
 const ACCOUNTS = ['wait 4s', 'begin', 'put ann 100', 'put zoe 100', 'commit', 'wait 3s'];
 
-test('keys split, pay and lock, and a replica moves, by pointer and by keyboard', async ({
+test('splitting, transferring, locking and moving a replica work by pointer and by keyboard', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
@@ -82,7 +82,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
 });
 
 for (const screen of ['bench', 'present'])
-  test(`no key leaves the picture during the first split while time runs: ${screen}`, async ({
+  test(`no key disappears from the picture during the first split while time runs: ${screen}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
@@ -100,13 +100,13 @@ for (const screen of ['bench', 'present'])
     expect(await counts.evaluate((seen) => [...seen])).toEqual([9]);
   });
 
-test('a click goes to what was pressed, even if the picture moves before the release', async ({
+test('a click reaches the pressed element, even if the picture moves before the release', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await runAll(page, ['config set region-schedule-limit 0', ...ACCOUNTS]);
-  const pressDuring = async (thing: Locator, line: string, arrives: Locator) => {
-    await thing.hover();
+  const pressDuring = async (source: Locator, line: string, arrives: Locator) => {
+    await source.hover();
     await page.mouse.down();
     await runAll(page, [line, 'wait 3s']);
     await expect(arrives).toBeVisible();

@@ -7,7 +7,9 @@ import { shootThemes } from './support/shots.ts';
 import { sidePanel } from './support/bench.ts';
 import { type } from './support/gestures.ts';
 
-test('one transfer, three protocols, and the client dies in all of them', async ({ page }) => {
+test('compares one transfer under three protocols, and kills the client in each', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&host=one');
   await type(page, 'compare move 30 ann bob');
   const picture = page.getByRole('region', { name: 'The same transfer, committed in three ways' });

@@ -9,7 +9,7 @@ import { expect, test } from './support/test.ts';
 
 test.use({ hasTouch: true, viewport: { width: 1366, height: 660 } });
 
-test('a second of the curves leads to its figures, its trace and the past @ci', async ({
+test('selecting a second on the load curves shows its numbers, its trace and that moment in the past @ci', async ({
   page,
 }) => {
   await openStopped(page, '?host=one&storage=memory&seed=7');

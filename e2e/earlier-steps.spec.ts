@@ -4,7 +4,7 @@ import { stepEnded } from './support/lesson.ts';
 import { openLoom } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('earlier steps stay above the current one and lead back, and a task stays achieved @ci', async ({
+test('earlier steps are listed above the current one and link back, and a finished task stays finished @ci', async ({
   page,
 }) => {
   const lesson = page.locator('.lesson');

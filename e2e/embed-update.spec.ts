@@ -31,7 +31,7 @@ const DECK = `<button onclick="tell('next')">Next</button><script>
   onmessage = ({ data }) => data.loom === 'ready' && tell('first');</script>`;
 
 const test = freshTest.extend<{ site: Site }>({
-  site: async ({ page }, give) => {
+  site: async ({ page }, provide) => {
     const cached = new Set<string>();
     const site: Site = {
       state: 'old',
@@ -64,7 +64,7 @@ const test = freshTest.extend<{ site: Site }>({
       },
       upgrade: () => undefined,
     });
-    await give(site);
+    await provide(site);
     served.close();
   },
 });
@@ -72,7 +72,7 @@ const test = freshTest.extend<{ site: Site }>({
 const embed = (page: Page) => page.frameLocator('iframe');
 const frameOf = (page: Page): Frame => must(page.frames()[1], 'the embed’s frame');
 const button = (page: Page, name: RegExp) => embed(page).getByRole('button', { name });
-const standsAt = (page: Page, step: number): Promise<void> =>
+const expectStep = (page: Page, step: number): Promise<void> =>
   expect(embed(page).locator(`[data-phase=standing][data-step="${step}"]`)).toBeVisible();
 
 /** The first step that shows a figure, and therefore has to download more scripts. */
@@ -81,7 +81,7 @@ const FIGURE = 2;
 /** Opens the step before the figure and waits for its downloads. Deploying during them would reload the embed too early. */
 async function openBeforeFigure(page: Page, site: Site, query: string): Promise<void> {
   await site.open(query);
-  await standsAt(page, FIGURE - 1);
+  await expectStep(page, FIGURE - 1);
   await settled(frameOf(page));
 }
 
@@ -91,26 +91,26 @@ async function goToFigure(page: Page, site: Site, state: Site['state']): Promise
   await embed(page).getByRole('slider', { name: 'Playhead' }).fill(`${FIGURE}`);
 }
 
-test('a lesson reloads at its step, stays in its deck, and starts over where it began', async ({
+test('a lesson reloads at its current step, stays connected to its slide deck, and restarts from its original step', async ({
   page,
   site,
 }) => {
   await goToFigure(page, site, 'new');
   await expect.poll(() => site.loads).toBe(2);
-  await standsAt(page, FIGURE);
+  await expectStep(page, FIGURE);
   await settled(frameOf(page));
-  await standsAt(page, FIGURE);
+  await expectStep(page, FIGURE);
   await expect(button(page, /try again/i)).toBeHidden();
   await button(page, /Start over/).click();
-  await standsAt(page, 1);
+  await expectStep(page, 1);
   await page.getByRole('button', { name: 'Next' }).click();
   await expect(button(page, /Much faster/)).toBeVisible();
   await page.getByRole('button', { name: 'Next' }).click();
-  await standsAt(page, 2);
+  await expectStep(page, 2);
   expect(site.loads).toBe(2);
 });
 
-test('it does not reload offline, and only once if the old page comes back', async ({
+test('an embed does not reload while offline, and reloads only once if a cache serves the old page', async ({
   page,
   site,
 }) => {
@@ -133,16 +133,16 @@ test('it does not reload offline, and only once if the old page comes back', asy
   expect(site.loads).toBe(2);
   site.state = 'new';
   await button(page, /Reload/).click();
-  await standsAt(page, FIGURE);
+  await expectStep(page, FIGURE);
   expect(site.loads).toBe(3);
 });
 
-test('a step that is playing is not lost', async ({ page, site }) => {
+test('a reload does not lose the step that is playing', async ({ page, site }) => {
   await openBeforeFigure(page, site, 'scene=read-nearby&question=1');
   // Drop all messages to the worker, so that the step is still playing when the page reloads.
   await frameOf(page).evaluate(() => void (Worker.prototype.postMessage = () => undefined));
   site.state = 'new';
   await page.getByRole('button', { name: 'Next' }).click();
   await expect.poll(() => site.loads).toBe(2);
-  await standsAt(page, FIGURE);
+  await expectStep(page, FIGURE);
 });

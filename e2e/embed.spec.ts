@@ -19,7 +19,7 @@ interface Article {
 }
 
 const test = freshTest.extend<{ article: Article }>({
-  article: async ({ page }, give) => {
+  article: async ({ page }, provide) => {
     const sockets = new Set<Socket>();
     const errors: Error[] = [];
     let html = '';
@@ -34,7 +34,7 @@ const test = freshTest.extend<{ article: Article }>({
     });
     const sent = (): number => [...sockets].reduce((sum, each) => sum + each.bytesWritten, 0);
     page.on('pageerror', (error) => errors.push(error));
-    await give({
+    await provide({
       async open(...addresses) {
         const frames = addresses.map(
           (each, i) =>
@@ -163,7 +163,7 @@ async function clickWithinFrame(slider: HTMLInputElement, share: number): Promis
   await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
 }
 
-test('a moment takes every click on its slider, and replays from its first action', async ({
+test('an embedded moment handles every click on its slider, and replays from its first action', async ({
   page,
   article,
 }) => {
@@ -197,7 +197,7 @@ test('a moment takes every click on its slider, and replays from its first actio
   await expect.poll(() => isPlaying(frame)).toBe(true);
 });
 
-test('a cluster obeys touch and keys, follows the theme, and rests out of sight', async ({
+test('an embedded cluster responds to touch and keys, follows the theme, and pauses when offscreen', async ({
   page,
   article,
 }) => {
@@ -220,9 +220,7 @@ test('a cluster obeys touch and keys, follows the theme, and rests out of sight'
   await expect.poll(() => isPlaying(frame)).toBe(true);
 });
 
-test('a bad address says what is wrong, in the language and theme that it names', async ({
-  article,
-}) => {
+test('an invalid URL shows an error in the requested language and theme', async ({ article }) => {
   const [lesson, ...links] = await article.open(
     '&scene=elcet&lang=zh&theme=dark',
     '#m=1.x',
@@ -259,7 +257,7 @@ test('a crowded picture fits every size without scrolling', async ({ page }) => 
   }
 });
 
-test('a schedule opens at its verdict, and follows its reader on one worker', async ({
+test('an embedded schedule opens at its result, and responds to the reader using a single worker', async ({
   page,
   article,
 }) => {
@@ -292,7 +290,9 @@ test('a schedule opens at its verdict, and follows its reader on one worker', as
   expect([workers, await storedBy(frame)]).toEqual([1, []]);
 });
 
-test('a schedule fits each frame, and a bad one gets the problem page', async ({ page }) => {
+test('an embedded schedule fits every frame size, and an invalid one shows the error page', async ({
+  page,
+}) => {
   const link = scheduleFragment({ text: 'w1(x) w1(y) r2(x) c1 c2', mode: 'none', edition: 4 });
   for (const [width, height, address, hasSquares] of [
     [700, 480, '&schedule=read-skew', false],

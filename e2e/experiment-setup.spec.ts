@@ -4,7 +4,7 @@ import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
 
-test('the setup varies any setting and measures any expression, and its address keeps it', async ({
+test('the setup can vary any setting and measure any expression, and is saved in the URL', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -57,7 +57,7 @@ test('the setup varies any setting and measures any expression, and its address 
   await shoot(page, 'setup-result');
 });
 
-test('the course leads to a new experiment, whose whole form is in sight', async ({ page }) => {
+test('the course links to a new experiment, whose form is fully visible', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('./?course&host=one&storage=memory');
   await page

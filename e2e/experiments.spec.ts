@@ -28,10 +28,10 @@ const button = (page: Page, name: string): Locator =>
 
 const chartOn = (page: Page): Locator => page.getByRole('application');
 
-const resultsOn = (page: Page): Promise<void> =>
+const waitForResults = (page: Page): Promise<void> =>
   page.locator('[data-stage=result]').waitFor({ timeout: 120_000 });
 
-async function saved(page: Page, name: string): Promise<string> {
+async function downloadText(page: Page, name: string): Promise<string> {
   const download = page.waitForEvent('download');
   await button(page, name).click();
   return Buffer.concat(await (await (await download).createReadStream()).toArray()).toString();
@@ -44,7 +44,7 @@ async function faultsOfChart(page: Page): Promise<string[]> {
   return [...found, ...(await axeFindings(page))];
 }
 
-test('an experiment of the road is guessed by keyboard, fits every size, and earns its mark', async ({
+test('a course experiment takes a guess by keyboard, fits every size, and is marked complete', async ({
   page,
 }) => {
   const { title, ask } = must(builtInExperiment('commit-paths'), 'the experiment');
@@ -59,7 +59,7 @@ test('an experiment of the road is guessed by keyboard, fits every size, and ear
   }
   expect(await faultsOfChart(page)).toEqual([]);
   await button(page, 'Run the experiment').press('Enter');
-  await resultsOn(page);
+  await waitForResults(page);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
   await expect(chartOn(page)).toHaveAttribute('data-dots', '150');
   await expect(chartOn(page)).toContainText('Your guess');
@@ -76,7 +76,7 @@ test('an experiment of the road is guessed by keyboard, fits every size, and ear
   await expect(itemRow(page, title)).toContainText('Answered correctly');
 });
 
-test('the page has Node’s runs, and a dot opens its run without storing a cluster', async ({
+test('the page’s runs match Node’s, and a dot opens its run without storing a cluster', async ({
   page,
 }) => {
   const experiment = must(builtInExperiment('distance'), 'the experiment');
@@ -86,9 +86,9 @@ test('the page has Node’s runs, and a dot opens its run without storing a clus
   const ownHash = await page.evaluate(() => window.lab.hash());
   await button(page, 'Skip the guess').click();
   const runs = await runExperiment(experiment, { threads: THIS_THREAD });
-  await resultsOn(page);
-  expect(await saved(page, 'CSV')).toBe(experimentCsv(experiment, runs));
-  expect(await saved(page, 'SVG')).toContain('<title>Time for one write</title>');
+  await waitForResults(page);
+  expect(await downloadText(page, 'CSV')).toBe(experimentCsv(experiment, runs));
+  expect(await downloadText(page, 'SVG')).toContain('<title>Time for one write</title>');
   const stored = await databases();
 
   const plotted = plotDataOf(experiment, runs, DEFAULT_CHART_VIEW);
@@ -123,7 +123,7 @@ test('the page has Node’s runs, and a dot opens its run without storing a clus
   expect(await page.evaluate(() => window.lab.hash())).toBe(ownHash);
 });
 
-test('a watched run says how it ended, and leads to Why and to its odds', async ({ page }) => {
+test('an opened run shows its outcome, and links to Why and to its odds', async ({ page }) => {
   const experiment = experimentWith({
     cluster: { stores: 3, config: { 'network.latency': 150, 'raftstore.prevote': false } },
     vary: { $n: [1] },
@@ -137,7 +137,7 @@ test('a watched run says how it ended, and leads to Why and to its odds', async 
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(`./${QUERY}${experimentFragment(experiment)}`);
   await button(page, 'Skip the guess').click();
-  await resultsOn(page);
+  await waitForResults(page);
   for (const key of ['ArrowRight', 'Enter']) await chartOn(page).press(key);
   const note = page.getByRole('region', { name: 'This run' });
   await expect(note).toContainText('The vote split');
@@ -156,7 +156,7 @@ test('a watched run says how it ended, and leads to Why and to its odds', async 
   await expect(page).toHaveURL(/\?odds=split-vote/);
 });
 
-test('a dropped file keeps the runs that did not fail, and a bad one says what is wrong', async ({
+test('a dropped experiment file keeps its successful runs, and an invalid file shows an error', async ({
   page,
 }, info) => {
   const experiment = experimentWith({ script: [{ until: '1ms', expect: '$n == 1' }] });
@@ -197,9 +197,7 @@ test('a dropped file keeps the runs that did not fail, and a bad one says what i
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a finger draws the guess, cancels and continues the runs, and opens one', async ({
-    page,
-  }) => {
+  test('touch can draw the guess, cancel and resume the runs, and open one', async ({ page }) => {
     const experiment = experimentWith({
       seeds: 30_000,
       script: [{ until: '10s' }],
@@ -219,13 +217,13 @@ test.describe('on a phone', () => {
     await button(page, 'Run the experiment').tap();
     await expect(chartOn(page)).toHaveAttribute('data-dots', /\d\d/);
     await button(page, 'Cancel').press('Enter');
-    const before = (await saved(page, 'CSV')).trim().split('\n');
+    const before = (await downloadText(page, 'CSV')).trim().split('\n');
     await button(page, 'Continue').tap();
     await expect
       .poll(async () => Number(await page.getByRole('progressbar').getAttribute('value')))
       .toBeGreaterThan(before.length);
     await button(page, 'Cancel').press('Enter');
-    const after = (await saved(page, 'CSV')).trim().split('\n');
+    const after = (await downloadText(page, 'CSV')).trim().split('\n');
     expect(after).toEqual(expect.arrayContaining(before));
     expect(new Set(after).size).toBe(after.length);
 

@@ -20,17 +20,17 @@ const button = (within: Page | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
 
 /** Returns 503 for files whose names start with one of `names`. To unblock a file, remove it from the returned set. */
-async function refuse(page: Page, names: readonly string[]): Promise<Set<string>> {
-  const refused = new Set(names);
+async function blockFiles(page: Page, names: readonly string[]): Promise<Set<string>> {
+  const blocked = new Set(names);
   await page.route('**/assets/*', (route) => {
-    const isRefused = [...refused].some((name) => route.request().url().includes(`/${name}`));
-    return isRefused ? route.fulfill({ status: 503 }) : route.continue();
+    const isBlocked = [...blocked].some((name) => route.request().url().includes(`/${name}`));
+    return isBlocked ? route.fulfill({ status: 503 }) : route.continue();
   });
-  return refused;
+  return blocked;
 }
 
 /** Lists the built files that the first screen does not need, with dependencies first. */
-function laterFiles(): string[] {
+function lazyFiles(): string[] {
   const folder = join(root, 'dist/assets');
   const names = readdirSync(folder).filter((name) => /\.(?:js|css)$/.test(name));
   const ordered = new Set<string>();
@@ -52,8 +52,10 @@ async function savedCluster(page: Page): Promise<string> {
   return readFileSync(await (await download).path(), 'utf8');
 }
 
-test('each kind of part fails in its own place, and Try again brings it back', async ({ page }) => {
-  const refused = await refuse(page, [
+test('a failure in each kind of part stays contained, and Try again restores the part', async ({
+  page,
+}) => {
+  const blocked = await blockFiles(page, [
     'lazy-code',
     'help-dialog',
     'messages-options',
@@ -63,7 +65,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
   const mend = async (name: string, place: Page | Locator): Promise<void> => {
     await expect(button(place, 'Try again')).toBeVisible();
     await shootThemes(page, `failed-${name}`);
-    refused.delete(name);
+    blocked.delete(name);
     await button(place, 'Try again').click();
   };
   await openStopped(page, IN_MEMORY);
@@ -133,12 +135,12 @@ test('each kind of part fails in its own place, and Try again brings it back', a
 test.describe('on a first visit', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
-  test('the workbench and a translation arrive without a reload', async ({ page }) => {
-    const refused = await refuse(page, ['styles-', 'judges-', 'zh.language']);
+  test('the workbench and a translation recover without a reload', async ({ page }) => {
+    const blocked = await blockFiles(page, ['styles-', 'judges-', 'zh.language']);
     await page.goto(`/${IN_MEMORY}&lang=zh`);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(/could not be loaded/);
     await shootThemes(page, 'failed-start');
-    refused.clear();
+    blocked.clear();
     await button(page, 'Try again').click();
     await expect(page.locator('.bench')).toHaveCSS('display', 'grid');
     await button(page, '2 notices').click();
@@ -146,12 +148,12 @@ test.describe('on a first visit', () => {
     await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
   });
 
-  test('every later file fails and then arrives in turn, and the cluster stays', async ({
+  test('every lazily loaded file can fail and then load, without losing the cluster', async ({
     page,
   }) => {
-    const later = laterFiles();
+    const later = lazyFiles();
     expect(later.length).toBeGreaterThan(100);
-    const refused = await refuse(page, later);
+    const blocked = await blockFiles(page, later);
     const failed = new Set<string>();
     page.on('response', (answer) => answer.status() === 503 && failed.add(basename(answer.url())));
     await page.goto('/?storage=memory&host=one');
@@ -166,8 +168,8 @@ test.describe('on a first visit', () => {
     }
     const hash = await page.evaluate(() => window.lab.hash());
     // From now on, each blocked file fails once and is then served normally.
-    for (const name of failed) refused.delete(name);
-    page.on('response', (answer) => refused.delete(basename(answer.url())));
+    for (const name of failed) blocked.delete(name);
+    page.on('response', (answer) => blocked.delete(basename(answer.url())));
     await page.evaluate(
       importInTurn,
       later.filter((name) => name.endsWith('.js')),

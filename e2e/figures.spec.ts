@@ -19,7 +19,7 @@ const hashOf = (page: Page) => page.evaluate(() => window.lab.hash());
 const verdictOf = (page: Page) => page.locator('.figure .picture-verdict');
 
 /** Returns the lesson and the 1-based number of its last step with a draggable control. */
-function heldIn(id: string) {
+function lastDraggableStep(id: string) {
   const scene = sceneOf(
     must(
       SCRIPTED.find((each) => each.id === id),
@@ -35,10 +35,10 @@ async function openAt(page: Page, id: string, step: number): Promise<void> {
 }
 
 for (const id of PICTURED)
-  test(`${id}: the keys move a handle, the cluster answers, and the lesson comes back`, async ({
+  test(`${id}: the keyboard moves a handle, the cluster responds, and the lesson can be restored`, async ({
     page,
   }) => {
-    const { scene, step } = heldIn(id);
+    const { scene, step } = lastDraggableStep(id);
     await openAt(page, id, step);
     const own = (await playScene(scene, { steps: step })).hash;
     expect(await hashOf(page)).toBe(own);
@@ -69,10 +69,10 @@ for (const id of PICTURED)
     await expect.poll(() => hashOf(page)).toBe(own);
   });
 
-test('a figure follows the mouse, and Next goes on in the lesson’s own history @ci', async ({
+test('a figure follows the mouse, and Next continues from the lesson’s original history @ci', async ({
   page,
 }) => {
-  const scene = heldIn('lose-pd-leader').scene;
+  const scene = lastDraggableStep('lose-pd-leader').scene;
   const step = scene.script.findIndex((each) => each.try !== undefined) + 1;
   await openAt(page, scene.id, step);
   const before = await page.locator('.figure .unseen').textContent();
@@ -92,7 +92,9 @@ test('a figure follows the mouse, and Next goes on in the lesson’s own history
   expect(await hashOf(page)).toBe((await playScene(scene, { steps: step + 1 })).hash);
 });
 
-test('a stale read is dragged toward now, and tried again behind a cut', async ({ page }) => {
+test('a stale read can be dragged toward the present, and retried across a cut link', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openLoom(page, `${fast}&scene=read-nearby&step=2`);
   await expect(page.locator('.cluster-picture')).toContainText('S3 asks S1');
@@ -122,7 +124,7 @@ test('an open question hides the verdict and the handles', async ({ page }) => {
   await expect(page.locator('[data-handle]')).toHaveCount(0);
 });
 
-test('the workbench draws each figure for the visitor’s own cluster', async ({ page }) => {
+test('the workbench draws each figure for the user’s cluster', async ({ page }) => {
   await openStopped(page, `${fast}&seed=7&bench`);
   await run(page, "wait until {leader('r1') != null}");
   for (const line of ['put ann 1', 'begin', 'put bob 2', 'commit', 'wait 2s'])
@@ -143,8 +145,8 @@ test.describe('on a phone', () => {
   const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
   test.use(pixel);
 
-  test('a finger drags a handle', async ({ page }) => {
-    const { step } = heldIn('split-vote');
+  test('a handle can be dragged by touch', async ({ page }) => {
+    const { step } = lastDraggableStep('split-vote');
     await openAt(page, 'split-vote', step);
     expect(await smallTexts(page)).toEqual([]);
     expect(await scrolls(page)).toBe(false);
@@ -160,7 +162,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('in a talk, a handle that changes the run also replaces the step’s words', async ({
+test('in presentation mode, a handle that changes the run also replaces the step’s text', async ({
   page,
 }) => {
   await openLoom(page, `${fast}&scene=write-done&step=6&present`);

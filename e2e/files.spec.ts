@@ -9,7 +9,9 @@ import { expect, test } from './support/test.ts';
 import { openAudiencePage } from './support/road.ts';
 import { noticeBar } from './support/bench.ts';
 
-test('a dropped file opens on any screen, or the page says why not', async ({ page }, info) => {
+test('a dropped file opens on any screen, or the page explains why it cannot', async ({
+  page,
+}, info) => {
   const drop = async (name: string, text: string, copies = 1): Promise<void> => {
     const path = info.outputPath(name);
     writeFileSync(path, text);
@@ -41,7 +43,7 @@ test('a dropped file opens on any screen, or the page says why not', async ({ pa
   await expect(page.locator('main')).toContainText('Dropped week');
 });
 
-test('an old script opens, a dropped folder and a zip get their rows, and the editor warns', async ({
+test('a Windows-1252 script opens, a dropped folder and a zip get gradebook rows, and the editor shows a warning', async ({
   page,
 }, info) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');

@@ -47,7 +47,7 @@ for (const [device, viewport] of [
     await expect(button(page, 'Two at once')).toBeInViewport({ ratio: 1 });
   });
 
-test('a program reads raw ann, a reload keeps the act, and Start over can be undone', async ({
+test('a program can read the raw key ann, a reload keeps the tour’s step, and Start over can be undone', async ({
   page,
 }) => {
   const readsAnn = async () =>
@@ -81,7 +81,7 @@ test('a program reads raw ann, a reload keeps the act, and Start over can be und
   await expect(acts).toBeHidden();
 });
 
-test('each action takes one click and one Undo, also in the past, or says why not', async ({
+test('each action takes one click and one Undo, even in the past, or explains why it is unavailable', async ({
   page,
 }) => {
   await openLoom(page, '?seed=7');

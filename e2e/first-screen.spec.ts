@@ -17,15 +17,16 @@ const killButton = (page: Page): Locator => page.getByRole('button', { name: /^K
 const headline = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
 /** Blocks the matching requests until the returned function is called. */
-async function hold(page: Page, files: RegExp): Promise<() => void> {
+async function blockRequests(page: Page, files: RegExp): Promise<() => void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(files, (route) => released.then(() => route.continue()));
   return release;
 }
 
+/** Opens the page with its scripts blocked, and returns a function that unblocks them. */
 async function openEarly(page: Page, address = '/'): Promise<() => void> {
-  const release = await hold(page, /\.js$/);
+  const release = await blockRequests(page, /\.js$/);
   await page.goto(address, { waitUntil: 'commit' });
   await expect(killButton(page)).toBeVisible();
   return release;
@@ -62,7 +63,7 @@ test('a click that spans the start of the cluster is not lost', async ({ page })
   await expect.poll(() => killsIn(page)).toBe(1);
 });
 
-async function looks(page: Page): Promise<unknown[]> {
+async function appearanceOf(page: Page): Promise<unknown[]> {
   await page.evaluate(() => document.fonts.load('1em "Inter Variable"').then(() => undefined));
   return page
     .locator('.top-name, h1, .big-next')
@@ -86,15 +87,17 @@ for (const [width, height, colorScheme] of [
     await page.emulateMedia({ colorScheme });
     const release = await openEarly(page);
     await killButton(page).focus();
-    const before = await looks(page);
+    const before = await appearanceOf(page);
     release();
     await expect(page.getByRole('gridcell', { name: /leader/ })).toBeVisible();
-    expect(await looks(page)).toEqual(before);
+    expect(await appearanceOf(page)).toEqual(before);
     await expect(killButton(page)).toBeFocused();
     expect(await killsIn(page)).toBe(0);
   });
 
-test('it is not shown if the live page will be another', async ({ page }) => {
+test('the prerendered screen is hidden if the live page will show a different screen', async ({
+  page,
+}) => {
   const expectNone = async (address: string): Promise<void> => {
     await page.route(/\.js$/, (route) =>
       route.fulfill({ contentType: 'text/javascript', body: '' }),
@@ -109,7 +112,7 @@ test('it is not shown if the live page will be another', async ({ page }) => {
   await expectNone('/');
 });
 
-test('it gives way to advice if a script cannot be loaded', async ({ page }) => {
+test('the prerendered screen is replaced by advice if a script fails to load', async ({ page }) => {
   await page.route(/engine-.*\.js$/, (route) => route.abort());
   await page.goto('/');
   await expect(page.getByText('check the network')).toBeVisible();
@@ -146,21 +149,23 @@ const stylesOf = (page: Page): Promise<string[]> =>
     }),
   );
 
-test('a kill needs only the first files, which stay within their budget @ci', async ({ page }) => {
-  const asked = new Set<string>();
-  page.on('request', (request) => asked.add(new URL(request.url()).pathname));
+test('killing the leader needs only the initial files, which stay within their size budget @ci', async ({
+  page,
+}) => {
+  const requested = new Set<string>();
+  page.on('request', (request) => requested.add(new URL(request.url()).pathname));
   // Hold back these files. All later downloads wait for them, so only the first screen's files get loaded.
   const next = /\.css$|\/soon-/;
-  const release = await hold(page, next);
+  const release = await blockRequests(page, next);
   await page.goto('/index.html');
   await killButton(page).click();
   await expect(headline(page)).toHaveText(/^S\d is down\.$/);
   await expect(page.getByRole('button', { name: /^S\d, leader/ })).toBeVisible();
-  const bytes = [...asked]
+  const bytes = [...requested]
     .filter((path) => !next.test(path))
     .reduce((sum, path) => sum + gzipSync(readFileSync(join(root, 'dist', path))).length, 0);
   console.log(`The first screen: ${bytes / 1000} kB`);
-  expect(bytes / 1000, [...asked].join('\n')).toBeLessThan(BUDGET_KB);
+  expect(bytes / 1000, [...requested].join('\n')).toBeLessThan(BUDGET_KB);
 
   await page.evaluate(() => window.lab.stop());
   await expect(page.getByText('Time is stopped.')).toBeVisible();

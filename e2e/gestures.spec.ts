@@ -41,19 +41,19 @@ import { settled } from './support/settled.ts';
 
 test.describe.configure({ timeout: 480_000 });
 
-const said = (words: RegExp) => (page: Page) => story(page).getByText(words).first();
+const storyText = (words: RegExp) => (page: Page) => story(page).getByText(words).first();
 
 const onBar = (page: Page, name: string) =>
   entityToolbar(page).getByRole('button', { name, exact: true });
 
 /** The ways to trigger an action that is both on a node's toolbar and in its context menu. */
-const ofBar = (node: string, label: string): InputMethods => ({
+const viaToolbar = (node: string, label: string): InputMethods => ({
   button: (page) => fromBar(card(page, node), label),
   menu: (page) => fromContextMenu(page, card(page, node), label),
 });
 
-/** Like `ofBar`, but for an item in the toolbar's More menu. */
-const ofMore = (node: string, label: string | RegExp): InputMethods => ({
+/** Like `viaToolbar`, but for an item in the toolbar's More menu. */
+const viaMoreMenu = (node: string, label: string | RegExp): InputMethods => ({
   button: (page) => fromMore(card(page, node), label),
   menu: (page) => fromContextMenu(page, card(page, node), label),
 });
@@ -66,59 +66,59 @@ const keys =
 const NODES: readonly TestedAction[] = [
   {
     name: 'kill a store',
-    ...ofBar('s2', 'Kill'),
+    ...viaToolbar('s2', 'Kill'),
     key: keys('k 2'),
     event: { type: 'node/killed', node: 's2', why: 'command' },
     look: (page) => page.getByRole('button', { name: /^S2, down/ }),
   },
   {
     name: 'restart',
-    ...ofBar('s2', 'Restart'),
+    ...viaToolbar('s2', 'Restart'),
     key: keys('2 r'),
     event: { type: 'node/booted', node: 's2', incarnation: 2 },
     look: (page) => page.getByRole('button', { name: /^S2, follower/ }),
   },
   {
     name: 'pause',
-    ...ofBar('s2', 'Pause node'),
+    ...viaToolbar('s2', 'Pause node'),
     key: keys('f 2'),
     event: { type: 'node/paused', node: 's2' },
     look: (page) => page.getByRole('button', { name: /^S2, .*paused/ }),
   },
   {
     name: 'resume',
-    ...ofBar('s2', 'Resume'),
+    ...viaToolbar('s2', 'Resume'),
     key: keys('2 f'),
     event: { type: 'node/resumed', node: 's2' },
     look: (page) => page.getByRole('button', { name: /^S2, follower/ }),
   },
   {
     name: 'destroy',
-    ...ofMore('s2', 'Destroy'),
+    ...viaMoreMenu('s2', 'Destroy'),
     event: { type: 'node/destroyed', node: 's2' },
-    look: said(/destroyed S2/),
+    look: storyText(/destroyed S2/),
   },
-  { name: 'campaign', ...ofMore('s2', 'Start an election'), key: keys('2 e') },
+  { name: 'campaign', ...viaMoreMenu('s2', 'Start an election'), key: keys('2 e') },
   {
     name: 'slow disk',
-    ...ofMore('s2', /^Slow U/),
+    ...viaMoreMenu('s2', /^Slow U/),
     key: keys('u 2'),
     event: { type: 'disk/fault-set', node: 's2' },
-    look: said(/disk/),
+    look: storyText(/disk/),
   },
   ...(['Full', 'Stuck', 'Lying'] as const).map((label): TestedAction => ({
     name: `${label.toLowerCase()} disk`,
-    ...ofMore('s2', label),
+    ...viaMoreMenu('s2', label),
     event: { type: 'disk/fault-set', fault: { type: label.toLowerCase() } },
   })),
-  { name: 'mend a disk', ...ofMore('s2', 'Repair the disk'), key: keys('Shift+H') },
-  { name: 'clock that drifts', ...ofMore('s3', /^Clock gains 10\sms/) },
+  { name: 'mend a disk', ...viaMoreMenu('s2', 'Repair the disk'), key: keys('Shift+H') },
+  { name: 'clock that drifts', ...viaMoreMenu('s3', /^Clock gains 10\sms/) },
   {
     name: 'clock ahead',
-    ...ofMore('s3', 'Skew its clock'),
+    ...viaMoreMenu('s3', 'Skew its clock'),
     key: keys('j 3'),
     event: { type: 'node/clock-set', node: 's3', offset: 250_000 },
-    look: said(/clock/),
+    look: storyText(/clock/),
   },
 ];
 
@@ -197,10 +197,10 @@ const LINKS: readonly TestedAction[] = [
   },
   {
     name: 'isolate',
-    ...ofBar('s1', 'Cut off'),
+    ...viaToolbar('s1', 'Cut off'),
     key: keys('x 1'),
     event: { type: 'network/cut', from: 's1', to: 's2' },
-    look: said(/cut.*S1/),
+    look: storyText(/cut.*S1/),
   },
   {
     name: 'slow link',
@@ -256,7 +256,7 @@ const LINKS: readonly TestedAction[] = [
   },
   {
     name: 'heal one',
-    ...ofBar('s1', 'Reconnect'),
+    ...viaToolbar('s1', 'Reconnect'),
     key: keys('x 1'),
   },
 ];
@@ -270,19 +270,19 @@ async function onRow(row: Locator, label: string): Promise<void> {
   if (!isOnBar) await menuEntry(row.page(), label).click();
 }
 
-const beside =
+const viaRowToolbar =
   (label: string): PerformAction =>
   (page, message) =>
     onRow(messageRowOf(page, message), label);
 
 /** Performs an action on a message through its row's context menu. */
-const ofRow =
+const viaRowMenu =
   (word: string | RegExp): PerformAction =>
   (page, message) =>
     fromContextMenu(page, messageRowOf(page, message), word);
 
 /** Holds or releases all messages of one kind, using the list row for a heartbeat from the leader to S1. */
-function ofAKind(word: string): Required<InputMethods> {
+function forMessageKind(word: string): Required<InputMethods> {
   const row = async (page: Page) => {
     await messageInList(page, word.startsWith('Release') ? 'held' : 'flying');
     return page
@@ -300,8 +300,8 @@ function ofAKind(word: string): Required<InputMethods> {
 const MESSAGES: readonly TestedAction[] = [
   {
     name: 'drop',
-    button: beside('Drop'),
-    menu: ofRow(/^Drop/),
+    button: viaRowToolbar('Drop'),
+    menu: viaRowMenu(/^Drop/),
     key: async (page, message) => {
       await messageRowOf(page, message).click();
       await press(page, 'd');
@@ -312,29 +312,29 @@ const MESSAGES: readonly TestedAction[] = [
   },
   {
     name: 'duplicate',
-    button: beside('Duplicate'),
-    menu: ofRow('Duplicate'),
+    button: viaRowToolbar('Duplicate'),
+    menu: viaRowMenu('Duplicate'),
     event: { type: 'network/duplicated', sent: 'MESSAGE' },
     look: (page, message) => page.locator(`.message-row[data-message="${message}/2"]`),
   },
   {
     name: 'delay',
-    button: beside('Delay'),
-    menu: ofRow(/^Delay/),
+    button: viaRowToolbar('Delay'),
+    menu: viaRowMenu(/^Delay/),
     event: { type: 'network/rescheduled', sent: 'MESSAGE' },
     look: (page, message) => messageRowOf(page, message).getByText('delayed: arrives in'),
   },
   {
     name: 'deliver now',
-    button: beside('Deliver now'),
+    button: viaRowToolbar('Deliver now'),
     wait: '1ms',
     event: { type: 'network/delivered', sent: 'MESSAGE' },
-    menu: ofRow('Deliver now'),
+    menu: viaRowMenu('Deliver now'),
   },
   {
     name: 'hold',
-    button: beside('Hold'),
-    menu: ofRow('Hold'),
+    button: viaRowToolbar('Hold'),
+    menu: viaRowMenu('Hold'),
     wait: '100ms',
     event: { type: 'network/held', sent: 'MESSAGE' },
     look: (page, message) =>
@@ -342,23 +342,23 @@ const MESSAGES: readonly TestedAction[] = [
   },
   {
     name: 'release',
-    button: beside('Release'),
-    menu: ofRow('Release'),
+    button: viaRowToolbar('Release'),
+    menu: viaRowMenu('Release'),
     event: { type: 'network/rescheduled', sent: 'MESSAGE' },
     look: (page, message) => messageRowOf(page, message).getByText('released: arrives in'),
   },
   {
     name: 'hold a kind',
-    ...ofAKind('Hold every MsgHeartbeat'),
+    ...forMessageKind('Hold every MsgHeartbeat'),
     wait: '1s',
     event: { type: 'network/held' },
     look: (page) => page.locator('.message-row[data-state=held]').first(),
   },
-  { name: 'hold a kind of one store', ...ofAKind('Hold every MsgHeartbeat from S3') },
-  { name: 'hold a kind to one store', ...ofAKind('Hold every MsgHeartbeat to S1') },
+  { name: 'hold a kind of one store', ...forMessageKind('Hold every MsgHeartbeat from S3') },
+  { name: 'hold a kind to one store', ...forMessageKind('Hold every MsgHeartbeat to S1') },
   {
     name: 'release a kind',
-    ...ofAKind('Release every MsgHeartbeat from S3'),
+    ...forMessageKind('Release every MsgHeartbeat from S3'),
     event: { type: 'network/rescheduled' },
   },
   {
@@ -403,11 +403,13 @@ const DATA: readonly TestedAction[] = [
 
 const TABLES = { stores: NODES, links: LINKS, 'messages and data': [...DATA, ...MESSAGES] };
 for (const [name, actions] of Object.entries(TABLES)) {
-  test(`${name} by hand, in one way each @ci`, ({ page }) => doEach(page, actions, 'one'));
-  test(`${name} by hand, in all other ways`, ({ page }) => doEach(page, actions, 'others'));
+  test(`actions on ${name} work with one input method each @ci`, ({ page }) =>
+    doEach(page, actions, 'one'));
+  test(`actions on ${name} work with all other input methods`, ({ page }) =>
+    doEach(page, actions, 'others'));
 }
 
-test('what is typed is recorded as the table has it', async ({ page }) => {
+test('typed commands are recorded as the expected lines', async ({ page }) => {
   await openTableCluster(page);
   const message = await messageInList(page);
   const typed = ['put', 'cut a link, one way', 'slow disk', 'drop', 'hold a kind', 'kill PD'];
@@ -420,7 +422,7 @@ test('what is typed is recorded as the table has it', async ({ page }) => {
   }
 });
 
-test('the bar shows the cost, and holds the shortcuts only while it is visible', async ({
+test('the toolbar shows an action’s cost, and handles shortcuts only while it is visible', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -479,7 +481,7 @@ test('the bar shows the cost, and holds the shortcuts only while it is visible',
   ]);
 });
 
-test('a cluster that is made after the bank has the usual form', async ({ page }) => {
+test('a cluster created after the bank defaults to put instead of move', async ({ page }) => {
   await openTableCluster(page);
   const operation = page.getByRole('combobox', { name: 'Operation' });
   await byPalette(page, 'Open the bank');
@@ -497,7 +499,7 @@ test('a cluster that is made after the bank has the usual form', async ({ page }
   await expect(operation).toHaveText('put');
 });
 
-test('a key’s bar writes it as the kind that it is, even if it is long and binary', async ({
+test('a key’s toolbar keeps the key raw or transactional when writing it, even if it is long and binary', async ({
   page,
 }) => {
   await openTableCluster(page);

@@ -14,7 +14,7 @@ const commands = (page: Page): Promise<string[]> =>
     return recording.commands.map(({ command }) => `${command.type} ${command.node ?? ''}`.trim());
   });
 
-test('acting in the past starts a history, and the old one is kept', async ({ page }) => {
+test('acting in the past forks a new history and keeps the old one', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   for (const line of ['wait 3s', 'kill s1', 'wait 500ms']) await run(page, line);
   const hash = await page.evaluate(() => window.lab.hash());

@@ -74,7 +74,7 @@ async function guessAndRun(within: Page | FrameLocator): Promise<void> {
   await expect(button(within, '<b>All</b>')).toBeVisible();
 }
 
-test('an experiment is set, guessed and answered, and namesakes get their own grades for it', async ({
+test('an experiment is assigned, guessed and answered, and students with the same name get separate grades', async ({
   page,
 }) => {
   test.slow();
@@ -146,7 +146,7 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
   await expect(page.getByRole('row', { name: '<b>All</b> (right) 1' })).toBeVisible();
 });
 
-test('a teacher picks tasks, a student does them, and the link that comes back opens the gradebook', async ({
+test('a teacher picks tasks, a student completes them, and the submitted link opens the gradebook', async ({
   page,
   browser,
 }) => {
@@ -218,7 +218,7 @@ mistakes:
   - { when: senderTerm < myTerm, cost: An old leader still writes., think: Who is newer?, unsafe: true }
 `;
 
-test('a teacher’s own rule exercise is assigned without its answer, solved and graded', async ({
+test('a custom rule exercise is assigned without its answer, solved and graded', async ({
   page,
 }) => {
   test.slow();
@@ -277,7 +277,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
 test.describe('with a touch screen', () => {
   test.use({ hasTouch: true });
 
-  test('the gradebook finds what was planted, and saves what `loom grade` writes', async ({
+  test('the gradebook flags the planted problems, and saves the same output as `loom grade`', async ({
     page,
   }) => {
     const week = assignmentWith([
@@ -352,7 +352,7 @@ test.describe('with a touch screen', () => {
   });
 });
 
-test('an unsolved attempt is handed in, and an author who opens the class link keeps the solution', async ({
+test('an unsolved attempt can be submitted, and an author who opens the class link keeps the solution', async ({
   page,
 }) => {
   await page.addInitScript(() =>
@@ -376,9 +376,9 @@ test('an unsolved attempt is handed in, and an author who opens the class link k
 });
 
 test('the manual’s iframe shows an assignment', async ({ page, baseURL }) => {
-  const made = writeAssignmentLink(assignmentWith([{ challenge: 'two-leaders' }]));
+  const assignmentLink = writeAssignmentLink(assignmentWith([{ challenge: 'two-leaders' }]));
   const iframe = examplesOf('hosting.md').find(({ code }) => code.includes('sandbox'))?.code ?? '';
-  const link = `${baseURL}/?storage=memory${made.ok ? made.fragment : ''}`;
+  const link = `${baseURL}/?storage=memory${assignmentLink.ok ? assignmentLink.fragment : ''}`;
   const body = iframe.replace(/src="[^"]*"/, `src="${link}"`);
   await page.route('**/course', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto('/course');
@@ -406,7 +406,7 @@ const TYPES: Readonly<Record<string, string>> = {
   css: 'text/css',
 };
 
-test('the SCORM package starts, is left, resumes and finishes in an independent runtime', async ({
+test('the SCORM package starts, suspends, resumes and finishes in a third-party runtime', async ({
   page,
   browser,
   baseURL,
@@ -439,7 +439,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   await page.close();
 
   /** Uses a new browser profile for each visit, so that any saved progress must come from the LMS. */
-  async function visit(cmi: object, act: (frame: FrameLocator) => Promise<void>) {
+  async function launchInLms(cmi: object, act: (frame: FrameLocator) => Promise<void>) {
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
     await context.route('**/lms/**', (route) => {
       const path = new URL(route.request().url()).pathname.replace('/lms/', '');
@@ -472,7 +472,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   }
 
   const student = { student_id: '7', student_name: '李, Zoë <b>' };
-  const left = await visit({ core: { ...student, entry: 'ab-initio' } }, async (frame) => {
+  const left = await launchInLms({ core: { ...student, entry: 'ab-initio' } }, async (frame) => {
     await expect(frame.getByText('李, Zoë <b>')).toBeVisible();
     await solveTwoLeaders(frame);
     await expect(frame.getByText('Your score is 50%.')).toBeVisible();
@@ -486,7 +486,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   });
   expect(left.suspend_data.length).toBeLessThanOrEqual(4096);
   const core = { ...student, entry: 'resume', lesson_status: 'incomplete' };
-  const ended = await visit({ core, suspend_data: left.suspend_data }, async (frame) => {
+  const ended = await launchInLms({ core, suspend_data: left.suspend_data }, async (frame) => {
     await expect(button(frame, /^Two leaders at once .* Solved$/)).toBeVisible();
     await answerCase(frame, /Write to disk before you answer/);
     await button(frame, /^Who votes.* Not answered yet$/).click();
@@ -498,7 +498,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   expect(ended.core).toMatchObject({ lesson_status: 'passed', exit: '', score: { raw: '100' } });
 });
 
-freshTest('with storage blocked, nothing promises to keep the work', async ({ page }) => {
+freshTest('with storage blocked, the page does not claim to save the work', async ({ page }) => {
   await page.addInitScript(() =>
     Object.defineProperty(window, 'localStorage', {
       get() {

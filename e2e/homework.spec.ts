@@ -16,12 +16,12 @@ import { addFiles, fileOf } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('a student’s work outlasts a reload, and counts in the gradebook under that name only', async ({
+test('a student’s work survives a reload, and is graded only under that student’s name', async ({
   page,
 }) => {
   const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);
-  const made = writeAssignmentLink(week);
-  await page.goto(`/?host=one&storage=memory${made.ok ? made.fragment : ''}`);
+  const link = writeAssignmentLink(week);
+  await page.goto(`/?host=one&storage=memory${link.ok ? link.fragment : ''}`);
   await page.getByLabel('Your name').fill('<b>Zoë 李');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: /^Two leaders at once/ }).click();
@@ -61,7 +61,7 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('saving tells of hand-ins that wait, and a student’s dialog takes a pick back', async ({
+test('saving warns about unmatched submissions, and a match can be undone in the student’s dialog', async ({
   page,
 }) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -88,14 +88,14 @@ test('saving tells of hand-ins that wait, and a student’s dialog takes a pick 
   await expect(button('This is Ann Lee (2)')).toBeVisible();
 });
 
-test('an answer counts without its verdict, and a right rule leads back to the tasks', async ({
+test('an answer counts even if the student leaves before the result, and a correct rule links back to the tasks', async ({
   page,
 }) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name });
-  const made = writeAssignmentLink(
+  const link = writeAssignmentLink(
     assignmentWith([{ lesson: 'case-lost-write' }, { rule: 'vote' }]),
   );
-  await page.goto(`/?host=one&storage=memory${made.ok ? made.fragment : ''}`);
+  await page.goto(`/?host=one&storage=memory${link.ok ? link.fragment : ''}`);
   await page.getByLabel('Your name').fill('Zoë');
   await page.keyboard.press('Enter');
   await button(/^The case of the missing write/).click();
@@ -124,7 +124,7 @@ test('an answer counts without its verdict, and a right rule leads back to the t
   await expect(page.getByText('2 of 2 tasks done.')).toBeVisible();
 });
 
-test('equal runs are marked in both rows, and open from the cell and the button', async ({
+test('identical runs are flagged in both rows, and open from the cell or the button', async ({
   page,
 }) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name });
@@ -154,7 +154,7 @@ test('equal runs are marked in both rows, and open from the cell and the button'
   await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
 });
 
-test('a classmate’s link in a student’s folder is a copy with and without an assignment', async ({
+test('a classmate’s link in a student’s folder is flagged as copied, with or without an assignment', async ({
   page,
 }) => {
   const add = (name: string, bytes: Uint8Array) =>
@@ -178,7 +178,7 @@ test('a classmate’s link in a student’s folder is a copy with and without an
   await shootThemes(page, 'gradebook-copied');
 });
 
-test('one drop takes an assignment, its homework and a single challenge, and loses none', async ({
+test('one drop loads an assignment, its submissions and a standalone challenge, and loses none', async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name });
@@ -213,10 +213,12 @@ test('one drop takes an assignment, its homework and a single challenge, and los
   await expect(page.getByRole('row', { name: /^Li Liu .*100%/ })).toBeVisible();
 });
 
-test('giving up a question is announced, and a corrected name keeps the work', async ({ page }) => {
+test('giving up on a question is announced, and correcting a name keeps the work', async ({
+  page,
+}) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name });
-  const made = writeAssignmentLink(assignmentWith([{ lesson: 'two-stores' }]));
-  await page.goto(`/?host=one&storage=memory${made.ok ? made.fragment : ''}`);
+  const link = writeAssignmentLink(assignmentWith([{ lesson: 'two-stores' }]));
+  await page.goto(`/?host=one&storage=memory${link.ok ? link.fragment : ''}`);
   await page.getByLabel('Your name').fill('Maria Garcia');
   await page.keyboard.press('Enter');
   await button(/^Why are two stores/).click();
@@ -243,7 +245,7 @@ test('giving up a question is announced, and a corrected name keeps the work', a
   await expect(page.getByText('1 of 1 task done.')).toBeVisible();
 });
 
-test('Assignments says that built-in answers are public, with the teacher’s file in sight', async ({
+test('the Assignments page warns that built-in answers are public, and keeps the teacher’s file visible', async ({
   page,
 }) => {
   await page.goto('/?host=one&storage=memory&teachers=assignments');

@@ -81,7 +81,7 @@ async function open(page: Page, address: string): Promise<void> {
   await page.evaluate(() => window.lab.stop());
 }
 
-const controlled = (page: Page) =>
+const waitForServiceWorker = (page: Page) =>
   page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, {
     timeout: 60_000,
   });
@@ -92,18 +92,24 @@ async function openLesson(page: Page): Promise<void> {
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
 }
 
-test('slow files of the site arrive whole after a visit to Loom', async ({ page, site }) => {
+test('the site’s other files still load completely after a visit to Loom, even if they are slow', async ({
+  page,
+  site,
+}) => {
   await open(page, folderOf(site));
-  await controlled(page);
+  await waitForServiceWorker(page);
   const slides = await page.evaluate(async () => (await fetch('slides.bin')).text());
   expect(slides).toBe('first half, the rest');
   await page.goto(`${folderOf(site)}grades.html`);
   await expect(page.locator('body')).toHaveText('the rest');
 });
 
-test('the offline copy stands in for every error, and keeps none', async ({ page, site }) => {
+test('the offline copy is served on any server error, and error responses are never cached', async ({
+  page,
+  site,
+}) => {
   await open(page, `${folderOf(site)}?storage=memory&host=one`);
-  await controlled(page);
+  await waitForServiceWorker(page);
   const files = JSON.parse(readFileSync(join(DIST, 'files.json'), 'utf8')) as string[];
   const kept = ['mine.yaml', ...files.filter((name) => !/\.js$|\.language-/.test(name))];
   const sizes = (names: string[]) =>
@@ -129,16 +135,16 @@ for (const [host, refused, words] of [
   ['refuses the bare folder', /^$/, /also when you load the page again/],
   ['lacks a file', /^licenses/, /until you load the page again/],
 ] as const)
-  test(`Loom gets ready for offline use on a host that ${host}`, async ({ page, site }) => {
+  test(`Loom becomes available offline on a host that ${host}`, async ({ page, site }) => {
     site.refused = refused;
     await open(page, `${folderOf(site)}index.html`);
     await page.getByRole('button', { name: 'Help' }).click();
     await expect(page.getByText(words)).toBeVisible({ timeout: 60_000 });
   });
 
-test('a tab works on when the next service worker activates under it', async ({ page, site }) => {
+test('an open tab keeps working when a new service worker activates', async ({ page, site }) => {
   await open(page, folderOf(site));
-  await controlled(page);
+  await waitForServiceWorker(page);
   // Load the page's background downloads up front. This test later stops the service worker, which would abort any
   // request in flight.
   const files = JSON.parse(readFileSync(join(DIST, 'files.json'), 'utf8')) as string[];
@@ -174,7 +180,7 @@ test('a tab works on when the next service worker activates under it', async ({ 
     return update.evaluate(({ controller }) => navigator.serviceWorker.controller !== controller);
   };
   await expect.poll(hasChanged, { timeout: 60_000 }).toBe(true);
-  await controlled(page);
+  await waitForServiceWorker(page);
   const statuses = await page.evaluate(
     (all) => Promise.all(all.map(async (address) => (await fetch(address)).status)),
     scripts,
@@ -185,7 +191,7 @@ test('a tab works on when the next service worker activates under it', async ({ 
   await expect.poll(() => page.evaluate(() => caches.keys())).toHaveLength(1);
 });
 
-test('a tab whose files are gone says that Loom was updated', async ({ page, site }) => {
+test('a tab whose files were removed reports that Loom was updated', async ({ page, site }) => {
   // Block prefetching, so that the deployment happens before the tab has the lessons' code.
   site.refused = /^(?:service-worker\.js|assets\/lessons-.*)$/;
   await page.goto(`${folderOf(site)}?scene=elect`, { waitUntil: 'load' });
@@ -200,7 +206,7 @@ test('a tab whose files are gone says that Loom was updated', async ({ page, sit
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
 });
 
-test('over plain http, one of two tabs that load together owns the cluster', async ({
+test('over plain HTTP, only one of two tabs that load at once owns the cluster', async ({
   page,
   context,
   site,

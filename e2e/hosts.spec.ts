@@ -27,7 +27,7 @@ test.describe.configure({ timeout: 480_000 });
 const STEPS = countOf('LOOM_STEPS', 100);
 
 /** Plays the recording to its end in the page, switching between playback speeds, and returns the final hash. */
-async function followed(page: Page, { recording }: HashedRecording, rng: Rng): Promise<string> {
+async function playInPage(page: Page, { recording }: HashedRecording, rng: Rng): Promise<string> {
   const end = (recording.end?.at ?? 0) / 1000;
   const opened = await page.evaluate(async (data) => {
     await window.lab.stop();
@@ -57,18 +57,18 @@ async function followed(page: Page, { recording }: HashedRecording, rng: Rng): P
 }
 
 /** First checks in Node that the recording produces the intended records, and that a replay gives the same hash. */
-async function eventful(
+async function checkInNode(
   recorded: HashedRecording,
   types: readonly string[],
 ): Promise<HashedRecording> {
   const { hash, records } = await replayInNode(recorded.recording);
   expect(hash).toBe(recorded.hash);
-  const told = new Set<string>(records.map(({ event }) => event.type));
-  expect(types.filter((type) => !told.has(type))).toEqual([]);
+  const seen = new Set<string>(records.map(({ event }) => event.type));
+  expect(types.filter((type) => !seen.has(type))).toEqual([]);
   return recorded;
 }
 
-const GROWN = ['pd/split-reported', 'raftstore/snapshot-installed', 'pd/operator-ended'];
+const GROWTH_RECORDS = ['pd/split-reported', 'raftstore/snapshot-installed', 'pd/operator-ended'];
 
 const HOSTS = [
   { query: '', is: ['workers', 'indexeddb'] },
@@ -86,20 +86,22 @@ const RECORDINGS = [
   {
     name: 'splits, a store joins, another is emptied',
     record: growingRecording,
-    holds: GROWN,
+    holds: GROWTH_RECORDS,
   },
 ];
 
 for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
   for (const { name, record, holds } of RECORDINGS)
-    test(`seed ${seed}, one journal in Node and in every host: ${name}`, async ({ page }) => {
-      const recorded = await eventful(await record(seed), holds);
+    test(`seed ${seed} gives the same journal in Node and in every host mode: ${name}`, async ({
+      page,
+    }) => {
+      const recorded = await checkInNode(await record(seed), holds);
       for (const { query, is } of HOSTS) {
         const { host, storage } = await openLoom(page, query);
         expect([host, storage.kind]).toEqual(is);
         await skipPainting(page);
         const rng = newRng(seed, `paces${query}`);
-        expect(await followed(page, recorded, rng), is.join(', ')).toBe(recorded.hash);
+        expect(await playInPage(page, recorded, rng), is.join(', ')).toBe(recorded.hash);
         const nodes = await page.evaluate(() => window.lab.hosts());
         const own = nodes.filter(({ worker }) => worker).map(({ node }) => node);
         const up = nodes.filter(({ status }) => status !== 'down').map(({ node }) => node);
@@ -109,7 +111,7 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
       }
     });
 
-test('full queues give Node’s hash in every host, in the past and after a reload', async ({
+test('with full queues, the hash matches Node’s in every host mode, in the past and after a reload', async ({
   page,
 }) => {
   const recorded = await busyRecording(1);
@@ -125,7 +127,7 @@ test('full queues give Node’s hash in every host, in the past and after a relo
   for (const { query, is } of HOSTS) {
     await openLoom(page, query);
     await skipPainting(page);
-    expect(await followed(page, recorded, newRng(1, 'paces')), query).toBe(recorded.hash);
+    expect(await playInPage(page, recorded, newRng(1, 'paces')), query).toBe(recorded.hash);
     for (const line of ['back to 3100ms', 'wait 100ms']) await run(page, line);
     await expectNodesHash();
     expect(await page.evaluate(async () => (await window.lab.state()).traffic.queues)).not.toEqual(
@@ -153,13 +155,15 @@ const STORMS: readonly (readonly [seed: number, holds: readonly string[]])[] = p
 ];
 
 for (const [seed, holds] of STORMS)
-  test(`mixed storm ${seed} has Node’s hash on workers and IndexedDB`, async ({ page }) => {
+  test(`random fault run ${seed} matches Node’s hash on workers and IndexedDB`, async ({
+    page,
+  }) => {
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
-    const recorded = await eventful(await runSwarmOnce(seed, []), holds);
+    const recorded = await checkInNode(await runSwarmOnce(seed, []), holds);
     const { host, storage } = await openLoom(page, '?host=workers');
     expect([host, storage.kind]).toEqual(['workers', 'indexeddb']);
     await skipPainting(page);
-    expect(await followed(page, recorded, newRng(seed, 'paces'))).toBe(recorded.hash);
+    expect(await playInPage(page, recorded, newRng(seed, 'paces'))).toBe(recorded.hash);
     expect(errors).toEqual([]);
   });

@@ -40,9 +40,7 @@ const storedOnS2 = (page: Page): Promise<string[]> =>
     return rows;
   });
 
-test('the rows drawn as on disk are in IndexedDB, at rest and after a kill @ci', async ({
-  page,
-}) => {
+test('rows shown as on disk match IndexedDB, when idle and after a kill @ci', async ({ page }) => {
   await openStopped(page, '?bench&seed=7&host=workers');
   const run = async (...lines: string[]): Promise<void> => {
     for (const line of lines)

@@ -20,7 +20,7 @@ const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '20s' }), expression);
 
 /** Waits until the recording ends with these commands. */
-const recorded = (page: Page, ...lines: (string | RegExp)[]): Promise<void> =>
+const expectLastCommands = (page: Page, ...lines: (string | RegExp)[]): Promise<void> =>
   expect
     .poll(async () => (await commands(page)).slice(-lines.length).map(printCommand))
     .toEqual(lines.map((line) => (typeof line === 'string' ? line : expect.stringMatching(line))));
@@ -30,7 +30,7 @@ async function tabTo(page: Page, selector: string): Promise<void> {
     await page.keyboard.press('Tab');
 }
 
-test('a run by keyboard alone', async ({ page }) => {
+test('a whole session works with the keyboard alone', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
   // Use the time controls: stop, step once, slow down and speed up.
   await page.keyboard.press('Space');
@@ -52,7 +52,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('bob');
   await page.keyboard.press('Enter');
-  await recorded(page, 'put bob 50');
+  await expectLastCommands(page, 'put bob 50');
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
   await page.keyboard.press('Escape');
   await expect(card(page, 'c1')).toBeFocused();
@@ -74,16 +74,16 @@ test('a run by keyboard alone', async ({ page }) => {
   // With no store selected, R kills the leader, and a second R restarts it.
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await page.keyboard.press('r');
-  await recorded(page, /kill s\d/);
+  await expectLastCommands(page, /kill s\d/);
   await expect(page.getByRole('button', { name: /^S\d, down/ })).toHaveCount(1);
   await page.keyboard.press('r');
-  await recorded(page, /restart s\d/);
+  await expectLastCommands(page, /restart s\d/);
   await expect(page.getByRole('button', { name: /^S\d, down/ })).toHaveCount(0);
 
   // E expires the selected store's election timeout, and L opens the event log.
   await page.keyboard.press('1');
   await page.keyboard.press('e');
-  await recorded(page, 'campaign s1 r1');
+  await expectLastCommands(page, 'campaign s1 r1');
   await page.keyboard.press('l');
   await expect(page.getByRole('region', { name: 'Event log' })).toBeVisible();
   await page.keyboard.press('l');
@@ -95,9 +95,9 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('x');
   await expect(noticeBar(page)).toContainText('Cut:');
   await page.keyboard.press('3');
-  await recorded(page, 'isolate s3');
+  await expectLastCommands(page, 'isolate s3');
   await page.keyboard.press('h');
-  await recorded(page, 'heal');
+  await expectLastCommands(page, 'heal');
   await page.keyboard.press('f');
   await expect(noticeBar(page)).toContainText('Pause node:');
   await page.keyboard.press('Escape');
@@ -137,7 +137,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('kill, drop, heal: without a mouse', async ({ page }) => {
+test('killing, dropping and healing work without a mouse', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await page.keyboard.press('Space');
@@ -148,7 +148,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('k');
   await expect(noticeBar(page)).toContainText('Kill:');
   await page.keyboard.press('1');
-  await recorded(page, 'kill s1');
+  await expectLastCommands(page, 'kill s1');
 
   // The Drop tool opens the list, and Enter drops the focused row.
   await page.keyboard.press('d');
@@ -161,7 +161,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
     () => (document.activeElement as HTMLElement).dataset['message'],
   );
   await page.keyboard.press('Enter');
-  await recorded(page, `drop ${dropped}`);
+  await expectLastCommands(page, `drop ${dropped}`);
   await expect(list.locator('[data-state=lost]').first()).toContainText('dropped');
   await page.keyboard.press('v');
   await expect(list).toBeHidden();
@@ -175,7 +175,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('ArrowRight');
   await expect(entityToolbar(page).getByRole('button', { name: 'Pause node' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await recorded(page, 'pause s2');
+  await expectLastCommands(page, 'pause s2');
   await page.keyboard.press('Escape');
   await expect(card(page, 's2')).toBeFocused();
   await page.keyboard.press('Shift+F10');
@@ -208,7 +208,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   expect(await focusIsIn(page, '.top-bar *')).toBe(true);
   await square.focus();
   await page.keyboard.press('x');
-  await recorded(page, 'cut s3 s2');
+  await expectLastCommands(page, 'cut s3 s2');
   await expect(page.getByRole('gridcell', { name: 'S3 to S2, cut' })).toBeFocused();
   await expect(page.locator('[aria-live]').getByRole('list', { name: 'Links' })).toContainText(
     'cut',
@@ -216,7 +216,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
 
   // One key press heals every fault.
   await page.keyboard.press('Shift+H');
-  await recorded(page, 'heal', 'restart s1', 'resume s2');
+  await expectLastCommands(page, 'heal', 'restart s1', 'resume s2');
 
   // Step back in time, and then return to the present.
   const back = noticeBar(page).getByRole('button', { name: 'Back to now' });
@@ -242,7 +242,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
 const focusIsIn = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate((wanted) => document.activeElement?.matches(wanted) === true, selector);
 
-test('a heading takes the focus from a control that goes away', async ({ page }) => {
+test('focus moves to a heading when the focused control disappears', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await until(page, 'leader() != null');
   const words = page.getByRole('region', { name: 'The cluster in words' });
@@ -263,7 +263,7 @@ for (const [action, heading] of [
   ['Course', 'h1:has-text("One road")'],
   ['New cluster', '.job-headline'],
 ] as const)
-  test(`a heading takes the focus after ${action}, even if Tab was never pressed`, async ({
+  test(`focus moves to a heading after ${action}, even if Tab was never pressed`, async ({
     page,
   }) => {
     await openStopped(page, '?seed=7&host=one&storage=memory');
@@ -275,7 +275,7 @@ for (const [action, heading] of [
     await expect(page.locator(heading)).toBeFocused();
   });
 
-test('keys are not taken from a field', async ({ page }) => {
+test('shortcuts do not fire while typing in a field', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
   await page.keyboard.press('w');
   await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
@@ -285,7 +285,7 @@ test('keys are not taken from a field', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Stop time' })).toBeVisible();
 });
 
-test('every stop of the Tab key can be seen', async ({ page }) => {
+test('every tab stop is visible', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   const seen = new Set<string>();
   for (let i = 0; i < 200; i++) {
@@ -308,7 +308,7 @@ test('every stop of the Tab key can be seen', async ({ page }) => {
   expect([...seen].some((name) => name.includes('S1'))).toBe(true);
 });
 
-test('Space belongs to time after a click, and to a control that the keyboard reached', async ({
+test('Space toggles time after a click, but activates a control that was focused by keyboard', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 660 });
@@ -343,11 +343,11 @@ test('Space belongs to time after a click, and to a control that the keyboard re
   await spaceTogglesTime();
   await page.getByRole('button', { name: 'Add a store' }).click();
   for (const key of ['Shift+Tab', 'Tab', 'Space']) await page.keyboard.press(key);
-  await recorded(page, 'join s4', 'join s5');
+  await expectLastCommands(page, 'join s4', 'join s5');
 });
 
 freshTest(
-  'Help keeps a search begun while it loads, and its lines clear the text',
+  'Help keeps a search typed while it loads, and its focus outlines do not touch the text',
   async ({ page }) => {
     let release = (): void => undefined;
     const released = new Promise<void>((resolve) => (release = resolve));
@@ -371,8 +371,8 @@ freshTest(
       [heading, 'paddingLeft', 8],
       [back, 'paddingRight', 12],
     ] as const) {
-      const room = await part.evaluate((element, name) => getComputedStyle(element)[name], side);
-      expect.soft(Number.parseFloat(room)).toBeGreaterThanOrEqual(least);
+      const padding = await part.evaluate((element, name) => getComputedStyle(element)[name], side);
+      expect.soft(Number.parseFloat(padding)).toBeGreaterThanOrEqual(least);
     }
   },
 );

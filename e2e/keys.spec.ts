@@ -5,7 +5,7 @@ import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
 import { fromBar, sidePanel, story, entityToolbar } from './support/bench.ts';
 
-test('Keys in free play, and the lessons about keys', async ({ page }) => {
+test('the Keys view works in the workbench and in the lessons about keys', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const found = page.locator('.keys-row[data-state="committed"] code');
@@ -142,7 +142,9 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   expect(await scrolls(page)).toBe(false);
 });
 
-test('no view shows a control byte, and Split here takes the whole key @ci', async ({ page }) => {
+test('no view shows a raw control byte, and Split here uses the whole key @ci', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const stem = String.raw`k\x01`.repeat(6);
   const run = (...lines: string[]): Promise<void> =>
@@ -170,7 +172,7 @@ test('no view shows a control byte, and Split here takes the whole key @ci', asy
   }
 });
 
-test('the count of the keys without a tile leads to them', async ({ page }) => {
+test('the count of hidden keys links to those keys', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&seed=7&bench');
   for (let i = 10; i < 30; i++) await run(page, `put key${i} 1`);
   await run(page, 'wait 8s');

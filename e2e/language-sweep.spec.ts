@@ -20,23 +20,23 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 test.beforeAll(() => expect(hasChineseFont(), 'This sweep needs a Chinese font.').toBe(true));
 
-type Look = (state: ScreenState) => Promise<void>;
+type Check = (state: ScreenState) => Promise<void>;
 
 /** Runs a check with everything beneath a menu or dialog hidden, and then closes the menu or dialog. */
-async function checkOverlay(page: Page, state: ScreenState, look: Look): Promise<void> {
+async function checkOverlay(page: Page, state: ScreenState, check: Check): Promise<void> {
   const content = `body :not(${state.shows}, ${state.shows} *) { visibility: hidden !important }
     ${state.shows} { visibility: visible }`;
   const style = await page.addStyleTag({ content });
-  await look(state);
+  await check(state);
   await style.evaluate((element: Element) => element.remove());
   await page.keyboard.press('Escape');
 }
 
-/** Opens each state in turn, and calls `look` while it is on screen. */
-async function walk(
+/** Opens each state in turn, and calls `check` while it is on screen. */
+async function checkEach(
   reader: LocalizedPage,
   states: readonly ScreenState[],
-  look: Look,
+  check: Check,
 ): Promise<void> {
   const { page } = reader;
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -49,7 +49,7 @@ async function walk(
     // Move the pointer away, or it would open a tooltip for whatever ends up under it.
     await page.mouse.move(-1, -1);
     await hidePaint(page);
-    await (state.covers ? checkOverlay(page, state, look) : look(state));
+    await (state.covers ? checkOverlay(page, state, check) : check(state));
   }
 }
 
@@ -60,15 +60,19 @@ for (const { name: screen, states } of SCREENS) {
   test(`${screen}: every word is translated`, async ({ page }) => {
     const texts: PageText[] = [];
     const names: string[] = [];
-    await walk({ page, language: 'scrambled', say: scramble, names }, states, async (state) => {
-      texts.push(...(await textsAt(page, await readTexts(page), [WIDE, sizesOf(state).at(-1)!])));
-    });
+    await checkEach(
+      { page, language: 'scrambled', say: scramble, names },
+      states,
+      async (state) => {
+        texts.push(...(await textsAt(page, await readTexts(page), [WIDE, sizesOf(state).at(-1)!])));
+      },
+    );
     expect(untranslated(texts, [...names, ...(await dataOf(page))])).toEqual([]);
   });
 
   test(`${screen}: Chinese fits every size`, async ({ page }) => {
     const found: string[] = [];
-    await walk({ page, language: 'zh', say: chinese, names: [] }, states, async (state) => {
+    await checkEach({ page, language: 'zh', say: chinese, names: [] }, states, async (state) => {
       const sweep = { sizes: sizesOf(state), hasCluster: state.shows.endsWith('.stage') };
       for (const fault of await faultsAtEverySize(page, sweep))
         found.push(`With ${state.name} at ${fault}`);

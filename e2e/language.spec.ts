@@ -10,18 +10,18 @@ const HAN = /\p{Script=Han}/u;
 const { messages } = readTranslations('zh');
 const chinese = (english: string): string => messages[english] ?? english;
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const speaks = (page: Page, lang: string) =>
+const expectLanguage = (page: Page, lang: string) =>
   expect(page.locator('html')).toHaveAttribute('lang', lang);
 
 /** Triggers an error message that is produced in the simulation's worker, not on the main thread. */
-const refusal = (page: Page): Promise<string> =>
+const workerError = (page: Page): Promise<string> =>
   page.evaluate(async () => {
     const answer = await window.lab.run('kil s1');
     return answer.ok ? '' : answer.reason;
   });
 
 /** Lists the languages that the service worker has cached, or null until the page itself is cached. */
-const keptLanguages = (page: Page): Promise<string[] | null> =>
+const cachedLanguages = (page: Page): Promise<string[] | null> =>
   page.evaluate(async () => {
     const [name] = await caches.keys();
     if (name === undefined || navigator.serviceWorker.controller === null) return null;
@@ -39,7 +39,7 @@ async function hashOfRun(page: Page, language: string): Promise<string> {
   return page.evaluate(() => window.lab.hash());
 }
 
-test('the control and the address choose the language, and the cluster does not notice', async ({
+test('the language can be set by the menu or the URL, and does not affect the cluster', async ({
   page,
   context,
 }) => {
@@ -47,10 +47,10 @@ test('the control and the address choose the language, and the cluster does not 
   context.on('request', (request) => asked.push(request.url()));
   await openLoom(page, '?host=one');
   await page.evaluate(() => window.lab.stop());
-  await speaks(page, 'en');
-  await expect.poll(() => keptLanguages(page), { timeout: 90_000 }).toEqual([]);
+  await expectLanguage(page, 'en');
+  await expect.poll(() => cachedLanguages(page), { timeout: 90_000 }).toEqual([]);
   expect(asked.filter((url) => url.includes('.language-'))).toEqual([]);
-  expect(await refusal(page)).not.toMatch(HAN);
+  expect(await workerError(page)).not.toMatch(HAN);
 
   const cluster = () =>
     page.evaluate(async () => [
@@ -60,18 +60,18 @@ test('the control and the address choose the language, and the cluster does not 
     ]);
   const before = await cluster();
   await button(page, '中文').press('Enter');
-  await speaks(page, 'zh-Hans');
+  await expectLanguage(page, 'zh-Hans');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(HAN);
   await expect(button(page, 'English')).toBeFocused();
-  expect(await refusal(page)).toMatch(HAN);
+  expect(await workerError(page)).toMatch(HAN);
   expect(await cluster()).toEqual(before);
-  await expect.poll(() => keptLanguages(page)).toEqual(['zh.language.js', 'zh.language.json']);
+  await expect.poll(() => cachedLanguages(page)).toEqual(['zh.language.js', 'zh.language.json']);
 
   // The chosen language survives an offline reload, because both the setting and the translation are stored.
   await context.setOffline(true);
   await reload(page);
-  await speaks(page, 'zh-Hans');
-  expect(await refusal(page)).toMatch(HAN);
+  await expectLanguage(page, 'zh-Hans');
+  expect(await workerError(page)).toMatch(HAN);
   await context.setOffline(false);
 
   // The language in the URL takes precedence on every screen, but does not overwrite the stored preference.
@@ -91,18 +91,18 @@ test('the control and the address choose the language, and the cluster does not 
   await page.keyboard.press('Escape');
   await button(page, 'English').click();
   await expect(page).toHaveTitle('Workbench · Loom');
-  expect(await refusal(page)).not.toMatch(HAN);
+  expect(await workerError(page)).not.toMatch(HAN);
 
   const inEnglish = await hashOfRun(page, 'en');
   expect(await hashOfRun(page, 'zh')).toBe(inEnglish);
   expect(await hashOfRun(page, 'scrambled')).toBe(inEnglish);
-  expect(await refusal(page)).toMatch(HAN);
+  expect(await workerError(page)).toMatch(HAN);
 });
 
 test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-TW', serviceWorkers: 'block' });
 
-  test('the first screen is never English, keeps a click, and falls back without its catalog @ci', async ({
+  test('the first screen never flashes English, keeps an early click, and falls back if the catalog fails to load @ci', async ({
     page,
   }) => {
     const { promise: scripts, resolve: sendScripts } = deferred();
@@ -115,16 +115,16 @@ test.describe('in a Chinese browser', () => {
     await expect(page.locator('.early')).toBeHidden();
     sendWords();
     await expect(kill).toContainText(chinese('Kill the leader'));
-    await speaks(page, 'zh-Hans');
+    await expectLanguage(page, 'zh-Hans');
     await kill.click();
     sendScripts();
     await waitForPhase(page, 'running');
     await expect.poll(() => page.evaluate(() => window.lab.export())).toContain('"kill"');
-    expect(await refusal(page)).toMatch(HAN);
+    expect(await workerError(page)).toMatch(HAN);
 
     await page.route(/\.language-.*\.js$/, (route) => route.abort());
     await reload(page);
-    await speaks(page, 'en');
+    await expectLanguage(page, 'en');
     await expect(page.getByText('The translation (中文) could not be loaded.')).toBeVisible();
   });
 });

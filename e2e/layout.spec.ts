@@ -15,7 +15,7 @@ for (const exercise of builtInExercises().filter(
     expect(await sweepRule(page, exercise)).toEqual([]);
   });
 
-const DAMAGE: readonly [kind: LayoutFaultKind, css: string, finding: RegExp][] = [
+const LAYOUT_BUGS: readonly [kind: LayoutFaultKind, css: string, finding: RegExp][] = [
   ['overlapping cards', '.replica-card { inset: 300px !important }', /Store 1.* and .*Store 2/],
   ['clipped text', '.lesson-head { height: 10px; overflow: hidden }', /cut off by lesson-head/],
   ['clipped text', '.lesson-head { margin-top: -50px }', /runs into lesson-head/],
@@ -25,11 +25,11 @@ const DAMAGE: readonly [kind: LayoutFaultKind, css: string, finding: RegExp][] =
   ['missing cluster', '.stage { flex: 0 0 40px }', /has only \d+ by 40 pixels/],
 ];
 
-test('each check of the sweep notices its kind of damage', async ({ page }) => {
+test('each layout check detects a deliberately broken layout', async ({ page }) => {
   const scene = new URLSearchParams(await serveCardsLesson(page)).get('scene')!;
   await openMoment(page, { scene, place: 'question=2' });
   expect(await faultsNow(page)).toEqual([]);
-  for (const [kind, css, finding] of DAMAGE) {
+  for (const [kind, css, finding] of LAYOUT_BUGS) {
     const style = await page.addStyleTag({ content: css });
     const found = await faultsNow(page);
     expect(found, css).toContainEqual({ kind, what: expect.stringMatching(finding) });

@@ -30,7 +30,7 @@ script:
     until: quiet()
     say: The others go on.`;
 
-test('the footer waits for the lesson to play, and a question is added and undone by keyboard', async ({
+test('the footer waits for the lesson to play, and a question can be added and undone by keyboard', async ({
   page,
 }) => {
   const text = textOf(page);
@@ -80,7 +80,7 @@ test('the footer waits for the lesson to play, and a question is added and undon
   await expect(text.locator('.cm-line')).toHaveText(LESSON.split('\n'));
 });
 
-test('four clicks of play become a presented lesson with a question within ten more', async ({
+test('a four-click session becomes a presented lesson with a question in at most ten more clicks', async ({
   page,
 }) => {
   test.slow();

@@ -23,9 +23,11 @@ const OLD_SHEET = JSON.stringify({
   standings: { [TASK]: [1, 1] },
 });
 
-test('an old answer outlasts a new question, and new work names its revision', async ({ page }) => {
+test('an old answer keeps its grade after the question changes, and new work records its revision', async ({
+  page,
+}) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name });
-  const made = writeAssignmentLink(week);
+  const link = writeAssignmentLink(week);
   const workOf = async (name: string, standing: RegExp) => {
     await page.goto('/?host=one&storage=memory&course');
     await page.evaluate(
@@ -35,7 +37,7 @@ test('an old answer outlasts a new question, and new work names its revision', a
       },
       [week.id, OLD_SHEET] as const,
     );
-    await page.goto(`/?host=one&storage=memory${made.ok ? made.fragment : ''}`);
+    await page.goto(`/?host=one&storage=memory${link.ok ? link.fragment : ''}`);
     await page.getByLabel('Your name').fill(name);
     await page.keyboard.press('Enter');
     await button(/Your first answers count/).click();

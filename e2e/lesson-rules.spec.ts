@@ -20,7 +20,7 @@ async function expectRule(page: Page, text: RegExp): Promise<void> {
   await settled(page);
 }
 
-test('a principle shows its decision after the answer, and what ran with the rule off', async ({
+test('a principle shows its rule’s decision after the answer, and the code that ran with the rule off', async ({
   page,
 }) => {
   await openLesson(page, 'who-can-win&question=2');
@@ -52,7 +52,7 @@ test('a principle shows its decision after the answer, and what ran with the rul
   await expect.poll(gapAboveButton).toBeGreaterThanOrEqual(0);
 });
 
-test('a solved story and an opening show the rule that they switched off', async ({ page }) => {
+test('a solved story and a chapter opening show the rule that they disabled', async ({ page }) => {
   await openLesson(page, 'story-witness&question=1');
   await expect(showRule(page)).toHaveCount(0);
   await playUntil(page, page.getByText('This really happened'));

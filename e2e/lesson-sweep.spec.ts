@@ -24,7 +24,7 @@ test.beforeAll(() => expect(hasChineseFont(), 'This sweep needs a Chinese font.'
 
 const [WIDE, , , , , PHONE] = SIZES;
 
-const isStop = ({ id }: SceneSource): boolean => Boolean(placeOf(id)?.stop);
+const isCoreLesson = ({ id }: SceneSource): boolean => Boolean(placeOf(id)?.stop);
 
 /** Groups scenes by their final picture. Challenges form separate groups, because their layout differs. */
 function kindOf({ script, picture, challenge }: SceneSource): string {
@@ -35,15 +35,15 @@ function kindOf({ script, picture, challenge }: SceneSource): string {
 /** The number of steps before the middle question. Undefined for scenes outside the course, which skip that check. */
 function stepsBeforeQuestion(scene: SceneSource): number | undefined {
   if (!SCENES.includes(scene) && !CHALLENGES.includes(scene)) return undefined;
-  const asked = scene.script.flatMap(({ ask }, i) => (ask === undefined ? [] : i));
-  return asked[Math.ceil(asked.length / 2) - 1];
+  const questionSteps = scene.script.flatMap(({ ask }, i) => (ask === undefined ? [] : i));
+  return questionSteps[Math.ceil(questionSteps.length / 2) - 1];
 }
 
 async function expectFit(page: Page, where: string): Promise<void> {
   expect.soft(await faultsAtEverySize(page), where).toEqual([]);
 }
 
-async function speak(page: Page, language: string): Promise<void> {
+async function setLanguage(page: Page, language: string): Promise<void> {
   await page.evaluate((code) => window.loomTest!.chooseLanguage(code), language);
   await settled(page);
 }
@@ -51,13 +51,13 @@ async function speak(page: Page, language: string): Promise<void> {
 /** Expects the screen to fit in English and Chinese, and to show no English in the pseudo-language. */
 async function expectEveryLanguage(page: Page, where: string): Promise<void> {
   await expectFit(page, where);
-  await speak(page, 'zh');
+  await setLanguage(page, 'zh');
   await expectFit(page, `${where} in Chinese`);
   const reader = await readTexts(page);
-  await speak(page, 'scrambled');
+  await setLanguage(page, 'scrambled');
   const texts = await textsAt(page, reader, [PHONE, WIDE]);
   expect.soft(untranslated(texts, await dataOf(page)), where).toEqual([]);
-  await speak(page, 'en');
+  await setLanguage(page, 'en');
 }
 
 /** Opens the lesson at the first step that has something to check, and presses Next from there to the end. */
@@ -67,12 +67,12 @@ async function playLesson(page: Page, scene: SceneSource): Promise<void> {
   const hasHandles = (step: number) => PICTURED.includes(id) && script[step - 1]?.try !== undefined;
   const steps = script
     .map((_, i) => i + 1)
-    .filter((n) => isStop(scene) || hasHandles(n) || n === question || n === script.length);
+    .filter((n) => isCoreLesson(scene) || hasHandles(n) || n === question || n === script.length);
   await openMoment(page, { scene: id, place: `step=${steps[0]}` });
   for (const step of steps) {
     const where = `?scene=${id}&step=${step}`;
     await playUntil(page, page.locator(`.lesson[data-step="${step}"]`));
-    if (isStop(scene)) {
+    if (isCoreLesson(scene)) {
       await page.setViewportSize(WIDE);
       await expectMarks(page, where);
     }
@@ -97,7 +97,7 @@ async function openChallenge(page: Page, scene: SceneSource): Promise<void> {
   await expect(page.locator('.challenge-tools')).toBeVisible();
 }
 
-async function visit(page: Page, scene: SceneSource): Promise<void> {
+async function checkScene(page: Page, scene: SceneSource): Promise<void> {
   await (scene.challenge === undefined ? playLesson : openChallenge)(page, scene);
   await expectEveryLanguage(page, `?scene=${scene.id}&step=${scene.script.length}`);
 }
@@ -107,12 +107,12 @@ const namesOf = (scenes: readonly SceneSource[]): string => scenes.map(({ id }) 
 
 for (const kind of new Set(EVERY_SCENE.map(kindOf))) {
   const scenes = EVERY_SCENE.filter((scene) => kindOf(scene) === kind);
-  const sample = scenes.some(isStop) ? scenes.filter(isStop) : scenes.slice(-1);
+  const sample = scenes.some(isCoreLesson) ? scenes.filter(isCoreLesson) : scenes.slice(-1);
   const rest = scenes.filter((scene) => !sample.includes(scene));
 
   test(`${kind}: ${namesOf(sample)}`, async ({ page }) => {
     test.slow();
-    for (const scene of sample) await visit(page, scene);
+    for (const scene of sample) await checkScene(page, scene);
     // Scenes of the same kind share their panels, so check the panels on only one of them.
     for (const panel of sampled(kind.startsWith('cards') ? PANELS : [], PANELS)) {
       await openPanel(page, panel);
@@ -123,6 +123,6 @@ for (const kind of new Set(EVERY_SCENE.map(kindOf))) {
   if (rest.length > 0)
     test(`more of ${kind}: ${namesOf(rest)}`, async ({ page }) => {
       test.slow();
-      for (const scene of rest) await visit(page, scene);
+      for (const scene of rest) await checkScene(page, scene);
     });
 }

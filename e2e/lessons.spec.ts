@@ -14,7 +14,7 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 const fast = '?host=one&storage=memory';
 
-test('a first visit: kill the leader, nothing is lost, and the workbench is one click away @ci', async ({
+test('on a first visit, killing the leader loses nothing, and the workbench is one click away @ci', async ({
   page,
 }) => {
   await openLoom(page, fast);
@@ -52,7 +52,7 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   await expect(page.getByRole('button', { name: 'Workbench' })).toBeVisible();
 });
 
-test('a lesson asks, lets one be wrong, and plays the world in which one is right @ci', async ({
+test('a lesson accepts a wrong answer, and plays the scenario in which it would be right @ci', async ({
   page,
 }) => {
   await page.goto(`/${fast}&scene=who-can-win&step=4`);
@@ -77,7 +77,7 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await expect(itemRow(page, 'Who can be elected?')).toHaveText(/ Seen$/);
 });
 
-test('cards show the answers to a question, and the vote that was refused', async ({ page }) => {
+test('cards show a question’s answers and the rejected vote', async ({ page }) => {
   await page.goto(`/${fast}&${await serveCardsLesson(page)}&step=4`);
   await expect(page.getByRole('heading', { name: 'Who will be the next leader?' })).toBeVisible();
   await page.locator('[data-cell="s3 1"]').click();
@@ -89,7 +89,10 @@ test('cards show the answers to a question, and the vote that was refused', asyn
   await expect(page.locator('[data-cell="s3 1"]')).toHaveAttribute('data-mark', 'leader');
 });
 
-test('a challenge has a referee, a budget, and a result to hand in', async ({ page, context }) => {
+test('a challenge checks its goals, limits actions, and gives a result to submit', async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`/${fast}&scene=two-leaders`);
   await expect(page.getByText('Referee: no promise is broken')).toBeVisible();
@@ -129,7 +132,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await expect(page.locator('.bench .challenge')).toContainText('0 of 4 actions');
 });
 
-test('the bank challenge coaches, from the first click to the reason for the win', async ({
+test('the bank challenge gives guidance from the first click, and explains the win', async ({
   page,
 }) => {
   await openLoom(page, `${fast}&scene=wrong-total`);
@@ -182,7 +185,7 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
   throw new Error(`Tab does not lead to ${String(name)}.`);
 }
 
-test('by keyboard alone, without motion: a lesson, then a challenge', async ({ page }) => {
+test('a lesson and a challenge work by keyboard alone with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLoom(page, fast);
   await tabTo(page, /^Course/);
@@ -232,7 +235,7 @@ test.describe('on a phone', () => {
   const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
   test.use(pixel);
 
-  test('by touch alone: a question, and a challenge', async ({ page }) => {
+  test('a question and a challenge work by touch alone', async ({ page }) => {
     const fits = async () => {
       expect(await axeFindings(page)).toEqual([]);
       expect(await smallTexts(page)).toEqual([]);
@@ -266,7 +269,9 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the challenges’ solutions give the same journal here as in Node', async ({ page }) => {
+test('the challenges’ solutions give the same journal in the browser as in Node', async ({
+  page,
+}) => {
   await openStopped(page, fast);
   for (const source of CHALLENGES) {
     const read = readScene(source);
@@ -282,7 +287,7 @@ test('the challenges’ solutions give the same journal here as in Node', async 
   }
 });
 
-test('beside the events, a rule shows whole, and an arrow says when words are hidden', async ({
+test('a rule is fully visible next to the events, and an arrow indicates hidden text', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -302,7 +307,7 @@ test('beside the events, a rule shows whole, and an arrow says when words are hi
   await expect.poll(arrow).toBe(false);
 });
 
-test('the label of a split is whole in Chinese', async ({ page }) => {
+test('a split’s label is not truncated in Chinese', async ({ page }) => {
   await page.goto(`/${fast}&scene=client-map&step=5&lang=zh`);
   const label = page.locator('.routes-region mark');
   for (const width of [1280, 1100]) {
@@ -311,7 +316,7 @@ test('the label of a split is whole in Chinese', async ({ page }) => {
   }
 });
 
-test('a rejection and its retry fit a low window', async ({ page }) => {
+test('a rejection and its retry fit a short window', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 660 });
   await openLoom(page, '?host=one&storage=memory&scene=client-map&step=7');
   const regions = page.getByRole('list', { name: 'The true map' }).getByRole('listitem');
@@ -341,7 +346,7 @@ test('a challenge offers to read what the learner wrote', async ({ page }) => {
   await expect(read).toBeEnabled();
 });
 
-test('on a short phone, a true story’s tools leave its answers in sight', async ({ page }) => {
+test('on a short phone screen, a story’s tools do not hide its answers', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openLoom(page, '?host=one&storage=memory&scene=story-witness&question=1');
   const tools = page.getByRole('group', { name: 'Detective’s tools' });
@@ -351,13 +356,13 @@ test('on a short phone, a true story’s tools leave its answers in sight', asyn
   expect((answers?.y ?? Infinity) + (answers?.height ?? 0)).toBeLessThanOrEqual(top);
 });
 
-test('on a phone on its side, three answers are in sight', async ({ page }) => {
+test('three answers are visible on a phone in landscape', async ({ page }) => {
   await page.setViewportSize({ width: 780, height: 360 });
   await openLoom(page, `${fast}&scene=write-done&question=1`);
   await expect(page.locator('.answer').nth(2)).toBeInViewport({ ratio: 1 });
 });
 
-test('a Region without a leader shows which survivors are apart', async ({ page }) => {
+test('a leaderless Region shows which survivors are cut off from each other', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=story-survivors&step=4');
   await expect(page.locator('.majority-card').filter({ hasText: 'no link to S3' })).toBeVisible();
   await expect(page.locator('.majority-cut')).toBeVisible();

@@ -14,7 +14,7 @@ import { fromShareMenu, noticeBar } from './support/bench.ts';
 import { settled } from './support/settled.ts';
 
 /** Runs a write and a kill, and returns a link to that moment along with its journal hash. */
-async function makeMoment(page: Page): Promise<{ link: string; hash: string; now: number }> {
+async function createLink(page: Page): Promise<{ link: string; hash: string; now: number }> {
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await run(page, 'put ann 43');
   await page.evaluate(() => window.lab.until('op(1).ended'));
@@ -36,12 +36,9 @@ const place = (page: Page) =>
     clusters: (await window.lab.clusters.list()).clusters.map(({ name }) => name),
   }));
 
-test('a link is followed to the same moment, in a cluster of its own @ci', async ({
-  page,
-  browser,
-}) => {
+test('a link opens the same moment in a new cluster @ci', async ({ page, browser }) => {
   await openStopped(page, '?seed=7&host=one');
-  const { link, hash, now } = await makeMoment(page);
+  const { link, hash, now } = await createLink(page);
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(`/${link}`);
@@ -84,7 +81,7 @@ test('a link is followed to the same moment, in a cluster of its own @ci', async
   expect((await place(page)).name).toBe(before.name);
 });
 
-test('whoever looks back shares the moment that is looked at', async ({ page, browser }) => {
+test('sharing while viewing the past links to the viewed moment', async ({ page, browser }) => {
   await closeClipboard(page);
   await openStopped(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
@@ -141,9 +138,9 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   await other.close();
 });
 
-test('damaged, cut short, older: what is so is said, and nothing is touched', async ({ page }) => {
+test('a damaged, truncated or outdated link is reported and changes nothing', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
-  const { link } = await makeMoment(page);
+  const { link } = await createLink(page);
   const before = await place(page);
   const bad: [string, RegExp][] = [
     [`${link.slice(0, 50)}~${link.slice(51)}`, /checksum does not match\. Copy it again/],
@@ -170,9 +167,9 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
   expect(await scrolls(page)).toBe(false);
 });
 
-test('a link whose history is another one here says so', async ({ page }) => {
+test('a link that replays to a different history shows a warning', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
-  const { link } = await makeMoment(page);
+  const { link } = await createLink(page);
   const read = readLink(link);
   if (!read.ok) throw new Error(read.reason);
   const made = writeLink({ ...read.moment, hash: '0123456789abcdef', build: 'another' });
@@ -185,7 +182,7 @@ test('a link whose history is another one here says so', async ({ page }) => {
   expect((await saved).suggestedFilename()).toBe('history-original.loom.json');
 });
 
-test('Share copies the link; where the clipboard is closed it stands in a dialog', async ({
+test('Share copies the link, or shows it in a dialog if the clipboard is unavailable', async ({
   page,
 }) => {
   await page.addInitScript(() => {
@@ -215,9 +212,9 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
   await expect(dialog).toBeHidden();
 });
 
-test('a lesson that is saved in the past ends there', async ({ page }) => {
+test('a lesson saved while viewing the past ends at that moment', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
-  await makeMoment(page);
+  await createLink(page);
   await run(page, 'restart s2');
   await page.keyboard.press('ArrowLeft');
   await expect(noticeBar(page)).toContainText('You are looking at the past.');

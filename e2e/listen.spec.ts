@@ -7,7 +7,7 @@ import { settled } from './support/settled.ts';
 import { axeFindings } from './support/screen-page.ts';
 
 /** Collects every announcement from now on. */
-async function listen(page: Page): Promise<() => Promise<string[]>> {
+async function collectAnnouncements(page: Page): Promise<() => Promise<string[]>> {
   await page.getByRole('status', { name: 'Latest events' }).evaluate((status) => {
     const heard: string[] = [];
     Object.assign(window, { heard });
@@ -20,11 +20,13 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
   return () => page.evaluate(() => (window as unknown as { heard: string[] }).heard);
 }
 
-test('the headline is heard once, and the cluster can be read thing by thing', async ({ page }) => {
+test('the headline is announced once, and the cluster can be read one item at a time', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&storage=memory');
   const status = page.getByRole('status', { name: 'Latest events' });
   await expect(status).toHaveAttribute('aria-live', 'polite');
-  const heard = await listen(page);
+  const heard = await collectAnnouncements(page);
   await page.evaluate(() => window.lab.run('wait 3s'));
   await settled(page);
   await expect(status).toContainText(await sidePanel(page).getByRole('heading').innerText());
@@ -45,7 +47,7 @@ test('the headline is heard once, and the cluster can be read thing by thing', a
   expect(await heard()).toHaveLength(2);
 });
 
-test('looking back is heard, and the log is read row by row', async ({ page }) => {
+test('going back in time is announced, and the log can be read row by row', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   const status = page.getByRole('status', { name: 'Latest events' });
@@ -85,7 +87,7 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   await expect(log.getByRole('row')).toHaveCount(2);
 });
 
-test('a long log keeps few rows in the page', async ({ page }) => {
+test('a long log renders only a few rows', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(async () => {
     for (let key = 0; key < 40; key++) await window.lab.run(`put k${key} 1`);

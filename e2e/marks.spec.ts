@@ -2,7 +2,9 @@
 
 import { expect, test } from './support/test.ts';
 
-test('a chip lights its thing, and the thing lights its chip @ci', async ({ page }) => {
+test('hovering over a chip highlights its target in the picture, and vice versa @ci', async ({
+  page,
+}) => {
   await page.goto('/?host=one&storage=memory&scene=partition&step=1');
   const chip = page.locator('.mark-chip[data-ref="store:s1"]');
   const card = page.locator('[data-cell="s1 1"]');

@@ -66,7 +66,7 @@ for (const [name, sizes] of [
     });
   });
 
-test('a later split lets the merge go through', async ({ page }) => {
+test('splitting later lets the merge succeed', async ({ page }) => {
   await page.goto('/?scene=merge-fails&step=6&host=one&storage=memory');
   const verdict = page.locator('.figure figcaption');
   await expect(verdict).toContainText('The merge is rolled back.');

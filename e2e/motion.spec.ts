@@ -6,11 +6,11 @@ import { showStaticPage, overlappingTexts } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
 
-test('messages are drawn, and nothing takes time', async ({ page }) => {
+test('with reduced motion, messages are drawn and nothing is animated', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await showStaticPage(page, still);
   await expect(page.locator('[data-names="message:vote-answer"]')).toBeVisible();
-  const lasting = await page.evaluate(() =>
+  const animated = await page.evaluate(() =>
     [...document.querySelectorAll('*')]
       .filter((element) => {
         const { transitionDuration, animationName } = getComputedStyle(element);
@@ -21,11 +21,11 @@ test('messages are drawn, and nothing takes time', async ({ page }) => {
       })
       .map((element) => `${element.tagName} ${element.getAttribute('class')}`),
   );
-  expect(lasting).toEqual([]);
+  expect(animated).toEqual([]);
   expect(await overlappingTexts(page)).toEqual([]);
 });
 
-test('with motion, nothing loops, and an unchanged picture is not drawn again', async ({
+test('with motion enabled, no animation loops, and an unchanged picture is not redrawn', async ({
   page,
 }) => {
   await showStaticPage(page, still);

@@ -23,7 +23,7 @@ const powerCuts = (page: Page): Promise<number> =>
 
 const hash = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
 
-test('Back, Forward and a reload lead through the first screen, the course, a lesson and Help', async ({
+test('Back, Forward and reload work across the first screen, the course, a lesson and Help', async ({
   page,
 }) => {
   const screens = [
@@ -87,7 +87,9 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
   await expectScreen(1);
 });
 
-test('a challenge keeps its work and its referee while another is played', async ({ page }) => {
+test('a challenge keeps its progress and goal checks while another scene is played', async ({
+  page,
+}) => {
   await page.goto('/?scene=two-leaders&storage=memory&host=one');
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await run(page, 'pause s3');
@@ -104,7 +106,7 @@ test('a challenge keeps its work and its referee while another is played', async
   await expect(page).toHaveURL(/scene=one-map&step=2/);
 });
 
-test('the bench has addresses for its views, Why, What if and the bank', async ({ page }) => {
+test('the workbench has URLs for its views, Why, What if and the bank', async ({ page }) => {
   await openStopped(page, '?bench=keys&host=one&seed=7');
   const rest = '&host=one&seed=7';
   const entries = () => page.evaluate(() => history.length);
@@ -164,7 +166,7 @@ test('the editor keeps its text through Back and a reload', async ({ page }) => 
   await expect(editor).toContainText('title: Half a thought');
 });
 
-test('an iframe adds nothing to the history of the page around it', async ({ page }) => {
+test('an iframe adds no entries to its parent page’s history', async ({ page }) => {
   await page.route('**/around.html', (route) =>
     route.fulfill({
       contentType: 'text/html',

@@ -17,8 +17,8 @@ const built = (path: string): Uint8Array => readFileSync(`dist/${path}`);
 const week = (title: LocalizedText) => assignmentWith([{ challenge: 'two-leaders' }], { title });
 
 async function fileOf(content: ClassContent): Promise<string> {
-  const made = await classFile(content, built);
-  return made.ok ? strFromU8(made.html) : made.reason;
+  const result = await classFile(content, built);
+  return result.ok ? strFromU8(result.html) : result.reason;
 }
 
 const weekFile = (title: LocalizedText): Promise<string> => fileOf(classContent(week(title), []));
@@ -30,7 +30,10 @@ async function linesOf(page: Page, body: string, policy = ''): Promise<string[]>
   return (await page.locator('body').innerText()).split(/\n+/);
 }
 
-test('a sandbox, a policy or a setting blocks scripts', async ({ page, browser }) => {
+test('shows instructions when a sandbox, a policy or a setting blocks scripts', async ({
+  page,
+  browser,
+}) => {
   const scorm = unzipSync(await scormPackage(week(TITLE), built))['index.html'] ?? new Uint8Array();
   const off = await browser.newPage({ javaScriptEnabled: false });
   for (const [html, lines] of [
@@ -59,7 +62,7 @@ test('a sandbox, a policy or a setting blocks scripts', async ({ page, browser }
   await off.close();
 });
 
-test('a normal start shows no such advice, even while the file is still arriving', async ({
+test('a normal start never shows the instructions, even while the file is still loading', async ({
   page,
 }) => {
   const html = await weekFile(TITLE);

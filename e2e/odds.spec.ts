@@ -16,7 +16,7 @@ test.describe.configure({ timeout: 400_000 });
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 const headline = (page: Page): Locator => page.getByRole('heading', { level: 1 });
-const finished = (page: Page): Promise<void> =>
+const waitUntilDone = (page: Page): Promise<void> =>
   page.locator('[data-stage=done]').waitFor({ timeout: 300_000 });
 
 function fragmentOf(lab: ClusterLab): string {
@@ -25,7 +25,7 @@ function fragmentOf(lab: ClusterLab): string {
   return link.fragment;
 }
 
-test('Why leads to the odds of a split vote, and they lead to both runs and back', async ({
+test('Why links to the odds of a split vote, which link to both runs and back', async ({
   page,
 }) => {
   const lab = await played(SPLIT_VOTE, { seed: 7 });
@@ -41,7 +41,7 @@ test('Why leads to the odds of a split vote, and they lead to both runs and back
   await button(page, 'Cancel').press('Enter');
   await expect(headline(page)).toBeFocused();
   await button(page, 'Continue').press('Enter');
-  await finished(page);
+  await waitUntilDone(page);
   await expect(headline(page)).toHaveText('The odds jumped 2.1 s before you killed S3.');
   const chart = page.getByRole('img', { name: /^Odds of a split vote/ });
   for (const [width, height] of [
@@ -74,7 +74,7 @@ test('Why leads to the odds of a split vote, and they lead to both runs and back
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
-test('the palette asks about any condition, and one without chance leads to What if', async ({
+test('the palette measures the odds of any condition, and one that does not depend on chance links to What if', async ({
   page,
 }) => {
   await openStopped(page, '?bench&host=one&seed=7');
@@ -91,10 +91,10 @@ test('the palette asks about any condition, and one without chance leads to What
   await shoot(page, 'odds-refused');
   await condition.fill("!store('s1').up");
   await condition.press('Enter');
-  await finished(page);
+  await waitUntilDone(page);
   await expect(headline(page)).toContainText('Chance played no part');
   await button(page, 'Run 400 more each').click();
-  await finished(page);
+  await waitUntilDone(page);
   await expect(page.getByRole('main')).toContainText('all 800 runs');
   await shoot(page, 'odds-no-chance');
   await button(page, 'Ask “What if”').click();
@@ -104,7 +104,7 @@ test('the palette asks about any condition, and one without chance leads to What
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a link measures what the library does, and can be shared again', async ({ page }) => {
+  test('a link gives the same odds as the library, and can be shared again', async ({ page }) => {
     const lab = await played(['wait 2500ms']);
     const fragment = fragmentOf(lab);
     await page.goto(`/?odds=failed-op&host=one${fragment}`);
@@ -112,7 +112,7 @@ test.describe('on a phone', () => {
     await page.getByRole('combobox', { name: 'Outcome' }).tap();
     await shoot(page, 'odds-chooser');
     await page.getByRole('option', { name: /wins the election/ }).tap();
-    await finished(page);
+    await waitUntilDone(page);
     await shoot(page, 'odds-elected');
     const measured = await measureOdds(lab.export(), { outcome: 'elected' });
     for (const kind of ['csv', 'svg'] as const) {

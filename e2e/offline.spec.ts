@@ -16,7 +16,7 @@ async function playLesson(page: Page): Promise<void> {
   await expect(page.locator('.learn-title')).toContainText('What survives a power cut?');
 }
 
-async function helpSays(page: Page, words: RegExp): Promise<void> {
+async function expectInHelp(page: Page, words: RegExp): Promise<void> {
   await waitForPhase(page, 'running');
   await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Help' }).click();
@@ -26,19 +26,16 @@ async function helpSays(page: Page, words: RegExp): Promise<void> {
   await expect(page).not.toHaveURL(/help=/);
 }
 
-test('after one visit lessons work without a network, also when the page is loaded again', async ({
-  page,
-  context,
-}) => {
+test('after one visit, lessons work offline, even after a reload', async ({ page, context }) => {
   await page.goto('/');
-  await helpSays(page, /without a network, also when you load the page again\.$/);
+  await expectInHelp(page, /without a network, also when you load the page again\.$/);
   await context.setOffline(true);
   await page.reload();
   await playLesson(page);
   await expectPictureInHelp(page);
 });
 
-test('where the browser keeps no pages, lessons work until the page is loaded again', async ({
+test('if the browser cannot cache pages, lessons work offline until a reload', async ({
   page,
   context,
 }) => {
@@ -46,7 +43,7 @@ test('where the browser keeps no pages, lessons work until the page is loaded ag
     Object.defineProperty(window, 'isSecureContext', { value: false }),
   );
   await page.goto('/');
-  await helpSays(page, /works without a network until you load the page again\./);
+  await expectInHelp(page, /works without a network until you load the page again\./);
   await context.setOffline(true);
   await expect(page.getByText('There is no network.')).toBeVisible();
   await playLesson(page);

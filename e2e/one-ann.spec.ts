@@ -5,7 +5,7 @@ import { fromBar, fromClusterMenu, nodeOf, story } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('a sample is one key through a split, the form and the palette', async ({ page }) => {
+test('a sample key is not duplicated by a split, the form or the palette', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const run = (...lines: string[]): Promise<void> =>
     page.evaluate(async (all) => {

@@ -17,7 +17,7 @@ const FAST = 'host=one&storage=memory';
  * For each chapter, a failure condition that is true after its opening scene but not after its closing scene. The last
  * two chapters end with transaction schedules instead.
  */
-const HARMS: Readonly<Partial<Record<Chapter['id'], string>>> = {
+const FAILURES: Readonly<Partial<Record<Chapter['id'], string>>> = {
   leaders: "client('c1').last.value != '100' || !client('c1').last.ok",
   log: "client('c1').last.ok && client('c2').last.value != '70'",
   majorities: "client('c1').last.ok && client('c1').last.value != client('c2').last.value",
@@ -45,9 +45,9 @@ async function tabToAction(page: Page): Promise<void> {
   await expect(focused).toBeVisible();
 }
 
-type Hand = (page: Page, action: StepAction, turn: number) => Promise<void>;
+type InputMethod = (page: Page, action: StepAction, turn: number) => Promise<void>;
 
-const HANDS: Readonly<Record<string, Hand>> = {
+const INPUT_METHODS: Readonly<Record<string, InputMethod>> = {
   mouse: async (page, action) => page.mouse.click(...(await pointOf(page, action))),
   keyboard: (page) => tabToAction(page).then(() => page.keyboard.press('Enter')),
   // Alternate the tap position, because two quick taps on the same spot count as one double tap.
@@ -58,7 +58,7 @@ const HANDS: Readonly<Record<string, Hand>> = {
 const SAMPLE = ['log by mouse', 'leaders by keyboard', 'majorities by touch'];
 
 /** Plays a scene, and returns the headline of its outcome. */
-async function play(page: Page, id: string, hand: Hand): Promise<string> {
+async function play(page: Page, id: string, input: InputMethod): Promise<string> {
   const { script } = must(
     OPENINGS.find((scene) => scene.id === id),
     id,
@@ -67,7 +67,7 @@ async function play(page: Page, id: string, hand: Hand): Promise<string> {
   await stepEnded(page);
   await page.evaluate(() => window.lab.run('speed max'));
   for (const [i, { action }] of script.slice(1).entries()) {
-    await hand(page, must(action, 'an action'), i);
+    await input(page, must(action, 'an action'), i);
     await page.locator(`.lesson[data-step="${i + 2}"]`).waitFor();
     await stepEnded(page);
   }
@@ -77,27 +77,27 @@ async function play(page: Page, id: string, hand: Hand): Promise<string> {
 
 const outcomesOf = (page: Page) => page.locator('.design-outcome strong');
 
-for (const [name, hand] of Object.entries(HANDS))
+for (const [name, input] of Object.entries(INPUT_METHODS))
   test.describe(() => {
     const hasTouch = name === 'touch';
     const viewport = hasTouch ? { width: 390, height: 760 } : { width: 1366, height: 660 };
     test.use({ hasTouch, viewport });
     for (const chapter of CHAPTERS) {
       const title = `${chapter.id} by ${name}`;
-      const condition = HARMS[chapter.id];
+      const condition = FAILURES[chapter.id];
       if (condition === undefined || (!isWholeMatrix && !SAMPLE.includes(title))) continue;
-      test(`${title}: only the simple design comes to harm`, async ({ page }) => {
-        const harm = await play(page, chapterSceneId(chapter, 'opening'), hand);
+      test(`${title}: only the naive design fails`, async ({ page }) => {
+        const failure = await play(page, chapterSceneId(chapter, 'opening'), input);
         await expectTrue(page, condition);
-        const outcome = await play(page, chapterSceneId(chapter, 'closing'), hand);
-        await expect(outcomesOf(page)).toHaveText([harm, outcome]);
+        const outcome = await play(page, chapterSceneId(chapter, 'closing'), input);
+        await expect(outcomesOf(page)).toHaveText([failure, outcome]);
         for (const each of await outcomesOf(page).all()) await expect(each).toBeInViewport();
         await expectTrue(page, `!(${condition})`);
       });
     }
   });
 
-test('a lesson, a talk and an embed draw both real runs without the opening, and can replay it', async ({
+test('a lesson, a presentation and an embed show both real runs if the opening was skipped, and can replay it', async ({
   page,
 }) => {
   const survivorIn = (name: string) =>
@@ -120,7 +120,9 @@ test('a lesson, a talk and an embed draw both real runs without the opening, and
 
 test.describe(() => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 760 } });
-  test('on a phone, you order the withdrawals and choose a crash by touch', async ({ page }) => {
+  test('on a phone, the withdrawals can be reordered and a crash chosen by touch', async ({
+    page,
+  }) => {
     const caption = page.locator('.schedule-caption');
     await page.goto(`/?scene=isolation-opening&${FAST}`);
     for (const name of [/^T1: Read/, /^T2: Read/, /^T2: Write/, /^T1: Write/])
@@ -135,7 +137,7 @@ test.describe(() => {
   });
 });
 
-test('a lesson, a talk and an embed let the keyboard pick a square, and go on with Page Down', async ({
+test('in a lesson, a presentation and an embed, the keyboard selects a square and Page Down continues', async ({
   page,
 }) => {
   for (const mode of ['', 'present&', 'embed&']) {

@@ -1,3 +1,4 @@
+// Tests that the page loads under any host name, and that it loads nothing from other origins.
 import { expect, freshTest as test } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';
 import { clusterCrumb, fromShareMenu } from './support/bench.ts';
@@ -5,19 +6,19 @@ import { answers, type } from './support/gestures.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('the server answers under any host name', async ({ request }) => {
+test('the server responds under any host name', async ({ request }) => {
   const answer = await request.get('/', { headers: { host: 'teacher-laptop.local:4173' } });
   expect(answer.status()).toBe(200);
 });
 
-test('no view needs anything but the page’s own files, and nothing else can be loaded', async ({
+test('every view needs only the page’s own files, and other origins are blocked', async ({
   page,
 }) => {
-  const complaints: string[] = [];
+  const errors: string[] = [];
   page.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+    if (['error', 'warning'].includes(message.type())) errors.push(message.text());
   });
-  page.on('pageerror', (error) => complaints.push(String(error)));
+  page.on('pageerror', (error) => errors.push(String(error)));
   await openLoom(page, '?seed=7');
   await expect(page).toHaveTitle(/Loom/);
   await expect(page.locator('#root')).not.toBeEmpty();
@@ -30,7 +31,7 @@ test('no view needs anything but the page’s own files, and nothing else can be
   expect(await (await saved).failure()).toBeNull();
   await page.goto('/?scene=elect');
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
-  expect(complaints).toEqual([]);
+  expect(errors).toEqual([]);
 
   // The same server under a different host name is a different origin.
   const elsewhere = `http://localhost:${new URL(page.url()).port}/`;

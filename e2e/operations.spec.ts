@@ -15,7 +15,7 @@ async function pick(page: Page, line: string): Promise<void> {
   await page.getByRole('button', { name: 'Send' }).click();
 }
 
-test('a dead store is replaced with picked and typed commands', async ({ page }) => {
+test('a dead store can be replaced with commands that are picked or typed', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=replace-store&step=2');
   await expect(page.locator('.challenge')).toContainText('S3’s disk is destroyed');
   await pick(page, 'store delete s3');
@@ -55,7 +55,9 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   expect(await page.getByRole('region', { name: 'Your last commands' }).count()).toBe(0);
 });
 
-test('a long answer opens, and killing a leader is foretold and fails', async ({ page }) => {
+test('a long response can be expanded, and killing a leader shows its cost and fails the challenge', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openLoom(page, '?host=one&storage=memory&scene=rolling-restart&step=2');
   const send = async (line: string): Promise<void> => {
@@ -83,7 +85,7 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await expect(page.getByRole('button', { name: 'Course' })).toBeInViewport();
 });
 
-test('the three cases of Keep up are solved with the mouse alone', async ({ page }) => {
+test('all three cases of Keep up can be solved with the mouse alone', async ({ page }) => {
   const press = (name: string): Promise<void> =>
     page.getByRole('button', { name, exact: true }).click();
   const choose = async (tool: string, name: RegExp): Promise<void> => {

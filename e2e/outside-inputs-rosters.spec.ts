@@ -11,7 +11,7 @@ import { namesIn } from '../src/scripts/listing.mjs';
 
 const folder = process.env['LOOM_INPUTS'];
 
-interface Right {
+interface Expected {
   /** Each row's name and score. */
   readonly scores: readonly string[];
   /** The one column that changes in the exported table, starting with its heading. */
@@ -20,7 +20,7 @@ interface Right {
 }
 
 /** The expected results. Only Li Liu has submitted work, and she gets an extra row if the roster omits her. */
-const WORKSHOP: Readonly<Record<string, Right>> = {
+const WORKSHOP: Readonly<Record<string, Expected>> = {
   'first-name-a.csv': { scores: ['Li Liu 25', 'John Johnson 0'] },
   'heading-a.csv': { scores: ['Li Liu 25', 'Mia Park 0'] },
   'language-a.csv': { scores: ['Ana Ruiz 0', 'Ana Soler 0', 'Li Liu 25'] },
@@ -32,7 +32,7 @@ const WORKSHOP: Readonly<Record<string, Right>> = {
 };
 
 const BOTH = ['Ann Lee 50', 'Zoë Müller 100'];
-const CLASSROOM: Readonly<Record<string, Right>> = {
+const CLASSROOM: Readonly<Record<string, Expected>> = {
   'brightspace.csv': {
     scores: BOTH,
     column: ['Day 1 Points Grade <Numeric MaxPoints:20 Weight:10>', '10', '20'],
@@ -68,7 +68,7 @@ const textOf = (path: string): string => readFileSync(path, 'utf8');
 
 if (folder !== undefined)
   for (const [set, assignment, rosters] of SETS)
-    test(`rosters of the ${set}`, async ({ page }, info) => {
+    test(`the ${set} rosters give the expected results`, async ({ page }, info) => {
       test.slow();
       const place = resolve(folder, set);
       const at = (name: string): string => join(place, name);

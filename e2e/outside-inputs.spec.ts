@@ -86,14 +86,14 @@ function loom(...args: string[]) {
 }
 
 /** Lists each file with its path and expected result. A file without an expected result fails the test. */
-function filesOf<Right>(kind: string, table: Readonly<Record<string, Right>>) {
+function filesOf<Expected>(kind: string, table: Readonly<Record<string, Expected>>) {
   const place = resolve(folder ?? '', kind);
   expect(namesIn(place)).toEqual(Object.keys(table));
   return Object.entries(table).map(([name, right]) => ({ name, path: join(place, name), right }));
 }
 
 if (folder !== undefined) {
-  test('hand-ins', async ({ page }) => {
+  test('external submissions get the expected grades', async ({ page }) => {
     await openStopped(page, QUERY);
     await openAudiencePage(page, 'teachers');
     await page.getByRole('button', { name: /^Gradebook/ }).click();
@@ -107,7 +107,7 @@ if (folder !== undefined) {
     }
   });
 
-  test('lessons', async ({ page }) => {
+  test('external lessons open or report the expected error', async ({ page }) => {
     const files = filesOf('lessons', LESSONS);
     await openStopped(page, QUERY);
     await openAudiencePage(page, 'teachers');
@@ -144,7 +144,7 @@ if (folder !== undefined) {
     }
   });
 
-  test('a preview of the file for a class', async ({ browser }, info) => {
+  test('the class file shows instructions in a preview', async ({ browser }, info) => {
     const workshop = resolve(folder, 'workshop');
     loom('site', '--single', info.outputPath('class.html'), join(workshop, 'workshop.yaml'));
     const preview = info.outputPath('preview.html');
@@ -156,7 +156,7 @@ if (folder !== undefined) {
     await page.close();
   });
 
-  test('scripts', async ({ page }) => {
+  test('external scripts reach the expected state', async ({ page }) => {
     for (const { name, path, right } of filesOf('scripts', SCRIPTS)) {
       const [holds, note = /hash/] = right;
       const run = loom('run', path, '--expect', holds);

@@ -10,12 +10,12 @@ import type { Recording } from '../src/sim/recording.ts';
 test.use(SMALL_WINDOW);
 
 /** Opens a paused cluster at its start time, so that its state is identical on every page. */
-async function stoppedAtOpening(page: Page): Promise<void> {
+async function openPaused(page: Page): Promise<void> {
   await openStopped(page, '?seed=31');
 }
 
 /** Runs a typical sequence of commands and waits through `window.lab`. */
-const script = async (page: Page): Promise<string> => {
+const runScript = async (page: Page): Promise<string> => {
   await page.evaluate(async () => {
     await window.lab.until("leader('r1') == 's1' or leader('r1') == 's2' or leader('r1') == 's3'");
     await window.lab.run('put ann 43');
@@ -33,23 +33,21 @@ const script = async (page: Page): Promise<string> => {
   return page.evaluate(() => window.lab.hash());
 };
 
-test('while time is stopped, awaited calls are exact: the same calls, the same journal', async ({
-  page,
-}) => {
-  await stoppedAtOpening(page);
+test('while time is stopped, the same awaited calls give the same journal', async ({ page }) => {
+  await openPaused(page);
   const opening = await page.evaluate(() => window.lab.now());
-  const first = await script(page);
+  const first = await runScript(page);
   await page.evaluate(() => window.lab.clusters.startOver());
   expect(await page.evaluate(() => window.lab.now())).toBe(opening);
-  expect(await script(page)).toBe(first);
+  expect(await runScript(page)).toBe(first);
   const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
   expect((await replayInNode(recording)).hash).toBe(first);
 });
 
-test('the opening is shortly before the first election, and a wait can be canceled', async ({
+test('a cluster opens shortly before its first election, and a wait can be canceled', async ({
   page,
 }) => {
-  await stoppedAtOpening(page);
+  await openPaused(page);
   const opening = await page.evaluate(() => window.lab.now());
   const first = await page.evaluate(async () => {
     await window.lab.run('wait 200ms');
@@ -66,8 +64,8 @@ test('the opening is shortly before the first election, and a wait can be cancel
   expect(answer).toMatchObject({ met: false, why: expect.stringContaining('stopped waiting') });
 });
 
-test('a write is read back, and every record of it can be looked up @ci', async ({ page }) => {
-  await stoppedAtOpening(page);
+test('a write can be read back, and all of its records can be looked up @ci', async ({ page }) => {
+  await openPaused(page);
   expect(await complete(page, 'put ann 43')).toMatchObject({ status: 'ok' });
   const { first, next } = await page.evaluate(async () => ({
     ...(await window.lab.events(0)),
@@ -89,7 +87,7 @@ test('a write is read back, and every record of it can be looked up @ci', async 
   });
 });
 
-test('a recording that is exported opens elsewhere with the same journal, and goes on', async ({
+test('an exported recording opens in another page with the same journal, and continues', async ({
   page,
 }) => {
   const { recording, hash } = await eventfulRecording(33);
@@ -104,10 +102,10 @@ test('a recording that is exported opens elsewhere with the same journal, and go
   expect(await complete(page, 'get zoe')).toMatchObject({ result: { value: '1' } });
 });
 
-test('bad input is refused in words, and only accepted commands are recorded @ci', async ({
+test('bad input is rejected with a message, and only accepted commands are recorded @ci', async ({
   page,
 }) => {
-  await stoppedAtOpening(page);
+  await openPaused(page);
   const before = await page.evaluate(async () => [
     await window.lab.hash(),
     window.lab.status().cluster?.id,
@@ -183,8 +181,8 @@ test('bad input is refused in words, and only accepted commands are recorded @ci
   expect(await commands()).toBe(1);
 });
 
-test('a commit stays where a wait has left it, until the program awaits it', async ({ page }) => {
-  await stoppedAtOpening(page);
+test('a commit does not advance after a wait until the program awaits it', async ({ page }) => {
+  await openPaused(page);
   const held = await page.evaluateHandle(async () => {
     const txn = await window.lab.client.begin();
     if (!txn.ok) throw new Error(txn.error.message);

@@ -37,7 +37,7 @@ async function enter(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Shift+Enter');
 }
 
-test('a word lists actions, lessons and the manual; Tab completes; Enter runs and closes @ci', async ({
+test('typing a word lists actions, lessons and manual pages, Tab completes, and Enter runs and closes @ci', async ({
   page,
 }) => {
   await openBench(page);
@@ -87,7 +87,7 @@ test('a word lists actions, lessons and the manual; Tab completes; Enter runs an
   await expect(page.getByRole('heading', { name: 'Safe point' })).toBeInViewport();
 });
 
-test('no key is lost on the first screen; answers come when they come; lines outlast a reload', async ({
+test('no keystroke is lost on the first screen, results appear as they arrive, and history survives a reload', async ({
   page,
 }) => {
   await openLoom(page, '?seed=7&clients=2&host=one');
@@ -130,7 +130,7 @@ test('no key is lost on the first screen; answers come when they come; lines out
   await expect(promptOf(page)).toHaveValue('put ann 44');
 });
 
-test('Show all has what each command caused first, and keeps it in another history', async ({
+test('Show all lists each command’s original output, and keeps it after switching histories', async ({
   page,
 }) => {
   await openBench(page);
@@ -172,7 +172,7 @@ test('Show all has what each command caused first, and keeps it in another histo
   await expect(promptOf(page)).toBeFocused();
 });
 
-test('a wait that ends leaves the palette open if it was opened again meanwhile', async ({
+test('a finished wait does not close a palette that was reopened in the meantime', async ({
   page,
 }) => {
   await openBench(page, '&storage=memory');
@@ -192,7 +192,7 @@ test('a wait that ends leaves the palette open if it was opened again meanwhile'
   await expect(promptOf(page)).toBeFocused();
 });
 
-test('an error is marked and runs nothing; help and why stay open, and can be clicked', async ({
+test('an error is highlighted and runs nothing, and help and why stay open and are clickable', async ({
   page,
 }) => {
   await openBench(page);
@@ -227,7 +227,7 @@ test('an error is marked and runs nothing; help and why stay open, and can be cl
   await expect(answers(page).getByRole('button').first()).toBeVisible();
 });
 
-test('in the course it finds a term and its lessons, and an action leads to the workbench', async ({
+test('in the course, the palette finds a term and its lessons, and an action opens the workbench', async ({
   page,
 }) => {
   await openBench(page);
@@ -261,7 +261,9 @@ test('in the course it finds a term and its lessons, and an action leads to the 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('it opens from the bar, and a harmful action takes two taps', async ({ page }) => {
+  test('the palette opens from the top bar, and a destructive action takes two taps', async ({
+    page,
+  }) => {
     await openBench(page);
     await page.getByRole('button', { name: 'Search or type a command' }).tap();
     await expect(promptOf(page)).toBeFocused();
@@ -281,7 +283,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('damaged lines and links: the page stays, and says what is wrong', async ({ page }) => {
+test('malformed commands and links show an error without breaking the page', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   await type(page, 'health');
   await button(page, 'Show all').click();
@@ -303,7 +305,7 @@ test('damaged lines and links: the page stays, and says what is wrong', async ({
   expect(await page.evaluate(() => window.lab.status().phase.name)).toBe('running');
 });
 
-test('the palette and the clients’ buttons lead to a deadlock, without a console line', async ({
+test('the palette and the clients’ buttons can create a deadlock without a console command', async ({
   page,
 }) => {
   await openBench(page);

@@ -16,7 +16,7 @@ const part = (page: Page, name: string): Locator => page.getByRole('region', { n
 
 const topOf = async (element: Locator): Promise<number> => (await element.boundingBox())?.y ?? 0;
 
-test('each job of the side panel answers its own question', async ({ page }) => {
+test('the side panel shows the story, PD’s stores, the events and the legend', async ({ page }) => {
   await openBench(page, 'put ann 100', 'wait 1s', 'get ann', 'wait 1s');
   const side = sidePanel(page);
   const headline = side.getByRole('heading', { level: 2 });

@@ -48,7 +48,7 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
   await shootThemes(page, 'pd-phone');
 });
 
-test('with a worker and a database for each member, the hash is Node’s, also after a reload', async ({
+test('with a worker and a database per member, the hash matches Node’s, even after a reload', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&pds=3&host=workers');
@@ -84,7 +84,7 @@ test('with a worker and a database for each member, the hash is Node’s, also a
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
-  test('a finger opens a member’s menu, and kills it with a second tap', async ({ page }) => {
+  test('a tap opens a member’s menu, and a second tap kills the member', async ({ page }) => {
     await openStopped(page, '?seed=7&pds=3&host=one&storage=memory');
     await run(page, "wait until {leader('r1')}");
     const box = await member(page, 'pd2').boundingBox();

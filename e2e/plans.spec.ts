@@ -21,7 +21,7 @@ const loom = (...args: string[]): string =>
     stdio: 'pipe',
   });
 
-async function savedBy(page: Page, control: ReturnType<typeof button>): Promise<string> {
+async function downloadVia(page: Page, control: ReturnType<typeof button>): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent('download'), control.click()]);
   const path = test.info().outputPath(file.suggestedFilename());
   await file.saveAs(path);
@@ -29,7 +29,7 @@ async function savedBy(page: Page, control: ReturnType<typeof button>): Promise<
 }
 
 for (const from of ['a server', 'the single file'])
-  test(`three clicks give a class file whose hand-ins are graded, from ${from}`, async ({
+  test(`three clicks create a class file whose submissions can be graded, from ${from}`, async ({
     page,
     browser,
   }, info) => {
@@ -38,7 +38,7 @@ for (const from of ['a server', 'the single file'])
     await page.goto((from === 'a server' ? '/' : pathToFileURL(single).href) + CHEAP);
     await button(page, /^Course$/).click();
     await button(page, 'For teachers').click();
-    const file = await savedBy(page, inPlan(page, RAFT, 'Save the class file'));
+    const file = await downloadVia(page, inPlan(page, RAFT, 'Save the class file'));
 
     const student = await browser.newPage({ offline: true });
     await student.goto(pathToFileURL(file).href + CHEAP);
@@ -52,7 +52,7 @@ for (const from of ['a server', 'the single file'])
       await window.lab.play('max');
     });
     await button(student, 'All tasks').click();
-    const work = await savedBy(student, button(student, 'Save a file to hand in'));
+    const work = await downloadVia(student, button(student, 'Save a file to hand in'));
     await student.close();
 
     await button(page, /^Gradebook/).click();
@@ -62,7 +62,7 @@ for (const from of ['a server', 'the single file'])
       expect(loom('grade', assignment, work)).toMatch(/^Li Liu,Solved,.*two-leaders/m);
   });
 
-test('a plan’s assignment can be edited, and its run sheet follows', async ({ page }) => {
+test('editing a plan’s assignment updates its run sheet', async ({ page }) => {
   await page.goto(`/${CHEAP}&teachers`);
   await inPlan(page, RAFT, 'Edit the assignment').click();
   await expect(page.getByText('7 tasks, about 33 min')).toBeVisible();
@@ -119,7 +119,7 @@ test('a workshop’s run sheet fits one page, and presents its lessons', async (
   await expect(page).toHaveURL(/slide=lesson-lose-the-leader.*&present/);
 });
 
-test('stored plans of the first revision still grade their hand-ins', async ({ page }) => {
+test('plans stored in the first revision still grade their submissions', async ({ page }) => {
   const stored = {
     'raft-90': { title: RAFT, tasks: [{ rule: 'vote' }, { lesson: 'power-cut' }] },
     'six-weeks-1': {

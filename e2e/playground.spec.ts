@@ -59,9 +59,9 @@ const callsOn = (page: Page): Promise<string[]> => page.locator(CALL).allTextCon
 const callRow = (page: Page, words: string) => page.locator(CALL, { hasText: words });
 
 /** Returns random text, which stays too large for a link even after compression. */
-const noise = (characters: number): string => randomBytes(characters / 2).toString('hex');
+const randomText = (characters: number): string => randomBytes(characters / 2).toString('hex');
 
-test('a program runs while tabs kill its leader, hide, look back, and save the run', async ({
+test('a program keeps running while tabs kill its leader, are hidden, view the past, and save the run', async ({
   page,
   browser,
 }) => {
@@ -150,7 +150,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
   expect(segments.map(({ problem }) => problem)).toEqual([null]);
 });
 
-test('a short run opens from its link, and a long one from its file, with no playground', async ({
+test('without a playground, a short run opens from its link and a long one from its file', async ({
   context,
   page,
   browser,
@@ -183,7 +183,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
     link = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
 
     await press(page, 'Space');
-    await put('large', noise(40_000));
+    await put('large', randomText(40_000));
     long = await pauseAfter('large');
     await share();
     const dialog = page.getByRole('dialog', { name: 'Too long for a link' });
@@ -223,7 +223,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
   await other.close();
 });
 
-test('tabs follow a rollover: one live, one in the past, and one that opens after it', async ({
+test('a rollover reaches a live tab, a tab viewing the past, and a tab opened afterward', async ({
   context,
   page,
 }) => {

@@ -1,3 +1,4 @@
+// The Playwright configuration for the end-to-end tests.
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { findChromium } from '../src/package/find-chromium.mjs';

@@ -20,14 +20,14 @@ const SCREENS = [
 ];
 
 /** The minimum font size in the cluster picture, for a screen height of 720. */
-const LEAST = { threeStores: 22, more: 17 };
+const MIN_FONT = { threeStores: 22, more: 17 };
 
 /** Lists the text that is cut off, covered or too small. At a height of 720, the minimum size is 26, or 19 in a figure. */
-const projectorProblems = (page: Page, leastInCluster: number): Promise<string[]> =>
+const projectorProblems = (page: Page, minInCluster: number): Promise<string[]> =>
   page.evaluate((inCluster) => {
     const unit = Math.min(innerWidth / 1280, innerHeight / 720);
-    const wall = document.querySelector('.present');
-    const texts = [...(wall?.querySelectorAll<HTMLElement | SVGTextElement>('*') ?? [])].filter(
+    const slide = document.querySelector('.present');
+    const texts = [...(slide?.querySelectorAll<HTMLElement | SVGTextElement>('*') ?? [])].filter(
       (element) =>
         [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim()) &&
         element.closest('.present-buttons, style, .unseen') === null &&
@@ -37,7 +37,7 @@ const projectorProblems = (page: Page, leastInCluster: number): Promise<string[]
     const wrong = texts.flatMap((element) => {
       const words = element.textContent ?? '';
       const frame = element.closest('.cluster-scroll');
-      const least = unit * (frame ? inCluster : element.closest('.figure') ? 19 : 26);
+      const minFont = unit * (frame ? inCluster : element.closest('.figure') ? 19 : 26);
       // Account for the picture's CSS scale, which changes the size at which its text is drawn.
       const picture = element.closest('.keys, .figure, .cluster-picture');
       const scale = picture === null ? 1 : Number(getComputedStyle(picture).scale);
@@ -50,8 +50,8 @@ const projectorProblems = (page: Page, leastInCluster: number): Promise<string[]
       const isCut =
         box.left < left || box.top < top || box.right > right + 1 || box.bottom > bottom + 1;
       return [
-        ...(size < least - 0.1
-          ? [`${words} is ${size.toFixed(1)} px, not ${least.toFixed(1)}`]
+        ...(size < minFont - 0.1
+          ? [`${words} is ${size.toFixed(1)} px, not ${minFont.toFixed(1)}`]
           : []),
         ...(isCut ? [`${words} is cut off`] : []),
       ];
@@ -67,29 +67,29 @@ const projectorProblems = (page: Page, leastInCluster: number): Promise<string[]
       }),
     );
     return texts.length === 0 ? ['There is nothing on the wall.'] : wrong;
-  }, leastInCluster);
+  }, minInCluster);
 
-async function checkWall(page: Page, least = LEAST.threeStores): Promise<void> {
+async function checkProjector(page: Page, minFont = MIN_FONT.threeStores): Promise<void> {
   for (const screen of SCREENS) {
     await page.setViewportSize(screen);
-    await expect.poll(() => projectorProblems(page, least), JSON.stringify(screen)).toEqual([]);
+    await expect.poll(() => projectorProblems(page, minFont), JSON.stringify(screen)).toEqual([]);
   }
 }
 
-const standing = (page: Page) => page.locator('.present[data-phase="standing"]').waitFor();
+const waitForStep = (page: Page) => page.locator('.present[data-phase="standing"]').waitFor();
 
-test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) => {
+test('a clicker steps through a lesson, and F5 keeps the step', async ({ page }) => {
   await openLoom(page, `?${fast}&${await serveCardsLesson(page)}&step=4`);
   const words = page.locator('.present-words');
   await expect(words).toContainText('S1 has lost power.');
   await expect(page.locator('.picture-tag')).toHaveCount(0);
-  await checkWall(page);
+  await checkProjector(page);
   await page.keyboard.press('PageDown');
   await expect(words).toHaveText('Who will be the next leader?[2] S2[3] S3[0] Neither');
-  await checkWall(page);
+  await checkProjector(page);
   expect(await axeFindings(page)).toEqual([]);
   await page.reload();
-  await standing(page);
+  await waitForStep(page);
   await expect(words).toContainText('Who will be the next leader?');
   await page.keyboard.press('0');
   await expect(words.locator('[data-chosen]')).toContainText('Neither');
@@ -114,7 +114,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await page.evaluate(() => window.lab.play('max'));
   await expect(words).toContainText('S2 is the next leader.S3 did ask first.');
   await expect(page.locator('.picture-tag[data-part=right]')).toHaveAttribute('data-of', 's2');
-  await checkWall(page);
+  await checkProjector(page);
   // To black out the screen, Logitech remotes send a period and Kensington remotes send a b.
   for (const key of ['.', 'b']) {
     await page.keyboard.press(key);
@@ -129,10 +129,10 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await page.keyboard.press('Shift+F5');
   await expect(words).toContainText('S2 is the next leader.');
   await page.reload();
-  await standing(page);
+  await waitForStep(page);
   await expect(words).toContainText('S2 is the next leader.');
   await page.keyboard.press('PageUp');
-  await standing(page);
+  await waitForStep(page);
   await expect(words).toContainText('Who will be the next leader?');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('heading', { name: 'Who will be the next leader?' })).toBeVisible();
@@ -144,7 +144,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(page.locator('.present-foot')).toHaveText('End of the lesson. Esc ends the talk.');
 });
 
-test('accounts, Regions, five stores and the plain cluster fit the wall', async ({ page }) => {
+test('accounts, Regions, five stores and the plain cluster fit the projector', async ({ page }) => {
   for (const query of [
     'scene=txn-two-keys&step=3',
     'scene=first-split&step=3',
@@ -152,8 +152,8 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
     'scene=figure-8&step=6',
   ]) {
     await page.goto(`/?${fast}&${query}`);
-    await standing(page);
-    await checkWall(page, LEAST.more);
+    await waitForStep(page);
+    await checkProjector(page, MIN_FONT.more);
   }
   await expect(page.locator('[data-view=logs] ul')).toContainText(
     'S5 (down): entry 10 of term 6 (bob = 70), entry 11 of term 7',
@@ -163,7 +163,7 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await expect(page.locator('.totals')).toContainText('200');
   await openLoom(page, `?${fast}`);
   await expect(page.locator('.present-words')).toHaveText('Three computers keep the same data.');
-  await checkWall(page);
+  await checkProjector(page);
 
   // Focus a button first, because the controls stay visible while one of them has the focus.
   const kill = page.getByRole('button', { name: /^Kill the leader, or restart/ });
@@ -181,7 +181,7 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await expect(page.getByRole('heading', { name: 'Presenting' })).toBeInViewport();
 });
 
-test('a presented workbench writes, and kills a store in either order of keys @ci', async ({
+test('in presentation mode, the workbench writes, and kills a store with the keys in either order @ci', async ({
   page,
 }) => {
   await openStopped(page, `?${fast}&bench`);
@@ -194,7 +194,9 @@ test('a presented workbench writes, and kills a store in either order of keys @c
   await expect(down).toHaveCount(2);
 });
 
-test('a talk takes the headline’s step with Enter, or with its button', async ({ page }) => {
+test('in presentation mode, Enter or a button runs the headline’s suggested action', async ({
+  page,
+}) => {
   await openStopped(page, `?${fast}&traffic`);
   const talk = page.getByRole('toolbar', { name: 'Talk' });
   await run(page, 'wait 7s');
@@ -208,7 +210,7 @@ test('a talk takes the headline’s step with Enter, or with its button', async 
   await expect(talk).toContainText('Add three stores');
 });
 
-test('a step’s words leave when the next step starts', async ({ page }) => {
+test('a step’s text disappears when the next step starts', async ({ page }) => {
   await openLoom(page, `?${fast}&scene=txn-client-dies&step=2`);
   const words = page.locator('.present-words');
   await expect(words).toContainText('prewrite');

@@ -36,7 +36,7 @@ test('a puzzle is solved by keyboard, fits every size, and passes axe', async ({
   expect(await faultsAtEverySize(page, { hasCluster: false })).toEqual([]);
 });
 
-test('the dialog that makes a puzzle passes axe', async ({ page }) => {
+test('the dialog for creating a puzzle passes axe', async ({ page }) => {
   await openLoom(page, '?storage=memory&schedule=lost-update&mode=none');
   await page.getByRole('button', { name: 'Make a puzzle' }).click();
   await settled(page);

@@ -16,7 +16,7 @@ async function choose(page: Page, text: string): Promise<void> {
   await (await chosen).setFiles(file);
 }
 
-test('a saved recording opens with the same journal; a damaged one says where it is wrong @ci', async ({
+test('a saved recording opens with the same journal, and a damaged one reports where the error is @ci', async ({
   page,
 }) => {
   await openStopped(page);

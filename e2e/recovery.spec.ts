@@ -9,7 +9,7 @@ import { shoot, shootThemes } from './support/shots.ts';
 const BEHIND =
   'wait 3s; split f; wait 2s; split p; wait 3s; put ann 100; put joe 30; put zoe 5; wait 1s; isolate s1; wait 4s; put ann 60; wait 1s; put kim 40; wait 2s; kill s2; kill s3; heal; wait 1s';
 
-test('the page asks before it loses writes', async ({ page }) => {
+test('the page asks for confirmation before a recovery that loses writes', async ({ page }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
   await run(page, 'config set schedule.max-merge-region-keys 0');
   for (const line of BEHIND.split('; ')) await run(page, line);
@@ -95,7 +95,7 @@ const AT_RISK = [
   'hold all from s2 to s3; restart s3; wait 4s',
 ].flatMap((lines) => lines.split('; '));
 
-test('the page promises nothing that a late message can undo', async ({ page }) => {
+test('the page makes no promise that a delayed message could break', async ({ page }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
   for (const line of AT_RISK) await run(page, line);
   await expect(page.getByText('your replica was removed').first()).toBeAttached();
@@ -125,7 +125,7 @@ test('the page promises nothing that a late message can undo', async ({ page }) 
 
 test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
-  test('a recovery that a script began is shown, and aborted', async ({ page }) => {
+  test('a recovery started by a script is shown, and can be aborted', async ({ page }) => {
     await openStopped(page, '?seed=2&host=one&storage=memory');
     // A paused survivor never reports, so the recovery stays at its first stage.
     const lines =

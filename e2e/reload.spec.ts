@@ -138,9 +138,7 @@ test('if the cluster’s thread crashes, the page reopens the cluster and answer
   expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '43' } });
 });
 
-test('reloads at random moments under load lose nothing that was acknowledged', async ({
-  page,
-}) => {
+test('reloads at random moments under load lose no acknowledged write', async ({ page }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'reloads');
   await openLoom(page, '?seed=11');
   for (let i = 0; i < RELOADS; i++) {
@@ -158,7 +156,7 @@ test('reloads at random moments under load lose nothing that was acknowledged', 
   expect((await acknowledged(page)).length).toBeGreaterThan(RELOADS);
 });
 
-test('workers that end unasked are power losses of their nodes, and lose nothing', async ({
+test('an unexpected worker exit counts as a power loss on its node, and loses no acknowledged write', async ({
   page,
 }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'terminations');
@@ -185,7 +183,7 @@ test('workers that end unasked are power losses of their nodes, and lose nothing
   }
 });
 
-test('kills and restarts lose nothing that was acknowledged', async ({ page }) => {
+test('kills and restarts lose no acknowledged write', async ({ page }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'kills');
   await openLoom(page, '?seed=13');
   await page.evaluate(() => window.lab.play(2000));

@@ -44,21 +44,23 @@ async function drop(page: Page, files: Readonly<Record<string, string>>): Promis
   await page.locator('.slide').dispatchEvent('drop', { dataTransfer });
 }
 
-async function turn(page: Page, key = 'PageDown'): Promise<void> {
+async function turnSlide(page: Page, key = 'PageDown'): Promise<void> {
   await page.keyboard.press(key);
   await settled(page);
   await expectAnonymous(page);
 }
 
-test('a review replays Loom’s own solution, and counts a dropped hand-in', async ({ page }) => {
+test('a review replays the built-in solution, and counts a dropped submission', async ({
+  page,
+}) => {
   const plan = assignmentOf(must(meetingNamed('raft-90'), 'a plan'));
   const counts = page.locator('.review-inbox').getByRole('status');
   await page.goto('/?review=raft-90&present');
   await expect(counts).toHaveText('No hand-ins yet');
-  await turn(page);
+  await turnSlide(page);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Loom’s own solution');
   await expect(page.locator('.review-picture .cluster-picture')).toBeVisible();
-  await turn(page, 'PageUp');
+  await turnSlide(page, 'PageUp');
   await drop(page, await workshopHandIns(plan, PARTICIPANTS.slice(0, 1)));
   await expect(counts).toContainText(/1 .* handed in/, { timeout: 120_000 });
   await expectAnonymous(page);
@@ -68,7 +70,7 @@ for (const [id, from] of [
   ['raft-90', 'the single file'],
   ['tikv-90', 'a server'],
 ] as const)
-  test(`the review of ${id} names nobody, from ${from}`, async ({ page }, info) => {
+  test(`the review of ${id} shows no student names, from ${from}`, async ({ page }, info) => {
     test.slow();
     const plan = assignmentOf(must(meetingNamed(id), 'a plan'));
     const pile = await workshopHandIns(plan, PARTICIPANTS.slice(0, 6));
@@ -83,10 +85,10 @@ for (const [id, from] of [
     const counts = page.locator('.review-inbox').getByRole('status');
 
     await expect(counts).toHaveText('No hand-ins yet');
-    await turn(page);
+    await turnSlide(page);
     await expect(title).toHaveText('Loom’s own solution');
     await expect(button('Play again')).toBeVisible();
-    await turn(page, 'PageUp');
+    await turnSlide(page, 'PageUp');
 
     await drop(page, {
       ...pile,
@@ -111,10 +113,10 @@ for (const [id, from] of [
 
     const misses: number[] = [];
     for (let question = 0; question < 3; question++) {
-      await turn(page);
+      await turnSlide(page);
       await expect(page.locator('.tally caption')).toContainText('?');
       await expect(page.locator('[data-right]')).toHaveCount(0);
-      await turn(page);
+      await turnSlide(page);
       const right = Number(await page.locator('[data-right] td').last().textContent());
       await expect(title).toHaveText(`${6 - right} of 6 people missed this`);
       misses.push(6 - right);
@@ -127,7 +129,7 @@ for (const [id, from] of [
     await expect(page.locator('.slide')).toHaveText(before ?? '');
 
     for (let replay = 0; replay < 6; replay++) {
-      await turn(page);
+      await turnSlide(page);
       await expect(title).toHaveText(/solved it this way|people got this far/);
       await expect(page.locator('.review-picture .cluster-picture')).toBeVisible();
       await expect(page.locator('.review-actions li').first()).toContainText('They');

@@ -15,7 +15,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const overflow = (page: Page): Promise<number> =>
   page.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight);
 
-test('the road fits its window with few controls, and its folds and doors have addresses @ci', async ({
+test('the course map fits its window with few controls, and its sections and subpages have URLs @ci', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -58,7 +58,7 @@ test('the road fits its window with few controls, and its folds and doors have a
   await expect(page).toHaveURL(/\?teachers&/);
 });
 
-test('a wrong first answer is only seen, also after a reload, and a retake earns the mark', async ({
+test('a wrong first answer marks a lesson only as seen, even after a reload, and a retake completes it', async ({
   page,
 }) => {
   const title = 'Why are two stores not enough?';
@@ -97,7 +97,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await expect(button(page, /^Continue: break a simple design/)).toBeVisible();
 });
 
-test('on a phone the road opens at the next stop, and a lesson shows its title', async ({
+test('on a phone, the course map opens at the next lesson, and a lesson shows its title', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -116,7 +116,7 @@ test('on a phone the road opens at the next stop, and a lesson shows its title',
   expect((await button(page, 'Help').boundingBox())?.x).toBeGreaterThan(330);
 });
 
-test('the road leads through a chapter’s opening, stops and closing, and remembers a skip', async ({
+test('the course map leads through a chapter’s opening, lessons and closing, and remembers a skip', async ({
   page,
 }) => {
   const leadsTo = async (words: string | RegExp, id: string): Promise<void> => {
@@ -151,7 +151,7 @@ test('the road leads through a chapter’s opening, stops and closing, and remem
 const RELEASED_PROGRESS =
   '{"lessons":{"elect":{"answered":["runs-out","leads"],"done":true},"lose-the-leader":{"answered":["elected","read"],"done":true},"power-cut":{"answered":["dark"],"done":true}},"challenges":{},"missed":{"elect":1,"lose-the-leader":1,"power-cut":1},"last":"power-cut"}';
 
-test('a returning student keeps every mark, and goes on in the chapter that they have begun', async ({
+test('a returning student keeps all progress, and continues in the chapter that they started', async ({
   page,
 }) => {
   await openStopped(page, `?course&${FAST}`);

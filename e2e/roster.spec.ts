@@ -91,7 +91,7 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await expect(dialog).toContainText('gets 1 grade, with a maximum of 8.');
 });
 
-test('the teacher makes a table of a list', async ({ page }) => {
+test('the teacher can turn a list of names into a table', async ({ page }) => {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill('Goes by,Clan\nBo,Kim\nCy,Wu');
   await expect(dialog).toContainText('Loom guessed that each line is one name.');
@@ -102,7 +102,9 @@ test('the teacher makes a table of a list', async ({ page }) => {
   await expect(page.locator('.marks tbody th')).toHaveText(['Bo Kim', 'Cy Wu']);
 });
 
-test('nothing is missing, scored or saved while hand-ins are being checked', async ({ page }) => {
+test('nothing is reported missing, scored or saved while submissions are being checked', async ({
+  page,
+}) => {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill('Name\nBo Kim\nCy Wu');
   await page.getByRole('button', { name: 'Keep the roster' }).click();

@@ -6,7 +6,7 @@ import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { fromPanels, menuEntry, sidePanel } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 
-test('a broken rule turns the chip red, stops time, shows its witnesses, and can be mended', async ({
+test('a violation turns the chip red, stops time and shows its evidence, and the rule can be restored', async ({
   page,
 }) => {
   await openLoom(page, '?bench');
@@ -61,7 +61,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   expect(again).toEqual(found);
 });
 
-test('storms find a short reproduction for a broken rule, and it opens at its harm', async ({
+test('random faults find a short reproduction for a disabled rule, which opens at the violation', async ({
   page,
 }) => {
   await openStopped(page, '?bench&seed=7&host=one&storage=memory');

@@ -24,7 +24,7 @@ async function closeLesson(page: Page): Promise<void> {
   await expect(page.locator('.lesson')).toHaveCount(0);
 }
 
-const asFastAsItGoes = (page: Page): Promise<void> =>
+const useMaxSpeed = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     await window.lab.play('max');
     await window.lab.stop();
@@ -37,7 +37,7 @@ async function openLesson(page: Page, id: string, step = 1): Promise<void> {
   await expect(page.locator('.lesson')).toBeVisible();
 }
 
-test('the visitor’s cluster is as it was when the scene is closed', async ({ page }) => {
+test('closing a scene leaves the user’s cluster unchanged', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   await run(page, 'put ann 43');
   const before = await page.evaluate(async () => [
@@ -51,7 +51,7 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
     .click();
   await waitForStep(page, 1);
   expect(await hash(page)).not.toBe(before[0]);
-  await asFastAsItGoes(page);
+  await useMaxSpeed(page);
   await next(page).click();
   await waitForStep(page, 2);
   await closeLesson(page);
@@ -65,10 +65,12 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
   await expect(page.locator('.top-bar').getByText('Cluster 1')).toBeVisible();
 });
 
-test('Back is the earlier moment exactly, and a remote turns the pages', async ({ page }) => {
+test('Back restores the earlier moment exactly, and a clicker moves between steps', async ({
+  page,
+}) => {
   await openLesson(page, 'elect', 3);
   await waitForStep(page, 3);
-  await asFastAsItGoes(page);
+  await useMaxSpeed(page);
   const third = await hash(page);
   await page.keyboard.press('PageDown');
   await waitForStep(page, 4);
@@ -90,7 +92,7 @@ test('one button switches between the figure and the cluster, and keeps an open 
   const candidate = page.locator('.replica-card').filter({ hasText: /candidate/ });
   await openLesson(page, 'elect', 3);
   await waitForStep(page, 3);
-  await asFastAsItGoes(page);
+  await useMaxSpeed(page);
   const third = await hash(page);
   await toggle('Cluster').click();
   await expect(page.locator('.figure')).toBeHidden();
@@ -106,7 +108,7 @@ test('one button switches between the figure and the cluster, and keeps an open 
   await expect(page.locator('.figure')).toBeVisible();
 });
 
-test('what is pressed while a step runs is haste, and changes nothing of it', async ({ page }) => {
+test('speeding up a step does not change its result', async ({ page }) => {
   await openLesson(page, 'split-vote');
   await waitForStep(page, 1);
   await next(page).click();
@@ -124,7 +126,9 @@ test('what is pressed while a step runs is haste, and changes nothing of it', as
   expect(await hash(page)).toBe(hurried);
 });
 
-test('who touches the cluster is told, and can go back to the step', async ({ page }) => {
+test('a user who changes the cluster sees a notice, and can return to the step', async ({
+  page,
+}) => {
   await openLesson(page, 'lose-the-leader', 2);
   await waitForStep(page, 2);
   const before = await hash(page);
@@ -147,7 +151,9 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await waitForStep(page, 2);
 });
 
-test('in a scene the console opens, time may pass, and no Next is lost', async ({ page }) => {
+test('in a scene, the console opens, time can advance, and no click on Next is lost', async ({
+  page,
+}) => {
   await openLesson(page, 'split-vote');
   await waitForStep(page, 1);
   await page.getByRole('button', { name: 'Workbench' }).click();
@@ -206,7 +212,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await expect(page.locator('.lesson-show')).toBeVisible({ timeout: 60_000 });
 });
 
-const OWN = `format: loom/1
+const CUSTOM_SCENE = `format: loom/1
 id: own
 title: A scene of one’s own
 seed: 9
@@ -236,21 +242,21 @@ async function chooseFile(page: Page, text: string): Promise<void> {
   });
 }
 
-test('a scene from a file: a damaged one changes nothing and says where', async ({ page }) => {
+test('a damaged scene file changes nothing and reports where the error is', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   const before = await hash(page);
-  await chooseFile(page, OWN.replace("leader('r1') != null", "leeder('r1') != null"));
+  await chooseFile(page, CUSTOM_SCENE.replace("leader('r1') != null", "leeder('r1') != null"));
   const notice = page.getByRole('status').filter({ hasText: 'could not open own.yaml' });
   await expect(notice).toContainText('Line 8, column 12');
   await expect(notice).toContainText('Did you mean leader?');
   expect(await hash(page)).toBe(before);
   await backToCluster(page, 'bench');
 
-  await chooseFile(page, OWN);
+  await chooseFile(page, CUSTOM_SCENE);
   await waitForStep(page, 1);
   await expect(notice).toHaveCount(0);
   await expect(page.locator('.lesson-say')).toHaveText(/^S\d leads\.$/);
-  await asFastAsItGoes(page);
+  await useMaxSpeed(page);
   await next(page).click();
   await expect(page.locator('[data-phase="failed"]')).toContainText(
     "Step never failed: until is leader('r1') == null. This did not happen within 1.0",
@@ -260,7 +266,7 @@ test('a scene from a file: a damaged one changes nothing and says where', async 
 });
 
 /** An untrusted scene with one step. */
-const evil = (step: object): string =>
+const untrustedScene = (step: object): string =>
   JSON.stringify({
     format: 'loom/1',
     id: 'evil',
@@ -270,21 +276,21 @@ const evil = (step: object): string =>
     script: [{ id: 'one', say: 'Nothing.', ...step }],
   });
 
-test('a scene made to freeze the page ends with a sentence, or is closed while it is busy', async ({
+test('a scene designed to freeze the page ends with an error, or can be closed while it is busy', async ({
   page,
 }) => {
   await openLoom(page, '?seed=7&host=one');
   await run(page, 'put ann 43');
   const endless = `[1]${'.map(a => [a, a])'.repeat(40)}`;
-  await chooseFile(page, evil({ bind: { $x: endless }, say: 'It is {{$x}}.' }));
+  await chooseFile(page, untrustedScene({ bind: { $x: endless }, say: 'It is {{$x}}.' }));
   await expect(page.locator('[data-phase="failed"]')).toContainText('This value has more than');
-  await chooseFile(page, evil({ expect: [`!${endless}`] }));
+  await chooseFile(page, untrustedScene({ expect: [`!${endless}`] }));
   await expect(page.locator('[data-phase="failed"]')).toContainText('is a list of 1.');
 
   // This condition takes thousands of evaluation steps after every event for a virtual hour, so the scene's worker hangs.
   const many = `[${'1,'.repeat(90)}1]`;
   const busy = `${many}.map(a => ${many}).length == 0`;
-  await chooseFile(page, evil({ until: busy, within: '60m' }));
+  await chooseFile(page, untrustedScene({ until: busy, within: '60m' }));
   await expect(page.locator('.lesson-words')).toHaveText('The lesson’s cluster is starting.');
   await frames(page, 30);
   await closeLesson(page);
@@ -292,21 +298,23 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
   await expect(page.locator('.top-bar').getByText('Cluster 1')).toBeVisible();
 
   // Another scene can still be opened while the first one hangs.
-  await chooseFile(page, evil({ until: busy, within: '60m' }));
+  await chooseFile(page, untrustedScene({ until: busy, within: '60m' }));
   await expect(page.locator('.lesson-words')).toHaveText('The lesson’s cluster is starting.');
   await frames(page, 30);
-  await chooseFile(page, OWN);
+  await chooseFile(page, CUSTOM_SCENE);
   await waitForStep(page, 1);
 });
 
-test('a link to a scene that does not exist says which there are', async ({ page }) => {
+test('a link to an unknown scene lists the available scenes', async ({ page }) => {
   await openStopped(page, '?scene=no-such-scene&host=one');
   await expect(page.getByRole('region', { name: 'Notices' })).toContainText(
     'elect, lose-the-leader',
   );
 });
 
-test('it can be heard, and nothing is too small or too wide', async ({ page }) => {
+test('a lesson works with a screen reader, and nothing is too small or too wide', async ({
+  page,
+}) => {
   await openLesson(page, 'elect', 5);
   await waitForStep(page, 5);
   await expect(page.getByRole('region', { name: /^Lesson: / }).getByRole('status')).toContainText(
@@ -344,10 +352,10 @@ test.describe('on a phone', () => {
   const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
   test.use(pixel);
 
-  test('by touch, without scrolling', async ({ page }) => {
+  test('a lesson works by touch without scrolling', async ({ page }) => {
     await openLesson(page, 'elect');
     await waitForStep(page, 1);
-    await asFastAsItGoes(page);
+    await useMaxSpeed(page);
     for (const answer of await page.locator('.answer, .big-button').all())
       expect((await answer.boundingBox())?.height).toBeGreaterThanOrEqual(43.5);
     await next(page).tap();

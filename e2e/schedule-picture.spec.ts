@@ -29,7 +29,9 @@ async function savePicture(page: Page, name: string): Promise<Buffer> {
 
 const sizeOf = (png: Buffer) => ({ width: png.readUInt32BE(16), height: png.readUInt32BE(20) });
 
-test('a phone saves the same slide as a desk, and a crash makes it taller', async ({ page }) => {
+test('a phone saves the same picture as a desktop, and a crash makes the picture taller', async ({
+  page,
+}) => {
   // Request the first picture while the grid of results is still being computed.
   await page.goto('/?storage=memory&host=one&schedule=read-skew');
   const desk = await savePicture(page, 'picture-desk');
@@ -45,7 +47,7 @@ test('a phone saves the same slide as a desk, and a crash makes it taller', asyn
   expect(sizeOf(await savePicture(page, 'picture-crash')).height).toBeGreaterThan(1440);
 });
 
-test('the single file runs a typed schedule, keeps it over a reload, and saves its picture', async ({
+test('the single-file build runs a typed schedule, keeps it across a reload, and saves its picture', async ({
   page,
   context,
 }, info) => {

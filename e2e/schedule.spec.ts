@@ -24,7 +24,7 @@ async function gripOf(page: Page, step: string): Promise<{ x: number; y: number 
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-test('the run follows a dragged step before it is dropped, and one Undo takes the drag back', async ({
+test('the run updates while a step is being dragged, and one Undo reverts the drag', async ({
   page,
 }) => {
   await openSchedule(page, 'lost-update');
@@ -54,7 +54,7 @@ test('every state fits every size, and passes axe', async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('many orders become bars, only the chosen mode runs, and an edit cancels it', async ({
+test('many orders are shown as bars, only the selected mode runs, and an edit cancels the search', async ({
   page,
 }) => {
   await openSchedule(page, 'new');
@@ -68,7 +68,7 @@ test('many orders become bars, only the chosen mode runs, and an edit cancels it
   await expect(page.locator('.order-squares [data-outcome]')).toHaveCount(30);
 });
 
-test('a table that is pasted before the palette has loaded keeps its columns', async ({
+test('a table pasted before the palette has loaded keeps its columns', async ({
   page,
   context,
 }) => {
@@ -91,7 +91,9 @@ test('a table that is pasted before the palette has loaded keeps its columns', a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a finger drags a step by its grip, and a tap opens its menu', async ({ page }) => {
+  test('a step can be dragged by its grip with a finger, and a tap opens its menu', async ({
+    page,
+  }) => {
     await openSchedule(page, 'lost-update');
     await page.locator('[data-step="c2"]').scrollIntoViewIfNeeded();
     const from = await gripOf(page, 'r2(ann)');

@@ -43,7 +43,7 @@ const PHASES = [
 ];
 
 for (const { phase, says, first, then } of PHASES)
-  test(`a page, not a blank: ${says}`, async ({ page }) => {
+  test(`shows a message instead of a blank page: ${says}`, async ({ page }) => {
     await open(page, { phase });
     await expect(page.getByRole('heading', { name: says })).toBeVisible();
     // The most likely next action comes first, and other clusters are always offered.
@@ -55,7 +55,7 @@ for (const { phase, says, first, then } of PHASES)
     expect(await axeFindings(page)).toEqual([]);
   });
 
-test('notices stand beside the picture and hide none of it', async ({ page }) => {
+test('notices appear next to the picture without covering it', async ({ page }) => {
   await open(page, {
     phase: { name: 'rerunning', whose: 'own', done: 3_000_000, of: 9_000_000 },
     storage: { kind: 'memory', reason: 'A private window.' },
@@ -74,7 +74,7 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('records that cannot be folded end in a page that says so', async ({ page }) => {
+test('records that cannot be processed lead to an error page', async ({ page }) => {
   await sendStaticPage(page, { records: records.slice(3), at });
   await expect(page.getByRole('heading', { name: 'This screen could not be shown' })).toBeVisible();
   await page.getByText('Details for a bug report').click();

@@ -37,7 +37,7 @@ async function smallTargets(page: Page): Promise<string[]> {
   return small ?? smallTargets(page);
 }
 
-test('a finger kills, writes, asks why and repairs, and everything is large enough @ci', async ({
+test('killing, writing, asking why and repairing work by touch, and every target is large enough @ci', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one');
@@ -88,7 +88,7 @@ test('a finger kills, writes, asks why and repairs, and everything is large enou
   await expect(down).toBeHidden();
 });
 
-test('the timeline is scrubbed by a finger', async ({ page }) => {
+test('the timeline can be scrubbed by touch', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null", { within: '10s' }));
   const timeline = await page.getByTestId('timeline').boundingBox();
@@ -109,7 +109,7 @@ test('the timeline is scrubbed by a finger', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^S\d, leader/ })).toBeVisible();
 });
 
-test('a long press opens a menu, a square cuts a link, and the count of faults heals both', async ({
+test('a long press opens a menu, a grid cell cuts a link, and the fault counter heals both faults', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one');
@@ -133,7 +133,7 @@ test('a long press opens a menu, a square cuts a link, and the count of faults h
   await expect(faults).toBeHidden();
 });
 
-test('the event log is one list: whose lines, what led to what, and the way to a moment', async ({
+test('the event log is a single list that shows each event’s node and cause, and links to its moment', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&storage=memory');
@@ -172,7 +172,7 @@ test('the event log is one list: whose lines, what led to what, and the way to a
   await expect(noticeBar(page)).toContainText('You are looking at the past.');
 });
 
-test('commands are typed, and a scene is played, by taps', async ({ page }) => {
+test('commands can be typed and a scene played by touch', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null", { within: '10s' }));
   await page.getByRole('button', { name: 'Search or type a command' }).tap();

@@ -7,7 +7,7 @@ import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
 
-test('the picture shows what the journal says, and Logs add Raft’s numbers @ci', async ({
+test('the picture matches the journal, and the Logs panel adds Raft terms and entries @ci', async ({
   page,
 }) => {
   await showStaticPage(page, still);
@@ -26,7 +26,7 @@ test('the picture shows what the journal says, and Logs add Raft’s numbers @ci
   await expect(page.locator('[data-log=s2] [data-state=disk]')).toHaveCount(1);
 });
 
-test('selecting a store moves nothing, and shows its facts', async ({ page }) => {
+test('selecting a store shows its details without moving anything', async ({ page }) => {
   await showStaticPage(page, still);
   const store = page.getByRole('button', { name: /^S3, follower/ });
   const places = () =>
@@ -44,7 +44,7 @@ test('selecting a store moves nothing, and shows its facts', async ({ page }) =>
   await expect(inspector).toBeHidden();
 });
 
-test('the picture can be heard, and fits every size', async ({ page }) => {
+test('the picture works with a screen reader, and fits every size', async ({ page }) => {
   await showStaticPage(page, still);
   const words = page.getByRole('region', { name: 'The cluster in words' });
   await expect(words.getByRole('list', { name: 'Stores' }).getByRole('listitem')).toHaveText([

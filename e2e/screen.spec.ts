@@ -23,7 +23,7 @@ const until = (page: Page, expression: string, within = '20s') =>
   );
 
 /** Sends a request from c1 through the form on its card. */
-async function ask(
+async function sendRequest(
   page: Page,
   verb: string,
   words: Readonly<Record<string, string>>,
@@ -40,7 +40,7 @@ async function ask(
 
 const leader = (page: Page) => page.getByRole('button', { name: /^S\d, leader/ });
 
-test('a visitor sees a leader, writes, kills it, reads from the next, reloads, and still reads', async ({
+test('a user writes, kills the leader, reads from the new leader, reloads, and reads again', async ({
   page,
 }) => {
   await openLoom(page, '?seed=7');
@@ -48,7 +48,7 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
   expect(elected, 'a leader within 5 s of virtual time').toMatchObject({ met: true });
   await expect(leader(page)).toBeVisible();
 
-  await ask(page, 'put', { Key: 'ann', Value: '43' });
+  await sendRequest(page, 'put', { Key: 'ann', Value: '43' });
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
   await expect(page.getByRole('button', { name: /^Client c1: write: ann = 43/ })).toBeVisible();
   await expect(nodeOf(page, 'c1')).toContainText(/ann\s=\s43.*(Written|Commit)/);
@@ -62,20 +62,18 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
 
   expect(await until(page, `count('raft/became-leader') > 1`)).toMatchObject({ met: true });
   await expect(leader(page)).not.toHaveAccessibleName(new RegExp(dead.toUpperCase()));
-  await ask(page, 'get', { Key: 'ann' });
+  await sendRequest(page, 'get', { Key: 'ann' });
   expect(await until(page, 'op(2).ended')).toMatchObject({ met: true });
   await expect(page.getByRole('button', { name: /^Client c1: read: ann, = 43/ })).toBeVisible();
 
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
-  await ask(page, 'get', { Key: 'ann' });
+  await sendRequest(page, 'get', { Key: 'ann' });
   expect(await until(page, 'op(3).ended')).toMatchObject({ met: true });
   await expect(page.getByRole('button', { name: /^Client c1: read: ann, = 43/ })).toBeVisible();
 });
 
-test('a message that is under way can still be lost: its link is cut, and it never arrives', async ({
-  page,
-}) => {
+test('a message in flight is lost if its link is cut', async ({ page }) => {
   await openStopped(page, '?seed=7');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   expect(await until(page, 'quiet()')).toMatchObject({ met: true });
@@ -114,7 +112,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   await expect(mark).toBeHidden();
 });
 
-test('a new cluster of five stores fits with its logs, and the old one can be opened again', async ({
+test('a new five-store cluster fits with its logs, and the old cluster can be reopened', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7');
@@ -154,7 +152,7 @@ test('starting over can be undone', async ({ page }) => {
   expect(await page.evaluate(() => window.lab.now())).toBeGreaterThanOrEqual(before);
 });
 
-test('a message’s place is a function of the instant shown', async ({ page }) => {
+test('a message’s position depends only on the displayed time', async ({ page }) => {
   await openStopped(page, '?seed=7');
   expect(await until(page, `messages().length > 0`)).toMatchObject({ met: true });
   const places = () =>
@@ -199,7 +197,7 @@ const playheadErrors = (page: Page): Promise<number[]> =>
       }),
   );
 
-test('focus, layout, context menus and the chosen view hold up in ordinary use', async ({
+test('focus, layout, context menus and the selected view behave correctly in everyday use', async ({
   page,
 }) => {
   const run = (line: string) => page.evaluate((text) => window.lab.run(text), line);

@@ -38,7 +38,7 @@ const LAPTOPS = [
 
 const FACTS = '.field-pair, tbody tr, .step-row, .dying-place, .quorum-row';
 
-async function expectWhole(page: Page, kind: string, title: string | RegExp): Promise<void> {
+async function expectFullyVisible(page: Page, kind: string, title: string | RegExp): Promise<void> {
   await expect(selection(page).getByRole('heading', { level: 2 })).toHaveText(title);
   for (const size of LAPTOPS) {
     await page.setViewportSize(size);
@@ -65,43 +65,45 @@ async function expectWhole(page: Page, kind: string, title: string | RegExp): Pr
   await shoot(page, `selection-${kind}`);
 }
 
-test('the first facts of every kind of selection are whole on a laptop', async ({ page }) => {
+test('the first details of every kind of selection are fully visible on a laptop', async ({
+  page,
+}) => {
   test.slow();
   await openTwoRegions(page);
   await run(page, 'try move');
   await run(page, 'wait 400ms');
   await page.locator('main [data-txn]').first().click();
-  await expectWhole(page, 'transaction', /^Transaction/);
+  await expectFullyVisible(page, 'transaction', /^Transaction/);
   await expect.soft(button(page, 'Kill c1 at a step')).toBeInViewport({ ratio: 1 });
   await page.locator('main [data-key=ann]').first().click();
-  await expectWhole(page, 'key', 'Key ann');
+  await expectFullyVisible(page, 'key', 'Key ann');
   await button(page, 'Region 1001').click();
-  await expectWhole(page, 'region', 'Region 1001');
+  await expectFullyVisible(page, 'region', 'Region 1001');
   expect.soft(await axeFindings(page, selection(page))).toEqual([]);
   await button(page, 'S2').click();
-  await expectWhole(page, 'store', 'Store 2');
+  await expectFullyVisible(page, 'store', 'Store 2');
   await shootThemes(page, 'selection-store');
   await button(page, 'Links').click();
   await button(page, /^Entry/).click();
-  await expectWhole(page, 'entry', /^Entry/);
+  await expectFullyVisible(page, 'entry', /^Entry/);
   await square(page, 's1>s2').click();
-  await expectWhole(page, 'link', 'The link from S1 to S2');
+  await expectFullyVisible(page, 'link', 'The link from S1 to S2');
   await button(page, 'Links').click();
   await page.locator('main [data-txn]').first().click();
   await button(page, 'Kill c1 at a step').click();
-  await expectWhole(page, 'dying', 'Kill c1 at a step');
+  await expectFullyVisible(page, 'dying', 'Kill c1 at a step');
   await nodeOf(page, 'pd1').click();
-  await expectWhole(page, 'pd', 'Placement driver');
+  await expectFullyVisible(page, 'pd', 'Placement driver');
   await nodeOf(page, 'c1').click();
-  await expectWhole(page, 'client', 'Client c1');
+  await expectFullyVisible(page, 'client', 'Client c1');
   await button(page, /^move/).click();
-  await expectWhole(page, 'operation', /^Operation/);
+  await expectFullyVisible(page, 'operation', /^Operation/);
   await messageRowOf(page, await messageInList(page)).click();
   await sidePanel(page).getByRole('button', { name: 'Details' }).click();
-  await expectWhole(page, 'message', /^Heartbeat/);
+  await expectFullyVisible(page, 'message', /^Heartbeat/);
 });
 
-test('a selection gives the panel back after Esc or a command, and a list keeps its place', async ({
+test('Esc or a command restores the previous panel, and a list keeps its position', async ({
   page,
 }) => {
   await openTwoRegions(page);
@@ -148,7 +150,7 @@ test('a selection gives the panel back after Esc or a command, and a list keeps 
   await shoot(page, 'selection-inside');
 });
 
-test('PD’s panel, as an earlier release stored it, selects PD', async ({ page }) => {
+test('a PD panel setting saved by an earlier release selects PD', async ({ page }) => {
   await openStopped(page, '?bench&seed=7&host=one');
   await fromPanels(page, 'Events');
   await page.evaluate(() => {

@@ -12,7 +12,7 @@ Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 const STEPS = ['begin pessimistic', 'get a', 'lock a', 'put a 1', 'commit'];
 
-test('settle stops on workers where it does in Node', async ({ page }) => {
+test('settle stops at the same time on workers as in Node', async ({ page }) => {
   await openStopped(page, '?seed=7&host=workers');
   await run(page, 'wait 4s');
   const inNode = await labOfRecording(await page.evaluate(() => window.lab.export()));
@@ -25,7 +25,7 @@ test('settle stops on workers where it does in Node', async ({ page }) => {
   expect(await page.evaluate(() => window.lab.hash())).toBe(inNode.hash());
 });
 
-test('settle in the past starts a history, as waiting does', async ({ page }) => {
+test('settle in the past forks a new history, as wait does', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   for (const line of ['wait 3s', 'put a 1', 'wait 1050ms']) await run(page, line);
   await page.keyboard.press('Shift+ArrowLeft');

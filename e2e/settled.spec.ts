@@ -5,7 +5,7 @@ import { openStopped, run } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, test } from './support/test.ts';
 
-test('settled() waits for calls, glides and imports, but not for running time', async ({
+test('settled() waits for calls, animations and imports, but not for running time', async ({
   page,
 }) => {
   const count = (selector: string) => page.locator(selector).count();

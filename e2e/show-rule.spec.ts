@@ -39,7 +39,7 @@ async function leave(page: Page): Promise<void> {
   await settled(page);
 }
 
-test('a refused vote, a commit, a write conflict and a reader at a lock are three clicks from their code', async ({
+test('a rejected vote, a commit, a write conflict and a blocked read are each three clicks from their code', async ({
   page,
 }) => {
   const fromStory = (row: RegExp, code: RegExp) =>
@@ -91,7 +91,7 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   ).toBeVisible();
 });
 
-test('a row of All events and a switched-off rule lead to their code @ci', async ({ page }) => {
+test('a row in All events and a disabled rule both link to their code @ci', async ({ page }) => {
   await openStopped(page, `?bench&seed=2&clients=2${REST}`);
   await runAll(page, 'wait 3s', 'begin', 'put x 1', 'wait 1s', 'c2: begin', 'c2: put x 2');
   await runAll(
@@ -120,7 +120,7 @@ test('a row of All events and a switched-off rule lead to their code @ci', async
   await expect(panel(page)).toContainText(/M06 weakens.*MsgAppendResponse.*Normally/);
 });
 
-test('a new action closes the rule and Why, and time runs again', async ({ page }) => {
+test('a new action closes the rule and Why, and resumes time', async ({ page }) => {
   await openStopped(page, `?bench&seed=2&clients=2${REST}`);
   await runAll(page, 'wait 3s');
   await nodeOf(page, 's2').click();
@@ -141,9 +141,7 @@ test('a new action closes the rule and Why, and time runs again', async ({ page 
   await button(page, 'Stop time').click();
 });
 
-test('without the majority rule, the write that it committed is confirmed too early', async ({
-  page,
-}) => {
+test('with the majority rule disabled, a write is acknowledged too early', async ({ page }) => {
   await openStopped(page, `?scene=write-done&step=3${REST}`);
   await button(page, 'Show the rule').click();
   await button(page, 'What if this rule were off?').click();
@@ -158,7 +156,9 @@ test('without the majority rule, the write that it committed is confirmed too ea
   await expect(button(page, 'Show the rule')).toBeVisible();
 });
 
-test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page }) => {
+test('in presentation mode, the rule opens as a slide, and Esc returns to the presentation', async ({
+  page,
+}) => {
   await openStopped(page, `?scene=who-can-win&step=5&present${REST}`);
   await button(page, 'Show the rule').press('Enter');
   await expect(panel(page).getByRole('img')).toHaveAccessibleName(/^term > myTerm .*false$/);
@@ -167,7 +167,7 @@ test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page
   await expect(page).toHaveURL(/&present/);
 });
 
-test('an assignment’s lesson, an open true story and a puzzle give no rule away', async ({
+test('an assigned lesson, an unsolved story and a puzzle do not reveal their rules', async ({
   page,
 }) => {
   const week = assignmentWith([{ lesson: 'who-can-win' }, { rule: 'vote' }]);

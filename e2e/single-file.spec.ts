@@ -30,7 +30,7 @@ function problemsOf(page: Page): string[] {
   return problems;
 }
 
-async function saved(page: Page, name: string): Promise<string> {
+async function download(page: Page, name: string): Promise<string> {
   const saving = page.waitForEvent('download');
   await button(page, name).click();
   const file = await saving;
@@ -39,7 +39,7 @@ async function saved(page: Page, name: string): Promise<string> {
   return path;
 }
 
-test('a student’s tour, on real workers and without a network', async ({ page, context }, info) => {
+test('the student tour works offline on real workers', async ({ page, context }, info) => {
   await context.setOffline(true);
   const problems = problemsOf(page);
   let workers = 0;
@@ -50,7 +50,7 @@ test('a student’s tour, on real workers and without a network', async ({ page,
   expect(workers).toBeGreaterThan(5);
 });
 
-test('only a file that cannot be read is called damaged', async ({ page }, { outputDir }) => {
+test('only an unreadable file is reported as damaged', async ({ page }, { outputDir }) => {
   const address = await writeClassFile(outputDir, 'loom.html', classContent(null, []));
   const html = readFileSync(new URL(address), 'utf8');
   const advice = page.locator('.late');
@@ -72,7 +72,7 @@ test('only a file that cannot be read is called damaged', async ({ page }, { out
   await expect(page.locator('.transport')).toBeVisible();
 });
 
-test('a teacher saves a file with a lesson, and that file saves all the others', async ({
+test('a teacher saves a file with a lesson, and that file can export all the other kinds', async ({
   page,
 }) => {
   const lesson = examplesOf('writing-lessons.md').find(({ language }) => language === 'yaml');
@@ -92,7 +92,7 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
   await expect(page.getByRole('checkbox', { name: title })).toBeChecked();
   expect(await axeFindings(page)).toEqual([]);
   await shootThemes(page, 'choose-lessons');
-  const file = pathToFileURL(await saved(page, 'Save the file')).href;
+  const file = pathToFileURL(await download(page, 'Save the file')).href;
 
   await page.goto('about:blank');
   const problems = problemsOf(page);
@@ -103,12 +103,12 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
   expect(stored).not.toContain('isolate s1');
   await expect.soft(page.locator('.learn-back')).toHaveText('Course');
 
-  await test.step('a link becomes a file that opens at its place', async () => {
+  await test.step('a link is saved as a file that opens at the same place', async () => {
     await page.goto(`${file}?teachers=links`);
     await page.getByLabel('Your sentence').fill('"><b>Talk $& think');
     await expect(button(page, 'Copy the link')).toHaveCount(0);
     await shootThemes(page, 'links-in-a-file');
-    await page.goto(pathToFileURL(await saved(page, 'Save a file instead')).href);
+    await page.goto(pathToFileURL(await download(page, 'Save a file instead')).href);
     await expect(page.getByText('"><b>Talk $& think')).toBeVisible();
     await page.goto(`${file}?rule=vote`);
     await button(page, 'Share').click();
@@ -127,13 +127,13 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
     await shootThemes(page, 'course-in-a-file');
   });
 
-  await test.step('an assignment goes out as a file, or as a SCORM package', async () => {
+  await test.step('an assignment is exported as a file or a SCORM package', async () => {
     await page.goto(`${file}?teachers=assignments`);
     await page.getByLabel('Title').fill('Week 2');
     await page.getByRole('checkbox', { name: 'Who gets a vote?' }).check();
-    const scorm = unzipSync(readFileSync(await saved(page, 'Save a SCORM package')));
+    const scorm = unzipSync(readFileSync(await download(page, 'Save a SCORM package')));
     expect(Object.keys(scorm)).toEqual(expect.arrayContaining(['imsmanifest.xml', 'index.html']));
-    const week = await saved(page, 'Save for my class');
+    const week = await download(page, 'Save for my class');
     await shootThemes(page, 'assignments-in-a-file');
     await button(page, 'Open the gradebook').click();
     await page.locator('input[type=file]').setInputFiles(week);
@@ -156,7 +156,7 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
   expect(problems).toEqual([]);
 });
 
-test('a class file leads through a block, and not to the teachers’ pages', async ({
+test('a class file leads through a block of tasks, and does not link to the teacher pages', async ({
   page,
 }, info) => {
   const workshop = assignmentWith(
@@ -187,7 +187,7 @@ test('a class file leads through a block, and not to the teachers’ pages', asy
   await expect(page.locator('.mark')).toHaveText(['Done', 'Solved', 'Not started']);
   await expect(button(page, /^Keep up/)).toBeEnabled();
   expect(await axeFindings(page)).toEqual([]);
-  const work = readFileSync(await saved(page, 'Save a file to hand in'), 'utf8');
+  const work = readFileSync(await download(page, 'Save a file to hand in'), 'utf8');
   expect(JSON.parse(work)).toMatchObject({ revision: 2 });
 
   await button(page, /^Course$/).click();

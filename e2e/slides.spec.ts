@@ -11,14 +11,14 @@ import { expect, freshTest, type Page } from './support/test.ts';
 const example = (part: string): string =>
   examplesOf('hosting.md').find(({ code }) => code.includes(part))?.code ?? '';
 
-const ofReveal = (name: string): string =>
+const revealFile = (name: string): string =>
   readFileSync(new URL(`../node_modules/reveal.js/dist/${name}`, import.meta.url), 'utf8');
 
-const ODD = '`${a}` "b" </iframe>';
+const TRICKY_TITLE = '`${a}` "b" </iframe>';
 const LESSON = {
   format: 'loom/1',
   id: 'short',
-  title: ODD,
+  title: TRICKY_TITLE,
   seed: 1,
   cluster: { stores: 3 },
   script: [
@@ -39,7 +39,7 @@ const LESSON = {
   ],
 };
 const SHORT = 'scene=lessons/short.yaml';
-const SAYINGS = [/^One/, /^Two/, /^Which\?.*Yes/, /Three/];
+const STEP_TEXTS = [/^One/, /^Two/, /^Which\?.*Yes/, /Three/];
 
 /** `openDeck` puts these slides between two plain ones. */
 const test = freshTest.extend<{ openDeck: (...slides: string[]) => Promise<void> }>({
@@ -56,9 +56,9 @@ const test = freshTest.extend<{ openDeck: (...slides: string[]) => Promise<void>
         .map((slide, i) => `<section id="slide-${i}">${slide}</section>`)
         .join('')
         .replaceAll('https://example.org/loom', `${baseURL}`);
-      html = `<!doctype html><style>${ofReveal('reveal.css')}</style>
+      html = `<!doctype html><style>${revealFile('reveal.css')}</style>
         <div class="reveal"><div class="slides">${sections}</div></div>
-        <script>${ofReveal('reveal.js')}</script>
+        <script>${revealFile('reveal.js')}</script>
         <script>Reveal.initialize(); ${example('Reveal.')}</script>`;
       await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/`);
       await page.locator('.reveal.ready').waitFor();
@@ -88,17 +88,20 @@ async function press(page: Page, key: string, number: number, texts: RegExp[] = 
 }
 
 for (const mode of ['embed', 'present&storage=memory']) {
-  test(`${mode}: the remote plays two lessons in a row, and back`, async ({ page, openDeck }) => {
+  test(`${mode}: a clicker plays two lessons in a row, forward and backward`, async ({
+    page,
+    openDeck,
+  }) => {
     await openDeck(iframe(`${mode}&${SHORT}`), iframe(`${mode}&${SHORT}&step=2`, 'data-src'));
-    await press(page, 'PageDown', 1, SAYINGS);
-    await press(page, 'PageDown', 2, SAYINGS.slice(1));
+    await press(page, 'PageDown', 1, STEP_TEXTS);
+    await press(page, 'PageDown', 2, STEP_TEXTS.slice(1));
     await press(page, 'PageDown', 3);
-    await press(page, 'PageUp', 2, SAYINGS.slice(1).toReversed());
-    await press(page, 'PageUp', 1, SAYINGS.toReversed());
+    await press(page, 'PageUp', 2, STEP_TEXTS.slice(1).toReversed());
+    await press(page, 'PageUp', 1, STEP_TEXTS.toReversed());
     await press(page, 'PageUp', 0);
   });
 
-  test(`${mode}: a press counts even if the deck has yet to hear that the lesson is ready`, async ({
+  test(`${mode}: a key press counts even before the deck knows that the lesson is ready`, async ({
     page,
     openDeck,
   }) => {
@@ -117,12 +120,15 @@ for (const mode of ['embed', 'present&storage=memory']) {
       addEventListener('message', hold);
     });
     await openDeck(iframe(`${mode}&${SHORT}`, 'data-src'));
-    await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+    await press(page, 'PageDown', 1, STEP_TEXTS.slice(0, 1));
     await expect(page).toHaveTitle('held');
-    await press(page, 'PageDown', 1, SAYINGS.slice(1, 2));
+    await press(page, 'PageDown', 1, STEP_TEXTS.slice(1, 2));
   });
 
-  test(`${mode}: after a click, the keys return at either end`, async ({ page, openDeck }) => {
+  test(`${mode}: after a click in the lesson, the deck gets the keys back at either end`, async ({
+    page,
+    openDeck,
+  }) => {
     const click = () =>
       expect(async () => {
         await words(page).click({ force: true });
@@ -131,18 +137,18 @@ for (const mode of ['embed', 'present&storage=memory']) {
         expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('IFRAME');
       }).toPass();
     await openDeck(iframe(`${mode}&${SHORT}`));
-    await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+    await press(page, 'PageDown', 1, STEP_TEXTS.slice(0, 1));
     await click();
-    await press(page, 'PageDown', 1, SAYINGS.slice(1));
+    await press(page, 'PageDown', 1, STEP_TEXTS.slice(1));
     await press(page, 'PageDown', 2);
-    await press(page, 'PageUp', 1, SAYINGS.slice(-1));
+    await press(page, 'PageUp', 1, STEP_TEXTS.slice(-1));
     await click();
-    await press(page, 'PageUp', 1, SAYINGS.slice(0, -1).toReversed());
+    await press(page, 'PageUp', 1, STEP_TEXTS.slice(0, -1).toReversed());
     await press(page, 'PageUp', 0);
-    await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+    await press(page, 'PageDown', 1, STEP_TEXTS.slice(0, 1));
   });
 
-  test(`${mode}: quick presses leave a real lesson only at its ends`, async ({
+  test(`${mode}: rapid key presses leave a built-in lesson only at its first or last step`, async ({
     page,
     openDeck,
   }) => {
@@ -168,9 +174,12 @@ for (const mode of ['embed', 'present&storage=memory']) {
     await expect(words(page)).toHaveText(last ?? '');
   });
 
-  test(`${mode}: a copied moment plays, and then lets go`, async ({ page, openDeck }) => {
+  test(`${mode}: a copied moment plays, and then returns control to the deck`, async ({
+    page,
+    openDeck,
+  }) => {
     await openStopped(page, '?seed=7&host=one&storage=memory');
-    await run(page, `put ${JSON.stringify(ODD)} 1`);
+    await run(page, `put ${JSON.stringify(TRICKY_TITLE)} 1`);
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').fill('embed code');
     await page.getByRole('option', { name: /Copy embed code/ }).click();
@@ -187,7 +196,10 @@ for (const mode of ['embed', 'present&storage=memory']) {
   });
 }
 
-test('a slow frame is not skipped, and a failed one does not trap', async ({ page, openDeck }) => {
+test('a slow iframe is not skipped, and a failed one does not block the deck', async ({
+  page,
+  openDeck,
+}) => {
   let release = (): void => undefined;
   const held = new Promise<void>((resolve) => (release = resolve));
   await page.route(/&slow$/, (route) => held.then(() => route.continue()));
@@ -198,7 +210,7 @@ test('a slow frame is not skipped, and a failed one does not trap', async ({ pag
   await page.waitForTimeout(5100);
   release();
   await expect(words(page)).toHaveText(/^Two/);
-  await press(page, 'PageDown', 1, SAYINGS.slice(2));
+  await press(page, 'PageDown', 1, STEP_TEXTS.slice(2));
   await press(page, 'PageDown', 2);
   await frame(page).getByText('Loom cannot show this figure.').click();
   await press(page, 'PageDown', 3);
@@ -208,7 +220,7 @@ test('a slow frame is not skipped, and a failed one does not trap', async ({ pag
   await press(page, 'PageDown', 4);
 });
 
-test('an own lesson’s code keeps its title, and obeys only the deck', async ({
+test('a custom lesson’s embed code keeps its title, and accepts messages only from the deck', async ({
   page,
   openDeck,
 }) => {
@@ -222,17 +234,20 @@ test('an own lesson’s code keeps its title, and obeys only the deck', async ({
   const code = await page.getByLabel('The text').inputValue();
   expect(code).toContain('src="https://example.org/loom/?embed&amp;step=1#s=1.');
   await openDeck(code);
-  await expect(page.locator('iframe')).toHaveAttribute('title', `Loom: ${ODD}`);
-  await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+  await expect(page.locator('iframe')).toHaveAttribute('title', `Loom: ${TRICKY_TITLE}`);
+  await press(page, 'PageDown', 1, STEP_TEXTS.slice(0, 1));
   await words(page).evaluate(() => postMessage({ loom: 'last' }, '*'));
   await page.evaluate(() => {
     postMessage({ loom: 'next' }, '*');
     for (const junk of [null, 'next', { loom: 7 }]) frames[0]?.postMessage(junk, '*');
   });
-  await press(page, 'PageDown', 1, SAYINGS.slice(1));
+  await press(page, 'PageDown', 1, STEP_TEXTS.slice(1));
 });
 
-test('a framed workbench does not warn that it is in memory', async ({ page, openDeck }) => {
+test('a workbench in an iframe does not warn about in-memory storage', async ({
+  page,
+  openDeck,
+}) => {
   await openDeck(iframe('bench&storage=memory'));
   await press(page, 'PageDown', 1);
   await frame(page).getByRole('button', { name: /^S1,/ }).waitFor();
@@ -240,7 +255,7 @@ test('a framed workbench does not warn that it is in memory', async ({ page, ope
 });
 
 for (const kind of ['embed', 'present&storage=memory'])
-  test(`the remote goes through a schedule with ${kind}, and out at both ends`, async ({
+  test(`a clicker steps through a schedule with ${kind}, and exits at both ends`, async ({
     page,
     openDeck,
   }) => {

@@ -7,7 +7,7 @@ import { shoot, shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
 import { fromShareMenu, nodeOf, showView, sidePanel, entityToolbar } from './support/bench.ts';
 
-test('Messages shows what had to happen first @ci', async ({ page }) => {
+test('the Messages view shows an event’s causal history @ci', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const run = (...lines: string[]) =>

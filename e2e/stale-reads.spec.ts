@@ -6,7 +6,7 @@ import { promptOf } from './support/gestures.ts';
 import { openStopped, reload } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('a follower answers a key’s stale read, before and after a reload', async ({ page }) => {
+test('a follower serves a stale read, before and after a reload', async ({ page }) => {
   await openStopped(page, '?seed=7&host=workers');
   const run = (...lines: string[]): Promise<void> =>
     page.evaluate(async (all) => {

@@ -58,7 +58,7 @@ async function open(page: Page, query: string): Promise<void> {
   await settled(page);
 }
 
-async function standsAt(page: Page, step: number): Promise<void> {
+async function expectStep(page: Page, step: number): Promise<void> {
   await page.locator(`[data-phase=standing][data-step="${step}"]`).waitFor();
   await settled(page);
 }
@@ -79,7 +79,9 @@ const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.h
 
 test.use({ hasTouch: true });
 
-test('a step waits for its action, and is the same whoever does it', async ({ page }) => {
+test('a step waits for its action, and gives the same result with every input method', async ({
+  page,
+}) => {
   const lesson = page.locator('.lesson');
   const action = lesson.locator('.step-action');
   const target = page.locator('.step-target button');
@@ -89,7 +91,7 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await expect(lesson).toContainText('Time waits for you.');
   expect(await axeFindings(page)).toEqual([]);
   await page.mouse.dblclick(...(await middleOfRing(page)));
-  await standsAt(page, 2);
+  await expectStep(page, 2);
   await expect(page.locator('.learn-events')).toBeHidden();
 
   // The student must make a prediction before the action appears, and the prediction stays visible.
@@ -99,18 +101,18 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await expect(lesson.locator('.answer[data-chosen]')).toBeDisabled();
   await expect(lesson.locator('.answer:visible')).toHaveCount(1);
   await page.keyboard.press('Enter');
-  await standsAt(page, 3);
+  await expectStep(page, 3);
   await expect(lesson).toContainText('You said: It will not');
   await expect(action).toBeFocused();
 
   // An action can also target a store in a figure, or a network link.
   await page.touchscreen.tap(...(await middleOfRing(page)));
-  await standsAt(page, 4);
+  await expectStep(page, 4);
   await target.tap();
-  await standsAt(page, 5);
+  await expectStep(page, 5);
   await expect(target).toBeHidden();
   await action.click();
-  await standsAt(page, 6);
+  await expectStep(page, 6);
   const hash = await hashOf(page);
   await page.getByRole('button', { name: 'Events' }).click();
   await expect(page.locator('.learn-events')).toContainText('You killed S1');
@@ -118,7 +120,7 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await open(page, 'step=1');
   for (const step of [2, 3, 4, 5, 6]) {
     await page.keyboard.press('PageDown');
-    await standsAt(page, step);
+    await expectStep(page, step);
   }
   expect(await hashOf(page)).toBe(hash);
 
@@ -127,21 +129,21 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await open(page, 'step=1&tools');
   await page.locator('.stage [data-node=s1]').first().click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Kill/ }).first().click();
-  await standsAt(page, 2);
+  await expectStep(page, 2);
   await lesson.getByRole('button', { name: 'It will not' }).click();
   await type(page, 'kill s2');
   await lesson.getByRole('button', { name: 'Back to the question' }).click();
   for (const [i, line] of ['restart S1', 'freeze s3', 'cut s1 s2', 'heal'].entries()) {
     await expect(action).toBeVisible();
     await type(page, line);
-    await standsAt(page, i + 3);
+    await expectStep(page, i + 3);
   }
   expect(await hashOf(page)).toBe(hash);
   await lesson.locator('.lesson-back').click();
   await expect(action).toHaveText('Heal it');
 });
 
-test('a talk and an embed show the action, and a remote needs no more presses', async ({
+test('a presentation and an embed show the action, and a clicker needs no extra presses', async ({
   page,
 }) => {
   const target = page.locator('.step-target button');
@@ -161,8 +163,8 @@ test('a talk and an embed show the action, and a remote needs no more presses', 
   await page.mouse.click(...(await middleOfRing(page)));
   // The last action has no target in the picture, but still has its button.
   for (const step of [3, 4, 5]) {
-    await standsAt(page, step);
+    await expectStep(page, step);
     await target.click();
   }
-  await standsAt(page, 6);
+  await expectStep(page, 6);
 });

@@ -49,7 +49,7 @@ async function expectKeys(page: Page, keys: string): Promise<void> {
 }
 
 for (const query of ['bench', 'host=one', 'host=workers'])
-  test(`every confirmed key outlasts cleared and deleted databases (${query})`, async ({
+  test(`every acknowledged write survives clearing and deleting the databases (${query})`, async ({
     page,
   }) => {
     const other = await otherTab(page);
@@ -78,7 +78,7 @@ for (const query of ['bench', 'host=one', 'host=workers'])
     expect(await page.evaluate(() => window.lab.export())).not.toContain('crash');
   });
 
-test('after all site data is cleared, the nodes run on and no other tab takes the cluster', async ({
+test('after all site data is cleared, the nodes keep running and no other tab takes over the cluster', async ({
   page,
 }) => {
   await openStopped(page, '?host=workers&seed=21');
@@ -96,7 +96,7 @@ test('after all site data is cleared, the nodes run on and no other tab takes th
   await expectKeys(page, 'ab');
 });
 
-test('the open list of clusters shows what a clearing has left', async ({ page }) => {
+test('the open cluster list updates when storage is cleared', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openStopped(page, '?host=one&seed=21');
   await page.evaluate(async () => window.lab.import(await window.lab.export()));
@@ -106,7 +106,7 @@ test('the open list of clusters shows what a clearing has left', async ({ page }
   await expect(page.locator('.cluster-rows > li')).toHaveCount(1);
 });
 
-test('during a lesson, the cluster and the progress are stored again, or else offered as a file', async ({
+test('during a lesson, the cluster and the progress are saved again, or else offered as a file', async ({
   page,
 }) => {
   const fact = 'loom.progress.done.who-can-win';
@@ -132,7 +132,7 @@ test('during a lesson, the cluster and the progress are stored again, or else of
   await expectKeys(page, 'a');
 });
 
-test('an open tab gives way to an upgrade, and a tab that queues behind one says so', async ({
+test('an open tab yields to a database upgrade, and a tab blocked by one shows a message', async ({
   page,
 }) => {
   await openStopped(page, '?host=workers&seed=21');

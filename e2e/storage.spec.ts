@@ -20,7 +20,7 @@ const VALUE = { status: 'ok', result: { type: 'get', value: '43' } };
 const MISSING = { status: 'ok', result: { type: 'get', value: null } };
 
 /** Opens a cluster with time stopped, and writes `ann`. */
-async function written(page: Page, query = '?seed=21'): Promise<string> {
+async function openAndWrite(page: Page, query = '?seed=21'): Promise<string> {
   const { cluster } = await openStopped(page, query);
   expect(await complete(page, 'put ann 43')).toMatchObject({ status: 'ok' });
   return cluster?.id ?? '';
@@ -35,9 +35,9 @@ interface Tampering {
 async function tamper(page: Page, name: string, change: Tampering['change']): Promise<void> {
   await page.goto('/favicon.svg');
   await page.evaluate(
-    (asked) =>
+    (args) =>
       new Promise<void>((done, failed) => {
-        const { name: database, change: what } = asked as Tampering;
+        const { name: database, change: what } = args as Tampering;
         const opening = indexedDB.open(database, what.version);
         opening.addEventListener('error', () => failed(opening.error));
         opening.addEventListener('success', () => {
@@ -56,8 +56,8 @@ async function tamper(page: Page, name: string, change: Tampering['change']): Pr
 const clusterNames = (page: Page): Promise<string[]> =>
   page.evaluate(async () => (await window.lab.clusters.list()).clusters.map(({ name }) => name));
 
-test('in memory everything works, and a reload starts anew', async ({ page }) => {
-  await written(page, '?storage=memory&seed=21');
+test('everything works with in-memory storage, and a reload starts fresh', async ({ page }) => {
+  await openAndWrite(page, '?storage=memory&seed=21');
   expect(await complete(page, 'get ann')).toEqual(VALUE);
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
   expect((await reload(page)).storage.kind).toBe('memory');
@@ -96,11 +96,11 @@ freshTest(
   },
 );
 
-test('a damaged disk is written again from the history, and a damaged recording costs no data', async ({
+test('a corrupt disk is rebuilt from the history, and a corrupt recording loses no data', async ({
   page,
 }) => {
   // Use one worker per store, so that there is no shared write-ahead log to repair the corrupted row.
-  const id = await written(page, '?host=workers&seed=21');
+  const id = await openAndWrite(page, '?host=workers&seed=21');
   const damaged = { store: 'raft_state', key: 1, value: new Date(0) };
   await tamper(page, `loom/${id}/1/s2`, damaged);
   expect((await openLoom(page)).notices).toMatchObject([{ kind: 'disks-restored', nodes: ['s2'] }]);
@@ -116,8 +116,8 @@ test('a damaged disk is written again from the history, and a damaged recording 
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('a lost list of clusters is made again from their databases', async ({ page }) => {
-  const id = await written(page);
+test('a lost cluster list is rebuilt from the clusters’ databases', async ({ page }) => {
+  const id = await openAndWrite(page);
   await page.goto('/favicon.svg');
   await page.evaluate(() => void indexedDB.deleteDatabase('loom/clusters'));
   const { notices, cluster } = await openLoom(page);
@@ -127,10 +127,8 @@ test('a lost list of clusters is made again from their databases', async ({ page
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('a history that cannot be run again is left behind, and every write stays', async ({
-  page,
-}) => {
-  const id = await written(page);
+test('a history that cannot be replayed is dropped, and every write is kept', async ({ page }) => {
+  const id = await openAndWrite(page);
   expect(await complete(page, 'put bob 1')).toMatchObject({ status: 'ok' });
   // Change the stored seed, so that the replay diverges as if an old, unversioned engine had made the recording.
   const recording = { seed: 22, cluster: { stores: 3, clients: 1, settings: {} } };
@@ -157,10 +155,10 @@ test('a history that cannot be run again is left behind, and every write stays',
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('data of a newer Loom is not touched, and another cluster can be made beside it', async ({
+test('data from a newer version is left untouched, and another cluster can be created next to it', async ({
   page,
 }) => {
-  const id = await written(page);
+  const id = await openAndWrite(page);
   await tamper(page, `loom/${id}/1/s1`, { version: 99 });
   expect((await openLoom(page, '', 'newer')).phase).toMatchObject({ where: `loom/${id}/1/s1` });
   const make = async () => {
@@ -176,14 +174,14 @@ test('data of a newer Loom is not touched, and another cluster can be made besid
   expect((await page.evaluate(() => window.lab.status())).storage.kind).toBe('memory');
 });
 
-test('a full storage is the crash of the store whose commit was refused; with room again, it goes on', async ({
+test('full storage crashes the store whose commit failed, and it recovers once space is freed', async ({
   page,
   baseURL,
 }) => {
   const devtools = await page.context().newCDPSession(page);
   const { origin } = new URL(baseURL ?? '');
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 150_000 });
-  await written(page, '?host=workers&seed=21');
+  await openAndWrite(page, '?host=workers&seed=21');
   await page.evaluate(() => window.lab.play('max'));
   let writes = 0;
   const kinds = async () => {
@@ -209,14 +207,14 @@ test('a full storage is the crash of the store whose commit was refused; with ro
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('where nodes run together, a full storage stops time; with room again, it goes on, and nothing is lost @ci', async ({
+test('when nodes share a thread, full storage stops time until space is freed, and nothing is lost @ci', async ({
   page,
   baseURL,
 }) => {
   const devtools = await page.context().newCDPSession(page);
   const { origin } = new URL(baseURL ?? '');
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 150_000 });
-  await written(page, '?host=one&seed=21');
+  await openAndWrite(page, '?host=one&seed=21');
   const kinds = async () => {
     // This write completes only after storage space becomes available.
     await page.evaluate((value) => void window.lab.run(`put big ${value}`), 'x'.repeat(10_000));
@@ -241,7 +239,7 @@ test('where nodes run together, a full storage stops time; with room again, it g
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('where the storage is full from the start, the page runs in memory and says so', async ({
+test('if storage is full at startup, the page runs in memory and shows a notice', async ({
   page,
   baseURL,
 }) => {
@@ -252,11 +250,11 @@ test('where the storage is full from the start, the page runs in memory and says
   expect(storage).toMatchObject({ kind: 'memory', reason: expect.stringContaining('Quota') });
 });
 
-test('a cluster has one home: a second tab says so, and makes its own', async ({
+test('only one tab owns a cluster, and a second tab reports this and creates its own', async ({
   page,
   context,
 }) => {
-  const id = await written(page);
+  const id = await openAndWrite(page);
   const second = await context.newPage();
   const { cluster } = await openLoom(second, '', 'elsewhere');
   expect(cluster?.id).toBe(id);
@@ -281,10 +279,10 @@ test('a cluster has one home: a second tab says so, and makes its own', async ({
   expect(await complete(second, 'get ann')).toEqual(VALUE);
 });
 
-test('clusters are listed with their sizes, renamed, started over, taken back and deleted', async ({
+test('clusters can be listed with their sizes, renamed, reset, restored and deleted', async ({
   page,
 }) => {
-  const id = await written(page);
+  const id = await openAndWrite(page);
   const plan = { name: 'Second', stores: 1, clients: 2, seed: 23, settings: {} };
   expect(await page.evaluate((what) => window.lab.clusters.create(what), plan)).toEqual({
     ok: true,

@@ -11,7 +11,7 @@ const LAPTOPS = [
   { width: 1366, height: 660 },
 ];
 
-test('the headline, its action and five rows are whole, and a row leads to its moment and its Why', async ({
+test('the headline, its action and five rows are fully visible, and a row links to its moment and its Why', async ({
   page,
 }) => {
   await openStopped(page, '?seed=5&host=one');
@@ -57,7 +57,7 @@ test('the headline, its action and five rows are whole, and a row leads to its m
   await expect(side.getByRole('heading', { name: 'Events' })).toBeVisible();
 });
 
-test('the offered steps lead to turning points, and the links to their figure and their Why', async ({
+test('the suggested actions lead to key moments, and the links open their figure and their Why', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 660 });

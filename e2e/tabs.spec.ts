@@ -10,7 +10,7 @@ import { openAudiencePage } from './support/road.ts';
 
 test.use({ fewerFrames: true });
 
-test('a second tab reaches the lessons, and its class links warn of localhost', async ({
+test('a second tab can open the lessons, and its class links warn about localhost', async ({
   page,
   context,
 }) => {
@@ -33,7 +33,10 @@ test('a second tab reaches the lessons, and its class links warn of localhost', 
   );
 });
 
-test('two tabs that each store a lesson and finish it keep both', async ({ page, context }) => {
+test('when two tabs each save and finish a lesson, both lessons are kept', async ({
+  page,
+  context,
+}) => {
   const tabs = Object.entries({ first: page, second: await context.newPage() });
   // Open both tabs first, so that each has read the storage before either writes to it.
   for (const [, tab] of tabs) {
@@ -65,7 +68,7 @@ test('two tabs that each store a lesson and finish it keep both', async ({ page,
   });
 });
 
-test('a sandbox without allow-same-origin gets the right advice from a plain server', async ({
+test('a sandbox without allow-same-origin shows the right advice on a plain server', async ({
   page,
   baseURL,
 }) => {
@@ -98,7 +101,7 @@ test('the manual’s iframe plays its lesson from another origin, twice on one p
   }
 });
 
-test('an old browser is told which versions Loom needs', async ({ page }) => {
+test('an old browser shows which versions Loom needs', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Array.prototype, 'toSorted'));
   await page.goto('/');
   await expect(page.getByText('This browser is too old. Loom needs Chrome')).toBeVisible();

@@ -10,7 +10,7 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 const fast = '?host=one&storage=memory';
 
-test('a run that is handed in opens by its link, and is judged again in the table', async ({
+test('a submitted run opens from its link, and is regraded in the gradebook', async ({
   page,
   context,
 }) => {
@@ -67,7 +67,7 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('a class link opens at its question; a lesson of one’s own is kept, and opens for others', async ({
+test('a class link opens at its question, and a custom lesson is saved and opens in other browsers', async ({
   page,
   browser,
 }) => {
@@ -100,7 +100,7 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   await other.close();
 });
 
-test('a lesson is opened from a file on the same server, or the page says why not', async ({
+test('a lesson opens from a file on the same server, or the page explains why it cannot', async ({
   page,
 }) => {
   const lesson = `format: loom/1
@@ -119,7 +119,7 @@ script:
   await expect(page.getByText('There is no lesson at /lessons/none.yaml')).toBeVisible();
 });
 
-test('a handout has the cluster as a table, and fits one sheet with or without its answers @ci', async ({
+test('a handout shows the cluster as a table, and fits one page with or without answers @ci', async ({
   page,
 }) => {
   await page.goto(`/${fast}&teachers=handouts`);
@@ -150,7 +150,7 @@ test('a handout has the cluster as a table, and fits one sheet with or without i
   await expect(sheet.locator('section').nth(1)).toHaveCSS('break-before', 'page');
 });
 
-test('a lesson is written beside its cluster: completion, a mistake in its place, and played', async ({
+test('the lesson editor offers completions, marks an error in place, and plays the lesson', async ({
   page,
 }) => {
   await page.goto(`/${fast}&teachers`);
@@ -173,7 +173,7 @@ test('a lesson is written beside its cluster: completion, a mistake in its place
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('the editor marks all mistakes at once, and warns of right options in one place', async ({
+test('the editor marks all errors at once, and warns if the correct options are always in the same position', async ({
   page,
 }) => {
   const options = '[{ id: s1, text: S1 }, { id: none, text: Nobody }]';
@@ -207,7 +207,7 @@ script:
   await expect(messages).toHaveText([/option 1 gets 2 of 2/, /shortest option gets 2 of 2/]);
 });
 
-test('a copy of a built-in lesson is changed and saved, and the earlier draft stays', async ({
+test('a copy of a built-in lesson can be edited and saved without losing the earlier draft', async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });

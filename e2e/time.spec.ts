@@ -24,7 +24,7 @@ async function playScript(page: Page): Promise<number> {
   return page.evaluate(() => window.lab.now());
 }
 
-test('dragging the timeline shows any past instant as it was, and End leads back', async ({
+test('dragging the timeline shows any past moment, and End returns to the present', async ({
   page,
 }) => {
   const now = await playScript(page);
@@ -55,7 +55,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
-test('keys move through the past, which stays while the cluster runs and can be played up to now', async ({
+test('keys move through the past, which stays on screen while the cluster runs and can be played up to the present', async ({
   page,
 }) => {
   const now = (await playScript(page)) / 1000;
@@ -100,7 +100,7 @@ test('keys move through the past, which stays while the cluster runs and can be 
   await expect(noticeBar(page)).not.toContainText(PAST, { timeout: 30_000 });
 });
 
-test('N runs to the next event that is looked for, Shift N looks back at the one before @ci', async ({
+test('N runs to the next matching event, and Shift+N goes back to the previous one @ci', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&storage=memory');
@@ -130,7 +130,9 @@ test('N runs to the next event that is looked for, Shift N looks back at the one
   await expect(leader).toHaveCount(1);
 });
 
-test('a condition is checked as it is typed, and time stands where it holds', async ({ page }) => {
+test('a condition is validated as it is typed, and time stops when it becomes true', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&storage=memory');
   await fromSpeedMenu(page, 'Run until');
   const field = page.getByRole('textbox', { name: 'Condition' });
@@ -152,7 +154,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
   await expect(noticeBar(page)).toContainText('did not happen within', { timeout: 60_000 });
 });
 
-test('Undo takes a fault out of the history, by key and by button', async ({ page }) => {
+test('Undo removes a fault from the history, by key and by button', async ({ page }) => {
   await playScript(page);
   await page.keyboard.press('3');
   await page.keyboard.press('r');
@@ -176,7 +178,7 @@ test('Undo takes a fault out of the history, by key and by button', async ({ pag
   expect(recording.commands.at(-1)?.command.type).toBe('restart');
 });
 
-test('a write is a bar that is done only with its answer, and a slow one asks why', async ({
+test('a write’s bar ends only with its response, and a slow write links to Why', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
@@ -226,7 +228,7 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   await expect(story(page)).toContainText('You healed the network. You restarted S3.');
 });
 
-test('speed and standing time survive a reload, which every screen calls a power cut', async ({
+test('the speed and the paused state survive a reload, which every screen reports as a power cut', async ({
   page,
 }) => {
   await openLoom(page, '?seed=7&host=one');

@@ -19,11 +19,11 @@ const MARKED = [
   ['new-leader-read', 2, 'mark:data', ['ann2', 'ann1', 'ann1']],
 ] as const;
 
-test('each mark shows its words', async ({ page }) => {
+test('each highlight shows its label', async ({ page }) => {
   for (const [scene, step, ref, texts] of MARKED) {
     await openStep(page, scene, step);
-    const things = page.locator(`.stage :is([data-names~="${ref}"], [data-ref~="${ref}"])`);
-    await expect(things.filter({ visible: true }), `${scene}: ${ref}`).toContainText(texts);
+    const targets = page.locator(`.stage :is([data-names~="${ref}"], [data-ref~="${ref}"])`);
+    await expect(targets.filter({ visible: true }), `${scene}: ${ref}`).toContainText(texts);
   }
 });
 

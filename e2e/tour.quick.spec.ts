@@ -11,7 +11,7 @@ async function until(page: Page, condition: string): Promise<void> {
   expect(found, condition).toMatchObject({ met: true });
 }
 
-test('data outlasts the leader’s death, a split and a reload', async ({ page }) => {
+test('data survives a leader crash, a split and a reload', async ({ page }) => {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
 
@@ -44,7 +44,7 @@ test('data outlasts the leader’s death, a split and a reload', async ({ page }
     await expect(page.locator('.cluster-picture .replica-card')).toHaveCount(5);
   });
 
-  await test.step('a reload finds all of it on the disks', async () => {
+  await test.step('a reload restores everything from the disks', async () => {
     const { notices } = await reload(page);
     expect(notices.map(({ kind }) => kind)).not.toContain('history-begins-anew');
     expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '100' } });

@@ -39,10 +39,10 @@ async function expectCluster(
   expect(new URL(page.url()).searchParams.has('traffic')).toBe(name === 'Traffic');
 }
 
-const REAL = { speed: 1_000_000, autoPace: false };
-const OWN = { speed: 40_000, autoPace: true, playing: false };
+const REAL_TIME = { speed: 1_000_000, autoPace: false };
+const OWN_CLOCK = { speed: 40_000, autoPace: true, playing: false };
 
-test('Traffic and your own cluster each keep their state and speed, on every way between them', async ({
+test('Traffic and the user’s cluster each keep their state and speed, however the user switches between them', async ({
   page,
 }) => {
   const recording = () => page.evaluate(() => window.lab.export());
@@ -51,24 +51,24 @@ test('Traffic and your own cluster each keep their state and speed, on every way
   const hash = () => page.evaluate(() => window.lab.hash());
   const left = await hash();
   await action(page, 'Traffic').click();
-  await expectCluster(page, 'Traffic', { ...REAL, playing: true, cluster: { seed: 7 } });
+  await expectCluster(page, 'Traffic', { ...REAL_TIME, playing: true, cluster: { seed: 7 } });
   await expect(page).toHaveTitle('Traffic · Loom');
   await action(page, 'Add a store').click();
   await page.goBack();
-  await expectCluster(page, 'Cluster 1', OWN);
+  await expectCluster(page, 'Cluster 1', OWN_CLOCK);
   await page.goForward();
-  await expectCluster(page, 'Traffic', REAL);
+  await expectCluster(page, 'Traffic', REAL_TIME);
   await expect(noticeBar(page)).toContainText('from your last visit');
   expect(await recording()).not.toContain('power-cut');
   await button(page, 'Leave Traffic').click();
-  await expectCluster(page, 'Cluster 1', OWN);
+  await expectCluster(page, 'Cluster 1', OWN_CLOCK);
   expect(await hash()).toBe(left);
   expect(await page.evaluate(() => window.lab.run('commit'))).toMatchObject({ ok: true });
   await byPalette(page, 'Open Traffic');
-  await expectCluster(page, 'Traffic', REAL);
+  await expectCluster(page, 'Traffic', REAL_TIME);
   await showView(page, 'Keys');
   await reload(page);
-  await expectCluster(page, 'Traffic', REAL);
+  await expectCluster(page, 'Traffic', REAL_TIME);
   expect(await recording()).toContain('"s4"');
   const load = () => page.evaluate(async () => (await window.lab.state()).clients['c1']?.load);
   expect(await load()).not.toBeNull();
@@ -77,7 +77,7 @@ test('Traffic and your own cluster each keep their state and speed, on every way
   expect(await recording()).not.toContain('"s4"');
   expect((await page.evaluate(() => window.lab.clusters.list())).clusters).toHaveLength(2);
 
-  await test.step('five minutes without a touch stop it', async () => {
+  await test.step('Traffic stops after five idle minutes', async () => {
     await page.evaluate(() => {
       const now = performance.now.bind(performance);
       let ahead = 0;
@@ -92,15 +92,15 @@ test('Traffic and your own cluster each keep their state and speed, on every way
     await expectCluster(page, 'Traffic', { playing: true });
   });
 
-  await test.step('a newcomer gets a link’s workbench at real speed', async () => {
+  await test.step('a new user who opens a link gets the workbench at real-time speed', async () => {
     const link = JSON.stringify(await page.evaluate(() => window.lab.run('link')));
     await page.evaluate(() => [localStorage, sessionStorage].forEach((each) => each.clear()));
     await openLoom(page, `?host=one${/#m=[^"\\ ]+/.exec(link)?.[0]}`);
-    await expectCluster(page, 'From a link', REAL);
+    await expectCluster(page, 'From a link', REAL_TIME);
   });
 });
 
-test('four clicks show how a cluster scales and fails to, and the other tools work there', async ({
+test('four clicks show a cluster scaling and then failing to, and the other tools work in Traffic', async ({
   page,
 }) => {
   const headline = sidePanel(page).getByRole('heading').first();
@@ -113,7 +113,7 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
   const status = () => page.evaluate(() => window.lab.status());
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openStopped(page, '?traffic');
-  expect(await status()).toMatchObject({ ...REAL, otherClusters: 0 });
+  expect(await status()).toMatchObject({ ...REAL_TIME, otherClusters: 0 });
   await expect(story(page)).toContainText('You started the traffic');
   await run(page, 'wait 7s');
   await expect(headline).toHaveText('The cluster keeps up.');
@@ -149,7 +149,7 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
   // Switch back to the cluster, because the “Two at once” action opened the Transactions tab.
   await showView(page, 'Cluster');
   expect(await page.evaluate(() => window.lab.export())).not.toContain('"convert"');
-  expect(await status()).toMatchObject({ ...REAL, violations: [] });
+  expect(await status()).toMatchObject({ ...REAL_TIME, violations: [] });
   await button(page, 'Course').click();
   await settled(page);
   await page.goBack();

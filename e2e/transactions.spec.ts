@@ -56,7 +56,9 @@ test('from the first screen, six clicks commit a transaction, and 14 cause a con
   await shoot(page, 'steps-conflict');
 });
 
-test('the keyboard does the same, and the focus stays in its column', async ({ page }) => {
+test('a commit and a conflict work by keyboard, and the focus stays in its column', async ({
+  page,
+}) => {
   const key = async (name: string): Promise<void> => {
     await page.keyboard.press(name);
     await settled(page);
@@ -110,7 +112,7 @@ test('the keyboard does the same, and the focus stays in its column', async ({ p
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 375, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('taps do the same', async ({ page }) => {
+  test('a commit and a conflict work by touch', async ({ page }) => {
     const tap = async (target: Locator): Promise<void> => {
       await expect(target).toBeInViewport({ ratio: 1 });
       await target.tap();
@@ -144,7 +146,7 @@ const LOST_UPDATE = [
 ];
 
 freshTest(
-  'a waiting tab draws no frames, and a reload and a link keep its table',
+  'an idle Transactions tab draws no frames, and its table survives a reload and a link',
   async ({ page }) => {
     await openLoom(page, '?seed=7&bench=transactions');
     for (const line of ['wait 3s', ...LOST_UPDATE]) await run(page, line);
@@ -203,7 +205,7 @@ const LESSON = JSON.stringify({
 });
 
 for (const screen of ['lesson', 'embed', 'present'])
-  test(`the picture fits, and keeps a question’s answer to itself: ${screen}`, async ({ page }) => {
+  test(`the picture fits, and does not reveal a question’s answer: ${screen}`, async ({ page }) => {
     await page.route('**/lessons/turns.yaml', (route) => route.fulfill({ body: LESSON }));
     const query = `?host=one&storage=memory&scene=lessons/turns.yaml&step=1`;
     await page.goto(screen === 'lesson' ? `/${query}` : `/${query}&${screen}`);

@@ -12,7 +12,7 @@ const SILENCED = {
 };
 
 for (const [name, rewrite] of Object.entries(SILENCED))
-  test(`a ${name} worker that never starts gives a working cluster`, async ({ page, context }) => {
+  test(`the cluster still works if a ${name} worker never starts`, async ({ page, context }) => {
     await context.route('**/conductor.worker-*.js', async (route) => {
       const body = rewrite(await (await route.fetch()).text());
       await route.fulfill({ contentType: 'text/javascript', body });
@@ -27,7 +27,7 @@ for (const [name, rewrite] of Object.entries(SILENCED))
     expect(await page.evaluate(() => window.lab.status().storage.kind)).toBe('indexeddb');
   });
 
-test('a cluster whose lock comes late opens by itself', async ({ page, context }) => {
+test('a cluster opens automatically once its lock is released', async ({ page, context }) => {
   const { cluster } = await openStopped(page, '?host=one&seed=3');
   await complete(page, 'put a 1');
   await page.goto(BLANK);

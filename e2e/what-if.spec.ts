@@ -20,7 +20,7 @@ const KILL = [
   'wait 3s',
 ];
 
-test('a kill is left out, moved, compared and kept', async ({ page }) => {
+test('a kill can be removed or moved, and the new run compared and kept', async ({ page }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
   const start = await page.evaluate(() => window.lab.now());
   for (const line of KILL) await run(page, line);
@@ -80,7 +80,7 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   );
 });
 
-test('a history’s picture opens the key that differs, and leaves the live cluster alone', async ({
+test('a history’s picture opens the key that differs, without affecting the live cluster', async ({
   page,
 }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
@@ -115,7 +115,7 @@ test('a history’s picture opens the key that differs, and leaves the live clus
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
-test('a tag leaves the caption of a partition’s side readable', async ({ page }) => {
+test('a tag does not cover the caption of a partition’s side', async ({ page }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
   for (const line of ['partition s2 | s1 s3', 'wait 3s']) await run(page, line);
   await page.keyboard.press('i');

@@ -45,7 +45,7 @@ async function slowWrite(page: Page): Promise<void> {
   await run(page, 'wait 500ms');
 }
 
-test('a slow write gives its reason first, and its steps move the picture @ci', async ({
+test('Why gives the reason for a slow write first, and its steps move the picture @ci', async ({
   page,
 }) => {
   await slowWrite(page);
@@ -91,7 +91,7 @@ test('a slow write gives its reason first, and its steps move the picture @ci', 
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
 });
 
-test('a trace opens from Why, unfolds by keys, and plays a step in the cluster', async ({
+test('a trace opens from Why, expands by keyboard, and plays a step in the cluster', async ({
   page,
 }) => {
   await slowWrite(page);
@@ -130,7 +130,7 @@ test('a trace opens from Why, unfolds by keys, and plays a step in the cluster',
   await expect(noticeBar(page)).not.toContainText('past');
 });
 
-test('a trace follows an open operation, and opens from the console and from an address', async ({
+test('a trace follows a running operation, and opens from the console or a URL', async ({
   page,
 }) => {
   await openStopped(page, `?bench=trace${REST}`);
@@ -161,7 +161,7 @@ async function survivesAnotherLanguage(page: Page): Promise<void> {
   await expect(why(page)).toHaveText(before ?? '');
 }
 
-test('Why pauses time and clears the selection, and every way of closing it lets time run on', async ({
+test('Why pauses time and clears the selection, and closing it in any way resumes time', async ({
   page,
 }) => {
   await slowWrite(page);
@@ -194,7 +194,7 @@ test('Why pauses time and clears the selection, and every way of closing it lets
   await expect(answers(page).locator('.why-lead')).toContainText(/^You killed S\d, the leader/);
 });
 
-test('a lesson’s kill is the lesson’s, in its one panel, and chance has no What if', async ({
+test('Why attributes a scripted kill to the lesson, and offers no What if for a random event', async ({
   page,
 }) => {
   await page.goto('/?scene=lose-the-leader&step=99&storage=memory&host=one');
@@ -217,7 +217,7 @@ test('a lesson’s kill is the lesson’s, in its one panel, and chance has no W
   await expect(why(page).getByRole('button', { name: /^What if/ })).toBeHidden();
 });
 
-test('a store whose safe-ts is late says what holds it back', async ({ page }) => {
+test('Why shows what is holding back a store’s safe-ts', async ({ page }) => {
   await openStopped(page, `?bench${REST}`);
   const on = 'config set resolved-ts.enable true';
   for (const line of [
@@ -235,7 +235,7 @@ test('a store whose safe-ts is late says what holds it back', async ({ page }) =
   await expect(why(page).locator('#why-sentence')).toContainText('T had a prewrite lock on ann');
 });
 
-test('a tie is a step, and its link shows the votes', async ({ page }) => {
+test('a tied election appears as a step, which links to the votes', async ({ page }) => {
   await openStopped(page, `?bench${REST}`);
   const led = ['wait 400ms', 'set-timer r1 s1 1000ms s2 1900ms s3 1900ms', 'wait 2s'];
   for (const line of [...led, 'kill s1', 'campaign s2 r1', 'campaign s3 r1']) await run(page, line);
@@ -248,7 +248,7 @@ test('a tie is a step, and its link shows the votes', async ({ page }) => {
   await expect(page.getByRole('main')).toContainText('Term 7: nobody wins');
 });
 
-test('a busy store shows its queue, and Why says each thing once', async ({ page }) => {
+test('a busy store shows its queue, and Why does not repeat itself', async ({ page }) => {
   await openStopped(page, `?bench${REST}`);
   const lines =
     'wait 400ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 3s; config set cpu.request-time 100; load traffic 14/s --reads 100; wait 3s';

@@ -96,7 +96,9 @@ function lessonPlaces(plan: string): string[] {
 }
 
 for (const plan of ['raft-90', 'tikv-90'])
-  test(`a remote runs ${plan} to its end and back, from the single file`, async ({ page }) => {
+  test(`a clicker runs ${plan} to the end and back, from the single-file build`, async ({
+    page,
+  }) => {
     test.slow();
     const meeting = meetingNamed(plan)!;
     await page.goto(`${await fileWith(null)}${CHEAP}&teachers`);
@@ -212,9 +214,7 @@ test('Esc and a reload keep the step and the countdown', async ({ page }) => {
   await expect(timer).toHaveText('5:00');
 });
 
-test('a class file presents the assignment that it carries, even with 30 tasks', async ({
-  page,
-}) => {
+test('a class file presents its embedded assignment, even with 30 tasks', async ({ page }) => {
   const tasks = ITEMS.flatMap((item) => taskAt(item) ?? []).slice(0, 30);
   const edited = { ...RAFT, tasks: tasks.map((task) => ({ ...task, block: 2 })) };
   // The edit moved every task to the second block, so this URL names a slide that no longer exists.
@@ -227,7 +227,7 @@ test('a class file presents the assignment that it carries, even with 30 tasks',
 });
 
 /** Decodes the QR code from a screenshot, as a camera would see it. */
-async function scanned(page: Page): Promise<string> {
+async function scanQrCode(page: Page): Promise<string> {
   const png = await page.getByRole('img', { name: 'QR code' }).screenshot();
   const { pixels, ...size } = await page.evaluate(
     async (bytes) => {
@@ -242,7 +242,7 @@ async function scanned(page: Page): Promise<string> {
   return decodeQR({ ...size, data: Uint8Array.from(pixels.split(','), Number) });
 }
 
-test('on localhost, the welcome invites to the address entered for the class', async ({ page }) => {
+test('on localhost, the welcome slide shows the URL entered for the class', async ({ page }) => {
   await page.goto(`/${CHEAP}&teachers`);
   await button(page, 'Present this plan').first().click();
   await expect(page.getByText('Open the class file from your teacher')).toBeVisible();
@@ -251,10 +251,13 @@ test('on localhost, the welcome invites to the address entered for the class', a
   await page.getByLabel('Address that others use').fill('http://class.test/');
   await page.goto(`/${CHEAP}&slides=raft-90&present`);
   await expect(page.locator('.slide-address')).toContainText('http://class.test/?join=raft-90');
-  await expect(page.locator('.slide-address')).toHaveText(await scanned(page));
+  await expect(page.locator('.slide-address')).toHaveText(await scanQrCode(page));
 });
 
-test('a hosted welcome leads to the assignment, also after an edit', async ({ page, context }) => {
+test('a hosted welcome slide links to the assignment, even after an edit', async ({
+  page,
+  context,
+}) => {
   const site = 'http://class.test/';
   await context.route(`${site}**`, async (route) => {
     const file = new URL(route.request().url()).pathname.slice(1) || 'index.html';
@@ -263,7 +266,7 @@ test('a hosted welcome leads to the assignment, also after an edit', async ({ pa
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto(`${site}${CHEAP}&teachers`);
   await button(page, 'Present this plan').first().click();
-  const short = await scanned(page);
+  const short = await scanQrCode(page);
   await expect(page.locator('.slide-address')).toHaveText(short);
   expect(await axeFindings(page)).toEqual([]);
 
@@ -273,7 +276,9 @@ test('a hosted welcome leads to the assignment, also after an edit', async ({ pa
   await page.goBack();
   await button(page, 'Present this plan').first().click();
   await expect(page.getByText('too long to type')).toBeVisible();
-  expect(await scanned(page)).toBe(site + assignmentFragment({ ...RAFT, about: 'Work in pairs.' }));
+  expect(await scanQrCode(page)).toBe(
+    site + assignmentFragment({ ...RAFT, about: 'Work in pairs.' }),
+  );
 
   await page.goto(short);
   await expect(page.getByLabel('Your name')).toBeVisible();

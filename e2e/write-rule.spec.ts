@@ -21,7 +21,7 @@ async function judge(page: Page, text: string, verdict: string | RegExp): Promis
   await expect(headline(page)).toHaveText(verdict, { timeout: 150_000 });
 }
 
-test('a wrong rule is written, refuted by its reproduction, and kept across a reload @ci', async ({
+test('a wrong rule is refuted by a counterexample, and is kept across a reload @ci', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&rule=1`);
@@ -78,7 +78,7 @@ test('a wrong rule is written, refuted by its reproduction, and kept across a re
   expect(page.url()).not.toContain('rule=');
 });
 
-test('a log’s handle leaves the word beside it whole', async ({ page }) => {
+test('a log’s handle does not cover the label next to it', async ({ page }) => {
   for (const lang of ['en', 'zh']) {
     await openStopped(page, `${CHEAP}&rule=vote&lang=${lang}`);
     for (const width of [900, 950, 1100, 1240]) {
@@ -99,7 +99,7 @@ test('a log’s handle leaves the word beside it whole', async ({ page }) => {
   }
 });
 
-test('the other verdicts, a stopped test, a shared rule, and the rule in a cluster', async ({
+test('a rule gets the other verdicts, and can be stopped mid-test, shared, and run in a cluster', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&rule=vote&answer=true`);
@@ -217,7 +217,7 @@ test('a teacher’s exercise opens from a file, and its link works in another br
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('every picture answers a tap, fits the screen and passes axe', async ({ page }) => {
+  test('every picture responds to a tap, fits the screen and passes axe', async ({ page }) => {
     await openStopped(page, `${CHEAP}&rule=1`);
     for (const { name, title, answer, facts } of builtInExercises()) {
       await openItem(page, name, 'rule');
@@ -237,7 +237,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a true story offers why and what if, and ends with its guard and report', async ({
+test('a story offers Why and What if, and ends with its safeguard and bug report', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
@@ -267,7 +267,7 @@ test('a true story offers why and what if, and ends with its guard and report', 
   await expect(page.getByLabel('Command').locator(':checked')).toContainText('vote-after-start');
 });
 
-test('neither the event log nor restoring the rule names the guard of an open true story', async ({
+test('neither the event log nor restoring the rule reveals an unsolved story’s safeguard', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);

@@ -11,40 +11,42 @@ import { labOfRecording } from '../src/testing/harness/drivers/lab-of.ts';
 import { readScene } from '../src/scenes/scene-reader.ts';
 import { sceneFragment } from '../src/scenes/scene-link.ts';
 
-const ocean = (page: Page) =>
+const zoneLink = (page: Page) =>
   page.getByRole('button', { name: /^Links between zones west and east/ });
 const item = (page: Page, name: RegExp) => page.getByRole('menuitem', { name });
 
-async function complete(page: Page, rest: string): Promise<void> {
+async function finishCommand(page: Page, rest: string): Promise<void> {
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.type(`${rest}\n`);
   await expect(page.getByRole('dialog')).toBeHidden();
 }
 
-test('a new cluster has three zones, which menus change and a reload keeps', async ({ page }) => {
+test('a new cluster has three zones, which can be changed from menus and survive a reload', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&host=workers');
   await fromClusterMenu(page, 'New cluster');
   await page.getByRole('radio', { name: '3 zones' }).check({ force: true });
   await expect(page.getByRole('dialog')).toContainText('2 of a Region’s 3 replicas');
   await page.getByLabel(/^Seed/).fill('11');
   await page.getByRole('button', { name: 'Create' }).click();
-  await expect(ocean(page)).toHaveText('80 ms each way');
+  await expect(zoneLink(page)).toHaveText('80 ms each way');
   await page.evaluate(() => window.lab.stop());
   await run(page, 'wait 3s');
   expect(await axeFindings(page)).toEqual([]);
   const before = (await commands(page)).length;
-  await ocean(page).press('Enter');
+  await zoneLink(page).press('Enter');
   await item(page, /^Cut all/).press('Enter');
-  await expect(ocean(page)).toHaveText('cut');
-  await expect(ocean(page)).toBeFocused();
+  await expect(zoneLink(page)).toHaveText('cut');
+  await expect(zoneLink(page)).toBeFocused();
   for (const name of [/^Reconnect/, /^150/, /^Another/]) {
-    await ocean(page).click();
+    await zoneLink(page).click();
     await item(page, name).click();
   }
-  await complete(page, '90ms');
+  await finishCommand(page, '90ms');
   await nodeOf(page, 'c2').click({ button: 'right' });
   await chooseEntry(page, /another zone/i);
-  await complete(page, 'east');
+  await finishCommand(page, 'east');
   await nodeOf(page, 's2').click({ button: 'right' });
   await chooseEntry(page, /zone west/i);
   expect(await linesSince(page, before, 6)).toEqual([
@@ -60,13 +62,13 @@ test('a new cluster has three zones, which menus change and a reload keeps', asy
   const text = await page.evaluate(() => window.lab.export());
   expect((await labOfRecording(text)).hash()).toBe(await page.evaluate(() => window.lab.hash()));
   await page.reload();
-  await expect(ocean(page)).toHaveText('90 ms each way');
+  await expect(zoneLink(page)).toHaveText('90 ms each way');
   expect(await page.evaluate(() => window.lab.run('zones'))).toMatchObject({
     text: expect.stringContaining('Zone east: S3, c2 and c3'),
   });
 });
 
-test('a first zone is far from the rest, its arrow changes that, and Undo takes it back', async ({
+test('the first zone starts far from the other stores, its arrow changes the latency, and Undo reverts it', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
@@ -85,7 +87,7 @@ test('a first zone is far from the rest, its arrow changes that, and Undo takes 
   await expect.poll(() => commands(page)).toEqual(before);
 });
 
-test('in a lesson, the latency between two zones is a handle', async ({ page }) => {
+test('in a lesson, the latency between two zones can be dragged', async ({ page }) => {
   const handle = {
     name: '$ocean',
     on: 'zones:west-east',
@@ -113,15 +115,15 @@ test('in a lesson, the latency between two zones is a handle', async ({ page }) 
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   await page.goto(`./?host=one&storage=memory&step=1${sceneFragment(read.scene)}`);
   for (const words of ['cut', '80 ms each way']) {
-    await ocean(page).click();
-    await expect(ocean(page)).toHaveText(words);
+    await zoneLink(page).click();
+    await expect(zoneLink(page)).toHaveText(words);
   }
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('three zones stay readable, and a finger cuts two apart', async ({ page }) => {
+  test('three zones stay readable, and two can be cut apart by touch', async ({ page }) => {
     await openStopped(page, '?seed=7&host=one&storage=memory&zones=3');
     await run(page, 'wait 4s');
     const way = page.getByRole('button', { name: /^Links between zones central and east/ });

@@ -8,7 +8,7 @@ import { pageMessages, scanSources } from './scripts/message-scan.mjs';
 import { messageProblem, tableProblems } from './scripts/translation-check.mjs';
 import { languageCodes, readTranslations } from './scripts/translation-files.mjs';
 
-test('every message is whole and has its values', () => {
+test('every message is well formed and gets all its values', () => {
   const checked = scanSources();
   const problems = checked.flatMap(({ path, problems }) =>
     problems.map(({ line, problem }) => `${path}:${line} ${problem}`),
@@ -32,7 +32,7 @@ test.each([
   ["() => t('It leads') + '.'", 'glues a message'],
   ["t('It leads.')", 'at load time'],
   ['() => `${count} entries`', 'not a message'],
-])('the check refuses %s', (code, problem) => {
+])('the check rejects %s', (code, problem) => {
   const source = `import { rich, t } from './translate.ts'; import { phrase } from './phrase.ts';\nconst words = ${code};`;
   expect(checkMessages('a.ts', source, true).problems).toEqual([
     { line: 2, problem: expect.stringContaining(problem) },
@@ -63,13 +63,13 @@ test.each([
   ['Press {key}', '按 <key>K</key>', 'lacks {key}'],
   ['{n, plural, one {# key} other {# keys}}', 'key', 'lacks {n}'],
   ['{n, plural, other {# keys}}', '{n, plural, one {一个} other {# 个}}', 'form “one”'],
-])('the check refuses %s as “%s”', (english, translation, problem) => {
+])('the check rejects %s translated as “%s”', (english, translation, problem) => {
   expect(problemsOf([english], { [english]: translation }, 'zh-Hans')).toEqual([
     expect.stringContaining(problem),
   ]);
 });
 
-test('the check refuses an outdated entry, and allows a language its own plural forms', () => {
+test('the check rejects an obsolete entry, and allows language-specific plural forms', () => {
   expect(problemsOf([], { Old: '旧' }, 'zh-Hans')).toEqual(['No source has “Old”.']);
   expect(messageProblem('{n, plural, one {key} other {keys}}', 'key', 'zh-Hans')).toBeNull();
   const russian = '{n, plural, one {# ключ} few {# ключа} other {# ключей}}';

@@ -10,27 +10,27 @@ import { filesUnder } from './scripts/listing.mjs';
 /** A quick filter for suspicious code, so that only matching files need the slow parse. */
 const SUSPECT = /\.\.\.[\s(]*[{[]|\b(?:const|let|var)\s*\[[^;]*?\]\s*(?::[^=;]*)?=[\s(]*\[/;
 
-const bare = (node: ESTree.Node | null): ESTree.Node | null =>
+const unwrap = (node: ESTree.Node | null): ESTree.Node | null =>
   node?.type === 'TSAsExpression' ||
   node?.type === 'TSSatisfiesExpression' ||
   node?.type === 'ParenthesizedExpression'
-    ? bare(node.expression)
+    ? unwrap(node.expression)
     : node;
 
-function packedIn(path: string, source: string): string[] {
+function violationsIn(path: string, source: string): string[] {
   if (!SUSPECT.test(source)) return [];
   const found: string[] = [];
   const report = ({ start }: ESTree.Node, remedy: string) =>
     found.push(`${path}:${source.slice(0, start).split('\n').length}: ${remedy}`);
   const spread = (node: ESTree.SpreadElement | ESTree.JSXSpreadAttribute) => {
-    if (['ObjectExpression', 'ArrayExpression'].includes(bare(node.argument)?.type ?? ''))
+    if (['ObjectExpression', 'ArrayExpression'].includes(unwrap(node.argument)?.type ?? ''))
       report(node, 'write the items without spreading a literal');
   };
   new Visitor({
     SpreadElement: spread,
     JSXSpreadAttribute: spread,
     VariableDeclarator(node) {
-      const values = bare(node.init);
+      const values = unwrap(node.init);
       if (node.id.type !== 'ArrayPattern' || values?.type !== 'ArrayExpression') return;
       // Allow an array literal with a spread, because the destructuring then picks items from a real list.
       if (values.elements.every((value) => value?.type !== 'SpreadElement'))
@@ -40,14 +40,14 @@ function packedIn(path: string, source: string): string[] {
   return found;
 }
 
-test('no code spreads a literal, or declares variables in pairs', () => {
+test('no code spreads a literal or declares variables in pairs', () => {
   const paths = ['src', 'e2e']
     .flatMap((folder) => filesUnder(join(root, folder)).map((path) => join(folder, path)))
     .filter((path) => /\.(tsx?|mjs)$/.test(path));
   expect(paths.length).toBeGreaterThan(1000);
-  expect(paths.flatMap((path) => packedIn(path, readFileSync(join(root, path), 'utf8')))).toEqual(
-    [],
-  );
+  expect(
+    paths.flatMap((path) => violationsIn(path, readFileSync(join(root, path), 'utf8'))),
+  ).toEqual([]);
 });
 
 test.each([
@@ -58,6 +58,6 @@ test.each([
   ['let [a, b]: [A, B] = [x, y] as const;', 1],
   ['f({ ...(a && { b }), ...(a ? { b } : {}) }, ...[a, b].map(g))', 0],
   ['const [first] = [...set]; [a, b] = [b, a];', 0],
-])('%s has %i packed places', (source, count) => {
-  expect(packedIn('example.tsx', source)).toHaveLength(count);
+])('%s has %i violations', (source, count) => {
+  expect(violationsIn('example.tsx', source)).toHaveLength(count);
 });

@@ -123,7 +123,7 @@ const LAYERS: Record<string, { below: string[]; packages: string[] }> = {
 };
 
 /** The level of each folder in tikv. A file may import only from its own folder or a lower level. */
-const CHAPTERS: Record<string, number> = {
+const TIKV_LEVELS: Record<string, number> = {
   node: 5,
   client: 4,
   'resolved-ts': 4,
@@ -200,7 +200,7 @@ function importProblem(path: string, name: string): string | null {
   const order = FOLDERS[layer];
   if (order && targetFloor === layer) return orderProblem(path, order, chapter, targetChapter);
   if (targetFloor === layer)
-    return layer === 'tikv' ? chapterProblem(path, chapter, targetChapter) : null;
+    return layer === 'tikv' ? tikvLevelProblem(path, chapter, targetChapter) : null;
   return allowed.below.includes(targetFloor)
     ? null
     : `${path}: imports ${name}, but ${layer} may not use ${targetFloor}`;
@@ -233,10 +233,10 @@ function orderProblem(
     : `${path}: ${folder} may not import ${target}`;
 }
 
-function chapterProblem(path: string, chapter: string, target: string): string | null {
+function tikvLevelProblem(path: string, chapter: string, target: string): string | null {
   // Files directly in tikv, such as ids and config, are the lowest level.
-  const step = chapter.includes('.') ? 0 : CHAPTERS[chapter];
-  const targetStep = target.includes('.') ? 0 : CHAPTERS[target];
+  const step = chapter.includes('.') ? 0 : TIKV_LEVELS[chapter];
+  const targetStep = target.includes('.') ? 0 : TIKV_LEVELS[target];
   if (step === undefined) return `${path}: ${chapter} is not a chapter of tikv`;
   if (targetStep === undefined)
     return `${path}: imports from ${target}, which is not a chapter of tikv`;
@@ -299,8 +299,8 @@ const sources = pathsIn('src');
 const everything = [...sources, ...pathsIn('e2e'), ...pathsIn('.ci'), ...pathsIn('public')];
 const stemOf = (path: string) => posix.basename(path).replace(/\..*$/, '');
 
-describe('the floors', () => {
-  test('imports go down or stay on their floor', () => {
+describe('layers', () => {
+  test('files import only from their own layer or a lower one', () => {
     const code = sources.filter((path) => /\.tsx?$/.test(path));
     const problems = code.flatMap((path) =>
       importsOf(read(path)).map((name) => importProblem(path, name)),
@@ -344,7 +344,7 @@ describe('the floors', () => {
     expect(importProblem(path, name) === null).toBe(allowed);
   });
 
-  test('folders do not import each other in a circle', () => {
+  test('folders have no import cycles', () => {
     const uses = new Map<string, Set<string>>();
     for (const path of sources.filter((path) => /\.(tsx?|mjs)$/.test(path) && !isTest(path)))
       for (const name of importsOf(read(path)).filter((name) => /^\..*\.(tsx?|mjs)$/.test(name))) {
@@ -378,7 +378,7 @@ describe('the floors', () => {
 });
 
 describe('names', () => {
-  test('files and folders are written in kebab-case', () => {
+  test('file and folder names are kebab-case', () => {
     const isKebab = (name: string) =>
       /^\.?[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9-]+)*$/.test(name) || name === 'README.md';
     expect(everything.filter((path) => !path.split('/').every(isKebab))).toEqual([]);
@@ -389,7 +389,7 @@ describe('names', () => {
     expect(everything.filter((path) => vague.test(path))).toEqual([]);
   });
 
-  test('an exported type name has one meaning', () => {
+  test('exported type names are unique', () => {
     const homes = new Map<string, string[]>();
     for (const path of everything.filter((each) => /\.tsx?$/.test(each) && !isTest(each)))
       for (const [, name = ''] of read(path).matchAll(/^export (?:type|interface|class) (\w+)/gm))
@@ -415,9 +415,14 @@ describe('names', () => {
     expect(misplaced).toEqual([]);
   });
 
-  test("an event of the simulator begins with the name of one of its files, or of tikv's chapters", () => {
+  test('a simulator event’s prefix names a file in sim or a folder in tikv', () => {
     const declaring = sources.filter((path) => /^src\/sim\/[^/]+\.ts$/.test(path) && !isTest(path));
-    const names = new Set([...declaring.map(stemOf), ...Object.keys(CHAPTERS), 'world', 'judge']);
+    const names = new Set([
+      ...declaring.map(stemOf),
+      ...Object.keys(TIKV_LEVELS),
+      'world',
+      'judge',
+    ]);
     const misplaced = declaring.flatMap((path) =>
       eventTypes(read(path))
         .filter((type) => !names.has(type.split('/')[0] ?? ''))
@@ -428,7 +433,7 @@ describe('names', () => {
 });
 
 describe('sizes', () => {
-  test('no file has more than 600 lines of code, or 900 if it says why', () => {
+  test('no file exceeds 600 lines of code, or 900 if it gives a reason', () => {
     const limitOf = (source: string) =>
       /^\/\* oxlint-disable max-lines -- \S/m.test(source) ? 900 : 600;
     const lines = everything
@@ -442,18 +447,18 @@ describe('sizes', () => {
     expect(entries.filter((path) => codeLines(read(path)) > 150)).toEqual([]);
   });
 
-  test('blank lines and comments are not code', () => {
+  test('blank lines and comments do not count as code', () => {
     expect(codeLines('// a\n\n/* b\n c */\nconst d = 1; // e\n/** f */\ng();\n')).toBe(2);
   });
 });
 
-describe('texts', () => {
-  test('every floor has a README', () => {
+describe('documentation and comments', () => {
+  test('every layer has a README', () => {
     const floors = new Set(sources.flatMap((path) => /^src\/[^/]+(?=\/)/.exec(path) ?? []));
     expect([...floors].filter((layer) => !sources.includes(`${layer}/README.md`))).toEqual([]);
   });
 
-  test('only floors have a README, and it lists no files', () => {
+  test('only layers have a README, and no README lists files', () => {
     // e2e/demos may keep a README that points to the manual, because the first release's README sent demo authors there.
     const allowed = /^(src(\/[^/]+)?|e2e(\/demos)?|\.ci)\/README\.md$/;
     const fileRow = /^\| \[?`[^`]+\.(tsx?|mjs|css)`/m;
@@ -489,7 +494,7 @@ describe('texts', () => {
   });
 
   test.each(['architecture', 'determinism', 'testing', 'tikv-sources'])(
-    'the source files that %s.md names exist',
+    'the source files mentioned in %s.md exist',
     (page) => {
       const names = [...read(`src/manual/${page}.md`).matchAll(/`([a-z][a-z./-]*\.tsx?)`/g)];
       const exists = (name: string) => everything.some((path) => `/${path}`.endsWith(`/${name}`));
@@ -518,7 +523,7 @@ describe('texts', () => {
     expect(everything.filter((path) => isCode(path) && marker.test(read(path)))).toEqual([]);
   });
 
-  test('no file names a local path or registry', () => {
+  test('no file mentions a local path or registry', () => {
     const local = /(^|[\s"'`(=])\/(work|root|home|Users)\//m;
     const texts = [
       ...everything.filter((path) => /\.(tsx?|mjs|css|md|json|html|svg|ya?ml|txt)$/.test(path)),
@@ -532,7 +537,7 @@ describe('texts', () => {
   });
 });
 
-test('checkpoints are stamped with the engine and its readers, not with the page or the lessons', () => {
+test('the checkpoint stamp covers the engine and its readers, but not the UI or the lessons', () => {
   const stamped = engineSources();
   for (const path of [
     'tikv/raft/vote.ts',

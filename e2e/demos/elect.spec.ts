@@ -1,3 +1,4 @@
+// Plays the lesson on leader election from start to finish.
 import { shoot } from '../support/shots.ts';
 import { expect, test } from './scene-page.ts';
 

@@ -14,7 +14,7 @@ import { expect, freshTest as test } from '../support/test.ts';
 const exact = true;
 
 /** A fake recorder that counts frames, and spends `ms` real milliseconds on each. */
-class Counter extends Take {
+class FrameCounter extends Take {
   frames = 0;
   ms = 0;
 
@@ -24,12 +24,12 @@ class Counter extends Take {
   }
 }
 
-test('takes have one hash at any pace, and as many frames on a slow computer', async ({
+test('a demo has the same hash at any pace, and the same frame count on a slow computer', async ({
   page,
   baseURL,
 }) => {
   const play = async (pace: number, ms: number) => {
-    const take = Object.assign(new Counter(), { ms });
+    const take = Object.assign(new FrameCounter(), { ms });
     const demo = new Demo(page, baseURL!, pace, { take });
     await demo.open('?stores=3', { exact });
     await demo.run("kill {leader('r1')}");
@@ -50,7 +50,7 @@ test('takes have one hash at any pace, and as many frames on a slow computer', a
   expect(await play(Infinity, 0)).toEqual({ ...first, frames: 0 });
 });
 
-test('a film points, clicks, saves a still, and leaves out its setup', async ({
+test('a film points, clicks, saves a screenshot, and omits its setup', async ({
   page,
   baseURL,
 }, info) => {
@@ -91,7 +91,10 @@ test('a film points, clicks, saves a still, and leaves out its setup', async ({
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);
 });
 
-test('a film holds each headline, and a caption speaks alone', async ({ page, baseURL }) => {
+test('a film pauses on each headline, and a caption hides the headline', async ({
+  page,
+  baseURL,
+}) => {
   const held: string[] = [];
   const shown = new Set<string>();
   const take = new Take();
@@ -113,7 +116,7 @@ test('a film holds each headline, and a caption speaks alone', async ({ page, ba
   await expect(demo.sentence).toHaveCSS('opacity', '1');
 });
 
-test('a demo can speak in Loom’s place, and its held trace is current', async ({
+test('a demo can replace Loom’s headline, and its trace view stays up to date', async ({
   page,
   baseURL,
 }) => {
@@ -130,17 +133,16 @@ test('a demo can speak in Loom’s place, and its held trace is current', async 
   await expect(demo.loom.locator('[data-view=trace]')).toContainText('The answer travels');
 });
 
-test('a lesson file beside the script plays to the hash that it has in Node', async ({
-  page,
-  baseURL,
-}, { outputDir: folder }) => {
+test('a lesson file next to the script gives the same hash as in Node', async ({ page, baseURL }, {
+  outputDir: folder,
+}) => {
   const elect = SCENES.find(({ id }) => id === 'elect')!;
   const golden = JSON.parse(readFileSync('src/lessons/scenes/golden.json', 'utf8'));
   mkdirSync(folder, { recursive: true });
   writeFileSync(`${folder}/my lesson.yaml`, JSON.stringify({ ...elect, id: 'mine' }));
   writeFileSync(`${folder}/broken.yaml`, 'id: [');
   const play = async (ms: number) => {
-    const take = Object.assign(new Counter(), { ms });
+    const take = Object.assign(new FrameCounter(), { ms });
     const demo = new Demo(page, baseURL!, 100, { folder, take });
     await demo.open('?scene=my lesson.yaml', { exact });
     await demo.run('speed 300ms');
@@ -154,7 +156,10 @@ test('a lesson file beside the script plays to the hash that it has in Node', as
   await expect(broken).rejects.toThrow(/broken\.yaml.*line/is);
 });
 
-test('a demo stays in its edition, and a wrong one is refused', async ({ page, baseURL }) => {
+test('a demo keeps its engine edition, and an invalid edition is rejected', async ({
+  page,
+  baseURL,
+}) => {
   const demo = new Demo(page, baseURL!, Infinity);
   const editions = async () => {
     await demo.wait('1s');

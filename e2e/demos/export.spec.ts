@@ -73,7 +73,11 @@ const [first = 0, last = first] = (process.env['LOOM_PLAYS'] ?? '0..4').split('.
 
 for (let seed = first; seed <= last; seed++) {
   const [name, start] = STARTS[seed % STARTS.length]!;
-  test(`free play from ${name}, seed ${seed}`, async ({ page, browser, baseURL }, info) => {
+  test(`a random session from ${name} replays to the same hash, seed ${seed}`, async ({
+    page,
+    browser,
+    baseURL,
+  }, info) => {
     const rng = newRng(seed, 'free-play');
     await start(page, seed);
     await page.locator('.bench').waitFor();
@@ -99,7 +103,7 @@ for (let seed = first; seed <= last; seed++) {
   });
 }
 
-test('a wrong setting in the address is named', async ({ page }) => {
+test('an invalid setting in the URL is reported by name', async ({ page }) => {
   await openLoom(page, '?bench&seed=7&network.latency=slow');
   await expect(page.getByText('network.latency: must be a number.').first()).toBeVisible();
 });

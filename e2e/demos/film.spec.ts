@@ -6,7 +6,10 @@ import { OUTSIDE } from '../../src/lab/verbs/program.ts';
 import { expect, freshTest as test } from '../support/test.ts';
 import { Demo } from './film.mjs';
 
-test('a film shows what it waits for, and says what it cannot show', async ({ page, baseURL }) => {
+test('a film waits for conditions, and reports clear errors for ones that it cannot show', async ({
+  page,
+  baseURL,
+}) => {
   await page.setViewportSize({ width: 1280, height: 808 });
   const demo = new Demo(page, baseURL ?? '', 50);
   await demo.open('?seed=7&host=one');
@@ -66,7 +69,7 @@ const DRAWN: Partial<Record<Picture, string>> = {
   steps: '.steps-view',
 };
 
-test('a demo can show every picture of a lesson, also inside another lesson', async ({
+test('a demo can show every lesson picture, even inside another lesson', async ({
   page,
   baseURL,
 }) => {

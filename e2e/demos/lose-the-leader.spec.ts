@@ -1,6 +1,7 @@
+// Plays the lesson in which the leader crashes and another store takes over.
 import { expect, test } from './scene-page.ts';
 
-test('the leader loses its power', async ({ scene }) => {
+test('the leader is killed, and another store takes over', async ({ scene }) => {
   await scene.open('lose-the-leader');
   await scene.next();
   await scene.next();

@@ -1,6 +1,7 @@
+// Plays the lesson on network partitions, in which two stores briefly both claim to be the leader.
 import { expect, test } from './scene-page.ts';
 
-test('the network tears in two', async ({ scene }) => {
+test('a partition leaves two leaders until the old one steps down', async ({ scene }) => {
   await scene.open('partition');
   for (let i = 0; i < 3; i++) await scene.next();
   await expect(scene.sentence).toContainText('still thinks it leads');

@@ -7,7 +7,7 @@ import { expect, freshTest as test } from '../support/test.ts';
 const SERIAL = 'Same result as T1, then T2.';
 
 /** Records the headline of each frame in which a step is being dragged. */
-class Watcher extends Take {
+class DragRecorder extends Take {
   readonly dragged: string[] = [];
 
   override async frame({ loom }: Parameters<Take['frame']>[0]) {
@@ -23,7 +23,7 @@ test('a demo drags a step, and gets the same run in both sizes', async ({
 }, info) => {
   const hashes = new Set<string>();
   for (const size of ['', '&present=0']) {
-    const take = new Watcher();
+    const take = new DragRecorder();
     const demo = new Demo(page, `${baseURL}/`, 4, { take });
     await demo.open(`?schedule=lost-update&host=one${size}`, { exact: true });
     expect(demo.loom.url()).toContain('edition=4');
@@ -47,7 +47,7 @@ test('a demo drags a step, and gets the same run in both sizes', async ({
   expect(hashes.size).toBe(1);
 });
 
-test('a demo says why it refuses a schedule or a move', async ({ page, baseURL }) => {
+test('a demo explains why it rejects a schedule or a move', async ({ page, baseURL }) => {
   const demo = new Demo(page, `${baseURL}/`, Infinity);
   await expect(demo.open('?schedule=r1(x&host=one', { exact: true })).rejects.toThrow('r1(x');
   await demo.open('?host=one', { exact: true });

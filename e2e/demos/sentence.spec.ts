@@ -6,7 +6,10 @@ import { expect, freshTest as test } from '../support/test.ts';
 const EXACT = { exact: true, edition: 5 };
 
 for (const size of ['present=1', 'present=0']) {
-  test(`with ${size}, Traffic’s buttons change its sentence`, async ({ page, baseURL }) => {
+  test(`with ${size}, the Traffic view’s buttons change its headline`, async ({
+    page,
+    baseURL,
+  }) => {
     const demo = new Demo(page, baseURL!, Infinity);
     await demo.open(`?traffic&seed=7&${size}`, EXACT);
     await demo.wait('4s');
@@ -18,7 +21,7 @@ for (const size of ['present=1', 'present=0']) {
     await expect(demo.loom.locator('.present')).toHaveCount(size === 'present=1' ? 1 : 0);
   });
 
-  test(`with ${size}, every screen has a sentence to read`, async ({ page, baseURL }) => {
+  test(`with ${size}, every screen has a readable headline`, async ({ page, baseURL }) => {
     const demo = new Demo(page, baseURL!, Infinity);
     await demo.open(`?seed=7&${size}`, EXACT);
     await demo.click('Kill the leader');

@@ -1,6 +1,7 @@
+// Plays the lesson on split votes, in which all three stores become candidates at once.
 import { expect, test } from './scene-page.ts';
 
-test('a vote that nobody wins', async ({ scene }) => {
+test('a split vote elects nobody, and a later election succeeds', async ({ scene }) => {
   await scene.open('split-vote');
   await scene.next();
   await scene.says('all-ask');

@@ -10,7 +10,7 @@ const CLICKS = [
   { button: 'Try growing keys', time: '8s', subject: 'With growing keys, they do only' },
 ];
 
-test('a cluster scales until its keys grow, and does so alike in every take', async ({
+test('throughput scales until the keys become sequential, and every run is identical', async ({
   page,
   baseURL,
 }) => {

@@ -42,22 +42,26 @@ export async function openTableCluster(page: Page): Promise<void> {
 /** `one` uses a single input method per action, rotating through them. `others` uses all the remaining ones. */
 export type InputCoverage = 'one' | 'others';
 
-function waysOf(action: TestedAction, turn: number, share: InputCoverage): (keyof InputMethods)[] {
+function methodsOf(
+  action: TestedAction,
+  turn: number,
+  coverage: InputCoverage,
+): (keyof InputMethods)[] {
   const ways = (['button', 'menu', 'key'] as const).filter((way) => action[way] !== undefined);
-  return ways.filter((_, i) => (i === turn % ways.length) === (share === 'one'));
+  return ways.filter((_, i) => (i === turn % ways.length) === (coverage === 'one'));
 }
 
 /** Performs every action with the selected input methods, always starting from the same point in virtual time. */
 export async function doEach(
   page: Page,
   actions: readonly TestedAction[],
-  share: InputCoverage,
+  coverage: InputCoverage,
 ): Promise<void> {
   await openTableCluster(page);
   if (actions.some(({ needsLinks }) => needsLinks)) await fromPanels(page, 'Links');
   const start = await page.evaluate(() => window.lab.export());
   for (const [turn, action] of actions.entries())
-    for (const way of waysOf(action, turn, share))
+    for (const way of methodsOf(action, turn, coverage))
       await test.step(`${action.name}: ${way}`, async () => {
         const again = await page.evaluate(async (text) => {
           const answer = await window.lab.import(text);
@@ -65,11 +69,11 @@ export async function doEach(
           return answer;
         }, start);
         expect(again).toMatchObject({ ok: true });
-        await does(page, action, must(action[way], way), way);
+        await checkAction(page, action, must(action[way], way), way);
       });
 }
 
-async function does(
+async function checkAction(
   page: Page,
   action: TestedAction,
   act: PerformAction,

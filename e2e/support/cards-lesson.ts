@@ -4,10 +4,10 @@ import { whoCanWin } from '../../src/lessons/scenes/who-can-win.ts';
 import { textSpansOf } from '../../src/scenes/scene-words.ts';
 import type { Page } from './test.ts';
 
-const OF_FIGURES: ReadonlySet<string> = new Set(['picture', 'show', 'try']);
+const FIGURE_FIELDS: ReadonlySet<string> = new Set(['picture', 'show', 'try']);
 
 function withoutFigures(field: string, value: unknown): unknown {
-  if (OF_FIGURES.has(field)) return undefined;
+  if (FIGURE_FIELDS.has(field)) return undefined;
   if (field === 'highlight') return (value as string[]).filter((ref) => ref.startsWith('store:'));
   if (field !== 'say' && field !== 'why') return value;
   return textSpansOf(value as string)

@@ -18,7 +18,7 @@ export function layoutFaults(): LayoutFault[] {
   const CARDS = `.region-box, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** The buttons that advance a lesson. They must be visible without scrolling. */
-  const WAYS_ON = '.lesson-show, .lesson-turns button';
+  const NEXT_BUTTONS = '.lesson-show, .lesson-turns button';
   const PICTURES =
     '.picture-frame, .cluster-picture, .program-phone, .st, .trace, .inside, .steps-view';
   const SMALLEST_STAGE = { width: 280, height: 200 };
@@ -83,7 +83,7 @@ export function layoutFaults(): LayoutFault[] {
   }
 
   /** Returns the ancestor, if any, that clips this box in a way that scrolling cannot fix. */
-  function cutBy(box: Rect, within: Element | null): Element | undefined {
+  function clippedBy(box: Rect, within: Element | null): Element | undefined {
     let { left, top, right, bottom } = box;
     for (const { by, box: edge, x, y } of clipsOf(within)) {
       if (scrolls(x)) {
@@ -142,7 +142,7 @@ export function layoutFaults(): LayoutFault[] {
   function clippedText(): string[] {
     const lines = linesOfText();
     const cut = lines.flatMap(({ owner, box, words }) => {
-      const by = cutBy(box, owner);
+      const by = clippedBy(box, owner);
       if (by !== undefined) return `${words} is cut off by ${by.classList[0] ?? by.tagName}`;
       const card = owner.closest('.replica-card, .actor, .button, .big-button, .answer');
       const edge = boxOf(card ?? document.body);
@@ -222,10 +222,10 @@ export function layoutFaults(): LayoutFault[] {
       const y = (box.top + box.bottom) / 2;
       const isLoose = control instanceof SVGElement || control.matches('[role=slider]');
       const core = isLoose ? { left: x, right: x, top: y, bottom: y } : box;
-      const by = cutBy(core, control.parentElement);
+      const by = clippedBy(core, control.parentElement);
       if (by !== undefined)
         return `${nameOf(control)} is cut off by ${by.classList[0] ?? by.tagName}`;
-      const mustShow = control.matches(WAYS_ON);
+      const mustShow = control.matches(NEXT_BUTTONS);
       if (mustShow && height(seenPart(box, control.parentElement)) < height(box) - 1.5)
         return `${nameOf(control)} needs scrolling`;
       const cover = mustShow ? coverOf(control) : coverAfterScrolling(control);
@@ -248,7 +248,7 @@ export function layoutFaults(): LayoutFault[] {
     );
     if (middle !== null && !stage.contains(middle)) return [`${nameOf(middle)} covers the picture`];
     return all(CARDS).flatMap((card) => {
-      if (cutBy(boxOf(card), card.parentElement)) return `${nameOf(card)} is cut off`;
+      if (clippedBy(boxOf(card), card.parentElement)) return `${nameOf(card)} is cut off`;
       const cover = coverAfterScrolling(card);
       return cover && !stage.contains(cover) ? `${nameOf(cover)} covers ${nameOf(card)}` : [];
     });

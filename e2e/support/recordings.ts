@@ -24,7 +24,7 @@ export async function eventfulRecording(seed: number): Promise<HashedRecording> 
   const conductor = await Conductor.start({ seed, cluster, hosts: memoryHosts() });
   const rng = newRng(seed, 'eventful');
   await conductor.advance(1_800_000);
-  const script = troubles(rng);
+  const script = faultScript(rng);
   for (let write = 0; write < 50; write++) {
     const request = { type: 'put', key: `k${write % 17}`, value: `v${write}` } as const;
     await conductor.give({ type: 'request', client: 'c1', request });
@@ -91,7 +91,7 @@ export async function busyRecording(seed: number): Promise<HashedRecording> {
   ]);
 }
 
-function troubles(rng: Rng): Command[][] {
+function faultScript(rng: Rng): Command[][] {
   const node = () => pick(rng, STORES);
   const first = node();
   const second = node();
@@ -137,7 +137,7 @@ export async function membersRecording(seed: number): Promise<HashedRecording> {
   });
   const rng = newRng(seed, 'members');
   await conductor.advance(3_500_000);
-  const script = members(rng);
+  const script = membershipScript(rng);
   for (let write = 0; script.length > 0; write++) {
     for (const request of requests(rng, write))
       await conductor.give({ type: 'request', client: 'c1', request });
@@ -160,34 +160,34 @@ function requests(rng: Rng, write: number): ClientRequest[] {
 }
 
 /** Sends the request to every store. The leader executes it, and the others reject it. */
-const ofAll = (request: AdminRequest): Command[] =>
+const toAllStores = (request: AdminRequest): Command[] =>
   FOUR.map((node) => ({ type: 'admin', node, region: 1, request }));
 
 const change = (...changes: RequestedChange[]): Command[] =>
-  ofAll({ type: 'change-peer', changes });
+  toAllStores({ type: 'change-peer', changes });
 
-function members(rng: Rng): Command[][] {
+function membershipScript(rng: Rng): Command[][] {
   const away = pick(rng, ['s1', 's2', 's3']);
   const to = between(rng, 1, 4);
   const skewed = pick(rng, FOUR);
-  const cut = ofAll({ type: 'compact-log', index: null });
+  const cut = toAllStores({ type: 'compact-log', index: null });
   return [
     // Transfer leadership to two stores in turn, because one of them may already be the leader.
-    ofAll({ type: 'transfer-leader', to: 2 }),
-    ofAll({ type: 'transfer-leader', to: 3 }),
+    toAllStores({ type: 'transfer-leader', to: 2 }),
+    toAllStores({ type: 'transfer-leader', to: 3 }),
     [{ type: 'skew', node: skewed, offset: 120_000, ppm: 5000 }],
     cut,
     change({ do: 'add-learner', store: 4 }),
     [{ type: 'kill', node: away }],
     cut,
-    ofAll({ type: 'transfer-leader', to }),
+    toAllStores({ type: 'transfer-leader', to }),
     cut,
     [{ type: 'restart', node: away }],
     change({ do: 'promote', store: 4 }),
-    ofAll({ type: 'transfer-leader', to: 4 }),
+    toAllStores({ type: 'transfer-leader', to: 4 }),
     change({ do: 'demote', store: 1 }, { do: 'demote', store: 2 }),
     change(),
-    ofAll({ type: 'request-snapshot' }),
+    toAllStores({ type: 'request-snapshot' }),
     change({ do: 'remove-peer', store: 1 }),
     [{ type: 'skew', node: pick(rng, FOUR), offset: -80_000, ppm: -3000 }],
     change({ do: 'promote', store: 2 }, { do: 'join', store: 1 }),
@@ -211,5 +211,5 @@ export async function replayInNode(recording: Recording): Promise<{
 }
 
 /** Reads a count from an environment variable, with a small default. testing.md lists the values for longer runs. */
-export const countOf = (variable: string, few: number): number =>
-  Number(process.env[variable] ?? few);
+export const countOf = (variable: string, fallback: number): number =>
+  Number(process.env[variable] ?? fallback);

@@ -24,15 +24,15 @@ export async function writeClassFile(
   name: string,
   content: ClassContent,
 ): Promise<string> {
-  const made = await classFile(content, (path) => readFileSync(join(root, 'dist', path)));
-  if (!made.ok) throw new Error(made.reason);
-  expect(made.html.length).toBeLessThan(5e6);
+  const result = await classFile(content, (path) => readFileSync(join(root, 'dist', path)));
+  if (!result.ok) throw new Error(result.reason);
+  expect(result.html.length).toBeLessThan(5e6);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, name), made.html);
+  writeFileSync(join(folder, name), result.html);
   return pathToFileURL(join(folder, name)).href;
 }
 
-const shows = (page: Driver, text: string): Promise<void> =>
+const waitForText = (page: Driver, text: string): Promise<void> =>
   until(page, `document.body.innerText.includes(${JSON.stringify(text)})`);
 
 /** React only notices a value that is set through the native setter and followed by an event. */
@@ -44,7 +44,7 @@ const fill = (page: Driver, text: string): Promise<void> =>
   );
 
 /** Presses a save button and returns the file's text. It intercepts the blob, so drivers need not handle downloads. */
-async function savedBy(page: Driver, button: string): Promise<string> {
+async function downloadVia(page: Driver, button: string): Promise<string> {
   await page.evaluate(`(() => {
     const create = URL.createObjectURL;
     URL.createObjectURL = (blob) => (blob.type.endsWith('json') && (window.saved = blob), create(blob));
@@ -63,13 +63,13 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
       `(document.querySelector('.scene-next, .answer:enabled')?.click(), void window.lab.play('max'), /Next lesson|Pick the next lesson/.test(document.body.innerText))`,
     );
   });
-  await test.step('a closing shows both designs', async () => {
+  await test.step('a chapter closing shows both designs', async () => {
     await page.goto(`${plain}${query}&scene=leaders-closing&step=9`);
     await until(page, `document.querySelectorAll('.design-side .replica-card').length === 4`);
   });
   await test.step('a commit leads to its rule in three clicks', async () => {
     await page.goto(`${plain}${query}&bench`);
-    await shows(page, 'Write a key');
+    await waitForText(page, 'Write a key');
     await runOperation(page, 'put ann 7');
     await page.evaluate('window.lab.stop()');
     await until(page, `(document.querySelector('.story-moment[aria-label*="ann"]').click(), true)`);
@@ -78,7 +78,7 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
       `(document.querySelector('.story [aria-current] .story-links button').click(), true)`,
     );
     await click(page, 'Show the rule');
-    await shows(page, '→ true');
+    await waitForText(page, '→ true');
   });
   await test.step('an experiment runs', async () => {
     await page.goto(plain + query + experimentFragment(experimentWith({ seeds: 3 })));
@@ -88,24 +88,24 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
       Number(await page.evaluate(`document.querySelector('[data-dots]').dataset.dots`)),
     ).toBeGreaterThan(2);
   });
-  await test.step('an assignment is solved, and handed in as a file', async () => {
+  await test.step('an assignment is solved and submitted as a file', async () => {
     const week = assignmentWith([{ challenge: 'two-leaders' }], { title: '</script><b>$& Week' });
     await page.goto((await writeClassFile(folder, 'week.html', classContent(week, []))) + query);
-    await shows(page, mainText(week.title));
+    await waitForText(page, mainText(week.title));
     await fill(page, 'Zoë 李');
     await click(page, 'Start');
     await click(page, 'Two leaders at once');
-    await shows(page, '0 of 4 actions');
+    await waitForText(page, '0 of 4 actions');
     await page.evaluate(`(async () => {
       await window.lab.run('pause s1');
       await window.lab.run('campaign s2');
       await window.lab.play('max');
     })()`);
     await click(page, 'All tasks');
-    await shows(page, '1 of 1 task done.');
+    await waitForText(page, '1 of 1 task done.');
     expect(await page.evaluate('document.body.innerText')).not.toContain('Copy the link');
-    const text = await savedBy(page, 'Save a file to hand in');
-    await shows(page, 'not the HTML file');
+    const text = await downloadVia(page, 'Save a file to hand in');
+    await waitForText(page, 'not the HTML file');
     const [row] = (await graded(markerOf(week), { 'work.json': text })).rows;
     expect(row && [row.name, solvedIn(row)]).toEqual(['Zoë 李', 1]);
   });

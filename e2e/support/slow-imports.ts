@@ -9,15 +9,15 @@ const SEED = process.env['LOOM_SLOW_IMPORTS'];
  * (src/browser/protocol/downloads.ts)
  */
 function delayScripts(seed: number): void {
-  const MOST_MS = 400;
-  const fetchNow = fetch;
+  const MAX_MS = 400;
+  const realFetch = fetch;
   let state = seed;
   globalThis.fetch = async (address, options) => {
     if (typeof address === 'string' && address.endsWith('.js')) {
       state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-      await new Promise((resolve) => setTimeout(resolve, (MOST_MS * state) / 2 ** 32));
+      await new Promise((resolve) => setTimeout(resolve, (MAX_MS * state) / 2 ** 32));
     }
-    return fetchNow(address, options);
+    return realFetch(address, options);
   };
 }
 

@@ -20,8 +20,8 @@ import { slowDownImports } from './slow-imports.ts';
 export { devices, expect, type Frame, type Locator, type Page } from 'playwright/test';
 
 /** These calls change a tab permanently, so a tab that used one is closed when the test ends. */
-const LASTING = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
-const LASTING_IN_CONTEXT = [...LASTING, 'newCDPSession', 'grantPermissions', 'setOffline'];
+const PERMANENT = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
+const PERMANENT_IN_CONTEXT = [...PERMANENT, 'newCDPSession', 'grantPermissions', 'setOffline'];
 
 /** Disables prefetching, which costs as much as loading the page and would hide races with lazy imports. */
 export const loadOnDemand = (): void => void (window.loomOnDemand = true);
@@ -52,8 +52,8 @@ async function openTab(browser: Browser): Promise<Tab> {
       });
     }
   };
-  watch(page, LASTING);
-  watch(context, LASTING_IN_CONTEXT);
+  watch(page, PERMANENT);
+  watch(context, PERMANENT_IN_CONTEXT);
   return tab;
 }
 

@@ -36,7 +36,7 @@ export const runOperation = (page: Driver, line: string): Promise<unknown> =>
 
 /** `address` must end with a query string. */
 export async function tourOf(page: Driver, address: string): Promise<void> {
-  await test.step('a first visit', async () => {
+  await test.step('the first screen loads', async () => {
     await page.goto(address);
     await running(page);
     await until(page, `${withText('h1', 'Three computers')} !== undefined`);
@@ -52,7 +52,7 @@ export async function tourOf(page: Driver, address: string): Promise<void> {
     await leaveBy(page, 'location.reload()');
     expect(await runOperation(page, 'get tour')).toMatchObject({ result: { value: '1' } });
   });
-  await test.step('a recording has the hash that it has in Node', async () => {
+  await test.step('a recording has the same hash as in Node', async () => {
     const { recording, hash } = await eventfulRecording(1);
     await page.evaluate('window.lab.stop()');
     const text = JSON.stringify(JSON.stringify(recording));

@@ -5,7 +5,7 @@ import type { AllFields, RequiredField, DeepRequired } from './all-fields.ts';
 type Peer = { readonly id: number; readonly store: number };
 type Witness = Peer & { readonly isWitness?: true };
 
-test('a field that is not listed does not compile', () => {
+test('AllFields fails to compile if a field is not listed', () => {
   expectTypeOf<AllFields<Witness, 'id store' | 'isWitness'>>().toEqualTypeOf<Witness>();
   // @ts-expect-error `store` is missing.
   expectTypeOf<AllFields<Peer, 'id'>>();
@@ -15,7 +15,7 @@ test('a field that is not listed does not compile', () => {
   expectTypeOf<AllFields<Peer | Witness, 'id store'>>();
 });
 
-test('a whole value has its optional fields, at any depth', () => {
+test('DeepRequired requires optional fields at any depth', () => {
   type Region = DeepRequired<{ readonly peers: readonly Witness[] }>;
   expectTypeOf({ peers: [{ id: 1, store: 1, isWitness: true as const }] }).toExtend<Region>();
   expectTypeOf({ peers: [{ id: 1, store: 1 }] }).not.toExtend<Region>();

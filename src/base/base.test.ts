@@ -1,3 +1,4 @@
+// Tests the basic utilities: byte strings, random numbers, digests, collections and plain-data helpers.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf, bytesOfHex, hexOf, isBytes, textOf, u64Bytes } from './bytes.ts';
@@ -9,7 +10,7 @@ import { clonePlain, deepFreeze, equalPlain } from './plain.ts';
 import { SortedMap } from './sorted-map.ts';
 import { countWhile } from './sorted.ts';
 
-test('text becomes UTF-8 bytes and comes back', () => {
+test('text round-trips through UTF-8 bytes', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       expect(isBytes(bytesOf(text))).toBe(true);
@@ -18,18 +19,18 @@ test('text becomes UTF-8 bytes and comes back', () => {
   );
 });
 
-test('bytes that are no UTF-8 are shown, not swallowed', () => {
+test('invalid UTF-8 bytes are escaped instead of dropped', () => {
   expect(textOf('a\xff\xc0\x80b')).toBe('a\\xff\\xc0\\x80b');
   expect(textOf('\xed\xa0\x80')).toBe('\\xed\\xa0\\x80');
 });
 
-test('hexadecimal goes both ways, and nonsense is refused', () => {
+test('bytes round-trip through hex, and invalid hex is rejected', () => {
   expect(bytesOfHex(hexOf('\x00\x7f\xff'))).toBe('\x00\x7f\xff');
   expect(bytesOfHex('0')).toBeNull();
   expect(bytesOfHex('zz')).toBeNull();
 });
 
-test('numbers as eight bytes keep their order', () => {
+test('the eight-byte encoding of numbers preserves their order', () => {
   const number = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
   fc.assert(
     fc.property(number, number, (a, b) => {
@@ -70,7 +71,7 @@ function quickDigestOf(value: unknown): string {
 
 const DIGESTS = [digestOf, quickDigestOf];
 
-test.each(DIGESTS)('%o sees every value and place, and not the order of keys', (digestOf) => {
+test.each(DIGESTS)('%o depends on every value and position, but not on key order', (digestOf) => {
   expect(digestOf({ a: 1, b: [2, 'x', null, true] })).toBe(
     digestOf({ b: [2, 'x', null, true], a: 1 }),
   );
@@ -98,12 +99,12 @@ test.each(DIGESTS)('%o sees every value and place, and not the order of keys', (
   expect(new Set(others.map(digestOf)).size).toBe(others.length);
 });
 
-test.each(DIGESTS)('%o refuses what is not plain data, with its place', (digestOf) => {
+test.each(DIGESTS)('%o rejects anything but plain data, and reports its path', (digestOf) => {
   expect(() => digestOf({ a: { half: 0.5 } })).toThrow('half: 0.5 is not an integer');
   expect(() => digestOf({ a: undefined })).toThrow('a: undefined is not plain data');
 });
 
-test('a heap gives its items in order, whatever came first', () => {
+test('a heap pops its items in order, regardless of insertion order', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.integer()), (numbers) => {
       const items = numbers.map((n) => ({ at: Math.floor(n / 4), n }));
@@ -117,14 +118,14 @@ test('a heap gives its items in order, whatever came first', () => {
   );
 });
 
-test('a heap that was only pushed to gives its items in order', () => {
+test('a heap that was only pushed to returns its items in order', () => {
   const heap = new Heap<{ at: number }>(() => 0);
   const times = Array.from({ length: 50 }, (_, i) => (i * 37) % 50);
   for (const at of times) heap.push({ at });
   expect(times.map(() => heap.pop()?.at)).toEqual(times.toSorted((a, b) => a - b));
 });
 
-test('a sorted map walks both ways and its snapshots stand still', () => {
+test('a sorted map iterates in both directions, and its snapshots do not change', () => {
   const map = SortedMap.of([
     ['b', 2],
     ['a', 1],
@@ -141,7 +142,7 @@ test('a sorted map walks both ways and its snapshots stand still', () => {
   expect(map.size).toBe(2);
 });
 
-test('clones share nothing, frozen things stay, equality ignores the order of keys', () => {
+test('clones share nothing, frozen values cannot change, and equality ignores key order', () => {
   const value = { list: [{ deep: 1 }] };
   const copy = clonePlain(value);
   (copy.list[0] as { deep: number }).deep = 2;
@@ -151,7 +152,7 @@ test('clones share nothing, frozen things stay, equality ignores the order of ke
   expect(equalPlain({ a: 1 }, { a: 1, b: null })).toBe(false);
 });
 
-test('a place in a list that is in order', () => {
+test('binary search finds the right position in a sorted list', () => {
   fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 0, max: 20 })),

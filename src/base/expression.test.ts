@@ -1,3 +1,4 @@
+// Tests the expression language: evaluation, error positions, resource limits and spelling suggestions.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closestWord } from './closest-word.ts';
@@ -96,7 +97,7 @@ describe('values', () => {
     expect(valueOf(text)).toEqual(value);
   });
 
-  test('a predicate knows whether its value depends on its parameter alone', () => {
+  test('a predicate reports whether it depends only on its parameter', () => {
     expect(valueOf('closed(e => e.age > 3 && e.name == 2)')).toBe(true);
     expect(valueOf('closed(e => e.list.some(f => f.age > 3))')).toBe(true);
     expect(valueOf('closed(e => e.age > now)')).toBe(false);
@@ -105,7 +106,7 @@ describe('values', () => {
   });
 });
 
-describe('a mistake has a place and a type', () => {
+describe('errors have a position and a type', () => {
   test.each([
     ['', '', 'empty'],
     ['nwo > 3', 'nwo', 'unknown-name'],
@@ -133,29 +134,29 @@ describe('a mistake has a place and a type', () => {
     expect(problemOf(text)).toEqual({ at, type });
   });
 
-  test('the budget ends a walk that looks at too much', () => {
+  test('the step budget stops an evaluation that visits too many items', () => {
     const all = 'people.map(a => people.map(b => people.map(c => people.map(d => people.map(e => ';
     const text = `${all}people.map(f => people.map(g => people.map(h => 1))))))))`;
     expect(problemOf(text).type).toBe('too-many-steps');
   });
 
-  test('going through a long list or a long text again and again ends, too', () => {
+  test('the step budget also stops repeated passes over a long list or string', () => {
     const often = (what: string) => `${'people.map(p => '.repeat(6)}${what}${')'.repeat(6)}`;
     expect(problemOf(often('many.includes(8)')).type).toBe('too-many-steps');
     expect(problemOf(often("long.includes('y')")).type).toBe('too-many-steps');
   });
 
-  test('a text that grows ends somewhere, also one that no host could hold', () => {
+  test('string length is limited, even for a string too large to allocate', () => {
     expect(problemOf(`['ab']${'.map(x => x + x)'.repeat(40)}`).type).toBe('text-too-long');
     expect(problemOf("many.map(m => long).join('')").type).toBe('text-too-long');
   });
 
-  test('depth ends somewhere', () => {
+  test('nesting depth is limited', () => {
     expect(problemOf(`${'('.repeat(500)}1${')'.repeat(500)}`).type).toBe('too-deep');
     expect(problemOf(`${'!'.repeat(500)}1`).type).toBe('too-deep');
   });
 
-  test('nothing that people type throws', () => {
+  test('arbitrary input never throws', () => {
     const piece = fc.constantFrom(
       ...'now people person( ) [ ] . , => && || ?? ? : ! - + * / % == = 1 2.5 "a" \' e name filter( ( \\ $'.split(
         ' ',
@@ -173,7 +174,7 @@ describe('a mistake has a place and a type', () => {
   });
 });
 
-test('the closest word is near or there is none', () => {
+test('a word is suggested only if it is close enough', () => {
   const words = ['kill', 'restart', 'pause', 'resume', 'put'];
   expect(closestWord('kil', words)).toBe('kill');
   expect(closestWord('resatrt', words)).toBe('restart');

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { deleteKey, deleteKeyRange, setKey } from './key-ranges.ts';
 
-test.each([10, 1000])('a range is deleted from %i keys, with those that came later', (count) => {
+test.each([10, 1000])('deletes a range from %i keys, including keys added later', (count) => {
   const map = new Map<string, number>();
   for (let i = 0; i < count; i++) setKey(map, `k${1000 + i}`, i);
   deleteKeyRange(map, 'k1001', 'k1003');

@@ -1,3 +1,4 @@
+// Tests translation catalogs: message lookup, the fallback to English, and spacing between Chinese and Latin text.
 import { expect, test } from 'vitest';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { catalogOf, languageOf, type Translations } from './catalog.ts';
@@ -21,7 +22,7 @@ const FILE: Translations = {
   texts: { 'scene:elect': { Split: '脑裂' } },
 };
 
-const speakChinese = (): void => setLanguage(languageOf(catalogOf(FILE)));
+const useChinese = (): void => setLanguage(languageOf(catalogOf(FILE)));
 
 test.each([
   ['S2', '立即杀掉 S2 吧'],
@@ -32,13 +33,16 @@ test.each([
   ['S2（旧）', '立即杀掉 S2（旧）吧'],
   ['𠮷', '立即杀掉𠮷吧'],
   ['', '立即杀掉吧'],
-])('a message keeps its space beside “%s” only where the value is Latin', (what, sentence) => {
-  speakChinese();
-  expect(t('Kill {what} now', { what })).toBe(sentence);
-});
+])(
+  'a message keeps the space next to “%s” only where the value is Latin text',
+  (what, sentence) => {
+    useChinese();
+    expect(t('Kill {what} now', { what })).toBe(sentence);
+  },
+);
 
-test('the same holds between values, inside a plural, and across a tag', () => {
-  speakChinese();
+test('the spacing rule also applies between values, inside plurals, and across tags', () => {
+  useChinese();
   expect(t('{before} {next}', { before: '好。', next: 'S2' })).toBe('好。S2');
   expect(t('{before} {next}', { before: '“a”', next: '“b”' })).toBe('“a” “b”');
   const count = 'Has {n, plural, one {# {what}} other {# {what}s}}';
@@ -54,38 +58,38 @@ test('the same holds between values, inside a plural, and across a tag', () => {
 });
 
 test('a Chinese key and value keep their spaces', () => {
-  speakChinese();
+  useChinese();
   const parts = rich('Read <strong>{key} = {value}</strong> here', { key: '名字', value: '你好' });
   expect(parts.map(({ text }) => text)).toEqual(['读到 ', '名字 = 你好', ' 了']);
 });
 
-test('a number stays with its unit', () => {
-  speakChinese();
+test('a number is not separated from its unit', () => {
+  useChinese();
   expect(t('S2 at 100 ms')).toBe('距 S2 100\u00a0ms');
 });
 
-test('a context or an owner gives the same English another translation', () => {
+test('a context or an owner selects a different translation of the same English text', () => {
   const all = () => [
     t('Split'),
     t('Split (context: noun)'),
     translatedText('scene:elect', 'Split'),
   ];
-  speakChinese();
+  useChinese();
   expect(all()).toEqual(['分裂', '分裂点', '脑裂']);
   expect(inEnglish(all)).toEqual(['Split', 'Split', 'Split']);
   expect(translatedText('scene:other', 'Split')).toBe('Split');
 });
 
-test('a message without a translation is English, with English plurals', () => {
-  speakChinese();
+test('an untranslated message falls back to English, with English plurals', () => {
+  useChinese();
   expect(t('{n, plural, one {# key} other {# keys}}', { n: 1 })).toBe('1 key');
 });
 
-test('the download holds no English key', () => {
+test('the downloaded catalog contains no English keys', () => {
   expect(JSON.stringify(catalogOf(FILE))).not.toMatch(/Kill|Split|elect/);
 });
 
-test('the pseudo-language keeps what a lesson computes and marks', async () => {
+test('the pseudo-language preserves a lesson’s expressions and markup', async () => {
   const text = "Now [it]({{leader('r1')}}) has {{term}} and `kill s1`.";
   const scrambled = await inScrambled(() => translatedText('scene:elect', text));
   expect(scrambled.replaceAll(/\p{Script=Han}+/gu, '_')).toBe(

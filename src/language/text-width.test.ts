@@ -20,7 +20,7 @@ test('a wide character is one em in both fonts', () => {
   expect(codeWidth('put 名字', 10)).toBeCloseTo(44);
 });
 
-test('English keeps its widths and its lines', () => {
+test('English text has the expected widths and line breaks', () => {
   expect(textWidth('S1 → “a”…', 100)).toBeCloseTo(489);
   expect(codeWidth('a → b…', 13)).toBe(6 * 13 * 0.6);
   expect(wrapped('A well-known leader, re-elected.', 10, 10)).toEqual([
@@ -31,14 +31,14 @@ test('English keeps its widths and its lines', () => {
   ]);
 });
 
-test('a line breaks between characters, but not in a word, a number or beside a bracket', () => {
+test('lines break between Chinese characters, but not inside a word or number, or next to a bracket', () => {
   expect(unbreakablePieces('选举Leader用了1,500.5毫秒（“很慢”）。好').join('|')).toBe(
     '选|举|Leader|用|了|1,500.5|毫|秒|（“很|慢”）。|好',
   );
   expect(wrapped('多数派确认，写入完成。', 10, 50)).toEqual(['多数派确', '认，写入完', '成。']);
 });
 
-test('wrapping loses and adds nothing, and fits every width', () => {
+test('wrapping preserves the text and fits every width', () => {
   const text = 'S2 赢得了任期 12 的选举（3 票），成为 Leader。它的心跳让“其他副本”不再发起选举。';
   for (let room = 50; room < 400; room += 7) {
     const lines = wrapped(text, 10, room);
@@ -51,7 +51,7 @@ test('wrapping loses and adds nothing, and fits every width', () => {
   }
 });
 
-test('a clipped text fits its room', () => {
+test('clipped text fits the available width', () => {
   expect(clippedTo('正在等待多数派', 10, 40)).toBe('正在等…');
   expect(lengthInLetters('S1 宕机')).toBe(7);
   expect(clippedToLetters('正在等待多数派', 8)).toBe('正在等…');
@@ -59,15 +59,15 @@ test('a clipped text fits its room', () => {
   expect(clippedToLetters('waiting for', 8)).toBe('waiting…');
 });
 
-test('a measurer is asked once for each character that the table lacks', () => {
-  const asked: string[] = [];
+test('the measurer is called once for each character missing from the table', () => {
+  const measured: string[] = [];
   measureWith((char, face) => {
-    asked.push(`${char} ${face}`);
+    measured.push(`${char} ${face}`);
     return 90;
   });
   expect(textWidth('a““选', 100)).toBeCloseTo(57 + 3 * 90);
   expect(codeWidth('a→', 100)).toBeCloseTo(60 + 90);
-  expect(asked).toEqual(['“ text', '选 text', '→ code']);
+  expect(measured).toEqual(['“ text', '选 text', '→ code']);
   measureWith(() => null);
   expect(textWidth('选', 100)).toBe(100);
 });

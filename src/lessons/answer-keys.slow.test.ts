@@ -22,7 +22,7 @@ function rowOf(lesson: string, questions: readonly PlayedQuestion[]): string {
 }
 
 test.each(LESSONS.map((scene) => [scene.id, scene] as const))(
-  '%s has a key, and its questions keep their right answers',
+  '%s has an answer key, and its correct answers have not changed',
   async (lesson, scene) => {
     const questions = await questionsOf(scene);
     const keys = answerKeysOf(lesson);

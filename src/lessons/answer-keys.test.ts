@@ -22,7 +22,7 @@ const RELEASED = [
   [60, '1530ada3'],
 ] as const;
 
-test('every released revision of a lesson is still there to grade by', () => {
+test('the answer key of every released lesson revision is unchanged', () => {
   const digestOfRows = (count: number): string =>
     digestOf(JSON.stringify(KEY_ROWS.slice(0, count))).slice(0, 8);
   for (const [count, digest] of RELEASED)
@@ -39,7 +39,7 @@ test('every released revision of a lesson is still there to grade by', () => {
 const assigned = (lesson: string, library: Library = LIBRARY) =>
   readAssignment({ format: ASSIGNMENT_FORMAT, id: 'a', title: 'A', tasks: [{ lesson }] }, library);
 
-test('a lesson that could be assigned still can', () => {
+test('every previously assignable lesson is still assignable', () => {
   for (const [lesson] of KEY_ROWS)
     expect(
       assigned(lesson),
@@ -47,7 +47,7 @@ test('a lesson that could be assigned still can', () => {
     ).toMatchObject({ ok: true, assignment: { tasks: [{ kind: 'lesson' }] } });
 });
 
-test('a question that is still asked keeps its number, which class links name', () => {
+test('a remaining question keeps its number, which class links refer to', () => {
   for (const [lesson, questions] of KEY_ROWS) {
     const { script } = must(LIBRARY.revisions(lesson).at(-1), lesson);
     const asked = script.filter(({ ask }) => ask !== null).map(({ id }) => id);
@@ -73,8 +73,8 @@ const library: Library = { ...LIBRARY, revisions: () => [changed] };
 const read = assigned(ID, library);
 const assignment = must(read.ok ? read.assignment : null, 'an assignment');
 
-const old = (answers: LessonWork['answers']): LessonWork => ({ kind: 'lesson', answers });
-const FINISHED = old({ locked: 'locks', 'commit-point': 'both', total: 'right' });
+const oldWork = (answers: LessonWork['answers']): LessonWork => ({ kind: 'lesson', answers });
+const FINISHED = oldWork({ locked: 'locks', 'commit-point': 'both', total: 'right' });
 
 test.each<[string, LessonWork, RegExp]>([
   ['no revision', FINISHED, /Not solved,2 of 3,,0,,,,/],
@@ -86,7 +86,7 @@ test.each<[string, LessonWork, RegExp]>([
   expect(resultsCsv(await graded(markerOf(assignment, library), { 'a.json': file }))).toMatch(row);
 });
 
-test('an old prediction keeps its credit, whatever the steps of today’s lesson do', async () => {
+test('an old prediction keeps its credit regardless of the current lesson’s steps', async () => {
   const script = changed.script.map((step) => ({ ...step, do: [], until: null }));
   const still: Library = { ...LIBRARY, revisions: () => [{ ...changed, script }] };
   const again = assigned(ID, still);
@@ -96,7 +96,7 @@ test('an old prediction keeps its credit, whatever the steps of today’s lesson
   expect(rows.map(scoreIn)).toEqual([100]);
 });
 
-test('new work names its revision, and only its first answers count', () => {
+test('new work records its revision, and only its first answers count', () => {
   const begun = withAnswers(null, { locked: 'writes' }, changed, KEYS);
   expect(withAnswers(begun, { locked: 'locks', sum: null }, changed, KEYS)).toEqual({
     kind: 'lesson',
@@ -105,16 +105,16 @@ test('new work names its revision, and only its first answers count', () => {
   });
 });
 
-test('work stays with its revision while it can be finished there', () => {
+test('work stays on its revision as long as it can be finished there', () => {
   const given = { 'commit-point': 'ann', sum: 'wrong' };
   expect(withAnswers(FINISHED, given, changed, KEYS)).toEqual(FINISHED);
-  expect(withAnswers(old({ total: 'right' }), given, changed, KEYS)).toEqual(
-    old({ total: 'right', 'commit-point': 'ann' }),
+  expect(withAnswers(oldWork({ total: 'right' }), given, changed, KEYS)).toEqual(
+    oldWork({ total: 'right', 'commit-point': 'ann' }),
   );
 });
 
-test('work that lacks the answer to a question that is gone moves on with its next new answer', () => {
-  const begun = old({ locked: 'writes' });
+test('work that is missing the answer to a removed question upgrades with its next new answer', () => {
+  const begun = oldWork({ locked: 'writes' });
   expect(withAnswers(begun, { locked: 'locks' }, changed, KEYS)).toEqual(begun);
   const moved = withAnswers(begun, { locked: 'locks', sum: 'right' }, changed, KEYS);
   expect(moved).toEqual({

@@ -21,7 +21,7 @@ function briefingOf(scene: Scene): string[] {
  * Returns the strings that would give a command away: its quoted verb, its first two words, and names such as
  * evict-leader-scheduler.
  */
-function signsOf(line: string): string[] {
+function giveawaysOf(line: string): string[] {
   const words = line.replace(/^c\d: /, '').split(' ');
   const [verb] = words;
   if (verb === 'wait') return [];
@@ -31,9 +31,9 @@ function signsOf(line: string): string[] {
 
 const challenges = BUILT_IN.filter(({ challenge }) => challenge !== undefined);
 
-test.each(challenges)('the briefing of $id names no command of its solution', (source) => {
+test.each(challenges)('the briefing for $id mentions no command from its solution', (source) => {
   const scene = sceneOf(source);
-  const signs = must(scene.challenge, 'a challenge').solution.flat().flatMap(signsOf);
+  const signs = must(scene.challenge, 'a challenge').solution.flat().flatMap(giveawaysOf);
   expect(signs).not.toEqual([]);
   const givesAway = (text: string): boolean =>
     signs.some((sign) => text.toLowerCase().includes(sign));

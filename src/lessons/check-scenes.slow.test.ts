@@ -7,7 +7,7 @@ import { CHALLENGES, SCRIPTED } from './catalogue.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
 test.each([...SCRIPTED, ...CHALLENGES].map((source) => [source.id, source] as const))(
-  '%s passes its check, and a challenge in it can be solved only in a right way',
+  '%s passes `loom check`, and only valid solutions win its challenge',
   async (_, source) => {
     const scene = sceneOf(source);
     const read = readSceneText(writeSceneText(scene));

@@ -8,7 +8,7 @@ import { inScrambled } from '../testing/scrambled-language.ts';
 import { LIBRARY } from './library.ts';
 
 /** The custom exercise omits its facts and prompt, so that Loom has to fill in its defaults. */
-function stored(name: string, rule: string, answer: string) {
+function storedData(name: string, rule: string, answer: string) {
   const own = `format: loom-rule/1\nname: mine\ntitle: Mine\nrule: ${rule}\nanswer: "${answer}"`;
   const tasks = `  - rule: ${name}\n  - rule: mine.yaml`;
   const text = `format: loom-assignment/1\nid: a\ntitle: A\ntasks:\n${tasks}`;
@@ -23,10 +23,10 @@ function stored(name: string, rule: string, answer: string) {
 }
 
 test.each(builtInExercises())(
-  'an assignment stores $name alike in any language',
+  'an assignment stores $name identically in every language',
   async ({ name, rule, answer }) => {
-    const english = stored(name, rule, answer);
+    const english = storedData(name, rule, answer);
     expect(english.owns[1]?.workName).toMatch(/^mine-/);
-    expect(await inScrambled(() => stored(name, rule, answer))).toEqual(english);
+    expect(await inScrambled(() => storedData(name, rule, answer))).toEqual(english);
   },
 );

@@ -31,13 +31,13 @@ const KEY = 'experiment:voters';
 
 const taskOf = ({ tasks }: Assignment): ExperimentTask => tasks[0] as ExperimentTask;
 
-function opened(read: AssignmentRead): Assignment {
+function unwrap(read: AssignmentRead): Assignment {
   if (!read.ok) throw new Error(read.reason);
   return read.assignment;
 }
 
 /** Parses an assignment with this one experiment. `mine` is the content of a neighboring file, `mine.yaml`. */
-function reading(experiment: string, mine = ''): AssignmentRead {
+function parseWith(experiment: string, mine = ''): AssignmentRead {
   const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - experiment: ${experiment}`;
   return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
 }
@@ -65,50 +65,50 @@ test('the built-in experiments keep their answers, options, guessed measures and
   ]);
 });
 
-test('a teacher’s file is taken into the assignment, which reads back whole', () => {
-  expect(opened(reading('mine.yaml', textWith({})))).toEqual(week);
+test('a teacher’s file is embedded in the assignment, which round-trips', () => {
+  expect(unwrap(parseWith('mine.yaml', textWith({})))).toEqual(week);
   const both = assignmentWith([
     { experiment: 'Replicas', points: 2 },
     { experiment: CUSTOM_EXPERIMENT, answers: 'shown' },
   ]);
   expect(writeAssignmentText(both)).toContain('- experiment: replicas\n');
-  expect(opened(readAssignmentText(writeAssignmentText(both), LIBRARY))).toEqual(both);
+  expect(unwrap(readAssignmentText(writeAssignmentText(both), LIBRARY))).toEqual(both);
   expect(studentsCopy(both)).toEqual(both);
 });
 
-test('an experiment without a question is refused, with a remedy that works', () => {
+test('an experiment without a question is rejected, and the suggested fix works', () => {
   const text = textWith({ ask: undefined });
-  const [problem, remedy] = reasonOf(reading('mine.yaml', text)).split('such as: ');
+  const [problem, remedy] = reasonOf(parseWith('mine.yaml', text)).split('such as: ');
   expect(problem).toMatch(/^Line 5, .*mine\.yaml: The experiment voters has no `ask`/);
-  expect(withheldProblem(opened(reading('mine.yaml', text + remedy)).tasks)).toBeNull();
+  expect(withheldProblem(unwrap(parseWith('mine.yaml', text + remedy)).tasks)).toBeNull();
 });
 
-test('other mistakes are named with their place', async () => {
-  expect(reasonOf(reading('replica'))).toMatch(/^Line 5, .*use one of: .*replicas/);
-  expect(reasonOf(reading('replicas\n    answers: hidden'))).toMatch(/Remove `answers`/);
-  expect(reasonOf(reading('mine.yaml', textWith({ seeds: '2' })))).toMatch(
+test('other mistakes are reported with their position', async () => {
+  expect(reasonOf(parseWith('replica'))).toMatch(/^Line 5, .*use one of: .*replicas/);
+  expect(reasonOf(parseWith('replicas\n    answers: hidden'))).toMatch(/Remove `answers`/);
+  expect(reasonOf(parseWith('mine.yaml', textWith({ seeds: '2' })))).toMatch(
     /mine\.yaml: Line .*quotes/,
   );
   const cut = writeAssignmentText(week).replace("leader('r1') != null", "! leader('r1')");
   expect(reasonOf(readAssignmentText(cut, LIBRARY))).toMatch(/^Line \d+.*quotes/);
   const script = [{ until: '1ms', expect: '$stores == 1' }, ...CUSTOM_EXPERIMENT.script];
-  const failing = opened(reading('mine.yaml', textWith({ script })));
+  const failing = unwrap(parseWith('mine.yaml', textWith({ script })));
   expect(await checkTask(week, taskOf(failing))).toEqual([
     { ok: false, says: expect.stringContaining('$stores = 3 and seed 1 failed') },
   ]);
   expect(await checkTask(week, taskOf(week))).toMatchObject([{ ok: true }]);
 });
 
-test('students get no conclusion or note, and the answer only where their page scores itself', () => {
+test('the students’ copy omits the conclusion and notes, and has the answer only if it scores itself', () => {
   const sent = (scoresItself: boolean): Assignment =>
-    opened(readAssignmentBody(assignmentBody(studentsCopy(week, { scoresItself })), LIBRARY));
+    unwrap(readAssignmentBody(assignmentBody(studentsCopy(week, { scoresItself })), LIBRARY));
   expect(JSON.stringify(sent(false))).not.toMatch(/SECRET|"answer":"/);
   expect(withheldProblem(sent(false).tasks)).toMatch(/has no `answer`/);
   expect(JSON.stringify(sent(true))).not.toContain('SECRET');
   expect(taskOf(sent(true)).experiment.ask.answer).toBe('all');
 });
 
-test('a sheet keeps the first guess and answer, also through a learning platform', () => {
+test('a score sheet keeps the first guess and answer, including through an LMS', () => {
   const { experiment } = taskOf(week);
   const guessed = withResponse(experiment, undefined, { guess: [0.5, 9] });
   const right = withResponse(experiment, guessed, { guess: [1, 3], answer: 'all' });
@@ -121,11 +121,11 @@ test('a sheet keeps the first guess and answer, also through a learning platform
   expect(sheets.map((sheet) => scoreOf(week, sheet))).toEqual([0, 0, 100]);
   expect(sheets.map((sheet) => unpackSheet(packSheet(sheet, 4096), null))).toEqual(sheets);
   expect(progressOn(taskOf(studentsCopy(week)).experiment, wrong)).toEqual([1, 1]);
-  const wider = opened(reading('mine.yaml', textWith({ vary: { $stores: [1, 3, 5] } })));
+  const wider = unwrap(parseWith('mine.yaml', textWith({ vary: { $stores: [1, 3, 5] } })));
   expect(responseIn(taskOf(wider).experiment, right)).toEqual({ guess: null, answer: 'all' });
 });
 
-test('the answer is graded, and the guess only has to be there', async () => {
+test('the answer is graded, and the guess only has to be present', async () => {
   const workOf = (by: string, guess: number[], answer: string | null): StudentWork => ({
     assignment: week.id,
     by,

@@ -26,13 +26,13 @@ import { CHINESE } from '../testing/fixtures/chinese.ts';
 
 type Texts = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-interface Asked {
+interface RawQuestion {
   readonly step: string;
   readonly options: readonly { id: string; text: LocalizedText; note?: LocalizedText | null }[];
   readonly answer: string | null | undefined;
 }
 
-function askedIn(item: ItemPlace): Asked[] {
+function rawQuestionsIn(item: ItemPlace): RawQuestion[] {
   if (item.kind === 'experiment')
     return [LIBRARY.experiment(item.id)?.ask ?? []].flat().map((ask) => ({ ...ask, step: 'ask' }));
   if (familyOf(item) !== 'scene') return [];
@@ -45,7 +45,7 @@ function askedIn(item: ItemPlace): Asked[] {
 function questionsIn(texts: Texts, item: ItemPlace): GuessableQuestion[] {
   const shown = (text: LocalizedText): string =>
     texts[`${familyOf(item)}:${item.id}`]?.[mainText(text)] ?? mainText(text);
-  return askedIn(item).map(({ step, options, answer }) => ({
+  return rawQuestionsIn(item).map(({ step, options, answer }) => ({
     step,
     path: [item.id],
     options: options.map(({ id, text, note }) => ({
@@ -80,7 +80,7 @@ function expectAtMost(most: number, tasks: readonly (readonly GuessableQuestion[
   expect(Math.max(...percents), `by place: ${percents.join(' ')}`).toBeLessThanOrEqual(most);
 }
 
-const ASKING = ITEMS.filter((item) => questionsOf(item).length > 0);
+const ITEMS_WITH_QUESTIONS = ITEMS.filter((item) => questionsOf(item).length > 0);
 
 /** Options can also stand out by containing a comma, a number or a negation. */
 const FORMS = [/[,，]/, /\d/, /^(?:No|Neither|Never|不|没)/];
@@ -144,9 +144,9 @@ describe.each<[string, Texts]>([
   ['English', {}],
   ['Chinese', CHINESE.texts],
 ])('in %s', (_, texts) => {
-  const tasks = ASKING.map((item) => questionsIn(texts, item));
+  const tasks = ITEMS_WITH_QUESTIONS.map((item) => questionsIn(texts, item));
 
-  test('every way of guessing scores within ten points of chance', () => {
+  test('every guessing strategy scores within ten points of chance', () => {
     const chance = percentOf(ANY_OPTION, tasks.flat());
     const gains = STRATEGIES.map(({ name, strategy }) => ({
       name,
@@ -155,27 +155,30 @@ describe.each<[string, Texts]>([
     expect(gains.filter(({ points }) => Math.abs(points) > 10)).toEqual([]);
   });
 
-  test.each(CHAPTERS)('no habit earns more than about chance in the chapter $id', (chapter) => {
-    const items = ASKING.filter((item) => item.chapter === chapter);
-    const asked = (among: readonly ItemPlace[]): GuessableQuestion[] =>
-      among.flatMap((item) => questionsIn(texts, item));
-    expect({
-      stops: winningStrategies(asked(items.filter(({ stop }) => stop !== null))),
-      whole: winningStrategies(asked(items)),
-    }).toEqual({ stops: [], whole: [] });
-  });
+  test.each(CHAPTERS)(
+    'no guessing habit does much better than chance in chapter $id',
+    (chapter) => {
+      const items = ITEMS_WITH_QUESTIONS.filter((item) => item.chapter === chapter);
+      const asked = (among: readonly ItemPlace[]): GuessableQuestion[] =>
+        among.flatMap((item) => questionsIn(texts, item));
+      expect({
+        stops: winningStrategies(asked(items.filter(({ stop }) => stop !== null))),
+        whole: winningStrategies(asked(items)),
+      }).toEqual({ stops: [], whole: [] });
+    },
+  );
 
-  test('no built-in gets a warning about its options', () => {
+  test('no built-in question gets a warning about its options', () => {
     expect(tasks.flatMap(cluesIn)).toEqual([]);
   });
 });
 
 test.each(CHAPTERS)(
-  'no order of options would make the stops of $id harder to guess',
+  'no other option order would make the main lessons of $id harder to guess',
   ({ stops }) => {
-    const questions = ASKING.filter(({ id, stop }) => stop !== null && stops.includes(id)).flatMap(
-      questionsOf,
-    );
+    const questions = ITEMS_WITH_QUESTIONS.filter(
+      ({ id, stop }) => stop !== null && stops.includes(id),
+    ).flatMap(questionsOf);
     expect(bestPlaceHits(questions)).toBe(
       Math.min(...arrangementsOf(questions).map(bestPlaceHits)),
     );
@@ -183,8 +186,8 @@ test.each(CHAPTERS)(
   },
 );
 
-test('“No” is right about as often as “Yes”', () => {
-  const right = ASKING.flatMap(questionsOf).flatMap(({ options }) =>
+test('“No” is correct about as often as “Yes”', () => {
+  const right = ITEMS_WITH_QUESTIONS.flatMap(questionsOf).flatMap(({ options }) =>
     options.filter(({ isRight }) => isRight),
   );
   const [yes = 0, no = 0] = [/^Yes\b/, /^No(?:,|$)/].map(
@@ -203,8 +206,8 @@ test.each<Group>([
     `each ${name}`,
     ({ kind }) => kind === name,
   ]),
-])('one place earns at most half of the marks in %s', (_, has) => {
-  const tasks = ASKING.filter(has).map(questionsOf);
+])('always picking one position earns at most half the points in %s', (_, has) => {
+  const tasks = ITEMS_WITH_QUESTIONS.filter(has).map(questionsOf);
   expectAtMost(50, tasks);
   expectAtMost(50, [tasks.flat()]);
 });
@@ -221,22 +224,22 @@ const gradedIn = ({ id }: Meeting): ItemPlace[] =>
     .flatMap(({ tasks }) => tasks.flatMap((task) => placeOfTask(task) ?? []));
 
 test.each(PLANS.filter(({ meetings }) => meetings.some(gradesPredictions)))(
-  'one place earns at most half of the marks for questions in $id',
+  'always picking one position earns at most half the question points in $id',
   ({ meetings }) => {
-    const asking = meetings.flatMap(gradedIn).filter((item) => ASKING.includes(item));
+    const asking = meetings.flatMap(gradedIn).filter((item) => ITEMS_WITH_QUESTIONS.includes(item));
     expectAtMost(50, asking.map(questionsOf));
   },
 );
 
 test.each(MEETINGS.filter(gradesPredictions))(
-  'one place earns at most half of the assignment $id',
+  'always picking one position earns at most half the points in assignment $id',
   (meeting) => {
     expectAtMost(50, gradedIn(meeting).map(questionsOf));
   },
 );
 
-test.each(ASKING.filter((item) => questionsOf(item).length > 1))(
-  'one place is right in as few questions of $id as its options allow',
+test.each(ITEMS_WITH_QUESTIONS.filter((item) => questionsOf(item).length > 1))(
+  'the correct answers in $id are spread over as many positions as possible',
   (item) => {
     const questions = questionsOf(item);
     const places = Math.min(...questions.map(({ options }) => options.length));

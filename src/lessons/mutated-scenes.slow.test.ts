@@ -38,7 +38,7 @@ function damageText(scene: SceneSource, pick: Pick): string {
   return text;
 }
 
-test(`${COUNT} damaged scenes: never a throw, never a wrong state`, async () => {
+test(`none of ${COUNT} corrupted scenes throws or reaches a wrong state`, async () => {
   const rng = newRng(20_261, 'damage');
   const pick: Pick = (count) => below(rng, count);
   const seen = { refused: 0, failed: 0, ended: 0 };

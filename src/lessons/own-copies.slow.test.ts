@@ -16,7 +16,7 @@ import { LIBRARY } from './library.ts';
 
 const copyOf = (id: string) => ({ ...must(LIBRARY.revisions(id).at(-1), id), id: `my-${id}` });
 
-test('the editor reads a copy of every built-in lesson whole', () => {
+test('the editor loads a copy of every built-in lesson without loss', () => {
   for (const scene of LIBRARY.sceneIds.map(copyOf))
     expect(readSceneText(writeSceneText(scene))).toEqual({ ok: true, scene, cuts: [] });
 });
@@ -24,7 +24,7 @@ test('the editor reads a copy of every built-in lesson whole', () => {
 const fileFor = (assignment: Assignment | null): string =>
   withMeta('<head></head>', [['loom-opens', classContent(assignment, []).opens]]);
 
-test('the class’s file gives its assignment, or says which file is needed', () => {
+test('a class file yields its assignment, or says which file is needed', () => {
   const week = assignmentWith([{ lesson: 'two-stores', points: 2 }, { experiment: 'replicas' }]);
   expect(readClassAssignment(fileFor(week), LIBRARY)).toEqual({ ok: true, assignment: week });
   const own = assignmentWith([{ lesson: copyOf('two-stores') }]);
@@ -47,7 +47,7 @@ function sheetOf(by: string, keys: readonly string[]): ScoreSheet {
   return keys.reduce((sheet, key) => withWork(sheet, key, work, [1, 1]), emptySheet(week, by));
 }
 
-test('a new name takes all work but the runs with the old seed, and the old name gets all back', () => {
+test('renaming keeps all work except runs with the old seed, and renaming back restores everything', () => {
   const maria = sheetOf('Maria Garcia', KEYS);
   const { renamed, left, seeded } = renaming(week, maria, sheetOf('Maria Garcia 1001', []));
   expect([renamed.work.by, Object.keys(renamed.standings)]).toEqual([
@@ -61,13 +61,13 @@ test('a new name takes all work but the runs with the old seed, and the old name
   });
 });
 
-test('another spelling keeps the seed, and so the runs', () => {
+test('respelling a name keeps the seed and the runs', () => {
   const [maria, respelled] = ['Maria Garcia', 'García, María'].map((by) => sheetOf(by, KEYS));
   const { renamed, left } = renaming(week, maria!, respelled!);
   expect([renamed.work, left]).toEqual([{ ...maria!.work, by: 'García, María' }, null]);
 });
 
-test('a new name keeps its own work, and the other stays under the old name', () => {
+test('switching to a name that has work keeps both names’ work separate', () => {
   const [ann, bo] = ['Ann', 'Bo'].map((by) => sheetOf(by, ['rule:vote']));
   expect(renaming(week, ann!, bo!)).toMatchObject({
     renamed: bo,

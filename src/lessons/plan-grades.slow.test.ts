@@ -67,7 +67,7 @@ function handIn(
 }
 
 test.each(sampled(MEETINGS.slice(0, 1), [...MEETINGS]))(
-  'in $id, luck earns at most 40%, and a wrong prediction costs nothing',
+  'in $id, guessing earns at most 40%, and a wrong prediction costs nothing',
   async (meeting) => {
     const assignment = assignmentOf(meeting);
     const inLessons = (luck: Luck) => (task: Task) =>
@@ -124,7 +124,7 @@ describe('with two revisions', () => {
     'd.json': handIn(second, 'Cy Roy', () => 'wrong'),
   };
 
-  test('old hand-ins alone give the tables of their revision', async () => {
+  test('old submissions alone produce the tables for their revision', async () => {
     const now = await graded(marker, old);
     const before = await graded(markerOf(first), old);
     expect(gradebookCsv(now)).toBe(gradebookCsv(before));
@@ -132,7 +132,7 @@ describe('with two revisions', () => {
     expect(gradebookCsv(now) + resultsCsv(now)).not.toContain('revision');
   });
 
-  test('a mixed pile grades each student by the revision with the best score', async () => {
+  test('a mixed batch grades each student by the revision with the best score', async () => {
     const roster = 'Name,Email\nAnn Lee,a@x.org\nBo Kim,b@x.org\nCy Roy,c@x.org\nDi Fox,d@x.org\n';
     const entries = await entriesOf(marker, {
       ...old,
@@ -157,7 +157,7 @@ describe('with two revisions', () => {
     expect(csv.match(/(?<=org,).*/g)).toEqual(['5.71', '2', '2', '']);
   });
 
-  test('an assignment’s file refuses work on another revision', async () => {
+  test('an assignment file rejects work from another revision', async () => {
     const entries = [
       ...(await entriesOf(markerOf(first), recent)),
       ...(await entriesOf(markerOf(second), old)),

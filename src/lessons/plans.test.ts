@@ -11,21 +11,24 @@ import { ROAD, type ItemPlace } from './road.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from './schedule.ts';
 import { placeOfTask } from './tasks.ts';
 
-const named = (id: string) => must(meetingNamed(id), 'a meeting');
+const meetingOf = (id: string) => must(meetingNamed(id), 'a meeting');
 
 test.each(['raft-90', 'tikv-90', 'transactions-90'])('%s takes 90 minutes', (id) => {
   for (const revision of plannedRevisions(id))
-    expect(scheduleOf(named(id), revision).at(-1)?.to).toBe(90);
+    expect(scheduleOf(meetingOf(id), revision).at(-1)?.to).toBe(90);
 });
 
-test.each(MEETINGS)('the assignment of $id can be stored, and hides no scene’s name', (meeting) => {
-  const assignment = assignmentOf(meeting);
-  expect(readAssignment(assignmentData(assignment), LIBRARY)).toEqual({ ok: true, assignment });
-  expect(LIBRARY.sceneIds).not.toContain(meeting.id);
-});
+test.each(MEETINGS)(
+  'the assignment for $id round-trips, and its id does not shadow a scene',
+  (meeting) => {
+    const assignment = assignmentOf(meeting);
+    expect(readAssignment(assignmentData(assignment), LIBRARY)).toEqual({ ok: true, assignment });
+    expect(LIBRARY.sceneIds).not.toContain(meeting.id);
+  },
+);
 
-test('transactions-90 has all of the two chapters, and nothing from the earlier ones', () => {
-  const tasks = scheduleOf(named('transactions-90')).flatMap((slot) => slot.tasks);
+test('transactions-90 covers both transaction chapters and nothing from earlier ones', () => {
+  const tasks = scheduleOf(meetingOf('transactions-90')).flatMap((slot) => slot.tasks);
   const places = tasks.map((task) => must(placeOfTask(task), task.id));
   const isAboutTransactions = ({ chapter }: ItemPlace): boolean =>
     chapter?.id === 'transactions' || chapter?.id === 'isolation';
@@ -33,7 +36,7 @@ test('transactions-90 has all of the two chapters, and nothing from the earlier 
   expect(places.filter((place) => ROAD.includes(place))).toEqual(ROAD.filter(isAboutTransactions));
 });
 
-test.each(PLANS)('$id has no task before the stop that it needs', ({ meetings }) => {
+test.each(PLANS)('$id has no task before its prerequisite lesson', ({ meetings }) => {
   const tasks = meetings.flatMap((meeting) => scheduleOf(meeting)).flatMap((slot) => slot.tasks);
   const seen: unknown[] = [null];
   for (const place of tasks.map(placeOfTask)) {
@@ -43,7 +46,7 @@ test.each(PLANS)('$id has no task before the stop that it needs', ({ meetings })
 });
 
 test.each(MEETINGS)(
-  '$id shows a problem first, and ends each block in a challenge or a puzzle',
+  '$id opens with a problem and ends each block with a challenge or puzzle',
   (meeting) => {
     const slots = scheduleOf(meeting);
     const assigned = slots.filter(({ block }) => block !== undefined);
@@ -61,8 +64,8 @@ test.each(MEETINGS)(
   },
 );
 
-test('a block keeps its place when another is removed, and an added one comes last', () => {
-  const raft = named('raft-90');
+test('a block keeps its position when another is removed, and a new block goes last', () => {
+  const raft = meetingOf('raft-90');
   const assignment = assignmentOf(raft);
   const added = { ...must(LIBRARY.rules[0], 'a rule'), block: 4 };
   const tasks = [...assignment.tasks.filter(({ block }) => block !== 2), added];
@@ -75,7 +78,7 @@ test('a block keeps its place when another is removed, and an added one comes la
 });
 
 test('an edited copy of the first revision keeps that revision’s schedule', () => {
-  const raft = named('raft-90');
+  const raft = meetingOf('raft-90');
   const assignment = must(plannedRevisions('raft-90')[0], 'a revision');
   const tasks = [
     ...assignment.tasks.filter(({ id }) => id !== 'two-leaders'),
@@ -158,7 +161,7 @@ test('each revision keeps its title, its presented lessons and its minutes', () 
   `);
 });
 
-test('a schedule stays when its lessons get other estimates', () => {
+test('a schedule does not change when its lessons’ time estimates do', () => {
   const before = scheduleLines();
   const revisions = LIBRARY.revisions.bind(LIBRARY);
   const longer = vi

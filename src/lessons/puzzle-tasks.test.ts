@@ -27,7 +27,7 @@ const week = assignmentWith([{ puzzle: CUSTOM_PUZZLE }]);
 const KEY = 'puzzle:likes';
 
 /** Parses an assignment with this one puzzle. `mine` is the content of a neighboring file, `mine.yaml`. */
-function reading(puzzle: string, mine = JSON.stringify(CUSTOM_PUZZLE)): AssignmentRead {
+function parseWith(puzzle: string, mine = JSON.stringify(CUSTOM_PUZZLE)): AssignmentRead {
   const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - puzzle: ${puzzle}`;
   return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
 }
@@ -41,34 +41,34 @@ const reasonOf = (read: AssignmentRead): string => (read.ok ? '' : read.reason);
 
 // Use one grader for the whole class, so that results are cached across students as in the gradebook.
 const judge = vi.fn(judgesOf('').puzzle);
-const marker = new WorkGrader(week, LIBRARY, { ...judgesOf(''), puzzle: judge });
+const grader = new WorkGrader(week, LIBRARY, { ...judgesOf(''), puzzle: judge });
 
 /** Grades a class in which each student submits the given fields as their puzzle answer. */
-function bookOf(works: Readonly<Record<string, object>>): ReturnType<typeof graded> {
+function gradeClass(works: Readonly<Record<string, object>>): ReturnType<typeof graded> {
   const files = Object.entries(works).map(([by, work]) => {
     const tasks = { [KEY]: { kind: 'puzzle', ...work } };
     return [`${by}.json`, JSON.stringify({ ...workData(emptySheet(week, by).work), tasks })];
   });
-  return graded(marker, Object.fromEntries(files));
+  return graded(grader, Object.fromEntries(files));
 }
 
-test('a puzzle is built in, in a file or written out, and a mistake has its place', () => {
-  expect(taskIn(reading('Last-Seat'))).toMatchObject({ id: 'last-seat', isOwn: false });
-  expect(taskIn(reading('mine.yaml'))).toEqual(week.tasks[0]);
+test('a puzzle can be built in, in a file or inline, and errors report their position', () => {
+  expect(taskIn(parseWith('Last-Seat'))).toMatchObject({ id: 'last-seat', isOwn: false });
+  expect(taskIn(parseWith('mine.yaml'))).toEqual(week.tasks[0]);
   expect(taskIn(readAssignmentText(writeAssignmentText(week), LIBRARY))).toEqual(week.tasks[0]);
-  expect(reasonOf(reading('last-sat'))).toMatch(/no built-in puzzle or file last-sat.*last-seat/);
-  expect(reasonOf(reading('mine.yaml', JSON.stringify({ ...CUSTOM_PUZZLE, mode: 'x' })))).toMatch(
+  expect(reasonOf(parseWith('last-sat'))).toMatch(/no built-in puzzle or file last-sat.*last-seat/);
+  expect(reasonOf(parseWith('mine.yaml', JSON.stringify({ ...CUSTOM_PUZZLE, mode: 'x' })))).toMatch(
     /mine\.yaml: .*mode.*must be one of/,
   );
-  expect(reasonOf(reading('last-seat\n    answers: shown'))).toContain('Remove `answers`');
+  expect(reasonOf(parseWith('last-seat\n    answers: shown'))).toContain('Remove `answers`');
 });
 
-test('the students’ copy lacks only the afterword, which explains the fix', () => {
+test('the students’ copy omits only the afterword, which explains the fix', () => {
   const sent = taskIn(readAssignmentBody(assignmentFragment(week).slice(3), LIBRARY));
-  expect(sent.puzzle).toEqual({ ...taskIn(reading('mine.yaml')).puzzle, afterword: null });
+  expect(sent.puzzle).toEqual({ ...taskIn(parseWith('mine.yaml')).puzzle, afterword: null });
 });
 
-test('a sheet earns half for each half, also through a learning platform', () => {
+test('a score sheet gives half credit for each part, including through an LMS', () => {
   const work = { kind: 'puzzle', order: BREAKING_ORDER, fix: null } as const;
   const half = withWork(emptySheet(week, 'Bo'), KEY, work, [1, 2]);
   const whole = withWork(half, KEY, { ...work, fix: LOCKING_FIX }, [2, 2]);
@@ -76,8 +76,8 @@ test('a sheet earns half for each half, also through a learning platform', () =>
   expect(unpackSheet(packSheet(whole, 4096), null)).toEqual(whole);
 });
 
-test('each half earns half, and the tables have the order and the fix', async () => {
-  const book = await bookOf({
+test('each part earns half credit, and the tables show the order and the fix', async () => {
+  const book = await gradeClass({
     Ann: { order: BREAKING_ORDER, fix: LOCKING_FIX },
     Bo: { order: BREAKING_ORDER, fix: null },
     Cy: { order: SERIAL_ORDER, fix: { ...LOCKING_FIX, mode: 'optimistic', locked: [] } },
@@ -96,10 +96,10 @@ test('each half earns half, and the tables have the order and the fix', async ()
 });
 
 const scoreFor = async (work: object): Promise<string | undefined> =>
-  readTable(gradebookCsv(await bookOf({ Ann: work })))[1]?.cells[2];
+  readTable(gradebookCsv(await gradeClass({ Ann: work })))[1]?.cells[2];
 
 test.each([SERIAL_ORDER, '01001', '010012', '=1+1', '0'.repeat(5000), 10011, undefined])(
-  'forged order %# earns nothing, and costs the fix nothing',
+  'forged order %# earns nothing and does not affect the fix’s credit',
   async (order) => {
     expect(await scoreFor({ order, fix: LOCKING_FIX, isBroken: true })).toBe('50');
   },
@@ -113,11 +113,11 @@ test.each([
   ['deletes a write', { ...LOCKING_FIX, programs: LOCKING_FIX.programs.with(1, [0, 2]) }],
   ['deletes a transaction', { ...LOCKING_FIX, programs: [[0, 1, 2]] }],
   ['is only a claim', true],
-])('a fix that %s earns nothing, and costs the order nothing', async (_, fix) => {
+])('a fix that %s earns nothing and does not affect the order’s credit', async (_, fix) => {
   expect(await scoreFor({ order: BREAKING_ORDER, fix, isFixed: true })).toBe('50');
 });
 
-test('a class’s equal halves are judged once, and the review counts them without names', async () => {
+test('identical answers in a class are judged once, and the review counts them anonymously', async () => {
   const fixes = [
     { ...LOCKING_FIX, mode: 'read-committed' },
     LOCKING_FIX,
@@ -129,7 +129,7 @@ test('a class’s equal halves are judged once, and the review counts them witho
     { order: i < 90 ? BREAKING_ORDER : 'Zoe', fix: fixes[i % 4] },
   ]);
   judge.mockClear();
-  const review = reviewOf(await bookOf(Object.fromEntries(works)), new Map());
+  const review = reviewOf(await gradeClass(Object.fromEntries(works)), new Map());
   expect(judge.mock.calls.length).toBeLessThanOrEqual(5);
   expect(review.puzzles).toMatchObject([{ people: 100, broke: 90, fixed: 75 }]);
   expect(review.puzzles[0]?.fixes.map(({ fix, count }) => [fix.mode, count])).toEqual([

@@ -35,12 +35,12 @@ import { assignmentOf } from './schedule.ts';
 const NAMES = new RegExp(PARTICIPANTS.join(' ').replaceAll(' ', '|'), 'i');
 const nameOf = (seat: number): string => must(PARTICIPANTS[seat], 'a name');
 
-async function reviewed(marker: WorkGrader, files: Files, roster = ''): Promise<Review> {
-  const entries = await entriesOf(marker, files);
+async function reviewFiles(grader: WorkGrader, files: Files, roster = ''): Promise<Review> {
+  const entries = await entriesOf(grader, files);
   const played = new Map<string, readonly PlayedQuestion[]>();
-  for (const task of marker.revisions.flatMap(({ tasks }) => tasks))
-    if (task.kind === 'lesson') played.set(task.id, await marker.questions(task.scene));
-  return reviewOf(gradebookOf(marker.assignment, entries, readRoster(roster)), played);
+  for (const task of grader.revisions.flatMap(({ tasks }) => tasks))
+    if (task.kind === 'lesson') played.set(task.id, await grader.questions(task.scene));
+  return reviewOf(gradebookOf(grader.assignment, entries, readRoster(roster)), played);
 }
 
 const filesOf = (texts: readonly string[]): Files =>
@@ -55,13 +55,13 @@ async function reviewOfRuns(challenge: string, attempts: readonly string[]): Pro
     const run = await playedRun(assignment, task, nameOf(seat), lines.split('; '));
     texts.push(handInFile(assignment, nameOf(seat), { [keyOf(task)]: run }));
   }
-  return reviewed(markerOf(assignment), filesOf(texts));
+  return reviewFiles(markerOf(assignment), filesOf(texts));
 }
 
 const summaryOf = ({ replays }: Review): string[] =>
   replays.map(({ kind, people }) => `${kind} ${people}`);
 
-function filmed(replay: ReviewedRun | undefined): ReturnType<typeof filmOf> {
+function replayFilm(replay: ReviewedRun | undefined): ReturnType<typeof filmOf> {
   const { run, task } = must(replay, 'a replay');
   return filmOf(run?.scene ?? task.scene, run);
 }
@@ -89,7 +89,7 @@ describe('questions', async () => {
   const missesIn = (review: Review) =>
     review.questions.map(({ played, missed, answers }) => [played?.id, missed, answers.length]);
 
-  test('misses are counted by people, even if credited or not on the roster', async () => {
+  test('misses are counted per person, including those who got credit or are not on the roster', async () => {
     const repeated = fileOf(0, [wrongIn(first), second.right]);
     const files = filesOf([
       repeated,
@@ -103,7 +103,7 @@ describe('questions', async () => {
       fileOf(6, [null]).slice(0, 90),
     ]);
     for (const roster of ['', `${nameOf(1)}\n${nameOf(9)}`]) {
-      const review = await reviewed(markerOf(week), files, roster);
+      const review = await reviewFiles(markerOf(week), files, roster);
       expect(missesIn(review)).toEqual([
         [second.id, 2, 3],
         [first.id, 1, 4],
@@ -117,25 +117,25 @@ describe('questions', async () => {
 
   test('an answer that was right in an earlier revision of the lesson is not a miss', async () => {
     const key = [{ ...first, right: wrongIn(first) }];
-    const marker = markerOf(week, { ...LIBRARY, answerKeys: () => [key] });
+    const grader = markerOf(week, { ...LIBRARY, answerKeys: () => [key] });
     const old = fileOf(0, [wrongIn(first)], { revision: revisionOfQuestions(key) });
-    const review = await reviewed(marker, filesOf([old, fileOf(1, [first.right])]));
+    const review = await reviewFiles(grader, filesOf([old, fileOf(1, [first.right])]));
     expect(review).toMatchObject({ people: 2, answered: 1, questions: [] });
   });
 
-  test('a mixed pile is reviewed by the revision that most people used', async () => {
+  test('a mixed batch is reviewed against the revision that most people used', async () => {
     const next = assignmentWith([{ challenge: 'stop-writes' }, { lesson: task.id }], {
       revision: 2,
     });
-    const marker = new WorkGrader(next, LIBRARY, judgesOf(''), [week]);
+    const grader = new WorkGrader(next, LIBRARY, judgesOf(''), [week]);
     const pileOf = (...used: Assignment[]): Files =>
       filesOf(used.map((assignment, seat) => fileOf(seat, [null], { assignment })));
-    const older = await reviewed(marker, pileOf(week, week, next));
+    const older = await reviewFiles(grader, pileOf(week, week, next));
     expect([missesIn(older), summaryOf(older)]).toEqual([[[first.id, 3, 3]], []]);
-    expect(summaryOf(await reviewed(marker, pileOf(week, next, next)))).toEqual(['sample 0']);
+    expect(summaryOf(await reviewFiles(grader, pileOf(week, next, next)))).toEqual(['sample 0']);
   });
 
-  test('an explanation has the values that its own step binds', async () => {
+  test('an explanation uses the values bound by its own step', async () => {
     const script = task.scene.script.map((step) =>
       step.id === first.id
         ? {
@@ -154,7 +154,7 @@ describe('questions', async () => {
 });
 
 describe('replays', () => {
-  test('solutions are grouped by approach, and typed text never reaches a frame', async () => {
+  test('solutions are grouped by approach, and typed text never appears in a frame', async () => {
     const review = await reviewOfRuns('stop-writes', [
       'isolate s1; isolate s2; isolate s3; put Amara 20270042',
       'kill s1; kill s2; kill s3; put Bertil 1',
@@ -166,7 +166,7 @@ describe('replays', () => {
     ]);
     expect(summaryOf(review)).toEqual(['failure 2', 'solution 3', 'solution 1']);
     expect(review.replays.map(({ run }) => run?.hasStandIns)).toEqual([false, false, true]);
-    const [failure, kills, cuts] = await Promise.all(review.replays.map(filmed));
+    const [failure, kills, cuts] = await Promise.all(review.replays.map(replayFilm));
     expect(failure?.frames.at(-1)?.attempt.solvedAt).toBeNull();
     const deadIn = kills?.frames.map(
       ({ world }) => Object.values(world.nodes).filter(({ status }) => status !== 'up').length,
@@ -178,7 +178,7 @@ describe('replays', () => {
     expect([NAMES.exec(shown)?.[0], shown.includes('20270042')]).toEqual([undefined, false]);
   });
 
-  test('the usual run stands for its group, and Loom’s names for transactions stay', async () => {
+  test('the most common run represents its group, and generated transaction names are kept', async () => {
     const usual =
       'kill c1 at before-primary-commit; c1: move 30 ann bob; wait 5s; c2: read ann bob';
     const careful = `c2: read ann bob; wait 1s; ${usual}`;
@@ -192,10 +192,10 @@ describe('replays', () => {
     const review = await reviewOfRuns('keep-up', ['split kobayashi']);
     expect(summaryOf(review)).toEqual(['solution 1']);
     expect(JSON.stringify(review)).not.toMatch(NAMES);
-    expect(await filmed(review.replays[0])).toBeNull();
+    expect(await replayFilm(review.replays[0])).toBeNull();
   });
 
-  test('if nobody solved it, the sample is shown, and one person’s mistake is not', async () => {
+  test('if nobody solved a challenge, the sample solution is shown, but not one person’s mistake', async () => {
     const review = await reviewOfRuns('stop-writes', ['kill s1; put bob 30']);
     expect(summaryOf(review)).toEqual(['sample 1']);
     const { scene } = must(review.replays[0], 'a replay').task;
@@ -206,17 +206,20 @@ describe('replays', () => {
     .flatMap((id) => LIBRARY.revisions(id).slice(-1))
     .filter(({ challenge }) => challenge !== null);
 
-  test.each(everyNth(5, challenges))('the sample of $id plays to its win', async (scene) => {
-    const { frames, actions } = must(await filmOf(scene, null), 'a film');
-    expect(frames[0]?.attempt).toMatchObject({ actions: 0, solvedAt: null });
-    expect(frames.at(-1)?.actions).toBe(actions.length);
-    expect(frames.at(-1)?.attempt.solvedAt).toBeGreaterThan(0);
-  });
+  test.each(everyNth(5, challenges))(
+    'the sample solution for $id plays through to a win',
+    async (scene) => {
+      const { frames, actions } = must(await filmOf(scene, null), 'a film');
+      expect(frames[0]?.attempt).toMatchObject({ actions: 0, solvedAt: null });
+      expect(frames.at(-1)?.actions).toBe(actions.length);
+      expect(frames.at(-1)?.attempt.solvedAt).toBeGreaterThan(0);
+    },
+  );
 });
 
-test('a workshop’s review covers every challenge, fits its time, and names nobody', async () => {
+test('a workshop review covers every challenge, fits its time slot, and names nobody', async () => {
   const plan = assignmentOf(must(meetingNamed('raft-90'), 'a plan'));
-  const review = await reviewed(
+  const review = await reviewFiles(
     markerOf(plan),
     await workshopHandIns(plan, PARTICIPANTS.slice(0, 6)),
   );
@@ -225,5 +228,5 @@ test('a workshop’s review covers every challenge, fits its time, and names nob
     plan.tasks.filter(({ kind }) => kind === 'challenge'),
   );
   expect(JSON.stringify(review)).not.toMatch(NAMES);
-  for (const replay of review.replays) expect(await filmed(replay)).not.toBeNull();
+  for (const replay of review.replays) expect(await replayFilm(replay)).not.toBeNull();
 });

@@ -23,7 +23,7 @@ import { taskAt } from './tasks.ts';
 const idsOf = (family: ItemFamily): string[] =>
   ITEMS.filter((item) => familyOf(item) === family).map(({ id }) => id);
 
-test('every built-in scene, rule, experiment and puzzle appears exactly once, and the lists have the road’s order', () => {
+test('every built-in scene, rule, experiment and puzzle appears exactly once, and lists follow the course order', () => {
   const scenes = idsOf('scene');
   expect(new Set(scenes).size).toBe(scenes.length);
   expect(BUILT_IN.map(({ id }) => id)).toEqual(scenes);
@@ -37,7 +37,7 @@ test('every built-in scene, rule, experiment and puzzle appears exactly once, an
   expect(idsOf('puzzle')).toEqual(PUZZLES.map(({ id }) => id));
 });
 
-test('fourteen stops are numbered in order, and each asks a question', () => {
+test('the 14 main lessons are numbered in order, and each asks a question', () => {
   const stops = BUILT_IN.filter(({ id }) => placeOf(id)?.stop);
   expect(stops.map(({ id }) => placeOf(id)?.stop)).toEqual([
     1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
@@ -45,7 +45,7 @@ test('fourteen stops are numbered in order, and each asks a question', () => {
   expect(stops.filter(({ script }) => !script.some(({ ask }) => ask))).toEqual([]);
 });
 
-test('an item waits only for a stop of a later chapter', () => {
+test('an item’s explicit prerequisite is always a main lesson in a later chapter', () => {
   const waiting = ITEMS.filter(({ after }) => after !== null);
   expect(waiting).not.toEqual([]);
   for (const { id, after, chapter } of waiting)
@@ -65,7 +65,7 @@ test.each([
   expect(place && placeLabel(place)).toBe(label);
 });
 
-test('only the early stops come before Regions and PD', () => {
+test('only the early lessons come before Regions and PD are introduced', () => {
   const ids = ['partition', 'one-map', 'first-split', 'client-map', 'lease', 'my-own'];
   expect(ids.filter((id) => comesBefore(id, 'region'))).toEqual(['partition']);
   expect(ids.filter((id) => comesBefore(id, 'pd'))).toEqual(ids.slice(0, 3));
@@ -73,7 +73,7 @@ test('only the early stops come before Regions and PD', () => {
   expect(comesBefore('growth-closing', 'pd')).toBe(false);
 });
 
-test('each chapter has an opening before its stops and a closing after them, and neither is graded', () => {
+test('each chapter has an opening before its main lessons and a closing after them, and neither is graded', () => {
   expect(ROAD.map(({ id }) => id)).toEqual(
     CHAPTERS.flatMap(({ id, stops }) => [`${id}-opening`, ...stops, `${id}-closing`]),
   );

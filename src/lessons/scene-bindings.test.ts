@@ -1,3 +1,4 @@
+// Tests that a lesson’s variable bindings keep their meaning when its JSON is written, sorted and read back.
 import { expect, test } from 'vitest';
 import { CHALLENGES, SCENES } from './catalogue.ts';
 import { playScene } from '../scenes/play-scene.ts';
@@ -17,23 +18,23 @@ const source = (...binds: Record<string, string>[]) => ({
 
 const boundBy = async (json: string) => (await playScene(sceneOf(JSON.parse(json)))).steps.at(-1);
 
-test('every built-in scene can be read back, also with sorted fields', () => {
+test('every built-in scene round-trips, even with sorted fields', () => {
   for (const scene of [...SCENES, ...CHALLENGES].map(sceneOf))
     for (const json of [writeScene(scene), canonicalJson(scene)])
       expect(sceneOf(JSON.parse(json))).toEqual(scene);
 });
 
-test('sorted bindings wait for the ones that they read', async () => {
+test('sorted bindings are evaluated in dependency order', async () => {
   const sorted = canonicalJson(source({ $z: '1', $a: '$z + 1' }));
   expect(await boundBy(sorted)).toMatchObject({ bound: { $a: 2 } });
 });
 
-test('a name that is bound again keeps its meaning when the scene is written', async () => {
+test('a rebound variable keeps its meaning when the scene is serialized', async () => {
   const scene = sceneOf(source({ $n: '1' }, { $old: '$n', $n: '$n + 1', $a: '$n' }));
   expect(await boundBy(writeScene(scene))).toMatchObject({ bound: { $old: 1, $n: 2, $a: 2 } });
 });
 
-test('bindings in a circle are refused', () => {
+test('circular bindings are rejected', () => {
   expect(() => sceneOf(source({ $a: '$b', $b: '$a' }))).toThrow('$b and $a depend on each other');
   expect(() => sceneOf(source({ $a: '$a' }))).toThrow('$a depends on itself');
 });

@@ -15,7 +15,7 @@ const golden = JSON.parse(
 ) as Golden;
 
 test.each(SCRIPTED.map((source) => [source.id, source] as const))(
-  '%s plays alike in another language',
+  '%s plays identically in another language',
   async (id, source) => {
     const played = await inScrambled(async () => {
       const read = readScene(source);

@@ -47,7 +47,7 @@ async function playAndRead(scene: Scene) {
 }
 
 test.each(SCRIPTED.map((source) => [source.id, source] as const))(
-  '%s comes about, to its golden values',
+  '%s plays to the end and matches its golden values',
   async (_, source) => {
     const scene = sceneOf(source);
     const { played, contradictions } = await playAndRead(scene);
@@ -62,12 +62,12 @@ test.each(SCRIPTED.map((source) => [source.id, source] as const))(
   },
 );
 
-test('there are golden values for the scenes that there are, and for no others', () => {
+test('every scene has golden values, and no golden values are orphaned', () => {
   expect(Object.keys(golden).toSorted()).toEqual(SCRIPTED.map(({ id }) => id).toSorted());
 });
 
 test.each(SCENES.map((source) => [source.id, source] as const))(
-  '%s is short, and its sentences bind what they count',
+  '%s is short, and its text takes numbers from variables',
   (_, source) => {
     expect(source.script.length).toBeGreaterThanOrEqual(4);
     expect(source.script.length).toBeLessThanOrEqual(8);
@@ -80,6 +80,6 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
   },
 );
 
-test('each linked term is explained in the sense that its sentence means', () => {
+test('each linked term gets the definition that its sentence intends', () => {
   expect(SCRIPTED.map(sceneOf).flatMap(misreadTerms)).toEqual([]);
 });

@@ -128,18 +128,18 @@ const weekOf = () =>
 
 const runsOf = (experiment: Experiment) => runExperiment(experiment, { threads: THIS_THREAD });
 
-describe('a text', () => {
+describe('a localized text', () => {
   test.each([
     [{ en: 'a', zh: 'b' }, 'zh-Hans', 'b'],
     [{ en: 'a', 'zh-CN': 'b' }, 'zh-Hans', 'b'],
     [{ zh: 'a', 'zh-Hans': 'b' }, 'zh-Hans', 'b'],
     [{ de: 'a', en: 'b' }, 'zh-Hans', 'b'],
     [{ zh: 'a', de: 'b' }, 'en-US', 'b'],
-  ])('%j is read in %s as %s', (text, locale, shown) => {
+  ])('%j is shown in %s as %s', (text, locale, shown) => {
     expect(inLanguage(text, locale)).toBe(shown);
   });
 
-  test('keeps its other languages when one is typed or emptied', async () => {
+  test('keeps its other languages when one is edited or cleared', async () => {
     const text = { en: 'a', zh: 'b' };
     expect(await inChinese(() => retyped(text, 'c'))).toEqual({ en: 'a', zh: 'c' });
     expect(trimmed(retyped(text, ' '))).toEqual({ zh: 'b' });
@@ -163,13 +163,13 @@ describe('a scene', () => {
     expect(readSceneLink(sceneFragment(scene))).toEqual({ ok: true, scene });
   });
 
-  test('rewords a step that was played, with its values', async () => {
+  test('retranslates an already played step and keeps its values', async () => {
     const [step] = (await playScene(scene, { steps: 1 })).steps;
     const said = () => step?.ok && stepWords(scene, step).say;
     expect([said(), await inChinese(said)]).toEqual(['A leader: yes.', '有 Leader：是。']);
   });
 
-  test('stores the sentence for a withheld answer in English, and shows it translated', async () => {
+  test('stores the placeholder for a withheld answer in English, and shows it translated', async () => {
     const hidden = await inScrambled(() => forStudents(scene, 'hidden'));
     const say = must(hidden.script[1], 'a step').say;
     expect(sceneText(hidden, say)).toBe(say);
@@ -180,14 +180,14 @@ describe('a scene', () => {
     ['{{$lead}}', '$lead has no value yet'],
     ['[S9](store:s9)', 'There is no node s9'],
     ['[它](mark:none)', 'This picture has no mark'],
-  ])('opens with %s in a translation, which its check reports', (zh, problem) => {
+  ])('still opens with %s in a translation, and the check reports it', (zh, problem) => {
     expect(translationProblems(scene)).toEqual([]);
     expect(translationProblems(sceneOf(lessonWith({ en: 'Fine.', zh })))).toEqual([
       { path: ['script', 0, 'say'], message: expect.stringContaining(`zh: ${problem}`) },
     ]);
   });
 
-  test('has Loom’s translation if it is built in or a copy, unless it has its own', async () => {
+  test('uses Loom’s translation if it is built in or a copy, unless it has its own', async () => {
     const titles = await inChinese(() => [
       ...['elect', 'my-elect', 'my-elect-older-1', 'other'].map((id) =>
         sceneTitle({ id, title: 'A' }),
@@ -199,7 +199,7 @@ describe('a scene', () => {
 });
 
 describe('an experiment', () => {
-  test('is charted in the reader’s language, and checked in each', async () => {
+  test('is charted in the reader’s language and checked in every language', async () => {
     const experiment = experimentWith(EXPERIMENT);
     const runs = await runsOf(experiment);
     expect(await inChinese(() => reworded(experiment).same)).toEqual([['Store 数', '1']]);
@@ -209,11 +209,11 @@ describe('an experiment', () => {
     ]);
   });
 
-  test.each(EXPERIMENT_SOURCES)('$id passes the checks of a teacher’s file', (source) => {
+  test.each(EXPERIMENT_SOURCES)('$id passes the same checks as a teacher’s file', (source) => {
     expect(readExperiment(source)).toEqual({ ok: true, experiment: builtInExperiment(source.id) });
   });
 
-  test('keeps the translations of what Change the setup did not change', async () => {
+  test('keeps the translations of fields that “Change the setup” left alone', async () => {
     const labelsOf = ({ x, measures }: Experiment) => [x.label, measures[0].label];
     const original = () => must(builtInExperiment('distance'), 'an experiment');
     const changed = await inChinese(() => {
@@ -229,7 +229,7 @@ describe('an experiment', () => {
   });
 });
 
-test('an exercise has its words in the reader’s language, also in the students’ copy', async () => {
+test('an exercise is shown in the reader’s language, including in the students’ copy', async () => {
   const own = exerciseFileOf(EXERCISE);
   const shown = await inChinese(() => [exerciseIn(own.file), exerciseOfTask(ruleTask(own))]);
   for (const exercise of shown)
@@ -250,7 +250,7 @@ describe('an assignment', () => {
     expect(readAssignmentBody(assignmentBody(week), LIBRARY)).toEqual(read);
   });
 
-  test('withholds answers in every language, and keeps the questions in all', () => {
+  test('withholds the answers and keeps the questions in every language', () => {
     const text = writeAssignmentText(studentsCopy(week));
     expect(text).not.toMatch(/Secret|秘密/);
     for (const kept of ['第一周', '它能写入吗？', '更晚吗？', '我的任期'])
@@ -270,7 +270,7 @@ describe('an assignment', () => {
 });
 
 /** Returns everything that is stored or shared when a class does the assignment. */
-async function stored() {
+async function storedData() {
   const week = weekOf();
   const scene = sceneOf(LESSON);
   const { lab, hash } = await playScene(scene);
@@ -298,11 +298,11 @@ async function stored() {
   };
 }
 
-test('a recording, a hand-in, its grades and an experiment’s CSV are the same in any language', async () => {
-  const english = await stored();
+test('a recording, a submission, its grades and an experiment’s CSV are the same in every language', async () => {
+  const english = await storedData();
   expect(english.grades[1]).toMatch(/Solved,1 of 1.*lesson:mine/);
-  expect(await inChinese(stored)).toEqual(english);
-  expect(await inScrambled(stored)).toEqual(english);
+  expect(await inChinese(storedData)).toEqual(english);
+  expect(await inScrambled(storedData)).toEqual(english);
 });
 
 test('a wrong rule is explained in the reader’s language, and in English in a saved table', async () => {

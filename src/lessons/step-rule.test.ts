@@ -8,9 +8,9 @@ import { SCRIPTED } from './catalogue.ts';
 import { OPENINGS } from './openings/all.ts';
 
 /** Chapter openings and closings need no highlight, because they circle only the element that the student should click. */
-const needsNoMark = (id: string): boolean => OPENINGS.some((scene) => scene.id === id);
+const needsNoHighlight = (id: string): boolean => OPENINGS.some((scene) => scene.id === id);
 
-test('every step has a headline, a highlight, and words that wear its mark', () => {
+test('every step has a headline, a highlight, and text that refers to the highlight', () => {
   const faults = SCRIPTED.flatMap(({ id, script }) =>
     script
       .flatMap((step) => [
@@ -18,12 +18,12 @@ test('every step has a headline, a highlight, and words that wear its mark', () 
         ...(step.ask?.options.flatMap(({ world }) => world?.script ?? []) ?? []),
       ])
       .flatMap(({ id: step, title, highlight = [], say }) => {
-        const isWorn = textSpansOf(inLanguage(say)).some(({ ref }) =>
+        const isReferenced = textSpansOf(inLanguage(say)).some(({ ref }) =>
           highlight.includes(ref ?? ''),
         );
         return [
           ...(title === undefined ? [`${id}/${step} has no title`] : []),
-          ...(isWorn || needsNoMark(id)
+          ...(isReferenced || needsNoHighlight(id)
             ? []
             : [`${id}/${step} marks no words with one of its highlights`]),
         ];
@@ -32,7 +32,7 @@ test('every step has a headline, a highlight, and words that wear its mark', () 
   expect(faults).toEqual([]);
 });
 
-test('no lesson begins with a pronoun that stands for nothing yet', () => {
+test('no lesson begins with a pronoun that has no antecedent', () => {
   const firsts = SCRIPTED.map(({ script }) => inLanguage(script[0]?.say ?? ''));
   expect(firsts.filter((say) => /^\[?(?:It|Its|They|Their)\b/.test(say))).toEqual([]);
 });

@@ -81,7 +81,7 @@ const FAILURES = lessonOf(
   { do: ['kill s1', 'kill s2', 'put ann 3'], until: '5s' },
 );
 
-test('each step is offered what its run can answer, the most interesting first', async () => {
+test('each step gets the questions that its run can answer, most interesting first', async () => {
   expect(await tryAll(FAILURES)).toMatchInlineSnapshot(`
     [
       [],
@@ -113,7 +113,7 @@ test('each step is offered what its run can answer, the most interesting first',
   `);
 });
 
-test('questions that are added one after another put their answers in different places', async () => {
+test('consecutively added questions put their answers in different positions', async () => {
   let scene = lessonOf(...[2, 3, 4, 5].map((n) => ({ do: [`put ann ${n}`], until: 'quiet()' })));
   for (const index of [1, 2, 3, 4]) {
     const steps = await suggestQuestions(scene);
@@ -124,7 +124,7 @@ test('questions that are added one after another put their answers in different 
   }
 });
 
-test('nobody is asked who will lead if the picture or the command names the winner', async () => {
+test('no question asks who will lead if the picture or the command reveals the winner', async () => {
   const scene = lessonOf(
     { do: ['transfer-leader r1 s2'], until: "leader('r1') == 's2' && quiet()" },
     { do: ['kill s2'], until: "region('r1').candidates.length == 1" },
@@ -134,14 +134,14 @@ test('nobody is asked who will lead if the picture or the command names the winn
   expect(await tryAll(scene)).toEqual([[], [asked], [], [asked]]);
 });
 
-test('nobody is asked which value a random load will write', async () => {
+test('no question asks which value a random load will write', async () => {
   const steps = await tryAll(
     lessonOf({ do: ['load names'], until: "key('ann').value != '1'", within: '5m' }),
   );
   expect(steps).toEqual([[], []]);
 });
 
-test('a lesson that fails or runs out of time gets questions for its earlier steps', async () => {
+test('a lesson that fails or times out gets questions for its earlier steps', async () => {
   const write = { do: ['put ann 2'], until: 'quiet()' };
   let records = 0;
   for (const last of [{ do: ['restart s1'] }, { until: '60m' }]) {
@@ -150,7 +150,7 @@ test('a lesson that fails or runs out of time gets questions for its earlier ste
   }
 });
 
-test('odd keys and values stay text', async () => {
+test('unusual keys and values are treated as plain text', async () => {
   const pieces = ["'", '"', '\\', '\n', '{{$a}}', '[a](pd)', ': ', ' #', ',', '007', 'null', '键'];
   const odd = fc.string({ unit: fc.constantFrom(...pieces), minLength: 1, maxLength: 2 });
   const staysText = fc.asyncProperty(odd, odd, async (key, value) => {
@@ -167,7 +167,7 @@ test('odd keys and values stay text', async () => {
   });
 });
 
-test('a lesson that was made from a run gets questions about its actions, and none about its setup', async () => {
+test('a lesson created from a run gets questions about its actions, but not its setup', async () => {
   const lab = await firstVisit(5);
   for (const action of ['write', 'split', 'move', 'kill'])
     await runAll(lab, [`try ${action}`, 'wait 5s']);

@@ -16,7 +16,7 @@ import { assignmentOf } from './schedule.ts';
 
 const PLAN = assignmentOf(must(meetingNamed('transactions-90'), 'the plan'));
 const PUZZLES = PLAN.tasks.filter((task) => task.kind === 'puzzle');
-const marker = markerOf(PLAN);
+const grader = markerOf(PLAN);
 
 let solved: StudentWork['tasks'];
 
@@ -27,20 +27,20 @@ beforeAll(async () => {
 
 async function scoreOf(tasks: object): Promise<number | undefined> {
   const file = JSON.stringify({ ...workData(emptySheet(PLAN, 'Ann').work), tasks });
-  return (await graded(marker, { 'ann.json': file })).rows.map(scoreIn)[0];
+  return (await graded(grader, { 'ann.json': file })).rows.map(scoreIn)[0];
 }
 
 /** Returns work that has only these answers to the puzzles. */
-const answering = (answer: (task: PuzzleTask) => object | undefined): object =>
+const puzzleWork = (answer: (task: PuzzleTask) => object | undefined): object =>
   Object.fromEntries(PUZZLES.map((task) => [keyOf(task), { kind: 'puzzle', ...answer(task) }]));
 
-test('a full hand-in earns everything, and its puzzles earn 12 of the 16 points', async () => {
+test('a complete submission earns full credit, and its puzzles earn 12 of the 16 points', async () => {
   const file = writeWork({ ...emptySheet(PLAN, 'Ann').work, tasks: solved });
-  expect((await graded(marker, { 'ann.json': file })).rows.map(scoreIn)).toEqual([100]);
-  expect(await scoreOf(answering((task) => solved[keyOf(task)]))).toBe(75);
+  expect((await graded(grader, { 'ann.json': file })).rows.map(scoreIn)).toEqual([100]);
+  expect(await scoreOf(puzzleWork((task) => solved[keyOf(task)]))).toBe(75);
 });
 
-test.each<[string, Parameters<typeof answering>[0]]>([
+test.each<[string, Parameters<typeof puzzleWork>[0]]>([
   ['only claim success', () => ({ order: null, fix: null, isBroken: true, isFixed: true })],
   [
     'run one transaction after the other, and change nothing',
@@ -56,5 +56,5 @@ test.each<[string, Parameters<typeof answering>[0]]>([
     },
   ],
 ])('puzzle answers that %s earn nothing', async (_, answer) => {
-  expect(await scoreOf(answering(answer))).toBe(0);
+  expect(await scoreOf(puzzleWork(answer))).toBe(0);
 });

@@ -47,12 +47,15 @@ test.each([
   ['now - 5', 'now – 5', 'Write `-` instead of `–`.'],
   ['now - 5', 'now −5', 'Write `-` instead of `−`.'],
   ['>= 0', '≥ 0', 'Write `>=` instead of `≥`.'],
-])('a lesson with “%s” typed as “%s” is refused for that', (right, typed, reason) => {
-  expect(readSceneText(LESSON).ok).toBe(true);
-  expect(reasonOf(readSceneText(LESSON.replace(right, typed)))).toContain(reason);
-});
+])(
+  'a lesson with “%s” mistyped as “%s” is rejected with the real cause',
+  (right, typed, reason) => {
+    expect(readSceneText(LESSON).ok).toBe(true);
+    expect(reasonOf(readSceneText(LESSON.replace(right, typed)))).toContain(reason);
+  },
+);
 
-test('an empty file is not blamed on one of its fields', () => {
+test('the error for an empty file does not blame a field', () => {
   expect(reasonOf(readSceneText(''))).toMatch(/^This is not a scene/);
 });
 
@@ -60,27 +63,30 @@ test.each([
   ['[10, 50, 1,500]', '1,500'],
   ['[0,5, 1,2]', '0,5'],
   ['[1,000]', '1,000'],
-])('the comma inside a number of %s does not make two values', (values, number) => {
+])('a comma inside a number in %s does not split it into two values', (values, number) => {
   expect(reasonOf(readExperimentText(experiment(values)))).toContain(
     `Line 7: \`${number}\` is read as two numbers`,
   );
 });
 
 test.each(['[1,2,3]', '[0,100,200]', '[1, 2.5, 1500]', '[1,2,3,\n    4,5,6]'])(
-  'the list %j is read as it is',
+  'the list %j is parsed as written',
   (values) => {
     const read = readExperimentText(experiment(values));
     expect(read.ok && read.experiment.file.vary).toEqual({ $n: JSON.parse(values) });
   },
 );
 
-test.each(['lesson', 'challenge', 'rule', 'experiment'])('an empty %s is called empty', (kind) => {
-  expect(reasonOf(readAssignmentText(assignment(`${kind}:`), LIBRARY))).toContain(
-    `tasks[0].${kind}: is empty. Fill it in.`,
-  );
-});
+test.each(['lesson', 'challenge', 'rule', 'experiment'])(
+  'an empty %s is reported as empty',
+  (kind) => {
+    expect(reasonOf(readAssignmentText(assignment(`${kind}:`), LIBRARY))).toContain(
+      `tasks[0].${kind}: is empty. Fill it in.`,
+    );
+  },
+);
 
-test('a task that is named by its title gets its id', () => {
+test('the error for a task named by its title suggests its id', () => {
   expect(reasonOf(readAssignmentText(assignment('lesson: Who can be elected'), LIBRARY))).toContain(
     'Did you mean who-can-win?',
   );

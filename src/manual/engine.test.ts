@@ -29,7 +29,7 @@ test('each linked function is declared in the linked file', () => {
   expect(declares('function other() {\n  send(raft);\n}', 'send')).toBe(false);
 });
 
-test('each linked rule is declared in the linked file, and asked in a file of the same step', () => {
+test('each linked rule is declared in the linked file and used in a file from the same step', () => {
   const rules = steps.flatMap((links) =>
     links
       .filter(({ isRule }) => isRule)

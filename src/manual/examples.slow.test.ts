@@ -152,7 +152,7 @@ async function runExamples(page: string, examples: readonly Example[]): Promise<
 /** Skip translated pages such as `teaching.zh.md`, which repeat the English examples. */
 const pages = readdirSync(import.meta.dirname).filter((name) => /^[\w-]+\.md$/.test(name));
 
-test.each(pages.filter((page) => examplesOf(page).length > 0))('the examples of %s run', (page) =>
+test.each(pages.filter((page) => examplesOf(page).length > 0))('the examples in %s run', (page) =>
   runExamples(page, examplesOf(page)),
 );
 
@@ -167,7 +167,7 @@ test.each([
   ['ts', "const why: string = 'on purpose'; throw new Error(why);", {}, 'on purpose'],
   ['output', 'never printed', {}, 'never printed'],
   ['html', '<p>', { 'run-by': 'package.json' }, 'must name this page'],
-])('a wrong %s block fails: %s', async (language, code, attributes, reason) => {
+])('an incorrect %s block fails: %s', async (language, code, attributes, reason) => {
   await expect(runExamples('wrong.md', [{ language, code, attributes, line: 1 }])).rejects.toThrow(
     reason,
   );

@@ -14,7 +14,7 @@ const CASES = [
   ...casesOf({ ...PLAYGROUND, ...RETENTION }),
 ];
 
-test('every row has a trial, or the reason why it has none', () => {
+test('every row has a test or a reason for not having one', () => {
   const trials = { ...CLUSTERS, ...AUTHORED, ...FILES, ...PLAYGROUND, ...RETENTION };
   expect(Object.keys(trials).toSorted()).toEqual(ROW_NAMES.toSorted());
 });

@@ -16,27 +16,22 @@ const pages = new Map(
   ['README.md', ...documents].map((path) => [path, readPage(path, read(path))]),
 );
 
-function leadsSomewhere(from: string, href: string): boolean {
+function resolves(from: string, href: string): boolean {
   const [file = '', anchor] = decodeURI(href).split('#');
   const target = file === '' ? from : join(dirname(from), file);
   if (anchor === undefined) return existsSync(join(root, target));
   return pages.get(target)?.sections.some((section) => section.anchor === anchor) ?? false;
 }
 
-test('relative links lead to files and headings that exist', () => {
+test('relative links point to files and headings that exist', () => {
   const broken = [...pages].flatMap(([path, { links, sections }]) =>
     [...links, ...sections.flatMap(({ images }) => images)]
-      .filter((href) => !/^[a-z]+:/.test(href) && !leadsSomewhere(path, href))
+      .filter((href) => !/^[a-z]+:/.test(href) && !resolves(path, href))
       .map((href) => `${path}: ${href}`),
   );
   expect(broken).toEqual([]);
   const hrefs = ['#manual', 'src/manual/views.md#keyboard', '#nowhere', 'nowhere.md'];
-  expect(hrefs.map((href) => leadsSomewhere('README.md', href))).toEqual([
-    true,
-    true,
-    false,
-    false,
-  ]);
+  expect(hrefs.map((href) => resolves('README.md', href))).toEqual([true, true, false, false]);
 });
 
 test('the manual’s index lists every page', () => {
@@ -45,7 +40,7 @@ test('the manual’s index lists every page', () => {
   expect(names.filter((name) => !listed.includes(name))).toEqual([]);
 });
 
-test('the manual’s paths of source files exist', () => {
+test('the source paths in the manual exist', () => {
   const manual = documents.filter((path) => path.startsWith(join('src/manual')));
   const paths = manual.flatMap(
     (page) => read(page).match(/(?<=`)(?:src|e2e)\/[\w./-]+\.ts(?=`)/g) ?? [],

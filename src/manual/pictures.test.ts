@@ -16,20 +16,20 @@ const shown = new Map(
   ),
 );
 
-test.each(Object.entries(VIEWS))('the section on %s has its picture', (name, { manual }) => {
+test.each(Object.entries(VIEWS))('the section on %s has its screenshot', (name, { manual }) => {
   expect(shown.get(manual)).toContain(pathOf(name));
 });
 
-test('the pictures are those that `npm run pictures` makes, and those that the pages show', () => {
+test('the image files match what `npm run pictures` generates and what the pages show', () => {
   expect(new Set(files)).toEqual(new Set(Object.keys(SCREENSHOT_SCRIPTS).map(pathOf)));
   expect(new Set(files)).toEqual(new Set([...shown.values()].flat()));
 });
 
-test('every picture is described', () => {
+test('every image has alt text', () => {
   expect(allPages().filter((page) => page.html().includes('alt=""'))).toEqual([]);
 });
 
-test('the pictures stay small, because the single file and the offline copy hold them all', () => {
+test('the images stay small, because the single-file build and the offline copy include them all', () => {
   const sizes = files.map((file) => statSync(join(import.meta.dirname, file)).size);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(400_000);
 });

@@ -1,10 +1,11 @@
+// Tests which engine edition the URL of an embedded demo selects.
 import { expect, test } from 'vitest';
 import { demoUrlOf } from './demo-address.ts';
 
 const editionOf = (query: string, exact: boolean, edition?: number): string | null =>
   demoUrlOf('http://localhost/', query, exact, edition).searchParams.get('edition');
 
-test('an exact demo of a cluster keeps edition 4 unless it names another', () => {
+test('an exact cluster demo uses edition 4 unless it specifies another', () => {
   for (const query of ['', '?bench&seed=2', '#m=1.abc']) {
     expect(editionOf(query, true)).toBe('4');
     expect(editionOf(query, true, 2)).toBe('2');

@@ -1,9 +1,10 @@
+// Tests the npm package’s exports, and its error messages for invalid arguments.
 import { expect, test } from 'vitest';
 import * as library from './library.ts';
 
 const { clientOf, startInMemory } = library;
 
-test('the library exports what it has promised, and no more', () => {
+test('the library exports exactly its public API', () => {
   expect(Object.keys(library).toSorted()).toEqual([
     'clientOf',
     'measureOdds',
@@ -23,15 +24,15 @@ test.each([
   [{ cluster: { stores: 9 } }, /^cluster\.stores: .*1 to 7/],
   [{ cluster: { store: 5 } }, 'cluster.store: is not a field here. Did you mean `stores`?'],
   [{ cluster: { settings: { 'no.such': 1 } } }, 'There is no setting no.such'],
-])('startInMemory(%j) says what is wrong', async (options, words) => {
+])('startInMemory(%j) explains what is wrong', async (options, words) => {
   await expect(startInMemory(options as never)).rejects.toThrow(words);
 });
 
-test('clientOf notices a forgotten await', () => {
+test('clientOf detects a missing await', () => {
   expect(() => clientOf(startInMemory() as never)).toThrow('await startInMemory()');
 });
 
-test('measureOdds names a wrong argument', async () => {
+test('measureOdds names the invalid argument', async () => {
   const recording = (await startInMemory()).export();
   const { measureOdds } = library;
   await expect(measureOdds(recording, undefined as never)).rejects.toThrow('and an outcome');

@@ -5,7 +5,7 @@ import { SMALL_EXPERIMENT } from '../testing/fixtures/experiment-fields.ts';
 import { played, S1_LEADS } from '../testing/fixtures/odds-runs.ts';
 import { measureOdds, runExperiment } from './library.ts';
 
-test('an experiment keeps rows and failures apart, and replays either', async () => {
+test('an experiment returns rows and failures separately, and can replay either', async () => {
   const text = JSON.stringify({
     ...SMALL_EXPERIMENT,
     cluster: { stores: '{{$n}}' },
@@ -30,7 +30,7 @@ test('an experiment keeps rows and failures apart, and replays either', async ()
     });
 });
 
-test('the odds jump at the only draw that matters, in milliseconds', async () => {
+test('the odds jump at the only random draw that matters, with times in milliseconds', async () => {
   const settings = { 'network.jitter': 0, 'disk.fsync-jitter': 0 };
   const lines = [
     'wait 300ms',

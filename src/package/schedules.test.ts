@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MODES } from '../sim/mark.ts';
 import { runCrashes, runOrders, runSchedule } from './library.ts';
 
-test('a lost update has its reads, its anomaly and its cycle', async () => {
+test('a lost update reports its reads, its anomaly and its conflict cycle', async () => {
   expect(await runSchedule('lost-update', { mode: 'read-committed' })).toMatchObject({
     ok: true,
     outcome: 'wrong',
@@ -25,18 +25,24 @@ test('a lost update has its reads, its anomaly and its cycle', async () => {
   });
 });
 
-test.each(MODES)('in %s, reads are text, and a rollback has none', async (mode) => {
-  const text = "__proto__='' 账='é' r10(账) a10 r2(j) l2(账) r2(__proto__) s2(..) i2(j=1) d2(j)";
-  const run = await runSchedule(text, { mode });
-  const found = [
-    ['__proto__', ''],
-    ['账', 'é'],
-  ];
-  expect(run).toMatchObject({ transactions: ['T2', 'T10'], reads: [[null, 'é', '', found], null] });
-  expect(run.ok && Object.entries(run.end)).toEqual(found.toSpliced(1, 0, ['j', null as never]));
-});
+test.each(MODES)(
+  'in %s mode, reads are strings, and a rolled-back transaction has none',
+  async (mode) => {
+    const text = "__proto__='' 账='é' r10(账) a10 r2(j) l2(账) r2(__proto__) s2(..) i2(j=1) d2(j)";
+    const run = await runSchedule(text, { mode });
+    const found = [
+      ['__proto__', ''],
+      ['账', 'é'],
+    ];
+    expect(run).toMatchObject({
+      transactions: ['T2', 'T10'],
+      reads: [[null, 'é', '', found], null],
+    });
+    expect(run.ok && Object.entries(run.end)).toEqual(found.toSpliced(1, 0, ['j', null as never]));
+  },
+);
 
-test('a printed schedule reads back, even with more steps than a text may have', async () => {
+test('a printed schedule can be parsed again, even beyond the step limit for text', async () => {
   const run = await runSchedule('w1(x) '.repeat(40));
   expect(await runSchedule(run.ok ? run.schedule : '')).toEqual({ ...run, ok: true });
 });
@@ -52,7 +58,7 @@ test.each([
   ['r1(x)', { without: 'txn/nothing' }, 'no such rule'],
   ['r1(x)', { without: 19 }, 'no such rule'],
   ['r1(x)', { transaction: 2 }, 'transaction'],
-])('%j with %j is refused', async (source, options, words) => {
+])('%j with %j is rejected', async (source, options, words) => {
   for (const run of [runSchedule, runOrders, runCrashes])
     expect(await run(source as never, options as never)).toEqual({
       ok: false,
@@ -63,7 +69,7 @@ test.each([
     });
 });
 
-test('a refused text has its place, and a mistyped example gets a suggestion', async () => {
+test('a parse error has a position, and a mistyped example name gets a suggestion', async () => {
   expect(await runSchedule('r1(x) c1 w1(x)')).toMatchObject({ ok: false, from: 9, to: 14 });
   expect(await runOrders('lost-updat')).toMatchObject({
     reason: expect.stringContaining('Did you mean `lost-update`?'),

@@ -31,11 +31,11 @@ const isTrue = async ({ lab }: Host, condition: string): Promise<boolean> =>
   (await lab.until(condition, { within: 0 })).met;
 const microsOf = async ({ lab }: Host): Promise<number> => Math.round((await lab.now()) * 1000);
 
-async function dawdle(depth: number): Promise<void> {
-  if (depth > 0) await dawdle(depth - 1);
+async function yieldTurns(depth: number): Promise<void> {
+  if (depth > 0) await yieldTurns(depth - 1);
 }
 
-async function written({ client }: Host, ...keys: string[]) {
+async function beginWrites({ client }: Host, ...keys: string[]) {
   const begun = await client.begin();
   if (!begun.ok) throw new Error(begun.error.message);
   for (const key of keys) await begun.value.set(key, '1');
@@ -48,11 +48,11 @@ describe.each([
   ['Node', inNode],
   ['the page', inPage],
 ])('in %s', (_name, open) => {
-  test('a client dies in mid-commit, however long the program takes to kill it', async () => {
+  test('a client can be killed mid-commit, however long the program takes to do it', async () => {
     const host = await open(4);
     const { lab } = host;
-    await (await written(host, 'w')).commit();
-    const commit = (await written(host, 'x', 'y', 'z')).commit();
+    await (await beginWrites(host, 'w')).commit();
+    const commit = (await beginWrites(host, 'x', 'y', 'z')).commit();
     const { at } = await lab.until('locks().length == 3');
     await sleep(1);
     await lab.run('why c1');
@@ -75,14 +75,14 @@ describe.each([
     expect(await put).toMatchObject({ ok: true });
   });
 
-  test('a call that nobody awaits ends by itself', async () => {
+  test('a call completes even if nothing awaits it', async () => {
     const { lab, client } = await open(2);
     void client.raw.put('a', '1');
     while ((await lab.state()).clients['c1']?.ended.length !== 1) await sleep(1);
     expect(await lab.now()).toBeGreaterThan(0);
   });
 
-  test('wrong conditions and lines are explained', async () => {
+  test('invalid conditions and commands are explained', async () => {
     const { lab } = await open(1);
     const words: unknown = expect.stringContaining('must be a string');
     for (const wrong of [() => true, undefined, 5, ['true']] as never[]) {
@@ -105,7 +105,7 @@ describe.each([
   });
 });
 
-test('in the page, a pending call holds up neither frames, nor polling, nor another cluster', async () => {
+test('in the page, a pending call does not block frames, polling or another cluster', async () => {
   const { lab, client, call } = await inPage(3);
   const played = client.raw.put('a', '1');
   await lab.run('wait 1ms');
@@ -128,11 +128,11 @@ test('in the page, a pending call holds up neither frames, nor polling, nor anot
   expect(JSON.parse(await lab.export())).toMatchObject({ commands: [] });
 });
 
-test('a program that awaits one thing at a time has the hash that edition 4 was released with', async () => {
+test('a sequential program still has the hash that it had when edition 4 was released', async () => {
   const lab = await startInMemory({ seed: 6, edition: 4 });
   const client = clientOf(lab);
   await client.raw.batchPut(pairs(400));
-  await (await written({ lab, client }, 'x')).commit();
+  await (await beginWrites({ lab, client }, 'x')).commit();
   for (const line of ['step --before', 'wait 0ms', 'kill s1', 'step', 'wait 20ms'])
     await lab.run(line);
   await lab.until('false', { within: 70 });
@@ -150,7 +150,7 @@ const CONDITIONS = [
 ];
 
 /** Runs one concurrent task of a random program, and returns the virtual times at which it acted. */
-async function strand(host: Host, seed: number, name: string): Promise<number[]> {
+async function runTask(host: Host, seed: number, name: string): Promise<number[]> {
   const { lab, client } = host;
   const rng = newRng(seed, name);
   const pending: Promise<{ ok: boolean }>[] = [];
@@ -160,7 +160,7 @@ async function strand(host: Host, seed: number, name: string): Promise<number[]>
     () => pending.push(client.raw.get(name).then((answer) => answer)),
     async () => {
       await Promise.all(pending);
-      pending.push((await written(host, `${name}1`, `${name}2`)).commit());
+      pending.push((await beginWrites(host, `${name}1`, `${name}2`)).commit());
     },
     async () => expect((await lab.step()).at).toBe(await lab.now()),
   ];
@@ -172,7 +172,7 @@ async function strand(host: Host, seed: number, name: string): Promise<number[]>
     const answer = await (condition === null
       ? lab.run(`wait ${micros}us`)
       : lab.until(condition, { within: micros / 1000 }));
-    await dawdle(below(rng, 200));
+    await yieldTurns(below(rng, 200));
     const isMet = 'met' in answer && answer.met;
     expect(isMet ? await isTrue(host, condition ?? '') : (await microsOf(host)) - start).toBe(
       isMet || micros,
@@ -187,13 +187,13 @@ async function strand(host: Host, seed: number, name: string): Promise<number[]>
 const SEEDS = Array.from({ length: Number(process.env['LOOM_WAITS'] ?? 3) }, (_, i) => i + 1);
 
 test.each(SEEDS)(
-  'waits among pending calls stop on time, and both hosts agree: seed %i',
+  'with seed %i, waits end on time while calls are pending, and both hosts agree',
   async (seed) => {
     const runs: unknown[] = [];
     for (const host of [await inNode(seed), await inPage(seed)]) {
       await host.client.raw.put('first', '1');
       const names = ['a', 'b', 'c'].slice(seed % 3);
-      const instants = await Promise.all(names.map((name) => strand(host, seed, name)));
+      const instants = await Promise.all(names.map((name) => runTask(host, seed, name)));
       runs.push([instants, await host.lab.hash()]);
     }
     expect(runs[1]).toEqual(runs[0]);
@@ -201,7 +201,7 @@ test.each(SEEDS)(
 );
 
 test.each([inNode, inPage])(
-  'until warns once of what it ignores, and still runs: %#',
+  '`until` warns once about what it ignores, and still runs: %#',
   async (host) => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
     onTestFinished(() => warn.mockRestore());

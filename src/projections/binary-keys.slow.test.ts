@@ -20,7 +20,7 @@ const LINES = `put K K; get K; scan a z; cas K a b; batch-get K; history K; raft
   begin as t1; put K K; commit; begin pessimistic as t2; lock K; locks; mvcc K; txn t2; why K; why t2;
   figure race; figure merge; c2: read K; rollback; c2: move 1 K bob; what-if without 1; kill K; wait K; K`;
 
-test('no answer, refusal or event has a control character', async () => {
+test('no output, error or event contains a control character', async () => {
   const world = newWorld();
   const list = newEventList();
   const lab = await labOf(7, {}, (records) => {
@@ -30,19 +30,19 @@ test('no answer, refusal or event has a control character', async () => {
     }
   });
   await lab.run('wait 4s');
-  const said: string[] = [];
+  const outputs: string[] = [];
   for (const line of LINES.replaceAll('K', KEY).split(/;\s+/)) {
     const answer = await lab.run(line);
-    if (!answer.ok) said.push(answer.reason);
-    else if (answer.kind === 'text') said.push(answer.text);
+    if (!answer.ok) outputs.push(answer.reason);
+    else if (answer.kind === 'text') outputs.push(answer.text);
     await lab.run('wait 1s');
   }
-  said.push(...list.lines.map(lineText));
-  expect(said.filter((text) => CONTROL.test(text))).toEqual([]);
-  expect(said.join('\n')).toContain(`already begins at ${KEY.slice(1, -1)}.`);
+  outputs.push(...list.lines.map(lineText));
+  expect(outputs.filter((text) => CONTROL.test(text))).toEqual([]);
+  expect(outputs.join('\n')).toContain(`already begins at ${KEY.slice(1, -1)}.`);
 });
 
-test('a printed line has no control character, and reads back', async () => {
+test('a printed command contains no control characters and can be parsed again', async () => {
   const lab = await labOf();
   const unit = fc.constantFrom(
     '\0',
@@ -66,6 +66,6 @@ test('a printed line has no control character, and reads back', async () => {
   );
 });
 
-test('a long key is cut between its escapes', () => {
+test('a long key is never truncated inside an escape sequence', () => {
   expect(shown(`k/${'\xb0'.repeat(9)}`)).toBe(`k/${'\\xb0'.repeat(5)}…`);
 });

@@ -22,7 +22,7 @@ import { namesIn } from '../scripts/listing.mjs';
 const FOLDER = join(import.meta.dirname, 'testdata');
 
 /** Distinguishes input lines and comments from output, which is indented. */
-const isAsked = (line: string) => !line.startsWith('  ');
+const isInput = (line: string) => !line.startsWith('  ');
 
 class Conversation {
   readonly #world = newWorld();
@@ -102,7 +102,7 @@ test.each(namesIn(FOLDER))('%s', async (name) => {
   const file = join(FOLDER, name);
   const conversation = new Conversation();
   const lines: string[] = [];
-  for (const line of readFileSync(file, 'utf8').trimEnd().split('\n').filter(isAsked)) {
+  for (const line of readFileSync(file, 'utf8').trimEnd().split('\n').filter(isInput)) {
     lines.push(line);
     const answers = await conversation.answer(line);
     lines.push(...answers.map((answer) => `  ${answer.replaceAll('\u00a0', ' ')}`.trimEnd()));

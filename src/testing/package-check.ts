@@ -64,7 +64,7 @@ async function inPage(address: string, code: string): Promise<string> {
 }
 
 /** Runs a `loom serve` command, and runs code in the page that it serves. */
-async function served(line: string, code = ''): Promise<string> {
+async function runInServedPage(line: string, code = ''): Promise<string> {
   // Give the server its own process group, so that the child that npx spawns can be killed with it.
   const server = spawn(line, { cwd: folder, env, shell: true, detached: true });
   try {
@@ -84,7 +84,7 @@ async function runShell(code: string): Promise<string> {
   let all = '';
   for (const line of code.trim().split('\n'))
     all += line.startsWith('npx loom serve')
-      ? await served(line)
+      ? await runInServedPage(line)
       : sh(line.replace(/^npm install .*playwright$/, `$&@${pinned.playwright}`));
   return all;
 }
@@ -98,7 +98,7 @@ async function runExample({ language, attributes, code, line }: Example): Promis
   const { file = `example-${line}.mjs`, 'run-by': runner } = attributes;
   if (language === 'sh') printed = await runShell(code);
   else if (runner !== undefined && attributes['file'] === undefined)
-    printed = await served('npx loom serve --port 0', code);
+    printed = await runInServedPage('npx loom serve --port 0', code);
   else {
     writeFileSync(inFolder(file), code);
     // Run only JavaScript and TypeScript examples. Other files are just inputs for later commands.
@@ -137,7 +137,7 @@ function installFromGit(): void {
 /** Checks a user's first steps with the package installed in `place`. */
 async function checkEntryPoints(source: string, place: string): Promise<void> {
   const loom = `cd ${place} && npx loom`;
-  await check(`the page, from ${source}`, () => served(`${loom} serve --port 0`));
+  await check(`the page, from ${source}`, () => runInServedPage(`${loom} serve --port 0`));
   await check(`the single file, from ${source}`, async () => {
     sh(`${loom} site --single first.html`);
     await inPage(pathToFileURL(inFolder(place, 'first.html')).href, '');

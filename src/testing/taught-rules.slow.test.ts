@@ -165,7 +165,7 @@ async function isChangedByNegating(rule: Rule<never>, run: Run): Promise<boolean
   return !isSame || (hasEnded && seen < usual.length);
 }
 
-async function decides(id: string, runs: readonly Run[]): Promise<boolean> {
+async function affectsAnyRun(id: string, runs: readonly Run[]): Promise<boolean> {
   const rule = ruleById(id);
   if (rule?.holds === undefined) throw new Error(`${id} has no predicate`);
   for (const run of runs) if (await isChangedByNegating(rule, run)) return true;
@@ -175,17 +175,17 @@ async function decides(id: string, runs: readonly Run[]): Promise<boolean> {
 const runsTeaching = (id: string): Run[] => RUNS.filter(({ teaches }) => teaches.includes(id));
 
 test.each([...new Set(RUNS.flatMap(({ teaches }) => teaches))])(
-  'negating %s changes what the cluster does',
+  'negating %s changes the cluster’s behavior',
   async (id) => {
-    expect(await decides(id, runsTeaching(id))).toBe(true);
+    expect(await affectsAnyRun(id, runsTeaching(id))).toBe(true);
   },
 );
 
-test('every exercise stands for a declared rule', () => {
+test('every exercise corresponds to a declared rule', () => {
   const linked = ALL_RULES.map((rule) => rule.holds && rule.exercise?.name);
   expect(linked).toEqual(expect.arrayContaining(builtInExercises().map(({ rule }) => rule)));
 });
 
-test('a run that never asks a rule does not count as changed', async () => {
-  expect(await decides('txn/deadlock', runsTeaching('raft/election-timeout'))).toBe(false);
+test('negating a rule that a run never evaluates does not count as a change', async () => {
+  expect(await affectsAnyRun('txn/deadlock', runsTeaching('raft/election-timeout'))).toBe(false);
 });

@@ -1,8 +1,9 @@
+// Tests when nodes are moved into one shared thread, and when they get separate workers again.
 import { expect, test } from 'vitest';
 import type { Conductor } from '../../sim/conductor.ts';
 import { HostPlacement, type HostPlacementOptions } from './host-placement.ts';
 
-test('nodes stay together for as long as a heavy load runs, and a short frame starts no group', async () => {
+test('nodes share a thread only during a heavy load, and a short frame starts no write group', async () => {
   let ms = 0;
   let isHeavy = false;
   let groups = 0;

@@ -1,3 +1,4 @@
+// Tests running nodes in workers or in the current thread, including worker crashes and failed disk commits.
 import 'fake-indexeddb/auto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Conductor } from '../../sim/conductor.ts';
@@ -141,7 +142,7 @@ function holdCommit(): Promise<(happens: boolean) => Promise<void>> {
   });
 }
 
-test('a node lives, loses its power, and comes back with what was on its disk', async () => {
+test('a node loses power, and restarts with the contents of its disk', async () => {
   const { hosts, name, deaths } = setUp();
   const first = await hosts.start(boot);
   const booted = await first.run({ type: 'boot', cause });
@@ -163,7 +164,7 @@ test.each([
   ['is on its disk', true],
   ['never reached it', false],
 ])(
-  'a worker that ends inside a window whose write %s is a HostDied that says so',
+  'a worker that dies during a window whose write %s reports that in a HostDied error',
   async (_how, happens) => {
     const { hosts, deaths } = setUp();
     const host = await hosts.start(boot);
@@ -183,7 +184,7 @@ test.each([
   },
 );
 
-test('a worker that ends while nothing is asked of it is noticed, and the next question says so', async () => {
+test('the death of an idle worker is detected, and the next call reports it', async () => {
   const { hosts, deaths } = setUp();
   const host = await hosts.start(boot);
   await host.run({ type: 'boot', cause });
@@ -209,7 +210,7 @@ test('a node whose worker cannot be loaded runs in this thread', async () => {
   await hosts.stop();
 });
 
-test('a node whose worker never answers runs in this thread, and the next one gets a worker again', async () => {
+test('a node whose worker never responds runs in this thread, and the next node gets a worker again', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   onTestFinished(() => void vi.useRealTimers());
   const terminate = vi.fn<() => void>();
@@ -228,7 +229,7 @@ test('a node whose worker never answers runs in this thread, and the next one ge
   await hosts.stop();
 });
 
-test('the page hears of a long wait for a disk’s lock, and of its end', async () => {
+test('the page is notified when a long wait for a disk’s lock starts and ends', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const heard: (string | null)[] = [];
   reportWaiting((name) => heard.push(name));
@@ -247,7 +248,7 @@ test('the page hears of a long wait for a disk’s lock, and of its end', async 
   await hosts.stop();
 });
 
-test('a node that cannot start has crashed, or, at the opening, fails the whole cluster', async () => {
+test('a node that cannot start counts as crashed, or fails the whole cluster at startup', async () => {
   const locks = { ...fakeLocks(), hold: () => Promise.reject(new Error('no disk')) };
   const later = setUp({ spawn: null, locks });
   await expect(later.hosts.start(boot)).rejects.toBeInstanceOf(HostDied);
@@ -256,7 +257,7 @@ test('a node that cannot start has crashed, or, at the opening, fails the whole 
   await expect(opening.hosts.start(boot)).rejects.toBeInstanceOf(CannotStart);
 });
 
-test('a disk that refuses a commit ends its node, in a worker or not', async () => {
+test('a failed disk commit crashes the node, with or without a worker', async () => {
   for (const spawn of ['worker', null]) {
     const { hosts, deaths } = setUp(spawn === null ? { spawn } : {});
     const host = await hosts.start(boot);
@@ -274,7 +275,7 @@ test('a disk that refuses a commit ends its node, in a worker or not', async () 
   }
 });
 
-test('nodes move between this thread and workers of their own, and the journal has nothing of it', async () => {
+test('moving nodes between this thread and their own workers does not affect the journal', async () => {
   const { hosts } = setUp();
   const plan = { seed: 6, cluster: { stores: 3, clients: 1, settings: {} } };
   const conductor = await Conductor.start({ ...plan, hosts });

@@ -1,3 +1,4 @@
+// Tests the frame clock, which asks the engine to advance virtual time on each animation frame.
 import { expect, test } from 'vitest';
 import { FrameClock } from './frame-clock.ts';
 import type { FrameStep } from '../protocol/pace.ts';
@@ -17,7 +18,7 @@ function setUp() {
   return { asked, clock, answer: () => (answer(), clock.settled()) };
 }
 
-test('the engine is asked once at a time; what a busy one missed comes with the next', async () => {
+test('sends one request at a time, and adds the time that a busy engine missed to the next', async () => {
   const { asked, clock, answer } = setUp();
   for (const wall of [0, 16, 32, 48]) clock.frame(wall, 0, settings);
   expect(asked).toEqual([{ by: 4000, idleBy: 4000 }]);
@@ -26,7 +27,7 @@ test('the engine is asked once at a time; what a busy one missed comes with the 
   expect(asked[1]).toEqual({ by: 12_000, idleBy: 12_000 });
 });
 
-test('standing still lets go of what was due, and the next frame starts from there', async () => {
+test('pausing discards the time that was due, and the next frame starts fresh', async () => {
   const { asked, clock, answer } = setUp();
   for (const wall of [0, 16, 32]) clock.frame(wall, 0, settings);
   clock.stand();
@@ -39,7 +40,7 @@ test('standing still lets go of what was due, and the next frame starts from the
   ]);
 });
 
-test('as fast as it goes asks for no stretch and is never behind', async () => {
+test('maximum speed requests no fixed amount of time, and never lags', async () => {
   const { asked, clock, answer } = setUp();
   clock.frame(0, 0, { ...settings, speed: 'max' });
   await answer();
@@ -48,7 +49,7 @@ test('as fast as it goes asks for no stretch and is never behind', async () => {
   expect(clock.behind).toBe(1);
 });
 
-test('an engine that comes a fourth of the way is told to be four times behind', async () => {
+test('an engine that covers a quarter of the requested time is reported as four times behind', async () => {
   const { clock, answer } = setUp();
   for (let frame = 0; frame <= 120; frame++) {
     clock.frame(frame * 16, frame * 1000, settings);
@@ -57,7 +58,7 @@ test('an engine that comes a fourth of the way is told to be four times behind',
   expect(clock.behind).toBe(4);
 });
 
-test('very slow motion asks for nothing until a microsecond is due', async () => {
+test('very slow motion requests nothing until a microsecond is due', async () => {
   const { asked, clock, answer } = setUp();
   for (let frame = 0; frame <= 10; frame++) {
     clock.frame(frame * 16, 0, { speed: 10, autoPace: false });
@@ -66,7 +67,7 @@ test('very slow motion asks for nothing until a microsecond is due', async () =>
   expect(asked).toEqual([{ by: 1, idleBy: 1 }]);
 });
 
-test('naps of any length keep the speed, and do not count as falling behind', async () => {
+test('idle sleeps of any length keep the speed, and do not count as lag', async () => {
   let reached = 0;
   const clock = new FrameClock(async (stretch) => {
     if (stretch !== 'max') reached += stretch.by;
@@ -80,7 +81,7 @@ test('naps of any length keep the speed, and do not count as falling behind', as
   expect([reached, clock.behind]).toEqual([36_000, 1]);
 });
 
-test('an engine that makes up for its late answers is not behind', () => {
+test('an engine that catches up after late responses is not reported as behind', () => {
   const { clock } = setUp();
   for (let frame = 0; frame <= 40; frame++)
     clock.frame(frame * 160, (frame - (frame % 2)) * 40_000, settings, 320);

@@ -1,3 +1,4 @@
+// Tests the page's copy of the journal, and how it notifies listeners.
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { RECORDS_KEPT } from '../protocol/session-types.ts';
@@ -22,7 +23,7 @@ function listener() {
   };
 }
 
-test('who begins to listen late hears everything first, then each batch', () => {
+test('a late listener gets all earlier records first, and then each new batch', () => {
   const journal = new PageJournal();
   journal.take(records(0, 3), 30);
   const late = listener();
@@ -35,7 +36,7 @@ test('who begins to listen late hears everything first, then each batch', () => 
   expect(journal.reached).toBe(70);
 });
 
-test('another history begins from nothing', () => {
+test('switching histories resets the journal', () => {
   const journal = new PageJournal();
   journal.take(records(0, 3), 30);
   const early = listener();

@@ -1,3 +1,4 @@
+// Tests how `window.lab` forwards its calls to the simulation's worker.
 import { expect, test, vi } from 'vitest';
 import type { ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
@@ -20,13 +21,13 @@ function echoingLab() {
   return { session, lab: newPageLab(session, caller, version) };
 }
 
-test('import opens a recording at its end, and follow at its start', async () => {
+test('import opens a recording at its end, and follow opens it at its start', async () => {
   const { lab } = echoingLab();
   expect(await lab.import('text')).toEqual(['import', 'text', 'end']);
   expect(await lab.follow('text')).toEqual(['import', 'text', 'beginning']);
 });
 
-test('play takes milliseconds per second, and without them keeps the speed', async () => {
+test('play takes a speed in milliseconds per second, and keeps the current speed if given none', async () => {
   const { lab, session } = echoingLab();
   const setSpeed = vi.spyOn(session, 'setSpeed').mockReturnValue();
   const play = vi.spyOn(session, 'play').mockReturnValue();

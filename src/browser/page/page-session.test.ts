@@ -1,3 +1,4 @@
+// Tests exporting the recording from the page's session when storage is full.
 import { expect, test, vi } from 'vitest';
 import { STARTING, type ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';

@@ -1,3 +1,4 @@
+// Tests playing a lesson in the page against a simulation whose messages arrive late.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readScene } from '../../scenes/scene-reader.ts';
 import { SceneRun } from '../../scenes/scene-run.ts';
@@ -14,7 +15,7 @@ beforeEach(() => vi.stubGlobal('navigator', {}));
 afterEach(() => vi.unstubAllGlobals());
 
 /** Wraps a port so that the worker's messages arrive only after more frames have been requested. */
-function delayedPort(port: Port, late: (heard: () => void) => void): Port {
+function delayedPort(port: Port, late: (deliver: () => void) => void): Port {
   return {
     postMessage: (message) => port.postMessage(message),
     addEventListener: (type, listener) =>
@@ -28,7 +29,9 @@ async function pageWith(framesLate: number) {
   const { port1, port2 } = new MessageChannel();
   const queue: { heard: () => void; after: number }[] = [];
   let frames = 0;
-  const port = delayedPort(port2, (heard) => queue.push({ heard, after: frames + framesLate }));
+  const port = delayedPort(port2, (deliver) =>
+    queue.push({ heard: deliver, after: frames + framesLate }),
+  );
   serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
   const caller = connect<ConductorCalls>(port);
   const session = new PageSession(caller);
@@ -77,7 +80,7 @@ const SCENE = {
   ],
 };
 
-async function played(framesLate: number, hurry: boolean): Promise<string> {
+async function playScene(framesLate: number, hurry: boolean): Promise<string> {
   const read = readScene(SCENE);
   if (!read.ok) throw new Error(read.problem.message);
   const { scene: on, session, caller } = await pageWith(framesLate);
@@ -97,13 +100,16 @@ async function played(framesLate: number, hurry: boolean): Promise<string> {
   return hash;
 }
 
-test.each([0, 1, 3])('frames never pass the end of a step, %i frames late', async (late) => {
-  const now = await played(0, true);
-  expect(await played(late, false)).toBe(now);
-  expect(await played(late, true)).toBe(now);
-});
+test.each([0, 1, 3])(
+  'playback never overshoots the end of a step when messages are %i frames late',
+  async (late) => {
+    const now = await playScene(0, true);
+    expect(await playScene(late, false)).toBe(now);
+    expect(await playScene(late, true)).toBe(now);
+  },
+);
 
-test('a program hears that a scene’s cluster is in memory, and gets its own lab back afterward', () => {
+test('a script sees that a scene’s cluster is in memory, and gets its own lab back afterward', () => {
   const { port1 } = new MessageChannel();
   const caller = connect<ConductorCalls>(port1);
   const version = { loom: '0', build: '0', recording: RECORDING_FORMAT };
@@ -123,7 +129,7 @@ test('a program hears that a scene’s cluster is in memory, and gets its own la
 });
 
 test.each([true, false])(
-  'time runs on after a violation only while one is expected: %s',
+  'time keeps running after a violation only if one is expected: %s',
   async (expected) => {
     const { scene, session, caller } = await pageWith(0);
     await caller.call.run('wait 4s');

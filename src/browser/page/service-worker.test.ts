@@ -8,21 +8,21 @@ const CHINESE = 'assets/zh.language-12345678.js';
 
 const listeners = new Map<string, (event: object) => void>();
 const site = new Map<string, () => Response | Promise<Response>>();
-const kept = new Map<string, Map<string, Response>>();
+const stored = new Map<string, Map<string, Response>>();
 let tabs: string[];
 
 type Address = string | { readonly url: string };
 const pathOf = (to: Address) => (typeof to === 'string' ? to : to.url).replace(SCOPE, '');
-const ours = () => `loom ${SCOPE} ${__BUILD_ID__}`;
-const keptPaths = () => [...(kept.get(ours())?.keys() ?? [])];
+const cacheName = () => `loom ${SCOPE} ${__BUILD_ID__}`;
+const cachedPaths = () => [...(stored.get(cacheName())?.keys() ?? [])];
 const serve = (path: string, body: string, init?: ResponseInit) =>
   site.set(path, () => new Response(body, init));
 const fromSite = async (to: Address) =>
   site.get(pathOf(to))?.() ?? Promise.reject(new TypeError('offline'));
 
 function openCache(name: string) {
-  const files = kept.get(name) ?? new Map<string, Response>();
-  kept.set(name, files);
+  const files = stored.get(name) ?? new Map<string, Response>();
+  stored.set(name, files);
   return {
     match: async (to: Address) => files.get(pathOf(to))?.clone(),
     put: async (to: Address, response: Response) => files.set(pathOf(to), response),
@@ -51,9 +51,9 @@ beforeAll(async () => {
   vi.stubGlobal('fetch', fromSite);
   vi.stubGlobal('caches', {
     open: openCache,
-    match: (to: Address) => openCache(ours()).match(to),
-    keys: () => [...kept.keys()],
-    delete: (name: string) => kept.delete(name),
+    match: (to: Address) => openCache(cacheName()).match(to),
+    keys: () => [...stored.keys()],
+    delete: (name: string) => stored.delete(name),
   });
   vi.stubGlobal('self', {
     registration: { scope: SCOPE },
@@ -71,7 +71,7 @@ beforeAll(async () => {
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   site.clear();
-  kept.clear();
+  stored.clear();
   serve('files.json', JSON.stringify([CODE, CHINESE]));
   serve('', 'kept page');
   serve(CODE, 'kept code');
@@ -81,8 +81,8 @@ beforeEach(async () => {
 
 afterEach(() => void vi.useRealTimers());
 
-test('the page and its code work offline, and a language is kept only for its readers', async () => {
-  expect(keptPaths()).toEqual([CODE, '']);
+test('the page and its code work offline, and a language is cached only if it is used', async () => {
+  expect(cachedPaths()).toEqual([CODE, '']);
 
   await send('message', { data: { language: 'zh' } });
   site.clear();
@@ -98,7 +98,7 @@ test.each([
   [401, 'new page'],
   [400, 'kept page'],
   [503, 'kept page'],
-])('if the server answers %i, the visitor gets the %s', async (status, page) => {
+])('if the server responds with %i, the user gets the %s', async (status, page) => {
   serve('', 'new page', { status });
   expect(await get('', 'navigate')).toBe(page);
 });
@@ -106,14 +106,14 @@ test.each([
 test.each([
   [3999, 'new page'],
   [4001, 'kept page'],
-])('if the server takes %i ms, the visitor gets the %s', async (ms, page) => {
+])('if the server takes %i ms, the user gets the %s', async (ms, page) => {
   site.set('', () => new Promise((resolve) => setTimeout(resolve, ms, new Response('new page'))));
   const answer = get('', 'navigate');
   await vi.advanceTimersByTimeAsync(5000);
   expect(await answer).toBe(page);
 });
 
-test('the newest copy of a lesson is kept, unless another page fetched it', async () => {
+test('the newest copy of a lesson is cached, unless a page other than Loom fetched it', async () => {
   for (const [text, tab] of Object.entries({ first: '', second: '', third: 'other.html' })) {
     serve('own.yaml', text);
     expect(await get('own.yaml', 'cors', tab)).toBe(text);
@@ -123,23 +123,28 @@ test('the newest copy of a lesson is kept, unless another page fetched it', asyn
   expect(await get('own.yaml')).toBe('second');
 });
 
-test('an error page in place of the code fails the installation, and nothing is kept', async () => {
-  kept.clear();
+test('installation fails and caches nothing if the server returns an error page for a script', async () => {
+  stored.clear();
   serve(CODE, 'Not found', { headers: { 'content-type': 'text/html' } });
   await expect(send('install')).rejects.toThrow(CODE);
-  expect(keptPaths()).toEqual([]);
+  expect(cachedPaths()).toEqual([]);
 });
 
-test('an older build is deleted only when the one Loom tab runs this build', async () => {
-  const names = [`loom ${SCOPE} older`, `loom ${SCOPE}copy/ older`, ours(), `loom ${SCOPE} newer`];
-  kept.clear();
+test('an older build’s cache is deleted only when the only Loom tab runs this build', async () => {
+  const names = [
+    `loom ${SCOPE} older`,
+    `loom ${SCOPE}copy/ older`,
+    cacheName(),
+    `loom ${SCOPE} newer`,
+  ];
+  stored.clear();
   names.forEach(openCache);
   tabs = ['', '?traffic'];
   await send('message', { data: __BUILD_ID__ });
   tabs = ['', 'other.html'];
   await send('message', { data: 'older' });
-  expect([...kept.keys()]).toEqual(names);
+  expect([...stored.keys()]).toEqual(names);
 
   await send('message', { data: __BUILD_ID__ });
-  expect([...kept.keys()]).toEqual(names.slice(1));
+  expect([...stored.keys()]).toEqual(names.slice(1));
 });

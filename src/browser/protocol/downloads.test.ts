@@ -1,3 +1,4 @@
+// Tests lazy imports whose download fails, with and without a retry.
 import { beforeEach, expect, test, vi } from 'vitest';
 import {
   importPart,
@@ -16,7 +17,7 @@ beforeEach(() => {
   vi.stubGlobal('fetch', server);
 });
 
-test('a failed import waits for Try again, which skips the cache, and then needs no network', async () => {
+test('a failed import waits for Try again, which bypasses the cache, and is not fetched again after it succeeds', async () => {
   server.mockRejectedValueOnce(new TypeError('offline'));
   const waiting = part('again.js');
   await settledOrStalled(waiting);
@@ -29,7 +30,7 @@ test('a failed import waits for Try again, which skips the cache, and then needs
 });
 
 test.each([{ status: 404 }, { headers: { 'content-type': 'text/html' } }])(
-  'an import that is tried once rejects an answer with %j',
+  'an import without retries rejects a response with %j',
   async (init) => {
     server.mockResolvedValueOnce(new Response('Not found', init));
     await expect(tryOnce(() => part('once.js'))).rejects.toBeInstanceOf(NotLoaded);

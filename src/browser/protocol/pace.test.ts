@@ -1,3 +1,4 @@
+// Tests how wall-clock time between frames becomes virtual time, and how the engine's lag is measured.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -26,7 +27,7 @@ function total(walls: readonly number[], settings = opening): number {
   return sum;
 }
 
-test('one second of frames is the virtual time that the speed says, however the second is cut', () => {
+test('virtual time matches the speed, however the wall-clock time is divided into frames', () => {
   fc.assert(
     fc.property(
       fc.array(fc.double({ min: 0.5, max: LONGEST_FRAME_MS, noNaN: true }), {
@@ -49,26 +50,26 @@ test('a frame after a long gap counts as 100 ms', () => {
   expect(total([0, 60_000])).toBe(25_000);
 });
 
-test('the first frame after standing still moves nothing, however late it comes', () => {
+test('the first frame after a pause advances nothing, however late it comes', () => {
   expect(paceFrame(STOPPED_PACE, 987_654, opening).stretch).toEqual({ by: 0, idleBy: 0 });
 });
 
-test('a clock that steps back moves nothing back', () => {
+test('a wall clock that jumps backward does not rewind virtual time', () => {
   expect(total([1000, 400, 416])).toBe(4000);
 });
 
-test('very slow motion adds up: no frame is too short to count', () => {
+test('very slow motion accumulates across short frames', () => {
   const walls = Array.from({ length: 601 }, (_, i) => (i * 1000) / 60);
   expect(total(walls, { speed: 2000, autoPace: false })).toBe(20_000);
 });
 
-test('auto pace may go ten times as far while nothing is under way, and no farther', () => {
+test('auto pace runs at most ten times as fast while the cluster is idle', () => {
   const { state } = paceFrame(STOPPED_PACE, 0, opening);
   const { stretch } = paceFrame(state, 16, { speed: OPENING_SPEED, autoPace: true });
   expect(stretch).toEqual({ by: 4000, idleBy: 40_000 });
 });
 
-test('frames that the engine had no time for are made up for by 100 ms at most', () => {
+test('catching up on missed frames is capped at 100 ms', () => {
   const frame = { by: 4000, idleBy: 40_000 };
   const paced = { speed: OPENING_SPEED, autoPace: true };
   expect(addFrameSteps(frame, frame, paced)).toEqual({ by: 8000, idleBy: 80_000 });
@@ -82,17 +83,17 @@ function lagAfter(frames: number, asked: number, reached: number, lag: Lag = NO_
   return frames === 0 ? lag : lagAfter(frames - 1, asked, reached, noteLag(lag, asked, reached));
 }
 
-test('an engine that reaches a quarter of what is asked is told to be four times behind, and recovers', () => {
+test('an engine that covers a quarter of the requested time is reported as four times behind, and recovers', () => {
   const late = lagAfter(60, 4000, 1000);
   expect(behindOf(late)).toBe(4);
   expect(behindOf(lagAfter(600, 4000, 4000, late))).toBe(1);
 });
 
-test('a small shortfall is not worth a word, and neither is standing still', () => {
+test('neither a small shortfall nor a pause counts as lag', () => {
   expect(behindOf(lagAfter(60, 4000, 3600))).toBe(1);
   expect(behindOf(NO_LAG)).toBe(1);
 });
 
-test('hurrying beyond what was asked does not hide a later lag', () => {
+test('running ahead of the requested time does not hide a later lag', () => {
   expect(behindOf(lagAfter(60, 4000, 2000, lagAfter(600, 4000, 40_000)))).toBeGreaterThan(1);
 });

@@ -1,9 +1,10 @@
+// Tests the tracking of pending work, which end-to-end tests use to wait until the page is idle.
 import { expect, onTestFinished, test } from 'vitest';
 import { importPart, inBackground } from './downloads.ts';
 import { asWork, pendingWork } from './pending-work.ts';
 import { connect, serve } from './rpc.ts';
 
-test('work ends when it fails, too', async () => {
+test('failed work is no longer pending', async () => {
   const work = asWork('doomed', Promise.reject(new Error('No.')));
   expect(pendingWork()).toContain('doomed');
   await expect(work).rejects.toThrow('No.');
@@ -16,19 +17,22 @@ test('an import is pending work, unless it runs in the background', async () => 
   expect(await inBackground(load)).toBe(false);
 });
 
-test.each(['fail', 'abandon'] as const)('a call is pending until its answer or %s', async (end) => {
-  const { port1, port2 } = new MessageChannel();
-  onTestFinished(() => port1.close());
-  const calls = { quick: () => 1, endless: () => new Promise<void>(() => {}) };
-  const pending = () => pendingWork().filter((name) => name in calls);
-  serve<typeof calls>(port1, calls);
-  const caller = connect<typeof calls>(port2);
-  caller.call.endless().catch(() => {});
-  const answer = caller.call.quick();
-  expect(pending()).toEqual(['endless', 'quick']);
-  await answer;
-  expect(pending()).toEqual(['endless']);
-  caller[end](new Error('The thread has ended.'));
-  caller.call.endless().catch(() => {});
-  expect(pending()).toEqual([]);
-});
+test.each(['fail', 'abandon'] as const)(
+  'a call is pending until its response arrives or %s is called',
+  async (end) => {
+    const { port1, port2 } = new MessageChannel();
+    onTestFinished(() => port1.close());
+    const calls = { quick: () => 1, endless: () => new Promise<void>(() => {}) };
+    const pending = () => pendingWork().filter((name) => name in calls);
+    serve<typeof calls>(port1, calls);
+    const caller = connect<typeof calls>(port2);
+    caller.call.endless().catch(() => {});
+    const answer = caller.call.quick();
+    expect(pending()).toEqual(['endless', 'quick']);
+    await answer;
+    expect(pending()).toEqual(['endless']);
+    caller[end](new Error('The thread has ended.'));
+    caller.call.endless().catch(() => {});
+    expect(pending()).toEqual([]);
+  },
+);

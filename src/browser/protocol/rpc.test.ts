@@ -1,3 +1,4 @@
+// Tests remote procedure calls over a message port: responses, errors, and a server that dies or is replaced.
 import { afterEach, expect, test } from 'vitest';
 import { connect, serve } from './rpc.ts';
 import { DamagedData } from './open-database.ts';
@@ -30,7 +31,7 @@ function setUp() {
   return connect<Calls>(port2);
 }
 
-test('each call gets its own answer, whatever the order', async () => {
+test('each call gets its own response, in any order', async () => {
   const { call } = setUp();
   expect(await Promise.all([call.later('a'), call.add(1, 2), call.later('b')])).toEqual([
     'a later',
@@ -39,7 +40,7 @@ test('each call gets its own answer, whatever the order', async () => {
   ]);
 });
 
-test('what a call throws is thrown at the caller, with its name and facts', async () => {
+test('an error is rethrown at the caller with its name and fields', async () => {
   const { call } = setUp();
   await expect(call.fail('other')).rejects.toMatchObject({
     name: 'QuotaExceededError',
@@ -50,7 +51,7 @@ test('what a call throws is thrown at the caller, with its name and facts', asyn
   expect(damage).toMatchObject({ where: 'loom/x', what: 'It is torn.', later: true });
 });
 
-test('when the other end is gone, calls under way and later ones fail', async () => {
+test('when the server is gone, pending and later calls fail', async () => {
   const caller = setUp();
   const waiting = caller.call.never();
   caller.fail(new Error('gone'));
@@ -58,7 +59,7 @@ test('when the other end is gone, calls under way and later ones fail', async ()
   await expect(caller.call.add(1, 1)).rejects.toThrow('gone');
 });
 
-test('where the other end is replaced, calls under way get their answers, and later ones wait for the next end', async () => {
+test('when the server is replaced, pending calls get their responses, and later calls wait for the new server', async () => {
   const caller = setUp();
   const unknown = caller.call.never();
   const failing = caller.call.later('a');
@@ -74,7 +75,7 @@ test('where the other end is replaced, calls under way get their answers, and la
   expect(await caller.call.add(3, 4)).toBe(34);
 });
 
-test('calls wait behind one that is being prepared, and only that one fails with its preparation', async () => {
+test('calls queue behind a call that is being prepared, and only that call fails if its preparation fails', async () => {
   const { port1, port2 } = new MessageChannel();
   ports.push(port1, port2);
   const ran: string[] = [];

@@ -1,7 +1,8 @@
+// Tests how the single-file build turns its embedded scripts into blob URLs that import each other.
 import { expect, test } from 'vitest';
 import { moduleLinker } from './link-modules.ts';
 
-test('each script gets one address, and a lazy one only when it is asked for', () => {
+test('each script gets one URL, and a lazy script gets its URL only on demand', () => {
   const sources: Record<string, string> = {
     'a.js': 'import{x}from"./b.js";import"./c.js";p(()=>import(`./d.js`),__vite__mapDeps([0,1]));',
     'b.js': 'import"./c.js";export const x=`see "./d.js"`;\n//# sourceMappingURL=b.js.map',

@@ -1,3 +1,4 @@
+// Tests that a cluster reopens from its latest checkpoint, with the same result as a full replay.
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { runLine } from '../../lab/run-line.ts';
@@ -35,7 +36,7 @@ const EVERY = 4000;
 
 const never = () => expect.fail('the history goes on');
 
-test('a reload runs only what came after a checkpoint, and everybody knows the same as after all of it', async () => {
+test('a reload replays only what follows the checkpoint, and reaches the same state as a full replay', async () => {
   const home: StoredCluster = { entry, session: await SessionDb.open(entry.id) };
   // Simulate a slow machine, where checkpoints are taken only at the maximum interval.
   let ms = 0;
@@ -104,7 +105,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   }
 });
 
-test('checkpoints with full queues match the disks, and no later work changes a savepoint', async () => {
+test('checkpoints with full queues match the disks, and later work does not modify a savepoint', async () => {
   const busy = { ...entry, id: 'busy', settings: { 'cpu.request-time': 20, 'cpu.queue-limit': 8 } };
   const home: StoredCluster = { entry: busy, session: await SessionDb.open(busy.id) };
   for (const isNew of [true, false, false]) {
@@ -126,7 +127,7 @@ test('checkpoints with full queues match the disks, and no later work changes a 
   }
 });
 
-test('a person who skips the replay goes on from the disks at once', async () => {
+test('skipping the replay resumes from the disks immediately', async () => {
   const long = { ...entry, id: 'skipped' };
   const home: StoredCluster = { entry: long, session: await SessionDb.open(long.id) };
   const first = testRunningCluster().room;

@@ -1,3 +1,4 @@
+// Tests the list of clusters that is stored in IndexedDB.
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
@@ -23,7 +24,7 @@ const entry = (id: string, created: number): ClusterEntry => ({
   aside: null,
 });
 
-test('clusters are listed oldest first; one row is replaced as a whole', async () => {
+test('clusters are listed oldest first, and put replaces a whole row', async () => {
   const list = await ClusterList.open();
   await list.put(entry('b', 2));
   await list.put(entry('a', 5));
@@ -36,7 +37,7 @@ test('clusters are listed oldest first; one row is replaced as a whole', async (
   ]);
 });
 
-test('the cluster that was opened last is known, until it is deleted', async () => {
+test('the last opened cluster is remembered until it is deleted', async () => {
   const list = await ClusterList.open();
   await list.put(entry('a', 1));
   await list.setRecent('a');
@@ -45,7 +46,7 @@ test('the cluster that was opened last is known, until it is deleted', async () 
   expect(await list.recent()).toBeNull();
 });
 
-test('a row that cannot be read does not count', async () => {
+test('an unreadable row is ignored', async () => {
   const list = await ClusterList.open();
   await list.put(entry('a', 1));
   const database = await openDB(LIST_NAME);
@@ -54,14 +55,14 @@ test('a row that cannot be read does not count', async () => {
   expect((await list.all()).map(({ id }) => id)).toEqual(['a']);
 });
 
-test('databases without a row count as a cluster only if they hold something', async () => {
+test('databases without a row count as a cluster only if they contain data', async () => {
   await fillDisk(diskName('empty', 1, 's1'), {});
   await fillDisk(diskName('used', 1, 's1'), { meta: [['a', 1]] });
   const { list, found } = await openRepairedList();
   expect([found, await list.all()]).toMatchObject([1, [{ id: 'used' }]]);
 });
 
-test('a new cluster is named in the reader’s language, and stored names stay', async () => {
+test('a new cluster is named in the user’s language, and stored names do not change', async () => {
   const list = await ClusterList.open();
   await list.put(entry('1', 1));
   setLanguage({ locale: 'zh-Hans', translate: (english) => english.replace('Cluster', '集群') });

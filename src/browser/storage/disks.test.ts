@@ -1,3 +1,4 @@
+// Tests finding the point at which a reopened cluster's history is cut, from the last window that each disk committed.
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { justAfter, startOf, type InputKey } from '../../sim/input-key.ts';
@@ -14,7 +15,7 @@ function disk(node: string, window: [InputKey, InputKey] | null): FoundDisk {
   return { node, name: node, state: 'whole', image: {}, window: stored };
 }
 
-test('history is cut at the latest beginning of a window; who committed that window keeps it', () => {
+test('history is cut at the latest window start, and the disks that committed that window keep it', () => {
   const clock = { at: 10_000, after: key(9000) };
   const disks = [
     disk('s1', [key(30_000), to(60_000)]),
@@ -32,7 +33,7 @@ test('history is cut at the latest beginning of a window; who committed that win
   });
 });
 
-test('a clock that stands later than every window keeps nothing back', () => {
+test('if the clock is past every window, no disk keeps a window', () => {
   const clock = { at: 45_000, after: key(40_000) };
   expect(cutPoint(clock, [disk('s1', [key(30_000), to(60_000)])])).toEqual({
     until: justAfter(key(40_000)),
@@ -41,13 +42,13 @@ test('a clock that stands later than every window keeps nothing back', () => {
   });
 });
 
-test('idle time after the last input counts, whatever the windows say', () => {
+test('idle time after the last input counts, regardless of the windows', () => {
   const clock = { at: 45_000, after: key(30_000) };
   const { at, kept } = cutPoint(clock, [disk('s1', [key(30_000, 1), to(60_000)])]);
   expect([at, kept]).toEqual([45_000, [['s1', to(60_000)]]]);
 });
 
-test('a cluster that never ran is cut at its beginning', () => {
+test('a cluster that never ran is cut at its start', () => {
   expect(cutPoint({ at: 0, after: null }, [disk('s1', null)])).toEqual({
     until: startOf(0),
     at: 0,
@@ -57,7 +58,7 @@ test('a cluster that never ran is cut at its beginning', () => {
 
 let clusters = 0;
 
-test('a window of an earlier life is left out, and so is what a destroyed life left behind', async () => {
+test('windows and leftover databases from a node’s earlier, destroyed disk are ignored', async () => {
   const cluster = `disks${clusters++}`;
   const write = async (name: string, era: number) => {
     const idb = await IdbDisk.open(name, era);

@@ -1,3 +1,4 @@
+// Tests the progress reports while disk images are written to IndexedDB.
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import type { DiskImage } from '../../tikv/disk.ts';
@@ -7,7 +8,7 @@ const imageOf = (length: number): DiskImage => ({
   meta: Array.from({ length }, (_, i) => [`k${i}`, 'v']),
 });
 
-test('only large disks show their progress', async () => {
+test('only large disks report progress', async () => {
   const shown: unknown[] = [];
   for (const rows of [10, 2500])
     await fillDisks(

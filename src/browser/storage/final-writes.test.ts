@@ -1,3 +1,4 @@
+// Tests merging a sequence of disk writes into its net effect.
 import { expect, test } from 'vitest';
 import { below, newRng, type Rng } from '../../base/rng.ts';
 import { MemoryDisk } from '../../sim/memory-disk.ts';
@@ -22,7 +23,7 @@ function randomOp(rng: Rng): DiskOp {
   }
 }
 
-test('many writes as one lead to the same disk, also where they are done a second time', () => {
+test('merged writes give the same disk as the original writes, even if applied twice', () => {
   const rng = newRng(1, 'writes');
   for (let round = 0; round < 400; round++) {
     const ops = Array.from({ length: below(rng, 30) }, () => randomOp(rng));

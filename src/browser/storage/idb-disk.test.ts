@@ -1,3 +1,4 @@
+// Tests a node's disk in IndexedDB against the in-memory disk, and how it reports corruption.
 import 'fake-indexeddb/auto';
 import fc from 'fast-check';
 import { deleteDB, openDB } from 'idb';
@@ -71,7 +72,7 @@ const op: fc.Arbitrary<DiskOp> = fc.constantFrom(...DISK_STORES).chain((store) =
   ),
 );
 
-test('after any commits, the database holds exactly what the disk in memory holds, in its order', async () => {
+test('after any commits, the database matches the in-memory disk, in the same order', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.array(op, { maxLength: 12 }), { maxLength: 8 }),
@@ -99,7 +100,7 @@ test('after any commits, the database holds exactly what the disk in memory hold
   );
 });
 
-test('the changes between two images take a disk from one to the other, even if they are written twice', async () => {
+test('the diff between two images turns one into the other, even if applied twice', async () => {
   const ops = fc.array(op, { maxLength: 40, size: 'max' });
   await fc.assert(
     fc.asyncProperty(ops, ops, ops, async (shared, left, entered) => {
@@ -125,7 +126,7 @@ test('the changes between two images take a disk from one to the other, even if 
   );
 });
 
-test('a disk that is filled with an image holds that image and knows of no window', async () => {
+test('a disk filled from an image contains that image and no window', async () => {
   const disk = await IdbDisk.open(freshName());
   await disk.commit([{ type: 'put', store: 'meta', key: 'a', value: 1 }], window(0));
   const image = { cf_write: [['k', 'v']], raft_log: [[[1, 6], { term: 5 }]] } as const;
@@ -134,7 +135,7 @@ test('a disk that is filled with an image holds that image and knows of no windo
   expect(await disk.window()).toBeNull();
 });
 
-test('an empty key is a bug of ours and stores nothing of its window', async () => {
+test('an empty key is an internal error, and nothing from its window is stored', async () => {
   const disk = await IdbDisk.open(freshName());
   const ops: DiskOp[] = [
     { type: 'put', store: 'cf_default', key: 'k', value: 'v' },
@@ -145,13 +146,13 @@ test('an empty key is a bug of ours and stores nothing of its window', async () 
   expect(await disk.window()).toBeNull();
 });
 
-test('looking for a disk that was never made makes none', async () => {
+test('looking up a missing disk does not create it', async () => {
   const name = freshName();
   expect(await IdbDisk.openExisting(name)).toBeNull();
   expect((await indexedDB.databases()).map((each) => each.name)).not.toContain(name);
 });
 
-test("each life of a node has a database of its own, and the first has the generation's plain name", () => {
+test('each replacement disk gets its own database, and the first has no suffix', () => {
   expect(diskName('c', 1, 's2')).toBe('loom/c/1/s2');
   expect(diskName('c', 1, 's2', 3)).toBe('loom/c/1.3/s2');
 });
@@ -184,13 +185,13 @@ test.each([
   ['a log key that is no pair', put('raft_log', [1], 'v'), /raft_log/],
   ['a window that is no window', put('loom', 'window', { from: 1 }), /loom/],
   ['a format that is no number', put('loom', 'format', 'x'), /loom/],
-])('%s is told as damage, with its place', async (_what, change, place) => {
+])('%s is reported as corruption, with its location', async (_what, change, place) => {
   const error = await damage(change);
   expect(error).toMatchObject({ name: 'DamagedData', later: false });
   expect((error as { where: string }).where).toMatch(place);
 });
 
-test('a lost object store is damage', async () => {
+test('a missing object store is reported as corruption', async () => {
   const name = freshName();
   const bare = await openDB(name, 1, {
     upgrade: (database) => void database.createObjectStore('loom'),
@@ -207,11 +208,11 @@ test.each([
       (await openDB(name, 9)).close();
     },
   ],
-])('a later format is told by %s', async (_by, change) => {
+])('a newer format is detected by %s', async (_by, change) => {
   expect(await damage(change)).toMatchObject({ name: 'DamagedData', later: true });
 });
 
-test('a commit that the browser aborts is refused, and nothing of it is stored', async () => {
+test('a commit that the browser aborts is rejected, and stores nothing', async () => {
   const name = freshName();
   const disk = await IdbDisk.open(name);
   await disk.commit([{ type: 'put', store: 'meta', key: 'a', value: 1 }], window(0));

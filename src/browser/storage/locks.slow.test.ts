@@ -1,4 +1,5 @@
 // @ci
+// Tests the locks that let only one tab own a cluster, with and without the Web Locks API.
 import { forceCloseDatabase } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -20,7 +21,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test('a cluster that another tab has is refused as soon as that tab says so', async () => {
+test('a claim is rejected as soon as the owning tab responds', async () => {
   const locks = locksOf(fakeLocks());
   const release = await granted(locks, 'c');
   expect(await claim(locks, 'c')).toEqual({ status: 'owned' });
@@ -31,7 +32,7 @@ test('a cluster that another tab has is refused as soon as that tab says so', as
   next();
 });
 
-test('the lock of a tab that is ending, and answers nobody, is waited for', async () => {
+test('a claim waits for the lock of a closing tab that no longer responds', async () => {
   const locks = locksOf(fakeLocks());
   const dying = await locks.hold('c');
   const first = granted(locks, 'c');
@@ -42,7 +43,7 @@ test('the lock of a tab that is ending, and answers nobody, is waited for', asyn
   release();
 });
 
-test('giving up is heard even where the manager overhears it, and the lock is let go of when it comes', async () => {
+test('a claim can be aborted even if the lock manager ignores the signal, and the lock is released when granted', async () => {
   const locks = locksOf(fakeLocks());
   const release = await locks.hold('c');
   const giveUp = new AbortController();
@@ -53,7 +54,7 @@ test('giving up is heard even where the manager overhears it, and the lock is le
   (await locks.hold('c'))();
 });
 
-test('without locks, an owner that answers still is one', async () => {
+test('without Web Locks, a tab that responds still owns its cluster', async () => {
   const locks = locksOf(undefined);
   expect(locks.exclusive).toBe(false);
   const release = await granted(locks, 'c');
@@ -63,7 +64,7 @@ test('without locks, an owner that answers still is one', async () => {
   next();
 });
 
-test('without locks, a frozen owner whose connections the browser closes hears that it lost the cluster', async () => {
+test('without Web Locks, a frozen owner whose connections the browser closes learns that it lost the cluster', async () => {
   const newTab = fakeBrowser({ webLocks: false });
   const frozen = newTab();
   const second = newTab();

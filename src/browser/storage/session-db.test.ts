@@ -1,3 +1,4 @@
+// Tests the session database, which stores each history's header, commands and clock.
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { expect, test } from 'vitest';
@@ -19,7 +20,7 @@ const head: RecordingHeader = {
 const kill: Command = { type: 'kill', node: 's1' };
 const timed = (at: number): TimedCommand => ({ at, after: [at - 5, 3, 1, 0], command: kill });
 
-test('what is stored of a generation comes back: its beginning, its commands in order, its clock', async () => {
+test('a generation’s header, ordered commands and clock are read back', async () => {
   const cluster = freshCluster();
   const session = await SessionDb.open(cluster);
   await session.begin(1, head);
@@ -34,14 +35,14 @@ test('what is stored of a generation comes back: its beginning, its commands in 
   });
 });
 
-test('the clock never stands before a stored command', async () => {
+test('the clock is never earlier than a stored command', async () => {
   const session = await SessionDb.open(freshCluster());
   await session.begin(1, head);
   await session.command(1, 0, [timed(50_000)]);
   expect((await session.read(1))?.clock).toEqual({ at: 50_000, after: [49_995, 3, 1, 0] });
 });
 
-test('generations do not mix, and one can be taken out', async () => {
+test('generations are stored separately, and one can be removed', async () => {
   const session = await SessionDb.open(freshCluster());
   await session.begin(1, head);
   await session.command(1, 0, [timed(10)]);
@@ -52,7 +53,7 @@ test('generations do not mix, and one can be taken out', async () => {
   expect((await session.read(2))?.head.build).toBe('b2');
 });
 
-test('a command may take the place of the last one: the host died before it was carried out', async () => {
+test('a command can replace the last one, if the host died before executing it', async () => {
   const session = await SessionDb.open(freshCluster());
   await session.begin(1, head);
   await session.command(1, 0, [timed(10)]);
@@ -73,21 +74,24 @@ test.each([
   ['a command', put('commands', [1, 0], { at: 3 }), /commands, 0/],
   ['a gap between commands', put('commands', [1, 2], timed(20)), /commands, 1/],
   ['a format', put('loom', 'format', null), /loom/],
-])('%s that cannot be read is told as damage, with its place', async (_what, change, place) => {
-  const cluster = freshCluster();
-  const session = await SessionDb.open(cluster);
-  await session.begin(1, head);
-  await session.command(1, 0, [timed(10)]);
-  session.close();
-  await change(cluster);
-  const error = await SessionDb.open(cluster)
-    .then((again: SessionDb) => again.read(1))
-    .catch((reason: unknown) => reason);
-  expect(error).toMatchObject({ name: 'DamagedData', later: false });
-  expect((error as { where: string }).where).toMatch(place);
-});
+])(
+  '%s that cannot be read is reported as corruption, with its location',
+  async (_what, change, place) => {
+    const cluster = freshCluster();
+    const session = await SessionDb.open(cluster);
+    await session.begin(1, head);
+    await session.command(1, 0, [timed(10)]);
+    session.close();
+    await change(cluster);
+    const error = await SessionDb.open(cluster)
+      .then((again: SessionDb) => again.read(1))
+      .catch((reason: unknown) => reason);
+    expect(error).toMatchObject({ name: 'DamagedData', later: false });
+    expect((error as { where: string }).where).toMatch(place);
+  },
+);
 
-test('a later format is told as such', async () => {
+test('a newer format is reported as newer', async () => {
   const cluster = freshCluster();
   (await SessionDb.open(cluster)).close();
   await put('loom', 'format', 2)(cluster);

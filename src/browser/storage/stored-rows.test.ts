@@ -1,3 +1,4 @@
+// Tests dumping, measuring and deleting all of a cluster's databases.
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
@@ -17,7 +18,7 @@ beforeEach(async () => {
   }
 });
 
-test('a dump holds every row of every database of a cluster, also what no Loom wrote', async () => {
+test('a dump contains every row of a cluster’s databases, even rows that Loom did not write', async () => {
   const { databases } = JSON.parse(await dumpUnder('loom/a/')) as { databases: unknown[] };
   expect(databases).toHaveLength(2);
   expect(databases[0]).toEqual({
@@ -32,14 +33,14 @@ test('a dump holds every row of every database of a cluster, also what no Loom w
   });
 });
 
-test("a cluster's size is that of its own rows", async () => {
+test('a cluster’s size counts only its own rows', async () => {
   const one = await sizeUnder('loom/ab/');
   expect(one).toBeGreaterThan(50);
   expect(await sizeUnder('loom/a/')).toBe(2 * (one as number));
   expect(await sizeUnder('loom/none/')).toBe(0);
 });
 
-test('deleting a cluster leaves the others', async () => {
+test('deleting a cluster does not affect the others', async () => {
   await deleteUnder('loom/a/');
   expect(await databasesUnder('loom/')).toEqual(['loom/ab/session']);
 });

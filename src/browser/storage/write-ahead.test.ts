@@ -1,3 +1,4 @@
+// Tests storing commands and the clock ahead of the disks, including when the database is full.
 import { expect, test } from 'vitest';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { StoredClock } from './session-db.ts';
@@ -43,7 +44,7 @@ function setUp(stored = 0) {
   };
 }
 
-test('what a full database refused is stored, in order, as soon as it takes something again', async () => {
+test('commands rejected by a full database are stored in order once it accepts writes again', async () => {
   const { session, refusals, ahead } = setUp();
   await ahead.command(kill(1), 0);
   session.fill(true);
@@ -56,7 +57,7 @@ test('what a full database refused is stored, in order, as soon as it takes some
   expect(session.commands).toEqual([kill(1), kill(2), kill(3), kill(4)]);
 });
 
-test('a command may take the place of the last one, stored or not', async () => {
+test('a command can replace the last one, whether or not that one was stored', async () => {
   const { session, ahead } = setUp();
   await ahead.command(kill(1), 0);
   await ahead.command(kill(2), 1);
@@ -69,18 +70,18 @@ test('a command may take the place of the last one, stored or not', async () => 
   expect(session.commands).toEqual([kill(1), kill(22), kill(33), kill(4)]);
 });
 
-test('it goes on behind the commands that are stored already', async () => {
+test('new commands are appended after the stored ones', async () => {
   const { session, ahead } = setUp(2);
   await ahead.command(kill(3), 2);
   expect(Object.keys(session.commands)).toEqual(['2']);
 });
 
-const stand = (at: number) => () => ({ at, after: null });
+const clockAt = (at: number) => () => ({ at, after: null });
 
-test('the clock is stored once a second of the wall, and at once when the page is left', () => {
+test('the clock is stored once per wall-clock second, and immediately when the user leaves the page', () => {
   const { session, ahead } = setUp();
-  for (let wall = 0; wall <= 2500; wall += 100) ahead.clock(stand(wall), wall);
-  ahead.clock(stand(2510), 2510, true);
-  ahead.clock(stand(2510), 9999, true);
+  for (let wall = 0; wall <= 2500; wall += 100) ahead.clock(clockAt(wall), wall);
+  ahead.clock(clockAt(2510), 2510, true);
+  ahead.clock(clockAt(2510), 9999, true);
   expect(session.clocks.map(({ at }) => at)).toEqual([0, 1000, 2000, 2510]);
 });

@@ -1,3 +1,4 @@
+// Tests which messages and disk writes count as activity, during which playback does not skip ahead.
 import { expect, test } from 'vitest';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { Activity } from './activity.ts';
@@ -21,11 +22,11 @@ const sent = (from: string, to: string, type: 'raft' | 'pd-request', ends: objec
     ...ends,
   }) as never;
 
-test('a message is under way until it arrives or is lost', () => {
-  const underWay = new Activity();
-  underWay.add(record(sent('s1', 's2', 'raft', { arrivesAt: 31_000 })));
-  underWay.add(record(sent('s1', 's3', 'raft', { lostAt: 36_000 })));
-  expect([30_999, 31_000, 35_999, 36_000].map((now) => underWay.at(now))).toEqual([
+test('a message is active until it arrives or is lost', () => {
+  const activity = new Activity();
+  activity.add(record(sent('s1', 's2', 'raft', { arrivesAt: 31_000 })));
+  activity.add(record(sent('s1', 's3', 'raft', { lostAt: 36_000 })));
+  expect([30_999, 31_000, 35_999, 36_000].map((now) => activity.at(now))).toEqual([
     true,
     true,
     true,
@@ -33,35 +34,35 @@ test('a message is under way until it arrives or is lost', () => {
   ]);
 });
 
-test('a message that is held is not under way until it is let go', () => {
-  const underWay = new Activity();
-  underWay.add(record(sent('s1', 's2', 'raft', {})));
-  expect(underWay.at(2000)).toBe(false);
+test('a held message is not active until it is released', () => {
+  const activity = new Activity();
+  activity.add(record(sent('s1', 's2', 'raft', {})));
+  expect(activity.at(2000)).toBe(false);
   const moved = { type: 'network/rescheduled', sent: { node: 's1', n: 4 }, to: 's2' } as const;
-  underWay.add(record({ ...moved, arrivesAt: 40_000, lostAt: null }));
-  expect([underWay.at(39_999), underWay.at(40_000)]).toEqual([true, false]);
+  activity.add(record({ ...moved, arrivesAt: 40_000, lostAt: null }));
+  expect([activity.at(39_999), activity.at(40_000)]).toEqual([true, false]);
 });
 
-test('a write on a stuck disk is nothing to wait for', () => {
-  const underWay = new Activity();
-  underWay.add(
+test('a write to a stalled disk is not active', () => {
+  const activity = new Activity();
+  activity.add(
     record({ type: 'disk/write-started', queue: 'raft', write: 1, ops: 2, durableAt: 2 ** 52 }),
   );
-  expect(underWay.at(2000)).toBe(false);
+  expect(activity.at(2000)).toBe(false);
 });
 
-test('a synced write is under way until it is durable', () => {
-  const underWay = new Activity();
-  underWay.add(
+test('a synced write is active until it is durable', () => {
+  const activity = new Activity();
+  activity.add(
     record({ type: 'disk/write-started', queue: 'raft', write: 1, ops: 2, durableAt: 11_000 }),
   );
-  expect([underWay.at(10_999), underWay.at(11_000)]).toEqual([true, false]);
+  expect([activity.at(10_999), activity.at(11_000)]).toEqual([true, false]);
 });
 
-test("what stores and PD tell each other does not count; a client's question to PD does", () => {
-  const underWay = new Activity();
-  underWay.add(record(sent('s1', 'pd1', 'pd-request', { arrivesAt: 31_000 })));
-  expect(underWay.at(2000)).toBe(false);
-  underWay.add(record(sent('c1', 'pd1', 'pd-request', { arrivesAt: 31_000 })));
-  expect(underWay.at(2000)).toBe(true);
+test('messages between stores and PD are ignored, but a client’s request to PD counts', () => {
+  const activity = new Activity();
+  activity.add(record(sent('s1', 'pd1', 'pd-request', { arrivesAt: 31_000 })));
+  expect(activity.at(2000)).toBe(false);
+  activity.add(record(sent('c1', 'pd1', 'pd-request', { arrivesAt: 31_000 })));
+  expect(activity.at(2000)).toBe(true);
 });

@@ -1,3 +1,4 @@
+// Tests how far the simulation advances in one frame, at a fixed speed, with auto pace and at maximum speed.
 import { expect, test } from 'vitest';
 import { ClusterLab } from '../../lab/lab.ts';
 import { Conductor } from '../../sim/conductor.ts';
@@ -29,15 +30,15 @@ async function setUp(seed: number): Promise<FrameContext> {
   };
 }
 
-test('a frame moves time exactly as far as it shows', async () => {
-  const pumped = await setUp(1);
+test('a frame advances time by exactly the requested amount', async () => {
+  const context = await setUp(1);
   for (let i = 1; i <= 50; i++) {
-    await pumpStep(pumped, { by: 4167, idleBy: 4167 });
-    expect(pumped.conductor.now).toBe(4167 * i);
+    await pumpStep(context, { by: 4167, idleBy: 4167 });
+    expect(context.conductor.now).toBe(4167 * i);
   }
 });
 
-test('auto pace hurries while nothing is under way, and stops at the instant when something is', async () => {
+test('auto pace speeds up while the cluster is idle, and stops as soon as activity starts', async () => {
   const hurried = await setUp(1);
   const steps: number[] = [];
   for (let i = 0; i < 400; i++) {
@@ -58,21 +59,21 @@ test('auto pace hurries while nothing is under way, and stops at the instant whe
   expect(hurried.conductor.hash()).toBe(plain.conductor.hash());
 });
 
-test('as fast as it goes runs until its time is over, and is the same journal', async () => {
-  const pumped = await setUp(2);
+test('maximum speed runs until its time budget is spent, and gives the same journal', async () => {
+  const context = await setUp(2);
   let wall = 0;
-  const start = pumped.conductor.now;
-  await pumpMax(pumped, () => (wall += 1));
-  expect(pumped.conductor.now).toBeGreaterThan(start + 20_000);
+  const start = context.conductor.now;
+  await pumpMax(context, () => (wall += 1));
+  expect(context.conductor.now).toBeGreaterThan(start + 20_000);
   const plain = await setUp(2);
-  await plain.conductor.advance(pumped.conductor.now);
-  expect(pumped.conductor.hash()).toBe(plain.conductor.hash());
+  await plain.conductor.advance(context.conductor.now);
+  expect(context.conductor.hash()).toBe(plain.conductor.hash());
 });
 
 test.each(["leader('r1') != null", 'now > 1234'])(
-  'what time is moved towards stops it directly after the input that meets it, at any pace: %s',
+  'time stops right after the input that meets the goal, at any pace: %s',
   async (condition) => {
-    const reachedBy = async (pump: (pumped: FrameContext) => Promise<boolean>) => {
+    const reachedBy = async (pump: (context: FrameContext) => Promise<boolean>) => {
       const lab = new ClusterLab({ loom: 'test', build: '' });
       const underWay = new Activity();
       const conductor = await Conductor.start({
@@ -87,14 +88,14 @@ test.each(["leader('r1') != null", 'now > 1234'])(
       lab.attach(conductor);
       const goal = lab.goal(condition, '10s');
       if (typeof goal === 'string') throw new Error(goal);
-      const pumped = {
+      const context = {
         conductor,
         playback: null,
         underWay,
         judging: new Judging(() => new InvariantMonitor()),
         goal,
       };
-      while (!(await pump(pumped)));
+      while (!(await pump(context)));
       const answer = goal.answer(0);
       return [answer.met ? null : answer.why, conductor.now, conductor.hash()];
     };
@@ -110,13 +111,13 @@ test.each(["leader('r1') != null", 'now > 1234'])(
   },
 );
 
-test('as fast as it goes, time stands still while every node is down: nothing will ever happen', async () => {
-  const pumped = await setUp(2);
-  const { conductor } = pumped;
+test('at maximum speed, time stops while every node is down', async () => {
+  const context = await setUp(2);
+  const { conductor } = context;
   await conductor.advance(1_000_000);
   for (const node of conductor.nodes.keys()) await conductor.give({ type: 'kill', node });
   await conductor.advance(2_000_000);
   const { now } = conductor;
-  await pumpMax(pumped, performance.now.bind(performance));
+  await pumpMax(context, performance.now.bind(performance));
   expect(conductor.now).toBe(now);
 });

@@ -17,7 +17,7 @@ test.each([
   ['optimistic', 'begin as A, txn-get ann, txn-put ann 110'],
   ['pessimistic', 'begin pessimistic as A, txn-get ann, lock ann, txn-put ann 110'],
   ['lock-reads', 'begin pessimistic as A, lock ann, lock ann, txn-put ann 110'],
-] as const)('adding 10 in the mode %s gives %s', async (mode, lines) => {
+] as const)('adding 10 in %s mode issues %s', async (mode, lines) => {
   const { commands } = (await byHand('1 write ann +10', mode)).conductor.recording();
   expect(
     commands.flatMap(({ mark, command }) => (mark?.step ? printCommand(command) : [])).join(', '),
@@ -36,13 +36,13 @@ test.each([
   'read a --step',
   'commit',
   'rollback',
-])('`try step %s` is refused, and gives nothing', async (words) => {
+])('`try step %s` is rejected and issues no commands', async (words) => {
   const lab = await labOf();
   expect(await lab.run(`try step ${words}`)).toMatchObject({ ok: false });
   expect(lab.conductor.recording().commands).toEqual([]);
 });
 
-test('odd keys and values arrive as they were typed', async () => {
+test('unusual keys and values are passed through as typed', async () => {
   const lab = await byHand('1 read ann');
   for (const key of [
     '+10',
@@ -66,7 +66,7 @@ test('odd keys and values arrive as they were typed', async () => {
   }
 });
 
-test('a file and a link keep the mode and the expression', async () => {
+test('a saved file and a link preserve the mode and the expression', async () => {
   const lab = await byHand('1 write ann -30', 'none');
   const recording = lab.conductor.recording();
   expect(stepsTextOf(await labOfRecording(writeRecording(recording)))).toMatch(
@@ -78,7 +78,7 @@ test('a file and a link keep the mode and the expression', async () => {
   });
 });
 
-test('a scan that was answered too late to lock its keys is offered again', async () => {
+test('a scan that returns too late to lock its keys is offered again', async () => {
   const lab = await byHand('1 write ann 5 --async, 1 write bob 5, 1 commit --step, continue');
   await runAll(lab, stepLines('2 scan, continue --all', 'lock-reads'));
   const help = nextHelp(lab.world);
@@ -87,7 +87,7 @@ test('a scan that was answered too late to lock its keys is offered again', asyn
   expect(nextHelp(lab.world)).toBeNull();
 });
 
-test('a step without a transaction outlasts PD', async () => {
+test('a step without a transaction works while PD is down', async () => {
   const lab = await byHand('1 read ann, kill pd1, 1 write ann +10', 'none');
   expect(columnOf(lab.world, 'c1')).toMatchObject({
     state: 'stuck',
@@ -98,27 +98,27 @@ test('a step without a transaction outlasts PD', async () => {
   expect(columnOf(lab.world, 'c1')).toMatchObject({ state: 'ready', name: 'A', isOpen: true });
 });
 
-test('one press lets a dead client’s lock expire', async () => {
+test('one click waits for a dead client’s lock to expire', async () => {
   const lab = await byHand('1 write ann 5, 1 commit --step, continue, kill c1');
   const help = nextHelp(lab.world);
   await lab.pass(help && 'until' in help ? help.until - lab.conductor.now : 0);
   expect(nextHelp(lab.world)?.label).toBe('Have c2 read ann');
 });
 
-test('nobody is sent to read a key whose lock a reader would pass', async () => {
+test('no read is suggested for a key whose lock does not block readers', async () => {
   const lab = await byHand('1 lock ann, 1 commit --step, continue, kill c1, wait 5s');
   expect(stepsTextOf(lab)).toContain('locked by A');
   expect(nextHelp(lab.world)).toBeNull();
 });
 
-test('a transaction that got no timestamp keeps its name to itself', async () => {
+test('the name of a transaction that got no timestamp is not reused', async () => {
   const lab = await byHand(
     '1 read ann, 1 commit, kill pd1, 1 read ann, settle, restart pd1, 2 read bob',
   );
   expect(stepsTextOf(lab)).toMatch(/B: Read ann \(gave up\)[^]*C: Read bob/);
 });
 
-test('a deadlock’s victim cannot commit the half that it has done', async () => {
+test('a deadlock victim cannot commit its partial work', async () => {
   const lab = await byHand(
     '1 write ann 1, 2 write bob 2, 1 write bob 3, 2 write ann 4',
     'pessimistic',
@@ -130,11 +130,11 @@ test('a deadlock’s victim cannot commit the half that it has done', async () =
   ]);
 });
 
-test('no transaction is called I, which would read as a pronoun', async () => {
+test('transaction names skip I, which would read as a pronoun', async () => {
   expect(stepsTextOf(await byHand('begin as H, rollback, 1 read ann'))).toContain('J: Read ann');
 });
 
-test('an addition whose read had to wait is offered once the read has its value', async () => {
+test('an addition with a blocked read is offered once the read returns', async () => {
   const lab = await byHand('1 write ann +10', 'lock-reads');
   expect(await lab.run('c2: try step write ann -30 --mode lock-reads')).toMatchObject({
     ok: false,

@@ -1,4 +1,5 @@
 // @ci
+// Tests the tour and the one-click `try` actions, including how they convert the raw sample keys to transactional keys.
 import { expect, test } from 'vitest';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
@@ -14,7 +15,8 @@ import {
 } from '../../testing/harness/drivers/new-user.ts';
 import type { ClusterLab } from '../lab.ts';
 
-async function ask(lab: ClusterLab, line: string) {
+/** Runs a read, and returns its value or its space-separated keys and values. */
+async function query(lab: ClusterLab, line: string) {
   await runAll(lab, [line, 'wait 5s']);
   const outcome = lab.world.clients['c1']?.ended.at(-1)?.outcome;
   const result = outcome?.status === 'ok' ? outcome.result : null;
@@ -24,7 +26,7 @@ async function ask(lab: ClusterLab, line: string) {
   );
 }
 
-test('five clicks end in a transfer that has survived a kill', async () => {
+test('the five-click tour ends with a transfer that survives a kill', async () => {
   const lab = await firstVisit(4);
   const pressed = [];
   for (
@@ -42,14 +44,14 @@ test('five clicks end in a transfer that has survived a kill', async () => {
     'Move 30 from ann to zoe',
     'Kill zoe’s leader',
   ]);
-  expect(await ask(lab, 'read ann bob joe zoe')).toBe('ann 70 bob 70 joe 30 zoe 130');
+  expect(await query(lab, 'read ann bob joe zoe')).toBe('ann 70 bob 70 joe 30 zoe 130');
 });
 
-test('raw ann is 100 until an action converts the samples, and again after its Undo', async () => {
+test('the raw key ann is 100 until an action converts the sample keys, and again after Undo', async () => {
   const lab = await firstVisit(1);
   expect(await undoNewest(lab)).toMatchObject({ kind: 'nothing-to-undo' });
   await pressNext(lab);
-  expect(await ask(lab, 'get ann')).toBe('100');
+  expect(await query(lab, 'get ann')).toBe('100');
   const { length } = lab.conductor.commands;
   await runAll(lab, ['try conflict', 'wait 5s']);
   expect(drawnKeys(lab)).toEqual(['ann', 'bob', 'joe']);
@@ -59,10 +61,10 @@ test('raw ann is 100 until an action converts the samples, and again after its U
   ]);
   await undoNewest(lab);
   expect(lab.conductor.commands).toHaveLength(length);
-  expect(await ask(lab, 'get ann')).toBe('100');
+  expect(await query(lab, 'get ann')).toBe('100');
 });
 
-test('a conversion keeps the newest values, and leaves the visitor’s own keys alone', async () => {
+test('a conversion keeps the latest values and leaves the user’s own keys alone', async () => {
   const lab = await firstVisit(2);
   await runAll(lab, [
     'begin',
@@ -73,15 +75,15 @@ test('a conversion keeps the newest values, and leaves the visitor’s own keys 
     'put ann 7',
     'try prepare',
   ]);
-  expect(await ask(lab, 'batch-get ann bob joe mine')).toBe('mine 1');
-  expect(await ask(lab, 'read ann bob joe mine')).toBe('ann 7 bob 5');
+  expect(await query(lab, 'batch-get ann bob joe mine')).toBe('mine 1');
+  expect(await query(lab, 'read ann bob joe mine')).toBe('ann 7 bob 5');
 });
 
-test('a cluster without marks keeps its raw keys, and gets accounts with other names', async () => {
+test('a cluster without sample keys keeps its raw keys and gets accounts with other names', async () => {
   const lab = await labOf(3);
   await runAll(lab, ['put ann 100', 'put bob 70', 'wait 4s', 'try move', 'wait 2s']);
-  expect(await ask(lab, 'batch-get ann bob joe zoe')).toBe('ann 100 bob 70');
-  expect(await ask(lab, 'read ann bob joe zoe')).toBe('joe 70 zoe 130');
+  expect(await query(lab, 'batch-get ann bob joe zoe')).toBe('ann 100 bob 70');
+  expect(await query(lab, 'read ann bob joe zoe')).toBe('joe 70 zoe 130');
 });
 
 test.each([
@@ -89,7 +91,7 @@ test.each([
   [['kill pd1'], /PD/],
   [['isolate c1'], /c1 cannot reach S\d/],
   [['hold MsgAppend'], /could not prepare the keys.*Nothing has changed/],
-])('after %j, an action says why it cannot work, and changes nothing', async (faults, reason) => {
+])('after %j, an action explains why it cannot run and changes nothing', async (faults, reason) => {
   const lab = await firstVisit(3);
   await runAll(lab, faults);
   const before = lab.export();
@@ -106,11 +108,11 @@ test.each([1, 3, 7])(
       await runAll(lab, ['wait 3s', 'kill c1', `try ${action}`, 'wait 5s']);
       return lab;
     };
-    expect(await ask(await after('write'), 'get ann')).toBe('100');
+    expect(await query(await after('write'), 'get ann')).toBe('100');
     expect(Object.keys((await after('split')).world.regions)).toHaveLength(2);
-    expect(await ask(await after('move'), 'read ann bob')).toBe('ann 70 bob 130');
+    expect(await query(await after('move'), 'read ann bob')).toBe('ann 70 bob 130');
     const both = await after('conflict');
-    expect(await ask(both, 'read ann bob')).toBe('ann 50 bob 150');
+    expect(await query(both, 'read ann bob')).toBe('ann 50 bob 150');
     expect(both.world.transactions.list.some(({ conflict }) => conflict !== null)).toBe(true);
     expect(
       storyOf((await after('kill')).world).some(({ text }) => text.endsWith(', the leader.')),
@@ -119,7 +121,7 @@ test.each([1, 3, 7])(
   },
 );
 
-test('marks survive a file and the way between threads, and the hash leaves them out', async () => {
+test('command annotations survive export and packing, and do not affect the hash', async () => {
   const lab = await firstVisit(6);
   await runAll(lab, ['try split', 'wait 1s']);
   const { records } = lab.events();
@@ -129,13 +131,13 @@ test('marks survive a file and the way between threads, and the hash leaves them
   expect([unmarked.hash(), unmarked.world.samples.converted]).toEqual([lab.hash(), []]);
 });
 
-test('a line that is sent right after an action waits for all of it', async () => {
+test('a command sent right after an action waits for the whole action', async () => {
   const lab = await firstVisit(7);
   await Promise.all([lab.run('try split'), lab.run('wait 2s')]);
   expect(Object.keys(lab.world.regions)).toHaveLength(2);
 });
 
-test('a split that a reload has cut short is said to be lost, and its line is not drawn', async () => {
+test('a split interrupted by a reload is reported as lost, and its boundary is not drawn', async () => {
   const lab = await firstVisit(7);
   await runAll(lab, ['try split', 'wait 45ms']);
   const { world } = lab;
@@ -162,5 +164,5 @@ test('after the client dies past the commit point, the tour reads zoe and does n
     else await runAll(lab, ["wait until {txn('A').phase == 'committing'}", 'kill c1']);
     await lab.pass(10_000);
   }
-  expect(await ask(lab, 'read ann zoe')).toBe('ann 70 zoe 130');
+  expect(await query(lab, 'read ann zoe')).toBe('ann 70 zoe 130');
 });

@@ -1,3 +1,4 @@
+// Tests `load names`, the workload that writes people’s names as keys.
 import { expect, test } from 'vitest';
 import { PEOPLE } from '../../base/people.ts';
 import { orderedMap, type MapEntry } from '../../projections/topics/pd/ordered-map.ts';
@@ -17,26 +18,26 @@ test('there are 100 names, in key order', () => {
 test.each([
   ['raw', 'load names 2/s for 2100ms'],
   ['txn', 'load names 2/s for 2s --txn'],
-])('a load writes %s keys with names, except those that it must skip', async (space, line) => {
+])('a load writes names as %s keys and skips the excluded ones', async (space, line) => {
   expect(await entriesAfter(`${line} --except ada,amy`)).toMatchObject(
     ['abe', 'ali', 'ana', 'ann'].map((key) => ({ key, space })),
   );
 });
 
-test('after the last name, the next round begins', async () => {
+test('a load starts the next round after the last name', async () => {
   const keys = (await entriesAfter('load names 101/s for 1s --txn --round 2')).map(
     ({ key }) => key,
   );
   expect([keys.length, ...keys.slice(0, 3)]).toEqual([101, 'abe2', 'abe3', 'ada2']);
 });
 
-test('a load stays out of its client’s open transaction', async () => {
+test('a load does not join its client’s open transaction', async () => {
   const lines = ['begin', 'put zoe 1', 'load names 2/s for 2s --txn', 'wait 1s', 'rollback'];
   expect(await entriesAfter(...lines)).toMatchObject([{ key: 'abe' }, { key: 'ada' }]);
 });
 
 test.each(['load names --round 0', 'load names --except ann,,bob', 'load append --txn'])(
-  '%s is refused',
+  '%s is rejected',
   async (line) => {
     const lab = await labOf();
     expect(await lab.run(line)).toMatchObject({ ok: false });

@@ -4,7 +4,7 @@ import { leaderOf, replicasOf } from '../../projections/topics/cluster/selectors
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { ClusterLab } from '../lab.ts';
 
-async function said(lab: ClusterLab, line: string): Promise<string> {
+async function outputOf(lab: ClusterLab, line: string): Promise<string> {
   const answer = await lab.run(line);
   if (!answer.ok || answer.kind !== 'text') throw new Error(JSON.stringify(answer));
   return answer.text;
@@ -16,49 +16,51 @@ async function withAnn(): Promise<ClusterLab> {
   return lab;
 }
 
-test('raft region says the state of the group on each store, and what its leader knows', async () => {
+test('`raft region` shows the group’s state on each store and the leader’s view of its followers', async () => {
   const lab = await withAnn();
   const leader = leaderOf(lab.world, 1);
-  const text = await said(lab, 'tikv-ctl raft region -r 1');
+  const text = await outputOf(lab, 'tikv-ctl raft region -r 1');
   expect(text).toContain('Region 1, keys −∞ to +∞, epoch 1/1');
   expect(text.split('\n').filter((line) => line.includes(', peer '))).toHaveLength(3);
   expect(text).toContain(`${leader?.store.toUpperCase()}, peer ${leader?.peer}: leader, term 6`);
   expect(text.split('\n').filter((line) => line.includes(', matched '))).toHaveLength(2);
-  expect(await said(lab, 'raft region r1')).toBe(text);
+  expect(await outputOf(lab, 'raft region r1')).toBe(text);
   await runAll(lab, ['kill s2']);
-  expect(await said(lab, 'raft region')).toMatch(/S2, peer 102: down; .*term 6 .* 7$/m);
+  expect(await outputOf(lab, 'raft region')).toMatch(/S2, peer 102: down; .*term 6 .* 7$/m);
 });
 
-test('raft log says what an entry asks for and how far each store has it', async () => {
+test('`raft log` shows each entry’s request and its status on each store', async () => {
   const lab = await withAnn();
   const at = replicasOf(lab.world, 1)[0]?.log.lastIndex ?? 0;
-  expect(await said(lab, `raft log r1 ${at}`)).toBe(
+  expect(await outputOf(lab, `raft log r1 ${at}`)).toBe(
     `${at}, term 6: put ann = 43; S1 applied, S2 applied and S3 applied`,
   );
-  expect((await said(lab, 'raft log r1')).split('\n').at(-1)).toContain(`${at}, term 6: put ann`);
-  expect(await said(lab, 'raft log r1 99')).toMatch(/^No store has entry 99 of Region 1\./);
+  expect((await outputOf(lab, 'raft log r1')).split('\n').at(-1)).toContain(
+    `${at}, term 6: put ann`,
+  );
+  expect(await outputOf(lab, 'raft log r1 99')).toMatch(/^No store has entry 99 of Region 1\./);
 });
 
-test('rules are listed with their sentences, and broken ones stand out', async () => {
+test('`rules` lists each rule with its description and flags the disabled ones', async () => {
   const lab = await withAnn();
-  expect(await said(lab, 'rules')).toMatch(/^raft\/vote-once: .+\.$/m);
+  expect(await outputOf(lab, 'rules')).toMatch(/^raft\/vote-once: .+\.$/m);
   await runAll(lab, ['mutate M03 on']);
-  expect((await said(lab, 'rules')).split('\n')[0]).toMatch(/M03.*mutate M03 off$/);
+  expect((await outputOf(lab, 'rules')).split('\n')[0]).toMatch(/M03.*mutate M03 off$/);
   expect(await lab.run('rules raft/vote-lag')).toMatchObject({ ok: false, from: 6 });
 });
 
-test('history lists what was asked and told, of one key or of all', async () => {
+test('`history` lists requests and responses for one key or all keys', async () => {
   const lab = await withAnn();
   await runAll(lab, ['c2: get ann', 'put bob 1', 'wait until {quiet()}']);
-  const all = await said(lab, 'history');
+  const all = await outputOf(lab, 'history');
   expect(all.split('\n').map((line) => line.split(' ')[0])).toEqual(['1.', '2.', '3.']);
-  expect(await said(lab, 'history ann')).toMatch(
+  expect(await outputOf(lab, 'history ann')).toMatch(
     /^1\. [\d.]+ to [\d.]+ c1 .*ann = 43\.\n2\. [\d.]+ to [\d.]+ c2 .*ann = 43\.$/,
   );
-  expect(await said(lab, 'history zoe')).toMatch(/^No client .* zoe\.$/);
+  expect(await outputOf(lab, 'history zoe')).toMatch(/^No client .* zoe\.$/);
 });
 
-test('versions and locks are those of the Region that holds the key', async () => {
+test('versions and locks come from the Region that holds the key', async () => {
   const settings = { 'replication.max-replicas': 3, 'schedule.leader-schedule-limit': 0 };
   const lab = await labOf(5, { stores: 5, clients: 2, settings });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 2s', 'split m --txn', 'wait 20s']);
@@ -76,11 +78,11 @@ test('versions and locks are those of the Region that holds the key', async () =
   expect(leaderOf(lab.world, right.id)?.store).toBe(away);
   const elsewhere = leaderOf(lab.world, left.id)?.store;
   await runAll(lab, ['begin as t1', 'put ann 43', 'put zoe 57', 'commit', 'wait 3s']);
-  expect(await said(lab, 'mvcc zoe')).toMatch(new RegExp(`, on ${away}\\n.*= 57`, 'is'));
-  expect(await said(lab, 'mvcc ann')).toMatch(new RegExp(`, on ${elsewhere}\\n.*= 43`, 'is'));
+  expect(await outputOf(lab, 'mvcc zoe')).toMatch(new RegExp(`, on ${away}\\n.*= 57`, 'is'));
+  expect(await outputOf(lab, 'mvcc ann')).toMatch(new RegExp(`, on ${elsewhere}\\n.*= 43`, 'is'));
 });
 
-test('`rules` finds rules and their mutations by words', async () => {
+test('`rules` finds rules and their mutations by keyword', async () => {
   const lab = await labOf();
   for (const words of ['write conflict', '"Write conflict"', 'conflict'])
     expect(await lab.run(`rules ${words}`)).toMatchObject({

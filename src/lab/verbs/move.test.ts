@@ -7,11 +7,11 @@ import { inCuts, withSaves } from '../../testing/harness/drivers/replays.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { ClusterLab } from '../lab.ts';
 
-const MONEY = ['begin as open', 'put ann 100', 'put bob 100', 'put dot x', 'commit open'];
+const OPEN_ACCOUNTS = ['begin as open', 'put ann 100', 'put bob 100', 'put dot x', 'commit open'];
 
-async function bankOf(records: JournalRecord[] = []): Promise<ClusterLab> {
+async function startBank(records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await labOf(3, { clients: 3 }, (more) => void records.push(...more));
-  await runAll(lab, ["wait until {leader('r1')}", ...MONEY, 'wait until {quiet()}']);
+  await runAll(lab, ["wait until {leader('r1')}", ...OPEN_ACCOUNTS, 'wait until {quiet()}']);
   records.length = 0;
   return lab;
 }
@@ -38,14 +38,14 @@ const balances = async (lab: ClusterLab) => {
     : null;
 };
 
-const told = (records: readonly JournalRecord[], client: string): string[] =>
+const txnEvents = (records: readonly JournalRecord[], client: string): string[] =>
   records
     .filter(({ id, event }) => id.node === client && event.type.startsWith('client/txn-'))
     .map(({ event }) => event.type.replace('client/txn-', ''));
 
-test('it moves money, and tells the events of a transaction by hand', async () => {
+test('`move` transfers money and emits the same events as a manual transaction', async () => {
   const records: JournalRecord[] = [];
-  const lab = await bankOf(records);
+  const lab = await startBank(records);
   const [moved] = await outcomes(lab, 'move 30 ann bob as A');
   const [txn] = lab.world.transactions.list.slice(-1);
   expect(txn).toMatchObject({ name: 'A', phase: 'committed', primary: 'ann' });
@@ -62,18 +62,18 @@ test('it moves money, and tells the events of a transaction by hand', async () =
       ],
     },
   });
-  const whole = told(records, 'c1');
+  const whole = txnEvents(records, 'c1');
   records.length = 0;
   const byHand = ['begin', 'get ann', 'get bob', 'put ann 40', 'put bob 160', 'commit'];
   await outcomes(lab, ...byHand.map((line) => `c2: ${line}`));
   expect(whole).toEqual(['begun', 'buffered', 'buffered', 'prewriting', 'committing', 'ended']);
-  expect(told(records, 'c2')).toEqual(whole);
+  expect(txnEvents(records, 'c2')).toEqual(whole);
   expect(await balances(lab)).toEqual({ ann: '40', bob: '160' });
 });
 
-test('who comes second starts over, and nothing is lost', async () => {
+test('the second of two conflicting transfers retries, and no update is lost', async () => {
   const records: JournalRecord[] = [];
-  const lab = await bankOf(records);
+  const lab = await startBank(records);
   const lines = ['c1: move 30 ann bob', 'c2: move 20 bob ann', 'c3: move 5 ann bob'];
   for (const outcome of await outcomes(lab, ...lines))
     expect(outcome).toMatchObject({ status: 'ok', result: { type: 'move' } });
@@ -98,16 +98,16 @@ test.each([
   ['1pc', '1pc'],
   ['pessimistic', '2pc'],
   ['pessimistic async', 'async'],
-])('move … %s', async (mode, path) => {
-  const lab = await bankOf();
+])('two concurrent %s transfers both commit', async (mode, path) => {
+  const lab = await startBank();
   const lines = [`move 30 ann bob ${mode}`, `c2: move 30 ann bob ${mode}`];
   for (const outcome of await outcomes(lab, ...lines))
     expect(outcome).toMatchObject({ status: 'ok', result: { path } });
   expect(await balances(lab)).toEqual({ ann: '40', bob: '160' });
 });
 
-test('what cannot be moved fails with the reason, and leaves nothing behind', async () => {
-  const lab = await bankOf();
+test('an invalid transfer fails with a reason and leaves nothing behind', async () => {
+  const lab = await startBank();
   const whyOf = async (line: string) => {
     const [outcome] = await outcomes(lab, line);
     return outcome?.status === 'failed' ? outcome.why : outcome;
@@ -130,8 +130,8 @@ test('what cannot be moved fails with the reason, and leaves nothing behind', as
   expect(await whyOf('move 1 ann bob')).toEqual({ type: 'transaction-open', name: 'mine' });
 });
 
-test('no answer to the commit of its primary: the outcome is unknown, and it does not start over', async () => {
-  const lab = await bankOf();
+test('a transfer whose primary commit gets no response has an unknown outcome and does not retry', async () => {
+  const lab = await startBank();
   await runAll(lab, ['move 30 ann bob', "wait until {count('txn/committed') == 2}", 'isolate c1']);
   await lab.until('quiet()', { within: '90s' });
   const [txn] = lab.world.transactions.list.slice(-1);
@@ -141,7 +141,7 @@ test('no answer to the commit of its primary: the outcome is unknown, and it doe
 });
 
 test('conditions can wait for a transaction, its locks and its versions', async () => {
-  const lab = await bankOf();
+  const lab = await startBank();
   const value = async (text: string) => {
     const found = lab.evaluate(text);
     return found.ok ? found.value : found.reason;

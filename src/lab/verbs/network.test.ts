@@ -15,7 +15,7 @@ test.each([
   ['latency s1 s3 5ms jitter 4ms', 'jitter == 4', '13 31'],
   ['loss s2 s3 100%', 'lossPerMillion == 1000000', '23 32'],
   ['loss s2 s3 10%; link s2 s3 40ms', 'lossPerMillion > 0', '32'],
-])('after `%s`, `%s` holds between the stores %s', async (lines, field, expected) => {
+])('after `%s`, `%s` holds on the links %s', async (lines, field, expected) => {
   const lab = await labOf();
   await runAll(lab, lines.split('; '));
 

@@ -4,117 +4,121 @@ import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { ClusterLab } from '../lab.ts';
 
-async function ready(): Promise<ClusterLab> {
+async function startCluster(): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ["wait until {leader('r1')}", 'put ann 43', 'wait 2s']);
   return lab;
 }
 
-async function said(lab: ClusterLab, line: string): Promise<string> {
+async function outputOf(lab: ClusterLab, line: string): Promise<string> {
   const answer = await lab.run(line);
   if (!answer.ok) return answer.reason;
   return answer.kind === 'text' ? answer.text : answer.kind;
 }
 
-describe('looking at PD', () => {
-  test('stores, Regions, operators, schedulers, settings and timestamps', async () => {
-    const lab = await ready();
-    expect(await said(lab, 'store 1')).toMatch(/^s1 Up, 1 Region, [01] leaders?, \d+ bytes?$/);
-    expect((await said(lab, 'store')).split('\n').length).toBe(3);
-    expect(await said(lab, 'region key ann')).toMatch(
+describe('PD queries', () => {
+  test('show stores, Regions, operators, schedulers, settings and timestamps', async () => {
+    const lab = await startCluster();
+    expect(await outputOf(lab, 'store 1')).toMatch(/^s1 Up, 1 Region, [01] leaders?, \d+ bytes?$/);
+    expect((await outputOf(lab, 'store')).split('\n').length).toBe(3);
+    expect(await outputOf(lab, 'region key ann')).toMatch(
       /^r1 \[−∞, \+∞\) on s1, s2, s3; s[123] is the leader in term \d+; epoch 1\/1/,
     );
-    expect(await said(lab, 'operator show')).toMatch(/nothing to move/);
-    expect(await said(lab, 'scheduler show')).toBe(
+    expect(await outputOf(lab, 'operator show')).toMatch(/nothing to move/);
+    expect(await outputOf(lab, 'scheduler show')).toBe(
       'balance-leader-scheduler\nbalance-region-scheduler\nbalance-hot-region-scheduler',
     );
-    expect(await said(lab, 'config show max-replicas')).toMatch(/^replication.max-replicas = 3 /);
-    expect(await said(lab, 'tso 262145')).toBe('262145: 1 ms, number 1 of that millisecond.');
+    expect(await outputOf(lab, 'config show max-replicas')).toMatch(
+      /^replication.max-replicas = 3 /,
+    );
+    expect(await outputOf(lab, 'tso 262145')).toBe('262145: 1 ms, number 1 of that millisecond.');
   });
 
-  test('Regions by what they have most of, what they lack, and where they are', async () => {
-    const lab = await ready();
+  test('rank Regions, and filter them by health and location', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['split m', 'wait 2s']);
     const ids = async (line: string) =>
-      (await said(lab, line)).split('\n').map((each) => each.split(' ')[0]);
+      (await outputOf(lab, line)).split('\n').map((each) => each.split(' ')[0]);
     const [left = ''] = await ids('region');
     expect(await ids('region sibling r1')).toEqual([left]);
     expect(await ids('region topsize')).toEqual([left, 'r1']);
     expect(await ids('region topkeys 1')).toEqual([left]);
     expect(await ids('region store s2')).toEqual([left, 'r1']);
-    expect(await said(lab, 'region check learner-peer')).toBe('No Region.');
-    expect(await said(lab, 'hot read')).toBe('No Region is hot with reads.');
+    expect(await outputOf(lab, 'region check learner-peer')).toBe('No Region.');
+    expect(await outputOf(lab, 'hot read')).toBe('No Region is hot with reads.');
   });
 
-  test('changes no hash', async () => {
-    const lab = await ready();
+  test('do not change the hash', async () => {
+    const lab = await startCluster();
     const hash = lab.hash();
     for (const line of ['store', 'region', 'operator show', 'scheduler show', 'tso'])
-      await said(lab, line);
+      await outputOf(lab, line);
     expect(lab.hash()).toBe(hash);
   });
 });
 
-describe('stores, as PD counts them', () => {
-  test('by what it knows of Regions: the leader at once, and nothing on a store that was replaced', async () => {
-    const lab = await ready();
-    const [leader = ''] = /s\d(?= is the leader)/.exec(await said(lab, 'region r1')) ?? [];
-    expect(await said(lab, `store ${leader}`)).toMatch(/, 1 leader,/);
+describe('PD’s store counts', () => {
+  test('include a new leader immediately, and drop to zero for a replaced store', async () => {
+    const lab = await startCluster();
+    const [leader = ''] = /s\d(?= is the leader)/.exec(await outputOf(lab, 'region r1')) ?? [];
+    expect(await outputOf(lab, `store ${leader}`)).toMatch(/, 1 leader,/);
     await runAll(lab, ['join s4', 'wait 2s', `kill ${leader}`, 'wait 30s']);
-    expect(await said(lab, `store ${leader}`)).toMatch(/^s\d Down, 0 Regions, 0 leaders,/);
-    expect(await said(lab, 'store s4')).toMatch(/^s4 Up, 1 Region,/);
+    expect(await outputOf(lab, `store ${leader}`)).toMatch(/^s\d Down, 0 Regions, 0 leaders,/);
+    expect(await outputOf(lab, 'store s4')).toMatch(/^s4 Up, 1 Region,/);
   });
 });
 
-test('why PD sends clients to a store that is gone: nobody has told it of another leader', async () => {
-  const lab = await ready();
-  const [leader = ''] = /s\d(?= is the leader)/.exec(await said(lab, 'region r1')) ?? [];
+test('`why pd` explains that PD routes to a dead store because no new leader has reported', async () => {
+  const lab = await startCluster();
+  const [leader = ''] = /s\d(?= is the leader)/.exec(await outputOf(lab, 'region r1')) ?? [];
   const others = ['s1', 's2', 's3'].filter((store) => store !== leader);
-  expect(await said(lab, 'why pd r1')).not.toMatch(/disconnected/);
+  expect(await outputOf(lab, 'why pd r1')).not.toMatch(/disconnected/);
   await runAll(lab, [`kill ${leader}`, `kill ${others[0]}`, 'wait 4s']);
-  expect(await said(lab, 'why pd r1')).toContain(`${leader.toUpperCase()} is disconnected`);
+  expect(await outputOf(lab, 'why pd r1')).toContain(`${leader.toUpperCase()} is disconnected`);
 });
 
-describe('a store that PD wants emptied', () => {
-  test('says that it waits where every other store that is up has its Regions, until one joins', async () => {
-    const lab = await ready();
+describe('a store that PD needs to empty', () => {
+  test('is reported as blocked until a store joins that can take its Regions', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['kill s1', 'wait 20s']);
-    expect(await said(lab, 'store s1')).toMatch(
+    expect(await outputOf(lab, 'store s1')).toMatch(
       /^s1 Down, 1 Region, .*; PD cannot replace S1: .* Add a store\.$/,
     );
     await runAll(lab, ['join s4', 'wait 20s']);
-    expect(await said(lab, 'store s1')).toMatch(/^s1 Down, 0 Regions, 0 leaders, \d+ bytes?$/);
+    expect(await outputOf(lab, 'store s1')).toMatch(/^s1 Down, 0 Regions, 0 leaders, \d+ bytes?$/);
   });
 
-  test('a drain that has no room, too', async () => {
-    const lab = await ready();
+  test('is reported as blocked when its drain has no destination', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['join s4', 'wait 3s', 'kill s4', 'wait 20s', 'store delete s1', 'wait 5s']);
-    expect(await said(lab, 'store s1')).toMatch(/^s1 Offline, 1 Region, .*; PD cannot empty S1: /);
+    expect(await outputOf(lab, 'store s1')).toMatch(
+      /^s1 Offline, 1 Region, .*; PD cannot empty S1: /,
+    );
   });
 });
 
-describe('asking PD', () => {
-  test('an operator stands in the list until its steps are finished', async () => {
-    const lab = await ready();
+describe('PD commands', () => {
+  test('an operator stays in the list until its steps finish', async () => {
+    const lab = await startCluster();
     const to = lab.evaluate("leader('r1')") as { value?: unknown };
     const other = to.value === 's1' ? 's2' : 's1';
-    expect(await said(lab, `operator add transfer-leader 1 ${other}`)).toBe('command');
-    expect(await said(lab, 'operator show')).toMatch(/r1 admin-transfer-leader: .* to S\d/);
+    expect(await outputOf(lab, `operator add transfer-leader 1 ${other}`)).toBe('command');
+    expect(await outputOf(lab, 'operator show')).toMatch(/r1 admin-transfer-leader: .* to S\d/);
     expect(await lab.until(`leader('r1') == '${other}'`, { within: '5s' })).toMatchObject({
       met: true,
     });
     await runAll(lab, ['wait 3s']);
-    expect(await said(lab, 'operator check r1')).toMatch(/ended: SUCCESS/);
+    expect(await outputOf(lab, 'operator check r1')).toMatch(/ended: SUCCESS/);
   });
 
-  test('an order that a store rejects is shown with the rule that speaks against it', async () => {
-    const lab = await ready();
+  test('an operator that a store rejects is shown with the rule that forbids it', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['transfer-leader r1 s1', 'wait 2s', 'kill s3', 'wait 5s']);
     await runAll(lab, ['operator add remove-peer r1 s2', 'wait 300ms']);
     const why = /S1 rejected the order: S3 does not answer, .*rule raftstore\/change-keeps-quorum/;
-    expect(await said(lab, 'operator show')).toMatch(why);
+    expect(await outputOf(lab, 'operator show')).toMatch(why);
     await runAll(lab, ['wait 25s']);
-    expect(await said(lab, 'operator check r1')).toMatch(
+    expect(await outputOf(lab, 'operator check r1')).toMatch(
       /ended: CANCELED, it made no progress .*S1 rejected the order/,
     );
   });
@@ -174,16 +178,16 @@ describe('asking PD', () => {
     ['split r9', /There is no Region r9/],
     ['kill pd1', 'command'],
   ])('%s', async (line, answer) => {
-    const lab = await ready();
-    const text = await said(lab, line);
+    const lab = await startCluster();
+    const text = await outputOf(lab, line);
     if (typeof answer === 'string') expect(text).toBe(answer);
     else expect(text).toMatch(answer);
   });
 
-  test('leaders are evicted from the stores that were named, and from no other', async () => {
-    const lab = await ready();
+  test('leaders are evicted only from the named stores', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['scheduler add evict-leader s1', 'scheduler add evict-leader s2']);
-    expect(await said(lab, 'scheduler remove evict-leader s3')).toBe(
+    expect(await outputOf(lab, 'scheduler remove evict-leader s3')).toBe(
       'evict-leader-scheduler does not run for S3, only for S1, S2.',
     );
     for (const line of ['pause evict-leader-scheduler-1 10', 'resume evict-leader-scheduler-1'])
@@ -192,12 +196,12 @@ describe('asking PD', () => {
         note: expect.stringContaining('for all of its stores'),
       });
     expect(await lab.run('scheduler pause evict-leader 1')).not.toHaveProperty('note');
-    expect(await said(lab, 'scheduler remove evict-leader-scheduler-1')).toBe('command');
-    expect(await said(lab, 'scheduler show')).toMatch(/evict-leader-scheduler s2$/);
+    expect(await outputOf(lab, 'scheduler remove evict-leader-scheduler-1')).toBe('command');
+    expect(await outputOf(lab, 'scheduler show')).toMatch(/evict-leader-scheduler s2$/);
   });
 
-  test('store:P19 of several candidates the one with the longest log takes the leadership over', async () => {
-    const lab = await ready();
+  test('store:P19 the candidate with the longest log takes over as leader', async () => {
+    const lab = await startCluster();
     await runAll(lab, [
       'transfer-leader r1 s1',
       'wait 2s',
@@ -210,59 +214,61 @@ describe('asking PD', () => {
     expect(plan?.plan.steps).toMatchObject([{ toStore: 2, toStores: [2, 3] }]);
   });
 
-  test('stores that do not follow one another are named one by one', async () => {
-    const lab = await ready();
+  test('nonconsecutive stores are listed individually', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['join s8', 'wait 1s']);
-    expect(await said(lab, 'store s5')).toBe('There is no store s5. Stores: s1, s2, s3, s8.');
+    expect(await outputOf(lab, 'store s5')).toBe('There is no store s5. Stores: s1, s2, s3, s8.');
   });
 
-  test('a key to split at that is no key inside the Region', async () => {
-    const lab = await ready();
+  test('a split key must be strictly inside the Region', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['split m', 'wait 2s']);
-    expect(await said(lab, 'split m')).toMatch(/Region 1 .* m\.$/);
-    expect(await said(lab, 'operator add split-region r1 --keys c')).toBe(
+    expect(await outputOf(lab, 'split m')).toMatch(/Region 1 .* m\.$/);
+    expect(await outputOf(lab, 'operator add split-region r1 --keys c')).toBe(
       'Region 1 does not hold c: region key c says which one does.',
     );
   });
 
-  test('a split before the first election says what PD lacks', async () => {
-    expect(await said(await labOf(7, {}), 'split m')).toBe('PD knows no Region for the key yet.');
+  test('a split before the first election reports that PD knows no Region yet', async () => {
+    expect(await outputOf(await labOf(7, {}), 'split m')).toBe(
+      'PD knows no Region for the key yet.',
+    );
   });
 
-  test('a store without a disk is replaced by one with the next number that is free', async () => {
-    const lab = await ready();
+  test('restarting a destroyed store suggests joining one with the next free number', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['join s5', 'wait 1s', 'destroy s2']);
-    expect(await said(lab, 'restart s2')).toMatch(/join s6$/);
+    expect(await outputOf(lab, 'restart s2')).toMatch(/join s6$/);
   });
 
-  test('a few of many Regions are named', async () => {
-    const lab = await ready();
+  test('a long list of Regions is truncated', async () => {
+    const lab = await startCluster();
     const keys = 'b c d e f g h i j k l m n o p';
     await runAll(lab, [`split-at-leader r1 ${keys}`, 'wait 2s']);
-    expect(await said(lab, 'region 9')).toMatch(
+    expect(await outputOf(lab, 'region 9')).toMatch(
       /^There is no Region 9. Regions: r1, .* and 4 more\.$/,
     );
   });
 
-  test('what PD looked up is not said as if it still answered', async () => {
-    const lab = await ready();
+  test('query output says so when PD is down', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['kill pd1']);
-    expect(await said(lab, 'store s1')).toMatch(/^PD1 is down\..*:\ns1 Up/);
-    expect(await said(lab, 'scheduler show')).toMatch(/^PD1 is down/);
+    expect(await outputOf(lab, 'store s1')).toMatch(/^PD1 is down\..*:\ns1 Up/);
+    expect(await outputOf(lab, 'scheduler show')).toMatch(/^PD1 is down/);
   });
 
-  test('a PD that is down takes no orders', async () => {
-    const lab = await ready();
+  test('PD rejects commands while it is down', async () => {
+    const lab = await startCluster();
     await runAll(lab, ['kill pd1']);
-    expect(await said(lab, 'split m')).toMatch(/^PD1 is down/);
-    expect(await said(lab, 'config set max-replicas 2')).toMatch(/PD1 is down/);
+    expect(await outputOf(lab, 'split m')).toMatch(/^PD1 is down/);
+    expect(await outputOf(lab, 'config set max-replicas 2')).toMatch(/PD1 is down/);
   });
 });
 
-test('a client works on its own at its pace, stops, and does the same again from the same seed', async () => {
+test('a client’s load runs at its rate, stops, and repeats with the same seed', async () => {
   const done: string[] = [];
   for (let round = 0; round < 2; round++) {
-    const lab = await ready();
+    const lab = await startCluster();
     await runAll(lab, ['load append 20/s', 'wait 2s', 'load stop', 'wait 2s']);
     const client = lab.world.clients['c1'];
     const ended = client?.ended.filter(({ op }) => op > 1_000_000) ?? [];

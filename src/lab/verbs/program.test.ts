@@ -33,7 +33,7 @@ function lastExplanation({ records, lab }: OutsideProgram, isRecorded = false): 
 const rows = (text: string): string[] =>
   text.split('\n').map((line) => line.replace(/^[\d.]+ s| \([^)]*\)$/g, '').trim());
 
-test('a transfer that meets a new leader', async () => {
+test('describes a transfer that runs into a leader change', async () => {
   const program = await OutsideProgram.start();
   expect(await program.run('calls')).toMatch(/^No program has made a call/);
   const startTs = await program.tso();
@@ -83,14 +83,14 @@ test('a transfer that meets a new leader', async () => {
   ]);
 });
 
-test('a run that was saved in the middle of a commit does not blame the program', async () => {
+test('a run saved in the middle of a commit does not blame the program', async () => {
   const program = await OutsideProgram.start();
   await program.ask('s1', prewriteOf(await program.tso(), { ann: '70' }));
   expect(lastExplanation(program)).toContain('the client has not sent the commit');
   expect(lastExplanation(program, true)).toContain('The recording ends before this commit does');
 });
 
-test('a put that meets a dead leader', async () => {
+test('describes a put sent to a dead leader', async () => {
   const program = await OutsideProgram.start();
   const put = { type: 'raw-put', key: 'a', value: '1' } as const;
   await program.ask('s1', put);
@@ -116,7 +116,7 @@ test('a put that meets a dead leader', async () => {
   );
 });
 
-test('a client that cannot connect to a dead leader shows only its lookups, and they count as the call’s time', async () => {
+test('a client that cannot reach a dead leader shows only its lookups, which count toward the call’s time', async () => {
   const program = await OutsideProgram.start();
   await program.lookUp('a');
   await program.ask('s1', { type: 'raw-get', key: 'a' });
@@ -177,7 +177,7 @@ test('a read resolves the lock of a program that died', async () => {
   ]);
 });
 
-test('the list is bounded, and keeps an old call that had trouble', async () => {
+test('the call list is bounded, but keeps an old call that had a problem', async () => {
   const program = await OutsideProgram.start();
   await program.ask('s2', { type: 'raw-get', key: 'refused' });
   await program.ask('s1', { type: 'raw-get', key: 'a' });

@@ -15,7 +15,7 @@ import { actionLine, actionsIn, changeProblem, numberedCommands } from './change
 import { keyPairs } from './key-values.ts';
 import { whatIf } from './what-if.ts';
 
-async function after(...lines: string[]) {
+async function recordRun(...lines: string[]) {
   const lab = await labOf(2);
   await runAll(lab, ['wait 3s']);
   for (const key of ['ann', 'bob', 'joe']) {
@@ -35,8 +35,8 @@ async function after(...lines: string[]) {
   return { recording, find, world: lab.world, lab };
 }
 
-test('an action is listed once, and goes or moves as a whole', async () => {
-  const { recording, find, world } = await after('try conflict');
+test('an action is listed once, and is removed or moved as a unit', async () => {
+  const { recording, find, world } = await recordRun('try conflict');
   expect(numberedCommands(recording).slice(3)).toEqual([expect.stringMatching(/move.*; c2: move/)]);
   expect(world.timeline.faults).toEqual([]);
   expect(world.timeline.writes).toHaveLength(5);
@@ -51,8 +51,8 @@ test('an action is listed once, and goes or moves as a whole', async () => {
   expect(await rebase(other.rebased.recording)).toMatchObject({ hash: other.rebased.hash });
 });
 
-test('a setup cannot be changed, overtaken or interrupted', async () => {
-  const { recording, find } = await after('try move', 'kill c1');
+test('setup commands cannot be changed, reordered or interrupted', async () => {
+  const { recording, find } = await recordRun('try move', 'kill c1');
   const { index, at } = find('move');
   expect(changeProblem(recording, { type: 'remove', index: index - 1 })).toMatch(/to prepare/);
   expect(changeProblem(recording, { type: 'move', index, at: 0 })).toMatch(/preparing/);
@@ -61,16 +61,16 @@ test('a setup cannot be changed, overtaken or interrupted', async () => {
   );
 });
 
-test('a conversion copies the values of the changed history', async () => {
-  const { recording, find } = await after('put ann 5', 'try split');
+test('a conversion copies the values from the edited history', async () => {
+  const { recording, find } = await recordRun('put ann 5', 'try split');
   const without = async (line: string) =>
     (await whatIf(recording, { type: 'remove', index: find(line).index })).sentence;
   expect(await without('put ann 5')).toBe('ann would be 100 instead of 5.');
   expect(await without('put joe')).toBe('joe would not exist.');
 });
 
-test('a conversion that cannot finish is left out with its action', async () => {
-  const { recording, find } = await after('kill pd', 'restart pd', 'try move');
+test('a conversion that cannot finish is dropped along with its action', async () => {
+  const { recording, find } = await recordRun('kill pd', 'restart pd', 'try move');
   const { other, dropped } = await whatIf(recording, {
     type: 'remove',
     index: find('restart').index,
@@ -81,8 +81,8 @@ test('a conversion that cannot finish is left out with its action', async () => 
 });
 
 /** Removes the action that has this text, or moves it by `by` seconds. */
-async function changed(lines: readonly string[], text: string, by?: number) {
-  const { recording, find } = await after(...lines);
+async function editHistory(lines: readonly string[], text: string, by?: number) {
+  const { recording, find } = await recordRun(...lines);
   const { index, at } = find(text);
   const { other, dropped } = await whatIf(
     recording,
@@ -101,7 +101,7 @@ test.each([
   ['batch-put bob 7 joe 8', 'txn 7'],
   ['batch-delete bob joe', ''],
 ])('%s becomes a transaction if it moves past the conversion', async (line, bob) => {
-  expect(await changed([line, 'try split'], line, 6)).toEqual({ bob, dropped: '' });
+  expect(await editHistory([line, 'try split'], line, 6)).toEqual({ bob, dropped: '' });
 });
 
 test.each([
@@ -109,7 +109,7 @@ test.each([
   ['delete bob', ''],
 ])('try %s becomes raw if it moves before the conversion', async (line, bob) => {
   const lines = ['wait 1s', 'try split', `try ${line}`];
-  expect(await changed(lines, line, -6)).toEqual({ bob, dropped: '' });
+  expect(await editHistory(lines, line, -6)).toEqual({ bob, dropped: '' });
 });
 
 test.each([
@@ -138,26 +138,29 @@ test.each([
     'raw 100',
     /bob 7.*still.*raw/,
   ],
-])('any other write of the wrong kind is left out: %j', async (...row) => {
+])('any other write to the wrong key space is dropped: %j', async (...row) => {
   const [lines, text, by, bob, words] = row;
-  expect(await changed(lines, text, by)).toEqual({ bob, dropped: expect.stringMatching(words) });
+  expect(await editHistory(lines, text, by)).toEqual({
+    bob,
+    dropped: expect.stringMatching(words),
+  });
 });
 
-test('a write that is held up until after the conversion makes no twin', async () => {
+test('a write delayed until after the conversion does not create a key in both spaces', async () => {
   const lines = ['isolate c2', 'c2: put bob 7', 'heal', 'try split'];
-  expect(await changed(lines, 'heal', 6)).toEqual({
+  expect(await editHistory(lines, 'heal', 6)).toEqual({
     bob: 'raw 7',
     dropped: expect.stringContaining('could not have made'),
   });
 });
 
-test('a conversion copies keys that only the changed history has', async () => {
+test('a conversion copies keys that exist only in the edited history', async () => {
   for (const line of ['delete bob', 'batch-delete ann bob joe'])
-    expect(await changed([line, 'try prepare'], line)).toEqual({ bob: 'txn 100', dropped: '' });
+    expect(await editHistory([line, 'try prepare'], line)).toEqual({ bob: 'txn 100', dropped: '' });
 });
 
-test('a twin that the visitor made stays', async () => {
-  expect(await changed(['try split', 'put bob 7'], 'put bob 7', 1)).toEqual({
+test('a key that the user wrote to both spaces stays in both', async () => {
+  expect(await editHistory(['try split', 'put bob 7'], 'put bob 7', 1)).toEqual({
     bob: 'raw 7, txn 100',
     dropped: '',
   });
@@ -175,7 +178,7 @@ const MOVES = [
 
 // `LOOM_WHAT_IFS=200` tries more runs.
 test.each([...Array(Number(process.env['LOOM_WHAT_IFS'] ?? 3)).keys()])(
-  'no change to random run %i makes a twin',
+  'no edit to random run %i creates a key in both spaces',
   async (seed) => {
     const rng = newRng(seed, 'what-if');
     const lab = await firstVisit(seed);
@@ -205,8 +208,8 @@ test.each([
   ['put ann 5', [], '70'],
   ['restart', [/split.*could not have made/, /move.*still have been raw/], '5'],
   ['split', [/move.*still have been raw/], '5'],
-])('undoing %s fits the later commands to the sample keys', async (line, dropped, ann) => {
-  const { lab, find } = await after(
+])('undoing %s adapts later commands to the sample keys', async (line, dropped, ann) => {
+  const { lab, find } = await recordRun(
     'put ann 5',
     'kill pd',
     'restart pd',

@@ -6,7 +6,7 @@ import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { actionsIn } from './change.ts';
 import { whatIf } from './what-if.ts';
 
-test('without its first step, a transaction begins at its second', async () => {
+test('removing a transaction’s first step makes it begin at its second', async () => {
   const lab = await labOf(2);
   const steps = ['write ann 70 --mode pessimistic', 'write bob 130', 'commit'];
   await runAll(lab, ['wait 3s', ...steps.map((step) => `try step ${step}`), 'wait 1s']);

@@ -1,3 +1,4 @@
+// Tests the `what-if` command, which replays a run with one change and describes how the outcome differs.
 import { expect, test } from 'vitest';
 import { rebase } from '../../sim/rebase.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -11,20 +12,20 @@ const START = [
   'wait 300ms',
 ];
 
-async function after(...lines: string[]): Promise<ClusterLab> {
+async function labAfter(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf(2);
   await runAll(lab, [...START, ...lines]);
   return lab;
 }
 
-async function ask(lab: ClusterLab, line: string): Promise<string> {
+async function outputOf(lab: ClusterLab, line: string): Promise<string> {
   const answer = await lab.run(line);
   const text = answer.ok ? (answer.kind === 'text' ? answer.text : '') : answer.reason;
   return text.replaceAll('\u00a0', ' ');
 }
 
-test('without the kill, the write is faster, nobody is elected, and the restart is left out', async () => {
-  const lab = await after(
+test('removing a kill speeds up the write, avoids the election, and drops the restart', async () => {
+  const lab = await labAfter(
     'kill s1',
     'wait 300ms',
     'put ann 130',
@@ -33,7 +34,7 @@ test('without the kill, the write is faster, nobody is elected, and the restart 
     'wait 1s',
   );
   const hash = lab.hash();
-  const text = await ask(lab, 'what-if without 2');
+  const text = await outputOf(lab, 'what-if without 2');
   expect(text).toMatch(/^What if you had not killed S1\?\nWithout command 2 at .* \(kill s1\)\n/);
   expect(text).toMatch(/Left out: Command 4 at .* \(restart s1\): S1 is already running\.\n/);
   expect(text).toMatch(
@@ -57,23 +58,25 @@ test('without the kill, the write is faster, nobody is elected, and the restart 
   });
 });
 
-test('operations are matched by their commands, although their numbers shift', async () => {
-  const lab = await after('put a 1', 'wait 1s', 'put a 2', 'wait 1s', 'get a', 'wait 1s');
-  expect(await ask(lab, 'what-if without 3')).toMatch(
+test('operations are matched by command even when their numbers shift', async () => {
+  const lab = await labAfter('put a 1', 'wait 1s', 'put a 2', 'wait 1s', 'get a', 'wait 1s');
+  expect(await outputOf(lab, 'what-if without 3')).toMatch(
     /\na would be 1 instead of 2\.\n +c1’s request to read a would have found 1 instead of 2\./,
   );
-  const moved = await ask(lab, 'what-if 4 at 2400ms');
+  const moved = await outputOf(lab, 'what-if 4 at 2400ms');
   expect(moved).toMatch(/read a \d.* earlier\?/);
   expect(moved).toContain('But c1’s request to read a would have found 1 instead of 2.');
-  expect(await ask(lab, 'what-if without 4')).toContain(
+  expect(await outputOf(lab, 'what-if without 4')).toContain(
     'It would have made no difference to the clients.',
   );
   await runAll(lab, ['get a']);
-  expect(await ask(lab, 'what-if without 4')).toContain('So far it would have made no difference');
+  expect(await outputOf(lab, 'what-if without 4')).toContain(
+    'So far it would have made no difference',
+  );
 });
 
-test('a client that dies one step earlier leaves the money where it was', async () => {
-  const lab = await after(
+test('killing a client one step earlier leaves the balances unchanged', async () => {
+  const lab = await labAfter(
     'begin',
     'wait 500ms',
     'put ann 100',
@@ -84,16 +87,16 @@ test('a client that dies one step earlier leaves the money where it was', async 
     'move 10 ann joe',
     'wait 2s',
   );
-  const text = await ask(lab, 'what-if 6 at before-primary-commit');
+  const text = await outputOf(lab, 'what-if 6 at before-primary-commit');
   expect(text).toContain('ann would be 100 instead of 90 and joe would be 30 instead of 40.');
   // The transfer commits in both histories, so the only difference is whether the client gets a response.
-  expect(await ask(lab, 'what-if without 6')).toContain(
+  expect(await outputOf(lab, 'what-if without 6')).toContain(
     'request to move 10 from ann to joe would have been answered',
   );
 });
 
-test('a broken invariant comes first, and no claim is made about data that replicas disagree on', async () => {
-  const lab = await after(
+test('a violated invariant is reported first, and data that replicas disagree on is not compared', async () => {
+  const lab = await labAfter(
     'mutate M01 on',
     'cut s1 s3',
     'put joe 30',
@@ -105,30 +108,30 @@ test('a broken invariant comes first, and no claim is made about data that repli
     'get joe',
     'wait 2s',
   );
-  const text = await ask(lab, 'what-if without 2');
+  const text = await outputOf(lab, 'what-if without 2');
   expect(text).toMatch(
     /\nThe safety check .* would have passed\. In your run, a leader lacks a committed entry\./,
   );
   expect(text).not.toContain('data would be the same');
 });
 
-test('the commands are listed with their numbers, and an impossible change is refused', async () => {
-  const lab = await after('kill s2', 'wait 1s');
-  expect(await ask(lab, 'what-if')).toMatch(/^ +1 +0\.300 +set-timer.*\n +2 +[\d.]+ +kill s2/);
-  expect(await ask(lab, 'what-if without 3')).toContain('This run has 2 commands');
-  expect(await ask(lab, 'what-if 2 at 60s')).toContain('cannot move to 60.000 s');
-  expect(await ask(lab, 'what-if 2 at before-locks')).toContain('does not kill a client');
+test('commands are listed by number, and an impossible change is rejected', async () => {
+  const lab = await labAfter('kill s2', 'wait 1s');
+  expect(await outputOf(lab, 'what-if')).toMatch(/^ +1 +0\.300 +set-timer.*\n +2 +[\d.]+ +kill s2/);
+  expect(await outputOf(lab, 'what-if without 3')).toContain('This run has 2 commands');
+  expect(await outputOf(lab, 'what-if 2 at 60s')).toContain('cannot move to 60.000 s');
+  expect(await outputOf(lab, 'what-if 2 at before-locks')).toContain('does not kill a client');
 });
 
-test('under traffic, the rate comes before the values', async () => {
-  const lab = await after('load traffic 10/s', 'config set cpu.request-time 200', 'wait 4s');
-  expect(await ask(lab, 'what-if without 3')).toMatch(
+test('under traffic, the rate is reported before the values', async () => {
+  const lab = await labAfter('load traffic 10/s', 'config set cpu.request-time 200', 'wait 4s');
+  expect(await outputOf(lab, 'what-if without 3')).toMatch(
     /The cluster would now do 10 a second instead of 5\.\n.* would be /,
   );
 });
 
-test('with a rule off, a store that lacks a write is elected', async () => {
-  const lab = await after(
+test('with a rule disabled, a store that is missing a write is elected', async () => {
+  const lab = await labAfter(
     'isolate s3',
     'put ann 1',
     'wait 1s',
@@ -137,19 +140,19 @@ test('with a rule off, a store that lacks a write is elected', async () => {
     'set-timer s3 1400ms s2 1900ms',
     'wait 4s',
   );
-  const text = await ask(lab, 'what-if mutate raft/vote-log at 2s');
+  const text = await outputOf(lab, 'what-if mutate raft/vote-log at 2s');
   expect(text).toContain('With one more command at 2.000 s (mutate raft/vote-log on)');
   expect(text).toMatch(/a leader lacks a committed entry/i);
-  expect(await ask(lab, 'what-if mutate raft/vote-log at 6s')).toContain(
+  expect(await outputOf(lab, 'what-if mutate raft/vote-log at 6s')).toContain(
     'This run did not need the rule',
   );
-  expect(await ask(lab, 'what-if mutate raft/vote-log at 60s')).toMatch(/^This run ends at/);
+  expect(await outputOf(lab, 'what-if mutate raft/vote-log at 60s')).toMatch(/^This run ends at/);
   await runAll(lab, ['mutate M02 on', 'wait 3s']);
-  expect(await ask(lab, 'what-if mutate M02 at 8s')).toMatch(/^M02 is already switched off/);
+  expect(await outputOf(lab, 'what-if mutate M02 at 8s')).toMatch(/^M02 is already switched off/);
 });
 
 test('two requests that differ in the same way share one sentence', async () => {
   const reading = ['get a', 'wait 1s'];
-  const lab = await after('put a 1', 'wait 1s', 'put a 2', 'wait 1s', ...reading, ...reading);
-  expect((await ask(lab, 'what-if without 3')).match(/would have found/g)).toHaveLength(1);
+  const lab = await labAfter('put a 1', 'wait 1s', 'put a 2', 'wait 1s', ...reading, ...reading);
+  expect((await outputOf(lab, 'what-if without 3')).match(/would have found/g)).toHaveLength(1);
 });

@@ -31,7 +31,7 @@ test.each([
     `${killClient} / ${killClient} / ${killClient} / kill s5 / restart s5 / wait 1s`,
   ],
   ['no-winner', 'isolate s3 / campaign s2 / campaign s3 / wait 300ms / campaign s4 / wait 300ms'],
-])('%s is not won by: %s', async (id, lines) => {
+])('%s is not solved by: %s', async (id, lines) => {
   expect(await outcomeOf(id, lines)).toBeNull();
 });
 
@@ -84,11 +84,11 @@ test.each([
     'too few stores',
   ],
   ['no-winner', 'campaign s2 / campaign s3 / wait 8s', 'three of the four'],
-])('%s, won by %s, is explained with: %s', async (id, lines, reason) => {
+])('%s, solved by %s, gets the explanation: %s', async (id, lines, reason) => {
   expect(await outcomeOf(id, lines)).toContain(reason);
 });
 
-test('every challenge has a reason for any win', () => {
+test('every challenge has an explanation for any solution', () => {
   for (const { id, challenge } of CHALLENGES) {
     if (challenge === undefined) continue;
     const last = Array.isArray(challenge.because) ? challenge.because.at(-1) : challenge.because;

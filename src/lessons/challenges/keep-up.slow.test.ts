@@ -46,26 +46,26 @@ describe.each(KEEP_UP.map((source, place) => ({ ...sceneOf(source), place })))(
   ({ place, ...scene }) => {
     const solution = must(scene.challenge?.solution[0], 'a solution');
 
-    test('only its own remedy wins, and waiting does not', async () => {
+    test('only the matching remedy wins, and waiting does not', async () => {
       for (const [i, lines] of [...REMEDIES, []].entries())
         expect((await attemptWith(scene, lines)).says, lines.join()).toMatch(
           i === place ? /^solved/ : /^not solved/,
         );
     });
 
-    test.each(SEEDS)('its solution wins with seed %i, after some thought', async (seed) => {
+    test.each(SEEDS)('the solution wins with seed %i after a delay', async (seed) => {
       const lines = [`wait ${seed * 370}ms`, ...solution];
       expect((await attemptWith({ ...scene, seed }, lines)).says).toMatch(/^solved/);
     });
 
-    test('cheats are refused', async () => {
+    test('cheats are rejected', async () => {
       const { lab } = await playScene(scene);
       await runAll(lab, ['join c2']);
       for (const line of CHEATS)
         expect(await lab.run(line), line).toMatchObject({ kind: 'challenge-forbids' });
     });
 
-    test('a hand-in counts, unless it cheated while no referee watched', async () => {
+    test('a submission counts unless it contains a cheat that bypassed the referee', async () => {
       const handIn = async (by: string, lines: readonly string[]): Promise<string> => {
         const { lab } = await playScene({ ...scene, challenge: null });
         await runAll(lab, [...lines, 'wait 15s']);

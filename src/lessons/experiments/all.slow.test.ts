@@ -1,3 +1,4 @@
+// Runs the built-in experiments, and checks their results against their stated conclusions and formulas.
 import { describe, expect, test } from 'vitest';
 import { newRng, pick } from '../../base/rng.ts';
 import { checkExperiment } from '../../experiments/check-experiment.ts';
@@ -10,7 +11,10 @@ import { builtInExperiment, EXPERIMENT_IDS } from './all.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 /** To save time, test fewer experiments rather than fewer seeds, because an experiment's conclusion needs all of its runs. */
-const TRIED: readonly string[] = sampled(['replicas', 'distance', 'commit-paths'], EXPERIMENT_IDS);
+const TESTED_IDS: readonly string[] = sampled(
+  ['replicas', 'distance', 'commit-paths'],
+  EXPERIMENT_IDS,
+);
 
 const played = new Map<string, Promise<unknown>>();
 
@@ -40,12 +44,12 @@ const FROM_THE_RECORDING: Record<string, string> = {
 };
 
 describe('the built-in experiments', { timeout: 300_000 }, () => {
-  test.each(TRIED)('%s bears out all its words', async (id) => {
+  test.each(TESTED_IDS)('the results of %s support all of its claims', async (id) => {
     const { experiment, runs } = await resultsOf(id);
     expect(checkExperiment(experiment, runs).filter(({ ok }) => !ok)).toEqual([]);
   });
 
-  if (TRIED.includes('election-range'))
+  if (TESTED_IDS.includes('election-range'))
     test('elections with equal logs have the expected medians', async () => {
       const { estimates } = await resultsOf('election-range');
       const [at5, , at25, at50, at150] = estimates.filter((_, point) => point % 2 === 0);
@@ -60,7 +64,7 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
     ['replicas', [0.8, 0.64, 0.896, 0.8192, 0.9421, 0.9011, 0.9667]],
   ];
 
-  test.each(CHANCES.filter(([id]) => TRIED.includes(id)))(
+  test.each(CHANCES.filter(([id]) => TESTED_IDS.includes(id)))(
     '%s is within three standard errors of its formula',
     async (id, chances) => {
       const { experiment, estimates, theory } = await resultsOf(id);
@@ -75,7 +79,7 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
     },
   );
 
-  test('a write succeeds exactly if a majority is up', async () => {
+  test('a write succeeds if and only if a majority is up', async () => {
     const { runs } = await resultsOf('replicas');
     expect(runs.filter(({ values: [written, majority] }) => written !== majority)).toEqual([]);
   });
@@ -93,7 +97,7 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
     for (const { point, values } of runs) expect(values[1]).toBe([2, 2, 1][point % 3]);
   });
 
-  if (TRIED.includes('hot-keys'))
+  if (TESTED_IDS.includes('hot-keys'))
     test('growing keys stay on one store, and scattered ones spread', async () => {
       const { runs, estimates } = await resultsOf('hot-keys');
       expect(runs.filter(({ point, values }) => point % 2 === 0 && values[0] !== 1)).toEqual([]);
@@ -101,16 +105,16 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
         expectNear(estimates[2 * column + 1], share, 0.05);
     });
 
-  if (TRIED.includes('scale-out'))
+  if (TESTED_IDS.includes('scale-out'))
     test('every run of scale-out is within 5% of its formula', async () => {
       const { runs, theory } = await resultsOf('scale-out');
       for (const { point, values } of runs) expectNear(values[0]! / theory[point]!, 1, 0.05);
     });
 
-  test('random dots replay to their hash, and to the plotted value', async () => {
+  test('randomly chosen runs replay to the same hash and the plotted value', async () => {
     const rng = newRng(1, 'dots');
     for (let dot = 0; dot < sampled(20, 100); dot++) {
-      const { experiment, runs } = await resultsOf(pick(rng, TRIED));
+      const { experiment, runs } = await resultsOf(pick(rng, TESTED_IDS));
       const { point, seed, values } = pick(rng, runs);
       const { recording } = await threads.work('recording', { experiment, run: { point, seed } });
       const lab = await labOfRecording(recording);

@@ -29,7 +29,7 @@ test.each([
   ['split-chance', { point: 0, seed: 1 }, /^S\d won the election\.$/, /^elected:r1:/],
   ['replicas', { point: 3, seed: 23 }, /^Outcome unknown: c1 tried to write ann/, /^failed-op:1$/],
   ['commit-paths', { point: 0, seed: 1 }, /^c1 .*commit/, /^none$/],
-])('the run of %s with %j says how it ended', async (id, { point, seed }, sentence, outcome) => {
+])('the run of %s with %j reports how it ended', async (id, { point, seed }, sentence, outcome) => {
   const recording = await recordingOf(id, point, seed);
   const { records, world } = (await traceOf(recording, Infinity))!;
   const ending = endingOf(records, world, recording.commands.at(-1)!.at)!;
@@ -37,7 +37,7 @@ test.each([
   expect(ending.outcome ?? 'none').toMatch(outcome);
 });
 
-test('the odds explain a timeout that never ran out, and their points and labels', async () => {
+test('the odds explain a timeout that never fired, as well as their points and labels', async () => {
   const recording = await recordingOf('split-chance', 2, 167);
   const surveyed = await scanRun({ recording, outcome: 'split-vote' });
   if (!surveyed.ok) throw new Error(surveyed.reason);

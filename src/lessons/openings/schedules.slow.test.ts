@@ -26,7 +26,7 @@ async function countsOf(plan: RunPlan) {
   return countOutcomes(results.map(({ outcome }) => outcome));
 }
 
-test('no crash leaves half a transfer, and a client that dies before the primary’s commit moves nothing', async () => {
+test('no crash leaves a partial transfer, and a client that dies before the primary commits moves nothing', async () => {
   const plan = planOf('transactions-closing', 'every-crash');
   expect(planOf('transactions-closing', 'choose')).toEqual(plan);
   const points = await findCrashPoints({ plan, txn: 1 });
@@ -42,7 +42,7 @@ test('no crash leaves half a transfer, and a client that dies before the primary
   expect(rows.join(' ')).not.toContain('half');
 });
 
-test('each order that loses a withdrawal fits the opening’s words, and loses nothing on TiKV', async () => {
+test('every order that loses a withdrawal matches the opening’s text, and loses nothing on TiKV', async () => {
   const plan = planOf('isolation-opening', 'order');
   const onTikv = planOf('isolation-closing', 'same-order');
   const wrong: string[] = [];
@@ -65,7 +65,7 @@ test('each order that loses a withdrawal fits the opening’s words, and loses n
   expect((await playToEnd(planOf('isolation-opening', 'lost'))).outcome).toBe('wrong');
 });
 
-test('most orders go wrong without transactions, and with them one of two that overlap fails', async () => {
+test('most orders go wrong without transactions, and with them, one of two overlapping transactions fails', async () => {
   const plan = planOf('isolation-closing', 'every-order');
   expect(await countsOf({ ...plan, mode: 'none' })).toMatchObject({ wrong: 12, right: 8 });
   expect(await countsOf(plan)).toEqual({ wrong: 0, failed: 18, waited: 0, right: 2 });

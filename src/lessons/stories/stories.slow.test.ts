@@ -8,7 +8,7 @@ import { readScene } from '../../scenes/scene-reader.ts';
 import { STORIES } from './all.ts';
 
 test.each(STORIES.map((story) => [story.scene.id, story] as const))(
-  '%s violates an invariant, and only its guard prevents that',
+  '%s violates an invariant, but not once its safeguard is restored',
   async (_, { scene, guard, clue }) => {
     const read = readScene(scene);
     if (!read.ok) throw new Error(read.problem.message);

@@ -16,7 +16,7 @@ import {
   type Trials,
 } from './trial.ts';
 
-const typed =
+const consoleTrial =
   (lines: (size: number) => string | string[]): Trial =>
   async (size) =>
     runLines(await clusterAfter(), [lines(size)].flat());
@@ -24,10 +24,13 @@ const typed =
 const ALL_OK = 'wait until {ops().every(o => o.ok)}';
 
 /** Creates a trial in which the request must be accepted by the console and must also succeed. */
-const asked = (line: (size: number) => string, ...before: string[]): Trial =>
-  typed((size) => [...before, line(size), ALL_OK]);
+const requestTrial = (line: (size: number) => string, ...before: string[]): Trial =>
+  consoleTrial((size) => [...before, line(size), ALL_OK]);
 
-const atStart = (word: string, options: (size: number) => StartOptions): Record<string, Trial> => ({
+const startupTrials = (
+  word: string,
+  options: (size: number) => StartOptions,
+): Record<string, Trial> => ({
   script: async (size) => refusalOf(await recordingOfScript(`${word} ${size}\nwait 1s`)),
   library: (size) => rejectionOf(startInMemory(options(size))),
 });
@@ -46,7 +49,7 @@ const zeros = (count: number): string => times(count, () => 0).join();
  * Builds an expression that takes exactly `steps` steps to evaluate. Each AST node costs one, and `map` evaluates its
  * body once per item.
  */
-function takingSteps(steps: number): string {
+function expressionWithSteps(steps: number): string {
   const each = Math.floor(steps / 100) - 3;
   const around = 104;
   return `[[${zeros(100)}].map(x => [${zeros(each - 1)}]), ${zeros(steps - around - 100 * each)}]`;
@@ -69,28 +72,31 @@ async function recordCharacters(size: number): Promise<string | null> {
 }
 
 export const CLUSTERS: Trials = {
-  'Stores at the start': atStart('stores', (stores) => ({ cluster: { stores } })),
+  'Stores at the start': startupTrials('stores', (stores) => ({ cluster: { stores } })),
   'Stores at a time, with those that joined': {
-    join: typed((n) => times(n - 1, (i) => `join s${i + 2}`)),
+    join: consoleTrial((n) => times(n - 1, (i) => `join s${i + 2}`)),
   },
-  'Highest store number': { join: typed((n) => `join s${n}`) },
+  'Highest store number': { join: consoleTrial((n) => `join s${n}`) },
   Clients: {
-    ...atStart('clients', (clients) => ({ cluster: { clients } })),
-    join: typed((n) => times(n - 1, (i) => `join c${i + 2}`)),
+    ...startupTrials('clients', (clients) => ({ cluster: { clients } })),
+    join: consoleTrial((n) => times(n - 1, (i) => `join c${i + 2}`)),
   },
   'Regions that you can split by hand. Splits by size go on':
     'Starting so many Raft groups takes far longer than a second. cli/limits.test.ts tries the check alone.',
   'Virtual time': {
-    wait: typed((ms) => [
+    wait: consoleTrial((ms) => [
       ...ALL_DOWN,
       ...times(Math.floor((ms - 3000) / DAY_MS), () => `wait ${DAY_MS}ms`),
       `wait ${(ms - 3000) % DAY_MS}ms`,
     ]),
   },
-  Seed: { ...atStart('seed', (seed) => ({ seed })), reseed: typed((n) => `reseed ${n}`) },
+  Seed: {
+    ...startupTrials('seed', (seed) => ({ seed })),
+    reseed: consoleTrial((n) => `reseed ${n}`),
+  },
   'All recorded commands of a cluster, as JSON': { put: recordCharacters },
   'Histories of a cluster, including undone ones': {
-    'back to': typed((n) => times(n - 1, () => 'back to 0s')),
+    'back to': consoleTrial((n) => times(n - 1, () => 'back to 0s')),
   },
   'The name of a history. Longer ones are cut': {
     async console(n) {
@@ -113,9 +119,9 @@ export const CLUSTERS: Trials = {
         'split-at-leader K',
         'split-at-leader K --space txn',
         'delete-range a K',
-      ].map((line) => [line, asked((n) => line.replace('K', key(n)))]),
+      ].map((line) => [line, requestTrial((n) => line.replace('K', key(n)))]),
     ),
-    'in a transaction': typed((n) => [
+    'in a transaction': consoleTrial((n) => [
       'begin',
       'wait 1s',
       `put ${key(n)} 1`,
@@ -123,46 +129,50 @@ export const CLUSTERS: Trials = {
       'commit',
       ALL_OK,
     ]),
-    'in Chinese': asked((n) => `get ${'键'.repeat(1000)}${key(n - 3000)}`),
+    'in Chinese': requestTrial((n) => `get ${'键'.repeat(1000)}${key(n - 3000)}`),
     library: async (n) => refusalOf(await (await client()).raw.put(key(n), '1')),
   },
   'Keys in one request': {
-    read: asked((n) => `read ${words(n)}`),
-    'read at': asked((n) => `read ${words(n)} at 1`, 'read a', 'wait 1s'),
-    'read with an option': asked((n) => `read ${words(n)} --path read-index`),
-    lock: asked((n) => `lock ${words(n)} --nowait`, 'begin pessimistic', 'wait 1s'),
-    'split-at-leader': typed((n) => `split-at-leader ${words(n)}`),
-    'batch-get': asked((n) => `batch-get ${words(n)}`),
-    'batch-delete': asked((n) => `batch-delete ${words(n)}`),
-    'batch-put': asked((n) => `batch-put ${words(2 * n)}`),
+    read: requestTrial((n) => `read ${words(n)}`),
+    'read at': requestTrial((n) => `read ${words(n)} at 1`, 'read a', 'wait 1s'),
+    'read with an option': requestTrial((n) => `read ${words(n)} --path read-index`),
+    lock: requestTrial((n) => `lock ${words(n)} --nowait`, 'begin pessimistic', 'wait 1s'),
+    'split-at-leader': consoleTrial((n) => `split-at-leader ${words(n)}`),
+    'batch-get': requestTrial((n) => `batch-get ${words(n)}`),
+    'batch-delete': requestTrial((n) => `batch-delete ${words(n)}`),
+    'batch-put': requestTrial((n) => `batch-put ${words(2 * n)}`),
     async library(n) {
       const begun = await (await client()).begin();
       return refusalOf(begun.ok ? await begun.value.batchGet(keys(n)) : begun);
     },
   },
   'Pairs in one scan of the console': {
-    scan: asked((n) => `scan a z limit ${n}`),
-    'txn-scan': asked((n) => `txn-scan a limit ${n}`, 'begin', 'wait 1s'),
+    scan: requestTrial((n) => `scan a z limit ${n}`),
+    'txn-scan': requestTrial((n) => `txn-scan a limit ${n}`, 'begin', 'wait 1s'),
   },
   'Pairs in one scan of the client library': {
     library: async (n) => refusalOf(await (await client()).raw.scan('a', 'z', n)),
   },
   'A console line': {
-    console: typed((n) => 'put a '.padEnd(n, 'v')),
+    console: consoleTrial((n) => 'put a '.padEnd(n, 'v')),
     script: async (n) => refusalOf(await recordingOfScript(`${'put a '.padEnd(n, 'v')}\r\n`)),
   },
   'One wait': {
-    wait: typed((ms) => [...ALL_DOWN, `wait ${ms}ms`]),
-    within: typed((ms) => `wait until {true} within ${ms}ms`),
+    wait: consoleTrial((ms) => [...ALL_DOWN, `wait ${ms}ms`]),
+    within: consoleTrial((ms) => `wait until {true} within ${ms}ms`),
     async library(within) {
       const answer = await (await clusterAfter()).until('true', { within });
       return answer.met ? null : answer.why;
     },
   },
   'A condition': {
-    console: typed((n) => `wait until {'${key(n - 2)}'}`),
+    console: consoleTrial((n) => `wait until {'${key(n - 2)}'}`),
     library: async (n) => refusalOf((await clusterAfter()).evaluate(`'${key(n - 2)}'`)),
   },
-  'A rule that you write': { console: typed((n) => `rule vote {${'term >'.padEnd(n - 1)}0}`) },
-  'Steps to evaluate a condition once': { console: typed((n) => `wait until {${takingSteps(n)}}`) },
+  'A rule that you write': {
+    console: consoleTrial((n) => `rule vote {${'term >'.padEnd(n - 1)}0}`),
+  },
+  'Steps to evaluate a condition once': {
+    console: consoleTrial((n) => `wait until {${expressionWithSteps(n)}}`),
+  },
 };

@@ -67,9 +67,9 @@ const nested =
   };
 
 /** Links are compressed, so this searches for the padding that gives a link of exactly this length. */
-async function fitted<T>(
+async function padToLength<T>(
   length: number,
-  make: (filling: string) => T | Promise<T>,
+  make: (padding: string) => T | Promise<T>,
   linkOf: (made: T) => string,
 ): Promise<T> {
   for (let tries = 0, count = length / 2; tries < 200; tries++) {
@@ -82,11 +82,11 @@ async function fitted<T>(
   throw new Error('No link has this length.');
 }
 
-async function momentWith(filling: string): Promise<LinkedMoment> {
+async function momentWith(padding: string): Promise<LinkedMoment> {
   const lab = await labOf();
   await runAll(
     lab,
-    (filling.match(/.{1,50000}/g) ?? []).map((value) => `put a ${value}`),
+    (padding.match(/.{1,50000}/g) ?? []).map((value) => `put a ${value}`),
   );
   return { recording: lab.conductor.recording(), hash: lab.hash(), build: 'test' };
 }
@@ -96,15 +96,15 @@ function anyLink(moment: LinkedMoment): string {
   return made.ok ? made.fragment : '';
 }
 
-const lessonWith = (filling: string) =>
+const lessonWith = (padding: string) =>
   sceneWith({
-    script: filling.match(/.{1,400}/g)?.map((say, i) => ({ id: `s${i}`, until: '1ms', say })),
+    script: padding.match(/.{1,400}/g)?.map((say, i) => ({ id: `s${i}`, until: '1ms', say })),
   });
 
-function assignmentAbout(filling: string) {
+function assignmentAbout(padding: string) {
   const { tasks } = JSON.parse(assignmentText(30)) as { tasks: { experiment: object }[] };
   const scriptOf = (i: number) =>
-    times(3, (j) => ({ do: `put a v${filling.slice((3 * i + j) * 180).slice(0, 180)}` }));
+    times(3, (j) => ({ do: `put a v${padding.slice((3 * i + j) * 180).slice(0, 180)}` }));
   return assignmentWith(
     tasks.map(({ experiment }, i) => ({ experiment: { ...experiment, script: scriptOf(i) } })),
   );
@@ -141,18 +141,18 @@ export const FILES: Trials = {
     wait: script((ms) => `stores 1\nwait ${ms}ms\nget a`),
   },
   'A link to a moment that Loom makes': {
-    share: async (n) => refusalOf(writeLink(await fitted(n, momentWith, anyLink))),
+    share: async (n) => refusalOf(writeLink(await padToLength(n, momentWith, anyLink))),
   },
   'A link with a lesson or an assignment that Loom makes': {
-    lesson: async (n) => refusalOf(writeSceneLink(await fitted(n, lessonWith, sceneFragment))),
+    lesson: async (n) => refusalOf(writeSceneLink(await padToLength(n, lessonWith, sceneFragment))),
     assignment: async (n) =>
-      refusalOf(writeAssignmentLink(await fitted(n, assignmentAbout, assignmentFragment))),
+      refusalOf(writeAssignmentLink(await padToLength(n, assignmentAbout, assignmentFragment))),
   },
   'A link that Loom opens, after its `#m=` or other mark': {
     // Pad the link with trailing punctuation, because Base64 cannot produce every length.
     moment: async (n) =>
       refusalOf(
-        readLink(anyLink(await fitted(n, momentWith, anyLink)).padEnd('#m='.length + n, ')')),
+        readLink(anyLink(await padToLength(n, momentWith, anyLink)).padEnd('#m='.length + n, ')')),
       ),
   },
   'An assignment file': {

@@ -14,7 +14,7 @@ import { keys, rejectionOf, times, type Trial, type Trials } from './trial.ts';
 type Running = TestPlayground & { readonly route: StoreRoute };
 
 /** Creates a trial against a playground. It reads rejection messages from the playground's terminal output. */
-const served =
+const playgroundTrial =
   (
     work: (size: number, running: Running) => Promise<unknown>,
     space: 'raw' | 'txn' = 'raw',
@@ -33,22 +33,22 @@ function getOf({ client, route }: Running, size?: number): Buffer {
   const get = client.codec.encode('RawGetRequest', { context: route.context, key: 'k' });
   if (size === undefined) return get;
   const filler = (length: number): Uint8Array => asOnlyField(2, Buffer.alloc(length));
-  const room = size - get.length;
-  return Buffer.concat([filler(2 * room - filler(room).length), get]);
+  const remaining = size - get.length;
+  return Buffer.concat([filler(2 * remaining - filler(remaining).length), get]);
 }
 
-const inBatch = ({ client, route }: Running, gets: readonly Buffer[]): Promise<unknown> =>
+const sendBatch = ({ client, route }: Running, gets: readonly Buffer[]): Promise<unknown> =>
   client.batch(
     route.address,
     gets.map((get) => asOnlyField(13, get)),
   );
 
 /** Sends the reads concurrently, with virtual time paused until each has been accepted or rejected. */
-async function atOnce(running: Running, gets: readonly Buffer[]): Promise<void> {
+async function sendConcurrently(running: Running, gets: readonly Buffer[]): Promise<void> {
   const { playground, said } = running;
   const arrived = vi.spyOn(playground.live, 'ask').mock.calls;
   playground.setPaused(true);
-  const batches = [gets.slice(0, 1), gets.slice(1)].map((each) => inBatch(running, each));
+  const batches = [gets.slice(0, 1), gets.slice(1)].map((each) => sendBatch(running, each));
   await vi.waitUntil(() => arrived.length + said.length >= gets.length, 30_000);
   playground.setPaused(false);
   await Promise.all(batches);
@@ -104,20 +104,22 @@ const ROLLS_OVER =
 
 export const PLAYGROUND: Trials = {
   'A request, alone or in a batch': {
-    alone: served((n, running) =>
+    alone: playgroundTrial((n, running) =>
       running.client.bytes(running.route.address, '/tikvpb.Tikv/RawGet', getOf(running, n)),
     ),
-    'in a batch': served((n, running) => inBatch(running, [getOf(running, n), getOf(running)])),
+    'in a batch': playgroundTrial((n, running) =>
+      sendBatch(running, [getOf(running, n), getOf(running)]),
+    ),
   },
   'One write as a Raft entry, which adds some bytes to each key and value': {
-    RawPut: served((n, { client, route }) =>
+    RawPut: playgroundTrial((n, { client, route }) =>
       client.store(route, 'RawPut', { key: 'k', value: 'v'.repeat(n - 1 - ENTRY_OVERHEAD) }),
     ),
   },
   'A gRPC message with a batch of requests':
     'It needs gigabytes on both ends. refusals.slow.test.ts announces a larger one.',
   'Keys in a request, or requests in a batch': {
-    BatchGet: served(
+    BatchGet: playgroundTrial(
       async (n, { client, route }) =>
         client.store(route, 'BatchGet', {
           keys: times(n, () => 'k'),
@@ -127,49 +129,49 @@ export const PLAYGROUND: Trials = {
     ),
   },
   'Reads and writes under way. More are refused as busy': {
-    RawGet: served((n, running) =>
-      atOnce(
+    RawGet: playgroundTrial((n, running) =>
+      sendConcurrently(
         running,
         times(n, () => getOf(running)),
       ),
     ),
   },
   'Their size': {
-    RawGet: served((n, running) =>
-      atOnce(
+    RawGet: playgroundTrial((n, running) =>
+      sendConcurrently(
         running,
         times(8, (i) => getOf(running, Math.floor((n + i) / 8))),
       ),
     ),
   },
-  'Connections to one port': { store: served(openConnections) },
+  'Connections to one port': { store: playgroundTrial(openConnections) },
   'Data on one store. Then writes are refused, but deletes work':
     'Writing it takes several rollovers, and near the limit writes wait for the stores’ reports.',
   'Regions that one call looks up': {
-    QueryRegion: served((n, { client }) => client.pd('QueryRegion', { keys: keys(n) })),
+    QueryRegion: playgroundTrial((n, { client }) => client.pd('QueryRegion', { keys: keys(n) })),
   },
   'Ranges in one `RawBatchScan` or `RawChecksum`': {
-    RawBatchScan: served((n, { client, route }) =>
+    RawBatchScan: playgroundTrial((n, { client, route }) =>
       client.store(route, 'RawBatchScan', {
         ranges: times(n, () => ({ startKey: 'a', endKey: 'b' })),
         eachLimit: 1,
       }),
     ),
-    RawChecksum: served((n, { client, route }) =>
+    RawChecksum: playgroundTrial((n, { client, route }) =>
       client.store(route, 'RawChecksum', {
         ranges: times(n, () => ({ startKey: 'a', endKey: 'b' })),
       }),
     ),
   },
   'Service safe points': {
-    PD: served(async (n, { client }) => {
+    PD: playgroundTrial(async (n, { client }) => {
       const safePoint = client.codec.outward(await client.timestamp());
       for (const serviceId of keys(n))
         await client.pd('UpdateServiceGCSafePoint', { serviceId, safePoint, ttl: 600 });
     }),
   },
   'How far a timestamp may be ahead of PD': {
-    Get: served(async (ms, { client, route, playground }) => {
+    Get: playgroundTrial(async (ms, { client, route, playground }) => {
       const { now } = playground.live;
       // Freeze the clock, because the highest allowed timestamp would otherwise rise while the request is in flight.
       vi.spyOn(playground.live, 'now', 'get').mockReturnValueOnce(now);
@@ -181,7 +183,7 @@ export const PLAYGROUND: Trials = {
   },
   'The age of a version that can be read, by default': 'That much real time has to pass.',
   'Commands of one segment, or half of a store’s data if that is more': {
-    RawPut: served(fillSegment),
+    RawPut: playgroundTrial(fillSegment),
   },
   'Records of one segment': ROLLS_OVER,
   'Both, while a large transaction commits': ROLLS_OVER,

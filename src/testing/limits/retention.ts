@@ -8,7 +8,7 @@ import { testPlayground } from '../playground/test-playground.ts';
 import { clusterAfter, cutTo, keys, times, type Trial, type Trials } from './trial.ts';
 
 /** Creates a trial that runs the lines, waiting 300 ms after each, and then counts the items that Loom kept. */
-const after =
+const retentionTrial =
   (
     lines: (size: number) => string[],
     kept: (world: World) => readonly unknown[] | undefined,
@@ -53,14 +53,14 @@ export const RETENTION: Trials = {
     },
   },
   'Finished operations of each client': {
-    state: after(
+    state: retentionTrial(
       (n) => times(n, () => 'get a'),
       ({ clients }) => clients['c1']?.ended,
     ),
   },
-  Transactions: { state: after(writes, ({ transactions }) => transactions.list) },
+  Transactions: { state: retentionTrial(writes, ({ transactions }) => transactions.list) },
   'Keys whose versions are shown': {
-    state: after((n) => keys(n).flatMap(commit), shownKeys),
+    state: retentionTrial((n) => keys(n).flatMap(commit), shownKeys),
   },
   'Keys that are shown of a program’s transaction': {
     async state(n) {
@@ -76,9 +76,11 @@ export const RETENTION: Trials = {
       return cutTo(playground.lab.world.transactions.list[0]?.keys.length, n);
     },
   },
-  'Versions of each key': { state: after(writes, (world) => shownKeys(world)?.[0]?.writes) },
+  'Versions of each key': {
+    state: retentionTrial(writes, (world) => shownKeys(world)?.[0]?.writes),
+  },
   'Removed versions of each key': {
-    state: after(
+    state: retentionTrial(
       (n) => [...writes(n + 1), 'wait 2m', 'gc', 'wait 2m'],
       (world) => shownKeys(world)?.[0]?.collected,
     ),

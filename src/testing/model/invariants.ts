@@ -77,14 +77,14 @@ export function violationOf(
 ): ModelViolation | null {
   if (now.mismatch !== null) return { invariant: 'paper', what: now.mismatch };
   return (
-    breachOfStep(storedIn(before), storedIn(now), at) ??
+    checkStep(storedIn(before), storedIn(now), at) ??
     checkOutcomes(now, at.profile) ??
     checkReads(now, at.move.verb === 'read' ? 'M9' : 'M10') ??
     checkEnd(now, at.profile)
   );
 }
 
-function breachOfStep(
+function checkStep(
   before: readonly Stored[],
   now: readonly Stored[],
   { move }: { readonly move: ModelMove },

@@ -4,15 +4,15 @@
 import { LARGE, SMALL } from './plan.ts';
 import { search } from './search.ts';
 
-const [which = 'large', most = '4000000', part = ''] = process.argv.slice(2);
+const [which = 'large', maxStates = '4000000', part = ''] = process.argv.slice(2);
 const profiles = which === 'small' ? SMALL : [...SMALL, ...LARGE];
 for (const profile of profiles.filter(({ name }) => name.includes(part))) {
-  const begun = performance.now();
-  const found = search(profile, Number(most));
-  const seconds = ((performance.now() - begun) / 1000).toFixed(1);
+  const startedAt = performance.now();
+  const found = search(profile, Number(maxStates));
+  const seconds = ((performance.now() - startedAt) / 1000).toFixed(1);
   const extent = found.complete ? 'complete' : `to ${found.depth} steps`;
-  const told = `${found.states} states, ${found.steps} steps, ${found.ends} ends, ${extent}`;
-  console.log(`${profile.name}: ${told}, ${found.skews} skews, ${seconds} s`);
+  const summary = `${found.states} states, ${found.steps} steps, ${found.ends} ends, ${extent}`;
+  console.log(`${profile.name}: ${summary}, ${found.skews} skews, ${seconds} s`);
   if (found.breach === null) continue;
   console.log(`  ${found.breach.invariant}: ${found.breach.what}`);
   console.log(`  ${found.breach.moves.join('; ')}`);

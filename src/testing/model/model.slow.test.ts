@@ -5,7 +5,7 @@ import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { MUTATED, SMALL } from './plan.ts';
 import { search } from './search.ts';
 
-describe('every order of moves keeps M1 to M14, and the paper agrees', () => {
+describe('every interleaving satisfies invariants M1 to M14 and matches the Percolator paper', () => {
   test.each(SMALL.map((profile) => [profile.name, profile] as const))('%s', (_, profile) => {
     const found = search(profile);
     expect(found.breach).toBeNull();
@@ -14,7 +14,7 @@ describe('every order of moves keeps M1 to M14, and the paper agrees', () => {
   });
 });
 
-describe('a rule that is removed is missed, and only then', () => {
+describe('the model check finds a violation only when a rule is disabled', () => {
   test.each(MUTATED)('%s breaks %s', (mutation, breaks, profile) => {
     const broken = search({ ...profile, broken: [mutation] });
     expect(breaks).toContain(broken.breach?.invariant);
@@ -22,14 +22,14 @@ describe('a rule that is removed is missed, and only then', () => {
     expect(search({ ...profile, depth }).breach).toBeNull();
   });
 
-  test('each mutation of the list breaks a rule that exists', () => {
+  test('the list covers every mutation that the transaction and MVCC rules declare', () => {
     const rules = ALL_RULES.filter(({ id }) => /^(txn|mvcc)\//.test(id));
     const declared = rules.flatMap(({ mutation }) => mutation ?? []).toSorted();
     expect(MUTATED.map(([mutation]) => mutation)).toEqual(declared);
   });
 });
 
-test('write skew happens under snapshot isolation, and is counted', () => {
+test('write skew occurs under snapshot isolation and is counted', () => {
   const skew = SMALL.find(({ name }) => name.startsWith('skew'));
   expect(skew && search(skew).skews).toBeGreaterThan(0);
 });

@@ -1,3 +1,4 @@
+// Tests the detector for raw scans that miss keys because the Python client ignored a Region error.
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { ignoredScanError } from './dropped-scan.ts';
@@ -39,6 +40,9 @@ test.each([
   ],
   ['an error in a scan of other keys', [['RawScan', 'c', REFUSED]], undefined],
   ['an error in another call', [['RawDeleteRange', 'b', REFUSED]], undefined],
-] as const)('only an ignored Region error excuses a scan: %s', (_, calls, cause) => {
-  expect(ignoredScanError(journalOf(calls), { from: 'b', to: 'c' })?.type).toBe(cause);
-});
+] as const)(
+  'an incomplete scan is blamed on the client only if it ignored a Region error: %s',
+  (_, calls, cause) => {
+    expect(ignoredScanError(journalOf(calls), { from: 'b', to: 'c' })?.type).toBe(cause);
+  },
+);

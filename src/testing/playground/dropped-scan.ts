@@ -27,13 +27,13 @@ export function ignoredScanError(
   }
   const startOf = ({ message }: ProgramRpc): Bytes => requestKeys(message)[0] ?? '';
   const scans = [...byOp.values()].filter((scan) => isInRange(startOf(scan), keys));
-  const isMadeGood = (refused: ProgramRpc): boolean =>
+  const wasRetried = (refused: ProgramRpc): boolean =>
     scans.some(
       (scan) =>
         scan.op > refused.op &&
         startOf(scan) === startOf(refused) &&
         requestStatusOf(scan) === 'ok',
     );
-  const ignored = scans.find((scan) => regionErrorIn(scan) !== null && !isMadeGood(scan));
+  const ignored = scans.find((scan) => regionErrorIn(scan) !== null && !wasRetried(scan));
   return ignored === undefined ? null : regionErrorIn(ignored);
 }

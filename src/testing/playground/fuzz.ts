@@ -43,8 +43,7 @@ const ODD_KEYS = [
   'k'.repeat(8192),
   'k'.repeat(9000),
 ];
-/** The number of concurrent requests. */
-const WAVE = 25;
+const CONCURRENCY = 25;
 const TIMEOUT_MS = 400;
 
 const targetsOf = (services: typeof PD_SERVICES) =>
@@ -52,7 +51,7 @@ const targetsOf = (services: typeof PD_SERVICES) =>
     Object.entries(methods).map(([rpc, called]) => ({ path: `/${service}/${rpc}`, called })),
   );
 
-class Inventor {
+class MessageGenerator {
   readonly #rng: Rng;
   readonly #client: GrpcTestClient;
   /** A few recent timestamps, so that requests run into each other's locks and versions. */
@@ -138,7 +137,7 @@ export async function fuzz(seed: number, requests: number): Promise<FuzzResult> 
   const settings = { 'coprocessor.region-split-keys': 16, 'coprocessor.region-max-keys': 24 };
   const running = await testPlayground({ seed, settings, segmentSize: 300_000 });
   const { client, playground, segments } = running;
-  const invent = new Inventor(seed, client);
+  const invent = new MessageGenerator(seed, client);
   const ofStores = targetsOf(STORE_SERVICES);
   const ofPd = targetsOf(PD_SERVICES);
   const problems: string[] = [];
@@ -165,10 +164,10 @@ export async function fuzz(seed: number, requests: number): Promise<FuzzResult> 
       TIMEOUT_MS,
     );
   };
-  for (let sent = 0; sent < requests; sent += WAVE) {
+  for (let sent = 0; sent < requests; sent += CONCURRENCY) {
     invent.timestamps = [...invent.timestamps.slice(-3), await client.timestamp()];
     const routes = [await client.route('raw', 'a'), await client.route('txn', invent.pick(KEYS))];
-    const wave = Array.from({ length: WAVE }, () => send(invent.pick(routes)).catch(note));
+    const wave = Array.from({ length: CONCURRENCY }, () => send(invent.pick(routes)).catch(note));
     // The calls time out quickly, because some wait for locks. The cluster still receives them all.
     await Promise.all(wave);
   }

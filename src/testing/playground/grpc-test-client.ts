@@ -33,7 +33,7 @@ interface BatchAnswer {
   readonly healthFeedback: Decoded<'HealthFeedback'>;
 }
 
-const same = (bytes: Buffer): Buffer => bytes;
+const identity = (bytes: Buffer): Buffer => bytes;
 
 export class GrpcTestClient {
   /** Converts timestamps to and from the playground's wire format, so that tests can use Loom's internal ones. */
@@ -69,14 +69,24 @@ export class GrpcTestClient {
   bytes(address: string, path: string, request: Buffer, ms = 30_000): Promise<Buffer> {
     const options = { deadline: Date.now() + ms };
     return new Promise((resolve, reject) => {
-      this.#channel(address).makeUnaryRequest(path, same, same, request, options, (error, answer) =>
-        answer === undefined ? reject(error ?? new Error(path)) : resolve(answer),
+      this.#channel(address).makeUnaryRequest(
+        path,
+        identity,
+        identity,
+        request,
+        options,
+        (error, answer) =>
+          answer === undefined ? reject(error ?? new Error(path)) : resolve(answer),
       );
     });
   }
 
   batches(address: string): ClientDuplexStream<Buffer, Buffer> {
-    return this.#channel(address).makeBidiStreamRequest('/tikvpb.Tikv/BatchCommands', same, same);
+    return this.#channel(address).makeBidiStreamRequest(
+      '/tikvpb.Tikv/BatchCommands',
+      identity,
+      identity,
+    );
   }
 
   /** Sends commands as one batch, with their positions as ids, and collects the responses until the stream ends. */

@@ -24,8 +24,11 @@ export interface TestPlayground {
   readonly close: () => Promise<void>;
 }
 
-/** Disable leader balancing, because the test client does not retry after a leader change. */
-const STEADY = { 'schedule.leader-schedule-limit': 0, 'schedule.hot-region-schedule-limit': 0 };
+/** The test client does not retry after a leader change, so leaders must stay where they are. */
+const NO_LEADER_BALANCING = {
+  'schedule.leader-schedule-limit': 0,
+  'schedule.hot-region-schedule-limit': 0,
+};
 
 export async function testPlayground(
   options: {
@@ -54,7 +57,7 @@ export async function testPlayground(
     cluster: {
       stores: 3,
       clients: 2,
-      settings: { ...PLAYGROUND_SETTINGS, ...STEADY, ...settings },
+      settings: { ...PLAYGROUND_SETTINGS, ...NO_LEADER_BALANCING, ...settings },
     },
     say: (text) => said.push(text),
     onRecords: (records) => judged.take(records),

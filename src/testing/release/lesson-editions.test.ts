@@ -14,13 +14,13 @@ test('every built-in scene runs in the newest edition', () => {
   expect(older.map(({ id }) => id)).toEqual([]);
 });
 
-test('the manual’s examples, from which the editor starts, name the newest edition', () => {
+test('the manual’s example lessons, which the editor uses as templates, specify the newest edition', () => {
   const guide = readFileSync(new URL('../../manual/writing-lessons.md', import.meta.url), 'utf8');
   const examples = guide.match(/^format: loom\/1$/gm)!;
   expect(guide.match(/^edition: .*/gm)).toEqual(examples.map(() => `edition: ${NEWEST_EDITION}`));
 });
 
-test('a link keeps its lesson’s edition, and a lesson that names none gains no field', () => {
+test('a link preserves its lesson’s edition, and does not add one if the lesson has none', () => {
   expect(accepted(readSceneLink(customLessonLink({ edition: 3 }))).scene.edition).toBe(3);
   const { scene } = accepted(readSceneLink(customLessonLink()));
   expect(scene).not.toHaveProperty('edition');
@@ -31,6 +31,6 @@ test.each([
   [99, /edition: is newer than this version of Loom/],
   ['latest', /edition: must be a whole number from 1 to/],
   [0, /edition: must be a whole number from 1 to/],
-])('edition %j is refused with a remedy', (edition, reason) => {
+])('edition %j is rejected with a helpful message', (edition, reason) => {
   expect(() => customLessonLink({ edition })).toThrow(reason);
 });

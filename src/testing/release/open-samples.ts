@@ -50,19 +50,19 @@ type Opener = (text: string, samples: Samples) => object | Promise<object>;
 
 /** How to open each sample. Samples are looked up by file name first, and then by format or link prefix. */
 const OPENERS: Readonly<Record<string, Opener>> = {
-  'loom-recording/1': (text) => replayed(accepted(readRecording(text)).recording),
+  'loom-recording/1': (text) => replayResult(accepted(readRecording(text)).recording),
   '#m=': (text) =>
     text.includes('challenge=')
       ? challengeMarks(text)
-      : replayed(accepted(readLink(text)).moment.recording),
+      : replayResult(accepted(readLink(text)).moment.recording),
   'loom-history/1': (text) => checkLinearizable(JSON.parse(text).entries),
   'loom-databases/1': openDatabases,
   'loom/1': (text) => openLesson(accepted(readSceneText(text)).scene),
   '#s=': (text) => openLesson(accepted(readSceneLink(text)).scene),
   'loom-rule/1': (text) => exerciseFields(accepted(readExerciseText(text)).exercise),
   '#x=': openExerciseLink,
-  'loom-experiment/1': (text) => measured(accepted(readExperimentText(text)).experiment),
-  '#e=': (text) => measured(accepted(readExperimentLink(text)).experiment),
+  'loom-experiment/1': (text) => experimentResult(accepted(readExperimentText(text)).experiment),
+  '#e=': (text) => experimentResult(accepted(readExperimentLink(text)).experiment),
   '#t=': openScheduleLink,
   'loom-puzzle/1': (text) => checkPuzzle(accepted(readPuzzleText(text)).puzzle),
   '#p=': (text) => checkPuzzle(accepted(readPuzzleLink(text)).puzzle),
@@ -102,7 +102,7 @@ export async function openSamples(samples: Samples): Promise<Record<string, obje
 }
 
 /** Replays a recording. Returns its hash and, separately, the commands' annotations (marks), which the hash does not cover. */
-async function replayed(recording: Recording): Promise<object> {
+async function replayResult(recording: Recording): Promise<object> {
   const conductor = await replay(recording, { hosts: memoryHosts() });
   return { hash: conductor.hash(), marks: conductor.commands.map(({ mark }) => mark ?? null) };
 }
@@ -127,7 +127,7 @@ async function openExerciseLink(link: string): Promise<object> {
   return exerciseFields(accepted(await exerciseAt(searchParams.get('rule') ?? '', hash)).exercise);
 }
 
-async function measured({ file }: Experiment): Promise<object> {
+async function experimentResult({ file }: Experiment): Promise<object> {
   return { rows: (await runExperiment(file, { seeds: 1 })).rows };
 }
 

@@ -1,3 +1,4 @@
+// Tests that no public name from an earlier release has been removed, and that the list of public names is complete.
 import { expect, test } from 'vitest';
 import { SUBCOMMANDS } from '../../cli/subcommands.ts';
 import { VERBS } from '../../lab/console/all.ts';
@@ -12,11 +13,11 @@ const missingOf = (names: readonly string[]): string[] => names.filter((name) =>
 const flagsIn = (command: string, usage: string): string[] =>
   (usage.match(/--[a-z][a-z-]*/g) ?? []).map((flag) => `${command} ${flag}`);
 
-test('every released name still exists, and every released edition has exactly its rules', () => {
+test('every released name still exists, and no released edition has gained or lost a rule', () => {
   expect(missingOf(listedNames())).toEqual([]);
 });
 
-test('every flag in the help and every parameter of a route is found', () => {
+test('the public names include every flag in the help text and every route parameter', () => {
   const described = [
     ...SUBCOMMANDS.flatMap(({ name, usage }) => flagsIn(`loom ${name}`, usage)),
     ...VERBS.flatMap(({ word, usage }) => flagsIn(`console ${word}`, usage)),

@@ -72,7 +72,7 @@ async function flagsOf({ main }: Subcommand): Promise<string[]> {
 }
 
 /** Sample arguments of each type, used to get the parser past an argument to the rest of a console line. */
-const FILLERS: Partial<Record<ArgSlot['type'], readonly string[]>> = {
+const SAMPLE_ARGUMENTS: Partial<Record<ArgSlot['type'], readonly string[]>> = {
   node: ['s1', 's2', 'c1'],
   region: ['r1'],
   key: ['a'],
@@ -93,7 +93,7 @@ function formsOf(verb: NamedVerb, names: ConsoleNames): string[] {
   const forms = [verb.word];
   const followed = new Set<string>();
   const visit = (words: readonly string[], room: number): void => {
-    const wants = wantsAfter(verb, words.join(' '), names);
+    const wants = expectedAfter(verb, words.join(' '), names);
     for (const word of wants.flatMap(keywordsOf)) {
       // Explore each keyword only once per first argument, because flags can come in any order.
       const branch = `${words[0]} ${word}`;
@@ -103,7 +103,7 @@ function formsOf(verb: NamedVerb, names: ConsoleNames): string[] {
       visit([...words, word], room);
     }
     if (room === 0) return;
-    for (const filler of new Set(wants.flatMap(({ type }) => FILLERS[type] ?? [])))
+    for (const filler of new Set(wants.flatMap(({ type }) => SAMPLE_ARGUMENTS[type] ?? [])))
       visit([...words, filler], room - 1);
   };
   visit([], ARGUMENTS_MAX);
@@ -111,7 +111,7 @@ function formsOf(verb: NamedVerb, names: ConsoleNames): string[] {
 }
 
 /** Returns what the parser expects after this line. Unlike autocomplete, it also does so for lines that the parser rejects. */
-function wantsAfter({ read, usage }: NamedVerb, line: string, names: ConsoleNames): ArgSlot[] {
+function expectedAfter({ read, usage }: NamedVerb, line: string, names: ConsoleNames): ArgSlot[] {
   const wants: ArgSlot[] = [];
   try {
     read(new Args(readWords(line).tokens, { end: line.length, usage, names, wants }), 'c1');

@@ -1,3 +1,4 @@
+// Tests that the recordings stored by earlier releases still replay identically.
 import { expect, test } from 'vitest';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import { OperationHistory, operationHistoryText } from '../../sim/judges/operation-history.ts';
@@ -6,7 +7,7 @@ import { accepted, RELEASES, storedBy } from './testdata.ts';
 
 // Loom never reads operation histories back, but other programs do, so their fields must stay the same.
 test.each(RELEASES)(
-  'the recording of %s gives the same hash and operation history',
+  'the recording from %s replays to the same hash and operation history',
   async (release) => {
     const { samples, expected } = storedBy(release);
     const { recording } = accepted(readRecording(samples['recording.json']));

@@ -22,7 +22,7 @@ function loadPage(stored: Record<string, string>): void {
 }
 
 test.each(RELEASES)(
-  'the samples of %s lead to what that release got',
+  'the samples from %s give the same results as in that release',
   async (release) => {
     const { samples, expected } = storedBy(release);
     loadPage(JSON.parse(samples['local-storage.json'] ?? ''));
@@ -32,7 +32,7 @@ test.each(RELEASES)(
   TIMEOUT_MS,
 );
 
-test('the next release writes all of this version’s samples, and every format and kind of link in the source', async () => {
+test('the next release’s samples include all existing ones, and cover every file format and link type in the source', async () => {
   loadPage({});
   const samples = await writeSamples();
   expect(Object.keys(samples)).toEqual(

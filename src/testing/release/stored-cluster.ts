@@ -53,7 +53,7 @@ export async function openTab({ room } = testRunningCluster(), traffic?: Traffic
 }
 
 /** A JSON reviver for dumps, which store binary keys as hex and checkpoints as serialized structured clones. */
-function revived(_name: string, value: { bytes?: string; clone?: string } | null): unknown {
+function reviver(_name: string, value: { bytes?: string; clone?: string } | null): unknown {
   if (typeof value?.clone === 'string') return deserialize(Buffer.from(value.clone, 'base64'));
   return typeof value?.bytes === 'string'
     ? Uint8Array.from(Buffer.from(value.bytes, 'hex'))
@@ -63,7 +63,7 @@ function revived(_name: string, value: { bytes?: string; clone?: string } | null
 /** Replaces the browser's databases with the ones in a dump, and returns their names. */
 export async function restoreDatabases(dump: string): Promise<string[]> {
   globalThis.indexedDB = new IDBFactory();
-  const { databases } = JSON.parse(dump, revived) as Dump;
+  const { databases } = JSON.parse(dump, reviver) as Dump;
   for (const { name, stores } of databases) {
     const database = await openDB(name, 1, {
       upgrade: (fresh) => Object.keys(stores).forEach((store) => fresh.createObjectStore(store)),
@@ -177,7 +177,7 @@ export async function writeCheckpoint(): Promise<string> {
  * resumes from it. The second time, the stamp differs, which forces a replay.
  */
 export async function openCheckpoint(dump: string): Promise<object> {
-  const { databases } = JSON.parse(dump, revived) as Dump;
+  const { databases } = JSON.parse(dump, reviver) as Dump;
   const [row] = databases.flatMap(({ stores }) => stores['checkpoints'] ?? []);
   const stamp = fieldOf(must(row, 'a checkpoint')[1], 'engine');
   const openWith = async (engine: string): Promise<object> => {

@@ -1,3 +1,4 @@
+// Tests the client's exponential backoff delays.
 import { expect, test } from 'vitest';
 import { newRng } from '../../base/rng.ts';
 import { BACKOFF, waitMs, type BackoffKind } from './backoff.ts';
@@ -18,7 +19,7 @@ test.each(kinds)('%s doubles from its base up to its cap', (kind) => {
   }
 });
 
-test('every wait draws once, so that kinds do not shift each other', () => {
+test('every backoff kind consumes exactly one random number', () => {
   for (const kind of kinds) {
     const one = newRng(1, 'c');
     const other = newRng(1, 'c');

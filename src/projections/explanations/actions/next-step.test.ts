@@ -1,3 +1,4 @@
+// Tests the next step that the page suggests to the user.
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { narrate } from '../narrator/narrate.ts';

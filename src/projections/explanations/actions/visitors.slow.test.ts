@@ -22,7 +22,7 @@ import { sampled } from '../../../testing/harness/whole-matrix.ts';
 const VISITORS = Number(process.env['LOOM_VISITORS'] ?? sampled(50, 500));
 const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
 const PER_TEST = 25;
-const SIX = ['write', 'split', 'move', 'conflict', 'kill', 'store'];
+const BUTTON_ACTIONS = ['write', 'split', 'move', 'conflict', 'kill', 'store'];
 
 /** Checks that a refused action has a reason and changes nothing, and that an accepted one counts as a single action. */
 async function attempt(lab: ClusterLab, action: () => Promise<RunAnswer | null>) {
@@ -35,12 +35,12 @@ async function attempt(lab: ClusterLab, action: () => Promise<RunAnswer | null>)
   expect(commands, answer.reason).toHaveLength(from);
 }
 
-function doSomething(lab: ClusterLab, rng: Rng): Promise<unknown> {
+function randomAction(lab: ClusterLab, rng: Rng): Promise<unknown> {
   const node = () => pick(rng, Object.keys(lab.world.nodes));
   const roll = below(rng, 100);
   if (roll < 40) return attempt(lab, () => pressNext(lab));
   if (roll < 48) return attempt(lab, () => lab.run(`try ${pick(rng, STAGED_ACTIONS)}`));
-  if (roll < 70) return attempt(lab, () => lab.run(`try ${pick(rng, SIX)}`));
+  if (roll < 70) return attempt(lab, () => lab.run(`try ${pick(rng, BUTTON_ACTIONS)}`));
   if (roll < 78) return undoNewest(lab);
   if (roll < 80) return lab.conductor.give({ type: 'power-cut', kept: [] });
   return lab.run(
@@ -55,7 +55,7 @@ function doSomething(lab: ClusterLab, rng: Rng): Promise<unknown> {
   );
 }
 
-async function visit(seed: number) {
+async function simulateUser(seed: number) {
   const rng = newRng(seed, 'visitor');
   const oracle = new NarrationOracle();
   const lab = await firstVisit(seed, (records) => oracle.take(records));
@@ -78,7 +78,7 @@ async function visit(seed: number) {
   );
   try {
     for (let turn = 0; turn < 12; turn++) {
-      await doSomething(lab, rng);
+      await randomAction(lab, rng);
       await watch(below(rng, pick(rng, [50, 400, 400, 2500])));
     }
     // Whatever the user has done, repeatedly pressing the tour's button must still finish the tour.
@@ -105,9 +105,9 @@ test.each(
     (_, place) => FIRST_SEED + place * PER_TEST,
   ),
 )(
-  'the visitors from %i on always have a next step, one key of each name, and true headlines',
+  'users from seed %i on always have a next step, no duplicate keys, and accurate headlines',
   { timeout: 300_000 },
   async (first) => {
-    for (let seed = first; seed < first + PER_TEST; seed++) await visit(seed);
+    for (let seed = first; seed < first + PER_TEST; seed++) await simulateUser(seed);
   },
 );

@@ -72,7 +72,7 @@ test.each(Object.entries(RUNS))('the transcript of %s', async (name, runs) => {
   await expect(lines.join('\n')).toMatchFileSnapshot(`testdata/by-hand-${name}.txt`);
 });
 
-test('a held commit outlives the leader of its key', async () => {
+test('a paused commit survives the death of its key’s leader', async () => {
   const { lab, say } = await stepper();
   await say(`${LOCKED}; c2: read ann`);
   expect(await say(`kill ${leaderOfKey(lab.world, 'bob')}`)).toMatch(/bob.* leader.* in the log/);
@@ -87,7 +87,7 @@ const GET: ClientRequest = { type: 'txn-get', key: 'ann' };
 const PUT: ClientRequest = { type: 'txn-put', key: 'ann', value: '70' };
 const COMMIT: ClientRequest = { type: 'commit', name: null };
 
-test('a step without a transaction is not told as its commit', async () => {
+test('a step without a transaction is not described as a commit', async () => {
   const { lab, step, why } = await stepper();
   expect(await step('A', 'none', 'read', begin('A'), GET, COMMIT)).toMatch(/^A read ann = 100/);
   expect(await why()).toMatch(/^A read ann = 100/);
@@ -106,7 +106,7 @@ test('a step without a transaction is not told as its commit', async () => {
   ]);
 });
 
-test('a commit tells of the step that it freed', async () => {
+test('a commit’s headline mentions the step that it unblocked', async () => {
   const { step, why } = await stepper();
   await step('A', 'lock-reads', 'read', beginLocking('A'), LOCK);
   expect(await step('B', 'lock-reads', 'read', beginLocking('B'), LOCK)).toMatch(
@@ -119,7 +119,7 @@ test('a commit tells of the step that it freed', async () => {
   );
 });
 
-test('a step that the cluster cannot answer says why', async () => {
+test('a step that the cluster cannot serve explains why', async () => {
   const { lab, step, say } = await stepper();
   await say(`kill ${leaderOfKey(lab.world, 'ann')}`);
   expect(await step('A', 'pessimistic', 'write', beginLocking('A'), LOCK, PUT)).toMatch(
@@ -132,7 +132,7 @@ test('a step that the cluster cannot answer says why', async () => {
   expect(await say('wait 40s')).toMatch(/^B could not read ann\. \/ It gave up/);
 });
 
-test('a wait that a held commit ended is not credited to the kill that follows', async () => {
+test('a wait ended by a paused commit is not attributed to a later kill', async () => {
   const { lab, say } = await stepper();
   await say('c1: try step write ann 1 --mode pessimistic; c1: try step write bob 1');
   expect(storyOf(lab.world)[0]?.text).toMatch(/^You had \w write bob = 1/);

@@ -20,14 +20,14 @@ import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
  * neither.
  */
 async function twoRegions(joesLeader: string): Promise<NarrationListener> {
-  const visit = await listener(2);
-  const { lab } = visit;
+  const session = await listener(2);
+  const { lab } = session;
   await runAll(lab, ['config set schedule.leader-schedule-limit 0', 'try split joe', 'wait 1s']);
   await lab.run('transfer-leader r1001 s1');
   await lab.run(`transfer-leader r1 ${joesLeader}`);
   await runAll(lab, ['wait 1s', 'read ann joe', 'wait 1s']);
   expect(['ann', 'joe'].map((key) => leaderOfKey(lab.world, key))).toEqual(['s1', joesLeader]);
-  return visit;
+  return session;
 }
 
 /** Each step is interrupted at its start, and again when its messages are halfway to their destination. */

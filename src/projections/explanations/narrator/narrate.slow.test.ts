@@ -20,29 +20,31 @@ import { sampled } from '../../../testing/harness/whole-matrix.ts';
 const isLocked = ({ kind }: TimedNarration): boolean => kind === 'locked';
 
 /** Checks that each headline stays up for at least one network hop and that none repeats. Returns the last one. */
-function expectStory(
+function expectHeadlines(
   { lab, problems }: NarrationListener,
-  heard: readonly TimedNarration[],
+  headlines: readonly TimedNarration[],
   kinds: string,
 ): string {
   const { settings } = lab.world;
   const hop = microsOf(settings['network.latency'] - settings['network.jitter']);
-  expect(heard.map(({ kind }) => kind).join(' ')).toMatch(RegExp(`^${kinds}$`));
+  expect(headlines.map(({ kind }) => kind).join(' ')).toMatch(RegExp(`^${kinds}$`));
   expect(
-    heard.filter(({ at }, i) => (heard[i + 1]?.at ?? Infinity) - at < hop).map(narrationText),
+    headlines
+      .filter(({ at }, i) => (headlines[i + 1]?.at ?? Infinity) - at < hop)
+      .map(narrationText),
   ).toEqual([]);
-  expect(heard.filter(({ then }) => (then?.length ?? 0) > 130)).toEqual([]);
+  expect(headlines.filter(({ then }) => (then?.length ?? 0) > 130)).toEqual([]);
   expect(problems).toEqual([]);
-  return narrationText(heard.at(-1));
+  return narrationText(headlines.at(-1));
 }
 
 test.each(sampled([1], [1, 2, 3]))(
-  'the tour is told in few sentences, whose endings last (seed %i)',
+  'the tour takes few headlines, and each step’s final one stays up (seed %i)',
   async (seed) => {
-    const visit = await listener(seed);
-    const { lab, hear } = visit;
+    const session = await listener(seed);
+    const { lab, hear } = session;
     const story = async (lines: string[], kinds: string): Promise<string> => {
-      const ending = expectStory(visit, await hear(lines), kinds);
+      const ending = expectHeadlines(session, await hear(lines), kinds);
       expect(narrationText((await hear(['wait 20s']))[0])).toBe(ending);
       return ending;
     };
@@ -67,7 +69,11 @@ test.each(sampled([1], [1, 2, 3]))(
     await lab.give({ type: 'pd', request: order }, { mark: { continues: true } });
     expect(await story([], 'moving split')).toMatch(/^Two Regions, each with its own leader\./);
     expect(
-      expectStory(visit, await hear(['try move 30 ann zoe'], isLocked), 'reading locking locked'),
+      expectHeadlines(
+        session,
+        await hear(['try move 30 ann zoe'], isLocked),
+        'reading locking locked',
+      ),
     ).toMatch(/^Both keys are locked\. \/ Transaction A’s locks are saved on most stores/);
     const [death] = await hear([`kill ${leaderOfKey(lab.world, 'zoe')}`], () => true);
     expect(narrationText(death)).toBe(
@@ -79,28 +85,28 @@ test.each(sampled([1], [1, 2, 3]))(
   },
 );
 
-test('each of the other actions is followed to its end', async () => {
-  const visit = await listener(2);
+test('every other action is narrated to completion', async () => {
+  const session = await listener(2);
   const story = async (line: string, kinds: string): Promise<string> =>
-    expectStory(visit, await visit.hear([line]), kinds);
+    expectHeadlines(session, await session.hear([line]), kinds);
   expect(await story('try store', 'joined joined')).toMatch(/^S4 stays empty .* more Regions/);
   expect(await story('try conflict', 'racing lock-wait starting-over both-finished')).toMatch(
     /^Both transfers went through\. \/ They had a conflict over \w+, so c\d started over/,
   );
   await story('try write', 'reading locking locked finished');
-  await runAll(visit.lab, ['load append 10/s for 10s', 'wait 25s']);
+  await runAll(session.lab, ['load append 10/s for 10s', 'wait 25s']);
   expect(await story('try store', 'joined( moving)+ filled')).toMatch(/^S5 now keeps/);
   await story('kill s1', 'leader-out electing taken-over');
   await story('restart s1', '(returning )+back');
 });
 
-test('the ending of a second split stays while PD moves a leader', async () => {
-  const visit = await listener(2);
-  await runAll(visit.lab, ['try write', 'wait 1s', 'try split', 'wait 8s']);
-  const end = visit.lab.conductor.now + 4e6;
-  const heard = await visit.hear(['try split'], ({ at }) => at > end);
-  expectStory(visit, heard, 'split-asked splitting moving split');
-  expect(visit.lab.world.history.at(-1)?.type).toBe('leader-moves');
+test('the final headline of a second split stays up while PD moves a leader', async () => {
+  const session = await listener(2);
+  await runAll(session.lab, ['try write', 'wait 1s', 'try split', 'wait 8s']);
+  const end = session.lab.conductor.now + 4e6;
+  const headlines = await session.hear(['try split'], ({ at }) => at > end);
+  expectHeadlines(session, headlines, 'split-asked splitting moving split');
+  expect(session.lab.world.history.at(-1)?.type).toBe('leader-moves');
 });
 
 test('a reload in the middle of a transfer leaves its locks to the next reader', async () => {
@@ -134,13 +140,13 @@ test.each([
   [['destroy s1', 'kill s2'], /S1 is destroyed and S2 is down/],
   [['mutate M20 on', 'try kill'], /^A new leader has taken over/],
   [['kill s1', 'wait 1s', 'restart s1'], /^All computers are back/],
-])('%j ends in %s', async (lines, ending) => {
+])('%j ends with %s', async (lines, ending) => {
   const { hear, problems } = await listener(2);
   expect(narrationText((await hear(lines)).at(-1))).toMatch(ending);
   expect(problems).toEqual([]);
 });
 
-test('the oracle catches false claims, and sentences that have outlived their facts', async () => {
+test('the oracle catches false claims and outdated headlines', async () => {
   const { lab, hear, oracle } = await listener(2);
   await hear(['try move 30 ann bob'], ({ kind }) => kind === 'locking');
   const { at, transactions } = lab.world;
@@ -169,7 +175,7 @@ test('the oracle catches false claims, and sentences that have outlived their fa
   expect(oracle.check(narration, lab.world.at)).not.toEqual([]);
 });
 
-test('data that a recovery has lost comes before the last action', async () => {
+test('data lost in a recovery takes priority over the last action', async () => {
   const { lab, hear } = await listener(1);
   const lost = [
     'isolate s3',
@@ -180,13 +186,18 @@ test('data that a recovery has lost comes before the last action', async () => {
     'destroy s2',
     'heal',
   ];
-  const heard = await hear([...lost, 'wait 20s', 'unsafe remove-failed-stores 1,2', 'wait 30s']);
-  expect(heard.at(-1)?.kind).toBe('data-lost');
+  const headlines = await hear([
+    ...lost,
+    'wait 20s',
+    'unsafe remove-failed-stores 1,2',
+    'wait 30s',
+  ]);
+  expect(headlines.at(-1)?.kind).toBe('data-lost');
   // The activity log must not claim that the abandoned store was drained.
   expect(storyOf(lab.world).map(({ text }) => text)).toContain('S1 has left the cluster for good.');
 });
 
-test('a destroyed leader is not merely down', async () => {
+test('a destroyed leader is not described as merely down', async () => {
   const { lab, hear } = await listener(2);
   const [first] = await hear([`destroy ${leaderOf(lab.world, 1)?.store}`], () => true);
   expect(first?.what).toMatch(/^S\d is destroyed/);

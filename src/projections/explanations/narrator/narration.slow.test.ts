@@ -11,19 +11,19 @@ import { storyOf } from '../story/story.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
 
-async function ready(): Promise<ClusterLab> {
+async function startCluster(): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 300ms']);
   return lab;
 }
 
 const narration = (lab: ClusterLab) => narrate(lab.world, lab.conductor.now);
-const listed = (lab: ClusterLab) => storyOf(lab.world).map(({ text }) => text);
+const activityOf = (lab: ClusterLab) => storyOf(lab.world).map(({ text }) => text);
 
-test('a lost majority comes before the last action, and a broken invariant comes before that', async () => {
+test('a lost majority takes priority over the last action, and a violated invariant over both', async () => {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
-  expect(listed(lab)).toContain('1 Region split into 10.');
+  expect(activityOf(lab)).toContain('1 Region split into 10.');
   await runAll(lab, ['kill s4', 'wait 5s']);
   expect(narration(lab).what).toBe('Nothing is lost.');
   expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 2 of 10 Regions stop.');
@@ -41,8 +41,8 @@ test('a lost majority comes before the last action, and a broken invariant comes
   expect(narrate(lab.world, at - 1, broken).what).toBe('Two Regions have stopped.');
 });
 
-test('the activity has each event once, at its own time, however late it is read', async () => {
-  const lab = await ready();
+test('the activity log lists each event once with its own time, however late it is read', async () => {
+  const lab = await startCluster();
   const elected = lab.world.timeline.terms[1]?.at(-1)?.leaderFrom;
   await runAll(lab, ['put a 1', 'wait 1s', 'put a 1', 'wait 1s', 'put b 2', 'wait 10s']);
   const times = lab.world.timeline.writes.map(({ endedAt }) => endedAt);
@@ -56,8 +56,8 @@ test('the activity has each event once, at its own time, however late it is read
   ]);
 });
 
-test('no step of a transaction is explained with heartbeats', async () => {
-  const lab = await ready();
+test('no transaction step is explained in terms of heartbeats', async () => {
+  const lab = await startCluster();
   for (const line of ['begin', 'put ann 1', 'commit'])
     for (const step of [line, 'wait 1s']) {
       await lab.run(step);
@@ -65,8 +65,8 @@ test('no step of a transaction is explained with heartbeats', async () => {
     }
 });
 
-test('a leader that is cut off has to be replaced, and a follower does not', async () => {
-  const lab = await ready();
+test('an isolated leader has to be replaced, but an isolated follower does not', async () => {
+  const lab = await startCluster();
   const leader = leaderOf(lab.world, 1)?.store ?? '';
   await lab.run(`isolate ${leader === 's1' ? 's2' : 's1'}`);
   expect(narration(lab).then).toBe('Nobody has to wait: two of three are enough.');
@@ -74,8 +74,8 @@ test('a leader that is cut off has to be replaced, and a follower does not', asy
   expect(narration(lab).kind).toBe('leader-out');
 });
 
-test('a refusal of PD is told with its reason', async () => {
-  const lab = await ready();
+test('a rejection by PD is reported with its reason', async () => {
+  const lab = await startCluster();
   await lab.run('store delete s3');
   expect(narration(lab)).toMatchObject({
     what: 'PD refused.',
@@ -83,8 +83,8 @@ test('a refusal of PD is told with its reason', async () => {
   });
 });
 
-test('what is too long for a headline leads the explanation', async () => {
-  const lab = await ready();
+test('text too long for a headline moves to the start of the explanation', async () => {
+  const lab = await startCluster();
   await runAll(lab, [`put ${'k'.repeat(40)} ${'v'.repeat(40)}`, 'wait 1s']);
   await runAll(lab, [`get ${'k'.repeat(40)}`, 'wait 1s']);
   expect(narration(lab).what).toBe('c1’s request worked.');
@@ -94,16 +94,16 @@ test('what is too long for a headline leads the explanation', async () => {
   expect(narration(lab).then).toMatch(/^That is because .*ann/);
 });
 
-test('a Region with no replica to spare is said to work only while it has a leader', async () => {
-  const lab = await ready();
+test('a Region with no spare replica is described as working only while it has a leader', async () => {
+  const lab = await startCluster();
   await lab.run('kill leader');
   expect(narration(lab).what).toMatch(/^S\d, the leader, is down\.$/);
   await lab.run('wait 4s');
   expect(narration(lab).what).toBe('Nothing is lost.');
 });
 
-test('a paused leader that was replaced long ago does not decide who the voters are', async () => {
-  const lab = await ready();
+test('the voter list does not come from a paused leader that was replaced long ago', async () => {
+  const lab = await startCluster();
   const old = leaderOf(lab.world, 1)?.store ?? '';
   await runAll(lab, ['join s4', `pause ${old}`, 'wait 20s']);
   expect(lab.world.regions[1]?.region.peers.map(({ storeId }) => storeId)).toContain(4);
@@ -113,7 +113,7 @@ test('a paused leader that was replaced long ago does not decide who the voters 
 });
 
 test('a dead leader is not called harmless before its successor is elected', async () => {
-  const lab = await ready();
+  const lab = await startCluster();
   await runAll(lab, [
     `kill ${leaderOf(lab.world, 1)?.store}`,
     'begin',
@@ -134,7 +134,7 @@ async function fiveLedByS1(): Promise<ClusterLab> {
   return lab;
 }
 
-test('a store on the side of a cut-off leader still hears it', async () => {
+test('a store on the leader’s side of a partition still hears from it', async () => {
   const lab = await fiveLedByS1();
   await lab.run('partition s1,s2,c1|s3,s4,s5');
   expect(narration(lab).what).toBe('S1 is cut off from the majority.');
@@ -143,7 +143,7 @@ test('a store on the side of a cut-off leader still hears it', async () => {
   expect(narration(lab).then).toMatch(/no longer hear from it/);
 });
 
-test('a write in the log of a cut-off leader waits for a majority', async () => {
+test('a write in an isolated leader’s log waits for a majority', async () => {
   const lab = await fiveLedByS1();
   await runAll(lab, ['partition s1,s2,c1|s3,s4,s5', 'put ann 2', 'wait 300ms']);
   expect(narration(lab).what).toBe('The write waits for a majority.');
@@ -154,7 +154,7 @@ test('a write in the log of a cut-off leader waits for a majority', async () => 
 test.each([
   ['s4,s5,c1|s1,s2,s3', 'S1'],
   ['s4,s5,pd1|s1,s2,s3,c1', 'PD'],
-])('a client may have to wait although the leader has a majority: %s', async (sides, node) => {
+])('a client may have to wait even though the leader has a majority: %s', async (sides, node) => {
   const lab = await fiveLedByS1();
   await lab.run(`partition ${sides}`);
   expect(narration(lab).then).toBe(`Three of five are enough, but c1 can’t reach ${node}.`);

@@ -24,7 +24,7 @@ const FIRST_SEED = Number(process.env['LOOM_VISITOR_SEED'] ?? 1);
 const KNOWN_SEEDS = [13, 48, 115];
 const CLICKS = 10;
 
-function anyLine(world: World, rng: Rng): string {
+function randomCommand(world: World, rng: Rng): string {
   const store = pick(rng, storesOf(world));
   const change = pick<Partial<Load>>(rng, [
     { rate: 10 * (1 + below(rng, 20)) },
@@ -82,7 +82,7 @@ async function takeStep(
 }
 
 test.each([...KNOWN_SEEDS, ...Array.from({ length: VISITORS }, (_, place) => FIRST_SEED + place)])(
-  'visitor %i sees only what the journal confirms, and each remedy helps',
+  'user %i sees only what the journal confirms, and each remedy helps',
   async (seed) => {
     const visit = await trafficDriver(seed);
     const { lab, step, watch, problems } = visit;
@@ -91,7 +91,7 @@ test.each([...KNOWN_SEEDS, ...Array.from({ length: VISITORS }, (_, place) => FIR
     for (let click = 0; click < CLICKS; click++) {
       await watch(pick(rng, [0.5, 2, 4, 5, 7, 10]));
       const offered = below(rng, 2) === 0 ? step() : null;
-      const line = offered?.line ?? anyLine(lab.world, rng);
+      const line = offered?.line ?? randomCommand(lab.world, rng);
       lines.push(`${line} (${(lab.conductor.now / 1e6).toFixed(1)})`);
       await (offered ? takeStep(visit, line, lines.join('; ')) : lab.run(line));
     }

@@ -22,7 +22,7 @@ const CLICKS = [
 ] as const;
 
 test.each(Array.from({ length: SEEDS }, (_, place) => place + 1))(
-  'four clicks lead to four steady headlines with seed %i',
+  'four clicks lead to four stable headlines with seed %i',
   async (seed) => {
     const { lab, step, narration, watch, problems } = await trafficDriver(seed);
     await watch(3 + (seed % 7) / 4);
@@ -130,7 +130,7 @@ test.each([
   [[2, 'load stop', 1], /has stopped/, 'Start the traffic'],
   [['load traffic 30/s for 2s', 4], /has stopped/, 'Start the traffic'],
   [[2, 'kill c1', 1, NEXT, 1], /has stopped. \/ c1 is down/, 'Start the traffic'],
-])('%j is told as %s', async (clicks, words, label) => {
+])('%j is narrated as %s', async (clicks, words, label) => {
   const { lab, step, watch, problems } = await trafficDriver(1);
   const leader = must(leaderOf(lab.world, 1), 'a leader').store;
   const heard = [];

@@ -23,15 +23,15 @@ const NEXT = 'next';
 /** A click that takes the suggested step, unless PD has already moved replicas to the new store. */
 const IF_EMPTY = 'next if empty';
 /** How much virtual time passes at narration speed while a user reads one sentence. */
-const WHILE_READ = 20_000;
+const READING_TIME = 20_000;
 
 /**
  * Simulates a session. Each click is either the suggested step or semicolon-separated console lines, and is followed by a
  * pause.
  */
-async function visit(seed: number, clicks: readonly string[]) {
+async function runSession(seed: number, clicks: readonly string[]) {
   const { lab, hear, problems, oracle } = await listener(seed);
-  const heard: TimedNarration[] = [];
+  const headlines: TimedNarration[] = [];
   const narration = () => narrate(lab.world, lab.conductor.now);
   const offered = (): string => {
     const step = must(nextStep(lab.world, narration()), `a step after “${narration().what}”`);
@@ -40,10 +40,10 @@ async function visit(seed: number, clicks: readonly string[]) {
   for (const click of clicks) {
     if (click === IF_EMPTY && narration().kind !== 'joined') continue;
     const from = lab.conductor.commands.length;
-    heard.push(...(await hear(click.startsWith(NEXT) ? [offered()] : click.split('; '))));
+    headlines.push(...(await hear(click.startsWith(NEXT) ? [offered()] : click.split('; '))));
     const { commands } = lab.conductor;
     if (click === NEXT) expect(actionAround(commands, from)).toEqual({ from, to: commands.length });
-    heard.push(...(await hear(['wait 4s'])));
+    headlines.push(...(await hear(['wait 4s'])));
   }
   expect(problems.slice(0, 3)).toEqual([]);
   const rows = (claims: readonly Claim[]): string =>
@@ -51,11 +51,11 @@ async function visit(seed: number, clicks: readonly string[]) {
       .map(({ text }) => text)
       .join(' ');
   return {
-    readable: heard
-      .filter(({ at }, i) => (heard[i + 1]?.at ?? Infinity) - at >= WHILE_READ)
+    readable: headlines
+      .filter(({ at }, i) => (headlines[i + 1]?.at ?? Infinity) - at >= READING_TIME)
       .map(narrationText)
       .join(' '),
-    ending: narrationText(heard.at(-1)),
+    ending: narrationText(headlines.at(-1)),
     story: rows([]),
     beside: rows(narration().claims),
     figure: headlineLinks(lab.world, narration()).figure?.name,
@@ -71,7 +71,7 @@ describe.each(
   ]),
 )('with seed $seed, after $first', ({ seed, first }) => {
   test('a failover leads to a catch-up from the log, a tie and a snapshot', async () => {
-    const { readable, ending, story, beside } = await visit(seed, [
+    const { readable, ending, story, beside } = await runSession(seed, [
       ...first,
       'try kill',
       NEXT,
@@ -86,8 +86,8 @@ describe.each(
     expect(beside).not.toContain('snapshot');
   });
 
-  test('a write leads to a discarded entry and a second try', async () => {
-    const { readable, ending, story, figure } = await visit(seed, [
+  test('a write leads to a discarded entry and a retry', async () => {
+    const { readable, ending, story, figure } = await runSession(seed, [
       ...first,
       'try write',
       NEXT,
@@ -101,8 +101,8 @@ describe.each(
     expect(figure).toBe('logs');
   });
 
-  test('a transfer leads to a reader that asks the primary', async () => {
-    const { readable, ending, story, beside } = await visit(seed, [
+  test('a transfer leads to a reader that checks the primary lock', async () => {
+    const { readable, ending, story, beside } = await runSession(seed, [
       ...first,
       'try move',
       NEXT,
@@ -118,8 +118,8 @@ describe.each(
     expect(story).toMatch(/the lock on \w+\..*c1 died.*A locked ann and/);
   });
 
-  test('a new store leads through each step of a move', async () => {
-    const { readable, ending, story } = await visit(seed, [...first, 'try store', IF_EMPTY]);
+  test('a new store leads through each step of a replica move', async () => {
+    const { readable, ending, story } = await runSession(seed, [...first, 'try store', IF_EMPTY]);
     expect(readable).toMatch(
       /S4 gets a snapshot.*S4 gets a vote.*new voters take over.*is removed/,
     );
@@ -157,12 +157,12 @@ test.each([
     ['kill c1', 'restart c1', 'latency s1 s2 50ms', 'mutate M20 on', 'load hot 10/s'],
     /^c1 is down(?!.*(You|a second))/,
   ],
-])('%j is told as %s', async (clicks, expected) => {
-  expect((await visit(2, clicks)).readable).toMatch(expected);
+])('%j is narrated as %s', async (clicks, expected) => {
+  expect((await runSession(2, clicks)).readable).toMatch(expected);
 });
 
 test('the oracle rejects turning points that did not happen', async () => {
-  const { check } = await visit(2, ['try kill', NEXT]);
+  const { check } = await runSession(2, ['try kill', NEXT]);
   const entry = { store: 's2', region: 1, index: 8, term: 6 };
   const lies: Claim[] = [
     { type: 'tie', region: 1, term: 7, stores: ['s1', 's3'] },

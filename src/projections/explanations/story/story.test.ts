@@ -1,3 +1,4 @@
+// Tests the activity log, which lists the user’s actions and their outcomes.
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
@@ -6,7 +7,7 @@ import { narrate } from '../narrator/narrate.ts';
 import { storyOf } from './story.ts';
 import { whyOf } from '../../../testing/harness/drivers/why-of.ts';
 
-test('each click is one action, and no setup is among them', async () => {
+test('each click is listed as one action, and setup commands are not', async () => {
   const lab = await firstVisit(5);
   const clicks = ['write', 'split', 'move', 'conflict', 'read ann --stale 1s', 'write', 'kill'];
   for (const click of clicks) await runAll(lab, [`try ${click}`, 'wait 3s']);
@@ -57,13 +58,13 @@ test('each click is one action, and no setup is among them', async () => {
   expect(staged.filter(({ own, text }) => own.length > 0 || text.includes('You'))).toEqual([]);
 });
 
-test('setups that follow each other share a row', async () => {
+test('consecutive setups share a row', async () => {
   const lab = await firstVisit(5);
   await runAll(lab, ['try move']);
   expect(storyOf(lab.world).map(({ kind }) => kind)).toEqual(['action', 'setup', 'outcome']);
 });
 
-test('a row names its own record, and an outcome waits until the headline has moved on', async () => {
+test('a row points to its own record, and an outcome is listed only after the headline moves on', async () => {
   const records: JournalRecord[] = [];
   const lab = await labOf(7, {}, (more) => void records.push(...more));
   const shown = () =>
@@ -92,7 +93,7 @@ test.each([
     'txn/lock-blocks-write',
     'begin; put x 1; kill c1 at before-primary-commit; commit; wait 1s; c2: begin; c2: put x 2; c2: commit; wait 2s',
   ],
-])('“%s” has one row, which leads to %s', async (text, rule, lines) => {
+])('“%s” has one row, which links to %s', async (text, rule, lines) => {
   const lab = await labOf(2);
   await runAll(lab, ['wait 3s', ...lines.split('; ')]);
   const rows = storyOf(lab.world).filter((row) => row.text === text);
@@ -100,7 +101,7 @@ test.each([
   expect((await whyOf(lab, `why event ${rows[0]?.record}`)).main?.decision.rule).toBe(rule);
 });
 
-test('of the power cuts before the first action, only the last is told', async () => {
+test('only the last power cut before the first action is listed', async () => {
   const lab = await firstVisit(5);
   const cutTwice = async (): Promise<number> => {
     for (const line of ['wait 4s', 'wait 5s']) {

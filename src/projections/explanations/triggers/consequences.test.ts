@@ -1,3 +1,4 @@
+// Tests which lines in the event list are attributed to a command as its immediate effects.
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -11,7 +12,7 @@ import { lineOfRecord, triggeredBy, triggerOf } from './triggers.ts';
 import { RecordNumbers } from './record-numbers.ts';
 
 /** Starts a cluster that S3 leads, and collects the lines of its event list. */
-async function stand() {
+async function startCluster() {
   const kept: JournalRecord[] = [];
   const numbers = new RecordNumbers();
   const world = newWorld();
@@ -25,27 +26,27 @@ async function stand() {
     }
   });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 3s']);
-  return { lab, told: () => ({ kept, numbers, lines: list.lines }) };
+  return { lab, eventIndex: () => ({ kept, numbers, lines: list.lines }) };
 }
 
 /** Summarizes a line as its glyph and its nodes, as in `vote-yes s1`. */
-const factsOf = ({ glyph, nodes }: ListLine) => [glyph, ...nodes].join(' ');
+const summaryOf = ({ glyph, nodes }: ListLine) => [glyph, ...nodes].join(' ');
 
 /** Runs a command, and returns its own line in the event list and the lines attributed to it shortly afterward. */
-async function caused(line: string): Promise<{ own: string | null; then: string[] }> {
-  const { lab, told } = await stand();
+async function effectsOf(line: string): Promise<{ own: string | null; then: string[] }> {
+  const { lab, eventIndex } = await startCluster();
   const answer = await lab.run(line);
   if (!answer.ok || answer.kind !== 'command') throw new Error(JSON.stringify(answer));
   const what = new Consequences(answer.record);
   for (let i = 0; i < 40 && !what.done; i++) {
-    what.look(told());
+    what.look(eventIndex());
     await runAll(lab, ['wait 50ms']);
   }
   const { own, lines } = what;
-  return { own: own === null ? null : factsOf(own), then: lines.map(factsOf) };
+  return { own: own === null ? null : summaryOf(own), then: lines.map(summaryOf) };
 }
 
-describe('what a command caused first', () => {
+describe('a command’s immediate effects', () => {
   test.each([
     ['kill s3', 'fault s3', []],
     ['campaign s2', 'start s2', ['timer s2', 'vote-no s1', 'vote-no s3']],
@@ -53,11 +54,11 @@ describe('what a command caused first', () => {
     ['transfer-leader r1 s2', 'start s3', ['candidate s2', 'vote-asked s2 s1 s3', 'vote-yes s1']],
     ['add-learner r1 s3', 'start s3', ['refused s3']],
   ])('%s', async (line, own, then) => {
-    expect(await caused(line)).toEqual({ own, then });
+    expect(await effectsOf(line)).toEqual({ own, then });
   });
 
-  test('nothing of another command, nothing after a while, and no record is looked at twice', async () => {
-    const { lab, told } = await stand();
+  test('exclude other commands’ effects and late events, and no record is scanned twice', async () => {
+    const { lab, eventIndex } = await startCluster();
     const first = await lab.run('kill s1');
     const second = await lab.run('put ann 43');
     if (!first.ok || first.kind !== 'command' || !second.ok || second.kind !== 'command')
@@ -65,37 +66,37 @@ describe('what a command caused first', () => {
     const kill = new Consequences(first.record);
     const put = new Consequences(second.record);
     await runAll(lab, ['wait 11s']);
-    expect([kill.look(told()), put.look(told())]).toEqual([true, true]);
+    expect([kill.look(eventIndex()), put.look(eventIndex())]).toEqual([true, true]);
     expect([kill.lines, kill.done]).toEqual([[], true]);
-    expect(factsOf(must(put.own, 'its own line'))).toBe('client c1');
+    expect(summaryOf(must(put.own, 'its own line'))).toBe('client c1');
     expect(put.lines).toHaveLength(3);
-    expect([kill.look(told()), put.look(told())]).toEqual([false, false]);
+    expect([kill.look(eventIndex()), put.look(eventIndex())]).toEqual([false, false]);
   });
 
-  test('where the journal is not kept so far back, nothing is told', async () => {
-    const { lab, told } = await stand();
+  test('are not reported once the journal has dropped those records', async () => {
+    const { lab, eventIndex } = await startCluster();
     const answer = await lab.run('campaign s2');
     if (!answer.ok || answer.kind !== 'command') throw new Error('a command');
     await runAll(lab, ['wait 1s']);
-    const { kept, ...rest } = told();
+    const { kept, ...rest } = eventIndex();
     const what = new Consequences(answer.record);
     expect(what.look({ ...rest, kept: kept.slice(answer.record + 10) })).toBe(false);
     expect(what.done).toBe(true);
   });
 });
 
-test('a request that waited in a queue leads to its own entry, and back', async () => {
-  const { lab, told } = await stand();
+test('a queued request and its own log entry link to each other', async () => {
+  const { lab, eventIndex } = await startCluster();
   await runAll(lab, ['config set cpu.request-time 200', 'c1: put ann 1', 'wait 100ms']);
   const what = new Consequences(lab.world.records);
   await runAll(lab, ['c2: put bob 2', 'wait 1s']);
-  const { kept, lines } = told();
+  const { kept, lines } = eventIndex();
   const proposed = kept.findLast(({ event }) => event.type === 'raftstore/proposed')!;
   const entry = lineOfRecord(lines, proposed.n)!;
-  what.look(told());
+  what.look(eventIndex());
   expect(what.lines.some(({ at }) => at === proposed.at)).toBe(true);
   let trigger = entry;
-  while (trigger.at === entry.at) trigger = triggerOf(told(), trigger)!;
+  while (trigger.at === entry.at) trigger = triggerOf(eventIndex(), trigger)!;
   expect(trigger.nodes).toContain('c2');
-  expect(triggeredBy(told(), trigger).map(({ at }) => at)).toContain(entry.at);
+  expect(triggeredBy(eventIndex(), trigger).map(({ at }) => at)).toContain(entry.at);
 });

@@ -1,3 +1,4 @@
+// Tests the cause-and-effect links between lines in the event list.
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { Conductor } from '../../../sim/conductor.ts';
@@ -36,28 +37,28 @@ async function indexEvents(): Promise<EventIndex> {
 }
 
 describe('cause and effect between lines', async () => {
-  const told = await indexEvents();
+  const eventIndex = await indexEvents();
   const line = (glyph: Glyph) =>
     must(
-      told.lines.find((each) => each.glyph === glyph),
+      eventIndex.lines.find((each) => each.glyph === glyph),
       glyph,
     );
   const glyphs = (lines: readonly ListLine[]) => lines.map(({ glyph }) => glyph);
 
-  test('a candidacy leads to the votes, the votes to the leader, the leader to its first entry', () => {
-    const effects = glyphs(triggeredBy(told, line('vote-asked')));
+  test('a candidacy leads to votes, the votes to a leader, and the leader to its first entry', () => {
+    const effects = glyphs(triggeredBy(eventIndex, line('vote-asked')));
     expect(effects.filter((glyph) => glyph === 'vote-yes')).toHaveLength(2);
     const leads = line('leader');
-    const won = must(triggerOf(told, leads), 'a cause');
+    const won = must(triggerOf(eventIndex, leads), 'a cause');
     expect(won.glyph).toBe('vote-yes');
-    expect(triggeredBy(told, won)).toContain(leads);
-    expect(triggeredBy(told, leads)).toContainEqual(expect.objectContaining({ index: 6 }));
+    expect(triggeredBy(eventIndex, won)).toContain(leads);
+    expect(triggeredBy(eventIndex, leads)).toContainEqual(expect.objectContaining({ index: 6 }));
   });
 
-  test('from the answer one gets back to the question', () => {
+  test('a response traces back to its request', () => {
     let at = line('answer');
     const way = [lineText(at)];
-    for (let cause = triggerOf(told, at); cause !== null; cause = triggerOf(told, at)) {
+    for (let cause = triggerOf(eventIndex, at); cause !== null; cause = triggerOf(eventIndex, at)) {
       expect(cause.n).toBeLessThan(at.n);
       way.push(lineText(cause));
       at = cause;
@@ -66,14 +67,15 @@ describe('cause and effect between lines', async () => {
     expect(at).toMatchObject({ glyph: 'client', nodes: ['c1'] });
   });
 
-  test('an effect has its line as its cause, where one cause is all that it has', () => {
-    for (const each of told.lines)
-      for (const effect of triggeredBy(told, each)) expect(triggerOf(told, effect)).not.toBeNull();
+  test('an effect with a single cause links back to that cause’s line', () => {
+    for (const each of eventIndex.lines)
+      for (const effect of triggeredBy(eventIndex, each))
+        expect(triggerOf(eventIndex, effect)).not.toBeNull();
   });
 
-  test('a record finds the line that tells of it, and no other', () => {
-    for (const each of told.lines.filter(({ glyph }) => glyph !== 'overdue'))
-      expect(lineOfRecord(told.lines, each.n)?.n).toBe(each.n);
-    expect(lineOfRecord(told.lines, -1)).toBeNull();
+  test('a record maps to exactly the line that describes it', () => {
+    for (const each of eventIndex.lines.filter(({ glyph }) => glyph !== 'overdue'))
+      expect(lineOfRecord(eventIndex.lines, each.n)?.n).toBe(each.n);
+    expect(lineOfRecord(eventIndex.lines, -1)).toBeNull();
   });
 });

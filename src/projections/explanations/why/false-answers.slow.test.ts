@@ -18,7 +18,7 @@ import { flawsOfTrace } from '../../../testing/harness/oracles/why-oracle-waits.
 import { queryOf } from '../../../lab/explain/why-context.ts';
 import { unclaimedIn } from '../../../testing/harness/oracles/why-oracle-roles.ts';
 
-const STILL = {
+const NO_SCHEDULING = {
   'schedule.leader-schedule-limit': 0,
   'schedule.region-schedule-limit': 0,
   'coprocessor.region-max-keys': 1000,
@@ -27,9 +27,9 @@ const STILL = {
 const LED_BY_S1 = ['wait 400ms', 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 'wait 2s'];
 
 /** Runs the lines and checks that the oracle accepts the current explanation. Returns `flaws` for checking an alternative. */
-async function asking(subject: WhySubject, lines: readonly string[]) {
+async function explainAfter(subject: WhySubject, lines: readonly string[]) {
   const records: JournalRecord[] = [];
-  const lab = await labOf(3, { settings: STILL }, (more) => void records.push(...more));
+  const lab = await labOf(3, { settings: NO_SCHEDULING }, (more) => void records.push(...more));
   await runAll(lab, [...LED_BY_S1, ...lines]);
   const { now } = lab.conductor;
   const truth = new GroundTruth().follow(records);
@@ -47,18 +47,18 @@ async function asking(subject: WhySubject, lines: readonly string[]) {
   return { truth, now, answer, flaws, op, startOf, later };
 }
 
-test('“You asked c1 to write kim = 1, and nothing has written that key since”, after a batch', async () => {
+test('rejects “You asked c1 to write kim = 1, and nothing has written that key since” after a batch write', async () => {
   const key = { type: 'key', key: 'kim', space: 'raw' } as const;
   const lines = ['put kim 1', 'wait 1s', 'c2: batch-put joe 2 kim 2', 'wait 1s'];
-  const { truth, flaws } = await asking(key, lines);
+  const { truth, flaws } = await explainAfter(key, lines);
   const { region, index } = truth.writesOf('raw', 'kim')[0]!;
   const wrote = { ...key, type: 'wrote', value: '1', region, index, op: 1, startTs: null } as const;
   expect(flaws([wrote])).toMatch(/another entry wrote last[^]*another operation wrote/);
   expect(flaws([])).toBe('it claims no writer');
 });
 
-test('“c1 had to wait for S2”, because of a kill after the commit was answered', async () => {
-  const { truth, flaws, op } = await asking({ type: 'transaction', name: 'T' }, [
+test('rejects “c1 had to wait for S2” when the kill came after the commit’s response', async () => {
+  const { truth, flaws, op } = await explainAfter({ type: 'transaction', name: 'T' }, [
     'split n --txn',
     'wait 2s',
     'transfer-leader r1 s2',
@@ -77,8 +77,8 @@ test('“c1 had to wait for S2”, because of a kill after the commit was answer
   expect(flawed).toMatch(/the command came afterward[^]*a command that came after the end/);
 });
 
-test('“You asked c1 to commit its transaction, and c2 waited 0.17 s for the lock”', async () => {
-  const { truth, flaws, op, startOf } = await asking({ type: 'operation', op: 4 }, [
+test('rejects “You asked c1 to commit its transaction, and c2 waited 0.17 s for the lock”', async () => {
+  const { truth, flaws, op, startOf } = await explainAfter({ type: 'operation', op: 4 }, [
     'begin pessimistic as T',
     'lock amy',
     'wait 600ms',
@@ -98,8 +98,8 @@ test('“You asked c1 to commit its transaction, and c2 waited 0.17 s for the lo
   expect(flawed).toMatch(/another operation asked for the lock[^]*leaves out a part of the wait/);
 });
 
-test('“Warning: amy is not locked”, after its statement ran again', async () => {
-  const { now, flaws } = await asking({ type: 'key', key: 'amy' }, [
+test('rejects “Warning: amy is not locked” after the statement was retried', async () => {
+  const { now, flaws } = await explainAfter({ type: 'key', key: 'amy' }, [
     'split n --txn',
     'wait 2s',
     'begin pessimistic',
@@ -116,8 +116,8 @@ test('“Warning: amy is not locked”, after its statement ran again', async ()
   expect(flaws([free])).toMatch(/it was locked/);
 });
 
-test('“Nothing has gone wrong so far”, while the majority waits for a held snapshot', async () => {
-  const { flaws } = await asking({ type: 'operation', op: 1 }, [
+test('rejects “Nothing has gone wrong so far” while the majority waits for a held snapshot', async () => {
+  const { flaws } = await explainAfter({ type: 'operation', op: 1 }, [
     'kill s2',
     'load uniform 20/s for 3s',
     'wait 4s',
@@ -131,8 +131,8 @@ test('“Nothing has gone wrong so far”, while the majority waits for a held s
   expect(flaws([{ type: 'calm', op: 1 }])).toMatch(/a fault slowed a call/);
 });
 
-test('“S1 had to get it onto a majority of the disks”, for a swap that did not match', async () => {
-  const { flaws, answer, truth, now } = await asking({ type: 'operation', op: 1 }, [
+test('rejects “S1 had to get it onto a majority of the disks” for a failed compare-and-swap', async () => {
+  const { flaws, answer, truth, now } = await explainAfter({ type: 'operation', op: 1 }, [
     'cas kim 5 6',
     'wait 1s',
   ]);
@@ -145,8 +145,8 @@ test('“S1 had to get it onto a majority of the disks”, for a swap that did n
   ]);
 });
 
-test('“Its lock on amy expired, and another transaction wrote the key”, which only locked it', async () => {
-  const { flaws, answer } = await asking({ type: 'operation', op: 6 }, [
+test('rejects “Its lock on amy expired, and another transaction wrote the key” when the other only locked it', async () => {
+  const { flaws, answer } = await explainAfter({ type: 'operation', op: 6 }, [
     'begin pessimistic',
     'lock amy',
     'put amy 1',
@@ -165,8 +165,8 @@ test('“Its lock on amy expired, and another transaction wrote the key”, whic
   expect(flaws([{ ...preceded, by: 'commit' }])).toMatch(/the key has had no such commit/);
 });
 
-test('“PD moves one leader at a time”, while placement rules keep every leader on S1', async () => {
-  const { flaws, answer, truth, later } = await asking({ type: 'route', region: 1 }, [
+test('rejects “PD moves one leader at a time” while placement rules keep every leader on S1', async () => {
+  const { flaws, answer, truth, later } = await explainAfter({ type: 'route', region: 1 }, [
     'store label s1 zone=east',
     'store label s2 zone=west',
     'store label s3 zone=west',
@@ -183,8 +183,8 @@ test('“PD moves one leader at a time”, while placement rules keep every lead
   expect(flaws([{ type: 'pd-due', region: 1 }])).toMatch(/PD created no operator/);
 });
 
-test('an open operation is not calm once a store has refused it, although the refusal still travels', async () => {
-  const { answer } = await asking({ type: 'operation', op: 5 }, [
+test('a pending operation is not reported as fine once a store has rejected it, even with the rejection in flight', async () => {
+  const { answer } = await explainAfter({ type: 'operation', op: 5 }, [
     'begin pessimistic',
     'lock amy',
     'wait 600ms',
@@ -200,8 +200,8 @@ test('an open operation is not calm once a store has refused it, although the re
 const STALE = ['config set resolved-ts.enable true', 'begin', 'put amy 1', 'commit', 'wait 5s'];
 const WAIT = { type: 'waited', region: 1, key: null, behind: null } as const;
 
-test('“S1 answered as a follower”, although it led', async () => {
-  const { flaws, answer } = await asking({ type: 'operation', op: 1 }, [
+test('rejects “S1 answered as a follower” when S1 was the leader', async () => {
+  const { flaws, answer } = await explainAfter({ type: 'operation', op: 1 }, [
     'get kim --path replica --store s1',
     'wait 1s',
   ]);
@@ -212,8 +212,8 @@ test('“S1 answered as a follower”, although it led', async () => {
   expect(unclaimedIn(sentences, answer.claims)).toHaveLength(2);
 });
 
-test('“It was not the leader” and “finding the right store”, in a stalled transfer', async () => {
-  const { flaws, answer, op } = await asking({ type: 'operation', op: 1 }, [
+test('rejects “It was not the leader” and “finding the right store” during a stalled transfer', async () => {
+  const { flaws, answer, op } = await explainAfter({ type: 'operation', op: 1 }, [
     'hold MsgTimeoutNow',
     'transfer-leader r1 s3',
     'wait 200ms',
@@ -229,8 +229,8 @@ test('“It was not the leader” and “finding the right store”, in a stalle
   ).toHaveLength(1);
 });
 
-test('“S1 waits for a majority”, after it had stepped down', async () => {
-  const { flaws, op } = await asking({ type: 'operation', op: 1 }, [
+test('rejects “S1 waits for a majority” after S1 stepped down', async () => {
+  const { flaws, op } = await explainAfter({ type: 'operation', op: 1 }, [
     'partition s1|s2,s3',
     'wait 700ms',
     'put kim 1',
@@ -242,8 +242,8 @@ test('“S1 waits for a majority”, after it had stepped down', async () => {
   );
 });
 
-test('“The store has no replica”, while it was starting', async () => {
-  const { flaws, truth } = await asking({ type: 'operation', op: 1 }, [
+test('rejects “The store has no replica” while the store was starting', async () => {
+  const { flaws, truth } = await explainAfter({ type: 'operation', op: 1 }, [
     'kill s2',
     'cut s2 pd1',
     'restart s2',
@@ -256,8 +256,8 @@ test('“The store has no replica”, while it was starting', async () => {
   );
 });
 
-test('“S2 served this read”, although its answer never arrived', async () => {
-  const { flaws } = await asking({ type: 'operation', op: 1 }, [
+test('rejects “S2 served this read” when its response never arrived', async () => {
+  const { flaws } = await explainAfter({ type: 'operation', op: 1 }, [
     'hold kv-response from s2',
     'get kim --path replica --store s2',
     'wait 3s',
@@ -267,8 +267,8 @@ test('“S2 served this read”, although its answer never arrived', async () =>
   );
 });
 
-test('“S3 won the next election”, after a tie', async () => {
-  const { flaws, answer } = await asking({ type: 'region', region: 1 }, [
+test('rejects “S3 won the next election” after a tie', async () => {
+  const { flaws, answer } = await explainAfter({ type: 'region', region: 1 }, [
     'kill s1',
     'campaign s2 r1',
     'campaign s3 r1',
@@ -291,8 +291,8 @@ test.each<[string, WhySubject, string[]]>([
     { type: 'safe-ts', store: 's4', region: 1 },
     ['hold snapshot-chunk', 'join s4', 'wait 1s', 'operator add add-learner r1 s4', 'wait 3s'],
   ],
-])('an answer that passes over %s', async (what, subject, lines) => {
-  const { flaws, answer } = await asking(subject, [...STALE, ...lines, 'wait 1s']);
+])('rejects an explanation that omits %s', async (what, subject, lines) => {
+  const { flaws, answer } = await explainAfter(subject, [...STALE, ...lines, 'wait 1s']);
   const rest = answer.claims.filter(({ type }) => type !== 'shifted' && type !== 'collected');
   expect(flaws(rest)).toContain(`it passes over ${what}`);
 });

@@ -1,3 +1,4 @@
+// Tests which engine rule a “Why?” explanation presents as the main reason, and how it summarizes the rule’s decision.
 import { expect, test } from 'vitest';
 import type { ClusterLab } from '../../../lab/lab.ts';
 import { queryOf } from '../../../lab/explain/why-context.ts';
@@ -8,7 +9,7 @@ import { decisionsIn } from '../../topics/rules/decisions.ts';
 import { momentWords, reasonSentence } from './answer/summary.ts';
 import { why, type WhyAnswer } from './why.ts';
 
-async function after(lines: string, seed = 7): Promise<ClusterLab> {
+async function labAfter(lines: string, seed = 7): Promise<ClusterLab> {
   const lab = await labOf(seed);
   const setup =
     'wait 400ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 3s; begin; put ann 90; put bob 90; put zoe 90; commit; wait 1s';
@@ -35,7 +36,7 @@ test.each([
     const seen = new Set<string | undefined>();
     for (let seed = 1; seed <= 16; seed++) {
       const gap = seed <= 8 ? '' : `wait ${(seed - 8) * 45}ms; `;
-      const lab = await after(
+      const lab = await labAfter(
         `move 30 ann zoe ${mode} as T; ${gap}c2: move 20 ${keys} ${mode} as U; wait 5s`,
         seed,
       );
@@ -67,10 +68,13 @@ test.each([
     'txn/deadlock',
   ],
   ['pause pd; move 1 ann bob; wait 900ms; resume pd; wait 3s', undefined],
-])('after `%s`, the rule is the one behind the wait or the failure', async (lines, rule) => {
-  const { main, text } = await whyOf(await after(lines), 'why c1');
-  expect(main?.decision.rule, text).toBe(rule);
-});
+])(
+  'after `%s`, the main rule is the one that caused the wait or the failure',
+  async (lines, rule) => {
+    const { main, text } = await whyOf(await labAfter(lines), 'why c1');
+    expect(main?.decision.rule, text).toBe(rule);
+  },
+);
 
 const STALE = 'isolate s3; put a 1; wait 500ms; kill s1; wait 3s; heal; campaign s3; wait 90ms';
 const LOCKED = 'kill c1 at before-primary-commit; move 1 ann bob as T; wait 1s';
@@ -94,26 +98,29 @@ test.each([
     'txn/status-checked',
     /^S1 checked the lock of transaction T on ann: /,
   ],
-])('after `%s`, %s leads with what the rule found', async (lines, type, lead) => {
-  const lab = await after(lines);
-  const record = lab.journal
-    .ofType(type)
-    .findLast(({ event }) => !('granted' in event && event.granted));
-  const answer = await whyOf(lab, `why event ${record?.n}`);
-  expect(leadOf(answer)).toMatch(lead);
-  expect(answer.brief.steps.map(({ n }) => n)).toContain(answer.main?.decision.record);
-});
+])(
+  'after `%s`, the explanation of %s starts with the rule’s finding',
+  async (lines, type, lead) => {
+    const lab = await labAfter(lines);
+    const record = lab.journal
+      .ofType(type)
+      .findLast(({ event }) => !('granted' in event && event.granted));
+    const answer = await whyOf(lab, `why event ${record?.n}`);
+    expect(leadOf(answer)).toMatch(lead);
+    expect(answer.brief.steps.map(({ n }) => n)).toContain(answer.main?.decision.record);
+  },
+);
 
 test('a check that did not cause the event is not given as its reason', async () => {
-  const lab = await after('transfer-leader s2; wait 1s');
+  const lab = await labAfter('transfer-leader s2; wait 1s');
   for (const type of ['raft/transfer-started', 'txn/committed'])
     expect(leadOf(await whyOf(lab, `why event ${lab.journal.ofType(type).at(-1)?.n}`))).toMatch(
       /^You /,
     );
 });
 
-test('the time of a command is not passed off as the time of the event', async () => {
-  const lab = await after('move 1 ann bob; wait 1s');
+test('a command’s time is not presented as the event’s time', async () => {
+  const lab = await labAfter('move 1 ann bob; wait 1s');
   const { brief } = await whyOf(
     lab,
     `why event ${lab.journal.ofType('client/txn-ended').at(-1)?.n}`,
@@ -164,7 +171,7 @@ test.each([
   ['mutate M10 on', ALONE, 'raft/commit-quorum', true],
   ['mutate M20 on', `${HALF}; c2: read ann zoe; wait 2s`, 'mvcc/lock-blocks-read', false],
 ])('a summary that blames `%s` shows that rule (%#)', async (change, lines, rule, holds) => {
-  const lab = await after(`${change}; ${lines}`);
+  const lab = await labAfter(`${change}; ${lines}`);
   let blamed = 0;
   const ops = lab.journal.ofType('client/op-started').map((_, i) => `op ${i + 1}`);
   for (const subject of [...ops, 'key ann', 'key zoe']) {
@@ -180,8 +187,8 @@ test.each([
   expect(blamed).toBeGreaterThan(0);
 });
 
-test('a read of the latest value has no timestamp, and pushes no lock', async () => {
-  const lab = await after(`${LOCKED}; c2: read bob; wait 1s`);
+test('a read of the latest value has no timestamp and does not push a lock', async () => {
+  const lab = await labAfter(`${LOCKED}; c2: read bob; wait 1s`);
   expect(lab.journal.ofType('txn/status-checked').at(-1)?.event).toMatchObject({
     verdicts: [{}, { rule: 'txn/push-min-commit-ts', holds: false }],
   });

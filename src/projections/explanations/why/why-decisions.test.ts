@@ -1,3 +1,4 @@
+// Tests that “Why?” cites the engine rule behind an event, with the values that the rule’s decision was based on.
 import { expect, test } from 'vitest';
 import type { ClusterLab } from '../../../lab/lab.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -10,7 +11,7 @@ import { sourceWords } from '../../topics/rules/source-words.ts';
 const run = (lab: ClusterLab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
 
 /** Runs the lines on a cluster in which S1 leads and the accounts ann and bob exist. */
-async function after(lines: string): Promise<ClusterLab> {
+async function labAfter(lines: string): Promise<ClusterLab> {
   const lab = await labOf();
   await run(
     lab,
@@ -43,8 +44,8 @@ async function expectFirst(
 const STALE_CANDIDATE =
   'isolate s3; put a 1; wait 500ms; kill s1; wait 3s; heal; campaign s3; wait 90ms';
 
-test('a refused vote rests on the comparison of the logs', async () => {
-  const lab = await after(STALE_CANDIDATE);
+test('a rejected vote is explained by the log comparison', async () => {
+  const lab = await labAfter(STALE_CANDIDATE);
   const [voted, heard] = ['raft/voted', 'raft/vote-received'].map((type) =>
     lab.journal.ofType(type).findLast(({ event }) => 'granted' in event && !event.granted),
   );
@@ -68,9 +69,9 @@ test.each([
     'Replaced',
   ],
 ] as const)(
-  'a vote under `%s` says so after the rule is restored',
+  'a vote cast under `%s` still mentions it after the rule is restored',
   async (change, undo, override, words) => {
-    const lab = await after(`${change}; ${STALE_CANDIDATE}; ${undo}`);
+    const lab = await labAfter(`${change}; ${STALE_CANDIDATE}; ${undo}`);
     await expectFirst(lab, ['vote s2'], { rule: 'raft/vote-log', holds: true, override });
     const { text, reasons } = await whyOf(lab, 'why vote s2');
     expect(reasons[0]?.rule).toBeNull();
@@ -79,8 +80,8 @@ test.each([
   },
 );
 
-test('a commit rests on the count of copies', async () => {
-  const lab = await after('put a 1; wait 1s');
+test('a commit is explained by the number of copies', async () => {
+  const lab = await labAfter('put a 1; wait 1s');
   const entry = (): string => `entry ${lab.world.replicas['s1']?.[1]?.log.lastIndex}`;
   const rule = 'raft/commit-quorum';
   const quorum = { rule, holds: true, values: { voters: 3 } };
@@ -102,7 +103,7 @@ test('a commit rests on the count of copies', async () => {
 });
 
 test('a write conflict is found from the operation, the transaction and the event', async () => {
-  const lab = await after(
+  const lab = await labAfter(
     'begin as T; put ann 1; wait 1s; c2: move 1 ann bob; wait 2s; commit; wait 1s',
   );
   const conflict = { rule: 'txn/write-conflict', holds: true };
@@ -112,7 +113,7 @@ test('a write conflict is found from the operation, the transaction and the even
 test.each(['read ann bob', 'begin; c2: get bob', 'begin; c2: scan a z'])(
   '`%s` at a lock names the rule while it waits, and afterward',
   async (read) => {
-    const lab = await after(
+    const lab = await labAfter(
       `kill c1 at before-primary-commit; move 1 ann bob as T; wait 1s; c2: ${read}`,
     );
     for (const wait of ['wait 500ms', 'wait 8s']) {
@@ -131,15 +132,15 @@ test.each([
   ['begin as W; c2: put ann 1; c2: commit', 'txn/prewrite-rejected'],
   ['move 1 ann bob pessimistic as W', 'txn/lock-wait-started'],
 ])('`%s` at a lock names the rule that stops a writer', async (write, event) => {
-  const lab = await after(
+  const lab = await labAfter(
     `kill c1 at before-primary-commit; move 1 ann bob; wait 1s; c2: ${write}; wait 700ms`,
   );
   const subjects = ['c2', 'txn W', lastEvent(lab, event)];
   await expectFirst(lab, subjects, { rule: 'txn/lock-blocks-write', holds: true });
 });
 
-test('a snapshot rests on the compacted log, unless the follower asked for it', async () => {
-  const lab = await after(
+test('a snapshot is explained by the compacted log, unless the follower requested it', async () => {
+  const lab = await labAfter(
     'config set raftstore.raft-log-gc-count-limit 10; kill s3; load uniform 20/s for 2s; wait 8s; hold snapshot-chunk; restart s3; wait 2s',
   );
   const decision = { rule: 'raft/needs-snapshot', holds: true };
@@ -153,15 +154,15 @@ test.each([
   ['kill s1; put a 1', ['r1', 'c1']],
   ['isolate s1', ['r1']],
   ['pause s1', ['r1']],
-])('the election after `%s` rests on the timeout', async (lines, subjects) => {
-  const lab = await after(
+])('the election after `%s` is explained by the timeout', async (lines, subjects) => {
+  const lab = await labAfter(
     `${lines}; wait until {['s2', 's3'].some(s => peer(s).role != 'follower')}`,
   );
   await expectFirst(lab, subjects, { rule: 'raft/election-timeout', holds: true });
 });
 
 test('a writer removes an expired lock', async () => {
-  const lab = await after(
+  const lab = await labAfter(
     'kill c1 at before-primary-commit; move 1 ann bob as T; wait 9s; c2: begin; c2: put ann 1; c2: commit; wait 2s',
   );
   await expectFirst(lab, ['c2', 'txn T', lastEvent(lab, 'txn/status-checked')], {
@@ -176,13 +177,13 @@ test.each([
     'resolved-ts/read-within-safe-ts',
   ],
   ['put a 1; wait 1s; split m; wait 2s; put a 2', 'raftstore/epoch-current'],
-])('after `%s`, the refusal rests on %s', async (lines, rule) => {
-  const lab = await after(`${lines}; wait 1s`);
+])('after `%s`, the rejection is explained by %s', async (lines, rule) => {
+  const lab = await labAfter(`${lines}; wait 1s`);
   await expectFirst(lab, ['c1'], { rule, holds: false });
 });
 
-test('`rules` knows every rule, its source, and what has taken its place', async () => {
-  const lab = await after('mutate M02 on; rule commit {copies > 1}');
+test('`rules` lists every rule, its source, and any override', async () => {
+  const lab = await labAfter('mutate M02 on; rule commit {copies > 1}');
   const answerTo = async (line: string): Promise<string> => JSON.stringify(await lab.run(line));
   for (const rule of ALL_RULES)
     expect(await answerTo(`rules ${rule.id}`)).toContain(sourceWords(rule));
@@ -194,12 +195,12 @@ test('`rules` knows every rule, its source, and what has taken its place', async
 });
 
 test('without a leader, `why leader` suggests a store that is running', async () => {
-  const lab = await after('kill s1');
+  const lab = await labAfter('kill s1');
   expect(await lab.run('why leader')).toMatchObject({ reason: expect.stringMatching(/: s2$/) });
 });
 
 test('an old vote names the candidate’s store after its replica has been removed', async () => {
-  const lab = await after('join s4; wait 2s');
+  const lab = await labAfter('join s4; wait 2s');
   const vote = lastEvent(lab, 'raft/voted');
   await run(lab, 'operator add transfer-peer 1 1 4; wait 20s');
   expect(lab.world.replicas['s1']?.[1]).toBeUndefined();

@@ -29,9 +29,9 @@ export async function savedLesson(
   run: ClusterLab,
   options: Partial<LessonOptions> = {},
 ): Promise<SavedLesson> {
-  const made = await sceneFromRun(run.conductor.recording(), { id: 'mine', ...options });
-  if (!made.ok) expect.fail(made.reason);
-  const { scene, warnings } = made;
+  const saved = await sceneFromRun(run.conductor.recording(), { id: 'mine', ...options });
+  if (!saved.ok) expect.fail(saved.reason);
+  const { scene, warnings } = saved;
   const text = writeSceneText(scene);
   expect(readSceneText(text)).toEqual({ ok: true, scene, cuts: [] });
   const played = await playScene(scene);

@@ -37,7 +37,7 @@ export const scheduleCount = (few: number, all: number): number =>
 
 type Kind = ScheduleStep['does'];
 
-interface Ingredients {
+interface GeneratorOptions {
   readonly keys: fc.Arbitrary<Bytes[]>;
   readonly value: fc.Arbitrary<Bytes>;
   readonly txns: fc.Arbitrary<number[]>;
@@ -58,7 +58,7 @@ const pick = <T>(among: readonly T[], n: number): T => among[n % among.length]!;
 /** Checks whether a key is a valid identifier, because expressions can refer only to such keys. */
 const isName = (key: Bytes): boolean => /^[\p{L}_][\p{L}\d_]*$/u.test(textOf(key)) && key !== 'if';
 
-function namesKnown(earlier: readonly ScheduleStep[], keys: readonly Bytes[]): string[] {
+function namesInScope(earlier: readonly ScheduleStep[], keys: readonly Bytes[]): string[] {
   return earlier
     .flatMap((step) => {
       if (step.does === 'scan') return ['count', ...keys.filter((key) => isInRange(key, step))];
@@ -69,7 +69,7 @@ function namesKnown(earlier: readonly ScheduleStep[], keys: readonly Bytes[]): s
     .filter((name) => name === name.normalize('NFKC'));
 }
 
-function schedules(of: Ingredients): fc.Arbitrary<Schedule> {
+function schedules(of: GeneratorOptions): fc.Arbitrary<Schedule> {
   const request = fc.record({
     who: choice,
     kind: choice,
@@ -102,7 +102,7 @@ function schedules(of: Ingredients): fc.Arbitrary<Schedule> {
           const from = pick(['', key], form);
           steps.push({ txn, does, from, to: pick(['', ...keys.filter((to) => to > from)], named) });
         } else {
-          const names = namesKnown(earlier, keysOf({ start: given, steps }));
+          const names = namesInScope(earlier, keysOf({ start: given, steps }));
           const a = pick(names, named);
           const b = pick(names, place);
           const computed = a ? [`${a}+10`, `(${a} - ${b}) * 2`, `100/${a}`, `max(${a}, 3)`] : [];
@@ -131,7 +131,7 @@ const firstOf = <T>(all: readonly T[], min: number): fc.Arbitrary<T[]> =>
 
 const KEYS = ['u', 'v', 'w', 'x', 'y', 'z'];
 
-const PLAIN: Ingredients = {
+const PLAIN: GeneratorOptions = {
   keys: firstOf(KEYS.slice(2), 1),
   value: fc.nat(4).map(String),
   txns: firstOf([1, 2, 3, 4], 2),

@@ -29,7 +29,7 @@ import { firstVisit } from './new-user.ts';
 const ROUNDS = 3;
 const PRESSES_TO_FINISH = 60;
 
-/** Matches the rejection messages that tell the user how to continue. */
+/** Matches the error messages that tell the user how to continue. */
 const NEXT_STEP_HINTS = /Roll back\.|Write a value instead\.|had to read the key first/;
 
 export class StepsUser {

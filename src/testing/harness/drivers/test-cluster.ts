@@ -30,8 +30,8 @@ export interface ClusterOptions {
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
-/** Turns jitter off, so that every message and every fsync takes a fixed time. */
-const EVEN = {
+/** Makes every message and every fsync take a fixed time. */
+const NO_JITTER = {
   'network.latency': 10,
   'network.jitter': 0,
   'disk.fsync': 5,
@@ -64,7 +64,7 @@ export class TestCluster {
       cluster: {
         stores,
         clients,
-        settings: { ...EVEN, ...options.settings },
+        settings: { ...NO_JITTER, ...options.settings },
         ...(broken.length > 0 && { broken }),
       },
       hosts: made.#hosts,

@@ -20,7 +20,7 @@ import { narrationText, watchedLab, type TimedNarration } from './listener.ts';
 import { must } from '../../../base/assert.ts';
 import { trafficPicture } from '../../../projections/pictures/cluster/traffic-picture.ts';
 
-const LOOKS_PER_SECOND = 4;
+const CHECKS_PER_SECOND = 4;
 
 export interface TrafficDriver {
   readonly lab: ClusterLab;
@@ -51,20 +51,20 @@ export async function trafficDriver(seed: number): Promise<TrafficDriver> {
   let checked = 0;
   const watch: TrafficDriver['watch'] = async (seconds, isDone) => {
     const heard: TimedNarration[] = [];
-    for (let look = 0; look < seconds * LOOKS_PER_SECOND; look++) {
-      await lab.pass(SECOND / LOOKS_PER_SECOND);
+    for (let look = 0; look < seconds * CHECKS_PER_SECOND; look++) {
+      await lab.pass(SECOND / CHECKS_PER_SECOND);
       const { world } = lab;
       const now = { ...narration(), at: lab.conductor.now };
       if (world.traffic.current.second !== checked) {
         checked = world.traffic.current.second;
         const wrong = [
-          ...wrongPicture(world, oracle.traffic.counts),
-          ...wrongCounts(world, oracle.traffic.counts),
+          ...pictureProblems(world, oracle.traffic.counts),
+          ...countProblems(world, oracle.traffic.counts),
           ...(world.verdict ? oracle.traffic.check(world.verdict.held) : []),
         ];
         problems.push(...wrong.map((problem) => `At ${checked} s, ${problem}`));
       }
-      problems.push(...oracle.check(now, now.at), ...wrongWords(world, now));
+      problems.push(...oracle.check(now, now.at), ...wordingProblems(world, now));
       if (narrationText(now) !== narrationText(heard.at(-1))) heard.push(now);
       if (isDone?.()) break;
     }
@@ -73,7 +73,7 @@ export async function trafficDriver(seed: number): Promise<TrafficDriver> {
   return { lab, oracle, problems, narration, step, watch };
 }
 
-function wrongCounts(world: World, counts: TrafficCounts): string[] {
+function countProblems(world: World, counts: TrafficCounts): string[] {
   const { current, seconds } = world.traffic;
   const last = counts.second(current.second - 1);
   return [
@@ -92,7 +92,7 @@ function wrongCounts(world: World, counts: TrafficCounts): string[] {
   ];
 }
 
-function wrongPicture(world: World, counts: TrafficCounts): string[] {
+function pictureProblems(world: World, counts: TrafficCounts): string[] {
   const { sender, stores } = trafficPicture(world);
   const { stores: measured, skipped } = counts.measure(world.traffic.current.second, 1);
   const { node, load, from, to } = must(counts.loads.at(-1), 'a load');
@@ -142,7 +142,7 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
  * Checks a diagnosis's wording. Each number in the text must come from the diagnosis's data, rounded to the nearest 1 or
  * 5, or be derived from the CPU cost of a request.
  */
-function wrongWords({ settings }: World, now: TimedNarration): string[] {
+function wordingProblems({ settings }: World, now: TimedNarration): string[] {
   const text = narrationText(now);
   if (now.what.length > LONGEST_HEADLINE) return [`“${now.what}” is too long`];
   if (now.claims.every(({ type }) => type !== 'traffic')) return [];

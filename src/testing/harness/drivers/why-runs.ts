@@ -36,7 +36,7 @@ type Actors = Readonly<
 >;
 type Lines = (draw: Draw, actors: Actors) => string[];
 
-const by = (client: string, ...lines: string[]): string[] =>
+const onClient = (client: string, ...lines: string[]): string[] =>
   lines.map((line) => (line.startsWith('wait ') ? line : `${client}: ${line}`));
 const path = ({ of, store }: Draw): string =>
   of('', '--path lease', '--path read-index', `--path replica --store ${store()}`);
@@ -70,48 +70,60 @@ const statement = (draw: Draw, { of, txn, value } = draw): string =>
   );
 
 const REQUESTS: readonly Lines[] = [
-  (draw, { a }) => by(a, rawRequest(draw), draw.wait(0, 300), rawRequest(draw)),
-  (draw, { a, b, c }) => [a, b, c].flatMap((client) => by(client, rawRequest(draw))),
+  (draw, { a }) => onClient(a, rawRequest(draw), draw.wait(0, 300), rawRequest(draw)),
+  (draw, { a, b, c }) => [a, b, c].flatMap((client) => onClient(client, rawRequest(draw))),
   ({ raw, wait }, { a, b }, key = raw()) => [
-    ...by(a, `put ${key} 1`, wait(0, 400), `cas ${key} 1 2`),
-    ...by(b, `cas ${key} 1 3`),
+    ...onClient(a, `put ${key} 1`, wait(0, 400), `cas ${key} 1 2`),
+    ...onClient(b, `cas ${key} 1 3`),
   ],
   // Send a whole transaction and a raw request at once, so that they all queue behind `begin`.
   (draw, { a }) =>
-    by(a, `begin ${mode(draw)}`, statement(draw), statement(draw), 'commit', rawRequest(draw)),
+    onClient(
+      a,
+      `begin ${mode(draw)}`,
+      statement(draw),
+      statement(draw),
+      'commit',
+      rawRequest(draw),
+    ),
   (draw, { a, x }) => [
-    ...by(a, `begin ${mode(draw)}`, draw.wait(100, 300), `put ${x} 70`, statement(draw)),
-    ...by(a, draw.wait(100, 600), draw.of('commit', 'commit', 'rollback')),
+    ...onClient(a, `begin ${mode(draw)}`, draw.wait(100, 300), `put ${x} 70`, statement(draw)),
+    ...onClient(a, draw.wait(100, 600), draw.of('commit', 'commit', 'rollback')),
   ],
-  (draw, { a, x, y }) => by(a, `move ${draw.of(1, 5, 5000)} ${x} ${y} ${mode(draw)}`),
+  (draw, { a, x, y }) => onClient(a, `move ${draw.of(1, 5, 5000)} ${x} ${y} ${mode(draw)}`),
   // Two transfers and a reader contend for the same accounts.
   (draw, { a, b, c, x, y }) => [
-    ...by(a, `move 1 ${x} ${y} ${mode(draw)}`, draw.wait(0, 200)),
-    ...by(b, `move 2 ${y} ${x} ${mode(draw)}`, draw.wait(100, 500)),
-    ...by(c, `read ${x} ${y}`),
+    ...onClient(a, `move 1 ${x} ${y} ${mode(draw)}`, draw.wait(0, 200)),
+    ...onClient(b, `move 2 ${y} ${x} ${mode(draw)}`, draw.wait(100, 500)),
+    ...onClient(c, `read ${x} ${y}`),
   ],
   // Two transactions write one key, and the second commit conflicts.
   (draw, { a, b, x }) => [
-    ...by(a, `begin ${protocol(draw)}`, `put ${x} 40`),
-    ...by(b, `begin ${protocol(draw)}`, `put ${x} 60`, 'commit', draw.wait(100, 700)),
-    ...by(a, 'commit'),
+    ...onClient(a, `begin ${protocol(draw)}`, `put ${x} 40`),
+    ...onClient(b, `begin ${protocol(draw)}`, `put ${x} 60`, 'commit', draw.wait(100, 700)),
+    ...onClient(a, 'commit'),
   ],
   // One client holds a lock while others request it.
   (draw, { a, b, c, x, y }) => [
-    ...by(a, 'begin pessimistic', `lock ${x}`, `put ${x} 80`, draw.wait(350, 600)),
-    ...by(b, 'begin pessimistic', `lock ${draw.of(x, `${y} ${x}`, `${x} --wait 700ms`)}`, 'commit'),
-    ...by(c, draw.of(`move 1 ${x} ${y} ${mode(draw)}`, `read ${x}`), draw.wait(400, 2200)),
-    ...by(a, draw.of('commit', 'rollback')),
+    ...onClient(a, 'begin pessimistic', `lock ${x}`, `put ${x} 80`, draw.wait(350, 600)),
+    ...onClient(
+      b,
+      'begin pessimistic',
+      `lock ${draw.of(x, `${y} ${x}`, `${x} --wait 700ms`)}`,
+      'commit',
+    ),
+    ...onClient(c, draw.of(`move 1 ${x} ${y} ${mode(draw)}`, `read ${x}`), draw.wait(400, 2200)),
+    ...onClient(a, draw.of('commit', 'rollback')),
   ],
   // Two transactions deadlock.
   ({ wait }, { a, b, x, y }) => [
-    ...by(a, 'begin pessimistic', `lock ${x}`),
-    ...by(b, 'begin pessimistic', `lock ${y}`, wait(400, 600), `lock ${x}`, 'commit'),
-    ...by(a, wait(0, 300), `lock ${y}`, 'commit'),
+    ...onClient(a, 'begin pessimistic', `lock ${x}`),
+    ...onClient(b, 'begin pessimistic', `lock ${y}`, wait(400, 600), `lock ${x}`, 'commit'),
+    ...onClient(a, wait(0, 300), `lock ${y}`, 'commit'),
   ],
-  ({ of }, { a, x, y }) => by(a, of('gc', `read ${x} ${y}`, 'delete-range e f --txn')),
-  ({ of }, { a }) => by(a, `load ${of('uniform', 'hot', 'append', 'names')} 5/s for 1s`),
-  (_, { a }) => by(a, 'load names 3/s for 2s --txn'),
+  ({ of }, { a, x, y }) => onClient(a, of('gc', `read ${x} ${y}`, 'delete-range e f --txn')),
+  ({ of }, { a }) => onClient(a, `load ${of('uniform', 'hot', 'append', 'names')} 5/s for 1s`),
+  (_, { a }) => onClient(a, 'load names 3/s for 2s --txn'),
 ];
 
 /** Cluster changes that are not faults. */
@@ -173,7 +185,7 @@ const FAULTS: readonly Lines[] = [
   // The only running follower needs a snapshot, but the network holds it back.
   ({ wait }, { a, other, third }) => [
     `kill ${other}`,
-    ...by(a, 'load uniform 20/s for 2s', wait(2500, 3500)),
+    ...onClient(a, 'load uniform 20/s for 2s', wait(2500, 3500)),
     'hold snapshot-chunk',
     `restart ${other}`,
     `kill ${third}`,
@@ -185,16 +197,21 @@ const FAULTS: readonly Lines[] = [
     `restart ${a}`,
   ],
   ({ wait }, { a, x }) => [
-    ...by(a, 'begin pessimistic', `lock ${x}`, wait(300, 600)),
+    ...onClient(a, 'begin pessimistic', `lock ${x}`, wait(300, 600)),
     `kill ${a}`,
     `restart ${a}`,
   ],
   // A lock expires while its client is paused, and another transaction takes the key.
   ({ of, wait }, { a, b, x }) => [
-    ...by(a, 'begin pessimistic', `lock ${x}`, `put ${x} 90`, wait(400, 600)),
+    ...onClient(a, 'begin pessimistic', `lock ${x}`, `put ${x} 90`, wait(400, 600)),
     `pause ${a}`,
-    ...by(b, wait(4000, 6000), 'begin pessimistic', `lock ${x}`, wait(1500, 2500)),
-    ...by(b, of(`put ${x} 30`, `get ${x}`), of('commit', 'rollback', `get ${x}`), wait(0, 600)),
+    ...onClient(b, wait(4000, 6000), 'begin pessimistic', `lock ${x}`, wait(1500, 2500)),
+    ...onClient(
+      b,
+      of(`put ${x} 30`, `get ${x}`),
+      of('commit', 'rollback', `get ${x}`),
+      wait(0, 600),
+    ),
     `resume ${a}`,
     `${a}: commit`,
   ],
@@ -230,7 +247,7 @@ const LEARNER = ['join s6 zone=east', 'config placement-rules set l learner=1 zo
 const ROLE_FAULTS: readonly Lines[] = [
   ({ of, wait }, { a, x }, node = of(a, 'pd1')) => [
     `skew ${node} ${of('2s', '20s', '-2s', '-20s', '0s drift 100000')}`,
-    ...by(a, wait(0, 2500), `read ${x} --stale 3s`),
+    ...onClient(a, wait(0, 2500), `read ${x} --stale 3s`),
     `skew ${node} 0s`,
   ],
   ({ of, raw, wait }, { a, leader, other, region }) => {
@@ -244,7 +261,7 @@ const ROLE_FAULTS: readonly Lines[] = [
       `transfer-leader ${region} ${other}`,
       wait(30, 90),
       fault,
-      ...by(a, `put ${raw()} 1`),
+      ...onClient(a, `put ${raw()} 1`),
       repair,
     ];
   },
@@ -252,7 +269,7 @@ const ROLE_FAULTS: readonly Lines[] = [
     `kill ${node}`,
     of(wait(0, 500), `cut ${node} pd1`),
     `restart ${node}`,
-    ...by(a, `read ${x} ${of('--stale 3s', '--path replica')} --store ${node}`),
+    ...onClient(a, `read ${x} ${of('--stale 3s', '--path replica')} --store ${node}`),
     'heal',
   ],
   (_, { leader, other, third, region }) => [
@@ -264,13 +281,13 @@ const ROLE_FAULTS: readonly Lines[] = [
   // The leader steps down while it has a pending write.
   ({ raw, wait }, { a, leader, other, third }) => [
     `partition ${leader}|${other},${third}`,
-    ...by(a, wait(500, 1500), `put ${raw()} 2`),
+    ...onClient(a, wait(500, 1500), `put ${raw()} 2`),
     'heal',
   ],
   ({ wait }, { a, x }) => [
     'hold snapshot-chunk',
     ...LEARNER,
-    ...by(a, wait(1000, 3000), `read ${x} --stale 3s --store s6`),
+    ...onClient(a, wait(1000, 3000), `read ${x} --stale 3s --store s6`),
     'release all',
   ],
   (_, { a, x, other }) => [
@@ -335,26 +352,30 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     return { a, b, c, x, y, leader, other, third, region };
   };
   // Skip rejected lines. A random line may be invalid, such as a merge of two Regions that are not adjacent.
-  const give = async (lines: readonly string[]): Promise<void> => {
+  const runLines = async (lines: readonly string[]): Promise<void> => {
     for (const line of lines) if ((await lab.run(line)).ok) script.push(line);
   };
 
-  if (isStale) await give(['config set resolved-ts.enable true']);
-  await give([draw.of('wait 1s', 'wait 4s', 'wait 4s')]);
-  await give([`config set client.lease-reads ${draw.of(true, false, false)}`]);
-  await give(['begin', ...TXN_KEYS.map((key) => `put ${key} 100`), 'commit']);
-  await give(['wait until {ops().every(o => o.ended)}', draw.of('split max --txn', 'split kim')]);
-  if (hasRoles && below(rng, 4) === 0) await give(LEARNER);
+  if (isStale) await runLines(['config set resolved-ts.enable true']);
+  await runLines([draw.of('wait 1s', 'wait 4s', 'wait 4s')]);
+  await runLines([`config set client.lease-reads ${draw.of(true, false, false)}`]);
+  await runLines(['begin', ...TXN_KEYS.map((key) => `put ${key} 100`), 'commit']);
+  await runLines([
+    'wait until {ops().every(o => o.ended)}',
+    draw.of('split max --txn', 'split kim'),
+  ]);
+  if (hasRoles && below(rng, 4) === 0) await runLines(LEARNER);
   if (seed >= FIRST_BUSY_SEED)
-    await give([
+    await runLines([
       `config set cpu.request-time ${draw.of(30, 90, 200)}`,
       `config set cpu.queue-limit ${draw.of(3, 8, 40)}`,
       `c2: load traffic 18/s for 9s ${draw.of('', '', '--keys one', '--reads 50 --path any')}`,
     ]);
   const repairs = new Map<number, string[]>();
   for (let round = 0; round < ROUNDS; round++) {
-    await give(repairs.get(round) ?? []);
-    if (below(rng, 3) === 0) await give([...pick(rng, CHANGES)(draw, actors()), draw.wait(0, 300)]);
+    await runLines(repairs.get(round) ?? []);
+    if (below(rng, 3) === 0)
+      await runLines([...pick(rng, CHANGES)(draw, actors()), draw.wait(0, 300)]);
     const isStruck = seed % 2 === 1 && round % 4 === 1;
     const usual = isStale && below(rng, 3) === 0 ? [staleFault] : FAULTS;
     const faults = hasRoles && below(rng, 2) === 0 ? ROLE_FAULTS : usual;
@@ -362,13 +383,13 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     const due = round + between(rng, 1, 5);
     repairs.set(due, [...(repairs.get(due) ?? []), ...fault.splice(-1)]);
     const requests = [...pick(rng, REQUESTS)(draw, actors()), draw.wait(0, 300)];
-    if (isStale) await give([...staleRead(draw, actors()), ...staleRead(draw, actors())]);
-    if (hasRoles) await give(replicaRead(draw, actors()));
-    await give(draw.of([...fault, ...requests], [...requests, ...fault]));
+    if (isStale) await runLines([...staleRead(draw, actors()), ...staleRead(draw, actors())]);
+    if (hasRoles) await runLines(replicaRead(draw, actors()));
+    await runLines(draw.of([...fault, ...requests], [...requests, ...fault]));
     if (round % 4 === 2) yield { lab, records, script, isOver: false };
-    await give([draw.wait(200, 1500)]);
+    await runLines([draw.wait(200, 1500)]);
   }
-  await give([draw.of('wait 1s', 'wait 5s')]);
+  await runLines([draw.of('wait 1s', 'wait 5s')]);
   yield { lab, records, script, isOver: true };
 }
 

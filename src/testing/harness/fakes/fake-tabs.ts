@@ -51,6 +51,7 @@ export class FakeTab {
     for (const listener of unheard) this.hear(listener);
   }
 
+  /** Runs a message listener in this tab, or queues it if the tab is busy. */
   hear(listener: () => void): void {
     if (this.#unheard !== null) this.#unheard.push(listener);
     else if (!this.closed) this.run(listener);

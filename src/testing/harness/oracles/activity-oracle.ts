@@ -20,7 +20,7 @@ import type { LoomEvent } from '../../../sim/record.ts';
  * Checks a line that summarizes a group of events. The group's last event must occur at `at`, and the group must satisfy
  * `pass`.
  */
-function merged<T extends SeenEvent<unknown>>(
+function matchesGroup<T extends SeenEvent<unknown>>(
   events: readonly T[],
   at: number,
   pass: (all: T[]) => boolean,
@@ -32,11 +32,18 @@ function merged<T extends SeenEvent<unknown>>(
   });
 }
 
-const given = (facts: JournalFacts, at: number, is: (command: Command) => boolean): boolean =>
-  facts.all('command/given').some((each) => each.at === at && is(each.event.command));
+const wasCommandGiven = (
+  facts: JournalFacts,
+  at: number,
+  is: (command: Command) => boolean,
+): boolean => facts.all('command/given').some((each) => each.at === at && is(each.event.command));
 
-const did = (facts: JournalFacts, type: LoomEvent['type'], store: string, by: number): boolean =>
-  facts.all(type).some((each) => each.node === store && each.at <= by);
+const hasEvent = (
+  facts: JournalFacts,
+  type: LoomEvent['type'],
+  store: string,
+  by: number,
+): boolean => facts.all(type).some((each) => each.node === store && each.at <= by);
 
 const VERBS: Readonly<Record<string, string>> = {
   killed: 'kill',
@@ -48,10 +55,10 @@ const VERBS: Readonly<Record<string, string>> = {
   'healed the links of': 'heal',
 };
 
-const toPd =
+const checkPdCommand =
   (type: string): SentenceCheck =>
   (f, [who], at) =>
-    given(
+    wasCommandGiven(
       f,
       at,
       (c) =>
@@ -60,7 +67,7 @@ const toPd =
         (!('store' in c.request) || `s${c.request.store}` === node(who)),
     );
 
-const ended =
+const checkOutcome =
   (status: string): SentenceCheck =>
   (f, [who, what = ''], at) =>
     f.all('client/op-ended').some(({ event: { op, outcome }, ...each }) => {
@@ -92,10 +99,10 @@ const movesOf = (facts: JournalFacts, replicas: boolean) =>
     return replicas ? copies : !copies && storesIn(plan, 'TransferLeader').length > 0;
   });
 
-const moved =
+const checkMove =
   (id = '', from = '', to = ''): SentenceCheck =>
   (f, _, at) =>
-    merged(
+    matchesGroup(
       movesOf(f, true),
       at,
       ([only, more]) =>
@@ -105,7 +112,7 @@ const moved =
           `${nodes(from).join()} ${nodes(to).join()}`,
     );
 
-const became =
+const checkStoreState =
   (state: string): SentenceCheck =>
   (f, [who], at) =>
     f
@@ -115,49 +122,57 @@ const became =
           each.at === at && store.node === node(who) && store.state === state,
       );
 
-const PAST: Claims = [
+const LINE_CHECKS: Claims = [
   [
     /^You set (\S+) to (true|false)\.$/,
     (f, [name, value], at) =>
-      given(f, at, (c) => c.type === 'config-set' && c.name === name && `${c.value}` === value),
+      wasCommandGiven(
+        f,
+        at,
+        (c) => c.type === 'config-set' && c.name === name && `${c.value}` === value,
+      ),
   ],
   [
     /^You (killed|paused|resumed|restarted|added|cut(?! the link between| .+ off from S)|healed the links of) (\w+)/,
     (f, [verb = '', who], at) =>
-      given(f, at, (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who)),
+      wasCommandGiven(f, at, (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who)),
   ],
   [
     /^You healed the network/,
-    (f, _, at) => given(f, at, (c) => c.type === 'heal' && c.node === null),
+    (f, _, at) => wasCommandGiven(f, at, (c) => c.type === 'heal' && c.node === null),
   ],
   [
     /^You (?:partitioned the network:|cut) (.+)/,
     (f, [who], at) =>
-      given(f, at, (c) => c.type === 'partition' && c.groups.flat().join() === nodes(who).join()),
+      wasCommandGiven(
+        f,
+        at,
+        (c) => c.type === 'partition' && c.groups.flat().join() === nodes(who).join(),
+      ),
   ],
   [
     /^You restored the link (.+)/,
     (f, [who], at) =>
-      given(f, at, (c) => c.type === 'mend' && `${c.from},${c.to}` === nodes(who).join()),
+      wasCommandGiven(f, at, (c) => c.type === 'mend' && `${c.from},${c.to}` === nodes(who).join()),
   ],
   [
     /^You started a load on (c\d)/,
-    (f, [who], at) => given(f, at, (c) => c.type === 'load' && c.client === who),
+    (f, [who], at) => wasCommandGiven(f, at, (c) => c.type === 'load' && c.client === who),
   ],
   [
     /^You stopped the load on (c\d)/,
-    (f, [who], at) => given(f, at, (c) => c.type === 'load-stop' && c.client === who),
+    (f, [who], at) => wasCommandGiven(f, at, (c) => c.type === 'load-stop' && c.client === who),
   ],
   [
     /^(PD\d) became PD’s leader\.$/,
     (f, [who], at) =>
       f.all('pd/became-leader').some((each) => each.at === at && each.node === node(who)),
   ],
-  [/^You asked PD to retire (S\d+)/, toPd('delete-store')],
-  [/^You asked PD to keep (S\d+)/, toPd('cancel-delete-store')],
-  [/^You asked PD to move the replica /, toPd('transfer-peer')],
-  [/^You asked PD to merge /, toPd('merge-region')],
-  [/^You asked PD to split /, toPd('split-region')],
+  [/^You asked PD to retire (S\d+)/, checkPdCommand('delete-store')],
+  [/^You asked PD to keep (S\d+)/, checkPdCommand('cancel-delete-store')],
+  [/^You asked PD to move the replica /, checkPdCommand('transfer-peer')],
+  [/^You asked PD to merge /, checkPdCommand('merge-region')],
+  [/^You asked PD to split /, checkPdCommand('split-region')],
   [
     /^PD refused\. (.+)\.$/,
     (f, [why = ''], at) =>
@@ -165,12 +180,12 @@ const PAST: Claims = [
         .all('pd/command-refused')
         .some((each) => each.at === at && each.event.reason.startsWith(why)),
   ],
-  [/^PD marked (S\d+) as down\.$/, became('Down')],
-  [/^(S\d+) has left the cluster for good\.$/, became('Tombstone')],
+  [/^PD marked (S\d+) as down\.$/, checkStoreState('Down')],
+  [/^(S\d+) has left the cluster for good\.$/, checkStoreState('Tombstone')],
   [
     /^(c\d) made ([\d,]+) requests?(?:, and ([\d,]+) did not succeed)?\.$/,
     (f, [who, all, failed = '0'], at) =>
-      merged(
+      matchesGroup(
         f.all('client/op-ended').filter((each) => each.node === who && isOfLoad(each.event.op)),
         at,
         (ops) =>
@@ -178,9 +193,9 @@ const PAST: Claims = [
           ops.filter(({ event }) => event.outcome.status !== 'ok').length === parseCount(failed),
       ),
   ],
-  [/^(c\d) could not (.+)\.$/, ended('failed')],
-  [/^Outcome unknown: (c\d) tried to (.+)\.$/, ended('undetermined')],
-  [/^(c\d) ((?:wrote|read|moved|collected) .+?)\.(?: |$)/, ended('ok')],
+  [/^(c\d) could not (.+)\.$/, checkOutcome('failed')],
+  [/^Outcome unknown: (c\d) tried to (.+)\.$/, checkOutcome('undetermined')],
+  [/^(c\d) ((?:wrote|read|moved|collected) .+?)\.(?: |$)/, checkOutcome('ok')],
   [
     /^(S\d+) was elected leader in term (\d+)\.$/,
     (f, [who, term], at) =>
@@ -195,7 +210,7 @@ const PAST: Claims = [
   ],
   [
     /^(.+) split the vote\.$/,
-    (f, [who], at) => nodes(who).every((store) => did(f, 'raft/became-candidate', store, at)),
+    (f, [who], at) => nodes(who).every((store) => hasEvent(f, 'raft/became-candidate', store, at)),
   ],
   [
     /^(S\d+) refused S\d+ a (pre-vote|vote)\.$/,
@@ -217,10 +232,10 @@ const PAST: Claims = [
         .all('txn/prewrite-rejected')
         .some((each) => each.at === at && each.node === node(who) && each.event.keys[0] === key),
   ],
-  [/^(S\d+) caught up from the log/, (f, [who], at) => did(f, 'raft/appended', node(who), at)],
+  [/^(S\d+) caught up from the log/, (f, [who], at) => hasEvent(f, 'raft/appended', node(who), at)],
   [
     /^(S\d+) caught up from .* snapshot/,
-    (f, [who], at) => did(f, 'raft/snapshot-restored', node(who), at),
+    (f, [who], at) => hasEvent(f, 'raft/snapshot-restored', node(who), at),
   ],
   [
     /^(S\d+) discarded /,
@@ -254,12 +269,12 @@ const PAST: Claims = [
   [
     /^Region (\d+) split at /,
     (f, [id], at) =>
-      merged(f.splits, at, (all) => all.length === 1 && all[0]?.region === parseCount(id)),
+      matchesGroup(f.splits, at, (all) => all.length === 1 && all[0]?.region === parseCount(id)),
   ],
   [
     /^(\d+) Regions? split into (\d+)\.$/,
     (f, [before, after], at) =>
-      merged(
+      matchesGroup(
         f.splits,
         at,
         (all) => all[0]?.before === parseCount(before) && all.at(-1)?.after === parseCount(after),
@@ -268,7 +283,7 @@ const PAST: Claims = [
   [
     /^(?:(\d+) merges left (\d+) Regions?|Region (\d+) merged into Region (\d+))\.$/,
     (f, [many = '1', left, source, target], at) =>
-      merged(f.merges, at, (all) => {
+      matchesGroup(f.merges, at, (all) => {
         const newest = all.at(-1);
         const isLeft = left === undefined || newest?.after === parseCount(left);
         const isNamed =
@@ -286,18 +301,18 @@ const PAST: Claims = [
   ],
   [
     /^PD moved Region (\d+) from (.+) to (.+)\.$/,
-    (f, [id, from, to], at) => moved(id, from, to)(f, [], at),
+    (f, [id, from, to], at) => checkMove(id, from, to)(f, [], at),
   ],
-  [/^PD copied Region (\d+) to (.+)\.$/, (f, [id, to], at) => moved(id, '', to)(f, [], at)],
-  [/^PD removed Region (\d+) from (.+)\.$/, (f, [id, from], at) => moved(id, from)(f, [], at)],
+  [/^PD copied Region (\d+) to (.+)\.$/, (f, [id, to], at) => checkMove(id, '', to)(f, [], at)],
+  [/^PD removed Region (\d+) from (.+)\.$/, (f, [id, from], at) => checkMove(id, from)(f, [], at)],
   [
     /^PD made (\d+) changes to replicas\.$/,
-    (f, [many], at) => merged(movesOf(f, true), at, (all) => all.length === parseCount(many)),
+    (f, [many], at) => matchesGroup(movesOf(f, true), at, (all) => all.length === parseCount(many)),
   ],
   [
     /^Each store now has (\d+) replicas?\.$/,
     (f, [each], at) =>
-      merged(
+      matchesGroup(
         movesOf(f, true),
         at,
         (all) => all.at(-1)?.counts.every((held) => held === parseCount(each)) === true,
@@ -305,12 +320,13 @@ const PAST: Claims = [
   ],
   [
     /^PD moved (\d+) leaders\.$/,
-    (f, [many], at) => merged(movesOf(f, false), at, (all) => all.length === parseCount(many)),
+    (f, [many], at) =>
+      matchesGroup(movesOf(f, false), at, (all) => all.length === parseCount(many)),
   ],
   [
     /^PD gave Region (\d+) a new leader\.$/,
     (f, [id], at) =>
-      merged(
+      matchesGroup(
         movesOf(f, false),
         at,
         (all) => all.length === 1 && all[0]?.plan.regionId === parseCount(id),
@@ -320,4 +336,4 @@ const PAST: Claims = [
 
 /** Checks whether an activity log line was true at the time that it shows. */
 export const isTrueLine = (facts: JournalFacts, text: string, at: number): boolean =>
-  verdict(PAST, facts, plain(text).replace(/ \(\d+ times\)\.$/, '.'), at) === true;
+  verdict(LINE_CHECKS, facts, plain(text).replace(/ \(\d+ times\)\.$/, '.'), at) === true;

@@ -33,7 +33,8 @@ export interface PictureComparison {
 }
 
 /** Events after which the picture is most likely to be wrong, so it is sampled more often there. */
-const HARD = /killed|peer-started|installed|split$|merged|destroyed|truncated|range-deleted/;
+const RISKY_EVENTS =
+  /killed|peer-started|installed|split$|merged|destroyed|truncated|range-deleted/;
 
 export async function comparePicture(
   recording: Recording,
@@ -43,7 +44,7 @@ export async function comparePicture(
   const rng = newRng(recording.seed, 'picture oracle');
   const nodes = new Map<NodeId, Node>();
   const states = new Map<NodeId, string>();
-  const liars = new Set<NodeId>();
+  const lyingDisks = new Set<NodeId>();
   const images = recording.base ?? [];
   const world = worldOnDisks(images);
   const hosts = memoryHosts({
@@ -55,7 +56,8 @@ export async function comparePicture(
       foldRecord(world, record);
       const { event, id } = record;
       if (event.type === 'raftstore/store-started') states.set(id.node, 'node/resumed');
-      if (event.type === 'disk/fault-set' && event.fault.type === 'lying') liars.add(event.node);
+      if (event.type === 'disk/fault-set' && event.fault.type === 'lying')
+        lyingDisks.add(event.node);
       // Until a store has started its peers, its memory has no state for them.
       if (event.type === 'node/booted' || event.type === 'node/panicked') states.delete(event.node);
       if (
@@ -68,7 +70,7 @@ export async function comparePicture(
           event.type === 'node/killed' ? `${states.get(event.node)} killed` : event.type,
         );
     }
-    const weight = records.some(({ event }) => HARD.test(event.type)) ? 20 : 1;
+    const weight = records.some(({ event }) => RISKY_EVENTS.test(event.type)) ? 20 : 1;
     if (result.faults.length > 0 || !chance(rng, Math.min(1e6, weight * perMillion))) return;
     const stores = hosts.images().flatMap(([store, disk]) => {
       const state = states.get(store);
@@ -79,7 +81,7 @@ export async function comparePicture(
         ...truth,
         store,
         hasPower,
-        hasLied: liars.has(store),
+        hasLied: lyingDisks.has(store),
         isPaused: state.includes('paused'),
       };
     });
@@ -90,23 +92,23 @@ export async function comparePicture(
   return result;
 }
 
-interface Seen extends EngineStoreState {
+interface ObservedStore extends EngineStoreState {
   readonly store: NodeId;
   readonly hasPower: boolean;
   readonly isPaused: boolean;
   readonly hasLied: boolean;
 }
 
-const holds = ({ startKey, endKey }: Bounds, bound: Bytes): boolean =>
+const containsKey = ({ startKey, endKey }: Bounds, bound: Bytes): boolean =>
   bound >= startKey && (endKey === '' || bound < endKey);
 
 class Moment {
   readonly #world: World;
-  readonly #stores: readonly Seen[];
+  readonly #stores: readonly ObservedStore[];
   readonly #result: PictureComparison;
   #place = '';
 
-  constructor(world: World, stores: readonly Seen[], result: PictureComparison) {
+  constructor(world: World, stores: readonly ObservedStore[], result: PictureComparison) {
     this.#world = world;
     this.#stores = stores;
     this.#result = result;
@@ -150,7 +152,7 @@ class Moment {
   }
 
   #compareCard(
-    seen: Seen,
+    seen: ObservedStore,
     row: RangeRow,
     drawn: Replica | undefined,
     tiles: readonly TileModel[],
@@ -195,7 +197,9 @@ class Moment {
     this.#same('the order', bounds, [...new Set(bounds)].toSorted());
     for (const tile of tiles) {
       this.#count(tile.state);
-      const holder = [real, ...inRow].find((each) => each.range && holds(each.range, tile.bound));
+      const holder = [real, ...inRow].find(
+        (each) => each.range && containsKey(each.range, tile.bound),
+      );
       if (holder) this.#compareOutcome(seen, tile);
       if (holder) this.#compareTile(seen, holder, tile.bound, tile);
       else this.#same(tile.key, tile.state, 'absent');
@@ -203,7 +207,7 @@ class Moment {
     if (!isListComplete(this.#world, row)) return this.#count('cards with an incomplete list');
     const known = new Set(bounds);
     for (const [bound, { value, lock }] of seen.keys) {
-      if (!holds(row, bound) || !holds(range, bound)) continue;
+      if (!containsKey(row, bound) || !containsKey(range, bound)) continue;
       if (value !== null || lock) this.#same(`listing ${bound}`, known.has(bound), true);
       if (lock)
         this.#same(
@@ -218,7 +222,10 @@ class Moment {
    * Checks a key's tile against the other stores. A value shown as decided must be applied on one of them, and a key
    * shown as missing must exist on one of them.
    */
-  #compareOutcome(seen: Seen, { bound, state, outcome, next, instead, lock }: TileModel): void {
+  #compareOutcome(
+    seen: ObservedStore,
+    { bound, state, outcome, next, instead, lock }: TileModel,
+  ): void {
     const others = this.#stores.flatMap((it) => (it === seen ? [] : (it.keys.get(bound) ?? [])));
     const isMissing = state === 'absent' && instead !== null;
     if (isMissing) {
@@ -238,7 +245,12 @@ class Moment {
     );
   }
 
-  #compareTile(seen: Seen, real: EngineReplicaState, bound: Bytes, tile: ReplicaKey): void {
+  #compareTile(
+    seen: ObservedStore,
+    real: EngineReplicaState,
+    bound: Bytes,
+    tile: ReplicaKey,
+  ): void {
     const { value = null, lock, next, commitTs = 0 } = seen.keys.get(bound) ?? {};
     if (tile.state !== 'not-kept' || tile.lock) this.#same(`the lock of ${bound}`, tile.lock, lock);
     if (tile.state === 'not-kept') return;

@@ -68,7 +68,7 @@ function canElectPd(facts: JournalFacts): boolean {
 const SUBJECT = String.raw`(Region \d+|\w+ Regions)`;
 const TROUBLE = String.raw`(.+ (?:down|paused|cut off))`;
 
-const NOW: Claims = [
+const NOW_PANEL_CHECKS: Claims = [
   [
     /^(\w+) of \w+ (?:is|are) down\.$/,
     (f, [down]) =>
@@ -142,4 +142,7 @@ export function verdict(
 export const wrongSentences = (facts: JournalFacts, text: string, at: number): string[] =>
   plain(text)
     .split(/(?<=\.) /)
-    .filter((sentence) => !(verdict(NOW, facts, sentence, at) ?? EXPLANATIONS.test(sentence)));
+    .filter(
+      (sentence) =>
+        !(verdict(NOW_PANEL_CHECKS, facts, sentence, at) ?? EXPLANATIONS.test(sentence)),
+    );

@@ -50,7 +50,7 @@ export class StageOracle {
         committed: new Set(),
       });
     const txn = 'startTs' in event ? this.#txns.get(event.startTs ?? 0) : undefined;
-    if (txn !== undefined) follow(txn, event);
+    if (txn !== undefined) applyEvent(txn, event);
   }
 
   isCommitted(startTs: number): boolean {
@@ -79,7 +79,7 @@ export class StageOracle {
   }
 }
 
-function follow(txn: Facts, event: LoomEvent): void {
+function applyEvent(txn: Facts, event: LoomEvent): void {
   if (event.type === 'client/txn-buffered') txn.hasWrites = true;
   else if (event.type === 'client/txn-prewriting') txn.commit = { ...event };
   else if (event.type === 'client/txn-fell-back' && txn.commit) txn.commit.path = event.to;

@@ -48,7 +48,7 @@ const byEpoch = (a: Region, b: Region): number =>
   a.epoch.version + a.epoch.confVer - b.epoch.version - b.epoch.confVer;
 
 /** Checks whether a store has prepared the bootstrap Region. That Region does not exist until PD accepts it. */
-const isOffering = ({ meta = [] }: DiskImage): boolean =>
+const hasPreparedBootstrap = ({ meta = [] }: DiskImage): boolean =>
   meta.some(([name]) => name === 'prepareBootstrap');
 
 export class StatusOracle {
@@ -75,7 +75,7 @@ export class StatusOracle {
     if (!this.#hasStarted) return;
     const rows = this.#stores.flatMap(({ id, saved }) => {
       const disk = saved?.node.disk ?? disks.get(id) ?? {};
-      return (isOffering(disk) ? [] : regionStatesOn(disk))
+      return (hasPreparedBootstrap(disk) ? [] : regionStatesOn(disk))
         .filter(({ region }) => region.peers.length > 0)
         .map((row) => ({ ...row, store: id }));
     });

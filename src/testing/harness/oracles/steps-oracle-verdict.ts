@@ -18,7 +18,7 @@ export interface TableCheck {
   readonly count: (what: string) => void;
 }
 
-interface Touch {
+interface Access {
   readonly work: OracleUnit;
   readonly statement: OracleStatement;
   readonly isWrite: boolean;
@@ -32,10 +32,10 @@ type Anomaly = Extract<StepsTable['verdict'], { type: 'wrong' }>['anomaly'];
 
 const nameOf = ({ txns }: OracleUnit): string => txns[0].name;
 
-const ordersOf = (works: readonly OracleUnit[]): OracleUnit[][] =>
-  works.length === 0
+const ordersOf = (units: readonly OracleUnit[]): OracleUnit[][] =>
+  units.length === 0
     ? [[]]
-    : works.flatMap((first, i) => ordersOf(works.toSpliced(i, 1)).map((rest) => [first, ...rest]));
+    : units.flatMap((first, i) => ordersOf(units.toSpliced(i, 1)).map((rest) => [first, ...rest]));
 
 export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): void {
   const {
@@ -46,23 +46,23 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
   } = trial;
   const { stored } = truth;
   const named = all.filter((work) => nameOf(work) !== '');
-  const works = named.slice(
+  const units = named.slice(
     named.findLastIndex(({ txns }, i) => named.slice(0, i).every(({ endN }) => endN < txns[0].n)),
   );
   const isDue =
-    works.filter(({ txns }) => !isHidden(txns[0])).length > 1 &&
-    works.every(({ endN }) => endN < Infinity);
+    units.filter(({ txns }) => !isHidden(txns[0])).length > 1 &&
+    units.every(({ endN }) => endN < Infinity);
   claim(isDue === (verdict !== null), 'a verdict is missing or early', verdict);
   claim(verdict?.type === 'wrong' || !rows.some(({ isMarked }) => isMarked), 'a row is marked');
   if (!isDue || verdict === null) return;
   count(
     `verdict ${verdict.type === 'wrong' ? verdict.anomaly.kind : verdict.type === 'serial' ? 'serial' : verdict.why}`,
   );
-  const txns = works.flatMap((work) => work.txns);
+  const txns = units.flatMap((work) => work.txns);
   const firstTs = Math.min(...txns.map(({ startTs }) => startTs ?? Infinity));
   if (verdict.type === 'unjudged') {
     const reasons = {
-      many: works.length > 6,
+      many: units.length > 6,
       unknown: txns.some(
         ({ end, startTs }) =>
           (end === 'died' || end === 'undetermined') &&
@@ -76,11 +76,11 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
     };
     return claim(reasons[verdict.why], 'it could be judged', verdict);
   }
-  if (works.length > 6) return claim(false, 'too many are judged');
+  if (units.length > 6) return claim(false, 'too many are judged');
   const keys = [
     ...new Set(truth.txns.flatMap(({ statements }) => statements.flatMap((each) => each.keys))),
   ];
-  const touches = works.flatMap((work) => touchesOf(truth, work, keys));
+  const touches = units.flatMap((work) => accessesOf(truth, work, keys));
   const explains = (order: readonly OracleUnit[]): boolean => {
     const values = new Map(keys.map((key) => [key, stored.visible(key, firstTs).value]));
     for (const { isWrite, statement, key, value } of order.flatMap((work) =>
@@ -96,7 +96,7 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
     }
     return keys.every((key) => values.get(key) === stored.visible(key, Infinity).value);
   };
-  const serial = ordersOf(works.filter(({ isKept }) => isKept))
+  const serial = ordersOf(units.filter(({ isKept }) => isKept))
     .filter(explains)
     .map((order) => order.map(nameOf).join());
   if (verdict.type === 'serial')
@@ -108,9 +108,9 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
   claim(hasPattern(verdict.anomaly, marked, touches), 'the marked steps lack the pattern', verdict);
 }
 
-const touchesOf = (truth: StepsTruth, work: OracleUnit, keys: readonly string[]): Touch[] =>
+const accessesOf = (truth: StepsTruth, work: OracleUnit, keys: readonly string[]): Access[] =>
   work.txns.flatMap(({ statements, startTs, end }) =>
-    statements.flatMap((statement): Touch[] => {
+    statements.flatMap((statement): Access[] => {
       const { written } = statement;
       if (written === undefined)
         return learned(statement, keys).map(([key, value]) => ({
@@ -129,29 +129,29 @@ const touchesOf = (truth: StepsTruth, work: OracleUnit, keys: readonly string[])
 
 function hasPattern(
   { kind, names, keys }: Anomaly,
-  marked: readonly Touch[],
-  all: readonly Touch[],
+  marked: readonly Access[],
+  all: readonly Access[],
 ): boolean {
   const [one, other] = names;
   const [key, second = key] = keys;
   const among =
     (isWrite: boolean) =>
-    (name?: string, on?: string, touches = marked): Touch[] =>
+    (name?: string, on?: string, touches = marked): Access[] =>
       touches.filter(
         (each) => each.isWrite === isWrite && nameOf(each.work) === name && each.key === on,
       );
   const reads = among(false);
   const writes = among(true);
-  const missing = (reader?: string, writer?: string, on?: string): Touch[] =>
+  const missing = (reader?: string, writer?: string, on?: string): Access[] =>
     reads(reader, on).filter((read) =>
       writes(writer, on).some(({ version }) => version > read.version),
     );
-  const seeing = (on?: string): Touch[] =>
+  const seeing = (on?: string): Access[] =>
     reads(one, on).filter((read) =>
       writes(other, on).some(({ version }) => version === read.version),
     );
   const old = missing(one, other, key);
-  const isGap = ({ statement, value }: Touch): boolean =>
+  const isGap = ({ statement, value }: Access): boolean =>
     statement.does === 'scan' && value === null;
   switch (kind) {
     case 'lost-update':

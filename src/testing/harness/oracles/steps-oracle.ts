@@ -28,8 +28,8 @@ export function tableProblems(
       void (holds || wrong.push(`${what}: ${JSON.stringify(about)}`)),
     count: (what) => void (counts[what] = (counts[what] ?? 0) + 1),
   };
-  const works = oracleUnitsOf(truth);
-  const own = works.filter(({ txns }) => !isHidden(txns[0]));
+  const units = oracleUnitsOf(truth);
+  const own = units.filter(({ txns }) => !isHidden(txns[0]));
   const ended = own.slice(0, -6).filter(({ endN }) => endN < Infinity);
   const hidden = ended.slice(0, table.hiddenTransactions);
   checkRows(
@@ -37,16 +37,16 @@ export function tableProblems(
     own.filter((work) => !hidden.includes(work)),
   );
   for (const stack of table.stacks) checkStack(trial, stack);
-  checkVerdict(trial, works);
+  checkVerdict(trial, units);
   trial.count('tables');
   return wrong;
 }
 
 const plain = (text = ''): string => text.replaceAll('\u00a0', ' ');
-const few = (words: readonly string[]): string =>
+const shortList = (words: readonly string[]): string =>
   [...words.slice(0, 4), ...(words.length > 4 ? [`and ${words.length - 4} more`] : [])].join(', ');
 
-function checkRows(trial: TableCheck, works: readonly OracleUnit[]): void {
+function checkRows(trial: TableCheck, units: readonly OracleUnit[]): void {
   const {
     truth,
     table: { rows },
@@ -62,7 +62,7 @@ function checkRows(trial: TableCheck, works: readonly OracleUnit[]): void {
     last = row.n;
     count('rows');
   }
-  for (const { txns, endN } of works) {
+  for (const { txns, endN } of units) {
     const [{ name, client, startTs, mark, n }] = txns;
     const start = rows.find((row) => row.type === 'start' && row.startTs === startTs);
     const words =
@@ -100,7 +100,7 @@ function checkRows(trial: TableCheck, works: readonly OracleUnit[]): void {
     }
   }
   for (const row of left)
-    claim(row.type === 'incident' && tells(truth, row), 'a row is invented', row);
+    claim(row.type === 'incident' && matchesRecord(truth, row), 'a row is invented', row);
   const tops = new Map([...rowsOf].map(([statement, [top]]) => [top, statement]));
   let begun = 0;
   for (const { n, endN, txn, calls } of rows.flatMap((row) => tops.get(row) ?? [])) {
@@ -109,7 +109,7 @@ function checkRows(trial: TableCheck, works: readonly OracleUnit[]): void {
   }
 }
 
-function tells({ records }: StepsTruth, { n, label }: StepsRow): boolean {
+function matchesRecord({ records }: StepsTruth, { n, label }: StepsRow): boolean {
   const { event, id } = records[n]!;
   const names = (node: string | null): boolean =>
     label.toLowerCase().includes(node?.replace('pd1', 'pd') ?? '');
@@ -129,7 +129,7 @@ function labelOf({ does, keys, calls, written }: OracleStatement): RegExp {
     ? value
     : `${Number(value) - by} ${by < 0 ? '−' : '\\+'} ${Math.abs(by)}`;
   const verb = { lock: 'lock( and read)?', rollback: 'roll back' }[does] ?? does;
-  const rest = does === 'scan' ? '.+' : `${few(keys)}${sum ? ` = ${sum}` : ''}`;
+  const rest = does === 'scan' ? '.+' : `${shortList(keys)}${sum ? ` = ${sum}` : ''}`;
   return new RegExp(`^${verb} ?${rest}$`, 'i');
 }
 
@@ -260,9 +260,9 @@ function checkAnswer(
   if (!row) return claim(false, 'an answer is missing', rows);
   const words =
     does === 'scan'
-      ? few([...got].flatMap(([key, value]) => (value === null ? [] : `${key} ${value}`))) ||
+      ? shortList([...got].flatMap(([key, value]) => (value === null ? [] : `${key} ${value}`))) ||
         'no keys'
-      : few(keys.map((key) => got.get(key) ?? 'not found'));
+      : shortList(keys.map((key) => got.get(key) ?? 'not found'));
   claim(plain(row.value ?? row.note) === words, 'wrong value', [words, row]);
   const seen = learned(
     statement,

@@ -49,7 +49,7 @@ interface ClientState {
   txn: Txn | null;
 }
 
-const DOES: Partial<Record<ClientRequest['type'], string>> = {
+const STATEMENT_KINDS: Partial<Record<ClientRequest['type'], string>> = {
   read: 'read',
   'txn-get': 'read',
   'txn-scan': 'scan',
@@ -107,11 +107,11 @@ export class StepsTruth {
     const { running, txn } = desk;
     if (event.type === 'client/op-started') {
       const { type } = event.request;
-      if (type in DOES || type === 'begin' || type === 'move')
+      if (type in STATEMENT_KINDS || type === 'begin' || type === 'move')
         this.#queue(desk, { ...event, ...this.#marks.get(event.op)! });
     } else if (event.type === 'client/op-ended') {
       const statement = this.#statements.get(event.op);
-      if (statement) answer(statement, n, event.request, event.outcome);
+      if (statement) recordOutcome(statement, n, event.request, event.outcome);
       const own = running?.op === event.op ? txn : statement?.txn;
       if (own?.startTs === null) Object.assign(own, { end: event.outcome.status, endN: n });
       if (running?.op === event.op) desk.running = null;
@@ -127,7 +127,7 @@ export class StepsTruth {
 
   #queue(desk: ClientState, call: Call): void {
     const statement = desk.txn?.statements.at(-1);
-    if (statement && belongs(call, statement)) join(statement, call);
+    if (statement && isCallOf(call, statement)) addCall(statement, call);
     desk.waiting.push(call);
   }
 
@@ -152,12 +152,13 @@ export class StepsTruth {
     const txn = isLone || begins ? this.txns.at(-1)! : desk.txn!;
     if (begins) desk.txn = txn;
     const ofMove = txn.mode.pessimistic ? 'lock' : 'read';
-    const does = mark?.step?.does ?? (request.type === 'move' ? ofMove : DOES[request.type]);
+    const does =
+      mark?.step?.does ?? (request.type === 'move' ? ofMove : STATEMENT_KINDS[request.type]);
     if (does === undefined) return;
     const last = txn.statements.at(-1);
-    const statement = last && belongs(call, last) ? last : this.#add(txn, does, call, n);
-    join(statement, call);
-    for (const next of desk.waiting) if (belongs(next, statement)) join(statement, next);
+    const statement = last && isCallOf(call, last) ? last : this.#add(txn, does, call, n);
+    addCall(statement, call);
+    for (const next of desk.waiting) if (isCallOf(next, statement)) addCall(statement, next);
     statement.endN = Infinity;
     this.#statements.set(call.op, statement);
   }
@@ -228,15 +229,15 @@ export class StepsTruth {
   }
 }
 
-const belongs = ({ mark, action }: Call, { calls }: OracleStatement): boolean =>
+const isCallOf = ({ mark, action }: Call, { calls }: OracleStatement): boolean =>
   mark?.step !== undefined && calls[0]?.action === action;
 
-function join(statement: OracleStatement, call: Call): void {
+function addCall(statement: OracleStatement, call: Call): void {
   if (!statement.calls.includes(call)) statement.calls.push(call);
   if (statement.keys.length === 0) statement.keys = keysIn(call.request);
 }
 
-function answer(
+function recordOutcome(
   own: OracleStatement,
   n: number,
   request: ClientRequest,

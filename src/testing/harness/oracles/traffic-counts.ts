@@ -44,7 +44,7 @@ const amounts = (notes: readonly Note[], what: Note['what']): number[] =>
 const overlap = (span: Span, from: number, to: number): number =>
   Math.max(0, Math.min(span.to, to * SECOND) - Math.max(span.from, from * SECOND)) / SECOND;
 
-const rank = (times: readonly number[], percent: number): number | null =>
+const percentile = (times: readonly number[], percent: number): number | null =>
   times.toSorted((a, b) => a - b).find((_, place) => (place + 1) * 100 >= percent * times.length) ??
   null;
 
@@ -185,8 +185,8 @@ export class TrafficCounts {
       failed: rate(amounts(notes, 'failed').length),
       skipped: rate(Math.max(0, total(wanted) - amounts(notes, 'started').length)),
       timedOut: rate(amounts(notes, 'timed-out').length),
-      median: rank(times, 50),
-      p99: rank(times, 99),
+      median: percentile(times, 50),
+      p99: percentile(times, 99),
       stores,
     };
   }

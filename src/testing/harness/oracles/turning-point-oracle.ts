@@ -3,23 +3,23 @@
 import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import type { JournalFacts } from './journal-facts.ts';
 
-type Turn = Extract<
+type TurningPoint = Extract<
   Claim,
   { type: 'tie' | 'gap' | 'stranded' | 'discarded' | 'retried' | 'caught-up' | 'asked' }
 >;
 
-export function isTurningPoint(facts: JournalFacts, claim: Turn): boolean {
-  const isHere = ({ event }: { event: { region: number } }): boolean =>
+export function isTurningPoint(facts: JournalFacts, claim: TurningPoint): boolean {
+  const isInRegion = ({ event }: { event: { region: number } }): boolean =>
     'region' in claim && event.region === claim.region;
-  const wins = facts.all('raft/became-leader').filter(isHere);
+  const wins = facts.all('raft/became-leader').filter(isInRegion);
   switch (claim.type) {
     case 'tie': {
-      const stood = facts
+      const candidacies = facts
         .all('raft/became-candidate')
-        .filter((each) => isHere(each) && each.event.term === claim.term);
+        .filter((each) => isInRegion(each) && each.event.term === claim.term);
       return (
         claim.stores.length > 1 &&
-        claim.stores.every((store) => stood.some(({ node }) => node === store)) &&
+        claim.stores.every((store) => candidacies.some(({ node }) => node === store)) &&
         wins.every(({ event }) => event.term !== claim.term)
       );
     }
@@ -28,7 +28,7 @@ export function isTurningPoint(facts: JournalFacts, claim: Turn): boolean {
         ...facts.all('command/given'),
         ...facts.all('node/killed'),
         ...facts.all('node/panicked'),
-        ...facts.all('raft/became-follower').filter(isHere),
+        ...facts.all('raft/became-follower').filter(isInRegion),
       ];
       return (
         causes.some(({ at }) => at === claim.from) &&
@@ -42,7 +42,7 @@ export function isTurningPoint(facts: JournalFacts, claim: Turn): boolean {
         .all('raft/appended')
         .find(
           (each) =>
-            isHere(each) &&
+            isInRegion(each) &&
             each.event.entries.some((entry) => entry.index === index && entry.term === term),
         );
       if (logged?.node !== store) return false;
@@ -50,7 +50,7 @@ export function isTurningPoint(facts: JournalFacts, claim: Turn): boolean {
         ...facts.all('raft/truncated').filter(({ event }) => event.from <= index),
         ...facts.all('raft/snapshot-restored'),
         ...facts.all('raft/committed').filter(({ event }) => event.index >= index),
-      ].filter((each) => isHere(each) && each.node === store && each.at >= logged.at);
+      ].filter((each) => isInRegion(each) && each.node === store && each.at >= logged.at);
       const [outcome] = later.toSorted((a, b) => a.at - b.at);
       return claim.type === 'stranded'
         ? outcome === undefined
@@ -61,7 +61,7 @@ export function isTurningPoint(facts: JournalFacts, claim: Turn): boolean {
         .all('raftstore/proposed')
         .some(
           (each) =>
-            isHere(each) && each.event.client === claim.client && each.event.term > claim.term,
+            isInRegion(each) && each.event.client === claim.client && each.event.term > claim.term,
         );
     case 'caught-up': {
       const isSince = ({ node, at }: { node: string; at: number }): boolean =>

@@ -19,22 +19,22 @@ interface Stay extends OracleSpan {
   isSkewed?: boolean;
 }
 
-interface Played {
+interface CpuHistory {
   readonly stays: Stay[];
   readonly copying: OracleSpan[];
 }
 
-const played = new WeakMap<object, Map<string, Played>>();
+const cache = new WeakMap<object, Map<string, CpuHistory>>();
 
-export function processorOf(truth: GroundTruth, store: string): Played {
+export function processorOf(truth: GroundTruth, store: string): CpuHistory {
   const newest = truth.records.at(-1)!;
-  const known = played.get(newest) ?? new Map<string, Played>();
-  played.set(newest, known);
-  if (!known.has(store)) known.set(store, play(truth, store));
+  const known = cache.get(newest) ?? new Map<string, CpuHistory>();
+  cache.set(newest, known);
+  if (!known.has(store)) known.set(store, replayCpu(truth, store));
   return known.get(store)!;
 }
 
-function play({ records }: GroundTruth, store: string): Played {
+function replayCpu({ records }: GroundTruth, store: string): CpuHistory {
   const stays: Stay[] = [];
   const copying: OracleSpan[] = [];
   const queue: Stay[] = [];

@@ -5,7 +5,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 
 /** The state of one replica. `seat` is its membership status, which is reported only while `raftRole` is null. */
-interface Place {
+interface ReplicaState {
   readonly seat: 'absent' | 'empty' | 'learner' | 'follower';
   readonly raftRole: 'candidate' | 'leader' | 'transferring' | null;
 }
@@ -14,24 +14,24 @@ interface StoreState {
   readonly at: number;
   readonly n: number;
   readonly outage: 'down' | 'starting' | null;
-  readonly places: Readonly<Record<number, Place>>;
+  readonly places: Readonly<Record<number, ReplicaState>>;
 }
 
-const NO_PLACE: Place = { seat: 'absent', raftRole: null };
+const NO_REPLICA: ReplicaState = { seat: 'absent', raftRole: null };
 
-function seatIn({ peers }: Region, store: string): Place['seat'] {
+function seatIn({ peers }: Region, store: string): ReplicaState['seat'] {
   if (peers.length === 0) return 'empty';
   return peers.find(({ storeId }) => `s${storeId}` === store)?.role === 'Learner'
     ? 'learner'
     : 'follower';
 }
 
-function changeIn({ id, event }: JournalRecord): [region: number, Partial<Place>] | null {
+function changeIn({ id, event }: JournalRecord): [region: number, Partial<ReplicaState>] | null {
   switch (event.type) {
     case 'raftstore/peer-created':
       return [event.region, { seat: 'empty', raftRole: null }];
     case 'raftstore/peer-destroyed':
-      return [event.region, NO_PLACE];
+      return [event.region, NO_REPLICA];
     case 'raftstore/peer-started':
       return [event.region.id, { seat: seatIn(event.region, id.node) }];
     case 'raftstore/region-changed':
@@ -73,7 +73,7 @@ export class States {
     const [region, change] = changeIn(record) ?? [];
     if (region === undefined) return;
     const { places = {} } = this.#byStore.get(id.node)?.at(-1) ?? {};
-    put(id.node, null, { ...places, [region]: { ...(places[region] ?? NO_PLACE), ...change } });
+    put(id.node, null, { ...places, [region]: { ...(places[region] ?? NO_REPLICA), ...change } });
   }
 
   /** Returns the replica's state just before record `n`. If `n` is null, returns its state just after time `at`. */
@@ -91,7 +91,7 @@ export class States {
     const then = this.#byStore
       .get(store)
       ?.findLast((each) => (n === null ? each.at <= at : each.n < n));
-    const { seat, raftRole } = then?.places[region] ?? NO_PLACE;
+    const { seat, raftRole } = then?.places[region] ?? NO_REPLICA;
     return then?.outage ?? raftRole ?? seat;
   }
 }

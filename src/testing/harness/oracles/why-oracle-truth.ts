@@ -92,8 +92,8 @@ function add<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void
   if (lists.get(key)?.push(value) === undefined) lists.set(key, [value]);
 }
 
-function close(stretch: OracleSpan | null | undefined, at: number): void {
-  if (stretch?.to === Infinity) stretch.to = at;
+function close(span: OracleSpan | null | undefined, at: number): void {
+  if (span?.to === Infinity) span.to = at;
 }
 
 export class GroundTruth {
@@ -397,7 +397,7 @@ export class GroundTruth {
 
   #takeFaults({ n, at, event }: JournalRecord): void {
     if (event.type === 'command/given') this.#command = n;
-    for (const [on, isFault] of switchesOf(event, this.outages)) {
+    for (const [on, isFault] of faultChangesOf(event, this.outages)) {
       close(this.outages.get(on)?.at(-1), at);
       if (!isFault) continue;
       const fault = { ...open(at), on };
@@ -443,7 +443,10 @@ function locksIn(part: unknown): { key: string; startTs: unknown }[] {
 }
 
 /** The faults that an event begins (true) or ends (false). */
-function switchesOf(event: LoomEvent, known: ReadonlyMap<string, unknown>): [string, boolean][] {
+function faultChangesOf(
+  event: LoomEvent,
+  known: ReadonlyMap<string, unknown>,
+): [string, boolean][] {
   switch (event.type) {
     case 'node/killed':
     case 'node/destroyed':

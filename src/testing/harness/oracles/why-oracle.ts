@@ -30,15 +30,15 @@ const SLOWEST_CALL = 600_000;
 /** The calls that were sent before the operation ended. Later ones clean up in the background. */
 const callsOf = ({ calls, to }: OracleOp) => calls.filter(({ from }) => from < to);
 
-function calmChecks(op: OracleOp, truth: GroundTruth, now: number): Checks {
+function noDelayChecks(op: OracleOp, truth: GroundTruth, now: number): Checks {
   const end = Math.min(op.to, now);
-  const heard = callsOf(op).filter(({ to }) => to <= end);
+  const answered = callsOf(op).filter(({ to }) => to <= end);
   const faults = [...truth.outages.values()].flat();
   const isSlow = ({ from, to }: { from: number; to: number }, most: number) =>
     Math.min(to, end) - from > most && faults.some((fault) => overlap(fault, { from, to }));
   return {
     'a call failed':
-      heard.every(({ error }) => error === null) && op.backoffs.every(({ from }) => from >= end),
+      answered.every(({ error }) => error === null) && op.backoffs.every(({ from }) => from >= end),
     'it waited for a lock': callsOf(op).every(({ blocks }) => blocks.every((b) => b.from >= end)),
     'its client was paused': !truth.outages
       .get(`pause ${op.client}`)
@@ -106,7 +106,7 @@ const nextAtPd = (truth: GroundTruth, now: number) =>
   ).toSorted((a, b) => a.n - b.n)[0];
 
 /** Returns when the leaderless period caused by a fault ends. That takes a new election, not just a restart of the old leader. */
-function vacantUntil(
+function leaderlessUntil(
   truth: GroundTruth,
   { on, from }: OracleSpan & { readonly on: string },
 ): number {
@@ -255,7 +255,7 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
       [isSo ? 'it proposed no entry' : 'it proposed an entry']:
         callsOf(found).some(({ proposedAt }) => (proposedAt ?? Infinity) < found.to) === isSo,
     })),
-  calm: ({ op }, truth, now) => onOperation(truth, op, (found) => calmChecks(found, truth, now)),
+  calm: ({ op }, truth, now) => onOperation(truth, op, (found) => noDelayChecks(found, truth, now)),
   leads: ({ region, store, term, since }, truth) => {
     const reign = truth.reigns.get(region)?.find((each) => each.term === term);
     return {
@@ -329,7 +329,7 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
       'the command came afterward': (record?.at ?? 0) <= claim.to,
       'the fault was repaired before':
         faults.length === 0 ||
-        faults.some((f) => Math.max(f.to, vacantUntil(truth, f)) >= claim.from),
+        faults.some((f) => Math.max(f.to, leaderlessUntil(truth, f)) >= claim.from),
     };
   },
   'pd-routes': ({ region, store, since }, truth) => {
@@ -540,11 +540,11 @@ export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: GroundTru
   };
   const { effect, because } = brief.reason;
   // Exclude steps that quote a command, because they describe what was requested, not what happened.
-  const told = [...brief.steps, ...chain].filter(({ act }) => act === undefined);
+  const narrated = [...brief.steps, ...chain].filter(({ act }) => act === undefined);
   const sentences = [
     ['clause' in root ? root.clause : '', effect, because].join(' '),
     ...brief.remarks,
-    ...[...answer.reasons, ...told].map(({ sentence }) => sentence),
+    ...[...answer.reasons, ...narrated].map(({ sentence }) => sentence),
   ];
   return [
     ...failed(checks),

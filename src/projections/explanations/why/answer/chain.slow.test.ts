@@ -1,3 +1,4 @@
+// Tests the chain of causes in a “Why?” explanation, from an event back to the command or fault behind it.
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../../language/translate.ts';
 import { CHAIN_STEPS_MAX } from './chain.ts';
@@ -8,14 +9,14 @@ import type { ClusterLab } from '../../../../lab/lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)}';
 
-async function started(stores = 3): Promise<ClusterLab> {
+async function startCluster(stores = 3): Promise<ClusterLab> {
   const lab = await labOf(7, { stores });
   await runAll(lab, ['wait 300ms', 'set-timer s1 1s s2 2s s3 2s', 'wait 3s', 'put ann 1', DONE]);
   return lab;
 }
 
-test('an election leads to the last heartbeat and the kill, and a slow write to that election', async () => {
-  const lab = await started();
+test('an election traces back to the last heartbeat and the kill, and a slow write to that election', async () => {
+  const lab = await startCluster();
   await runAll(lab, ['kill s1', 'wait 50ms', 'put ann 2']);
   await lab.pass(400_000);
   expect(await ask(lab, 'why op 2')).toMatch(
@@ -36,8 +37,8 @@ test('an election leads to the last heartbeat and the kill, and a slow write to 
   );
 });
 
-test('a chain has the same steps in a language that words them all alike', async () => {
-  const lab = await started();
+test('a chain keeps its steps in a language that translates them all identically', async () => {
+  const lab = await startCluster();
   await runAll(lab, ['kill s1', 'cut s2 s3', 'put ann 2', 'wait 3s', 'heal', DONE]);
   const steps = () =>
     why({ world: lab.world, records: lab.journal }, { type: 'operation', op: 2 }).chain.map(
@@ -48,14 +49,14 @@ test('a chain has the same steps in a language that words them all alike', async
   expect(steps()).toEqual(inEnglish);
 });
 
-test('an election names the split vote before it', async () => {
+test('an election mentions the split vote before it', async () => {
   const lab = await labOf(7);
   await runAll(lab, ['wait 3s', 'pause leader', "wait until {count('raft/became-leader') >= 2}"]);
   expect(await ask(lab, 'why r1')).toMatch(/You paused S3[^]*S\d and S\d .* split the vote/);
 });
 
-test('a write that waits names the stores that its leader cannot reach, but not a fault that leaves a majority', async () => {
-  const lab = await started();
+test('a blocked write names the unreachable stores, but not a fault that leaves a majority', async () => {
+  const lab = await startCluster();
   await runAll(lab, ['pause s2', 'put ann 2', DONE]);
   expect(await ask(lab, 'why op 2')).not.toContain('You paused');
   await runAll(lab, ['cut s3 s1', 'put ann 3', 'wait 300ms']);
@@ -66,8 +67,8 @@ test('a write that waits names the stores that its leader cannot reach, but not 
   expect(await ask(lab, 'why link')).toBe(await ask(lab, 'why key link'));
 });
 
-test('a failed transaction leads to the one that came first, and a wait to the death of a lock’s owner', async () => {
-  const lab = await started();
+test('a failed transaction traces back to the one that won, and a lock wait to the owner’s death', async () => {
+  const lab = await startCluster();
   for (const line of ['begin', 'c2: begin', 'put x 1', 'c2: put x 2', 'c2: commit', 'commit'])
     await runAll(lab, [line, DONE]);
   expect(await ask(lab, 'why txn A')).toMatch(
@@ -87,8 +88,8 @@ test('a failed transaction leads to the one that came first, and a wait to the d
     expect(await ask(lab, line)).toMatch(/locked by[^]*c1 died[^]*You set c1 to die/);
 });
 
-test('a retired store that still runs is not said to have a replica', async () => {
-  const lab = await started();
+test('a retired store that is still running is not described as having a replica', async () => {
+  const lab = await startCluster();
   await runAll(lab, [
     'join s4',
     'wait 2s',
@@ -99,8 +100,8 @@ test('a retired store that still runs is not said to have a replica', async () =
   expect(await ask(lab, 'why pd')).toContain('every running store in the cluster already has one');
 });
 
-test('PD says why it does not move a Region', async () => {
-  const lab = await started();
+test('PD explains why it does not move a Region', async () => {
+  const lab = await startCluster();
   expect(await ask(lab, 'why pd')).toContain('every running store in the cluster already has one');
   await runAll(lab, ['kill s3']);
   expect(await ask(lab, 'why pd')).toMatch(/until S3 has been silent for[^]*You killed S3/);
@@ -126,8 +127,8 @@ test('PD says why it does not move a Region', async () => {
   );
 });
 
-test('every event of a busy run has a bounded answer that cites no later action', async () => {
-  const lab = await started(4);
+test('every event in a busy run has a bounded explanation that cites no later action', async () => {
+  const lab = await startCluster(4);
   const lines = [
     'load append 20/s for 3s',
     'wait 1s',

@@ -11,18 +11,18 @@ import { OutsideProgram, prewriteOf } from '../../../../testing/harness/drivers/
 import type { ClusterLab } from '../../../../lab/lab.ts';
 
 const SETTINGS = { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 };
-const LED = 'wait 200ms; set-timer s1 1s s2 2s s3 2s; wait 2s';
+const ELECT_S1 = 'wait 200ms; set-timer s1 1s s2 2s s3 2s; wait 2s';
 
 /** Runs semicolon-separated lines. A double semicolon waits for the preceding operation to finish. */
-async function after(lines: string): Promise<ClusterLab & { all: JournalRecord[] }> {
+async function labAfter(lines: string): Promise<ClusterLab & { all: JournalRecord[] }> {
   const all: JournalRecord[] = [];
   const lab = await labOf(7, { settings: SETTINGS }, (more) => void all.push(...more));
-  await runAll(lab, `${LED}; ${lines.replaceAll(';;', '; wait 600ms;')}`.split(/; ?/));
+  await runAll(lab, `${ELECT_S1}; ${lines.replaceAll(';;', '; wait 600ms;')}`.split(/; ?/));
   await runAll(lab, ['wait 600ms']);
   return Object.assign(lab, { all });
 }
 
-function ask({ world, journal }: ClusterLab, key: string, records = journal as Records) {
+function explainKey({ world, journal }: ClusterLab, key: string, records = journal as Records) {
   const answer = why({ world, records }, { type: 'key', key });
   const text = whyText(answer).replaceAll('\u00a0', ' ');
   return { first: reasonSentence(answer.brief.reason), text, claims: answer.claims };
@@ -59,8 +59,8 @@ test.each([
     '3',
     3,
   ],
-])('a raw key names %s', async (_, lines, value, op) => {
-  const { first, claims } = ask(await after(`put ann 1;; ${lines}`), 'ann');
+])('a raw key’s explanation names %s', async (_, lines, value, op) => {
+  const { first, claims } = explainKey(await labAfter(`put ann 1;; ${lines}`), 'ann');
   expect(claims).toContainEqual(claim({ type: 'wrote', space: 'raw', value, op }));
   expect(first).toMatch(op === 1 ? /^You asked c1.*last change/ : /^You asked c2.*last change/);
 });
@@ -88,121 +88,126 @@ test.each([
     null,
     'c2',
   ],
-])('a transactional key names %s', async (_, lines, value, client) => {
-  const { first, claims } = ask(await after(`begin;; put ann 1;; commit;; ${lines}`), 'ann');
+])('a transactional key’s explanation names %s', async (_, lines, value, client) => {
+  const { first, claims } = explainKey(
+    await labAfter(`begin;; put ann 1;; commit;; ${lines}`),
+    'ann',
+  );
   expect(claims).toContainEqual(claim({ type: 'wrote', space: 'txn', value }));
   expect(first).toMatch(new RegExp(`^You asked ${client} .*last change`));
 });
 
-test('a secondary is explained by its own commit, and says who resolved it', async () => {
-  const lab = await after(
+test('a secondary key is explained by its own commit, and by who resolved it', async () => {
+  const lab = await labAfter(
     'split m --txn; wait 2s; begin;; put ann 1;; put zed 1;; kill c1 at before-secondary-commit; commit; wait 1s',
   );
-  expect(ask(lab, 'zed').text).toContain('Its primary, ann, is committed');
+  expect(explainKey(lab, 'zed').text).toContain('Its primary, ann, is committed');
   await runAll(lab, ['c2: read zed', 'wait 2s']);
-  const { first, text, claims } = ask(lab, 'zed');
+  const { first, text, claims } = explainKey(lab, 'zed');
   expect(first).toMatch(/^You asked c1 to commit.*c2 finished that commit/);
   expect(text).toMatch(/zed is not locked\.\nA read of zed met a lock/);
   expect(claims).toContainEqual(claim({ type: 'wrote', value: '1', op: 5 }));
 });
 
 test('a lock names the request that took it, and lives as long as its primary', async () => {
-  const lab = await after('begin pessimistic;; lock ann;; lock bob;; lock bob cy; wait 10s');
+  const lab = await labAfter('begin pessimistic;; lock ann;; lock bob;; lock bob cy; wait 10s');
   for (const [key, op] of Object.entries({ ann: 2, bob: 3, cy: 4 })) {
-    const { text, claims } = ask(lab, key);
+    const { text, claims } = explainKey(lab, key);
     expect(claims).toContainEqual(claim({ type: 'holds', op }));
     expect(text).toContain('Its primary is ann, whose lock expires in');
   }
 });
 
-test('a key in both spaces tells of both, and a key in neither was never written', async () => {
-  const lab = await after('put ann 1;; c2: begin;; c2: put ann 2;; c2: commit');
-  const { first, text } = ask(lab, 'ann');
+test('a key in both key spaces reports both, and a key in neither is reported as never written', async () => {
+  const lab = await labAfter('put ann 1;; c2: begin;; c2: put ann 2;; c2: commit');
+  const { first, text } = explainKey(lab, 'ann');
   expect(first).toMatch(/^You asked c2/);
   expect(text).toMatch(/committed value of ann is 2[^]*The raw key ann holds 1/);
-  expect(ask(lab, 'bob').claims).toEqual([{ type: 'unwritten', space: 'txn', key: 'bob' }]);
+  expect(explainKey(lab, 'bob').claims).toEqual([{ type: 'unwritten', space: 'txn', key: 'bob' }]);
 });
 
-test('without the records, Loom says that it cannot tell', async () => {
-  const lab = await after('put ann 1;; put bob 1;; delete bob; wait 1s');
+test('without the records, the explanation says that the cause is unknown', async () => {
+  const lab = await labAfter('put ann 1;; put bob 1;; delete bob; wait 1s');
   const late = recordsOf(lab.all.slice(-20));
   for (const key of ['ann', 'bob', 'cy'])
-    expect(ask(lab, key, late).claims).toEqual([{ type: 'cannot-tell', isKept: false }]);
-  expect(ask(lab, 'ann', late).first).toContain('The raw key ann holds 1. Loom cannot tell');
+    expect(explainKey(lab, key, late).claims).toEqual([{ type: 'cannot-tell', isKept: false }]);
+  expect(explainKey(lab, 'ann', late).first).toContain('The raw key ann holds 1. Loom cannot tell');
 });
 
-test('the frequent records go first, and no key is then called unwritten', async () => {
-  const lab = await after('put ann 1;; begin;; put bob 1;; commit;; begin pessimistic;; lock cy');
+test('frequent records are dropped first, after which no key is reported as never written', async () => {
+  const lab = await labAfter(
+    'put ann 1;; begin;; put bob 1;; commit;; begin pessimistic;; lock cy',
+  );
   const without = (...types: string[]) =>
     recordsOf(lab.all.filter(({ event }) => !types.includes(event.type)));
   const silent = without('network/sent');
-  expect(['ann', 'bob', 'cy'].map((key) => ask(lab, key, silent).first)).toEqual([
+  expect(['ann', 'bob', 'cy'].map((key) => explainKey(lab, key, silent).first)).toEqual([
     expect.stringMatching(/^You asked c1 to write ann = 1/),
     expect.stringMatching(/^You asked c1 to commit/),
     expect.stringMatching(/^You asked c1 to lock cy/),
   ]);
   await runAll(lab, ['rollback', 'delete-range a z --txn', 'wait 2s']);
-  expect(ask(lab, 'bob', without('mvcc/write-written')).first).toContain('cannot tell');
+  expect(explainKey(lab, 'bob', without('mvcc/write-written')).first).toContain('cannot tell');
 });
 
-test('a value does not outlive the last of its disks', async () => {
-  const lab = await after('put ann 1;; destroy s1; destroy s2; destroy s3');
-  expect(ask(lab, 'ann').first).toMatch(/^Entry 7 .* no longer has that change/);
+test('a value is gone once its last disk is destroyed', async () => {
+  const lab = await labAfter('put ann 1;; destroy s1; destroy s2; destroy s3');
+  expect(explainKey(lab, 'ann').first).toMatch(/^Entry 7 .* no longer has that change/);
 });
 
 test('after a recovery, a key names the lost write and the one that survived', async () => {
-  const lab = await after(
+  const lab = await labAfter(
     'put ann 1;; isolate s3; put ann 2;; put bob 2;; destroy s1; destroy s2; heal; wait 4s; unsafe remove-failed-stores s1,s2; wait 5s',
   );
-  const { text, claims } = ask(lab, 'ann');
+  const { text, claims } = explainKey(lab, 'ann');
   expect(text).toContain('An unsafe recovery lost entry 8');
   expect(claims).toContainEqual(claim({ type: 'wrote', value: '1', op: 1 }));
-  expect(ask(lab, 'bob').text).toMatch(/The raw key bob has no value.\n[^]*lost entry 9/);
+  expect(explainKey(lab, 'bob').text).toMatch(/The raw key bob has no value.\n[^]*lost entry 9/);
 });
 
-test('a load is the reason for its writes', async () => {
-  const lab = await after('c2: load names 10/s for 1s; wait 1s');
-  expect(ask(lab, 'abe').first).toMatch(/c2.*last change to abe/);
+test('a load is given as the reason for its writes', async () => {
+  const lab = await labAfter('c2: load names 10/s for 1s; wait 1s');
+  expect(explainKey(lab, 'abe').first).toMatch(/c2.*last change to abe/);
 });
 
-test('an outside program locks, commits and destroys a key', async () => {
+test('an external program’s lock, commit and deletion of a key are explained', async () => {
   const program = await OutsideProgram.start({ accounts: ['a'] });
   const { lab, leader } = program;
   const startTs = await program.tso();
   await program.ask(leader, prewriteOf(startTs, { b: '2' }));
-  expect(ask(lab, 'b').claims).toEqual([
+  expect(explainKey(lab, 'b').claims).toEqual([
     claim({ type: 'caused' }),
     claim({ type: 'holds', startTs, op: expect.any(Number) }),
   ]);
   const commitTs = await program.tso();
   await program.ask(leader, { type: 'commit', keys: ['b'], startTs, commitTs });
-  expect(ask(lab, 'b').first).toContain('last change to b');
+  expect(explainKey(lab, 'b').first).toContain('last change to b');
   await program.ask(leader, { type: 'unsafe-destroy-range', startKey: 'b', endKey: 'd' });
-  expect(ask(lab, 'b').first).toContain('destroyed a range with b in it');
+  expect(explainKey(lab, 'b').first).toContain('destroyed a range with b in it');
 });
 
-test('a lock leads with its own request, and not with the one that its holder waits for', async () => {
-  const lab = await after(
+test('a lock’s explanation starts with its own request, not the one that its holder is waiting on', async () => {
+  const lab = await labAfter(
     'begin pessimistic;; c2: begin pessimistic;; lock ann;; c2: lock bob;; lock bob',
   );
-  expect(ask(lab, 'ann').first).toMatch(/^You asked c1 to lock ann/);
+  expect(explainKey(lab, 'ann').first).toMatch(/^You asked c1 to lock ann/);
 });
 
 test('a key without a value names the write that has not taken effect', async () => {
-  const { first } = ask(await after('hold MsgAppend; put ann 1'), 'ann');
+  const { first } = explainKey(await labAfter('hold MsgAppend; put ann 1'), 'ann');
   expect(first).toBe(
     'The raw key ann has no value. Operation 1 asked to write ann = 1, but that has not taken effect.',
   );
 });
 
 test('a deleted key has a tombstone until it is collected', async () => {
-  const lab = await after('begin;; put ann 1;; commit;; begin;; delete ann;; commit');
-  expect(ask(lab, 'ann').text).toContain('Its newest version is a tombstone');
+  const lab = await labAfter('begin;; put ann 1;; commit;; begin;; delete ann;; commit');
+  expect(explainKey(lab, 'ann').text).toContain('Its newest version is a tombstone');
   await runAll(lab, ['wait 25s', 'gc', 'wait until {ops().every(o => o.ended)} within 60s']);
-  expect(ask(lab, 'ann').text).toMatch(/no committed value[^]*has removed its tombstone/);
+  expect(explainKey(lab, 'ann').text).toMatch(/no committed value[^]*has removed its tombstone/);
 });
 
 test('the first sentence names the transaction that changed the key', async () => {
-  const lab = await after('begin as T; put ann 1; commit;; begin as U; put bob 1; commit');
-  expect(ask(lab, 'ann').first).toContain('transaction T made the last change to ann');
+  const lab = await labAfter('begin as T; put ann 1; commit;; begin as U; put bob 1; commit');
+  expect(explainKey(lab, 'ann').first).toContain('transaction T made the last change to ann');
 });

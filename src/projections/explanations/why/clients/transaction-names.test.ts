@@ -1,8 +1,9 @@
+// Tests that “Why?” explanations map clients to the names of their transactions.
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { whyOf } from '../../../../testing/harness/drivers/why-of.ts';
 
-test('an answer says which transaction each client that it names was running', async () => {
+test('an explanation says which transaction each mentioned client was running', async () => {
   const lab = await labOf(7, { clients: 3 });
   const run = (script: string): Promise<void> => runAll(lab, script.split('; '));
   const names = async (line: string) => (await whyOf(lab, line)).brief.transactionNames;

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { stepper } from '../../../../testing/harness/drivers/stepper.ts';
 
-test('an old read names its version and the MVCC rule, also after later commits', async () => {
+test('a read of an old value names its version and the MVCC rule, even after later commits', async () => {
   const { lab, say, why } = await stepper();
   const reason =
     'A started at timestamp 6, so it got bob’s version from 3. B changed bob at 8, too late for this read.';

@@ -17,7 +17,7 @@ const SEEDS = Array.from(
 const ROUNDS = 8;
 const DUE_WITHIN = 15_000_000;
 
-function drawLine(rng: Rng, stores: number): string {
+function randomCommand(rng: Rng, stores: number): string {
   const store = `s${between(rng, 1, stores)}`;
   const zone = `zone=${pick(rng, ['a', 'b', 'c'])}`;
   const balancer = pick(rng, ['balance-leader', 'balance-region']);
@@ -61,7 +61,7 @@ const CHANGES = [
 ];
 
 /** Checks a prediction about PD against `later`, the records after the question was asked at time `at`. */
-function verdictOn(claim: WhyClaim, later: readonly JournalRecord[], at: number): string {
+function checkPrediction(claim: WhyClaim, later: readonly JournalRecord[], at: number): string {
   if (claim.type !== 'pd-idle' && claim.type !== 'pd-due') return claim.type;
   const plans = later.flatMap(({ at: time, event }) => {
     if (event.type !== 'pd/operator-created') return [];
@@ -96,7 +96,7 @@ async function play(
   const verdicts: string[] = [];
   for (let round = 0; round < ROUNDS; round++) {
     // Ignore the result, because a random line that is invalid for this cluster is rejected without effect.
-    for (let i = between(rng, 1, 3); i > 0; i--) await lab.run(drawLine(rng, stores));
+    for (let i = between(rng, 1, 3); i > 0; i--) await lab.run(randomCommand(rng, stores));
     await lab.pass(pick(rng, [0, 500_000, 20_000_000]) + below(rng, 1000));
     const { now } = lab.conductor;
     const asked = { world: lab.world, records: lab.journal, now };
@@ -107,7 +107,7 @@ async function play(
     await lab.pass(DUE_WITHIN);
     for (const { claims, reasons } of answers)
       for (const claim of claims) {
-        const verdict = verdictOn(claim, records, now);
+        const verdict = checkPrediction(claim, records, now);
         const said = reasons.map(({ sentence }) => sentence).join('\n');
         expect(verdict, `${claim.type} at ${now}: ${said}`).not.toBe('false');
         verdicts.push(verdict);
@@ -116,7 +116,7 @@ async function play(
   return { hash: lab.conductor.hash(), verdicts };
 }
 
-test('PD does what `why pd` says that it would, and nothing else', async () => {
+test('PD does exactly what `why pd` predicts', async () => {
   const verdicts: string[] = [];
   for (const seed of SEEDS) verdicts.push(...(await play(seed, true)).verdicts);
   const count = (verdict: string): number => verdicts.filter((each) => each === verdict).length;
@@ -124,6 +124,6 @@ test('PD does what `why pd` says that it would, and nothing else', async () => {
   expect(count('due')).toBeGreaterThan(0);
 });
 
-test('asking changes no hash', async () => {
+test('`why pd` does not change the hash', async () => {
   expect((await play(3, true)).hash).toBe((await play(3, false)).hash);
 });

@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import type { SettingChanges } from '../../../../tikv/config.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 
-const LED = 'wait 200ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 3s';
+const ELECT_S1 = 'wait 200ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 3s';
 const SPLIT = 'split-at-leader r1 c f m t; wait 5s';
 
 /** Runs the lines, some of which PD may reject, and returns the output of the last one. */
-async function said(lines: string, stores = 3, more: SettingChanges = {}): Promise<string> {
+async function outputOf(lines: string, stores = 3, more: SettingChanges = {}): Promise<string> {
   const lab = await labOf(1, { stores, settings: { 'replication.max-replicas': 3, ...more } });
-  await runAll(lab, more['pd.members'] === undefined ? LED.split('; ') : ['wait 4s']);
+  await runAll(lab, more['pd.members'] === undefined ? ELECT_S1.split('; ') : ['wait 4s']);
   const all = lines.split('; ');
   for (const line of all.slice(0, -1)) await lab.run(line);
   const answer = await lab.run(all.at(-1) ?? '');
@@ -97,30 +97,32 @@ test.each<[name: string, stores: number, lines: string, says: RegExp, never?: Re
     /PD sends clients/,
   ],
 ])('why pd names %s', async (...[, stores, lines, says, never = /^$/]) => {
-  const text = await said(`${lines}; why pd`, stores);
+  const text = await outputOf(`${lines}; why pd`, stores);
   expect(text).toMatch(says);
   expect(text).not.toMatch(never);
 });
 
-test('an operator leads back to the command that names its own store', async () => {
-  const text = await said(
+test('an operator traces back to the command for its own store', async () => {
+  const text = await outputOf(
     'scheduler add evict-leader s1; scheduler add evict-leader s2; wait 3s; why s3',
   );
   expect(text).toContain('evict-leader-scheduler for S1');
   expect(text).not.toContain('evict-leader-scheduler for S2');
 });
 
-test('a member that stops leading PD does not blame a fault that left it a majority', async () => {
-  const text = await said('kill pd5; pause pd1; wait 1500ms; resume pd1; wait 6s; why pd2', 3, {
+test('a PD member that loses leadership does not blame a fault that left it a majority', async () => {
+  const text = await outputOf('kill pd5; pause pd1; wait 1500ms; resume pd1; wait 6s; why pd2', 3, {
     'pd.members': 5,
   });
   expect(text).toContain('You paused PD1');
   expect(text).not.toContain('PD5');
 });
 
-test('the kill of PD’s leader is told once', async () => {
-  const text = await said('kill {pdLeader()}; wait 8s; why {pdLeader()}', 3, { 'pd.members': 3 });
+test('killing the PD leader is mentioned only once', async () => {
+  const text = await outputOf('kill {pdLeader()}; wait 8s; why {pdLeader()}', 3, {
+    'pd.members': 3,
+  });
   expect(text.match(/\d {2}You killed PD\d/g)).toHaveLength(1);
-  const own = await said('kill pd1; wait 8s; why pd1', 3, { 'pd.members': 3 });
+  const own = await outputOf('kill pd1; wait 8s; why pd1', 3, { 'pd.members': 3 });
   expect(own.match(/\d {2}You killed PD1/g)).toHaveLength(1);
 });

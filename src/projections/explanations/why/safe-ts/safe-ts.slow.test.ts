@@ -15,7 +15,7 @@ const WRITE = 'begin as T; put ann 2; commit';
 const DIES = `kill c1 at before-primary-commit; ${WRITE}; wait 5s`;
 const READ = 'c2: read ann --stale 2500ms --store s3';
 
-const after = (lines: string, zones = 1): Promise<ClusterLab> =>
+const clusterAfter = (lines: string, zones = 1): Promise<ClusterLab> =>
   labAfter(
     `${ON}; begin; put ann 1; commit; wait 2s; c2: read ann; wait 3500ms; ${lines}`.split('; '),
     [],
@@ -23,7 +23,7 @@ const after = (lines: string, zones = 1): Promise<ClusterLab> =>
   );
 
 /** Returns the explanation's summary sentence and remarks, after the oracle has confirmed their claims. */
-async function lead(lab: ClusterLab, line: string): Promise<string> {
+async function summaryOf(lab: ClusterLab, line: string): Promise<string> {
   const { text, brief, claims } = await whyOf(lab, line);
   const truth = new GroundTruth().follow(lab.journal.since(0));
   expect(claims.flatMap((claim) => flawsOfClaim(claim, truth, lab.conductor.now))).toEqual([]);
@@ -51,13 +51,13 @@ test.each([
   [`disk s3 stuck; ${WRITE}; wait 4s`, /^You .*disk.*S3 had not applied entry/],
   ['kill s3; wait 1s; restart s3; wait 200ms', /^You killed S3.*just restarted/],
   [`${OFF}; wait 4s; ${ON}; wait 300ms`, /only just been switched on/],
-])('a replica and its refused read have one reason after %s', async (lines, reason) => {
-  const lab = await after(lines);
-  expect(await lead(lab, 'why safe-ts s3')).toMatch(reason);
+])('a replica and its rejected read give the same reason after %s', async (lines, reason) => {
+  const lab = await clusterAfter(lines);
+  expect(await summaryOf(lab, 'why safe-ts s3')).toMatch(reason);
   await runAll(lab, [READ, 'wait 90ms']);
-  expect(await lead(lab, 'why')).toMatch(reason);
+  expect(await summaryOf(lab, 'why')).toMatch(reason);
   await runAll(lab, ['heal', 'wait 5s']);
-  expect(await lead(lab, 'why')).toMatch(reason);
+  expect(await summaryOf(lab, 'why')).toMatch(reason);
 });
 
 const SPLIT = 'split m --txn; wait 5s';
@@ -110,7 +110,7 @@ test.each([
     /unsafe recovery/,
   ],
 ])('after %s, why safe-ts %s', async (lines, replica, reason) => {
-  expect(await lead(await after(lines), `why safe-ts ${replica}`)).toMatch(reason);
+  expect(await summaryOf(await clusterAfter(lines), `why safe-ts ${replica}`)).toMatch(reason);
 });
 
 test.each([
@@ -121,14 +121,17 @@ test.each([
   [`${OFF}; ${READ}`, /^You set resolved-ts.enable to false/],
   [`kill s3; ${READ}`, /^You killed S3/],
   ['kill s3; c2: read ann --max-stale 3s --store s3', /^You killed S3/],
-])('why after %s', async (lines, reason) => {
+])('`why` gives the reason after %s', async (lines, reason) => {
   expect(
-    await lead(await after(`config set client.lease-reads true; ${lines}; wait 1s`), 'why'),
+    await summaryOf(
+      await clusterAfter(`config set client.lease-reads true; ${lines}; wait 1s`),
+      'why',
+    ),
   ).toMatch(reason);
 });
 
 test('a trace names the stages of a stale read that falls back', async () => {
-  const lab = await after('c2: read ann --max-stale 0s --store s3; wait 1s');
+  const lab = await clusterAfter('c2: read ann --max-stale 0s --store s3; wait 1s');
   const { brief, text } = await whyOf(lab, 'why');
   expect(brief.trace?.spans.map(({ label }) => label)).toEqual([
     'Ask for the safe-ts (GetStoreSafeTS)',
@@ -139,18 +142,18 @@ test('a trace names the stages of a stale read that falls back', async () => {
   expect(text).toContain('S3 rejected the request: the read is newer than its safe-ts.');
 });
 
-test('distance is no fault, even after it has changed, but a slow link within a zone is', async () => {
+test('distance between zones is not a fault, even if it changes, but a slow link within a zone is', async () => {
   const far = 'latency zone=central zone=east';
-  const lab = await after(`${far} 200ms; ${READ}; ${far} 100ms; wait 1s; ${far} 5ms`, 3);
-  expect(await lead(lab, 'why')).toMatch(
+  const lab = await clusterAfter(`${far} 200ms; ${READ}; ${far} 100ms; wait 1s; ${far} 5ms`, 3);
+  expect(await summaryOf(lab, 'why')).toMatch(
     /^Nothing went wrong.*300 ms, between zones central and east/,
   );
   await runAll(lab, ['latency c2 s2 60ms', 'c2: read ann --stale 3s', 'wait 1s']);
-  expect(await lead(lab, 'why')).toMatch(/^You .*for the network\.$/);
+  expect(await summaryOf(lab, 'why')).toMatch(/^You .*for the network\.$/);
 });
 
-test('the records of idle rounds have reasons, and none is an operation', async () => {
-  const { world, journal, conductor } = await after('wait 1s');
+test('records from idle rounds have explanations, and none is treated as an operation', async () => {
+  const { world, journal, conductor } = await clusterAfter('wait 1s');
   const asked = queryOf(world, journal, conductor.now);
   const text = journal
     .since(0)
@@ -172,8 +175,8 @@ test.each([
   'pause s1',
   'hold check-leader',
   'transfer-leader r1 s2',
-])('every moment after %s has a reason', async (line) => {
-  const lab = await after(line);
+])('every moment after %s has an explanation', async (line) => {
+  const lab = await clusterAfter(line);
   for (let i = 0; i < 100; i++) {
     await lab.pass(50_000);
     for (const store of ['s1', 's2', 's3'])
@@ -181,8 +184,8 @@ test.each([
   }
 });
 
-test('the console completes the question, and `why safe-ts` alone still means a key', async () => {
-  const lab = await after('put safe-ts 1; wait 1s');
+test('the console autocompletes the question, and `why safe-ts` alone still refers to a key', async () => {
+  const lab = await clusterAfter('put safe-ts 1; wait 1s');
   expect(JSON.stringify(completions('why sa', 6, lab.world))).toContain('safe-ts');
   expect(JSON.stringify(completions('why safe-ts ', 12, lab.world))).toContain('s3');
   expect((await whyOf(lab, 'why safe-ts')).claims.map(({ type }) => type)).toContain('wrote');

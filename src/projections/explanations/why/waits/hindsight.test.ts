@@ -12,7 +12,7 @@ async function answerAfter(lines: string, question: string): Promise<string> {
 }
 
 test.each(['why txn T', 'why key x'])(
-  '%s names no fault after the client’s death',
+  '%s does not blame faults that came after the client died',
   async (line) => {
     const dies = 'kill c1 at before-primary-commit; commit; wait 1s';
     const answer = await answerAfter(`${dies}; destroy s1; kill pd1; wait 100ms`, line);
@@ -21,14 +21,14 @@ test.each(['why txn T', 'why key x'])(
   },
 );
 
-test('a transaction that waits for PD does not blame the store that has answered', async () => {
+test('a transaction waiting for PD does not blame a store that already responded', async () => {
   const locked = "commit; wait until {seen('txn/prewritten')}; cut c1 pd1; wait 500ms";
   const answer = await answerAfter(`${locked}; destroy s1; wait 100ms`, 'why txn T');
   expect(answer).toMatch(/c1 has waited \S+\sms for PD/);
   expect(answer).not.toContain('You destroyed');
 });
 
-test('a transaction that waits for a store does not blame PD, which has answered', async () => {
+test('a transaction waiting for a store does not blame PD, which already responded', async () => {
   const committing = 'hold kv-commit; commit; wait 500ms';
   const answer = await answerAfter(`${committing}; kill pd1; wait 100ms`, 'why txn T');
   expect(answer).toContain('A message from c1 to S1 has been on its way');
