@@ -2,10 +2,7 @@
 // loading the parser.
 // Untranslated file: a language's file translates these texts under `texts`.
 
-/**
- * Student submissions refer to puzzles by id. Rewording is safe, but changing the steps, goals or allowed changes needs a
- * new id.
- */
+/** Submissions refer to puzzles by id. Rewording is safe, but different steps, goals or allowed changes need a new id. */
 export const PUZZLE_FILES = [
   {
     id: 'lost-deposit',

@@ -20,14 +20,8 @@ export const puzzleNamed = (id: string): Puzzle | undefined =>
   PUZZLES.find((puzzle) => puzzle.id === id);
 
 /** Returns all of a puzzle's user-visible text, as its author wrote it. */
-export const textsOfPuzzle = ({
-  title,
-  story,
-  roles,
-  harm,
-  hints,
-  afterword,
-}: Puzzle): LocalizedText[] =>
-  [title, story, ...roles, harm, ...hints.break, ...hints.fix, afterword].filter(
-    (text) => text !== null,
-  );
+export function textsOfPuzzle(puzzle: Puzzle): LocalizedText[] {
+  const { title, story, roles, harm, hints, afterword } = puzzle;
+  const texts = [title, story, ...roles, harm, ...hints.break, ...hints.fix, afterword];
+  return texts.filter((text) => text !== null);
+}

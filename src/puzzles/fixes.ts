@@ -20,8 +20,8 @@ export const isLockable = ({ does }: ScheduleStep): boolean => does === 'read' |
 /** A transaction's begin, commit and rollback steps cannot be moved. */
 export const isMovable = (step: ScheduleStep): boolean => !isEnding(step) && step.does !== 'begin';
 
-function idsOf({ schedule }: Puzzle, isMeant: (step: ScheduleStep) => boolean): string[] {
-  return stepIds(schedule).filter((_, index) => isMeant(must(schedule.steps[index], 'a step')));
+function idsOf({ schedule }: Puzzle, matches: (step: ScheduleStep) => boolean): string[] {
+  return stepIds(schedule).filter((_, index) => matches(must(schedule.steps[index], 'a step')));
 }
 
 /** Returns the empty fix, which leaves the puzzle's mode, locks and step order as they are. */
@@ -100,7 +100,7 @@ export function isAllowed(puzzle: Puzzle, fix: PuzzleFix): boolean {
 export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzle)): RunPlan {
   const { schedule, edition } = puzzle;
   const ids = stepIds(schedule);
-  const own = defaultWriteValues(schedule);
+  const defaults = defaultWriteValues(schedule);
   const hasMoves = fix.programs.some(isReordered);
   const changed = (id: string): ScheduleStep => {
     const index = ids.indexOf(id);
@@ -108,7 +108,7 @@ export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzl
     if (step.does === 'read' || step.does === 'lock')
       return { ...step, does: fix.locked.includes(id) ? 'lock' : 'read' };
     // A write without an explicit value gets a default based on its position. Keep that value when the write moves.
-    const value = own.get(index);
+    const value = defaults.get(index);
     return hasMoves && isChange(step) && value ? { ...step, value: literalOf(value) } : step;
   };
   const steps = idsInFix(puzzle, fix).map(changed);

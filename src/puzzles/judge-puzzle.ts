@@ -69,10 +69,7 @@ type FixFlaw =
   | { readonly type: 'not-allowed' | 'other-work' }
   | ({ readonly type: 'order' } & BadOrder);
 
-/**
- * Returns why a fix fails, or null if it works. Tries `suspects` first, since an order that broke one fix often breaks
- * others.
- */
+/** Returns why a fix fails, or null. Tries `suspects` first, since an order that broke one fix often breaks others. */
 export async function findFlaw(
   puzzle: Puzzle,
   fix: PuzzleFix,
@@ -99,7 +96,7 @@ async function findOrder(
 ): Promise<BadOrder | null> {
   const results = new Map<string, OrderResult>();
   let found: BadOrder | null = null;
-  let passed = 0;
+  let checked = 0;
   await runEveryOrder(plan, orders, {
     threads,
     signal: {
@@ -109,8 +106,8 @@ async function findOrder(
     },
     onResult: (arrived, result) => {
       results.set(arrived, result);
-      for (; found === null && results.has(orders[passed] ?? ''); passed++) {
-        const order = must(orders[passed], 'an order');
+      for (; found === null && results.has(orders[checked] ?? ''); checked++) {
+        const order = must(orders[checked], 'an order');
         const next = must(results.get(order), 'its result');
         const hazard = hazards.find((each) => happensIn(next, each));
         if (hazard !== undefined) found = { order, hazard };

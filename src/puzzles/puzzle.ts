@@ -9,9 +9,9 @@ import type { OrderResult } from '../schedules/runs/play-orders.ts';
 
 export const PUZZLE_FORMAT = 'loom-puzzle/1';
 
-/** The maximum number of interleavings that a puzzle may have. The limit exists because a fix is tested against all of them. */
+/** Limits a puzzle's interleavings, because a fix is tested against all of them. */
 export const PUZZLE_ORDERS_MAX = 600;
-/** The maximum number of possible fixes, because the search for a solution may have to try them all. */
+/** Limits a puzzle's possible fixes, because the search for a solution may have to try them all. */
 export const FIXES_MAX = 1000;
 
 /** A bad outcome of running a schedule. If `txn` is set, it counts only when it happens to that transaction. */

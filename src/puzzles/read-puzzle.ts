@@ -54,10 +54,10 @@ const mode = anyCase(
   v.picklist(MODES, () => t('must be one of these modes: {modes}', { modes: series(MODES) })),
 );
 
-function hazardOf(spelled: string): Hazard | null {
-  const kind = (['wrong', 'deadlock', 'failure', 'wait'] as const).find((each) => each === spelled);
+function hazardOf(name: string): Hazard | null {
+  const kind = (['wrong', 'deadlock', 'failure', 'wait'] as const).find((each) => each === name);
   if (kind !== undefined) return { kind };
-  const [, txn, verb] = /^t(\d{1,9}) +(waits|fails)$/.exec(spelled) ?? [];
+  const [, txn, verb] = /^t(\d{1,9}) +(waits|fails)$/.exec(name) ?? [];
   return verb ? { kind: verb === 'waits' ? 'wait' : 'failure', txn: Number(txn) } : null;
 }
 
@@ -66,8 +66,8 @@ const notAHazard = (): string =>
 
 const hazard = v.pipe(
   anyCase(v.string(notAHazard)),
-  v.check((spelled) => hazardOf(spelled) !== null, notAHazard),
-  v.transform((spelled) => must(hazardOf(spelled), 'a hazard')),
+  v.check((name) => hazardOf(name) !== null, notAHazard),
+  v.transform((name) => must(hazardOf(name), 'a hazard')),
 );
 
 const hints = listOf(words(300), 5);
@@ -149,10 +149,10 @@ function meaningProblem(puzzle: Puzzle): FieldProblem | null {
     };
   if (roles.length > txns.length)
     return { path: ['roles'], message: t('must have at most one role for each transaction.') };
-  for (const [place, { txn }] of [breaksWith, ...avoid].entries())
+  for (const [i, { txn }] of [breaksWith, ...avoid].entries())
     if (txn !== undefined && !txns.includes(txn))
       return {
-        path: place === 0 ? ['break'] : ['avoid', place - 1],
+        path: i === 0 ? ['break'] : ['avoid', i - 1],
         message: t('The schedule has no {name}. Use one of: {names}.', {
           name: nameOfTxn(txn),
           names: series(txns.map(nameOfTxn)),

@@ -1,5 +1,4 @@
-// Defines a student's progress on a puzzle as the browser stores it. Stored data that no longer fits the puzzle is
-// ignored.
+// Defines a student's stored progress on a puzzle. Data that no longer fits the puzzle is ignored.
 
 import * as v from 'valibot';
 import { digestOf } from '../base/hash.ts';
@@ -26,10 +25,7 @@ const AttemptSchema = v.object({
 
 export type PuzzleAttempt = Readonly<v.InferOutput<typeof AttemptSchema>>;
 
-/**
- * Returns the storage key for progress. Rewording the puzzle keeps it, but editing its steps, goals or allowed changes
- * does not.
- */
+/** Returns the storage key for progress. It survives rewording, but not new steps, goals or allowed changes. */
 export function puzzleStorageName(puzzle: Puzzle): string {
   const { id, schedule, mode, breaksWith, allowed } = puzzle;
   const goals = [breaksWith, ...goalsOf(puzzle)].map(printHazard);
@@ -39,7 +35,7 @@ export function puzzleStorageName(puzzle: Puzzle): string {
 export const storedAnswer = (data: unknown): PuzzleAnswer =>
   v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), data);
 
-/** Restores the saved attempt if it still fits the puzzle. Otherwise starts a new one, at the fix stage if already broken. */
+/** Restores the saved attempt if it still fits the puzzle, or else starts at the first half that is unanswered. */
 export function resumeAttempt(
   puzzle: Puzzle,
   { order, fix }: PuzzleAnswer,

@@ -29,13 +29,13 @@ export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly 
   const turns = typed.match(isShort ? /[^\sT,]/gi : /[^\sT,]+/gi) ?? [];
   const left = interleavingOf(schedule).split('');
   const taken: string[] = [];
-  for (const [place, turn] of turns.entries()) {
+  for (const [i, turn] of turns.entries()) {
     const at = left.indexOf(`${txns.indexOf(Number(turn))}`);
     if (at < 0)
       return refuse(
         t(
           'Turn {number} is `{turn}`, which is not a transaction with a step left. Write an order as in {example}.',
-          { number: place + 1, turn, example: [...txns, ...txns].join(',') },
+          { number: i + 1, turn, example: [...txns, ...txns].join(',') },
         ),
       );
     taken.push(...left.splice(at, 1));
@@ -60,20 +60,22 @@ export function readFix(
   for (const steps of read === null ? [] : programsOf(read.schedule)) {
     const txn = steps[0]?.txn ?? 0;
     const who = txns.indexOf(txn);
-    const own = programsOf(puzzle.schedule)[who]?.map(identityOf) ?? [];
-    const places: number[] = [];
+    const original = programsOf(puzzle.schedule)[who]?.map(identityOf) ?? [];
+    const positions: number[] = [];
     for (const step of steps)
-      places.push(own.findIndex((each, at) => each === identityOf(step) && !places.includes(at)));
-    if (places.includes(-1) || places.length < own.length)
+      positions.push(
+        original.findIndex((each, at) => each === identityOf(step) && !positions.includes(at)),
+      );
+    if (positions.includes(-1) || positions.length < original.length)
       return refuse(
         t('{name} must have exactly the puzzle’s steps. A fix can only lock or move them.', {
           name: nameOfTxn(txn),
         }),
       );
-    programs = programs.with(who, places);
+    programs = programs.with(who, positions);
     locked = [
       ...locked.filter((id) => !id.startsWith(`${txn}.`)),
-      ...steps.flatMap(({ does }, at) => (does === 'lock' ? `${txn}.${places[at]}` : [])),
+      ...steps.flatMap(({ does }, at) => (does === 'lock' ? `${txn}.${positions[at]}` : [])),
     ].toSorted();
   }
   const fix = { mode, locked, programs };

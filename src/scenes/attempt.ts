@@ -14,7 +14,7 @@ type AttemptFailure =
   | { readonly kind: 'never'; readonly index: number };
 
 export interface ChallengeAttempt {
-  /** When each goal was met, in milliseconds, or null if it is unmet. An end-state goal counts only while it still holds. */
+  /** When each goal was met, in milliseconds, or null if it is unmet. An end-state goal counts only while it holds. */
   readonly goals: readonly (number | null)[];
   /** The names of the violated invariants. */
   readonly broken: readonly string[];

@@ -40,8 +40,8 @@ export async function checkPlay(
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
   return [
     { ok: true, says: summary(steps.length, questions) },
-    ...winners(scene, steps),
-    ...rightWithWhy(scene, steps),
+    ...correctOptions(scene, steps),
+    ...misplacedWhys(scene, steps),
     ...guessingProblems(scene, steps).map((problem): SceneFinding => ({
       ok: true,
       isAdvice: true,
@@ -70,10 +70,7 @@ export function failureFinding(
 /** The maximum number of failures to report, because finding each one requires another replay of the scene. */
 const FAILURES_MAX = 10;
 
-/**
- * Collects several failures by removing each failed expectation or question and replaying. Removing them does not alter
- * the run.
- */
+/** Collects several failures by removing each failed expectation or question, which leaves the run unchanged. */
 export async function failuresOf(
   whole: Scene,
   played?: PlayedScene['steps'],
@@ -108,7 +105,7 @@ const summary = (steps: number, questions: number): string =>
       );
 
 /** Reports which option turned out to be correct for each question, so that the author can confirm it was intended. */
-const winners = (scene: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
+const correctOptions = (scene: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
   scene.script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
@@ -121,8 +118,8 @@ const winners = (scene: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
     return [{ ok: true, says }];
   });
 
-/** Flags a correct option that has a `why`. That text explains a wrong answer, so the author expected a different result. */
-const rightWithWhy = ({ script }: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
+/** Flags a correct option that has a `why`. That explains a wrong answer, so the author expected another result. */
+const misplacedWhys = ({ script }: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
   script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
@@ -146,26 +143,16 @@ async function checkVariants(scene: Scene): Promise<SceneFinding[]> {
         name: sceneText(scene, option.world.name),
         step: id,
       });
-      if (!shown.ok)
-        findings.push({
-          ok: false,
-          path,
-          says: t('{world}: {failure}', { world, failure: failureWords(shown) }),
-        });
-      else if (shown.answer !== option.id)
-        findings.push({
-          ok: false,
-          path,
-          says: t(
-            '{world}: the right answer there is {found}, not {option}. Change the world, or make `answer` an expression that asks the cluster',
-            {
-              world,
-              found: String(shown.answer),
-              option: option.id,
-            },
-          ),
-        });
-      else findings.push({ ok: true, says: t('{world} shows it', { world }) });
+      if (!shown.ok) {
+        const says = t('{world}: {failure}', { world, failure: failureWords(shown) });
+        findings.push({ ok: false, path, says });
+      } else if (shown.answer !== option.id) {
+        const says = t(
+          '{world}: the right answer there is {found}, not {option}. Change the world, or make `answer` an expression that asks the cluster',
+          { world, found: String(shown.answer), option: option.id },
+        );
+        findings.push({ ok: false, path, says });
+      } else findings.push({ ok: true, says: t('{world} shows it', { world }) });
     }
   return findings;
 }

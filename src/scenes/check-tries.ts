@@ -11,7 +11,7 @@ import { withMove, type HandleMove } from './scene-try.ts';
 import type { SceneFinding } from './scene-warnings.ts';
 import { startTry, type TryPlayer } from './try-player.ts';
 
-interface Checked {
+interface TryContext {
   /** The id of the lesson step that contains the `try`. */
   readonly step: string;
   readonly tried: StepTry;
@@ -22,12 +22,12 @@ export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
   const findings: SceneFinding[] = [];
   for (const [i, { id: step, try: tried }] of scene.script.entries()) {
     if (tried === undefined) continue;
-    const checked = { step, tried, player: await startTry(scene, i) };
+    const context = { step, tried, player: await startTry(scene, i) };
     const path = ['script', i, 'try'];
     const nodes = new Set<string>();
     for (const [j, handle] of tried.handles.entries())
       findings.push({
-        ...(await checkHandle(checked, handle, nodes)),
+        ...(await checkHandle(context, handle, nodes)),
         path: [...path, 'handles', j],
       });
     for (const [j, handle] of tried.handles.entries()) {
@@ -36,7 +36,7 @@ export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
         findings.push({ ok: true, isAdvice: true, says, path: [...path, 'handles', j] });
     }
     if (tried.goal !== undefined)
-      findings.push({ ...(await checkGoal(checked)), path: [...path, 'goal'] });
+      findings.push({ ...(await checkGoal(context)), path: [...path, 'goal'] });
   }
   return findings;
 }
@@ -47,7 +47,7 @@ export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
  * only after it is killed. The nodes that exist after each first move are added to `nodes`.
  */
 async function checkHandle(
-  { step, tried, player }: Checked,
+  { step, tried, player }: TryContext,
   { name, values }: TryHandle,
   nodes: Set<string>,
 ): Promise<SceneFinding> {
@@ -76,9 +76,7 @@ async function checkHandle(
   return { ok: plays > 0, says: paragraph([says, refusals[0] ?? null]) };
 }
 
-/**
- * The search for a goal stops after this many runs. It is not exhaustive, so a goal that it misses may be achievable.
- */
+/** The search for a goal gives up after this many runs, so it may miss a goal that is achievable. */
 const RUNS_MAX = 600;
 
 /**
@@ -96,7 +94,7 @@ const statusKeyOf = ({ nodes }: World): string =>
  * sequence, so with many controls it reaches a depth of only about two moves. The second goes deeper, because it
  * extends a sequence only if it led to a new combination of node statuses.
  */
-async function checkGoal({ step, tried, player }: Checked): Promise<SceneFinding> {
+async function checkGoal({ step, tried, player }: TryContext): Promise<SceneFinding> {
   const choices = tried.handles.flatMap(({ name, values }) =>
     values.map((value) => ({ name, value })),
   );

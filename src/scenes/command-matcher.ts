@@ -14,10 +14,7 @@ type Evaluator = Pick<SceneLab, 'evaluate'>;
 
 export type CommandMatcher = (issued: Command | string) => Promise<boolean>;
 
-/**
- * Returns a matcher for the step's commands. They are parsed up front, because `kill {leader('r1')}` names another store
- * later.
- */
+/** Parses the step's commands up front, because `kill {leader('r1')}` may name a different store later. */
 export async function commandMatcher(
   step: SceneStep,
   world: World,
@@ -43,7 +40,7 @@ function withSortedGroups(command: Command): Command {
   return { ...command, groups };
 }
 
-/** Parses a console line. The parser is synchronous, so each embedded expression is evaluated and the line parsed again. */
+/** Parses a console line. The parser is synchronous, so it is run again after each embedded expression is evaluated. */
 async function commandOf(line: string, world: World, lab: Evaluator): Promise<Command | null> {
   const values = new Map<string, { readonly text: string }>();
   for (;;) {

@@ -50,15 +50,12 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
         if (value === null && isScalar(name) && isPlain(before)) reportComma(before, name);
       }
     if (isSeq(node) && node.flow === true) {
-      const at = (i: number): unknown => node.items[i];
       const isSpaced = /, +[-\d]/.test(text.slice(node.range?.[0], node.range?.[1]));
       for (let i = 1; i < node.items.length; i++) {
-        const before = at(i - 1);
-        const after = at(i);
-        const later = node.items
-          .slice(i, i + 8)
-          .filter(isPlain)
-          .map(wordsOf);
+        const before = node.items[i - 1];
+        const after = node.items[i];
+        const next = node.items.slice(i, i + 8);
+        const later = next.filter(isPlain).map(wordsOf);
         if (!isPlain(before) || !isPlain(after)) continue;
         const pair = text.slice(before.range?.[0], after.range?.[1]);
         if (isOneNumber(pair, isSpaced) || continuesInNext(wordsOf(before), later, field))
@@ -69,10 +66,7 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
   return cuts.toSorted((a, b) => a.at - b.at);
 }
 
-/**
- * Guesses whether a comma is a thousands separator. It always is in `1,000`, and is in `1,500` if other commas precede a
- * space.
- */
+/** Guesses whether a comma is a thousands separator: always in `1,000`, and in `1,500` if other commas have a space. */
 const isOneNumber = (pair: string, isSpaced: boolean): boolean =>
   NUMBER_WITH_COMMA.test(pair) && (isSpaced || /,0\d/.test(pair));
 
@@ -83,7 +77,7 @@ function continuesInNext(before: string, later: readonly string[], field: string
   return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => SENTENCE_END.test(each));
 }
 
-/** Reports text that a `#` has cut off. It is taken for a real comment if a space follows the `#` and the text looks complete. */
+/** Reports text cut off by `#`. It counts as a real comment if a space follows the `#` and the text looks complete. */
 function atHash(node: Scalar, field: string, text: string): TruncatedText[] {
   const isSentence = SENTENCES.test(field);
   if (!isPlain(node) || !(isSentence || LABELS.test(field))) return [];

@@ -30,7 +30,7 @@ const LARGEST_CLUSTER = {
  * Returns a valid placeholder for a faulty field, or undefined if the field should be removed. If a required field is
  * removed, the next pass replaces or removes its parent.
  */
-function standIn(path: FieldPath, id: string): unknown {
+function placeholderFor(path: FieldPath, id: string): unknown {
   const [list = '', key = ''] = ['', ...path].slice(-2);
   if (/^(?:id|title|say|question|text|label|task|solved)$/.test(String(key))) return id;
   const goal = { text: id, when: 'true' };
@@ -66,8 +66,8 @@ function standIn(path: FieldPath, id: string): unknown {
 const ONLY_SHOWN =
   /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
 
-/** Maps field names that beginners often guess to the right ones, where the two are too different for typo detection. */
-const MEANT = new Map(
+/** The right names for fields that beginners often guess, where the two are too different for typo detection. */
+const COMMON_GUESSES = new Map(
   Object.entries({ steps: 'script', wait: 'until', run: 'do', commands: 'do' }),
 );
 
@@ -92,7 +92,7 @@ function dependsOn({ path, text }: WrittenField, lost: WrittenField): boolean {
   const from = lost.path.join('.');
   const to = path.join('.');
   const isInStep = isWithin(path, lost.path.slice(0, 2));
-  const gives = (name: string): boolean => lost.text.split(/\W+/).includes(name);
+  const mentions = (name: string): boolean => lost.text.split(/\W+/).includes(name);
   const mayBind = !/\.(?:do|until|expect|say|title|highlight|ask|action)\b/.test(from);
   return (
     isWithin(path, lost.path) ||
@@ -106,7 +106,7 @@ function dependsOn({ path, text }: WrittenField, lost: WrittenField): boolean {
     (isInStep && /\.options\.\d+(?:\.id)?$/.test(from) && to.endsWith('.answer')) ||
     (isInStep && from.endsWith('.ask') && to.endsWith('.try')) ||
     (isInStep && from.endsWith('.do') && to.endsWith('.action')) ||
-    (mayBind && (text.match(/(?<=\$)\w+/g) ?? []).some(gives)) ||
+    (mayBind && (text.match(/(?<=\$)\w+/g) ?? []).some(mentions)) ||
     [...lost.text.matchAll(/(\w+) (s\d+)/g)].some(
       ([, verb = '', store = '']) => closestWord(verb, ['join']) !== null && text.includes(store),
     )
@@ -133,12 +133,12 @@ export class DraftFields {
     this.#document = document;
   }
 
-  /** Returns the scene with placeholders for its faulty fields, or null if it is still invalid after `most` passes. */
-  read(most: number): Scene | null {
-    for (let round = 0; round < most; round++) {
+  /** Returns the scene with placeholders for its faulty fields, or null if it is still invalid after `maxPasses`. */
+  read(maxPasses: number): Scene | null {
+    for (let round = 0; round < maxPasses; round++) {
       const read = readScene(this.#document.toJS());
       if (read.ok) return read.scene;
-      const path = this.#placeOf(read.problem.path);
+      const path = this.#pathToFix(read.problem.path);
       if (this.#nestFields(path.slice(0, -1)) || this.#moveField(path)) continue;
       this.report({ ...read.problem, path });
       if (!this.#replace(path)) break;
@@ -188,11 +188,11 @@ export class DraftFields {
    * and a bad setting at `cluster`. It also reads a single line as a list, so its path may end in an index that the
    * document does not have.
    */
-  #placeOf(path: FieldPath): FieldPath {
+  #pathToFix(path: FieldPath): FieldPath {
     if (path.length === 0) return ['format'];
     if (this.#document.hasIn([...path, 'config'])) return [...path, 'config'];
     const outer = path.slice(0, -1);
-    return isCollection(this.#document.getIn(outer)) ? path : this.#placeOf(outer);
+    return isCollection(this.#document.getIn(outer)) ? path : this.#pathToFix(outer);
   }
 
   #written(path: FieldPath): WrittenField {
@@ -205,7 +205,7 @@ export class DraftFields {
   }
 
   /** Returns the names of the fields under `path` that are misplaced or unknown. */
-  #strangersAt(path: FieldPath): string[] {
+  #unknownFieldsAt(path: FieldPath): string[] {
     const known = knownAt(path);
     const names = known.length === 0 ? [] : (this.#mapAt(path)?.items.map(nameOf) ?? []);
     return names.filter((name) => ![...known, 'hi'].includes(name) && adviceFor(name) === null);
@@ -218,7 +218,7 @@ export class DraftFields {
   #nestFields(here: FieldPath): boolean {
     const field = here.length === 0 ? 'cluster' : 'ask';
     const path = [...here, field];
-    const names = this.#strangersAt(here).filter((name) => knownAt(path).includes(name));
+    const names = this.#unknownFieldsAt(here).filter((name) => knownAt(path).includes(name));
     const isFree = knownAt(here).includes(field) && !this.#document.getIn(path);
     if (!isFree || names[0] === undefined) return false;
     const message = t('is in the wrong place. Indent {names} under a line `{field}:`.', {
@@ -242,8 +242,9 @@ export class DraftFields {
     const here = path.slice(0, -1);
     const name = String(path.at(-1));
     const isMissing = !this.#document.hasIn(path);
-    const unknownNames = this.#strangersAt(here);
-    const spelled = (typed: string) => closestWord(MEANT.get(typed) ?? typed, knownAt(here));
+    const unknownNames = this.#unknownFieldsAt(here);
+    const corrected = (typed: string) =>
+      closestWord(COMMON_GUESSES.get(typed) ?? typed, knownAt(here));
     const outer = here.slice(0, typeof here.at(-1) === 'number' ? -2 : -1);
     const misplaced = [outer, ...knownAt(here).map((field) => [...here, field])].some((other) => {
       const [from, to] = isMissing ? [other, here] : [here, other];
@@ -253,14 +254,14 @@ export class DraftFields {
     });
     if (misplaced) return true;
     if (!isMissing) {
-      const meant = spelled(name) ?? '';
+      const meant = corrected(name) ?? '';
       return this.#move(path, [...here, meant], unknownField(meant));
     }
     // The missing field may have been written under a wrong name. If there are several candidates, pick the longest,
     // which is the most likely to hold a text or a list.
     const size = (typed: string): number => this.#written([...here, typed]).text.length;
     const [typed = ''] = unknownNames
-      .filter((each) => (spelled(each) ?? name) === name)
+      .filter((each) => (corrected(each) ?? name) === name)
       .toSorted((a, b) => size(b) - size(a));
     const says = t('is not a field here, and `{field}` is missing. Write that instead.', {
       field: name,
@@ -273,7 +274,7 @@ export class DraftFields {
     const name = String(to.at(-1));
     const target = this.#mapAt(to.slice(0, -1));
     const isFree = target?.has(name) === false && knownAt(to.slice(0, -1)).includes(name);
-    const isUnknown = this.#strangersAt(from.slice(0, -1)).includes(String(from.at(-1)));
+    const isUnknown = this.#unknownFieldsAt(from.slice(0, -1)).includes(String(from.at(-1)));
     if (!isFree || !isUnknown || this.#lost.some(({ path }) => isWithin(to, path))) return false;
     this.report({ path: from, message });
     target.set(name, this.#document.getIn(from, true));
@@ -288,7 +289,9 @@ export class DraftFields {
     const key = path.at(-1);
     const isItem = typeof key === 'number';
     const isKnown = isItem || knownAt(outer).includes(String(key));
-    const value = isKnown ? standIn(path, PLACEHOLDER_PREFIX + this.#lost.length) : undefined;
+    const value = isKnown
+      ? placeholderFor(path, PLACEHOLDER_PREFIX + this.#lost.length)
+      : undefined;
     // Replace the parent instead if this field has already been replaced or removed, or if it is a list item without a
     // placeholder. Removing a list item would change the indexes of later items.
     if (this.#lost.some((lost) => isWithin(path, lost.path)) || (isItem && value === undefined))

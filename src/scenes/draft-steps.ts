@@ -70,7 +70,7 @@ function addField(text: string, step: YAMLMap.Parsed, name: string, value: unkno
   const block = writeFields('script', { [name]: value }, { indent, isFlow }).slice(0, -1);
   const written = isFlow ? block.slice('{ '.length, -' }'.length) : block.replaceAll('\n', newLine);
 
-  // Replace the field if it already exists, as it always does in a lesson exported as JSON, where unset fields are null.
+  // Replace an existing field. A lesson exported as JSON has every field, with null for those that are unset.
   const old = step.items.find((field) => nameOf(field) === name);
   if (old !== undefined) {
     const to = text.slice(0, endOf(old)).trimEnd().length;

@@ -112,15 +112,15 @@ function bestRepair(lines: readonly string[], error: YamlLineProblem) {
   return best;
 }
 
-/** Returns the syntax mistakes and the repaired `text`, which is null if errors remain after `most` repairs. */
+/** Returns the syntax mistakes and the repaired `text`, which is null if errors remain after `maxRepairs`. */
 export function repairSyntax(
   draft: string,
-  most: number,
+  maxRepairs: number,
 ): { readonly text: string | null; readonly mistakes: readonly YamlLineProblem[] } {
   const mistakes: YamlLineProblem[] = [];
   let lines = draft.split('\n');
   for (let error = firstError(lines); error !== undefined; error = firstError(lines)) {
-    const repair = mistakes.length < most ? bestRepair(lines, error) : null;
+    const repair = mistakes.length < maxRepairs ? bestRepair(lines, error) : null;
     // Report an unrepairable error only if it is the first, because an earlier repair may have caused it.
     if (repair === null) return { text: null, mistakes: mistakes.length > 0 ? mistakes : [error] };
     mistakes.push(repair.mistake);

@@ -89,13 +89,13 @@ export const inLanguages = (one: v.GenericSchema<string>) =>
         ),
       ),
     ],
-    (issue) => inner(issue) ?? t("must be text in quotes, or '{ en: …, de: … }'"),
+    (issue) => stringError(issue) ?? t("must be text in quotes, or '{ en: …, de: … }'"),
   );
 
 export const words = (longest: number) => inLanguages(text(longest));
 
 /** If the input is a plain string, returns the string schema's specific error instead of the union's generic one. */
-function inner({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
+function stringError({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
   return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
 }
 

@@ -17,10 +17,7 @@ export function forStudents(scene: Scene, answers: 'shown' | 'hidden'): Scene {
   };
 }
 
-/**
- * Returns the student copy of a scene for use in class. Answers are kept in a lesson, which explains them, but removed
- * from a challenge.
- */
+/** Returns the student copy for use in class. A lesson keeps its answers, as it explains them. A challenge does not. */
 export const forClass = (scene: Scene): Scene =>
   forStudents(scene, scene.challenge === null ? 'shown' : 'hidden');
 
@@ -56,9 +53,7 @@ export function packScene(scene: Scene): Scene {
   return { ...scene, challenge: rest as Scene['challenge'] };
 }
 
-/**
- * Restores the placeholder solution that `packScene` omitted. `data` is not validated yet, so it may have any shape.
- */
+/** Restores the placeholder solution that `packScene` omitted. `data` is unvalidated, so it may have any shape. */
 export function unpackScene(data: unknown): unknown {
   const challenge = (data as { readonly challenge?: unknown } | null)?.challenge;
   if (typeof challenge !== 'object' || challenge === null) return data;

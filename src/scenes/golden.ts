@@ -1,5 +1,4 @@
-// A scene's golden values: the journal's final hash and the time of each step. They are stored next to the scenes, and
-// should only be changed deliberately.
+// A scene's golden values: the journal's final hash and the time of each step. Change them only deliberately.
 // Untranslated file: only the command line and the tests compare golden values.
 
 import type { PlayedScene } from './play-scene.ts';

@@ -99,10 +99,7 @@ const hitsOf = (
 /** The highest success rate allowed for a guessing strategy. With three two-option questions, 2 of 3 is unavoidable. */
 const FAIR_SHARE = 2 / 3;
 
-/**
- * If a guessing strategy succeeds too often, returns the question to attach the warning to: the second one that it gets
- * right.
- */
+/** If a strategy succeeds too often, returns the second question that it gets right, which receives the warning. */
 function patternOf(
   strategy: GuessingStrategy,
   questions: readonly GuessableQuestion[],
@@ -159,7 +156,7 @@ function lengthProblems(extreme: Extreme, questions: readonly GuessableQuestion[
     }));
 }
 
-/** Strips the notes before lengths are compared if only some options have one, because that already gets its own warning. */
+/** Strips the notes if only some options have one. That gets its own warning, so it must not affect the lengths. */
 const withoutOddNotes = (question: GuessableQuestion): GuessableQuestion =>
   hasOddNote(question)
     ? { ...question, options: question.options.map((option) => ({ ...option, note: '' })) }

@@ -59,7 +59,7 @@ async function insideAt(lab: LabCore, highlight: readonly string[]): Promise<Ins
   return insideSections(insideOf(lab.world, await lookInside(lab, replica)));
 }
 
-/** Builds a lesson's handout. The lesson is replayed for each question, because `World` is mutable and cannot be reused. */
+/** Builds a lesson's handout. The lesson is replayed for each question, because its `World` is mutable. */
 export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: Handout }>> {
   const { steps } = await playScene(scene);
   const questions: HandoutQuestion[] = [];
@@ -68,7 +68,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     if (!step.ok) return refuse(failureWords(step));
     const ask = scene.script[i]?.ask ?? null;
     if (ask === null) {
-      // Include the button's label, because a printed page has no button and the step's text may not mention the action.
+      // Include the button's label, because paper has no button and the step's text may not mention the action.
       const label = scene.script[i]?.action?.label;
       const actionText =
         label && withPeriod(sceneTextRenderer(scene, (steps[i - 1] as StepDone).bound)(label));
@@ -78,9 +78,10 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     const { lab } = await playScene(scene, { steps: i });
     const before = steps[i - 1] as StepDone;
     const say = sceneTextRenderer(scene, before.bound);
-    const picture = pictureOf(scene, scene.script[i - 1]);
+    const previous = scene.script[i - 1];
+    const picture = pictureOf(scene, previous);
     const figure = figureOf(picture);
-    const replica = figureRequestOf(shownParts(scene, scene.script[i - 1]), before.highlight, 1);
+    const replica = figureRequestOf(shownParts(scene, previous), before.highlight, 1);
     const subject = picture === 'trace' ? newestSubject(lab.world, before.highlight) : null;
     const moment = { world: lab.world, records: lab.journal, now: lab.conductor.now };
     questions.push({
@@ -96,7 +97,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       world: lab.world,
       picture,
       figure: figure && figureText(figure, lab.figureRun(), replica, true),
-      schedule: scene.script[i - 1]?.schedule,
+      schedule: previous?.schedule,
       trace: subject && (explainTrace(moment, subject)?.trace ?? null),
       inside: picture === 'inside' ? await insideAt(lab, before.highlight) : null,
     });

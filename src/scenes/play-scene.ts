@@ -66,14 +66,14 @@ export async function playScene(
   );
   const run = new SceneRun(scene, lab);
   const steps: SceneStepResult[] = [];
-  const take = (step: SceneStepResult): boolean => {
+  const addStep = (step: SceneStepResult): boolean => {
     steps.push(step);
     onStep(step);
     return step.ok;
   };
   const failed = await run.begin();
-  let goesOn = failed === null || take(failed);
-  while (goesOn && run.done < most) goesOn = take(await run.next());
+  let isOk = failed === null || addStep(failed);
+  while (isOk && run.done < most) isOk = addStep(await run.next());
   return { steps, hash: lab.hash(), lab, run, referee };
 }
 

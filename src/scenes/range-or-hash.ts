@@ -51,7 +51,8 @@ export async function runTrial(
   const hashes = Array.from({ length: count }, (_, hash) => hash);
   const put = (key: Bytes): Command =>
     request({ type: 'put', key: by === 'hash' ? `${crc32(key) % count}/${key}` : key, value: '1' });
-  const ranges = scan === null ? [] : by === 'hash' ? hashes.map((n) => under(n, scan)) : [scan];
+  const ranges =
+    scan === null ? [] : by === 'hash' ? hashes.map((n) => withinHash(n, scan)) : [scan];
   const splits = by === 'hash' ? hashes.slice(1).map((hash) => `${hash}/`) : borders;
   const lab = await startInMemory({ seed: 2 });
   const problem =
@@ -92,8 +93,8 @@ const splitAt = (keys: readonly Bytes[]): Command => ({
   request: { type: 'split-region', region: 1, policy: 'usekey', keys, space: 'raw' },
 });
 
-/** Returns the scan's range within one hash prefix. An unbounded scan ends at `0`, the byte that sorts right after `/`. */
-const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
+/** Returns the scan's range within one hash prefix. An unbounded scan ends at `0`, the byte right after `/`. */
+const withinHash = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
   from: `${hash}/${from}`,
   to: to === '' ? `${hash}0` : `${hash}/${to}`,
   limit,
@@ -101,7 +102,7 @@ const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
 
 const stripHash = (keys: readonly Bytes[]): Bytes[] => keys.map((key) => key.slice('0/'.length));
 
-/** Strips the hash prefixes, and merges the per-prefix scans into one sorted result up to the limit, as a client would. */
+/** Strips the hash prefixes, and merges the scans into one sorted result up to the limit, as a client would. */
 const withoutHashes = (placed: KeyPlacement, scan: ScanRange | null): KeyPlacement => ({
   regions: placed.regions.map((region) => ({
     ...region,

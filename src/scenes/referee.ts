@@ -80,7 +80,7 @@ export function refereeFunctions(
   };
 }
 
-/** Attaches a referee (challenge scorer) to `lab`, or returns null if there is no challenge. Call it before the first record. */
+/** Attaches a referee to `lab`, or returns null if the scene has no challenge. Call it before the first record. */
 export function refereeIn(lab: ClusterLab, scene: Scene): Referee | null {
   const { challenge } = scene;
   if (challenge === null) return null;
@@ -99,7 +99,7 @@ export class Referee {
   readonly #momentEnd: Expression | null;
   readonly #monitor = new InvariantMonitor();
   /** How many commands the script has yet to issue. The student's attempt begins after the last one. */
-  #before: number;
+  #commandsLeft: number;
   #attempt: ChallengeAttempt;
   #winningRecord: number | null = null;
   /**
@@ -111,14 +111,14 @@ export class Referee {
   /** Create the referee before the journal's first record, because its invariant checks need to see every record. */
   constructor(
     scene: Scene & { readonly challenge: Challenge },
-    seen: { readonly world: World; readonly vocabulary: Vocabulary },
+    context: { readonly world: World; readonly vocabulary: Vocabulary },
   ) {
     const { challenge } = scene;
     this.#scene = scene;
     this.#challenge = challenge;
-    this.#before = commandsOfScript(scene);
-    this.#world = seen.world;
-    const { names, functions } = seen.vocabulary;
+    this.#commandsLeft = commandsOfScript(scene);
+    this.#world = context.world;
+    const { names, functions } = context.vocabulary;
     this.#vocabulary = {
       // `now` is the time of the record that is being judged. The simulation's clock may already be further ahead.
       names: { ...names, now: () => this.#world.at / 1000 },
@@ -139,7 +139,7 @@ export class Referee {
 
   /** Whether the script has issued its last command. All later commands count as the student's. */
   get hasBegun(): boolean {
-    return this.#before === 0;
+    return this.#commandsLeft === 0;
   }
 
   /** The state of the attempt. Every change creates a new object, so callers can compare by identity. */
@@ -209,8 +209,8 @@ export class Referee {
   take(record: JournalRecord): void {
     const found = this.#monitor.observe([record]);
     const { at, event } = record;
-    if (this.#before > 0) {
-      if (event.type === 'command/given') this.#before -= 1;
+    if (this.#commandsLeft > 0) {
+      if (event.type === 'command/given') this.#commandsLeft -= 1;
       return;
     }
     if (this.#attempt.failed !== null || this.#attempt.solvedAt !== null) return;
@@ -254,21 +254,19 @@ export class Referee {
       return this.#holds(goal) ? (was ?? at / 1000) : null;
     });
     if (met.some((each, i) => each !== this.#attempt.goals[i])) this.#change({ goals: met });
-    const waits = goals.some(({ end }) => end === true);
-    if (met.includes(null) || (waits && !isQuiet(this.#world))) return;
+    const needsQuiet = goals.some(({ end }) => end === true);
+    if (met.includes(null) || (needsQuiet && !isQuiet(this.#world))) return;
     const reason = because.find(({ when }) => when === undefined || this.#holds(this.#parse(when)));
     this.#change({ solvedAt: at / 1000, because: reason?.text ?? null });
   }
 
-  /** Parses a condition. An invalid one, such as one that uses a step's variable, counts as false. `typosOf` reports it. */
+  /** An invalid condition, such as one that uses a step's variable, counts as false. `typosOf` reports it. */
   #parse(text: string): Expression {
     const parsed = parseExpression(text, this.#vocabulary);
     return parsed.ok ? parsed.expression : this.#parse('false');
   }
 
-  /**
-   * A condition counts as false if it cannot be evaluated yet, for example because it reads a key that nobody wrote.
-   */
+  /** A condition is false if it cannot be evaluated yet, as when it reads a key that nobody has written. */
   #holds(expression: Expression, vocabulary = this.#vocabulary): boolean {
     const found = evaluate(expression, vocabulary);
     return found.ok && isTrue(found.value);

@@ -6,24 +6,21 @@ import { withoutPeriod } from '../projections/topics/wording/line.ts';
 import { WITHHELD } from './scene-format.ts';
 import { ScriptChecker } from './script-check.ts';
 
-interface Written {
+interface WrittenAsk {
   readonly options: readonly { readonly id: string }[];
   /** YAML parses the ids `2` and `true` as a number and a boolean. */
   readonly answer: string | number | boolean;
 }
 
-/**
- * Checks whether `answer` is an option's id rather than an expression. If it could be either, it is an id, unless it is
- * `null`.
- */
-const isId = ({ options, answer }: Written): boolean =>
+/** Whether `answer` is an option's id rather than an expression. In case of doubt it is an id, unless it is `null`. */
+const isId = ({ options, answer }: WrittenAsk): boolean =>
   answer !== WITHHELD && options.some(({ id }) => id === String(answer));
 
-export const answerExpression = (ask: Written): string =>
+export const answerExpression = (ask: WrittenAsk): string =>
   isId(ask) ? `'${ask.answer}'` : String(ask.answer);
 
 /** Reports an `answer` that looks like an option id but matches none. Real expressions are validated later. */
-export function answerProblem(ask: Written): string | null {
+export function answerProblem(ask: WrittenAsk): string | null {
   const { options, answer } = ask;
   if (isId(ask)) return null;
   const isExpression =

@@ -15,12 +15,12 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   const [, indent = '', field, value = ''] = /^([\s-]*)(?:(\$?\w+): +)?(.*)$/.exec(line) ?? [];
   const parent = parentOf(text.slice(0, start), indent.length);
   // A list item such as `- put ann 43` has no field name, so it is completed according to the list's field.
-  const of = field === undefined || parent === 'bind' ? parent : field;
-  if (LINE_FIELDS.includes(of)) return completeLine(lastItem(value), cursor, world, '');
-  if (CONDITION_FIELDS.includes(of))
+  const owner = field === undefined || parent === 'bind' ? parent : field;
+  if (LINE_FIELDS.includes(owner)) return completeLine(lastItem(value), cursor, world, '');
+  if (CONDITION_FIELDS.includes(owner))
     return completeLine(value.replace(/^[["']+/, ''), cursor, world, '{');
   const target = [field, parent].includes('action') ? /\bon: +(.*)/.exec(line)?.[1] : undefined;
-  if (of === 'highlight' || target !== undefined)
+  if (owner === 'highlight' || target !== undefined)
     return prefixCompletions(
       lastItem(target ?? value),
       cursor,
@@ -54,10 +54,7 @@ function parentOf(before: string, column: number): string {
 /** Returns the list item that is being typed. For `['put ann 1', 'ki`, this is `ki`. */
 const lastItem = (value: string): string => /[^'"[\],]*$/.exec(value)?.[0].trimStart() ?? '';
 
-/**
- * Completes a console line or a condition with the console's own completer. A condition is completed as if it followed
- * `wait until {`.
- */
+/** Uses the console's own completer. A condition is completed as if it followed `wait until {`. */
 function completeLine(typed: string, cursor: number, world: World, opens: '' | '{'): Completions {
   // Untranslated: this is a console line.
   const line = opens === '' ? typed : `wait until {${typed}`;

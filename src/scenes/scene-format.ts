@@ -363,7 +363,7 @@ export interface Challenge
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }
 
-/** Declares a built-in scene without validating it. It uses the newest engine version, since tests replay it on every change. */
+/** Declares a built-in scene without validating it. It uses the newest engine, as tests replay it on every change. */
 export const defineScene = (scene: Omit<SceneSource, 'format' | 'edition'>): SceneSource => ({
   format: SCENE_FORMAT,
   ...scene,

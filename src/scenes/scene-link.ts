@@ -42,10 +42,10 @@ export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }>
 
 const CARRIED = '&s=';
 
-/** Returns a suffix that embeds a challenge in a run's link, so the recipient gets both. Empty if the challenge is too long. */
+/** Returns a suffix that embeds a challenge in a run's link, or an empty string if the challenge is too long. */
 export function carryScene(scene: Scene): string {
-  const made = writeSceneLink(scene);
-  return made.ok ? made.fragment.replace(PREFIX, CARRIED) : '';
+  const link = writeSceneLink(scene);
+  return link.ok ? link.fragment.replace(PREFIX, CARRIED) : '';
 }
 
 export const carriedScene = (link: string): Read<{ readonly scene: Scene }> =>

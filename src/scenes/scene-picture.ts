@@ -19,11 +19,11 @@ export function figureStepFor(scene: Scene, step: SceneStep | undefined): SceneS
     replacesCluster(pictureOf(scene, each));
   if (step !== undefined && hasFigure(step)) return step;
   const distance = (each: SceneStep): number =>
-    Math.abs(scene.script.indexOf(each) - scene.script.findIndex((it) => it === step));
+    Math.abs(scene.script.indexOf(each) - scene.script.findIndex((other) => other === step));
   return scene.script.filter(hasFigure).toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-/** Returns the cluster view to show in place of a step's diagram. Null means the default view, which shows logs and terms. */
+/** Returns the cluster view that replaces a step's diagram. Null means the default, which shows logs and terms. */
 export function clusterFor(scene: Scene, step: SceneStep | undefined): Picture | null {
   const picture = pictureOf(scene, step);
   if (!replacesCluster(picture)) return picture;

@@ -1,5 +1,4 @@
-// Parses and validates a scene, the script of a lesson. An invalid scene is rejected with an error that says where the
-// problem is and how to fix it.
+// Parses and validates a scene (a lesson or challenge). Errors say where the problem is and how to fix it.
 
 import * as v from 'valibot';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -202,7 +201,7 @@ const schedule = v.strictObject({
   compare: v.exactOptional(v.array(mode, () => t('must be a list of modes, such as [none]'))),
 });
 
-const plain = {
+const stepFields = {
   id: slug,
   setup,
   ...ACTING_FIELDS,
@@ -213,10 +212,7 @@ const plain = {
   show,
 };
 
-/**
- * Wraps a step's schema so that it also accepts `hi`, the legacy name of `highlight`. Files and links that teachers
- * have shared may still use that name.
- */
+/** Makes a step's schema also accept `hi`, the old name of `highlight`, which shared files and links may still use. */
 const withLegacyNames = <Step extends v.GenericSchema>(schema: Step) =>
   v.pipe(
     v.unknown(),
@@ -228,7 +224,7 @@ const withLegacyNames = <Step extends v.GenericSchema>(schema: Step) =>
     schema,
   );
 
-const worldStep = v.strictObject({ ...plain, ask: v.optional(v.null(), null) });
+const worldStep = v.strictObject({ ...stepFields, ask: v.optional(v.null(), null) });
 
 const option = v.strictObject(
   {
@@ -295,7 +291,7 @@ const ask = v.pipe(
 );
 
 const step = v.strictObject({
-  ...plain,
+  ...stepFields,
   ask: v.optional(v.nullable(ask), null),
   action: v.exactOptional(action),
   try: v.exactOptional(trial),

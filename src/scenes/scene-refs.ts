@@ -32,7 +32,7 @@ export const HIGHLIGHTS: readonly string[] = [
   ...Object.values(FORMS).flatMap(({ examples }) => examples),
 ];
 
-/** Returns why a highlight reference is invalid, or null. References with placeholders can only be checked at run time. */
+/** Returns why a highlight reference is invalid, or null. One with placeholders can only be checked at run time. */
 export function refProblem(ref: string, nodes: readonly string[]): string | null {
   if (/^pd\d?$/.test(ref)) return null;
   const [kind = '', rest = ''] = ref.split(/:(.*)/s);

@@ -58,16 +58,19 @@ export const clusterOf = ({ cluster }: Pick<Scene, 'cluster'>): ClusterConfig =>
   stores: cluster.stores,
   clients: cluster.clients,
   settings: withPds(cluster.config, cluster.pds),
-  ...(cluster.mutations.length === 0
-    ? {}
-    : { broken: cluster.mutations.map((name) => ruleIdOf(name) ?? name) }),
-  ...(cluster.accounts.length === 0 ? {} : { accounts: cluster.accounts.map(bytesOf) }),
+  ...(cluster.mutations.length > 0 && {
+    broken: cluster.mutations.map((name) => ruleIdOf(name) ?? name),
+  }),
+  ...(cluster.accounts.length > 0 && { accounts: cluster.accounts.map(bytesOf) }),
 });
 
 /** Returns the condition that a scene waits for before it starts: the first Region has all its replicas. */
 function readyCondition({ cluster }: Scene): string {
-  const most = cluster.config['replication.max-replicas'];
-  const replicas = Math.min(cluster.stores, typeof most === 'number' ? most : cluster.stores);
+  const maxReplicas = cluster.config['replication.max-replicas'];
+  const replicas = Math.min(
+    cluster.stores,
+    typeof maxReplicas === 'number' ? maxReplicas : cluster.stores,
+  );
   // Untranslated: this is an expression.
   return `stores().filter(s => s.regions.includes(1)).length >= ${replicas}`;
 }
@@ -207,13 +210,8 @@ export class SceneRun {
  * Describes a failed step, as in:
  * `Step lead, until: leader('r1') == 's1' — This did not happen within 5.0 s. leader('r1') is 's2'.`
  */
-export function failureWords({
-  id,
-  place,
-  text,
-  reason,
-  values,
-}: StepProblem & Pick<StepFailed, 'id'>): string {
+export function failureWords(failure: StepProblem & Pick<StepFailed, 'id'>): string {
+  const { id, place, text, reason, values } = failure;
   return paragraph([
     id === null
       ? t('Before the first step, {place}: {text} — {reason}', { place, text, reason })

@@ -25,10 +25,7 @@ export function forkOf(scene: Scene, step: number): number {
   return from === undefined ? step + 1 : scene.script.findIndex(({ id }) => id === from);
 }
 
-/**
- * Adds a handle move. If the exercise rewinds (`from`), keeps only each handle's latest value, unless that is its initial
- * one.
- */
+/** Adds a move. If the exercise rewinds (`from`), keeps only each handle's latest value, unless it is the start value. */
 export function withMove(
   tried: StepTry,
   moves: readonly HandleMove[],

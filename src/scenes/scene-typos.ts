@@ -84,10 +84,10 @@ export class Typos {
     this.condition(text, path, bound);
   }
 
-  /** Checks a condition for unknown fields. If it does not parse, it must be a duration or empty, as `readScene` accepted it. */
+  /** Checks a condition for unknown fields. Text that does not parse is empty or a duration, as `readScene` accepted it. */
   condition(text: string, path: FieldPath, bound: Bound): Shape {
-    const own = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
-    const names = { ...this.#known.names, ...Object.fromEntries(own) };
+    const variables = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
+    const names = { ...this.#known.names, ...Object.fromEntries(variables) };
     const parsed = parseExpression(text, { names, functions: this.#functions });
     if (!parsed.ok) return null;
     const { shape, problems } = unknownFields(parsed.expression, text, bound);

@@ -18,13 +18,13 @@ export interface SceneFinding {
   readonly path?: FieldPath;
 }
 
-/** Returns the warnings for a scene whose final state is `world`. Anything that may be intentional does not fail the check. */
+/** Returns the warnings for a scene that ended in `world`. Anything that may be intentional still passes the check. */
 export const warningsOf = (scene: Scene, world: World): SceneFinding[] => [
   ...waitsOnBegin(scene, world).map((says) => ({ ok: true, says })),
   ...rawReads(world).map((says) => ({ ok: false, says })),
 ];
 
-/** Warns about steps that wait for a `begin` operation. It ends immediately, so the author probably used the wrong number. */
+/** Warns about steps that wait for a `begin`. It ends at once, so the author probably used the wrong number. */
 function waitsOnBegin({ script }: Scene, world: World): string[] {
   const waits = script.flatMap(({ until }) => [...(until ?? '').matchAll(/\bop\((\d+)\)\.ended/g)]);
   const numbers = new Set(waits.map(([, number]) => Number(number)));
@@ -49,11 +49,9 @@ function rawReads(world: World): string[] {
       // Skip sample keys, which really were raw until the `try` console command made them transactional.
       if (world.samples.converted.includes(key)) return [];
       if (!versions.some((each) => each.key === key)) return [];
-      return [
-        t(
-          '{client} uses {key} as a raw key, but transactions write {key}, too: these are two different keys. Put {client}: begin before it',
-          { client, key: shown(key) },
-        ),
-      ];
+      return t(
+        '{client} uses {key} as a raw key, but transactions write {key}, too: these are two different keys. Put {client}: begin before it',
+        { client, key: shown(key) },
+      );
     });
 }

@@ -1,5 +1,4 @@
-// Renders a scene's texts for display: translates them, replaces `{{$name}}` with bound values, and parses marks (links
-// to entities in the picture).
+// Renders a scene's texts: translates them, fills in `{{$name}}`, and parses links to items in the picture.
 
 import type { Value } from '../base/expression.ts';
 import { clipped, escapeControls } from '../base/printable.ts';
@@ -91,10 +90,9 @@ export const renderSceneText = (text: string, bound: Readonly<Record<string, Val
 
 /** Fills in a text's placeholders, formatting node names and numbers as the UI does. */
 const withValues = (text: string, bound: Readonly<Record<string, Value>>): string =>
-  text.replace(PLACEHOLDER, (_, name: string) => {
-    const words = formatValue(bound[name] ?? null);
-    return clipped(words, LONGEST);
-  });
+  text.replace(PLACEHOLDER, (_, name: string) =>
+    clipped(formatValue(bound[name] ?? null), LONGEST),
+  );
 
 /** Fills in bound values without formatting them, for use in references and console lines. */
 export const plainText = (text: string, bound: Readonly<Record<string, Value>>): string =>
@@ -108,11 +106,14 @@ function formatValue(value: Value): string {
   if (typeof value === 'string')
     return parseNodeId(value) === null ? escapeControls(value) : nodeName(value);
   if (typeof value === 'number')
-    return Number.isSafeInteger(value) ? shortOf(value) : `${Math.round(value * 1000) / 1000}`;
+    return Number.isSafeInteger(value)
+      ? formatInteger(value)
+      : `${Math.round(value * 1000) / 1000}`;
   if (typeof value === 'boolean') return yesOrNo(value);
   if (Array.isArray(value)) return listed(value.map(formatValue));
   return t('an object');
 }
 
 /** Formats a number with thousands separators, unless it is below 10,000 and so may be an id. */
-const shortOf = (value: number): string => (Math.abs(value) < 10_000 ? `${value}` : commas(value));
+const formatInteger = (value: number): string =>
+  Math.abs(value) < 10_000 ? `${value}` : commas(value);

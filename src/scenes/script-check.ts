@@ -1,5 +1,4 @@
-// Validates a scene's console lines, expressions and texts without running them, tracking the known nodes and bound
-// names.
+// Validates a scene's console lines, expressions and texts without running them, tracking nodes and bound names.
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
@@ -59,18 +58,18 @@ export class ScriptChecker {
 
   /** Checks an `until` field, which is a duration or an expression. */
   until(text: string): string | null {
-    const passes = durationOf(text);
-    if (passes === null) return this.expression(text);
-    return passes <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
+    const duration = durationOf(text);
+    if (duration === null) return this.expression(text);
+    return duration <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
   }
 
-  /** Returns a console line's error, or null. `mayWait` allows lines that advance time, and `mayTry` allows `try` lines. */
+  /** Returns a console line's error, or null. `mayWait` allows lines that advance time, and `mayTry` allows `try`. */
   line(text: string, mayWait = false, mayTry = false): string | null {
-    let inside: string | null = null;
+    let expressionError: string | null = null;
     const read = readAhead(text, this.nodes, (expression) => {
-      inside ??= this.expression(expression);
+      expressionError ??= this.expression(expression);
     });
-    if (inside !== null) return inside;
+    if (expressionError !== null) return expressionError;
     if (!read.ok) return atCharacter(read.reason, read.from);
     const { action } = read;
     if (action.type === 'command' || (mayTry && action.type === 'try')) return null;
@@ -87,7 +86,7 @@ export class ScriptChecker {
     const text = mainText(written);
     const problem = textProblem(text);
     if (problem !== null) return problem;
-    const unbound = boundNames(text).find((name) => !Object.hasOwn(this.#names, name));
+    const unbound = boundNames(text).find((name) => !this.has(name));
     return unbound === undefined
       ? null
       : t(

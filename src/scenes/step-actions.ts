@@ -1,9 +1,9 @@
-// Distinguishes a lesson step's real actions from lines that only control randomness, such as setting a timer or latency.
+// Tells a lesson step's real actions from lines that only control chance, such as setting a timer or latency.
 
 import type { SceneStep } from './scene-format.ts';
 
 const CONTROL_COMMANDS = /^(?:set-timer|latency|link|lag|hold|discard|drop|mutate|config|reseed)\b/;
 
-/** Checks whether a line is a real action. Lines that set timers, latencies and the like count only if the step has no others. */
+/** Lines that set timers, latencies and the like count as actions only if the step has no others. */
 export const isActionOf = (step: SceneStep, line: string): boolean =>
   !CONTROL_COMMANDS.test(line) || step.do.every((each) => CONTROL_COMMANDS.test(each));

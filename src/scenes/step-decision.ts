@@ -1,5 +1,4 @@
-// The engine evaluates a rule many times in a run. This file finds the evaluation (decision) that a lesson step
-// explains.
+// The engine evaluates a rule many times in a run. This file finds the evaluation that a lesson step explains.
 
 import type { Query } from '../projections/topics/journal/search.ts';
 import type { Decision } from '../projections/topics/rules/decision.ts';
@@ -64,10 +63,7 @@ export function stepDecision(query: Query, link: RuleLink, steps: readonly StepD
     : ruleStatus(query, link.rule);
 }
 
-/**
- * Whether this is one of Raft's commit rules. A leader evaluates them repeatedly until an entry commits, so only their
- * last outcome matters.
- */
+/** A leader evaluates Raft's commit rules repeatedly until an entry commits, so only their last outcome matters. */
 const isCommitRule = ({ rule }: RuleLink): boolean => rule.startsWith('raft/commit-');
 
 /** Normalizes a highlight for comparison: `lock:ann` becomes `key:ann`, and `entry:s1/7` becomes `entry:7`. */

@@ -46,9 +46,9 @@ export async function waitFor(
   within: string,
 ): Promise<(StepProblem & { readonly kind: UnmetKind }) | null> {
   if (until === null) return null;
-  const passes = durationOf(until);
-  if (passes !== null) {
-    await lab.pass(passes);
+  const duration = durationOf(until);
+  if (duration !== null) {
+    await lab.pass(duration);
     return null;
   }
   const answer = await lab.until(until, { within });

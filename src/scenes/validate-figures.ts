@@ -1,4 +1,4 @@
-// Checks that the diagram parts, highlights and draggable handles that a lesson names all exist in the view being shown.
+// Checks that the diagram parts, highlights and handles that a lesson names all exist in the view being shown.
 
 import { closestWord } from '../base/closest-word.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
@@ -20,7 +20,6 @@ import { hasLabelList } from './scene-texts.ts';
 
 type Problem = FieldProblem | null;
 
-/** Returns the first problem found, or null. */
 export function figureProblem(scene: Scene): Problem {
   return firstOf(scene.script, (step, i) => {
     const path = ['script', i];
@@ -32,13 +31,10 @@ export function figureProblem(scene: Scene): Problem {
           return marksProblem(pictureOf(scene, own), inner, place);
         }),
       );
+    // Check an action's click target against the previous step's picture, which is on screen when the student clicks.
+    const previous = pictureOf(scene, scene.script[i - 1]);
     return (
-      // Check an action's click target against the previous step's picture, which is on screen when the student clicks.
-      markProblem(pictureOf(scene, scene.script[i - 1]), step.action?.on ?? null, [
-        ...path,
-        'action',
-        'on',
-      ]) ??
+      markProblem(previous, step.action?.on ?? null, [...path, 'action', 'on']) ??
       scheduleMissing(scene, step, path) ??
       partsProblem(scene, step, path) ??
       marksProblem(pictureOf(scene, step), step, path) ??
@@ -48,19 +44,25 @@ export function figureProblem(scene: Scene): Problem {
   });
 }
 
-function firstOf<T>(list: readonly T[], wrong: (each: T, i: number) => Problem): Problem {
+/** Returns the first problem that `check` finds in the list, or null. */
+export function firstOf<T>(list: readonly T[], check: (each: T, i: number) => Problem): Problem {
   for (const [i, each] of list.entries()) {
-    const problem = wrong(each, i);
+    const problem = check(each, i);
     if (problem !== null) return problem;
   }
   return null;
 }
 
-function notAmong(word: string, known: readonly string[], path: FieldPath, wrong: string): Problem {
+function notAmong(
+  word: string,
+  known: readonly string[],
+  path: FieldPath,
+  complaint: string,
+): Problem {
   if (known.includes(word)) return null;
   const near = closestWord(word, known);
   const message = paragraph([
-    wrong,
+    complaint,
     known.length === 0 ? t('Remove it.') : t('Use one of: {words}.', { words: series(known) }),
     near === null ? null : t('Did you mean `{word}`?', { word: near }),
   ]);

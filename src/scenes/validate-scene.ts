@@ -17,6 +17,7 @@ import { mainText, type LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { resolveView, type Picture } from '../projections/pictures/views/names.ts';
 import { steerLines } from './steer-lines.ts';
+import { firstOf } from './validate-figures.ts';
 
 type Problem = FieldProblem | null;
 
@@ -73,24 +74,19 @@ export function sceneClusterProblem({ cluster }: Pick<Scene, 'cluster'>): Proble
 
 function steerProblem(scene: Scene): Problem {
   const check = new ScriptChecker(nodesIn(scene));
-  for (const [i, steer] of scene.steer.entries()) {
-    for (const line of steerLines(steer)) {
-      const problem = check.line(line);
-      if (problem !== null) return at(['steer', i], problem);
-    }
-  }
-  return null;
+  return firstOf(scene.steer, (steer, i) =>
+    firstOf(steerLines(steer), (line) => at(['steer', i], check.line(line))),
+  );
 }
 
 const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line);
 
 function setupProblem(scene: Scene): Problem {
   const { setup = [], script, challenge } = scene;
-  // The student's attempt is located by counting the script's lines, so in a challenge each line must issue exactly one
-  // command.
-  const hasUnseen =
+  // The student's attempt is found by counting the script's lines, so each line must issue exactly one command.
+  const hasHiddenLines =
     setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
-  if (challenge !== null && hasUnseen)
+  if (challenge !== null && hasHiddenLines)
     return at(
       ['challenge'],
       t(
@@ -98,9 +94,7 @@ function setupProblem(scene: Scene): Problem {
       ),
     );
   const check = new ScriptChecker(nodesIn(scene));
-  return (
-    setup.map((line, i) => at(['setup', i], check.line(line, true, true))).find(Boolean) ?? null
-  );
+  return firstOf(setup, (line, i) => at(['setup', i], check.line(line, true, true)));
 }
 
 function scriptProblem(scene: Scene): Problem {
@@ -145,14 +139,8 @@ function stepProblem(step: SceneStep, path: FieldPath, check: ScriptChecker): Pr
   const checkEach = (
     list: readonly string[],
     field: string,
-    wrong: (text: string) => string | null,
-  ) => {
-    for (const [i, text] of list.entries()) {
-      const message = wrong(text);
-      if (message !== null) return at([...path, field, i], message);
-    }
-    return null;
-  };
+    errorOf: (text: string) => string | null,
+  ) => firstOf(list, (text, i) => at([...path, field, i], errorOf(text)));
   const before =
     (step.ask === null ? null : askProblem(step.ask, [...path, 'ask'], check)) ??
     actionProblem(step, [...path, 'action'], check) ??
@@ -176,7 +164,7 @@ function stepProblem(step: SceneStep, path: FieldPath, check: ScriptChecker): Pr
       (ref) => check.text(ref) ?? refProblem(ref, check.nodes),
     ) ??
     at([...path, 'title'], check.text(step.title ?? '')) ??
-    at([...path, 'say'], check.text(step.say) ?? chipProblem(step.say, check)) ??
+    at([...path, 'say'], check.text(step.say) ?? linkProblem(step.say, check)) ??
     (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))
   );
 }
@@ -205,7 +193,7 @@ function actionProblem(
   );
 }
 
-const chipProblem = (text: LocalizedText, check: ScriptChecker): string | null =>
+const linkProblem = (text: LocalizedText, check: ScriptChecker): string | null =>
   textSpansOf(mainText(text))
     .map(({ ref }) => ref && refProblem(ref, check.nodes))
     .find(Boolean) ?? null;
@@ -232,17 +220,15 @@ function tryProblem(
   const firsts = Object.fromEntries(
     tried.handles.map(({ name, values }) => [name, values[0] ?? '']),
   );
-  const linesProblem = (list: readonly string[], place: FieldPath): Problem => {
-    for (const [i, line] of list.entries()) {
+  const linesProblem = (list: readonly string[], place: FieldPath): Problem =>
+    firstOf(list, (line, i) => {
       // Parse the line only if all of its variables belong to handles, whose possible values are listed in the scene.
       // The values of other variables are unknown until the scene is played.
       const isKnown = boundNames(line).every((name) => Object.hasOwn(firsts, name));
       const message =
         lines.text(line) ?? (isKnown ? lines.line(plainText(line, firsts), true) : null);
-      if (message !== null) return at([...place, 'do', i], message);
-    }
-    return null;
-  };
+      return at([...place, 'do', i], message);
+    });
   for (const [i, handle] of tried.handles.entries()) {
     const place = [...path, 'handles', i];
     const problem =
@@ -313,14 +299,11 @@ function challengeProblem({ challenge }: Scene, check: ScriptChecker): Problem {
     );
   const rule = rules.findIndex((each) => ruleIdOf(each.rule) === null);
   if (rule >= 0) return at([...path, 'rules', rule, 'rule'], noRule(rules[rule]?.rule ?? ''));
-  for (const [field, attempts] of Object.entries({ solution, wrong }))
-    for (const [i, lines] of attempts.entries()) {
-      for (const [j, line] of lines.entries()) {
-        const message = check.line(line, true);
-        if (message !== null) return at([...path, field, i, j], message);
-      }
-    }
-  return null;
+  return firstOf(Object.entries({ solution, wrong }), ([field, attempts]) =>
+    firstOf(attempts, (lines, i) =>
+      firstOf(lines, (line, j) => at([...path, field, i, j], check.line(line, true))),
+    ),
+  );
 }
 
 function nodesIn({ cluster, setup = [], script }: Scene): string[] {

@@ -109,7 +109,7 @@ export function readRepaired<T>(
 }
 
 /** Common mistakes, each with the parser's error code, its message, and our advice. */
-const MISTAKES: readonly (readonly [code: string, says: RegExp, helps: () => string])[] = [
+const MISTAKES: readonly (readonly [code: string, pattern: RegExp, advice: () => string])[] = [
   [
     'BLOCK_AS_IMPLICIT_KEY',
     /./,
@@ -150,8 +150,8 @@ export function refuseSyntax(
   what: string,
 ): YamlRead<never> {
   const [first = ''] = error.message.slice(0, 200).split('\n');
-  const parsers = first.replace(/ at line \d+, column \d+:?\s*$/, '').replace(/[.:]$/, '');
-  const known = MISTAKES.find(([code, says]) => code === error.code && says.test(first));
+  const problem = first.replace(/ at line \d+, column \d+:?\s*$/, '').replace(/[.:]$/, '');
+  const known = MISTAKES.find(([code, pattern]) => code === error.code && pattern.test(first));
   const dash = /(?<=^ *)[–—•] /m.exec(text);
   const refused =
     dash !== null && dash.index <= error.pos[0]
@@ -160,7 +160,7 @@ export function refuseSyntax(
           lines.linePos(error.pos[0]),
           known?.[2]() ??
             t('{problem}. {document} must be valid YAML or JSON.', {
-              problem: parsers,
+              problem: problem,
               document: what,
             }),
         );

@@ -1,5 +1,4 @@
-// The built-in example transaction schedules. Each tells a short story, and reveals the anomaly's name only after the
-// run.
+// The built-in example schedules. Each tells a short story, and names its anomaly only after the run.
 
 import { t } from '../language/translate.ts';
 import type { ReadPair } from '../projections/state/txn-log.ts';

@@ -49,7 +49,7 @@ const candidatesOf = (world: World): WorkUnit[] =>
 /** Returns the latest overlapping transactions, or else the last two. A retried bank transfer counts only once. */
 function newestOf(all: readonly WorkUnit[]): WorkUnit[] {
   const ops = all.map((unit) => stepsOf(unit)[0]?.op);
-  const firsts = all.filter((_, place) => ops.indexOf(ops[place]) === place);
+  const firsts = all.filter((_, i) => ops.indexOf(ops[i]) === i);
   const overlap = newestOverlap(firsts);
   return overlap.length > 1 ? overlap : firsts.slice(-2);
 }
@@ -57,7 +57,7 @@ function newestOf(all: readonly WorkUnit[]): WorkUnit[] {
 const diedInCommit = ({ attempts }: WorkUnit): boolean =>
   attempts.some(({ end, steps }) => end === 'died' && steps.at(-1)?.does === 'commit');
 
-/** Returns the transactions that ran around a commit whose client crashed. One later reader may have cleaned up its locks. */
+/** Returns the transactions around a commit whose client crashed. One later reader may have cleaned up its locks. */
 function aroundCrash(all: readonly WorkUnit[]): WorkUnit[] {
   return [all, all.slice(0, -1)].map(newestOf).find((units) => units.some(diedInCommit)) ?? [];
 }
@@ -65,7 +65,7 @@ function aroundCrash(all: readonly WorkUnit[]): WorkUnit[] {
 export const hasCrashedCommit = (world: World): boolean =>
   aroundCrash(candidatesOf(world)).length > 0;
 
-/** Builds a schedule from the latest transactions or, with `crashes`, from those around a client's crash during commit. */
+/** Builds a schedule from the latest transactions or, with `crashes`, from those around a crashed commit. */
 export function scheduleFromTable(
   world: World,
   { crashes }: { readonly crashes?: true } = {},
@@ -75,7 +75,7 @@ export function scheduleFromTable(
   if (mode === undefined)
     return refuse(t('There are no steps to try yet. Have each client read or write a key first.'));
   const steps = units
-    .flatMap((unit, place) => programOf(world, unit, place + 1, units))
+    .flatMap((unit, i) => programOf(world, unit, i + 1, units))
     .toSorted((a, b) => a.n - b.n);
   const found = units.flatMap(stepsOf).flatMap(({ values }) => values ?? []);
   const keys = [...new Set([...keysOf({ start: [], steps }), ...found.map(([key]) => key)])];
@@ -95,8 +95,8 @@ export function scheduleFromTable(
   const invented = startValues({ start, steps }).flatMap(([key, value]) =>
     value !== null && start.every(([each]) => each !== key) ? shown(key) : [],
   );
-  const numbers = units.map(({ name }, place) =>
-    t('{name} is now {number}', { name, number: nameOfTxn(place + 1) }),
+  const numbers = units.map(({ name }, i) =>
+    t('{name} is now {number}', { name, number: nameOfTxn(i + 1) }),
   );
   const note = paragraph([
     t('In this schedule, {renamings}.', { renamings: listed(numbers) }),
@@ -142,7 +142,7 @@ function programOf(
   ];
 }
 
-/** The value that a transaction last read for a key, and the amount added to it since. Any other kind of write clears this. */
+/** The value that a transaction last read for a key, and the amount added since. Any other write clears this. */
 interface Base {
   readonly read: Bytes | null;
   readonly added: number;
@@ -162,7 +162,7 @@ function statementsOf(step: TxnStep, txn: number, bases: Map<Bytes, Base>): Time
   });
 }
 
-/** Returns the expression for a write's value, or undefined if the write failed to get its lock and never sent a value. */
+/** Returns the expression for a write's value, or undefined if the write never got its lock and sent no value. */
 function valueOf(
   { value, expression = '' }: TxnStep,
   key: Bytes,

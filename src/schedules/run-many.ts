@@ -15,24 +15,22 @@ interface ManyOptions {
 /** The batch size, chosen so that a job takes about a tenth of a second. */
 const STEPS_PER_JOB = 60;
 
-async function workThrough<Job, Result>(
+async function runJobs<Job, Result>(
   jobs: readonly Job[],
   { threads, signal }: ManyOptions,
   work: (job: Job) => Promise<Result>,
   onResult: (job: Job, result: Result) => void,
 ): Promise<void> {
-  const waiting = jobs.toReversed();
+  const queue = jobs.toReversed();
   const isAborted = (): boolean => signal?.aborted === true;
-  const keepBusy = async (): Promise<void> => {
-    for (let job = waiting.pop(); job !== undefined && !isAborted(); job = waiting.pop()) {
+  const drain = async (): Promise<void> => {
+    for (let job = queue.pop(); job !== undefined && !isAborted(); job = queue.pop()) {
       const result = await work(job);
       if (!isAborted()) onResult(job, result);
     }
   };
   // If a job fails, clear the queue so that the other threads stop too.
-  await Promise.all(Array.from({ length: threads.size }, keepBusy)).finally(() =>
-    waiting.splice(0),
-  );
+  await Promise.all(Array.from({ length: threads.size }, drain)).finally(() => queue.splice(0));
 }
 
 /** Calls `onResult` once for each order, as the results arrive. */
@@ -41,18 +39,17 @@ export function runEveryOrder(
   orders: readonly string[],
   options: ManyOptions & { readonly onResult: (order: string, result: OrderResult) => void },
 ): Promise<void> {
-  const fitting = Math.ceil(STEPS_PER_JOB / plan.schedule.steps.length);
-  // Run up to two jobs' worth of interleavings as one job. That is faster than having a second thread set up its own
-  // cluster.
-  const size = orders.length <= 2 * fitting ? 2 * fitting : fitting;
+  const perJob = Math.ceil(STEPS_PER_JOB / plan.schedule.steps.length);
+  // Run up to two jobs' worth of orders as one job, which is faster than setting up a cluster on a second thread.
+  const size = orders.length <= 2 * perJob ? 2 * perJob : perJob;
   const jobs = Array.from({ length: Math.ceil(orders.length / size) }, (_, job) =>
     orders.slice(job * size, (job + 1) * size),
   );
-  return workThrough(
+  return runJobs(
     jobs,
     options,
-    (some) => options.threads.work('orders', { plan, orders: some }),
-    (some, results) => results.forEach((result, i) => options.onResult(some[i] ?? '', result)),
+    (batch) => options.threads.work('orders', { plan, orders: batch }),
+    (batch, results) => results.forEach((result, i) => options.onResult(batch[i] ?? '', result)),
   );
 }
 
@@ -79,7 +76,7 @@ export async function runEveryCrash(
     squares: victims.map(() => points.map(() => undefined)),
   };
   if (signal?.aborted !== true) onGrid?.(grid);
-  await workThrough(
+  await runJobs(
     victims.flatMap((victim, row) =>
       points.map((point, column) => ({ victim, point, row, column })),
     ),

@@ -35,8 +35,7 @@ export async function bundleForNode(entries, folder, { isPackage = false } = {})
       target: 'node20',
       rolldownOptions: {
         input: entries.map((entry) => join(root, entry)),
-        // Leave out the .proto parser too. gRPC loads it only for channelz and load reports, which the playground does
-        // not serve.
+        // Also leave out the .proto parser. gRPC loads it only for channelz and load reports, which Loom does not serve.
         external: [/^playwright(?:\/|$)/, 'vite', '@grpc/proto-loader'],
         output: {
           entryFileNames: '[name].mjs',

@@ -48,13 +48,12 @@ export function checkAllowances(ran, table, allowances) {
   const problems = [];
   for (const [row, [tests]] of Object.entries(ran)) {
     const group = Object.keys(allowances).find((name) => isIn(row, name));
-    const known = table[row];
-    // Skip parts without a time budget. They are not in the default run, and ran only because they were requested by
-    // name.
+    const measured = table[row];
+    // Skip parts without a time budget. They are not in the default run, so they were requested by name.
     if (group === undefined) continue;
-    if (known === undefined)
+    if (measured === undefined)
       problems.push(`${row} has no measured cost. Run .ci/run --measure ${partOf(row)}`);
-    else used.set(group, (used.get(group) ?? 0) + (known[1] * tests) / known[0]);
+    else used.set(group, (used.get(group) ?? 0) + (measured[1] * tests) / measured[0]);
   }
   for (const [group, seconds] of used)
     if (seconds > (allowances[group] ?? 0))
@@ -72,8 +71,10 @@ export function checkAllowances(ran, table, allowances) {
 export function remeasured(ran, table) {
   const ratios = Object.entries(ran)
     .flatMap(([row, [tests, seconds]]) => {
-      const known = table[row];
-      return known?.[0] === tests && known[1] > 0 && seconds > 0 ? [known[1] / seconds] : [];
+      const measured = table[row];
+      return measured?.[0] === tests && measured[1] > 0 && seconds > 0
+        ? [measured[1] / seconds]
+        : [];
     })
     .toSorted((a, b) => a - b);
   const scale = ratios.length < ROWS_TO_CALIBRATE ? 1 : (ratios[ratios.length >> 1] ?? 1);

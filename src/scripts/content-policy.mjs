@@ -2,18 +2,18 @@
 import { createHash } from 'node:crypto';
 
 /**
- * Returns a policy that allows the inline scripts in `html`, and other files from the sources in `own`.
+ * Returns a policy that allows the inline scripts in `html`, and script and style files from `sources`.
  * @param {string} html
- * @param {string} own
+ * @param {string} sources
  * @returns {string}
  */
-export const contentPolicy = (html, own) =>
+export const contentPolicy = (html, sources) =>
   [
     "default-src 'none'",
-    `script-src ${own} ${inlineScriptHashes(html).join(' ')}`,
-    `worker-src ${own}`,
+    `script-src ${sources} ${inlineScriptHashes(html).join(' ')}`,
+    `worker-src ${sources}`,
     // Allow inline styles, because components set widths and positions in `style` attributes.
-    `style-src ${own} 'unsafe-inline'`,
+    `style-src ${sources} 'unsafe-inline'`,
     "font-src 'self' data:",
     "img-src 'self' data: blob:",
     // Allow `data:` because image export fetches the fonts, which are data URLs in the single-file build.

@@ -17,31 +17,30 @@ export const embedFiles = (build) => ({
   async writeBundle({ dir = '' }, bundle) {
     const scripts = withImports(bundle, isForEmbeds);
     /** @type {(ending: string) => string} */
-    const textOf = (ending) => {
-      const file = Object.values(bundle).find(({ fileName }) => fileName.endsWith(ending));
+    const textOf = (suffix) => {
+      const file = Object.values(bundle).find(({ fileName }) => fileName.endsWith(suffix));
       return file?.type === 'asset' ? String(file.source) : '';
     };
     /** @type {(name: string, text: string) => Promise<void>} */
     const compress = async (name, text) =>
       writeFileSync(join(dir, `${name}.br`), await promisify(brotliCompress)(text));
     /** @type {(name: string, ending: string, text: string) => string} */
-    const extract = (name, ending, text) => {
-      const path = `embed/${name}-${build.slice(0, 8)}.${ending}`;
+    const extract = (name, suffix, text) => {
+      const path = `embed/${name}-${build.slice(0, 8)}.${suffix}`;
       writeFileSync(join(dir, path), text);
       return path;
     };
     mkdirSync(join(dir, 'embed'), { recursive: true });
     writeFileSync(join(dir, 'embed.html'), withoutFirstScreen(textOf('index.html')));
-    // Scan the steps view's source files instead of its chunk, which also holds workbench code whose styles no embed
-    // needs.
+    // Scan the steps view's sources, not its chunk, which also has workbench code whose styles no embed needs.
     const steps = Object.values(bundle)
       .flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []))
       .filter((id) => /views[\\/]steps[\\/].*\.tsx$/.test(id));
-    const drawing = [
+    const uiCode = [
       ...scripts.filter(isDrawing).map(({ code }) => code),
       ...steps.map((id) => readFileSync(id, 'utf8')),
     ];
-    const styles = stylesFor(textOf('.css'), drawing.join()).toString();
+    const styles = stylesFor(textOf('.css'), uiCode.join()).toString();
     const compressing = Promise.all([
       compress(extract('styles', 'css', styles), styles),
       ...scripts.map(({ fileName, code }) => compress(fileName, code)),

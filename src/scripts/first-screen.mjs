@@ -11,20 +11,19 @@ import { languageCodes } from './translation-files.mjs';
 /** Keyed by language code. @type {Map<string, string>} */
 const earlyFiles = new Map();
 
-let added = { markup: '', styles: '' };
+let injected = { markup: '', styles: '' };
 
 /** Removes the first screen, except its fonts, from the built page. @param {string} html @returns {string} */
 export const withoutFirstScreen = (html) =>
   html
-    .replace(added.markup, '')
-    .replace(added.styles, (css) => css.match(/@font-face\{.*?\}/g)?.join('') ?? '');
+    .replace(injected.markup, '')
+    .replace(injected.styles, (css) => css.match(/@font-face\{.*?\}/g)?.join('') ?? '');
 
 /** @returns {import('vite').Plugin} */
 export const firstScreen = () => ({
   name: 'first-screen',
   apply: (config, { command }) => command === 'build' && !config.build?.ssr,
-  // For each other language, emit a small file with its prerendered first screen and the name of the message catalog to
-  // preload.
+  // For each other language, emit a small file with its prerendered first screen and the catalog to preload.
   async generateBundle(_, bundle) {
     for (const code of languageCodes()) {
       const words = await readCatalog(code);
@@ -56,7 +55,7 @@ export const firstScreen = () => ({
       markup + scripts.map(({ code }) => code).join(),
     );
     sheet.source = whole;
-    added = { markup, styles: first };
+    injected = { markup, styles: first };
     return {
       html: html.replace('<!-- early screen -->', () => markup),
       tags: [...translated, { tag: 'style', children: first, injectTo: 'head' }],
@@ -77,8 +76,8 @@ async function screenRenderer() {
 }
 
 /**
- * `first` has the fonts, and the rules whose classes occur in `code`. `whole` repeats those rules among all others, because
- * their order decides which one wins.
+ * Splits the style sheet. `first` has the fonts and the rules whose classes occur in `code`. `whole` has every rule but the
+ * fonts. It repeats the rules of `first`, because their order decides which one wins.
  * @param {string} css
  * @param {string} code
  * @returns {{ first: string, whole: string }}
@@ -128,16 +127,17 @@ export function withImports(bundle, isRoot) {
 
 /** @param {string} code @returns {(selector: string) => boolean} */
 function selectorTest(code) {
-  // Collect possible class names: whole words inside string literals. This skips properties that happen to share a class
-  // name.
+  // Class names are whole words in string literals. This skips properties that have the same name as a class.
   const words = new Set(code.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g));
   // Some class names are built from a prefix, as in `button-${look}`.
-  const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
+  const prefixes = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
   return function canMatch(selector) {
     const choices = /^:is\(([^()]*)\)/.exec(selector)?.[1]?.split(',');
     if (choices?.some(canMatch) === false) return false;
     // Ignore classes inside parentheses, as in `:not()` or `:is()`, because the selector can match without them.
     const needed = selector.replace(/\(.*\)/, '').match(/(?<=\.)[a-z][\w-]*/g) ?? [];
-    return needed.every((name) => words.has(name) || stems.some((stem) => name.startsWith(stem)));
+    return needed.every(
+      (name) => words.has(name) || prefixes.some((prefix) => name.startsWith(prefix)),
+    );
   };
 }

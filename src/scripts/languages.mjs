@@ -23,10 +23,10 @@ let imported;
 
 /** Reads a language's messages and its pages of the manual, such as `teaching.zh.md`. @param {string} code */
 export async function readCatalog(code) {
-  const ending = `.${code}.md`;
+  const suffix = `.${code}.md`;
   const pages = namesIn(source('manual'))
-    .filter((name) => name.endsWith(ending))
-    .map((name) => [name.replace(ending, '.md'), readFileSync(source(`manual/${name}`), 'utf8')]);
+    .filter((name) => name.endsWith(suffix))
+    .map((name) => [name.replace(suffix, '.md'), readFileSync(source(`manual/${name}`), 'utf8')]);
   imported ??= runnerImport(source('language/catalog.ts'));
   return (await imported).module.catalogOf(readTranslations(code), Object.fromEntries(pages));
 }

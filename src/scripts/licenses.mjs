@@ -33,9 +33,9 @@ const mitLicense = (...holders) =>
 export function licenseNotices(packages) {
   /** Packages that have the same notice share one copy of it. @type {Map<string, string[]>} */
   const byNotice = new Map();
-  for (const each of packages) {
-    const notice = noticeOf(each);
-    const title = `${each.name} ${each.version} (${each.license})`;
+  for (const pkg of packages) {
+    const notice = noticeOf(pkg);
+    const title = `${pkg.name} ${pkg.version} (${pkg.license})`;
     byNotice.set(notice, [...(byNotice.get(notice) ?? []), title]);
   }
   const sections = [

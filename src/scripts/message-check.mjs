@@ -17,10 +17,10 @@ const FORMATTERS = {
 };
 const IMPORT = /\{[^{}]*\}(?= from '[^']*\/(?:translate\.ts|phrase\.ts|sentence\.tsx)')/g;
 /** Users see these attributes, so even a single word in them counts as prose. */
-const READ_ATTRIBUTES =
+const VISIBLE_ATTRIBUTES =
   /^(?:title|label|hint|alt|placeholder|about|closes|aria-(?:label|valuetext|roledescription|description))$/;
 /** These attributes and properties are meant for the browser, not for users. */
-const FOR_THE_BROWSER =
+const TECHNICAL_FIELDS =
   /^(?:className|look|d|style|transform|viewBox|points|rel|accept|font|stroke\w*|shortcut|aria-keyshortcuts|data-.*)$/;
 /** Key names as `KeyboardEvent` reports them. */
 const KEY_NAME =
@@ -44,10 +44,9 @@ const calleeName = (node) => (node.type === 'CallExpression' ? node.callee.name 
  */
 export function checkMessages(path, source, isConverted) {
   // Count only imported formatters, because some files define unrelated functions with the same names.
+  /** @type {string[]} */
   const imported = source.match(IMPORT)?.join(' ').match(/\w+/g) ?? [];
-  const formatters = Object.keys(FORMATTERS).filter((name) =>
-    imported.some((each) => each === name),
-  );
+  const formatters = Object.keys(FORMATTERS).filter((name) => imported.includes(name));
   const checksProse = isConverted && !source.includes('// Untranslated file: ');
   /** @type {string[]} */
   const messages = [];
@@ -71,7 +70,7 @@ export function checkMessages(path, source, isConverted) {
       outer.isExempt ||
       exempt.has(node.start) ||
       (isInLab && isConsoleLine(node)) ||
-      (isInUi && FOR_THE_BROWSER.test(fieldName(node))) ||
+      (isInUi && TECHNICAL_FIELDS.test(fieldName(node))) ||
       (isInUi && isForTheCode(node)) ||
       FOR_DEVELOPERS.includes(calleeName(node));
     let inner = childrenOf(node);
@@ -102,11 +101,11 @@ const fieldName = (node) =>
   (node.type === 'Property' && node.key.name) ||
   '';
 
-/** A label in the page can be a single word. @param {Node} node @param {boolean} isInUi @returns {boolean} */
+/** In the UI, even a single word can be prose. @param {Node} node @param {boolean} isInUi @returns {boolean} */
 function isProse(node, isInUi) {
   const text = textIn(node);
   if (node.type === 'JSXAttribute')
-    return READ_ATTRIBUTES.test(node.name.name) && /^\p{Ll}{2,}$/u.test(text);
+    return VISIBLE_ATTRIBUTES.test(node.name.name) && /^\p{Ll}{2,}$/u.test(text);
   if (WORD_BESIDE_A_SPACE.test(text)) return true;
   if (node.type === 'JSXText') return /\p{Ll}{2}/u.test(text);
   return isInUi && /^\p{Lu}\p{Ll}+[.…?:]?$/u.test(text) && !KEY_NAME.test(text);

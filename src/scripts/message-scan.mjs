@@ -28,8 +28,8 @@ export function scanSources() {
     .update(JSON.stringify([rules, sources]))
     .digest('hex');
   const file = join(cache, 'messages.json');
-  const kept = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null;
-  if (kept?.stamp === stamp) return kept.checked;
+  const cached = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null;
+  if (cached?.stamp === stamp) return cached.checked;
   const checked = sources.map(({ path, source }) => ({
     path,
     ...checkMessages(path, source, CONVERTED.test(path)),

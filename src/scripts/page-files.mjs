@@ -1,5 +1,4 @@
-// A Vite plugin that adds public/ and the service worker to the built page, with the list of files to cache for offline
-// use.
+// A Vite plugin that adds public/, the service worker and the list of files for offline use to the built page.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './project.mjs';

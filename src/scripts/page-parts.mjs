@@ -41,8 +41,7 @@ const PARTS = {
   engine: /\/browser\/(?:hosts\/idb-node|protocol\/rpc|storage\/locks)\.ts$/,
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
-  // Both the `judges` and `soon` chunks need these modules. A separate chunk means that neither has to wait for the
-  // other.
+  // Both `judges` and `soon` need these modules. With a separate chunk, neither has to wait for the other.
   'soon-reasons': /\/(?:failure-words|history-words|clients\/client-status)\.ts$/,
   judges: /\/deferred-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
@@ -163,10 +162,9 @@ export function pageParts() {
             if (hostType === 'html') return files;
             // Add the file itself, because Vite lists nothing for a file without imports. Leave out the files that the
             // importer has already loaded.
-            const running = new Set([hostId]);
-            for (const name of running)
-              for (const next of imports.get(name) ?? []) running.add(next);
-            return [...new Set([file, ...files])].filter((name) => !running.has(name));
+            const loaded = new Set([hostId]);
+            for (const name of loaded) for (const next of imports.get(name) ?? []) loaded.add(next);
+            return [...new Set([file, ...files])].filter((name) => !loaded.has(name));
           },
         },
       },

@@ -11,10 +11,7 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 /** The folder for files that the scripts can regenerate. */
 export const cache = join(root, 'node_modules', '.cache', 'loom');
 
-/**
- * V8 flags that delay optimization, which costs more than it saves in short-lived tests and tools. Node 22 no longer has
- * this option.
- */
+/** V8 flags that delay optimization, which costs more than it saves in short runs. Node 22 no longer has this option. */
 export const OPTIMIZE_LATE = process.version.startsWith('v20.')
   ? ['--interrupt-budget=600000']
   : [];
@@ -39,8 +36,8 @@ export async function ensureInstalled() {
   console.log('Installing packages (npm ci) …');
   const npm = process.env['npm_execpath'];
   // Override the flags inherited from an enclosing `npm pack` or `npm install --global`, and do not run `prepare` again.
-  const own = ['--include=dev', '--ignore-scripts', '--no-global', '--no-dry-run'];
-  const args = ['ci', '--no-audit', '--no-fund', ...own];
+  const overrides = ['--include=dev', '--ignore-scripts', '--no-global', '--no-dry-run'];
+  const args = ['ci', '--no-audit', '--no-fund', ...overrides];
   const code = npm?.endsWith('npm-cli.js')
     ? await run(process.execPath, [npm, ...args])
     : await run('npm', args, { shell: process.platform === 'win32' });
@@ -60,7 +57,7 @@ function isInstalled() {
   );
 }
 
-/** @typedef {((text: string) => void) | undefined} Print Receives a program's output, which otherwise goes to ours. */
+/** @typedef {((text: string) => void) | undefined} Print Receives a program's output. Without it, stdio is inherited. */
 
 /**
  * Runs a program in the project's folder, and returns its exit code.

@@ -72,15 +72,15 @@ function checkExpression(source, node, names) {
 /** A predicate's expression on one line, and the facts that it takes. @param {Source} source @param {Node} node */
 function predicateOf(source, node) {
   /** @type {Node[] | undefined} */
-  const taken = node.params?.length === 0 ? [] : node.params?.[0].properties;
-  const isPlain = taken?.every(({ shorthand, value }) => shorthand && value.type === 'Identifier');
-  if (node.type !== 'ArrowFunctionExpression' || !node.expression || !taken || !isPlain)
+  const params = node.params?.length === 0 ? [] : node.params?.[0].properties;
+  const isPlain = params?.every(({ shorthand, value }) => shorthand && value.type === 'Identifier');
+  if (node.type !== 'ArrowFunctionExpression' || !node.expression || !params || !isPlain)
     throw problemAt(
       source,
       node,
       'A predicate must be an inline arrow function that destructures its facts and has one expression as its body, such as `({ term, myTerm }) => term >= myTerm`.',
     );
-  const facts = taken.map(({ key }) => String(key.name));
+  const facts = params.map(({ key }) => String(key.name));
   checkExpression(source, node.body, [...facts, ...KNOWN_NAMES]);
   const { start, end } = node.body;
   const text = source.comments

@@ -17,7 +17,7 @@ export const singleFile = () => ({
   generateBundle: {
     order: 'post',
     async handler(_, bundle) {
-      refuseCircles(bundle);
+      assertNoCycles(bundle);
       const page = bundle['index.html'];
       const styles = Object.keys(bundle).find((name) => name.endsWith('.css'));
       if (page?.type !== 'asset' || styles === undefined)
@@ -67,17 +67,16 @@ async function classicScript(entry) {
  * Rejects circular imports. A blob gets its URL only after its text is final, so two scripts cannot import each other.
  * @param {import('vite').Rolldown.OutputBundle} bundle
  */
-function refuseCircles(bundle) {
-  // Check for circular imports, which the single-file build cannot support because it loads its scripts from blob URLs.
+function assertNoCycles(bundle) {
   /** @type {Set<string>} */
   const done = new Set();
-  /** @param {string} name @param {string[]} way */
-  const visit = (name, way) => {
-    if (way.includes(name))
-      throw new Error(`Scripts import each other in a circle: ${[...way, name].join(', ')}.`);
+  /** @param {string} name @param {string[]} path */
+  const visit = (name, path) => {
+    if (path.includes(name))
+      throw new Error(`Scripts import each other in a circle: ${[...path, name].join(', ')}.`);
     const file = bundle[name];
     if (done.has(name) || file?.type !== 'chunk') return;
-    for (const next of file.imports) visit(next, [...way, name]);
+    for (const next of file.imports) visit(next, [...path, name]);
     done.add(name);
   };
   for (const name of Object.keys(bundle)) visit(name, []);

@@ -10,12 +10,11 @@ import { timeRow } from './tally.mjs';
 /** @type {TestTime[]} */
 export const fileTimes = [];
 
-/** `.ci/run` collects the times of each part in the file that LOOM_FILE_TIMES names. @param {TestTime[]} times */
+/** Also appends the times to the file named by LOOM_FILE_TIMES, for `.ci/run`. @param {TestTime[]} times */
 export function noteFileTimes(times) {
   fileTimes.push(...times);
-  const collected = process.env['LOOM_FILE_TIMES'];
-  if (collected)
-    appendFileSync(collected, times.map((time) => `${JSON.stringify(time)}\n`).join(''));
+  const logFile = process.env['LOOM_FILE_TIMES'];
+  if (logFile) appendFileSync(logFile, times.map((time) => `${JSON.stringify(time)}\n`).join(''));
 }
 
 /** @param {TestTime[]} times @returns {string[]} */

@@ -5,14 +5,14 @@ import { join, posix } from 'node:path';
 import { root } from './project.mjs';
 import { filesUnder } from './listing.mjs';
 
-const ingredients = ['LICENSE', 'package-lock.json', 'public', 'src', 'vite.config.ts'];
+const INPUTS = ['LICENSE', 'package-lock.json', 'public', 'src', 'vite.config.ts'];
 
 /** Tests, expected answers and READMEs do not end up in a build, except the manual's. @param {string} path */
-const matters = (path) =>
+const isBuildInput = (path) =>
   !/\.test\.tsx?$|(?<!^src\/manual\/)README\.md$|(^|\/)testdata\//.test(path);
 
 /** @returns {string} 16 hexadecimal digits */
-export const fingerprint = () => digestOf(ingredients.flatMap(filesOf).filter(matters));
+export const fingerprint = () => digestOf(INPUTS.flatMap(filesOf).filter(isBuildInput));
 
 /**
  * Builds a folder, unless it was last built from the current sources. Returns whether it is up to date now.
@@ -29,7 +29,7 @@ export async function buildIfStale(folder, build) {
   return true;
 }
 
-/** A checkpoint holds the state of these modules and of everything that they run. */
+/** A checkpoint holds the state of these modules and of everything that they import. */
 const CHECKPOINTED = [
   'src/sim/conductor.ts',
   'src/sim/judges/invariant-monitor.ts',
@@ -59,10 +59,7 @@ export function engineSources() {
   return [...found, ...ASSEMBLING].toSorted();
 }
 
-/**
- * Returns the version stamp for checkpoints. It covers only the engine, so UI, lesson or console changes do not
- * invalidate them.
- */
+/** The checkpoints' version stamp. It covers only the engine, so UI, lesson or console changes do not invalidate them. */
 export const engineFingerprint = () => digestOf(engineSources());
 
 /** @param {string[]} paths @returns {string} */

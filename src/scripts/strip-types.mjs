@@ -32,21 +32,21 @@ export async function load(url, context, next) {
   if (!url.endsWith('.ts') || url.startsWith(PAGE_TESTS)) return next(url, context);
   const path = fileURLToPath(url);
   const text = readFileSync(path, 'utf8');
-  const kept = join(STRIPPED, createHash('sha1').update(`${path}\n${text}`).digest('hex'));
-  if (!existsSync(kept)) {
+  const cached = join(STRIPPED, createHash('sha1').update(`${path}\n${text}`).digest('hex'));
+  if (!existsSync(cached)) {
     // Write and then rename, so that another process never reads a partial file.
-    const draft = `${kept}.${randomUUID()}`;
+    const draft = `${cached}.${randomUUID()}`;
     mkdirSync(STRIPPED, { recursive: true });
     writeFileSync(draft, await strip(text, path));
-    renameSync(draft, kept);
+    renameSync(draft, cached);
   }
-  return { format: 'module', source: readFileSync(kept, 'utf8'), shortCircuit: true };
+  return { format: 'module', source: readFileSync(cached, 'utf8'), shortCircuit: true };
 }
 
 /** @param {string} text @param {string} path */
 async function strip(text, path) {
   const { transformWithOxc } = await import('vite');
   const { code, map } = await transformWithOxc(text, path);
-  const places = Buffer.from(JSON.stringify(map)).toString('base64');
-  return `${code}\n//# sourceMappingURL=data:application/json;base64,${places}`;
+  const sourceMap = Buffer.from(JSON.stringify(map)).toString('base64');
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${sourceMap}`;
 }

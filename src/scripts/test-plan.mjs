@@ -42,8 +42,7 @@ export function planTests(words) {
   const part = Object.entries(PARTS).find(([name]) => name === args[0])?.[1];
   if (part !== undefined)
     return { tier, lanes: [part(tier)], args: args.slice(1), expectsTests: args[0] !== 'checks' };
-  // Run the quick tier in two parallel lanes, because its checks and page test leave a core idle. Each slow step needs
-  // all cores.
+  // The quick tier runs in two lanes, because its checks and page test leave a core idle. Slow steps need all cores.
   /** @type {StepName[][]} */
   const lanes =
     tier === 'quick'

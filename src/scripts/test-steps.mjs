@@ -10,16 +10,15 @@ import { noteFileTimes } from './slowest-files.mjs';
 
 /**
  * @typedef {import('./tally.mjs').Tally} Tally
- * @typedef {{ tier: import('./test-plan.mjs').Tier, args: string[], print: import('./project.mjs').Print }} Order
- * @typedef {{ isTest: boolean, run: (order: Order) => Promise<Tally> }} Step
+ * @typedef {{ tier: import('./test-plan.mjs').Tier, args: string[], print: import('./project.mjs').Print }} StepInput
+ * @typedef {{ isTest: boolean, run: (input: StepInput) => Promise<Tally> }} Step
  */
 
 const LINTED = ['src', 'e2e', 'vite.config.ts'];
 
 /** @type {Record<import('./test-plan.mjs').StepName, Step>} */
 export const STEPS = {
-  // Use one type checker, as each extra one would recompute the shared types. Allow 2 GiB of memory, so that GC runs
-  // rarely.
+  // Use one type checker, as each extra one would recompute the shared types. With 2 GiB of memory, GC rarely runs.
   types: check('typescript', ['-b', '--checkers', '1'], {
     program: 'tsc',
     env: { GOGC: '400', GOMEMLIMIT: '2GiB' },
@@ -43,14 +42,13 @@ function check(name, args, options) {
   };
 }
 
-/** @param {Order} order @returns {Promise<Tally>} */
+/** @param {StepInput} input @returns {Promise<Tally>} */
 async function runUnitTests({ tier, args, print }) {
   const reporters = [
     tier === 'quick' ? 'dot' : 'default',
     join(root, 'src/scripts/unit-reporter.mjs'),
   ];
-  // Pass even if no unit test matches, because the filter may match only page tests. The overall run checks that
-  // something ran.
+  // The filter may match only page tests, so pass if no unit test matches. The overall run checks that something ran.
   const options = ['run', '--passWithNoTests', ...reporters.map((name) => `--reporter=${name}`)];
   const { status, report } = await withReport((file) =>
     runTool('vitest', [...options, ...args], { env: { LOOM_TIER: tier, LOOM_TALLY: file }, print }),
@@ -59,21 +57,21 @@ async function runUnitTests({ tier, args, print }) {
   return withStatus(report.tally, status);
 }
 
-/** @param {Order} order @returns {Promise<Tally>} */
-async function runPageTests(order) {
+/** @param {StepInput} input @returns {Promise<Tally>} */
+async function runPageTests(input) {
   if ((await ensureTool(TOOLS.chromium)) !== 'there') return sum({ failed: 1 });
   // Continue even if the font cannot be installed, because only the tests that need it will fail.
-  if (order.tier !== 'quick') await ensureTool(TOOLS.fonts);
-  return runPlaywright(order, { LOOM_TIER: order.tier });
+  if (input.tier !== 'quick') await ensureTool(TOOLS.fonts);
+  return runPlaywright(input, { LOOM_TIER: input.tier });
 }
 
-/** @param {Order} order @returns {Promise<Tally>} */
-async function runOtherBrowsers(order) {
+/** @param {StepInput} input @returns {Promise<Tally>} */
+async function runOtherBrowsers(input) {
   if ((await ensureTool(TOOLS.browsers)) !== 'there') return sum({ failed: 1 });
-  return runPlaywright(order, { LOOM_TOUR: '1' });
+  return runPlaywright(input, { LOOM_TOUR: '1' });
 }
 
-/** @param {Order} order @param {Record<string, string>} variables @returns {Promise<Tally>} */
+/** @param {StepInput} input @param {Record<string, string>} variables @returns {Promise<Tally>} */
 async function runPlaywright({ args, print }, variables) {
   if (!(await ensureBuilt('error'))) return sum({ failed: 1 });
   const options = ['test', '-c', 'e2e', '--pass-with-no-tests', '--reporter=list,json'];

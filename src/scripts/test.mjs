@@ -1,5 +1,4 @@
-// `npm test`: runs the steps that the arguments select, then prints their times and counts. See
-// testing.md#running-the-tests.
+// `npm test`: runs the selected steps, then prints their times and counts. (testing.md#running-the-tests)
 import { mkdirSync } from 'node:fs';
 import { cache, ensureInstalled, ensureNode } from './project.mjs';
 import { hasRun, printTally, sum, timeRow } from './tally.mjs';
@@ -35,20 +34,20 @@ process.exitCode = total.failed === 0 ? 0 : 1;
 /** @param {import('./test-plan.mjs').StepName[]} lane @param {import('./test-plan.mjs').Plan} plan */
 async function runLane(lane, { lanes, tier, args }) {
   // Parallel steps would interleave their output, so each prints its output when it ends.
-  const isHeld = lanes.length > 1;
-  if (isHeld) console.log(`Running ${lane.join(', ')} …`);
+  const isBuffered = lanes.length > 1;
+  if (isBuffered) console.log(`Running ${lane.join(', ')} …`);
   for (const name of lane) {
     const heading = `\n── ${name}\n`;
     const stepBegan = performance.now();
     /** @type {string[]} */
-    const held = [heading];
-    const print = isHeld ? (/** @type {string} */ text) => void held.push(text) : undefined;
-    if (!isHeld) process.stdout.write(heading);
+    const output = [heading];
+    const print = isBuffered ? (/** @type {string} */ text) => void output.push(text) : undefined;
+    if (!isBuffered) process.stdout.write(heading);
     const tally = await STEPS[name].run({ tier, args, print }).catch((error) => {
       console.error(error);
       return sum({ failed: 1 });
     });
-    if (isHeld) process.stdout.write(held.join(''));
+    if (isBuffered) process.stdout.write(output.join(''));
     times.push(timeRow(secondsSince(stepBegan), `${name}${tally.failed > 0 ? ' (failed)' : ''}`));
     total = sum(total, tally);
     hasTested ||= STEPS[name].isTest && hasRun(tally);

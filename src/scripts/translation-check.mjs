@@ -26,7 +26,7 @@ const isNeeded = (element) =>
   element.type !== TYPE.plural || flattened([element]).some(({ type }) => type === TYPE.pound);
 
 /** @param {Element} element @param {string} locale @returns {string[]} */
-function foreignForms(element, locale) {
+function invalidPluralForms(element, locale) {
   if (element.type !== TYPE.plural) return [];
   const rules = new Intl.PluralRules(locale, { type: element.pluralType });
   /** @type {string[]} */
@@ -57,14 +57,14 @@ export function messageProblem(english, translation, locale) {
   }
   const known = source.flatMap(nameOf);
   const used = target.flatMap(nameOf);
-  const lacking = source
+  const missing = source
     .filter(isNeeded)
     .flatMap(nameOf)
     .find((name) => !used.includes(name));
-  if (lacking !== undefined) return `lacks ${lacking}`;
+  if (missing !== undefined) return `lacks ${missing}`;
   const unknown = used.find((name) => !known.includes(name));
   if (unknown !== undefined) return `has ${unknown}, which the English does not`;
-  const [form] = target.flatMap((element) => foreignForms(element, locale));
+  const [form] = target.flatMap((element) => invalidPluralForms(element, locale));
   return form === undefined ? null : `has the plural form “${form}”, which ${locale} does not`;
 }
 

@@ -11,6 +11,7 @@ import type { Recording } from './recording.ts';
 import { Simulation, type WorldNode } from './simulation.ts';
 import { geographyAfter } from './cluster-after.ts';
 import { handlerOf } from './commands/all.ts';
+import { qualityOf } from './commands/network.ts';
 
 /**
  * Returns the commands that reproduce the recording's active faults on a healthy cluster. To find them, it runs the
@@ -55,11 +56,6 @@ export async function activeFaultCommands({
     ...nodes.flatMap(nodeFaults),
   ];
 }
-
-const qualityOf = (link: NetworkLink) => {
-  const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
-  return { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
-};
 
 function linkFaults(
   direction: { from: NodeId; to: NodeId },

@@ -58,14 +58,14 @@ export async function commandNodes(
     }
   }
   const recorded =
-    deaths.length === 0 ? command : await withoutDead(sim, command, { index, deaths });
+    deaths.length === 0 ? command : await recordMissed(sim, command, { index, deaths });
   sim.emit({ type: 'command/given', command: recorded, op: null }, null);
   for (const [node, result] of answers) mergeResult(sim, node, result);
   for (const { node, kept } of deaths) await crashNode(sim, { type: 'crash', node, kept });
 }
 
 /** Updates the recorded command to list the nodes that missed it because their hosts died. */
-async function withoutDead(
+async function recordMissed(
   sim: Simulation,
   command: MissableCommand,
   { index, deaths }: { index: number; deaths: readonly HostDied[] },

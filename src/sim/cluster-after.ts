@@ -9,10 +9,7 @@ import type { Command } from './command.ts';
 import { equalPlain } from '../base/plain.ts';
 import { firstGeography } from './simulation.ts';
 
-/**
- * Applies a command's effect on zones and latencies. PD's responses are not known here, so label changes are assumed to
- * succeed.
- */
+/** Applies a command's effect on zones and latencies. PD's responses are unknown, so label changes count as successful. */
 export function geographyAfter(geography: Geography, command: Command): Geography {
   if (command.type === 'distance') return withDistance(geography, command);
   if (command.type === 'join' || command.type === 'label')

@@ -14,7 +14,7 @@ export const STORE_NUMBER_MAX = 99;
 export const CLIENTS_MAX = 4;
 export const ALL_CLIENTS: readonly string[] = Array.from(
   { length: CLIENTS_MAX },
-  (_, place) => `c${place + 1}`,
+  (_, index) => `c${index + 1}`,
 );
 
 /** Adds the `pd.members` setting for `pds` PD members, unless that is the default of one. */

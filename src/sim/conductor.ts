@@ -60,10 +60,7 @@ const copyOf = (node: WorldNode): WorldNode =>
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #sim: Simulation<Command>;
-  /**
-   * The engine version to upgrade to before running anything new. A replay leaves it at the lowest version, so it never
-   * upgrades.
-   */
+  /** The edition to upgrade to before running anything new. A replay leaves it at the first, and so never upgrades. */
   #liveEdition = FIRST_EDITION;
 
   private constructor(options: ConductorOptions) {
@@ -75,10 +72,8 @@ export class Conductor {
   static async start(options: ConductorOptions): Promise<Conductor> {
     const conductor = new Conductor(options);
     const sim = conductor.#sim;
-    const cause = sim.emit(
-      { type: 'world/started', seed: options.seed, cluster: options.cluster },
-      null,
-    );
+    const { seed, cluster } = options;
+    const cause = sim.emit({ type: 'world/started', seed, cluster }, null);
     for (const node of sim.nodes.values()) await bootNode(sim, node, cause);
     conductor.#flush();
     return conductor;
@@ -93,7 +88,6 @@ export class Conductor {
     return this.#sim.journal.count;
   }
 
-  /** The status of every node. */
   get nodes(): NodeStatuses {
     return this.#sim.statuses();
   }
@@ -131,10 +125,10 @@ export class Conductor {
   }
 
   /**
-   * Runs all inputs up to and including `to`, and sets the clock to that time. If `stop` is given, it is checked after
-   * each input; once it returns true, the clock stays there and this returns true.
-   * (determinism.md#shown-instant, #single-steps) With `grain` set to `window`, `stop` is checked only after each window,
-   * which is faster. While `ignoresTicks` returns true, `stop` may be skipped after idle ticks.
+   * Runs all inputs up to and including `to`, and sets the clock to that time. `stop` is checked after each input: once
+   * it returns true, the clock stays there and this method returns true. With `grain` set to `window`, `stop` is
+   * checked only after each window, which is faster. While `ignoresTicks` returns true, `stop` may be skipped after
+   * idle ticks. (determinism.md#shown-instant, #single-steps)
    */
   async advance(
     to: Micros,
@@ -143,15 +137,15 @@ export class Conductor {
     ignoresTicks?: () => boolean,
   ): Promise<boolean> {
     const sim = this.#sim;
-    const whole = stop === undefined || grain === 'window';
+    const byWindow = stop === undefined || grain === 'window';
     const isDense = hasDenseTicks(sim);
     const end = Math.min(to, TIME_MAX);
     if (this.#needsUpgrade && end > sim.now) await this.#upgrade();
     for (;;) {
       const next = sim.nextKey();
       if (next === null || next[0] > end) break;
-      const maySkip = isDense && (whole || ignoresTicks?.() === true);
-      const until = whole ? startOf(Math.min(end + 1, next[0] + sim.network.lookahead)) : null;
+      const maySkip = isDense && (byWindow || ignoresTicks?.() === true);
+      const until = byWindow ? startOf(Math.min(end + 1, next[0] + sim.network.lookahead)) : null;
       const running =
         maySkip && passIdleTicks(sim, next[0], end + 1)
           ? this.#afterWindow(next)
@@ -169,8 +163,8 @@ export class Conductor {
     for (;;) {
       const next = sim.nextKey();
       if (next === null || !isBefore(next, until)) return;
-      const far = startOf(next[0] + sim.network.lookahead);
-      const running = this.#window(next, isBefore(far, until) ? far : until);
+      const windowEnd = startOf(next[0] + sim.network.lookahead);
+      const running = this.#window(next, isBefore(windowEnd, until) ? windowEnd : until);
       if (running !== null) await running;
     }
   }
@@ -204,7 +198,6 @@ export class Conductor {
     return commandRefusal(command, this.#sim.refusing());
   }
 
-  /** The commands recorded so far. */
   get commands(): readonly TimedCommand[] {
     return this.#sim.commands;
   }
@@ -324,11 +317,8 @@ export class Conductor {
     sim.edition = state.edition;
     sim.seed = state.seed;
     sim.setNodes(state.nodes.map(({ node }) => copyOf(node)));
-    for (const {
-      node: { id },
-      loop,
-    } of state.nodes) {
-      const node = sim.node(id);
+    for (const { node: savedNode, loop } of state.nodes) {
+      const node = sim.node(savedNode.id);
       if (loop !== null) node.host = await options.hosts.start(sim.bootOf(node), loop);
     }
     return conductor;

@@ -64,10 +64,7 @@ class InspectedHosts implements Hosts {
   }
 }
 
-/**
- * Returns the disk's unsynced operations, oldest first per queue. The raft and kv queues share no rows, so either can go
- * first.
- */
+/** The disk's unsynced operations, oldest first per queue. The two queues share no rows, so either can go first. */
 const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
   [unflushed, ...Object.values(pending).map(({ writes, first }) => writes.slice(first))]
     .flat()
@@ -85,7 +82,8 @@ export class DiskInspector {
   readonly #options: InspectorOptions;
   #copy: Copy | null = null;
   #points: readonly InspectorCheckpoint[] = [];
-  #turn: Promise<unknown> = Promise.resolve();
+  /** Settles when the latest inspection ends, so that inspections run one at a time. */
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(options: InspectorOptions = {}) {
     this.#options = options;
@@ -93,7 +91,7 @@ export class DiskInspector {
 
   /** Returns a node's disk at `cut`, or at the end of the recording if `cut` is null. A missing disk is returned as empty. */
   inspect(recording: Recording, cut: Cut | null, node: NodeId): Promise<InspectedDisk> {
-    const turn = this.#turn.then(async () => {
+    const inspection = this.#queue.then(async () => {
       const { disks, loops } = await this.#replay(recording, cut);
       const durable = disks.get(node)?.load() ?? {};
       const loop = loops.get(node);
@@ -103,8 +101,8 @@ export class DiskInspector {
       written.commit(ops);
       return { durable, written: written.load() };
     });
-    this.#turn = turn.catch(() => undefined);
-    return turn;
+    this.#queue = inspection.catch(() => undefined);
+    return inspection;
   }
 
   async #replay(recording: Recording, past: Cut | null): Promise<InspectedHosts> {

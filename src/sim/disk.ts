@@ -108,8 +108,8 @@ export function submit(
   const { writes, first } = queueOf(disk, write);
   const previous = first < writes.length ? writes.at(-1) : undefined;
   assert(previous === undefined || previous.write.n < write.n, 'writes of a queue are numbered up');
-  const slower = disk.fault.type === 'slow' ? disk.fault.by : 0;
-  let dueAt = at + (write.sync ? fsync + slower : UNSYNCED_AFTER);
+  const slowdown = disk.fault.type === 'slow' ? disk.fault.by : 0;
+  let dueAt = at + (write.sync ? fsync + slowdown : UNSYNCED_AFTER);
   if (disk.fault.type === 'stuck') dueAt = NEVER;
   else if (write.sync) {
     // A synced write waits for the previous synced write, and makes earlier unsynced ones durable too.
@@ -145,8 +145,8 @@ export function completeWrite(disk: DiskState, pending: PendingWrite): readonly 
     return pending.write.ops;
   }
   takeHead(queueOf(disk, pending.write), pending);
-  const lies = disk.fault.type === 'lying' || disk.unflushed.length > 0;
-  if (!lies) return pending.write.ops;
+  const isLying = disk.fault.type === 'lying' || disk.unflushed.length > 0;
+  if (!isLying) return pending.write.ops;
   const dueAt = Math.max(pending.dueAt + UNSYNCED_AFTER, disk.unflushed.at(-1)?.dueAt ?? 0);
   disk.unflushed.push({ ...pending, dueAt, flushed: true });
   return NONE;

@@ -92,16 +92,16 @@ const ofPeer = ({ id, storeId, role }: AllFields<Peer, 'id storeId role'>): Fiel
     int(N.id, id) + int(N.storeId, storeId) + (role === 'Voter' ? VOTER : word(N.role, role)),
   );
 
-const place = (index: number, term: number): number => int(N.index, index) + int(N.term, term);
+const position = (index: number, term: number): number => int(N.index, index) + int(N.term, term);
 
 const ofEntry = onceForEntry((e: AllFields<Entry, 'index term entryType data context'>) =>
   e.context === undefined
-    ? ofFields(place(e.index, e.term) + word(N.entryType, e.entryType) + text(N.data, e.data))
+    ? ofFields(position(e.index, e.term) + word(N.entryType, e.entryType) + text(N.data, e.data))
     : ofPlain(e, 'entries'),
 );
 
 const ofAppended = onceForEntry((e: AllFields<Appended, 'index term digest'>) =>
-  ofFields(place(e.index, e.term) + int(N.digest, e.digest)),
+  ofFields(position(e.index, e.term) + int(N.digest, e.digest)),
 );
 
 const PUT = word(N.type, 'put');
@@ -113,7 +113,9 @@ const ofContent = (c: Taken['content']): FieldHash =>
   c.type === 'put' ? ofPut(c) : ofPlain(c, 'content');
 
 const ofTaken = onceForEntry((e: AllFields<Taken, 'index term digest content'>) =>
-  ofFields(place(e.index, e.term) + int(N.digest, e.digest) + mix(N.content, ofContent(e.content))),
+  ofFields(
+    position(e.index, e.term) + int(N.digest, e.digest) + mix(N.content, ofContent(e.content)),
+  ),
 );
 
 type UsualInMessage = 'msgType to from index term logTerm commit context entries';
@@ -124,7 +126,7 @@ const ofMessage = (m: AllFields<Message, UsualInMessage | RareInMessage>): Field
     m.commitTerm ?? m.snapshot ?? m.reject ?? m.rejectHint ?? m.requestSnapshot ?? m.priority;
   if (rare !== undefined) return ofPlain(m, 'message');
   const head = word(N.msgType, m.msgType) + int(N.to, m.to) + int(N.from, m.from);
-  const log = place(m.index, m.term) + int(N.logTerm, m.logTerm) + int(N.commit, m.commit);
+  const log = position(m.index, m.term) + int(N.logTerm, m.logTerm) + int(N.commit, m.commit);
   const context = m.context === undefined ? 0 : text(N.context, m.context);
   return ofFields(head + log + context + mix(N.entries, ofList(m.entries, ofEntry, 'entries')));
 };
@@ -139,14 +141,14 @@ const addresses = Array.from({ length: SLOTS }, (): (Address & { sum: number }) 
 /** Hashes a Raft message's Region, epoch and peers. Cached by identity, as these objects are reused until the Region changes. */
 const sumOfAddress = ({ regionId, regionEpoch, fromPeer, toPeer }: Address): number => {
   const slot = (fromPeer.id * 23 + toPeer.id) % SLOTS;
-  const known = addresses[slot];
+  const cached = addresses[slot];
   if (
-    known?.fromPeer === fromPeer &&
-    known.toPeer === toPeer &&
-    known.regionEpoch === regionEpoch &&
-    known.regionId === regionId
+    cached?.fromPeer === fromPeer &&
+    cached.toPeer === toPeer &&
+    cached.regionEpoch === regionEpoch &&
+    cached.regionId === regionId
   )
-    return known.sum;
+    return cached.sum;
   const epoch = mix(N.regionEpoch, ofEpoch(regionEpoch));
   const peers = mix(N.fromPeer, ofPeer(fromPeer)) + mix(N.toPeer, ofPeer(toPeer));
   const sum = (RAFT + int(N.regionId, regionId) + epoch + peers) | 0;
@@ -272,7 +274,7 @@ const ofAppend = (e: AllFields<Of<'raft/appended'>, 'type region from entries'>)
 
 const PERSISTED = word(N.type, 'raft/persisted');
 const ofPersisted = (e: AllFields<Of<'raft/persisted'>, 'type region index term'>): FieldHash =>
-  ofFields(PERSISTED + int(N.region, e.region) + place(e.index, e.term));
+  ofFields(PERSISTED + int(N.region, e.region) + position(e.index, e.term));
 
 const COMMITTED = word(N.type, 'raft/committed');
 const ofCommitted = (
@@ -281,7 +283,7 @@ const ofCommitted = (
   ofFields(
     COMMITTED +
       int(N.region, e.region) +
-      place(e.index, e.term) +
+      position(e.index, e.term) +
       word(N.by, e.by) +
       mix(N.verdicts, ofPlain(e.verdicts, 'verdicts')),
   );
@@ -296,7 +298,7 @@ const ofEntriesTaken = (
 
 const STORED = word(N.type, 'raftstore/persisted');
 const ofStored = (e: AllFields<Of<'raftstore/persisted'>, 'type region index term'>): FieldHash =>
-  ofFields(STORED + int(N.region, e.region) + place(e.index, e.term));
+  ofFields(STORED + int(N.region, e.region) + position(e.index, e.term));
 
 const APPLIED = word(N.type, 'raftstore/applied');
 const ofApplied = (
@@ -305,7 +307,7 @@ const ofApplied = (
   ofFields(
     APPLIED +
       int(N.region, e.region) +
-      place(e.index, e.term) +
+      position(e.index, e.term) +
       int(N.digest, e.digest) +
       int(N.state, e.state) +
       (e.refused === undefined ? 0 : mix(N.refused, ofBoolean(e.refused))),
@@ -331,7 +333,7 @@ const ofProposed = (
   ofFields(
     PROPOSED +
       int(N.region, e.region) +
-      place(e.index, e.term) +
+      position(e.index, e.term) +
       text(N.client, e.client) +
       int(N.request, e.request),
   );

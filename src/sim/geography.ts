@@ -83,10 +83,12 @@ export function spreadOver(count: number, nodes: readonly NodeId[]): Geography {
     const [value] = zones[((parseNodeId(node)?.number ?? 1) - 1) % count] ?? FIRST_ZONES[0];
     return [node, [{ key: 'zone', value }]];
   });
-  const distances = zones.flatMap(([a, here], i) =>
-    zones
-      .slice(i)
-      .map(([b, there]) => ({ a, b, timing: { latency: there - here || WITHIN_ZONE, jitter: 0 } })),
+  const distances = zones.flatMap(([a, aOffset], i) =>
+    zones.slice(i).map(([b, bOffset]) => ({
+      a,
+      b,
+      timing: { latency: bOffset - aOffset || WITHIN_ZONE, jitter: 0 },
+    })),
   );
   return { labels: Object.fromEntries(labels), distances };
 }

@@ -37,10 +37,7 @@ export interface Boot {
   readonly nextRecord: number;
 }
 
-/**
- * A message that reaches a node at `key`. If `word` is true, it is instead a notice that a message to `from` was
- * undeliverable.
- */
+/** A message that reaches a node at `key` or, if `word` is true, a notice that a message to `from` was undeliverable. */
 export interface Arrival {
   readonly word: boolean;
   readonly key: InputKey;

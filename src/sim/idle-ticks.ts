@@ -16,10 +16,7 @@ const SHORTEST_SKIP: Micros = 3000;
 export const hasDenseTicks = ({ settings }: Simulation): boolean =>
   settings['raftstore.raft-base-tick-interval'] <= DENSE_TICK_MS;
 
-/**
- * Skips idle ticks, starting at `from` (the time of the next input) and never reaching `before`. Returns false if it
- * skipped none.
- */
+/** Skips idle ticks from `from` (the next input's time) until just short of `before`. Returns whether it skipped any. */
 export function passIdleTicks(sim: Simulation, from: Micros, before: Micros): boolean {
   const earliest = from + SHORTEST_SKIP;
   let end = Math.min(before, sim.network.nextKey()?.[0] ?? before);

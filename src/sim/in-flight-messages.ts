@@ -3,7 +3,13 @@
 
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { lose } from './record-step.ts';
-import { isHeldBy, sameHold, type InFlightMessage, type HoldFilter } from './network.ts';
+import {
+  isHeldBy,
+  sameHold,
+  type InFlightMessage,
+  type HoldFilter,
+  type HeldMessage,
+} from './network.ts';
 import { sameId, type RecordId } from './record-id.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -15,21 +21,26 @@ export function findMessage(sim: Simulation, sent: RecordId): InFlightMessage | 
   );
 }
 
+/** Removes and returns the held messages that match. */
+function takeHeld(sim: Simulation, matches: (flight: InFlightMessage) => boolean): HeldMessage[] {
+  const taken = sim.network.held.filter(({ flight }) => matches(flight));
+  sim.network.held = sim.network.held.filter((each) => !taken.includes(each));
+  return taken;
+}
+
 /** Removes every copy of the message from the network. */
 function takeMessage(sim: Simulation, sent: RecordId): InFlightMessage[] {
-  const held = sim.network.held.filter((each) => sameId(each.flight.sent, sent));
-  sim.network.held = sim.network.held.filter((each) => !held.includes(each));
+  const held = takeHeld(sim, (flight) => sameId(flight.sent, sent));
   const flying = sim.network.take((flight) => !flight.word && sameId(flight.sent, sent));
   return [...held.map((each) => each.flight), ...flying];
 }
 
 /** Removes and returns all in-flight and held messages on one direction of a link. */
 export function takeFromLink(sim: Simulation, from: NodeId, to: NodeId): InFlightMessage[] {
-  const on = (flight: InFlightMessage): boolean =>
+  const isOnLink = (flight: InFlightMessage): boolean =>
     !flight.word && flight.from === from && flight.to === to;
-  const held = sim.network.held.filter((each) => on(each.flight));
-  sim.network.held = sim.network.held.filter((each) => !held.includes(each));
-  return [...sim.network.take(on), ...held.map((each) => each.flight)];
+  const held = takeHeld(sim, isOnLink);
+  return [...sim.network.take(isOnLink), ...held.map((each) => each.flight)];
 }
 
 export function dropMessage(sim: Simulation, sent: RecordId): void {
@@ -48,15 +59,9 @@ export function duplicateMessage(sim: Simulation, sent: RecordId, cause: RecordI
   sim.emit({ type: 'network/duplicated', sent, to: flight.to, arrivesAt }, cause);
 }
 
-export function delayMessage(
-  sim: Simulation,
-  sent: RecordId,
-  delay: { by: Micros; cause: RecordId },
-): void {
-  for (const flight of takeMessage(sim, sent)) {
-    const at = Math.max(flight.key[0], sim.now) + delay.by;
-    reschedule(sim, flight, { at, cause: delay.cause });
-  }
+export function delayMessage(sim: Simulation, sent: RecordId, by: Micros, cause: RecordId): void {
+  for (const flight of takeMessage(sim, sent))
+    reschedule(sim, flight, Math.max(flight.key[0], sim.now) + by, cause);
 }
 
 /** Makes the message the very next input. */
@@ -64,22 +69,16 @@ export function deliverNow(sim: Simulation, sent: RecordId, cause: RecordId): vo
   for (const flight of takeMessage(sim, sent)) {
     sim.network.arriveNext({ ...flight, reason: null }, sim.now, sim.lastKey);
     const { to } = flight;
-    const type = 'network/rescheduled';
-    sim.emit({ type, sent, to, arrivesAt: sim.now, lostAt: null }, cause);
+    sim.emit({ type: 'network/rescheduled', sent, to, arrivesAt: sim.now, lostAt: null }, cause);
   }
 }
 
-/** Puts the message back in flight, to arrive or be lost at `to.at`. */
-function reschedule(
-  sim: Simulation,
-  flight: InFlightMessage,
-  to: { at: Micros; cause: RecordId },
-): void {
-  sim.network.arriveAt(flight, to.at);
-  const { sent } = flight;
-  const [arrivesAt, lostAt] = flight.reason === null ? [to.at, null] : [null, to.at];
-  const type = 'network/rescheduled';
-  sim.emit({ type, sent, to: flight.to, arrivesAt, lostAt }, to.cause);
+/** Puts the message back in flight, to arrive or be lost at `at`. */
+function reschedule(sim: Simulation, flight: InFlightMessage, at: Micros, cause: RecordId): void {
+  sim.network.arriveAt(flight, at);
+  const { sent, to } = flight;
+  const [arrivesAt, lostAt] = flight.reason === null ? [at, null] : [null, at];
+  sim.emit({ type: 'network/rescheduled', sent, to, arrivesAt, lostAt }, cause);
 }
 
 /** Holds an in-flight message until it is released, remembering its remaining travel time. */
@@ -104,18 +103,15 @@ export function holdKind(sim: Simulation, rule: HoldFilter, cause: RecordId): vo
 export function releaseKind(sim: Simulation, rule: HoldFilter, cause: RecordId): void {
   const { network } = sim;
   network.holds = network.holds.filter((each) => !sameHold(each, rule));
-  const freed = network.held.filter(
-    ({ flight }) =>
-      isHeldBy(rule, flight) && !network.holds.some((other) => isHeldBy(other, flight)),
-  );
-  network.held = network.held.filter((each) => !freed.includes(each));
-  for (const { flight, left } of freed) reschedule(sim, flight, { at: sim.now + left, cause });
+  const isFreed = (flight: InFlightMessage): boolean =>
+    isHeldBy(rule, flight) && !network.holds.some((other) => isHeldBy(other, flight));
+  const freed = takeHeld(sim, isFreed);
+  for (const { flight, left } of freed) reschedule(sim, flight, sim.now + left, cause);
 }
 
 /** Releases one message or, if `sent` is null, releases all of them and removes all hold filters. */
 export function releaseMessages(sim: Simulation, sent: RecordId | null, cause: RecordId): void {
-  const freed = sim.network.held.filter((each) => sent === null || sameId(each.flight.sent, sent));
-  sim.network.held = sim.network.held.filter((each) => !freed.includes(each));
+  const freed = takeHeld(sim, (flight) => sent === null || sameId(flight.sent, sent));
   if (sent === null) sim.network.holds = [];
-  for (const { flight, left } of freed) reschedule(sim, flight, { at: sim.now + left, cause });
+  for (const { flight, left } of freed) reschedule(sim, flight, sim.now + left, cause);
 }

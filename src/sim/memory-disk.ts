@@ -33,10 +33,10 @@ class Log {
 
   put(index: number, value: Plain): void {
     if (this.#values.length === 0) this.#first = index;
-    const place = index - this.#first;
-    if (place < 0 || place > this.#values.length) return void this.#strays.set(index, value);
+    const offset = index - this.#first;
+    if (offset < 0 || offset > this.#values.length) return void this.#strays.set(index, value);
     if (this.#strays.size > 0) this.#strays.delete(index);
-    this.#values[place] = value;
+    this.#values[offset] = value;
   }
 
   deleteRange(from: number, to: number): void {
@@ -50,8 +50,8 @@ class Log {
 
   *rows(): Generator<readonly [number, Plain]> {
     yield* this.#strays;
-    for (const [place, value] of this.#values.entries())
-      if (value !== undefined) yield [this.#first + place, value];
+    for (const [offset, value] of this.#values.entries())
+      if (value !== undefined) yield [this.#first + offset, value];
   }
 }
 
@@ -141,7 +141,6 @@ export class MemoryDisk implements DiskBackend {
   }
 }
 
-/** Returns a digest of a disk's contents. */
 export function imageDigest(image: DiskImage): string {
   return digestOf(image);
 }

@@ -190,8 +190,7 @@ export class Network {
   get lookahead(): Micros {
     if (this.#lookahead !== null) return this.#lookahead;
     let least = this.#timing.latency - this.#timing.jitter;
-    // Include all zone latencies, even unused ones, because links are created lazily and a store can change zones
-    // mid-window.
+    // Include even unused zone latencies, because links are created lazily and a store can change zones mid-window.
     for (const { timing } of this.#geography.distances)
       if (timing !== null) least = Math.min(least, timing.latency - timing.jitter);
     for (const { links } of this.#receivers.values())
@@ -199,10 +198,7 @@ export class Network {
     return (this.#lookahead = least);
   }
 
-  /**
-   * Sends a message and returns when it will arrive or be lost. Always draws six random numbers, so faults do not shift
-   * later draws.
-   */
+  /** Sends a message and returns its delivery. It always draws six random numbers, so faults do not shift later draws. */
   send(outgoing: OutgoingMessage): Delivery {
     const { from, to, at } = outgoing;
     const receiver = this.#receiver(to);
@@ -211,26 +207,26 @@ export class Network {
     const latency = between(rng, link.latency - link.jitter, link.latency + link.jitter);
     const faults = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion;
     if (link.cut || faults > 0 || this.holds.length > 0)
-      return this.#sendAtRisk(outgoing, link, latency);
+      return this.#sendWithFaults(outgoing, link, latency);
     skip(rng, 5);
     const arrivesAt = (link.lastArrival = Math.max(at + latency, link.lastArrival));
     this.#add(flightOf(outgoing, nextKeyOf(receiver, arrivesAt), null));
     return { arrivesAt, lostAt: null, twinArrivesAt: null, held: false };
   }
 
-  #sendAtRisk(outgoing: OutgoingMessage, link: NetworkLink, latency: Micros): Delivery {
+  #sendWithFaults(outgoing: OutgoingMessage, link: NetworkLink, latency: Micros): Delivery {
     const { at } = outgoing;
     const { rng } = link;
     const receiver = this.#receiver(outgoing.to);
     const isLost = chance(rng, link.lossPerMillion);
-    const share = between(rng, 30, 70);
-    const doubled = chance(rng, link.duplicatePerMillion);
-    const overtaken = chance(rng, link.reorderPerMillion);
-    const later = between(rng, 0, link.latency);
-    const raft = (doubled || overtaken) && outgoing.message.type === 'raft';
+    const lossPercent = between(rng, 30, 70);
+    const isDuplicated = chance(rng, link.duplicatePerMillion);
+    const isReordered = chance(rng, link.reorderPerMillion);
+    const extraDelay = between(rng, 0, link.latency);
+    const raft = (isDuplicated || isReordered) && outgoing.message.type === 'raft';
     const reason = link.cut ? 'cut' : isLost ? 'chance' : null;
     if (reason !== null) {
-      const lostAt = at + Math.max(1, Math.floor((latency * share) / 100));
+      const lostAt = at + Math.max(1, Math.floor((latency * lossPercent) / 100));
       this.#add(flightOf(outgoing, nextKeyOf(receiver, lostAt), reason));
       return { arrivesAt: null, lostAt, twinArrivesAt: null, held: false };
     }
@@ -239,10 +235,10 @@ export class Network {
       return { arrivesAt: null, lostAt: null, twinArrivesAt: null, held: true };
     }
     const inOrder = Math.max(at + latency, link.lastArrival);
-    const arrivesAt = overtaken && raft ? inOrder + later : inOrder;
+    const arrivesAt = isReordered && raft ? inOrder + extraDelay : inOrder;
     if (arrivesAt === inOrder) link.lastArrival = arrivesAt;
     this.#add(flightOf(outgoing, nextKeyOf(receiver, arrivesAt), null));
-    const twinArrivesAt = doubled && raft ? arrivesAt + later : null;
+    const twinArrivesAt = isDuplicated && raft ? arrivesAt + extraDelay : null;
     if (twinArrivesAt !== null)
       this.#add(flightOf(outgoing, nextKeyOf(receiver, twinArrivesAt), null));
     return { arrivesAt, lostAt: null, twinArrivesAt, held: false };
@@ -283,15 +279,8 @@ export class Network {
   reportFailure(flight: InFlightMessage, at: Micros): void {
     const back = this.#link(flight.from, flight.to);
     const key = nextKeyOf(this.#receiver(flight.from), at + back.latency);
-    this.#flights.push({
-      ...flight,
-      at: key[0],
-      key,
-      from: flight.to,
-      to: flight.from,
-      reason: null,
-      word: true,
-    });
+    const { from: to, to: from } = flight;
+    this.#flights.push({ ...flight, at: key[0], key, from, to, reason: null, word: true });
   }
 
   nextKey(): InputKey | null {
@@ -359,12 +348,12 @@ export class Network {
 
 export function isHeldBy(
   hold: HoldFilter,
-  on: Pick<OutgoingMessage, 'from' | 'to' | 'message'>,
+  target: Pick<OutgoingMessage, 'from' | 'to' | 'message'>,
 ): boolean {
   return (
-    (hold.kind === null || hold.kind === messageKindOf(on.message)) &&
-    (hold.from === null || hold.from === on.from) &&
-    (hold.to === null || hold.to === on.to)
+    (hold.kind === null || hold.kind === messageKindOf(target.message)) &&
+    (hold.from === null || hold.from === target.from) &&
+    (hold.to === null || hold.to === target.to)
   );
 }
 
@@ -379,8 +368,5 @@ export function messageKindOf(message: NodeMessage): string {
   return message.type === 'pd-request' ? message.call.type : message.type;
 }
 
-/**
- * Whether the message is part of an ordered stream whose sender notices every loss. Such messages are never randomly
- * duplicated or reordered.
- */
+/** Whether the message is on an ordered stream that reports every loss, and so is never randomly duplicated or reordered. */
 export const isStreamed = (message: NodeMessage): boolean => message.type === 'snapshot-chunk';

@@ -11,6 +11,7 @@ import { isFor, mergeResult, takeDown } from './record-step.ts';
 import type { RecordId } from './record-id.ts';
 import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from './simulation.ts';
 import { withLabels } from './geography.ts';
+import type { InFlightMessage } from './network.ts';
 
 /**
  * The nodes whose hosts died before processing a command. This appears only in recordings. If the command went to several
@@ -70,9 +71,9 @@ async function bootUnlessMissed(
       if (!(error instanceof HostDied)) throw error;
       death = error;
       await node.host?.stop();
-      const known = { ...timed, command: { ...command, missed: [...missed, node.id] } };
-      sim.commands[index] = known;
-      await sim.options.beforeCommand?.(known, index);
+      const updated = { ...timed, command: { ...command, missed: [...missed, node.id] } };
+      sim.commands[index] = updated;
+      await sim.options.beforeCommand?.(updated, index);
     }
   takeDown(node, 'down');
   sim.emit({ type: 'node/killed', node: node.id, why: 'crash' }, cause);
@@ -115,7 +116,6 @@ export async function destroyNode(
   sim.emit({ type: 'node/destroyed', node: node.id }, cause);
 }
 
-/** Cuts the node's power. */
 export async function killNode(
   sim: Simulation,
   node: WorldNode,
@@ -151,14 +151,11 @@ export async function crashNode(
  */
 export async function runKept(sim: Simulation, node: WorldNode, until: InputKey): Promise<void> {
   if (node.host === null) return;
-  const arrivals = sim.network
-    .inFlight()
-    .filter(
-      (flight) => flight.reason === null && isFor(node, flight) && isBefore(flight.key, until),
-    );
+  const isDue = (flight: InFlightMessage): boolean =>
+    flight.reason === null && isFor(node, flight) && isBefore(flight.key, until);
+  const arrivals = node.status === 'up' ? sim.network.inFlight().filter(isDue) : [];
   const from = sim.nextKey() ?? until;
-  const taken = node.status === 'up' ? arrivals : [];
-  await node.host.run({ type: 'window', from, until, arrivals: taken });
+  await node.host.run({ type: 'window', from, until, arrivals });
 }
 
 /**
@@ -176,13 +173,8 @@ export async function cutPower(
   const held = sim.network.held.map((each) => each.flight);
   sim.network.held = [];
   sim.network.holds = [];
-  for (const flight of [...sim.network.take(() => true), ...held]) {
-    if (flight.word) continue;
-    sim.emit(
-      { type: 'network/lost', sent: flight.sent, to: flight.to, reason: 'power-cut' },
-      flight.sent,
-    );
-  }
+  for (const { word, sent, to } of [...sim.network.take(() => true), ...held])
+    if (!word) sim.emit({ type: 'network/lost', sent, to, reason: 'power-cut' }, sent);
   for (const node of running) await killNode(sim, node, { why: 'power-cut', cause });
   if (swap !== undefined) sim.hosts = await swap();
   for (const node of running) await bootUnlessMissed(sim, node, cause);

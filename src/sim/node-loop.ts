@@ -164,7 +164,7 @@ export class NodeLoop {
   #create(saved?: Plain): Node {
     const { node, incarnation, settings, stores, labels, broken, diskFault } = this.#boot;
     const create = this.#options.create ?? createNode;
-    const made = create({
+    const created = create({
       id: node,
       streams: this.#streams,
       incarnation,
@@ -175,7 +175,7 @@ export class NodeLoop {
       diskUsage: usageOn(diskFault),
       ...(saved === undefined ? {} : { saved }),
     });
-    return this.#options.wrap === undefined ? made : this.#options.wrap(made);
+    return this.#options.wrap === undefined ? created : this.#options.wrap(created);
   }
 
   /** The state of the simulated disk. It is exposed so that the inspector can show writes that are not durable yet. */
@@ -200,8 +200,8 @@ export class NodeLoop {
   }
 
   /**
-   * Returns how long the node will stay idle (as an end time), unless a message or command arrives. A tick that does
-   * nothing but re-arm its timer counts as idle.
+   * Returns the time until which the node stays idle, unless a message or command arrives. A tick that only re-arms its
+   * timer counts as idle.
    */
   idleUntil(): Micros {
     const { timers, clock, disk, talk } = this.#state;
@@ -411,7 +411,7 @@ export class NodeLoop {
       for (let i = 0; i < writes.length; i++) {
         const pending = submit(this.#state.disk, writes[i] as DiskWrite, key[0], stepCause);
         this.#ownAt = Math.min(this.#ownAt, pending.dueAt);
-        if (pending.write.sync) started = pushed(started, startOf(pending));
+        if (pending.write.sync) started = pushed(started, writeStarted(pending));
       }
       for (let i = 0; i < timers.length; i++)
         this.#setTimer(key[0], timers[i] as TimerRequest, stepCause);
@@ -437,20 +437,20 @@ export class NodeLoop {
     const { timers, clock } = this.#state;
     let old = timers.length - 1;
     while (old >= 0 && (timers[old] as Timer).name !== name) old--;
-    const known = old < 0 ? undefined : timers[old];
+    const existing = old < 0 ? undefined : timers[old];
     if (old === timers.length - 1) timers.pop();
     else if (old >= 0) timers.splice(old, 1);
     if (at === null) return;
-    const timer = known ?? { name, at, due: 0, n: 0, cause };
+    const timer = existing ?? { name, at, due: 0, n: 0, cause };
     timer.at = at;
     timer.due = instantOf(clock, at, now + 1);
     timer.n = this.#state.timersSet++;
     timer.cause = cause;
     this.#ownAt = Math.min(this.#ownAt, timer.due);
-    let place = timers.push(timer) - 1;
-    for (; place > 0 && (timers[place - 1] as Timer).due <= timer.due; place--)
-      timers[place] = timers[place - 1] as Timer;
-    timers[place] = timer;
+    let index = timers.push(timer) - 1;
+    for (; index > 0 && (timers[index - 1] as Timer).due <= timer.due; index--)
+      timers[index] = timers[index - 1] as Timer;
+    timers[index] = timer;
   }
 
   /** Reads the node's local clock at the virtual time of the given input. */
@@ -464,10 +464,7 @@ export class NodeLoop {
     setClock(wall ?? clock, at, skew);
     if (wall !== null) setRate(clock, at, skew.ppm);
     this.#state.timers = timers
-      .map((timer) => ({
-        ...timer,
-        due: instantOf(clock, timer.at, at + 1),
-      }))
+      .map((timer) => ({ ...timer, due: instantOf(clock, timer.at, at + 1) }))
       .toSorted((a, b) => b.due - a.due || b.n - a.n);
   }
 
@@ -497,7 +494,7 @@ function checkTimers({ timers }: NodeOutput, now: Micros): void {
   }
 }
 
-const startOf = ({ write: { queue, n, ops }, dueAt }: PendingWrite): SimEvent => ({
+const writeStarted = ({ write: { queue, n, ops }, dueAt }: PendingWrite): SimEvent => ({
   type: 'disk/write-started',
   queue,
   write: n,

@@ -237,14 +237,14 @@ const WORDS_PER_RECORD = 14;
 export function packRecords(records: readonly JournalRecord[]): Packed {
   const out = new Packer(records.length * WORDS_PER_RECORD);
   out.int(records[0]?.n ?? 0).int(records.length);
-  let before: RecordId | null = null;
+  let lastCause: RecordId | null = null;
   for (const record of records) {
     const { at, id, cause, event, mark } = record;
     out.int(at).shared(id.node).int(id.n);
-    if (cause === before) out.int(SAME_CAUSE);
+    if (cause === lastCause) out.int(SAME_CAUSE);
     else if (cause === null) out.int(NO_CAUSE);
     else out.int(cause.n).shared(cause.node);
-    before = cause;
+    lastCause = cause;
     const codec = BY_TYPE.get(event.type);
     if (mark !== undefined) out.int(WITH_MARK).part(event).part(mark);
     else if (codec === undefined || codec.fits?.(event, record) === false)

@@ -42,8 +42,8 @@ export class Packer {
 
   /** Like `part`, but a repeated name or object is written only once and shared after unpacking. */
   shared(value: unknown): this {
-    const place = this.#places.get(value);
-    if (place !== undefined) return this.int(place);
+    const index = this.#places.get(value);
+    if (index !== undefined) return this.int(index);
     this.#places.set(value, this.#parts.length);
     return this.part(value);
   }

@@ -80,9 +80,9 @@ export async function rebaseOn(
   const commands = edited(recording.commands, edit);
   const dropped: DroppedCommand[] = [];
   let fits = true;
-  const goTo = async (place: HistoryPosition, done: number): Promise<void> => {
-    await runBefore(conductor, keyAt(place), (at) => onProgress?.({ commands: done, at }));
-    if (!arriveAt(conductor, place)) fits = false;
+  const goTo = async (position: HistoryPosition, done: number): Promise<void> => {
+    await runBefore(conductor, keyAt(position), (at) => onProgress?.({ commands: done, at }));
+    if (!arriveAt(conductor, position)) fits = false;
   };
   for (const [done, { index, at, after, command, mark }] of commands.entries()) {
     if (done < before) continue;
@@ -96,10 +96,7 @@ export async function rebaseOn(
   return { recording: conductor.recording(), hash: conductor.hash(), dropped, fits, conductor };
 }
 
-/**
- * Returns the input key to run up to before issuing a command. `after` matters only for ordering the command among inputs
- * at the same instant.
- */
+/** The input key to run up to before issuing a command. `after` only orders it among the inputs at the same instant. */
 export const keyAt = ({ at, after }: HistoryPosition): InputKey =>
   after?.[0] === at ? justAfter(after) : startOf(at);
 

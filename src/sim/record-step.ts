@@ -115,9 +115,8 @@ export function isFor(node: WorldNode, flight: InFlightMessage): boolean {
 export function lose(
   sim: Simulation,
   flight: InFlightMessage,
-  end: { at: number; reason: LossReason },
+  { at, reason }: { at: number; reason: LossReason },
 ): void {
-  const { at, reason } = end;
   assert(!flight.word, 'a failure report is not a message');
   sim.emit({ type: 'network/lost', sent: flight.sent, to: flight.to, reason }, flight.sent, at);
   const noticed = reason === 'cut' || reason === 'receiver-down' || isStreamed(flight.message);

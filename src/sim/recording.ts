@@ -33,7 +33,6 @@ export interface Recording {
 /** Everything needed to start a cluster. */
 export type ClusterStart = Pick<Recording, 'edition' | 'seed' | 'cluster' | 'base'>;
 
-/** Extracts the starting configuration from a recording. */
 export const planOf = ({ edition, seed, cluster, base }: ClusterStart): ClusterStart => ({
   edition,
   seed,

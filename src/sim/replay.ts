@@ -58,7 +58,7 @@ export async function replayOn(
   recording: Recording,
   { until, onProgress }: Pick<ReplayOptions, 'until' | 'onProgress'>,
 ): Promise<void> {
-  const done = conductor.recording().commands.length;
+  const done = conductor.commands.length;
   const run = (to: InputKey, commands: number): Promise<void> =>
     runBefore(conductor, to, (at) => onProgress?.({ commands, at }));
   for (const [i, timed] of recording.commands.entries()) {
@@ -66,21 +66,16 @@ export async function replayOn(
     const position = timed.after === null ? startOf(timed.at) : justAfter(timed.after);
     if (until !== undefined && compareKeys(position, until) > 0) break;
     await run(position, i);
-    moveOn(conductor, timed.at, {
-      kind: 'differs-before-command',
-      number: i + 1,
-      type: timed.command.type,
-    });
+    const { type } = timed.command;
+    moveOrThrow(conductor, timed.at, { kind: 'differs-before-command', number: i + 1, type });
     await reissue(conductor, timed, i + 1);
     await onProgress?.({ commands: i + 1, at: timed.at });
   }
   if (until !== undefined) await run(until, recording.commands.length);
   else if (recording.end !== null) {
-    await run(
-      recording.end.after === null ? startOf(0) : justAfter(recording.end.after),
-      recording.commands.length,
-    );
-    moveOn(conductor, recording.end.at, { kind: 'differs-before-end' });
+    const { at, after } = recording.end;
+    await run(after === null ? startOf(0) : justAfter(after), recording.commands.length);
+    moveOrThrow(conductor, at, { kind: 'differs-before-end' });
   }
 }
 
@@ -98,9 +93,9 @@ export async function runBefore(
   }
 }
 
-/** Moves the clock to `at`, or throws `otherwise` if an input is due earlier. */
-function moveOn(conductor: Conductor, at: Micros, otherwise: ReplayMismatch): void {
-  if ((conductor.nextAt() ?? Infinity) < at) throw new ReplayRefused(otherwise);
+/** Moves the clock to `at`, or throws `ReplayRefused` with this mismatch if an input is due earlier. */
+function moveOrThrow(conductor: Conductor, at: Micros, mismatch: ReplayMismatch): void {
+  if ((conductor.nextAt() ?? Infinity) < at) throw new ReplayRefused(mismatch);
   conductor.moveTo(at);
 }
 
@@ -110,13 +105,9 @@ async function reissue(
   number: number,
 ): Promise<void> {
   const result = await conductor.give(command, { mark });
-  if (!result.ok)
-    throw new ReplayRefused({
-      kind: 'command-refused',
-      number,
-      type: command.type,
-      refusal: result.refusal,
-    });
+  if (result.ok) return;
+  const { refusal } = result;
+  throw new ReplayRefused({ kind: 'command-refused', number, type: command.type, refusal });
 }
 
 /** A point in a recording, given as a virtual time and optionally a number of journal records. */
@@ -179,7 +170,7 @@ async function runNext(conductor: Conductor, due: TimedCommand[], at: Micros): P
   if (isDue) {
     due.shift();
     conductor.moveTo(at);
-    await reissue(conductor, next, conductor.recording().commands.length + 1);
+    await reissue(conductor, next, conductor.commands.length + 1);
     return true;
   }
   return conductor.nextAt() === at && conductor.step();

@@ -69,10 +69,7 @@ export interface SimulationOptions<C> {
   readonly seed: number;
   readonly cluster: ClusterConfig;
   readonly hosts: Hosts;
-  /**
-   * Set this to false to skip hashing the journal, which saves a tenth of the run time. Asking for the hash is then an
-   * error.
-   */
+  /** Set to false to skip hashing the journal, which saves a tenth of the run time. Asking for the hash then throws. */
   readonly isHashed?: boolean;
   /**
    * Called before a command is carried out, with the command's position in the recording. The simulation awaits the
@@ -178,16 +175,12 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return this.#statuses;
   }
 
-  /**
-   * Returns the PD member that pd-ctl talks to. In a group, this is the most recently elected leader, or null if that
-   * member has stepped down.
-   */
+  /** The PD member that pd-ctl talks to. In a group, it is the latest elected leader, or null if that one stepped down. */
   pdLeader(): NodeId | null {
     if (this.settings['pd.members'] === 1) return PD_NODE;
     return [...this.nodes.values()].find(({ leadsPd }) => leadsPd)?.id ?? null;
   }
 
-  /** Returns the state that is used to decide whether a command must be refused. */
   refusing(): ValidationContext {
     const { network } = this;
     return {

@@ -29,10 +29,7 @@ interface Window {
   died: readonly HostDied[];
 }
 
-/**
- * Runs the window and journals it. `until` is at most one lookahead after `from`. Returns null if every node answered
- * synchronously.
- */
+/** Runs and journals the window. `until` is at most one lookahead after `from`. Returns null if it ran synchronously. */
 export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Promise<void> | null {
   const flights = sim.network.due(until);
   const window: Window = { from, until, flights, answers: NONE, died: NONE };
@@ -87,22 +84,26 @@ function runNode(
   const { from, until } = window;
   try {
     const result = node.host.run({ type: 'window', from, until, arrivals });
-    if (!('steps' in result)) return noteLater(window, node, result);
-    note(window, node, result);
+    if (!('steps' in result)) return addResultLater(window, node, result);
+    addResult(window, node, result);
   } catch (error) {
     noteDeath(window, error);
   }
   return null;
 }
 
-function note(window: Window, node: WorldNode, result: RunResult): void {
+function addResult(window: Window, node: WorldNode, result: RunResult): void {
   const next = keyAt(result, 0, window.until);
   window.answers = pushed(window.answers, { node, result, merged: 0, next, at: next[0] });
 }
 
-const noteLater = (window: Window, node: WorldNode, result: Promise<RunResult>): Promise<void> =>
+const addResultLater = (
+  window: Window,
+  node: WorldNode,
+  result: Promise<RunResult>,
+): Promise<void> =>
   result.then(
-    (late) => note(window, node, late),
+    (late) => addResult(window, node, late),
     (error: unknown) => noteDeath(window, error),
   );
 

@@ -25,7 +25,7 @@ export function typedLine(command: Command, names: ConsoleNames): string | null 
     : null;
 }
 
-/** Returns the one-click actions (`try` console commands) that would issue these commands, including their hidden setup. */
+/** Returns the one-click actions (`try` console commands) that would issue these commands and their hidden setup. */
 export function tryRequestsBehind(world: World, action: readonly TimedCommand[]): TryRequest[] {
   const step = stepRequestOf(world, action);
   if (step !== null) return [step];

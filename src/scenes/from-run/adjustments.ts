@@ -37,10 +37,7 @@ export function* adjustments(
   }
 }
 
-/**
- * Returns the Regions whose leader differs from `target`, each with the store that should lead it, if that is a running
- * voter.
- */
+/** Returns the Regions whose leader differs from the one in `target`, provided that the latter is a running voter. */
 function withWrongLeader(
   world: World,
   target: Fingerprint,
@@ -72,12 +69,9 @@ function timerLines(world: World, outcome: Fingerprint): string[] {
 export function handoverLines(world: World, target: Fingerprint): string[] {
   const moves = withWrongLeader(world, target).flatMap(({ id, heir }) => {
     const leader = leaderOf(world, id)?.store;
-    return leader === undefined
-      ? []
-      : {
-          line: `transfer-leader r${id} ${heir} at ${leader}`,
-          done: `leader('r${id}') == '${heir}'`,
-        };
+    if (leader === undefined) return [];
+    const line = `transfer-leader r${id} ${heir} at ${leader}`;
+    return { line, done: `leader('r${id}') == '${heir}'` };
   });
   const member = target.leaders.ofPd;
   if (member !== null && (pdLeader(world) ?? member) !== member)

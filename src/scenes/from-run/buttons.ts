@@ -16,11 +16,10 @@ import { changeButtonLabel, requestLabel, stepButtonLabel } from './request-labe
 const LONGEST_LABEL = 39;
 
 /** Returns the label and target of the button for this part of the run, or null if it contains no visible command. */
-export function buttonOf({
-  commands,
-  request,
-  before,
-}: RunSegment): { readonly label: string; readonly on?: string } | null {
+export function buttonOf(
+  segment: RunSegment,
+): { readonly label: string; readonly on?: string } | null {
+  const { commands, request, before } = segment;
   const visible = commands.filter((each) => !isUnseen(each));
   if (request?.type === 'step') return { label: fitted(stepLabelOf(request, visible)) };
   const mainCommands = mainCommandsOf(visible).map(({ command }) => command);

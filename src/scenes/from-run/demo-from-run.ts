@@ -79,7 +79,7 @@ async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Dr
   }
 }
 
-/** Returns the run up to its last reload, crash or upgrade. That part cannot be scripted, as those have no console command. */
+/** Returns the run up to its last reload, crash or upgrade. No console command can reproduce those. */
 function startOfLines(recording: Recording): Recording {
   const { commands } = recording;
   const last = commands.findLastIndex(({ command }) => isAutomatic(command));
@@ -98,15 +98,15 @@ class Draft {
   steps: DemoStep[] = [];
   readonly #lab: ClusterLab;
   readonly #run: LinkedMoment;
-  /** The `try` console commands that made an earlier draft diverge and must be avoided, each prefixed with its command index. */
-  readonly #strays: Set<string>;
+  /** The `try` lines that made an earlier draft diverge, each prefixed with its command index. */
+  readonly #divergentLines: Set<string>;
   /** Maps each action's start index to its end index. */
   readonly #ends: ReadonlyMap<number, number>;
 
   constructor(lab: ClusterLab, run: LinkedMoment, divergentLines: Set<string>) {
     this.#lab = lab;
     this.#run = run;
-    this.#strays = divergentLines;
+    this.#divergentLines = divergentLines;
     this.#ends = new Map(commandGroupsOf(run.recording.commands).map(({ from, to }) => [from, to]));
   }
 
@@ -131,7 +131,7 @@ class Draft {
       if (tryLine === undefined) await this.#give(next);
       else await this.#runLine(tryLine);
       if (conductor.commands.length > index && this.#isOnCourse(index)) continue;
-      if (tryLine !== undefined) this.#strays.add(`${index} ${tryLine}`);
+      if (tryLine !== undefined) this.#divergentLines.add(`${index} ${tryLine}`);
       return false;
     }
     if (end !== null) await this.#goTo(end);
@@ -150,24 +150,24 @@ class Draft {
   }
 
   /**
-   * Advances to `place`. A wait would process every event at that time, so to stop between two of them, the demo waits
-   * until one microsecond earlier and then single-steps.
+   * Advances to `position`. A wait would process every event at that time, so to stop between two of them, the demo
+   * waits until one microsecond earlier and then single-steps.
    */
-  async #goTo(place: HistoryPosition): Promise<void> {
+  async #goTo(position: HistoryPosition): Promise<void> {
     const { conductor } = this.#lab;
-    const time = place.at - conductor.now;
-    const until = keyAt(place);
-    if (time > 1) await conductor.advanceBefore(startOf(place.at));
+    const time = position.at - conductor.now;
+    const until = keyAt(position);
+    if (time > 1) await conductor.advanceBefore(startOf(position.at));
     let count = 0;
     for (; isBefore(conductor.nextKey() ?? until, until); count++) await conductor.step();
-    if (time > 0 && conductor.nextAt() !== place.at) {
+    if (time > 0 && conductor.nextAt() !== position.at) {
       this.steps.push({ type: 'wait', time });
-      return conductor.moveTo(place.at);
+      return conductor.moveTo(position.at);
     }
     if (time > 1) this.steps.push({ type: 'wait', time: time - 1 });
     if (count > 0) this.steps.push({ type: 'inputs', count });
     // Untranslated: this is a console line.
-    if (conductor.now < place.at) await this.#runLine('step --before');
+    if (conductor.now < position.at) await this.#runLine('step --before');
   }
 
   async #give({ command, mark }: TimedCommand): Promise<void> {
@@ -192,6 +192,6 @@ class Draft {
     if (group.every(({ mark }) => mark === undefined)) return undefined;
     return tryRequestsBehind(this.#lab.world, group)
       .map(printTry)
-      .find((line) => !this.#strays.has(`${index} ${line}`));
+      .find((line) => !this.#divergentLines.has(`${index} ${line}`));
   }
 }

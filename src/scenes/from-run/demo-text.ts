@@ -21,10 +21,7 @@ interface DemoPlan extends LinkedMoment {
   readonly steps: readonly DemoStep[];
 }
 
-/**
- * Returns the query string that opens this run's cluster. It opens the home screen if there are sample keys, or else the
- * workbench.
- */
+/** Returns the query string that opens this run's cluster: at home if it has sample keys, or else on the workbench. */
 export function queryOf({ seed, cluster, commands }: Recording): string {
   const { stores, clients, settings } = cluster;
   const pairs = Object.entries({ seed, stores, clients, ...settings });
@@ -52,7 +49,7 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
   ].join('\n');
 }
 
-/** Returns the engine version after the last upgrade. All of the demo's steps run on it, since they start after any upgrade. */
+/** Returns the engine version after the last upgrade, which is the one that all of the demo's steps run on. */
 const lastEdition = ({ edition, commands }: Recording): number =>
   commands.reduce(
     (last, { command }) => (command.type === 'upgrade' ? command.edition : last),

@@ -1,5 +1,4 @@
-// A headless cluster used while generating a lesson from a recorded run. It can be forked, so that the next action can be
-// tried in several ways.
+// A headless cluster for generating a lesson from a run. It can be forked, to try the next action in several ways.
 
 import { forkPoint } from '../../lab/in-memory/fork.ts';
 import { ClusterLab } from '../../lab/lab.ts';
@@ -38,10 +37,10 @@ export class LessonDryRun {
   /** Returns a function that creates copies of the cluster in its current state. Do not run the original afterward. */
   async freeze(): Promise<() => Promise<LessonDryRun>> {
     const fork = await forkPoint(this.lab, this.#disks);
-    const judged = this.#monitor.save();
+    const monitorState = this.#monitor.save();
     return async () => {
       const copy = new LessonDryRun();
-      copy.#monitor.load(structuredClone(judged));
+      copy.#monitor.load(structuredClone(monitorState));
       copy.violations.push(...this.violations);
       copy.lab = await fork(
         (records) => copy.#judge(records),

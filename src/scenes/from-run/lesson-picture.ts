@@ -47,7 +47,7 @@ const hasStatements = ({ commands }: RunSegment): boolean =>
       command.type === 'request' && command.request.type === 'begin' && mark?.role === undefined,
   );
 
-/** Returns a highlight for the Region containing this key, so that diagrams show it. Empty if there is only one Region. */
+/** Highlights the Region that contains this key, so that diagrams show it. Empty if there is only one Region. */
 export function regionHighlight({ world }: ClusterLab, startKey: Bytes): string[] {
   const regions = mapRegions(world);
   const id = regions.length > 1 ? regionAt(regions, startKey) : null;

@@ -52,7 +52,7 @@ export interface LessonProgress {
 
 export type OnProgress = (progress: LessonProgress) => Promise<void>;
 
-/** The maximum tries per action. `few` applies if the match is close, a workload is running, or an earlier step diverged. */
+/** The maximum tries per action. `few` applies to a close match, under a workload, or after an earlier mismatch. */
 const TRIES = { most: 24, few: 3 } as const;
 /** The maximum number of extra steps per action, each pausing at a notable event (a turning point). */
 const TURNS_MAX = 3;
@@ -61,7 +61,7 @@ const SEARCH_ROUNDS = 6;
 const RECORDS_MAX = 600_000;
 
 export class Reenactment {
-  readonly #episodes: readonly RunSegment[];
+  readonly #segments: readonly RunSegment[];
   readonly #isAboutSteps: boolean;
   readonly #onProgress: OnProgress | undefined;
   #records = 0;
@@ -70,14 +70,11 @@ export class Reenactment {
   /** `isAboutSteps` means that the lesson shows the table of transaction steps rather than the stores. */
   constructor(segments: readonly RunSegment[], isAboutSteps: boolean, onProgress?: OnProgress) {
     this.#isAboutSteps = isAboutSteps;
-    this.#episodes = segments;
+    this.#segments = segments;
     this.#onProgress = onProgress;
   }
 
-  /**
-   * Returns the draft whose final state best matches the run's. Each round backtracks further, in case the mismatch began
-   * earlier.
-   */
+  /** Returns the draft that ends most like the run. Each round backtracks further, in case the mismatch began earlier. */
   async search(dryRun: LessonDryRun): Promise<Read<LessonDraft>> {
     const empty = {
       rehearsal: dryRun,
@@ -89,12 +86,12 @@ export class Reenactment {
       skipped: 0,
       distance: 0,
     };
-    let best = await this.#playOn([empty]);
+    let best = await this.#playRest([empty]);
     while (distanceOf(best.end) > CLOSE_ENOUGH && this.#hasTime) {
       if (++this.#round === SEARCH_ROUNDS) break;
-      const strayed = best.drafts.findLastIndex((draft) => draft.distance <= CLOSE_ENOUGH);
-      const again = await this.#playOn(
-        best.drafts.slice(0, Math.max(1, strayed + 1 - this.#round)),
+      const lastMatch = best.drafts.findLastIndex((draft) => draft.distance <= CLOSE_ENOUGH);
+      const again = await this.#playRest(
+        best.drafts.slice(0, Math.max(1, lastMatch + 1 - this.#round)),
       );
       if (distanceOf(again.end) < distanceOf(best.end)) best = again;
     }
@@ -111,20 +108,19 @@ export class Reenactment {
     return this.#records < RECORDS_MAX;
   }
 
-  /**
-   * Checks whether to hide Region and leader changes after this action. Transaction lessons show them only if the author
-   * caused them.
-   */
+  /** Whether to hide Region and leader changes. Transaction lessons show them only if the author caused them. */
   #hidesHousekeeping({ commands, isByHand }: RunSegment): boolean {
-    const leavesStores = commands.every((each) => each.command.type === 'request');
-    return this.#isAboutSteps && (isByHand || leavesStores || commands.some(isReload));
+    const onlyRequests = commands.every((each) => each.command.type === 'request');
+    return this.#isAboutSteps && (isByHand || onlyRequests || commands.some(isReload));
   }
 
-  /** Plays the remaining segments. `drafts` holds the draft from before each segment so far, and new ones are appended to it. */
-  async #playOn(drafts: LessonDraft[]): Promise<{ drafts: LessonDraft[]; end: Read<LessonDraft> }> {
+  /** Plays the remaining segments, appending to `drafts`, which holds the draft from before each segment. */
+  async #playRest(
+    drafts: LessonDraft[],
+  ): Promise<{ drafts: LessonDraft[]; end: Read<LessonDraft> }> {
     let end: Read<LessonDraft> = { ...(drafts.at(-1) as LessonDraft), ok: true };
-    const count = this.#episodes.length - 1;
-    for (const segment of this.#episodes.slice(drafts.length - 1)) {
+    const count = this.#segments.length - 1;
+    for (const segment of this.#segments.slice(drafts.length - 1)) {
       const action = drafts.length - 1;
       if (action > 0) await this.#onProgress?.({ action, count, isAgain: this.#round > 0 });
       end = await this.#bestTry(end, segment);
@@ -152,11 +148,11 @@ export class Reenactment {
         toBeat: distanceOf(best),
       });
       if (next !== null && (tried.size === 1 || distanceOf(next) < distanceOf(best))) best = next;
-      const away = distanceOf(best);
-      const needsFew = away <= Math.max(CLOSE_ENOUGH, draft.distance) || hasLoad(world);
-      const isSpent = tried.size >= (needsFew ? TRIES.few : TRIES.most);
-      const isDone = away <= (hasLoad(world) ? CLOSE_ENOUGH : 0);
-      if (isDone || isSpent || (best.ok && !this.#hasTime)) break;
+      const mismatch = distanceOf(best);
+      const needsFew = mismatch <= Math.max(CLOSE_ENOUGH, draft.distance) || hasLoad(world);
+      const isExhausted = tried.size >= (needsFew ? TRIES.few : TRIES.most);
+      const isDone = mismatch <= (hasLoad(world) ? CLOSE_ENOUGH : 0);
+      if (isDone || isExhausted || (best.ok && !this.#hasTime)) break;
     }
     return best;
   }
@@ -174,7 +170,7 @@ export class Reenactment {
     const probe = await copy();
     const lines = await act(probe, segment, adjustment, isOpening);
     if (!lines.ok) return lines;
-    const later = this.#episodes.length - this.#episodes.indexOf(segment);
+    const later = this.#segments.length - this.#segments.indexOf(segment);
     // Do not pause midway through a transaction statement, because the table shows it as a single row.
     const isWhole = isOpening || (this.#isAboutSteps && isStatement(segment));
     const turns = isWhole ? 0 : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - later - 1);
@@ -188,7 +184,7 @@ export class Reenactment {
     const steps: StepSource[] = [];
     const laterStep = segment.isByHand ? pauseStep : outcomeStep;
     let reportedAt = draft.rehearsal.lab.conductor.now;
-    // Never hide the intermediate steps of a bank transfer. The author caused them, even if the fingerprint is unchanged.
+    // Never hide a bank transfer's intermediate steps. The author caused them, even if the fingerprint is the same.
     const mayHide =
       this.#hidesHousekeeping(segment) && (segment.isByHand || segment.commands.some(isReload));
     let pending: string[] = [];
@@ -213,7 +209,7 @@ export class Reenactment {
       reportedAt = lab.conductor.now;
       if (isOpening)
         steps.push({
-          ...openingStep(dryRun, outcomes, this.#isAboutSteps, this.#episodes[1]),
+          ...openingStep(dryRun, outcomes, this.#isAboutSteps, this.#segments[1]),
           ...wait,
         });
       else if (steps.length > 0) steps.push({ ...laterStep(dryRun, outcomes), ...wait });
@@ -299,8 +295,8 @@ async function transferLeaders(
   const copy = await draft.rehearsal.freeze();
   const dryRun = await copy();
   for (const line of lines) if (!(await dryRun.lab.runSetup(line, false)).ok) return draft;
-  const away = distance(fingerprintOf(dryRun), outcome);
-  if (away >= draft.distance) return draft;
+  const mismatch = distance(fingerprintOf(dryRun), outcome);
+  if (mismatch >= draft.distance) return draft;
   const { world, conductor } = draft.rehearsal.lab;
   const asides = [
     ...unreportedOutcomes(dryRun, conductor.now),
@@ -311,6 +307,6 @@ async function transferLeaders(
     rehearsal: dryRun,
     pending: [...draft.pending, ...lines],
     asides,
-    distance: away,
+    distance: mismatch,
   };
 }

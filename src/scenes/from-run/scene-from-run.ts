@@ -64,29 +64,29 @@ export async function sceneFromRun(
   if (!blank.ok) return blank;
   const plan = { edition: NEWEST_EDITION, seed: head.seed, cluster: clusterOf(blank.scene) };
   const dryRun = await LessonDryRun.start(plan);
-  const unopened = await new SceneRun(blank.scene, dryRun.lab).begin();
-  if (unopened !== null) return refuse(failureWords(unopened));
+  const failure = await new SceneRun(blank.scene, dryRun.lab).begin();
+  if (failure !== null) return refuse(failureWords(failure));
   const isAboutSteps = head.picture === 'steps' || head.picture === 'race';
   const draft = await new Reenactment(segments, isAboutSteps, onProgress).search(dryRun);
   if (!draft.ok) return draft;
   const { setup, script } = draft;
-  const made = readSceneData({
+  const generated = readSceneData({
     ...head,
     title: title ?? titleOf(script),
     ...(setup.length > 0 && { setup }),
     script: withUniqueIds(script),
   });
-  if (!made.ok) return made;
+  if (!generated.ok) return generated;
   const { outcome, startKeys } = must(segments.at(-1), 'an episode');
   const isFigure = familyOf(head.picture ?? null) === 'figure';
   const startKey = isFigure ? startKeys.get(region ?? 0) : undefined;
-  const { hash, scene } = await playAndHighlight(made.scene, startKey);
+  const { hash, scene } = await playAndHighlight(generated.scene, startKey);
   assert(hash === draft.hash, 'a lesson plays as it was rehearsed');
   const warnings = differences(fingerprintOf(draft.rehearsal), outcome).flatMap(warningAbout);
   return { ok: true, scene, warnings: [...new Set(warnings)] };
 }
 
-/** Plays the lesson. If `startKey` is given, highlights its Region in every step, so that the diagram shows that Region. */
+/** Plays the lesson. If `startKey` is given, highlights its Region in every step, so that the diagram shows it. */
 async function playAndHighlight(
   scene: Scene,
   startKey: Bytes | undefined,
@@ -151,7 +151,7 @@ function headOf(
   };
 }
 
-/** Returns the accounts if the run is a bank example, or an empty list if the user wrote other keys or changed the total. */
+/** Returns the accounts if the run is a bank example, or none if the user wrote other keys or changed the total. */
 function bankAccounts([opening, ...actions]: readonly RunSegment[]): string[] {
   const accounts = (opening?.unseen ?? []).flatMap(({ command, mark }) =>
     mark?.role === 'setup' && command.type === 'request' && command.request.type === 'put'

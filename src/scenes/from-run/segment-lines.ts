@@ -1,5 +1,4 @@
-// Converts the commands of a recorded segment into a lesson's `setup` and `do` lines, mapping ids to those of the
-// lesson's cluster.
+// Converts a recorded segment's commands into a lesson's `setup` and `do` lines, with the ids of the lesson's cluster.
 // Untranslated file: it writes console lines.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
@@ -96,12 +95,11 @@ export function actionLines(
     command: withIdsOf(world, timed.command, before),
   }));
   const [fitting] = tryRequestsBehind(world, commands);
-  // Keep these one-click actions as a single `try` console command, because separate lines cannot reproduce their timing.
+  // Keep these one-click actions as one `try` command, because separate lines cannot reproduce their timing.
   const tryRequest = STAGED_ACTIONS.some((type) => type === recorded?.type)
     ? recorded
     : recorded && fitting;
-  // Prefer the `try` command for a bank transfer or split. It does its own setup, so it works even if an earlier step is
-  // deleted.
+  // Prefer `try` for a bank transfer or split. It does its own setup, so it works even if an earlier step is deleted.
   const needsTry =
     tryRequest?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);
   if (tryRequest !== undefined && needsTry) return { setup: [], do: [printTry(tryRequest)] };
@@ -128,10 +126,7 @@ function linesOf(command: Command, world: World): string[] {
   ];
 }
 
-/**
- * Maps a command's Region ids, message ids and timestamps to the lesson's. They are assigned sequentially, so they differ
- * from the original run's.
- */
+/** Maps a command's Region ids, message ids and timestamps from the original run's numbering to the lesson's. */
 function withIdsOf(world: World, command: Command, run: World): Command {
   const regionFor = (id: RegionId): RegionId => {
     const start = run.regions[id]?.region.startKey;
@@ -154,7 +149,7 @@ function withIdsOf(world: World, command: Command, run: World): Command {
     return { ...fields, ...Object.fromEntries(changed) };
   };
   const flight = flightOf(command, run);
-  const like = world.flights.find(
+  const similar = world.flights.find(
     ({ kind, from, to }) => kind === flight?.kind && from === flight.from && to === flight.to,
   );
   const isToLeader =
@@ -163,7 +158,7 @@ function withIdsOf(world: World, command: Command, run: World): Command {
   return {
     ...renumbered(command),
     ...('request' in command && { request: renumbered(command.request) }),
-    ...(like && { message: like.sent }),
+    ...(similar && { message: similar.sent }),
     ...(leader && { node: leader.store }),
   } as Command;
 }

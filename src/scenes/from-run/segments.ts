@@ -46,7 +46,7 @@ export const isReload = ({ command }: TimedCommand): boolean => command.type ===
 
 type Span = Pick<RunAction, 'from' | 'to'> & { readonly actsAt: number };
 
-/** Splits the commands into one range per action. A crash or a mid-run page reload affects the outcome, so it counts as one. */
+/** Splits the commands into one range per action. A crash or a mid-run page reload counts as an action too. */
 function spansOf(commands: readonly TimedCommand[]): Span[] {
   const spans: Span[] = [];
   for (const { from, to, own } of commandGroupsOf(commands)) {
@@ -85,15 +85,8 @@ export async function runSegmentsOf(recording: Recording): Promise<RunSegment[]>
     const isCutShort = to === all.length && !(isByHand && isSettled(world));
     const finished = isCutShort ? await finish(run, began) : null;
     const startKeys = new Map(mapRegions(world).map(({ id, region }) => [id, region.startKey]));
-    const segment = {
-      unseen,
-      commands,
-      request,
-      before,
-      isByHand,
-      startKeys,
-      ...(finished ?? ending),
-    };
+    const result = finished ?? ending;
+    const segment = { unseen, commands, request, before, isByHand, startKeys, ...result };
     const last = segments.at(-1);
     if (last !== undefined && commands.length + unseen.length === 0)
       segments.splice(-1, 1, prolonged(last, segment));
@@ -117,10 +110,7 @@ function isTableAction(action: readonly TimedCommand[], earlier: readonly TimedC
   );
 }
 
-/**
- * Checks whether two segments are the read and the write from a single click on `+10`. A read that had to wait takes two
- * clicks.
- */
+/** Whether two segments are the read and the write of one click on `+10`. A read that had to wait takes two clicks. */
 function isReadFor(read: RunSegment, { request, before, unseen }: RunSegment): boolean {
   if (read.request?.type !== 'step' || request?.type !== 'step' || unseen.length > 0) return false;
   if (!('by' in request.step) || read.request.client !== request.client) return false;
@@ -150,9 +140,12 @@ const prolonged = (earlier: RunSegment, later: RunSegment): RunSegment => ({
   settledAfter: earlier.lasted + later.settledAfter,
 });
 
-async function goTo({ lab: { conductor } }: LessonDryRun, place: HistoryPosition): Promise<void> {
-  await conductor.advanceBefore(keyAt(place));
-  arriveAt(conductor, place);
+async function goTo(
+  { lab: { conductor } }: LessonDryRun,
+  position: HistoryPosition,
+): Promise<void> {
+  await conductor.advanceBefore(keyAt(position));
+  arriveAt(conductor, position);
 }
 
 /** Issues the commands and returns those that succeeded, since a recording also contains commands that PD rejected. */
@@ -171,21 +164,21 @@ async function issueAll(
   return done;
 }
 
-/** Runs up to `place` and returns roughly when the cluster's fingerprint last changed. */
-async function watchUntil(run: LessonDryRun, place: HistoryPosition): Promise<Micros> {
+/** Runs up to `position` and returns roughly when the cluster's fingerprint last changed. */
+async function watchUntil(run: LessonDryRun, position: HistoryPosition): Promise<Micros> {
   const { conductor } = run.lab;
   const began = conductor.now;
-  let changed = { at: began, situation: fingerprintOf(run) };
+  let changed = { at: began, fingerprint: fingerprintOf(run) };
   const sample = (): void => {
     const fingerprint = fingerprintOf(run);
-    if (distance(fingerprint, changed.situation) > 0)
-      changed = { at: conductor.now, situation: fingerprint };
+    if (distance(fingerprint, changed.fingerprint) > 0)
+      changed = { at: conductor.now, fingerprint };
   };
-  for (let time = SECOND; began + time < place.at; time = Math.ceil(time * 1.3)) {
+  for (let time = SECOND; began + time < position.at; time = Math.ceil(time * 1.3)) {
     await conductor.advanceBefore(startOf(began + time));
     sample();
   }
-  await goTo(run, place);
+  await goTo(run, position);
   sample();
   return changed.at;
 }
@@ -196,8 +189,8 @@ async function finish(
   began: Micros,
 ): Promise<Pick<RunSegment, 'outcome' | 'lasted' | 'settledAfter'> | null> {
   const { conductor } = run.lab;
-  const rests = (): boolean => run.narration().pace === 'rest';
-  if (rests() || !(await conductor.advance(conductor.now + FINISHES_WITHIN, rests, 'window')))
+  const isAtRest = (): boolean => run.narration().pace === 'rest';
+  if (isAtRest() || !(await conductor.advance(conductor.now + FINISHES_WITHIN, isAtRest, 'window')))
     return null;
   const lasted = conductor.now - began;
   return { outcome: fingerprintOf(run), lasted, settledAfter: lasted };

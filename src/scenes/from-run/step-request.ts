@@ -15,10 +15,7 @@ import type { StepMark } from '../../sim/mark.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 
-/**
- * Returns the `try` console command that repeats the action under the same transaction name. Null if it is not a
- * transaction step.
- */
+/** Returns the `try` command that repeats a transaction step under the same name, or null for any other action. */
 export function stepRequestOf(world: World, action: readonly TimedCommand[]): StepRequest | null {
   const stepCommands = action.flatMap(({ command, mark }) =>
     mark?.step && command.type === 'request' ? { ...command, mark: mark.step } : [],
@@ -54,10 +51,7 @@ export function stepRequestOf(world: World, action: readonly TimedCommand[]): St
 const writtenIn = (requests: readonly ClientRequest[]): Bytes | undefined =>
   requests.find((each) => 'value' in each)?.value;
 
-/**
- * Checks that a relative write would produce `value`. A manual `+10` adds to the last write, but a schedule adds to the
- * last read.
- */
+/** Whether a relative write gives `value`. A manual `+10` adds to the last write, but a schedule's to the last read. */
 function addsUpTo(world: World, stepRequest: StepRequest, value: Bytes | undefined): boolean {
   const offer = offerOf(world, stepRequest);
   if (!offer.ok || offer.isReadFirst) return false;

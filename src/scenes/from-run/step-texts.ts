@@ -20,6 +20,7 @@ import {
   plainWrite,
   verdictSentences,
 } from './table-words.ts';
+import { AS_USER } from '../../projections/topics/wording/perspective.ts';
 
 export const LONGEST_TITLE = 80;
 
@@ -53,28 +54,19 @@ export function actionStep(
       .slice(0, 36)
       .replace(/-$/, '') ?? narration.kind;
   const step = { id, action, do: lines };
-  if (segment.commands.some(isReload))
-    return {
-      ...step,
-      ...textsOf(
-        {
-          what: t('Every computer lost power.'),
-          then: paragraph([narration.what, narration.then]),
-        },
-        sideNotes,
-      ),
-    };
-  const story = storyOf(dryRun.lab.world, {
-    perspectiveAt: () => ({ actor: 'you', isRuleSecret: false }),
-  });
+  if (segment.commands.some(isReload)) {
+    const what = t('Every computer lost power.');
+    const then = paragraph([narration.what, narration.then]);
+    return { ...step, ...textsOf({ what, then }, sideNotes) };
+  }
+  const { world } = dryRun.lab;
+  const story = storyOf(world, { perspectiveAt: () => AS_USER });
   const actionEvent =
     narration.then === null || GENERAL.has(narration.kind)
       ? story.find(({ kind }) => kind === 'action')
       : undefined;
-  const { world } = dryRun.lab;
   const verdict = verdictSentences(world, narration);
-  // Show the serializability verdict instead of the text about a routine commit, unless the commit unblocked another
-  // transaction.
+  // Show the serializability verdict instead of the text about a routine commit, unless that commit ended a wait.
   const isRoutine =
     narration.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
   const reason = isRoutine && verdict.length > 0 ? null : narration.then;
@@ -115,10 +107,7 @@ export function outcomeStep(dryRun: LessonDryRun, sideNotes: readonly string[]):
   };
 }
 
-/**
- * Builds a step that follows hidden setup lines. It describes the cluster's status, since the headline would mention
- * those lines.
- */
+/** Builds a step that follows hidden setup lines. It gives the cluster's status, as the headline would mention them. */
 export function restingStep(
   id: string,
   dryRun: LessonDryRun,
@@ -135,7 +124,7 @@ export function restingStep(
   return { id, ...textsOf({ what, then: then ?? led }, sideNotes) };
 }
 
-/** Matches a word that a lesson would parse as a placeholder or highlight link. Only user-entered keys and values can match. */
+/** Matches a word that a lesson would parse as a placeholder or link. Only user-entered keys and values can match. */
 const MARKUP = /\S*(?:\{\{|\}\}|\]\()\S*/g;
 
 /** The maximum length of a generated text. It leaves room for placeholders and for the author's own additions. */

@@ -75,10 +75,7 @@ const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
 const LOAD_POLL_INTERVAL: Micros = SECOND / 100;
 const USUAL_WITHIN: Micros = 30 * SECOND;
 
-/**
- * Keeps running after the action, and returns where the lesson should pause: up to `turns` intermediate stops and a final
- * one.
- */
+/** Runs on after the action, and returns where the lesson should pause: up to `turns` stops, and then a final one. */
 export async function findStops(
   dryRun: LessonDryRun,
   segment: RunSegment,
@@ -86,8 +83,8 @@ export async function findStops(
 ): Promise<Stops> {
   if (!segment.isByHand) return stopsAmong(await watch(dryRun, segment), turns);
   const settled = await settle(dryRun, segment);
-  const away = distance(fingerprintOf(dryRun), segment.outcome);
-  if (away <= CLOSE_ENOUGH || turns <= 0) return { stops: [settled], distance: away };
+  const mismatch = distance(fingerprintOf(dryRun), segment.outcome);
+  if (mismatch <= CLOSE_ENOUGH || turns <= 0) return { stops: [settled], distance: mismatch };
   // The user let time pass after the step, for example so that a lock would expire.
   const later = stopsAmong(await watch(dryRun, segment), 0);
   const stops = later.stops.filter(({ until }) => until !== null);
@@ -124,10 +121,7 @@ function stopsAmong(moments: readonly Moment[], turns: number): Stops {
   return { stops, distance: least };
 }
 
-/**
- * Waits for the transactions to settle, as the Transactions tab does. The `try step` console command already does this
- * itself.
- */
+/** Waits for the transactions to settle, as the Transactions tab does. `try step` already does this itself. */
 async function settle(
   { lab }: LessonDryRun,
   { request, commands }: RunSegment,
@@ -153,15 +147,14 @@ async function watch(
   const moments: Moment[] = [];
   let met: ReadonlySet<string> = new Set();
   let changes = -1;
-  const note = (isNew: boolean): void => {
+  const record = (isNew: boolean): void => {
     const time = conductor.now - began;
     const narration = dryRun.narration();
     const fingerprint = fingerprintOf(dryRun, narration);
-    const away = time < earliest ? Infinity : distance(fingerprint, outcome);
-    moments.push({ time, narration, met, isNew, situation: fingerprint, distance: away });
-    // Once the state matches the run's, spend up to a second looking for a wait condition, which reads better than a
-    // fixed delay.
-    if (away === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
+    const mismatch = time < earliest ? Infinity : distance(fingerprint, outcome);
+    moments.push({ time, narration, met, isNew, situation: fingerprint, distance: mismatch });
+    // Once the state matches, spend up to a second looking for a wait condition, which reads better than a delay.
+    if (mismatch === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
   };
   const isOver = (): boolean => conductor.now - began >= latest;
   const poll = (): boolean => {
@@ -170,7 +163,7 @@ async function watch(
     const now = conditionsMet(world);
     const isNew = now.some((condition) => !met.has(condition));
     if (isNew || now.length !== met.size) met = new Set(now);
-    if (isNew) note(true);
+    if (isNew) record(true);
     return isOver();
   };
   if (world.traffic.lastLoad !== null && isLoaded) latest = Math.min(latest, LOAD_SHOWN.most);
@@ -178,11 +171,11 @@ async function watch(
   if (isLoaded) {
     for (let time = LOAD_POLL_INTERVAL; !isOver(); time += LOAD_POLL_INTERVAL) {
       await conductor.advance(began + time);
-      if (!poll() && time % SECOND === 0) note(false);
+      if (!poll() && time % SECOND === 0) record(false);
     }
   } else {
     for (let time = roundingUnit(0); !isOver(); time += roundingUnit(time))
-      if (!(await conductor.advance(began + time, poll))) note(false);
+      if (!(await conductor.advance(began + time, poll))) record(false);
   }
   return moments;
 }

@@ -17,7 +17,7 @@ import { operationOfCommand, stepAround } from '../../projections/topics/clients
 import { heldLocks, txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** Describes the initial keys for the first step of a lesson about transactions. Returns null once a transaction has begun. */
+/** Describes the initial keys for a transaction lesson's first step. Returns null once a transaction has begun. */
 export function emptyTableWords(world: World, startsByHand: boolean): Wording | null {
   const { rows, stacks } = stepsTable(world, world.at);
   if (rows.some(({ type }) => type !== 'gap' && type !== 'incident')) return null;
@@ -51,7 +51,7 @@ export const hasEndedWait = ({ transactions }: World, since: Micros): boolean =>
     waited.some((wait) => wait.since <= since && wait.until > since),
   );
 
-/** Shortens the headline for a write that takes no lock, by omitting who can see it. Returns null for any other headline. */
+/** Shortens the headline for a write that takes no lock, by omitting who can see it. Null for any other headline. */
 export function plainWrite(
   world: World,
   headline: string,

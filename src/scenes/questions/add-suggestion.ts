@@ -3,7 +3,7 @@
 import { addToStep, type TextEdit } from '../draft-steps.ts';
 import type { QuestionSuggestion } from './suggest-questions.ts';
 
-/** Returns the edits that add the question to step `index` and reword earlier steps, or null if the result would not parse. */
+/** Returns the edits that add the question and reword earlier steps, or null if the result would not parse. */
 export function addSuggestion(
   text: string,
   index: number,

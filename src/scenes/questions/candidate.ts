@@ -58,10 +58,10 @@ export const stepDuration = ({ before, after }: StepFacts): Micros => after.at -
 
 /** Whether the step breaks or repairs something, in which case students may expect a change. */
 export const isDisturbed = ({ commands }: StepFacts): boolean =>
-  commands.some((command) => !isChance(command) && commandMark(command).kind !== 'asked');
+  commands.some((command) => !isRigging(command) && commandMark(command).kind !== 'asked');
 
-/** Checks whether a command only rigs a random outcome. Questions omit these, as they would reveal an election's winner. */
-const isChance = (command: Command): boolean =>
+/** Whether a command only rigs a random outcome. Questions omit these, as they would reveal an election's winner. */
+const isRigging = (command: Command): boolean =>
   /^(?:set-timer|reseed)\b/.test(printCommand(command));
 
 /**
@@ -70,7 +70,7 @@ const isChance = (command: Command): boolean =>
  */
 export function whenWords(facts: StepFacts, hasChanged: boolean, ifWaiting?: string): string {
   const isTimed = !hasChanged || durationOf(facts.step.until ?? '') !== null;
-  const untimed = facts.commands.every(isChance) ? ifWaiting : t('afterward');
+  const untimed = facts.commands.every(isRigging) ? ifWaiting : t('afterward');
   if (!isTimed && untimed !== undefined) return untimed;
   return t('after {time} (context: who will lead then)', { time: duration(stepDuration(facts)) });
 }
@@ -85,12 +85,12 @@ function clauseOf(command: Command, world: WithPds): string {
 const inSequence = (clauses: readonly string[]): string =>
   clauses.reduce((before, next) => t('{before}, then {next}', { before, next }));
 
-/** Returns alternative “Suppose…” openings for a question, most detailed first. A step that only waits gets an empty one. */
+/** Returns alternative “Suppose…” openings, most detailed first. A step that only waits gets an empty one. */
 export function premisesOf(
   { step, commands, world }: StepFacts,
   { needsRequests, needsNoPremise }: DraftQuestion,
 ): string[] {
-  const all = commands.filter((command) => !isChance(command));
+  const all = commands.filter((command) => !isRigging(command));
   if (all.length === 0 || needsNoPremise) return [''];
   const describe = (command: Command): string => clauseOf(command, world);
   const actions = all.filter((command) => isActionOf(step, printCommand(command)));
@@ -113,7 +113,7 @@ interface Counts {
   readonly most?: number;
 }
 
-/** Offers the old count, the new count and one more number, alternately above and below so the answer's position varies. */
+/** Offers the old count, the new one and a third, alternately above and below so that the answer's position varies. */
 export function countChoices(
   { index }: StepFacts,
   { was, now, least, most = Infinity }: Counts,

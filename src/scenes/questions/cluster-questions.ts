@@ -63,7 +63,7 @@ const picksLeader = (command: Command): boolean =>
   ('request' in command &&
     ['transfer-leader', 'transfer-pd-leader'].includes(command.request.type));
 
-/** Checks whether there was cause and time for an election, which makes the question worth asking even if none happened. */
+/** Whether there was cause and time for an election, which makes the question worth asking even if none happened. */
 const couldElect = (facts: StepFacts, leader: NodeId | null): boolean =>
   (isDisturbed(facts) || leader === null) &&
   stepDuration(facts) >= (leader === null ? 2 : 1) * SECOND;

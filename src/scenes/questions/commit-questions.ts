@@ -61,36 +61,28 @@ function answerAbout(name: string): string {
 }
 
 function whyCommitted(
-  txn: TrackedTxn,
+  tracked: TrackedTxn,
   { step }: LessonStatement,
   isIssued: boolean,
 ): AnswerExplanation {
-  const { name, buffer, keys: rows, pessimistic, path, granted = [] } = txn;
+  const { name: txn, buffer, keys: rows, pessimistic, path, granted = [] } = tracked;
   const keys = keysOrCount(rows.map(({ key }) => key));
   if (rows.length + buffer.length === 0)
-    return { reason: t('{txn} wrote nothing.', { txn: name }), principle: TAKEAWAYS.readOnly };
+    return { reason: t('{txn} wrote nothing.', { txn }), principle: TAKEAWAYS.readOnly };
   if (!isIssued && path !== '1pc' && !step.parts.some(({ type }) => type === 'met'))
     return {
-      reason: t('{txn} had its locks on {keys}, and nobody had rolled it back.', {
-        txn: name,
-        keys,
-      }),
+      reason: t('{txn} had its locks on {keys}, and nobody had rolled it back.', { txn, keys }),
       principle: path === 'async' ? TAKEAWAYS.asyncCommit : TAKEAWAYS.primary,
     };
   if (!pessimistic)
     return {
-      reason: t('No other transaction has changed {keys} since {txn} began.', { keys, txn: name }),
+      reason: t('No other transaction has changed {keys} since {txn} began.', { keys, txn }),
       principle: TAKEAWAYS.noConflict,
     };
   return {
     reason: buffer.every(([key]) => granted.includes(key))
-      ? t('{txn} had already locked {keys}, so its commit could meet no conflict.', {
-          txn: name,
-          keys,
-        })
-      : t('{txn} wrote without locking first, and its commit does not check for that.', {
-          txn: name,
-        }),
+      ? t('{txn} had already locked {keys}, so its commit could meet no conflict.', { txn, keys })
+      : t('{txn} wrote without locking first, and its commit does not check for that.', { txn }),
     principle: TAKEAWAYS.pessimistic,
   };
 }

@@ -46,8 +46,7 @@ function resultOf(world: World, { unit, step }: LessonStatement): ReadResult | n
     .flatMap((op) => operation(world, op) ?? [])
     .filter(({ request }) => READS.includes(request.type));
   const [first] = reads;
-  // A locking scan gets its values from the lock requests that follow it, but a key that it missed appears only in the
-  // scan.
+  // A locking scan gets its values from the lock requests that follow, but only the scan shows a key that it missed.
   const isMiss = first?.request.type === 'txn-scan' && first.reading?.keys[0]?.value === null;
   const asked = isMiss ? first : reads.at(-1);
   if (asked === undefined) return null;
@@ -101,14 +100,11 @@ function questionAbout(
         text: t('It finds none'),
         verdict: t('{client} found no value for {key}.', { client: txn, key: name }),
       };
+    const text = shown(value);
     return {
       id: `value-${i + 1}`,
-      text: t('It reads {value}', { value: shown(value) }),
-      verdict: t('{client} read {key} = {value}.', {
-        client: txn,
-        key: name,
-        value: shown(value),
-      }),
+      text: t('It reads {value}', { value: text }),
+      verdict: t('{client} read {key} = {value}.', { client: txn, key: name, value: text }),
       ...(flaw && { flaw }),
     };
   });

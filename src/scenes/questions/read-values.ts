@@ -18,10 +18,7 @@ interface PlausibleValue {
 
 const VALUES_MAX = 3;
 
-/**
- * Returns up to three values to offer as options, sorted so the order gives no clue. `found` is an expression for the
- * real one.
- */
+/** Returns up to three options, sorted so that the order gives no clue. `found` is an expression for the real value. */
 export function plausibleValues(
   { world, evaluate }: StepFacts,
   { attempt, step }: LessonStatement,
@@ -38,20 +35,18 @@ export function plausibleValues(
         .filter((each) => each.isBuffered && each.n < endN && each.keys.includes(key))
         .map(({ value = null }): PlausibleValue => {
           if (writer === attempt || value === null) return { value };
-          return {
-            value,
-            flaw: t('{txn} wrote {value}, but had not committed it.', {
-              txn: writer.name,
-              value: shown(value),
-            }),
-          };
+          const flaw = t('{txn} wrote {value}, but had not committed it.', {
+            txn: writer.name,
+            value: shown(value),
+          });
+          return { value, flaw };
         }),
     );
   const snapshot = versions.findLast(({ commitTs }) => commitTs <= (attempt.startTs ?? Infinity));
-  const got = evaluate(found);
+  const actual = evaluate(found);
   const isAnswered = step.endN !== null && step.failure === null;
   const likeliestFirst: PlausibleValue[] = [
-    ...(isAnswered ? [{ value: typeof got === 'string' ? bytesOf(got) : null }] : []),
+    ...(isAnswered ? [{ value: typeof actual === 'string' ? bytesOf(actual) : null }] : []),
     ...versions.slice(-1),
     ...uncommitted.slice(-1),
     snapshot ?? { value: null },
@@ -61,7 +56,6 @@ export function plausibleValues(
   const values = likeliestFirst
     .filter(({ value }, i) => likeliestFirst.findIndex((each) => each.value === value) === i)
     .slice(0, VALUES_MAX);
-  return (
-    values.length === 1 && values[0]?.value !== null ? [...values, { value: null }] : values
-  ).toSorted((a, b) => ((a.value ?? '') < (b.value ?? '') ? -1 : 1));
+  if (values.length === 1 && values[0]?.value !== null) values.push({ value: null });
+  return values.toSorted((a, b) => ((a.value ?? '') < (b.value ?? '') ? -1 : 1));
 }

@@ -106,7 +106,7 @@ export function neutralWordings(
   });
 }
 
-/** Restores a reworded step's explanation when the step gets its own question, unless that would spoil a later question. */
+/** Restores a step's explanation when the step gets its own question, unless that would spoil a later question. */
 export const explainedWording = (step: SceneStep, remarks: StepRemarks | null): StepWording =>
   remarks === null || remarks.isAboutVisibility
     ? {}

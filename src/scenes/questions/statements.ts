@@ -12,10 +12,7 @@ export interface LessonStatement {
   readonly step: TxnStep;
 }
 
-/**
- * Lists the transactions' statements, skipping bank transfers, workloads and external programs, which students cannot
- * predict.
- */
+/** Lists the statements that students can predict, which excludes bank transfers, workloads and external programs. */
 export const statementsIn = ({ world }: StepFacts): LessonStatement[] =>
   unitsOf(world)
     .filter(({ isSetup, name }) => !isSetup && name !== '')

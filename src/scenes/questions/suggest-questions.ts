@@ -76,13 +76,11 @@ export async function suggestQuestions(
       [...clusterQuestions(facts), ...dataQuestions(facts)],
     ].flatMap((group) => group.toSorted((a, b) => rankOf(b) - rankOf(a)));
     // Drop questions with identical wording, because students could not tell which request is meant.
-    const clear = all.filter((one) =>
+    const unambiguous = all.filter((one) =>
       all.every((other) => other === one || other.question !== one.question),
     );
-    found.set(
-      facts.index,
-      clear.flatMap((candidate) => worded(scene, facts, candidate)),
-    );
+    const suggestions = unambiguous.flatMap((candidate) => worded(scene, facts, candidate));
+    found.set(facts.index, suggestions);
   };
   const played = await watchSteps(scene, collect, isOutOfTime);
   return played
@@ -105,7 +103,7 @@ function worded(scene: Scene, facts: StepFacts, candidate: DraftQuestion): Quest
     .find(({ length }) => length <= LONGEST_QUESTION);
   const areDistinct = new Set(choices.map(({ text }) => text.trim())).size === choices.length;
   if (right === undefined || question === undefined || !areDistinct) return [];
-  // Put the answer in the step's title. If the author already wrote a title, put it in each wrong option's `why` instead.
+  // Put the answer in the step's title or, if the author already wrote one, in each wrong option's `why`.
   const verdict = literalText(right.verdict);
   const hasTitle = facts.step.title !== null;
   const options = choices.map(({ id, text }) => ({
@@ -159,12 +157,12 @@ function explained(
   };
 }
 
-const rotated = <Item>(list: readonly Item[], turn: number): Item[] => [
-  ...list.slice(-turn),
-  ...list.slice(0, -turn),
+const rotated = <Item>(list: readonly Item[], shift: number): Item[] => [
+  ...list.slice(-shift),
+  ...list.slice(0, -shift),
 ];
 
-/** Builds a wrong option's `why`: the correct answer, followed by the step's text if it fits, since `why` replaces that text. */
+/** Builds a wrong option's `why`: the correct answer, and then, if it fits, the step's text that `why` replaces. */
 function correction(scene: Scene, { say }: SceneStep, verdict: string): string {
   const whole = paragraph([verdict, sceneText(scene, say)]);
   return whole.length <= LONGEST_SAY ? whole : verdict;
@@ -182,8 +180,8 @@ function inFairOrder(
     i === index ? { ...step, answer: suggestion.right } : step,
   );
   const { ask } = suggestion.fields;
-  for (const turn of ask.options.keys()) {
-    const options = rotated(ask.options, turn);
+  for (const shift of ask.options.keys()) {
+    const options = rotated(ask.options, shift);
     const fields = { ...suggestion.fields, ask: { ...ask, options } };
     const script = scene.script.map((step, i) => (i === index ? { ...step, ...fields } : step));
     const read = readScene({ ...scene, script });

@@ -6,16 +6,13 @@ import { isEnding, type Schedule, type ScheduleStep } from './schedule.ts';
 export function stepIds({ steps }: Schedule): string[] {
   const counts = new Map<number, number>();
   return steps.map(({ txn }) => {
-    const place = counts.get(txn) ?? 0;
-    counts.set(txn, place + 1);
-    return `${txn}.${place}`;
+    const index = counts.get(txn) ?? 0;
+    counts.set(txn, index + 1);
+    return `${txn}.${index}`;
   });
 }
 
-/**
- * Moves the step at `from` to `to`. Steps of the same transaction in between are pushed along, so that only the
- * interleaving changes.
- */
+/** Moves a step, pushing along the steps of its transaction in between, so that only the interleaving changes. */
 export function moveStep(schedule: Schedule, from: number, to: number): Schedule {
   const { steps } = schedule;
   const first = Math.min(from, to);

@@ -7,7 +7,7 @@ import { programsOf, txnsOf, type Schedule } from './schedule.ts';
 
 /** If there are more interleavings than this, only a sample of this size is run. */
 export const ORDERS_MAX = 2000;
-/** All isolation modes run automatically if there are at most this many interleavings. Otherwise only the selected mode runs. */
+/** With up to this many interleavings, all isolation modes run automatically. With more, only the selected one does. */
 export const ALL_MODES_MAX = 200;
 
 export interface OrderList {
@@ -41,7 +41,7 @@ export const inOrder = (schedule: Schedule, order: string): Schedule => ({
   steps: indexesOf(schedule, order).flatMap((index) => schedule.steps[index] ?? []),
 });
 
-/** Returns the schedule with its transactions run serially. This is the canonical form shared by all its interleavings. */
+/** Returns the schedule with its transactions run serially, the canonical form that all its interleavings share. */
 export const serialForm = (schedule: Schedule): Schedule => ({
   ...schedule,
   steps: programsOf(schedule).flat(),

@@ -17,7 +17,7 @@ const LETTERS: Readonly<Record<ScheduleStep['does'], string>> = {
   rollback: 'a',
 };
 
-/** Prints a key, quoting it unless it is a plain word. Subscripts and full-width letters need quotes to survive parsing. */
+/** Quotes a key unless it is a plain word. Subscripts and full-width letters need quotes to survive parsing. */
 export function printKey(key: Bytes): string {
   const text = textOf(key);
   const isBare =

@@ -184,13 +184,13 @@ class PieceReader {
       (hasCells ? before(at).split(/[\t|]/) : before(at)).length;
     const isLeftOf = (a: SourceSpan, b: SourceSpan): boolean =>
       columnOf(a) + (hasCells ? 1 : a.to - a.from) <= columnOf(b);
-    const isPicture =
+    const isTimeline =
       this.#header === null &&
       rows.length === this.#owners.size &&
       rows.length === new Set(rows.map(({ step }) => step.txn)).size &&
       rows.every((a) => /^\W*T[^:]*\d/.test(before(a))) &&
       rows.every((a) => rows.every((b) => a === b || isLeftOf(a, b) || isLeftOf(b, a)));
-    return isPicture && rows.length > 1
+    return isTimeline && rows.length > 1
       ? steps.toSorted((a, b) => columnOf(a) - columnOf(b))
       : steps;
   }
@@ -199,7 +199,7 @@ class PieceReader {
     return this.#masked.slice(this.#masked.lastIndexOf('\n', at) + 1, at);
   }
 
-  /** Rejects a table with an empty column. This happens when text copied from a PDF loses its spacing or has a split header. */
+  /** Rejects a table with an empty column, as when text copied from a PDF loses its spacing or has a split header. */
   #checkColumns(): void {
     const { 0: header = '', index: from = 0 } = this.#header ?? {};
     const columns = [...header.matchAll(spelled.HEADER_NAMES)].map(

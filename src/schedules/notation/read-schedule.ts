@@ -40,7 +40,7 @@ export type ScheduleParse =
   | ScheduleSyntaxError;
 
 interface ReadOptions {
-  /** Whether Loom generated the text. If so, it spells out the implicit commits, which must not count toward the step limit. */
+  /** Whether Loom generated the text. If so, its commits may have been implicit, and do not count toward the step limit. */
   readonly isPrinted?: boolean;
 }
 
@@ -91,9 +91,7 @@ function checkLimits({ start, steps }: SchedulePieces, isPrinted: boolean): void
       extra,
       t(
         'A schedule has at most {most} steps. Most anomalies need only four, as in r1(x) r2(x) w1(x) w2(x).',
-        {
-          most: STEPS_MAX,
-        },
+        { most: STEPS_MAX },
       ),
     );
   const txns = new Set<number>();
@@ -103,9 +101,7 @@ function checkLimits({ start, steps }: SchedulePieces, isPrinted: boolean): void
         piece,
         t(
           'A schedule has at most {most} transactions. Leave this one out, as in r1(x) r2(x) w3(x) w4(x).',
-          {
-            most: TRANSACTIONS_MAX,
-          },
+          { most: TRANSACTIONS_MAX },
         ),
       );
   const keys = new Set<Bytes>();
@@ -204,9 +200,7 @@ function unreadWords(name: string, word: string): string {
   if (word === COUNT)
     return t(
       '{name} has not scanned yet, so it has no count. Scan first, as in s1(a..m) w1(x=count).',
-      {
-        name,
-      },
+      { name },
     );
   if (['and', 'or', 'not'].includes(word))
     return t('Write &&, || and ! instead of words, as in w1(x=0 if x==1 && y==1).');

@@ -20,7 +20,7 @@ const QUOTED = /^'(?:[^'\\]|\\.)*'$/s;
 const NAMES =
   /'(?:[^'\\]|\\.)*'|(?<![\p{L}\p{N}_.])[\p{L}_][\p{L}\p{N}_]*(?![\p{L}\p{N}_]|\s*\()/gsu;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
-/** The number of significant digits, chosen to hide floating-point error so that 100 × 1.1 is 110. */
+/** The number of significant digits to keep. It hides floating-point error, so that 100 × 1.1 is 110. */
 const DIGITS = 12;
 
 export const spellsNumber = (text: string): boolean => NUMBER.test(text);
@@ -49,8 +49,8 @@ export const replaceNames = (
   expression: string,
   replacement: (name: string, at: number) => string,
 ): string =>
-  expression.replace(NAMES, (found, at: number) =>
-    found.startsWith("'") ? found : replacement(found, at),
+  expression.replace(NAMES, (match, at: number) =>
+    match.startsWith("'") ? match : replacement(match, at),
   );
 
 /** Returns each name in the expression that is neither known nor a literal, with its position. */
@@ -69,8 +69,8 @@ function valueOfRead(bytes: Bytes | null): Value {
 }
 
 /**
- * Parses an expression whose variables are the keys read so far. Non-ASCII and reserved names are replaced with aliases.
- * So are strings with escapes, so that they are decoded the same way as initial values.
+ * Parses an expression whose variables are the keys read so far. Non-ASCII and reserved names get aliases. Strings with
+ * escapes get them too, so that they are decoded the same way as initial values.
  */
 export function parseOver(
   expression: string,
@@ -81,9 +81,9 @@ export function parseOver(
     if (name.startsWith("'") && !name.includes('\\')) return name;
     const value = name.startsWith("'") ? unquoted(name) : read.get(bytesOf(name));
     if (value === undefined) return name;
-    const known = /^\w+$/.test(name) && !LITERALS.has(name) ? name : `$${names.length}`;
-    names.push([known, () => valueOfRead(value)]);
-    return known;
+    const alias = /^\w+$/.test(name) && !LITERALS.has(name) ? name : `$${names.length}`;
+    names.push([alias, () => valueOfRead(value)]);
+    return alias;
   });
   const vocabulary = { names: Object.fromEntries(names), functions: MATH_FUNCTIONS };
   return { ...parseExpression(text, vocabulary), vocabulary };

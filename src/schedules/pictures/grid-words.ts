@@ -1,4 +1,4 @@
-// Text for the grids that show a schedule's result for every order and every crash.
+// The text of the grids that show a schedule's result for every order and every crash.
 
 import { paragraph, t } from '../../language/translate.ts';
 import type { Wording } from '../../projections/explanations/narrator/narration.ts';
@@ -45,7 +45,7 @@ export const ordersTitle = ({ total, orders, isSample }: OrderList): string =>
       })
     : t('{count, plural, one {The only order} other {All # orders}}', { count: total });
 
-/** Summarizes how many interleavings gave a wrong result, failed or waited. For a sample, it never claims that none are wrong. */
+/** Summarizes how many orders gave a wrong result, failed or waited. A sample never claims that none are wrong. */
 export function countWords(
   { wrong, failed, waited }: OutcomeCounts,
   isSample: boolean,

@@ -97,16 +97,16 @@ function wrongWords(
           { statement: sqlOf(computed) },
         )
       : null;
-  const marked = steps.filter(({ n }) => anomaly?.steps.includes(n));
+  const involved = steps.filter(({ n }) => anomaly?.steps.includes(n));
   // Point the “Why?” button at the read that missed the write, since a successful write needs no explanation.
-  const asked = marked.findLast(isReading) ?? marked.at(-1);
-  const stale = marked.find((step) => isStaleAfterWait(player.lab.world, step, steps));
+  const explained = involved.findLast(isReading) ?? involved.at(-1);
+  const stale = involved.find((step) => isStaleAfterWait(player.lab.world, step, steps));
   const snapshot =
     stale &&
     t('{name} waited for a lock, but then read from its snapshot, which is older than that wait.', {
       name: stale.name,
     });
-  return { what, then: paragraph([snapshot ?? null, why, reason]), op: asked?.op ?? null };
+  return { what, then: paragraph([snapshot ?? null, why, reason]), op: explained?.op ?? null };
 }
 
 /** Whether the transaction waited for another transaction's lock, but this later read still missed a newer version. */
@@ -156,12 +156,12 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
       op,
     };
   }
-  const asked = operation(world, op);
-  const conflict = asked && conflictOf(asked);
+  const failedOp = operation(world, op);
+  const conflict = failedOp && conflictOf(failedOp);
   if (conflict === null)
     return {
       what: t('{name} fails.', { name }),
-      then: paragraph([answerWords(name, asked), serial]),
+      then: paragraph([answerWords(name, failedOp), serial]),
       op,
     };
   const onKey = steps.filter((step) => step.name === name && step.keys.includes(conflict.key));
@@ -184,8 +184,8 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
   };
 }
 
-const answerWords = (name: string, asked: Operation | null): string | null =>
-  asked?.outcome ? endedSentence(name, { ...asked, outcome: asked.outcome }) : null;
+const answerWords = (name: string, failedOp: Operation | null): string | null =>
+  failedOp?.outcome ? endedSentence(name, { ...failedOp, outcome: failedOp.outcome }) : null;
 
 function waitedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]): RunWords {
   const { world } = player.lab;
@@ -223,23 +223,20 @@ function rightWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]):
   const [what] = verdictWords(verdict);
   // Prefer to explain a read that missed a newer or pending write, since that is the surprising part.
   const reads = steps.filter(isReading).flatMap(({ op }) => operation(world, op) ?? []);
-  const old = reads.find(({ reading }) =>
+  const staleRead = reads.find(({ reading }) =>
     reading?.keys.some(({ newer, pending }) => newer ?? pending),
   );
   return {
     what,
     then: paragraph([
-      old ? readReason(world, old) : null,
+      staleRead ? readReason(world, staleRead) : null,
       t('No step had to wait, and none failed.'),
     ]),
-    op: old?.op ?? steps.at(-1)?.op ?? null,
+    op: staleRead?.op ?? steps.at(-1)?.op ?? null,
   };
 }
 
-/**
- * Describes what the step at `index` just did. Writes are credited to the transaction, as client c1 reads like the commit
- * `c1`.
- */
+/** Describes what the step at `index` just did. A write names its transaction, because client c1 looks like step `c1`. */
 export function scheduleStepWords({ lab, plan, results }: SchedulePlayer, index: number): Wording {
   const { what, then } = narrate(lab.world, lab.conductor.now);
   const step = plan.schedule.steps[index];

@@ -31,12 +31,12 @@ export interface ScheduleTable extends StepsTable {
 const NOT_YET = 1e12;
 
 /** Labels a step as written in the schedule, before any value is known. */
-export function plannedLabel(step: ScheduleStep, ownValue?: string): string {
+export function plannedLabel(step: ScheduleStep, defaultValue?: string): string {
   if (step.does === 'begin') return t('Begin');
   const keys = 'key' in step ? [step.key] : [];
   if (step.does === 'scan') return stepLabel({ does: 'scan', keys, range: step });
   if (!isChange(step)) return stepLabel({ does: step.does, keys });
-  const value = step.value === undefined ? ownValue : valueOfLiteral(step.value);
+  const value = step.value === undefined ? defaultValue : valueOfLiteral(step.value);
   const label = stepLabel({
     does: step.does,
     keys,
@@ -104,8 +104,8 @@ export function scheduleTable(
   const firstRows = results.map((result, index) =>
     table.rows.findIndex(({ id, op }) => id === ids[index] || result?.ops.includes(op ?? -1)),
   );
-  const stepAt = table.rows.map((_, place) =>
-    firstRows.includes(place) ? firstRows.indexOf(place) : null,
+  const stepAt = table.rows.map((_, rowIndex) =>
+    firstRows.includes(rowIndex) ? firstRows.indexOf(rowIndex) : null,
   );
   // Add the “delayed” remark only to each transaction's first delayed step, to avoid repeating it.
   const firstLate = txnsOf(schedule).map((txn) =>
@@ -119,10 +119,10 @@ export function scheduleTable(
         ...table.rows.flatMap(({ client }) => client ?? []),
       ]),
     ],
-    rows: table.rows.map((row, place) => {
+    rows: table.rows.map((row, rowIndex) => {
       // Omit the isolation mode from start rows, because it is the same for every transaction.
       if (row.type === 'start') return { ...row, note: undefined };
-      return row.why === undefined && firstLate.includes(stepAt[place] ?? NaN)
+      return row.why === undefined && firstLate.includes(stepAt[rowIndex] ?? NaN)
         ? { ...row, why: t('delayed by its wait above') }
         : row;
     }),

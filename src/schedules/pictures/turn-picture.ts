@@ -1,5 +1,4 @@
-// Plays a schedule in which the user chooses which transaction goes next, and returns the picture so far and the
-// remaining steps.
+// Plays a schedule in which the user picks the next transaction, and returns the picture so far and the steps left.
 
 import { t } from '../../language/translate.ts';
 import type { Wording } from '../../projections/explanations/narrator/narration.ts';
@@ -39,17 +38,17 @@ export interface TurnPicture extends RunPicture {
 /** Expands the user's picks into steps. With transactions off, a commit does nothing, so it is added automatically. */
 function stepsChosen({ schedule, mode }: RunPlan, given: string): string[] {
   const left = programsOf(schedule);
-  return given.split('').flatMap((who) => {
-    const program = left[Number(who)] ?? [];
+  return given.split('').flatMap((digit) => {
+    const program = left[Number(digit)] ?? [];
     const count = mode === 'none' && program[1]?.does === 'commit' ? 2 : 1;
-    return program.splice(0, count).map(() => who);
+    return program.splice(0, count).map(() => digit);
   });
 }
 
 export async function drawTurns({ plan, given }: TurnRequest): Promise<TurnPicture> {
   const chosen = stepsChosen(plan, given);
   const rest = interleavingOf(serialForm(plan.schedule)).split('');
-  for (const who of chosen) rest.splice(rest.indexOf(who), 1);
+  for (const digit of chosen) rest.splice(rest.indexOf(digit), 1);
   const order = [...chosen, ...rest].join('');
   const schedule = inOrder(plan.schedule, order);
   const player = await SchedulePlayer.start({ ...plan, schedule });
@@ -93,13 +92,13 @@ export async function drawTurns({ plan, given }: TurnRequest): Promise<TurnPictu
 
 function programLeft(player: SchedulePlayer, txn: number): RemainingProgram {
   const { schedule, mode } = player.plan;
-  const own = defaultWriteValues(schedule);
+  const defaults = defaultWriteValues(schedule);
   const left = [...schedule.steps.entries()].filter(
     ([index, step]) => step.txn === txn && player.results[index] === undefined,
   );
   const steps = left
     .filter(([, { does }], place) => place === 0 || mode !== 'none' || does !== 'commit')
-    .map(([index, step]) => plannedLabel(step, own.get(index)));
+    .map(([index, step]) => plannedLabel(step, defaults.get(index)));
   const status = player.standingOf(txn);
   if (status !== 'running') return { txn, steps, state: status };
   return { txn, steps, state: left.length > 0 ? 'ready' : 'done' };

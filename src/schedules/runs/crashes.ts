@@ -51,7 +51,7 @@ export interface ScheduleCrash {
 export interface CrashResult {
   /** How many of the transaction's writes survived. */
   readonly left: 'all' | 'nothing' | 'half';
-  /** What the transaction's client was told about its commit. */
+  /** The result of the commit, as its client saw it. */
   readonly answer: 'committed' | 'failed' | 'unknown';
   readonly killed: NodeId;
   /** The value of each key, as read by a new transaction after the crash. */
@@ -64,10 +64,7 @@ export interface CrashResult {
 
 /** The name of the transaction that reads every key after the crash. */
 export const READER = 'R';
-/**
- * How long a killed store or PD stays down: long enough for an election. PD has only one member here, so the commit has
- * to wait for it to restart.
- */
+/** How long a killed store or PD stays down: enough for an election. PD has one member, so commits wait for its restart. */
 const DOWN_FOR: Micros = 3_000_000;
 const EXPIRY_MARGIN: Micros = 100_000;
 

@@ -1,5 +1,4 @@
-// Runs a batch of a transaction schedule's interleavings (orders) on this thread. Only the outcomes are kept, because any
-// order can be replayed later.
+// Runs a batch of a schedule's orders (interleavings) on this thread. Only outcomes are kept, since runs can be replayed.
 
 import { must } from '../../base/assert.ts';
 import type { ReadPair } from '../../projections/state/txn-log.ts';

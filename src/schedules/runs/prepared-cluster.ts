@@ -56,8 +56,8 @@ const SETTINGS: SettingChanges = {
 export const clientOfTxn = (schedule: Schedule, txn: number): NodeId =>
   must(ALL_CLIENTS[txnsOf(schedule).indexOf(txn)], 'a client');
 
-/** Caches the most recently prepared cluster. Editing a schedule rarely changes its keys, so most runs can reuse it. */
-let newest: { readonly key: string; readonly copy: Promise<() => Promise<JudgedCluster>> } | null =
+/** The most recently prepared cluster. Editing a schedule rarely changes its keys, so most runs can reuse it. */
+let cached: { readonly key: string; readonly copy: Promise<() => Promise<JudgedCluster>> } | null =
   null;
 
 export async function clusterFor(plan: RunPlan): Promise<JudgedCluster> {
@@ -66,8 +66,8 @@ export async function clusterFor(plan: RunPlan): Promise<JudgedCluster> {
   // Start at least two clients, so that one is left to read the keys if the only transaction's client crashes.
   const clients = Math.max(2, txnsOf(schedule).length);
   const key = JSON.stringify([start, clients, edition, without]);
-  if (newest?.key !== key) newest = { key, copy: prepare(start, clients, plan) };
-  return (await newest.copy)();
+  if (cached?.key !== key) cached = { key, copy: prepare(start, clients, plan) };
+  return (await cached.copy)();
 }
 
 async function prepare(
@@ -113,7 +113,7 @@ export async function copierOf(original: JudgedCluster): Promise<() => Promise<J
     let { disks } = original;
     const lab = await fork(
       (records) => void monitor.observe(records),
-      (own) => (disks = own),
+      (forkedDisks) => (disks = forkedDisks),
     );
     return { lab, monitor, disks };
   };
@@ -137,13 +137,13 @@ async function sendRequests(
 async function spread(lab: ClusterLab, keys: readonly Bytes[]): Promise<void> {
   const { world } = lab;
   const all = keys.length > 0 ? keys : [''];
-  const isLed = (key: Bytes): boolean => {
+  const pdKnowsLeader = (key: Bytes): boolean => {
     const known = world.pd.regions[regionOfKey(world, key) ?? 0]?.leader;
     return storeNode(known?.storeId ?? 0) === leaderOfKey(world, key);
   };
   const until = async (isDone: () => boolean): Promise<void> =>
     assert(
-      await settleInTurn(lab, undefined, () => isDone() && all.every(isLed)),
+      await settleInTurn(lab, undefined, () => isDone() && all.every(pdKnowsLeader)),
       'a healthy cluster elects its leaders',
     );
   const sendToLeader = (key: Bytes, request: AdminRequest): Promise<void> => {
@@ -151,12 +151,12 @@ async function spread(lab: ClusterLab, keys: readonly Bytes[]): Promise<void> {
     return issue(lab, { type: 'admin', node, region: regionOfKey(world, key) ?? 0, request });
   };
   await until(() => true);
-  const borders = keys.slice(1).map((key) => encodeKey(key));
-  if (borders.length > 0)
-    await sendToLeader('', { type: 'split', policy: 'usekey', keys: borders });
+  const splitKeys = keys.slice(1).map((key) => encodeKey(key));
+  if (splitKeys.length > 0)
+    await sendToLeader('', { type: 'split', policy: 'usekey', keys: splitKeys });
   await until(() => new Set(keys.map((key) => regionOfKey(world, key))).size === keys.length);
-  for (const [place, key] of keys.entries()) {
-    const to = (place % STORES) + 1;
+  for (const [index, key] of keys.entries()) {
+    const to = (index % STORES) + 1;
     const isThere = (): boolean => leaderOfKey(world, key) === storeNode(to);
     if (!isThere()) await sendToLeader(key, { type: 'transfer-leader', to });
     await until(isThere);

@@ -85,8 +85,8 @@ export class SchedulePlayer {
   readonly results: (StepOutcome | undefined)[];
   readonly #cluster: JudgedCluster;
   readonly #programs: readonly Program[];
-  /** The default value of each write that names none, by step index. */
-  readonly #ownValues: ReadonlyMap<number, Bytes>;
+  /** The default value of each write that does not specify one, by step index. */
+  readonly #defaultValues: ReadonlyMap<number, Bytes>;
 
   private constructor(
     plan: RunPlan,
@@ -100,7 +100,7 @@ export class SchedulePlayer {
     this.results = results;
     this.#cluster = cluster;
     this.#programs = programs;
-    this.#ownValues = defaultWriteValues(plan.schedule);
+    this.#defaultValues = defaultWriteValues(plan.schedule);
   }
 
   static async start(plan: RunPlan): Promise<SchedulePlayer> {
@@ -166,20 +166,20 @@ export class SchedulePlayer {
     const failing = this.#programs.find(({ state }) => state === 'failing');
     const step = this.plan.schedule.steps[index];
     if (failing !== undefined) await this.#rollBack(failing);
-    else if (step !== undefined) await this.#take(step, index, stepwise, within);
+    else if (step !== undefined) await this.#play(step, index, stepwise, within);
     else return false;
     this.takeAnswers();
     return true;
   }
 
-  async #take(step: ScheduleStep, index: number, stepwise: boolean, within: Micros): Promise<void> {
+  async #play(step: ScheduleStep, index: number, stepwise: boolean, within: Micros): Promise<void> {
     const program = this.#programOf(step);
     const isLate = this.results.some(
       (other, place) => place > index && other !== undefined && other.skipped !== 'failure',
     );
     const result: StepOutcome = { n: this.lab.world.records, ops: [], isLate };
     const { plain, ...decided } = isChange(step)
-      ? decideChange(step, program.read, this.#ownValues.get(index))
+      ? decideChange(step, program.read, this.#defaultValues.get(index))
       : { plain: plainStep(step, stepwise) };
     this.results[index] = { ...result, ...decided };
     program.open = index;
@@ -283,7 +283,7 @@ function plainStep(
   return step.does === 'commit' ? { does: 'commit', stepwise } : { does: 'rollback' };
 }
 
-function decideChange(step: ChangeStep, read: ReadValues, ownValue: Bytes = ''): StepPlan {
+function decideChange(step: ChangeStep, read: ReadValues, defaultValue: Bytes = ''): StepPlan {
   const { does, key, value, condition } = step;
   if (condition !== undefined) {
     const holds = evaluateOver(condition, read);
@@ -292,15 +292,15 @@ function decideChange(step: ChangeStep, read: ReadValues, ownValue: Bytes = ''):
       return { plain: null, skipped: holds.ok ? 'condition' : 'no-value', expression };
   }
   if (does === 'delete') return { plain: { does, key } };
-  const literal = value === undefined ? ownValue : valueOfLiteral(value);
+  const literal = value === undefined ? defaultValue : valueOfLiteral(value);
   if (literal !== null || value === undefined)
     return { plain: { does, key, value: literal ?? '' } };
   const computed = computeValue(value, read);
   const expression = withValues(value, read);
   if (computed === null) return { plain: null, skipped: 'no-value', expression };
   // Record `x=x+10` as `+10`, the form that the Transactions tab uses, so that the tab can continue from this step.
-  const tight = value.replaceAll(' ', '');
-  const change = tight.startsWith(printKey(key)) ? tight.slice(printKey(key).length) : '';
+  const compact = value.replaceAll(' ', '');
+  const change = compact.startsWith(printKey(key)) ? compact.slice(printKey(key).length) : '';
   const isAddition = RELATIVE_VALUE.test(change) && isBalance(read.get(key) ?? null);
   return { plain: { does, key, value: computed }, expression: isAddition ? change : expression };
 }

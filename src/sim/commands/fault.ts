@@ -67,7 +67,7 @@ export const bothWays = (a: NodeId | null, b: NodeId | null): LinkPattern[] => [
 export const hitsLink = ({ links }: CommandFault, { from, to }: LinkPattern): boolean =>
   links.some((link) => canBeSame(link.from, from) && canBeSame(link.to, to));
 
-/** Checks whether the fault acts on every link that this pattern selects. */
+/** Whether the fault acts on every link that this pattern selects. */
 export const coversLink = ({ links }: CommandFault, { from, to }: LinkPattern): boolean =>
   links.some((link) => (link.from ?? from) === from && (link.to ?? to) === to);
 
@@ -91,10 +91,7 @@ export function linksAmong(
     .filter(({ from, to }) => from !== to);
 }
 
-/**
- * Returns the nodes that a fault targets. For a link fault, these are the nodes on the most links, such as a partition's
- * minority.
- */
+/** The nodes that a fault targets. For a link fault, they are those on the most links, such as a partition's minority. */
 export function targetsOf({ nodes, links }: Pick<CommandFault, 'nodes' | 'links'>): NodeId[] {
   const counts = new Map<NodeId, number>();
   for (const node of [...nodes, ...links.flatMap(({ from, to }) => [from, to])])
@@ -109,10 +106,10 @@ export function soleTargetOf(fault: Pick<CommandFault, 'nodes' | 'links'>): Node
   return others.length === 0 ? node : null;
 }
 
-/** Checks whether the fault can take a node out of service or return it to service. */
+/** Whether the fault can take a node out of service or return it to service. */
 export const affectsService = (fault: CommandFault | null): boolean =>
   fault !== null && ['power', 'power-cut', 'pause', 'disk', 'cut'].includes(fault.kind);
 
-/** Checks whether this repair brings back a stopped or isolated node. A disk repair does not count: the node was reachable. */
+/** Whether this repair brings back a stopped or isolated node. A disk repair does not count: the node was reachable. */
 export const bringsBack = (fault: CommandFault | null): boolean =>
   affectsService(fault) && fault?.does === 'repair' && fault.kind !== 'disk';

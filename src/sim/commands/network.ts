@@ -75,19 +75,9 @@ export type NetworkCommand =
   /** Holds the message in the network until it is released. */
   | { readonly type: 'hold'; readonly message: RecordId }
   /** Holds all messages that match a kind (raft-rs message type or RPC name), sender and receiver. Null matches any. */
-  | {
-      readonly type: 'hold-kind';
-      readonly kind: string | null;
-      readonly from: NodeId | null;
-      readonly to: NodeId | null;
-    }
+  | ({ readonly type: 'hold-kind' } & HoldFilter)
   /** Removes a `hold-kind` filter and releases its messages, except those that another filter also holds. */
-  | {
-      readonly type: 'release-kind';
-      readonly kind: string | null;
-      readonly from: NodeId | null;
-      readonly to: NodeId | null;
-    }
+  | ({ readonly type: 'release-kind' } & HoldFilter)
   /** Drops every message of a kind that is currently in flight or held. Later messages are not affected. */
   | ({ readonly type: 'drop-kind' } & HoldFilter)
   /** Releases one held message or, if `message` is null, releases all of them and removes every hold filter. */
@@ -133,7 +123,7 @@ export const networkCommands: CommandTable<NetworkCommand> = {
   latency: {
     nodes: ({ a, b }) => [a, b],
     lasts: true,
-    fault: ({ a, b, latency, jitter }) => slowing(bothWays(a, b), { latency, jitter }),
+    fault: ({ a, b, latency, jitter }) => latencyFault(bothWays(a, b), { latency, jitter }),
     refusal: ({ a, b, latency, jitter }) => linkProblem(a, b) ?? latencyProblem(latency, jitter),
     carryOut: journaled((sim, { a, b, latency, jitter }, { cause }) =>
       setBothWays(sim, { a, b, cause }, { latency, jitter }),
@@ -154,7 +144,7 @@ export const networkCommands: CommandTable<NetworkCommand> = {
   lag: {
     nodes: ({ node }) => [node],
     lasts: true,
-    fault: ({ node, latency }) => slowing(bothWays(node, null), { latency, jitter: 0 }),
+    fault: ({ node, latency }) => latencyFault(bothWays(node, null), { latency, jitter: 0 }),
     refusal: ({ latency }) => latencyProblem(latency, 0),
     carryOut: journaled((sim, { node: a, latency }, { cause }) => {
       for (const b of sim.nodes.keys())
@@ -166,7 +156,7 @@ export const networkCommands: CommandTable<NetworkCommand> = {
     lasts: true,
     fault: ({ a, b, perMillion }) =>
       onLinks(perMillion === 0 ? 'repair' : 'break', 'loss', ...bothWays(a, b)),
-    refusal: ({ a, b, perMillion }) => linkProblem(a, b) ?? shareProblem(perMillion),
+    refusal: ({ a, b, perMillion }) => linkProblem(a, b) ?? rateProblem(perMillion),
     carryOut: journaled((sim, { a, b, perMillion }, { cause }) =>
       setBothWays(sim, { a, b, cause }, { lossPerMillion: perMillion }),
     ),
@@ -196,9 +186,9 @@ export const networkCommands: CommandTable<NetworkCommand> = {
     refusal: (link) =>
       linkProblem(link.from, link.to) ??
       latencyProblem(link.latency, link.jitter) ??
-      shareProblem(link.lossPerMillion) ??
-      shareProblem(link.duplicatePerMillion) ??
-      shareProblem(link.reorderPerMillion),
+      rateProblem(link.lossPerMillion) ??
+      rateProblem(link.duplicatePerMillion) ??
+      rateProblem(link.reorderPerMillion),
     carryOut: journaled((sim, { type: _link, from, to, ...properties }, { cause }) =>
       setLink(sim, { from, to, cause }, properties),
     ),
@@ -238,9 +228,7 @@ export const networkCommands: CommandTable<NetworkCommand> = {
       Number.isSafeInteger(by) && by > 0 && by <= 60_000_000
         ? messageProblem(message, world)
         : { kind: 'bad-message-delay' },
-    carryOut: journaled((sim, { message, by }, { cause }) =>
-      delayMessage(sim, message, { by, cause }),
-    ),
+    carryOut: journaled((sim, { message, by }, { cause }) => delayMessage(sim, message, by, cause)),
   },
   deliver: {
     nodes: () => [],
@@ -290,7 +278,7 @@ export const networkCommands: CommandTable<NetworkCommand> = {
   },
 };
 
-const slowing = (links: LinkPattern[], timing: LinkTiming): CommandFault => ({
+const latencyFault = (links: LinkPattern[], timing: LinkTiming): CommandFault => ({
   ...onLinks('break', 'latency', ...links),
   timing,
 });
@@ -305,8 +293,8 @@ function partitionProblem(groups: Of<'partition'>['groups']): CommandRefusal | n
   if (groups.length < 2 || groups.some((group) => group.length === 0))
     return { kind: 'too-few-sides' };
   const all = groups.flat();
-  const twice = all.find((node, i) => all.indexOf(node) !== i);
-  return twice === undefined ? null : { kind: 'on-two-sides', node: twice };
+  const repeated = all.find((node, i) => all.indexOf(node) !== i);
+  return repeated === undefined ? null : { kind: 'on-two-sides', node: repeated };
 }
 
 const linkProblem = (a: NodeId, b: NodeId): CommandRefusal | null =>
@@ -319,7 +307,7 @@ export function latencyProblem(latency: number, jitter: number): CommandRefusal 
   return latency - jitter < LATENCY_MIN ? { kind: 'latency-too-low' } : null;
 }
 
-const shareProblem = (perMillion: number): CommandRefusal | null =>
+const rateProblem = (perMillion: number): CommandRefusal | null =>
   Number.isSafeInteger(perMillion) && perMillion >= 0 && perMillion <= 1_000_000
     ? null
     : { kind: 'bad-share' };
@@ -329,7 +317,7 @@ const messageProblem = (id: RecordId, world: ValidationContext): CommandRefusal 
 
 // ---- Execution ----
 
-function* linksBetween({ groups, oneWay }: Of<'partition'>): Generator<Omit<Wire, 'cause'>> {
+function* linksBetween({ groups, oneWay }: Of<'partition'>): Generator<Omit<LinkChange, 'cause'>> {
   for (const [i, side] of groups.entries()) {
     for (const [j, other] of groups.entries()) {
       if (i === j || (oneWay && i !== 0)) continue;
@@ -338,14 +326,14 @@ function* linksBetween({ groups, oneWay }: Of<'partition'>): Generator<Omit<Wire
   }
 }
 
-interface Wire {
+interface LinkChange {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly cause: RecordId;
 }
 
 /** Cuts the link and drops the messages that are in flight on it. */
-function cut(sim: Simulation, { from, to, cause }: Wire): void {
+function cut(sim: Simulation, { from, to, cause }: LinkChange): void {
   const link = sim.network.link(from, to);
   if (link.cut) return;
   link.cut = true;
@@ -354,7 +342,7 @@ function cut(sim: Simulation, { from, to, cause }: Wire): void {
     lose(sim, flight, { at: sim.now, reason: 'cut' });
 }
 
-function repairLink(sim: Simulation, { from, to, cause }: Wire): void {
+function repairLink(sim: Simulation, { from, to, cause }: LinkChange): void {
   const link = sim.network.link(from, to);
   if (!link.cut) return;
   link.cut = false;
@@ -372,13 +360,16 @@ function setBothWays(
 
 function setLink(
   sim: Simulation,
-  { from, to, cause }: Wire,
+  { from, to, cause }: LinkChange,
   properties: Partial<LinkProperties>,
 ): void {
   const link = sim.network.link(from, to);
   Object.assign(link, properties);
   link.hasOwnTiming = !sameTiming(link, sim.network.usualTiming(from, to));
+  sim.emit({ type: 'network/link-set', from, to, ...qualityOf(link) }, cause);
+}
+
+export function qualityOf(link: LinkQuality): LinkQuality {
   const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
-  const set = { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
-  sim.emit({ type: 'network/link-set', from, to, ...set }, cause);
+  return { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
 }

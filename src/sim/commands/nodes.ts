@@ -154,11 +154,8 @@ export const nodes: CommandTable<NodesCommand> = {
       const { node, labels } = command;
       sim.node(node).labels = labels;
       sim.network.geography = withLabels(sim.network.geography, node, labels);
-      await commandNodes(
-        sim,
-        command,
-        isPdNode(node) ? [] : [[node, { type: 'set-labels', labels }]],
-      );
+      const input = { type: 'set-labels', labels } as const;
+      await commandNodes(sim, command, isPdNode(node) ? [] : [[node, input]]);
       return null;
     },
   },
@@ -171,11 +168,12 @@ export const nodes: CommandTable<NodesCommand> = {
       const { node: id, fault } = command;
       const node = sim.node(id);
       const result = await notifyHost(node, { type: 'disk', at: sim.now, fault });
-      const room = await notifyDiskUsage(sim, node, usageOn(fault));
+      const usageResult = await notifyDiskUsage(sim, node, usageOn(fault));
       const cause = sim.emit({ type: 'command/given', command, op: null }, null);
       node.diskFault = fault;
       sim.emit({ type: 'disk/fault-set', node: id, fault }, cause);
-      for (const answer of [result, room]) if (answer !== null) mergeResult(sim, node, answer);
+      for (const answer of [result, usageResult])
+        if (answer !== null) mergeResult(sim, node, answer);
       return null;
     },
   },
@@ -283,8 +281,8 @@ function storeJoinProblem({ node }: Of<'join'>, nodes: NodeStatuses): CommandRef
 
 function labelsProblem(labels: readonly StoreLabel[]): CommandRefusal | null {
   const keys = labels.map(({ key }) => key);
-  const twice = keys.find((key, i) => keys.indexOf(key) !== i);
-  return twice === undefined ? null : { kind: 'label-twice', label: twice };
+  const repeated = keys.find((key, i) => keys.indexOf(key) !== i);
+  return repeated === undefined ? null : { kind: 'label-twice', label: repeated };
 }
 
 function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): CommandRefusal | null {
@@ -302,15 +300,15 @@ function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): CommandR
 async function pauseOrResume(sim: Simulation, command: Of<'pause' | 'resume'>): Promise<null> {
   const node = sim.node(command.node);
   const arrivals = node.waiting;
-  const pauses = command.type === 'pause';
-  const request: RunRequest = pauses
+  const isPause = command.type === 'pause';
+  const request: RunRequest = isPause
     ? { type: 'pause' }
     : { type: 'resume', key: commandKey(sim, node), arrivals };
   const result = await runOnNode(node, request);
   const cause = sim.emit({ type: 'command/given', command, op: null }, null);
-  node.status = pauses ? 'paused' : 'up';
+  node.status = isPause ? 'paused' : 'up';
   node.waiting = [];
-  sim.emit({ type: pauses ? 'node/paused' : 'node/resumed', node: node.id }, cause);
+  sim.emit({ type: isPause ? 'node/paused' : 'node/resumed', node: node.id }, cause);
   mergeResult(sim, node, result);
   return null;
 }

@@ -23,8 +23,7 @@ export const pdCommands: CommandTable<PdRequestCommand> = {
               .map(storeNode)
               .find((node) => ['up', 'paused'].includes(world.statuses.get(node) ?? ''))
           : undefined;
-      // Reject unsafe recovery while a "failed" store is running, as it would keep serving alongside the recovered
-      // Region.
+      // Reject unsafe recovery while a "failed" store runs, since it would keep serving beside the recovered Region.
       if (running !== undefined) return { kind: 'store-still-runs', node: running };
       const successor = request.type === 'transfer-pd-leader' ? request.member : null;
       if (successor !== null && !world.statuses.has(successor))

@@ -45,7 +45,7 @@ export type SettingsCommand =
   | { readonly type: 'upgrade'; readonly edition: number; readonly missed?: MissedNodes };
 
 /** Matches the names of the settings that are stored in PD. */
-const OF_PD = /^(replication|schedule)\./;
+const PD_SETTING = /^(replication|schedule)\./;
 
 export const settingsCommands: CommandTable<SettingsCommand> = {
   mutate: {
@@ -108,7 +108,7 @@ export const settingsCommands: CommandTable<SettingsCommand> = {
     lasts: false,
     fault: null,
     refusal: ({ name, value }, world) => {
-      const problem = OF_PD.test(name) ? pdProblem(world, 'change-settings') : null;
+      const problem = PD_SETTING.test(name) ? pdProblem(world, 'change-settings') : null;
       const changed = changeSetting(world.settings, name, value);
       return (
         problem ?? (typeof changed === 'string' ? { kind: 'bad-setting', problem: changed } : null)

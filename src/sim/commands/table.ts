@@ -42,14 +42,12 @@ export const journaled =
     change: (
       sim: Simulation,
       command: C,
-      of: { readonly cause: RecordId; readonly options: IssueOptions },
+      context: { readonly cause: RecordId; readonly options: IssueOptions },
     ) => Promise<void> | void,
   ) =>
   async (sim: Simulation, command: C, options: IssueOptions): Promise<null> => {
-    const cause = sim.emit(
-      { type: 'command/given', command: withoutMissed(command), op: null },
-      null,
-    );
+    const recorded = withoutMissed(command);
+    const cause = sim.emit({ type: 'command/given', command: recorded, op: null }, null);
     await change(sim, command, { cause, options });
     return null;
   };

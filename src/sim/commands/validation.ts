@@ -9,7 +9,6 @@ import type { Geography } from '../geography.ts';
 
 export type SimNodeStatus = 'up' | 'paused' | 'down' | 'destroyed';
 
-/** The status of each node in the cluster. */
 export type NodeStatuses = ReadonlyMap<NodeId, SimNodeStatus>;
 
 export interface ValidationContext {

@@ -31,10 +31,7 @@ export const stateMachineSafety = (): Judge =>
     },
   });
 
-/**
- * Checks that a store applies only committed entries that are on its disk. A leader may apply its own entries before the
- * fsync.
- */
+/** Checks that a store applies only committed entries on its disk. A leader may apply its own before the fsync. */
 export const appliedBound = (): Judge =>
   judgeOf({
     id: 'inv:R10',
@@ -83,10 +80,7 @@ export const appliedBound = (): Judge =>
     },
   });
 
-/**
- * Checks whether the Region or a neighbor overlaps the destroyed range. A merge with a neighbor may be applied but not
- * yet reported.
- */
+/** Whether the Region or a neighbor overlaps the destroyed range. A merge may be applied but not yet reported. */
 function isNear(
   destroyed: BytesRange,
   id: RegionId,

@@ -1,5 +1,4 @@
-// Checks the bank invariant: money moves between accounts, but the total never changes. The cluster's configuration names
-// the accounts.
+// Checks the bank invariant: money moves between the accounts in the cluster's configuration, but the total never changes.
 
 import { phrase } from '../../base/phrase.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';

@@ -27,7 +27,7 @@ function commitFinding(record: CommitRecord, past: RaftPast): Finding | null {
     const region = past.region(event.region.id);
     if (region === undefined) return null;
     const { firstIndex, commit, log } = event;
-    return differs(region, {
+    return firstMismatch(region, {
       node: id.node,
       from: firstIndex,
       to: commit,
@@ -40,7 +40,7 @@ function commitFinding(record: CommitRecord, past: RaftPast): Finding | null {
   if (event.type !== 'raft/committed') return changesCommitted(event, peer);
   if (event.index < peer.committed) return commitRegression(peer, event.index);
   const from = Math.max(peer.committed, peer.log.base) + 1;
-  return differs(region, { node: id.node, from, to: event.index, log: peer.log });
+  return firstMismatch(region, { node: id.node, from, to: event.index, log: peer.log });
 }
 
 function commitRegression({ node, region, committed }: PeerPast, index: number): Finding {
@@ -61,38 +61,27 @@ function changesCommitted(
 ): Finding | null {
   const { from } = event;
   if (from > Math.min(peer.committed, peer.log.last)) return null;
-
+  const store = nodeLabel(peer.node);
   return {
     says:
       event.type === 'raft/appended'
-        ? phrase('{store} replaced entry {from}, although it was committed.', {
-            store: nodeLabel(peer.node),
-            from,
-          })
-        : phrase('{store} deleted entry {from}, although it was committed.', {
-            store: nodeLabel(peer.node),
-            from,
-          }),
+        ? phrase('{store} replaced entry {from}, although it was committed.', { store, from })
+        : phrase('{store} deleted entry {from}, although it was committed.', { store, from }),
     facts: { node: peer.node, region: peer.region, from, committed: peer.committed },
     witnesses: [peer.log.at(from)?.by],
   };
 }
 
 /** Reports the first entry in [from, to] that differs from the one originally committed at its index, or returns null. */
-function differs(
+function firstMismatch(
   { id: region, committed }: RegionPast,
-  of: {
-    node: string;
-    from: number;
-    to: number;
-    log: IndexedLog<Omit<TrackedEntry, 'by'>>;
-  },
+  range: { node: string; from: number; to: number; log: IndexedLog<Omit<TrackedEntry, 'by'>> },
 ): Finding | null {
-  const { node, from, to, log } = of;
+  const { node, from, to, log } = range;
   for (let i = from; i <= to; i++) {
     const known = committed.at(i);
-    const mine = log.at(i);
-    if (mine === undefined)
+    const local = log.at(i);
+    if (local === undefined)
       return {
         says: phrase('{store} has a commit index of {to}, but no entry {index}.', {
           store: nodeLabel(node),
@@ -102,13 +91,13 @@ function differs(
         facts: { node, region, index: i, committed: to },
         witnesses: [known?.by],
       };
-    if (known === undefined || sameEntry(mine, known.entry)) continue;
+    if (known === undefined || sameEntry(local, known.entry)) continue;
     return {
       says: phrase(
         '{store} counts entry {index} of term {term} as committed, but the committed one is of term {entryTerm}.',
-        { store: nodeLabel(node), index: i, term: mine.term, entryTerm: known.entry.term },
+        { store: nodeLabel(node), index: i, term: local.term, entryTerm: known.entry.term },
       ),
-      facts: { node, region, index: i, term: mine.term, first: known.entry.term },
+      facts: { node, region, index: i, term: local.term, first: known.entry.term },
       witnesses: [known.by, known.entry.by],
     };
   }
@@ -151,17 +140,18 @@ export const quorumDurability = (): Judge =>
       const peer = region?.peerOn(id.node);
       const entry = peer?.log.at(event.index);
       if (region === undefined || peer === undefined || entry === undefined) return null;
-      const short = (event.by === 'force' ? notOnSurvivors : notOnDisks)(region, peer.conf, entry);
-      if (short === null) return null;
-      const shortfall = onlySomeHave(short.holders.length, short.voters.length);
+      const copies = (event.by === 'force' ? notOnSurvivors : notOnDisks)(region, peer.conf, entry);
+      if (copies === null) return null;
+      const shortfall = onlySomeHave(copies.holders.length, copies.voters.length);
+      const { index, term } = event;
       return {
         says: phrase('{store} committed entry {index} of term {term}. {shortfall}', {
           store: nodeLabel(id.node),
-          index: event.index,
-          term: event.term,
+          index,
+          term,
           shortfall,
         }),
-        facts: { node: id.node, region: region.id, index: event.index, term: event.term, ...short },
+        facts: { node: id.node, region: region.id, index, term, ...copies },
         witnesses: [entry.by],
       };
     },

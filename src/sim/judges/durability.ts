@@ -8,7 +8,7 @@ import type { RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 import { notOnDisks, notOnSurvivors } from './commits.ts';
 import { announcedTerm, announcedVote, type RaftPast, type RegionPast } from './raft-past.ts';
-import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge, evictOldest } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 import { peerLabel } from './peer-name.ts';
@@ -20,7 +20,7 @@ export const persistBeforeReply = (): Judge =>
     name: 'persist-before-reply',
     reads: ['network/sent', 'raftstore/peer-started'],
     find({ event, id }, past) {
-      if (event.type === 'raftstore/peer-started') return lost(event, id, past);
+      if (event.type === 'raftstore/peer-started') return lostInRestart(event, id, past);
       if (event.message.type !== 'raft') return null;
       const region = past.region(event.message.regionId);
       const peer = region?.peerOn(id.node);
@@ -60,22 +60,18 @@ function unpersistedHardState(
       witnesses: [],
     };
   if (vote === null || message.term !== kept.term || vote === kept.vote) return null;
-
+  const store = nodeLabel(node);
+  const candidate = peerLabel(past, vote);
   return {
     says:
       kept.vote === 0
         ? phrase(
             '{store} announced its vote for {vote} in term {term}, but its disk has no vote.',
-            { store: nodeLabel(node), vote: peerLabel(past, vote), term: message.term },
+            { store, vote: candidate, term: message.term },
           )
         : phrase(
             '{store} announced its vote for {vote} in term {term}, but its disk has a vote for {keptVote}.',
-            {
-              store: nodeLabel(node),
-              vote: peerLabel(past, vote),
-              term: message.term,
-              keptVote: peerLabel(past, kept.vote),
-            },
+            { store, vote: candidate, term: message.term, keptVote: peerLabel(past, kept.vote) },
           ),
     facts: { ...facts, term: message.term, vote, voteOnDisk: kept.vote },
     witnesses: [],
@@ -91,9 +87,9 @@ function unpersistedEntry(
   const { message } = envelope;
   const { index, term, reject, to } = message;
   if (reject === true || index <= peer.disk.base) return null;
-  const held = peer.disk.at(index);
+  const stored = peer.disk.at(index);
   const facts = { node: peer.node, region: region.id, index, term, onDisk: peer.disk.last };
-  if (held === undefined)
+  if (stored === undefined)
     return {
       says: phrase('{store} acknowledged entry {index}, but its disk ends at entry {last}.', {
         store: nodeLabel(peer.node),
@@ -103,24 +99,23 @@ function unpersistedEntry(
       facts,
       witnesses: [peer.log.at(index)?.by],
     };
-  // Compare with the recipient's log only if it is this term's leader. Otherwise there is no telling which entry is
-  // meant.
+  // Only the log of this term's leader says which entry is meant, so compare only if the recipient is that leader.
   const leader = region.byId.get(to);
   if (leader?.role !== 'Leader' || leader.term !== term) return null;
-  const meant = leader.log.at(index);
-  if (meant === undefined || sameEntry(held, meant)) return null;
+  const expected = leader.log.at(index);
+  if (expected === undefined || sameEntry(stored, expected)) return null;
   return {
     says: phrase(
       '{store} acknowledged entry {index} of term {term}, but its disk has one of term {heldTerm}.',
-      { store: nodeLabel(peer.node), index, term: meant.term, heldTerm: held.term },
+      { store: nodeLabel(peer.node), index, term: expected.term, heldTerm: stored.term },
     ),
-    facts: { ...facts, entryTerm: meant.term, entryTermOnDisk: held.term },
-    witnesses: [held.by, meant.by],
+    facts: { ...facts, entryTerm: expected.term, entryTermOnDisk: stored.term },
+    witnesses: [stored.by, expected.by],
   };
 }
 
 /** Detects a committed entry that was on the peer's disk before a restart and is now missing. */
-function lost(
+function lostInRestart(
   { region: announced, firstIndex, log, peer: id }: RecordOf<'raftstore/peer-started'>['event'],
   { node }: RecordId,
   past: RaftPast,
@@ -130,17 +125,17 @@ function lost(
   if (region === undefined || peer?.id !== id) return null;
   const index = Math.min(peer.disk.last, region.committed.last);
   const known = region.committed.at(index);
-  const had = peer.disk.at(index);
-  if (known === undefined || had === undefined || !sameEntry(had, known.entry)) return null;
+  const before = peer.disk.at(index);
+  if (known === undefined || before === undefined || !sameEntry(before, known.entry)) return null;
   const found = log[index - firstIndex];
-  if (index < firstIndex || (found !== undefined && sameEntry(found, had))) return null;
+  if (index < firstIndex || (found !== undefined && sameEntry(found, before))) return null;
   return {
     says: phrase('{store} lost entry {index} in the restart. It was on disk and committed.', {
       store: nodeLabel(node),
       index,
     }),
-    facts: { node, region: region.id, index, term: had.term, found: found?.term ?? null },
-    witnesses: [had.by, known.by],
+    facts: { node, region: region.id, index, term: before.term, found: found?.term ?? null },
+    witnesses: [before.by, known.by],
   };
 }
 
@@ -168,11 +163,9 @@ export function durableAck(): Judge {
     find({ event, id }, past) {
       if (event.type === 'raftstore/proposed') {
         const { region, index, term, client, request } = event;
-        pending.set(
-          request,
-          pushed(pending.get(request) ?? NONE, { client, region, index, term, by: id }),
-        );
-        if (pending.size > PENDING_MAX) pending.delete(pending.keys().next().value as number);
+        const others = pending.get(request) ?? NONE;
+        pending.set(request, pushed(others, { client, region, index, term, by: id }));
+        evictOldest(pending, PENDING_MAX);
         return null;
       }
       const { message, to } = event;
@@ -227,20 +220,17 @@ function ackedEarly(
       facts,
       witnesses: [by, committed?.by],
     };
-  const short = (committed.term === region.forcedTerm ? notOnSurvivors : notOnDisks)(
-    region,
-    committed.conf,
-    committed.entry,
-  );
-  if (short === null) return null;
-  const shortfall = onlySomeHaveEntry(index, short.holders.length, short.voters.length);
+  const check = committed.term === region.forcedTerm ? notOnSurvivors : notOnDisks;
+  const copies = check(region, committed.conf, committed.entry);
+  if (copies === null) return null;
+  const shortfall = onlySomeHaveEntry(index, copies.holders.length, copies.voters.length);
   return {
     says: phrase('{store} told {client} that its write is done. {shortfall}', {
       store: nodeLabel(node),
       client: nodeLabel(client),
       shortfall,
     }),
-    facts: { ...facts, ...short },
+    facts: { ...facts, ...copies },
     witnesses: [by, committed.by],
   };
 }

@@ -39,10 +39,7 @@ type TermRecord = RecordOf<
   | 'network/sent'
 >;
 
-/**
- * Checks that terms never decrease and that a peer votes once per term. A restart may lose a term or vote that was never
- * sent.
- */
+/** Checks that terms never decrease and that a peer votes once per term. A restart may lose an unsent term or vote. */
 export const termMonotonic = (): Judge =>
   judgeOf({
     id: 'inv:R9',
@@ -78,8 +75,10 @@ function termFinding({ event }: TermRecord, peer: PeerPast, past: RaftPast): Fin
       return event.message.type === 'raft' ? announcedTwice(event.message, peer, past) : null;
     case 'raft/voted': {
       const { candidate, term } = event;
-      const again = event.granted && !event.pre && term === peer.term && peer.vote !== 0;
-      return again && peer.vote !== candidate ? votedTwice(peer, term, candidate, past) : null;
+      const isSecondVote = event.granted && !event.pre && term === peer.term && peer.vote !== 0;
+      return isSecondVote && peer.vote !== candidate
+        ? votedTwice(peer, term, candidate, past)
+        : null;
     }
     case 'raft/became-candidate':
       if (event.term === peer.term && peer.vote !== 0 && peer.vote !== peer.id)
@@ -123,42 +122,38 @@ function lostHardState(
   past: RaftPast,
 ): Finding | null {
   const { term, vote } = event;
-  const { toldTerm: said, toldVote: voted, node, region } = peer;
-  if (said !== null && term < said.term)
+  const { toldTerm: sentTerm, toldVote: sentVote, node, region } = peer;
+  if (sentTerm !== null && term < sentTerm.term)
     return {
       says: phrase(
         '{store} restarted in term {term}, but had already sent messages in term {saidTerm}.',
-        { store: nodeLabel(node), term, saidTerm: said.term },
+        { store: nodeLabel(node), term, saidTerm: sentTerm.term },
       ),
-      facts: { node, region, before: said.term, term },
-      witnesses: [said.by],
+      facts: { node, region, before: sentTerm.term, term },
+      witnesses: [sentTerm.by],
     };
-  if (voted === null || term !== voted.term || vote === voted.vote) return null;
-
+  if (sentVote === null || term !== sentVote.term || vote === sentVote.vote) return null;
+  const store = nodeLabel(node);
+  const told = peerLabel(past.region(region), sentVote.vote);
   return {
     says:
       vote === 0
         ? phrase(
             '{store} restarted in term {term} and has no vote there, but had already announced its vote for {vote}.',
-            { store: nodeLabel(node), term, vote: peerLabel(past.region(region), voted.vote) },
+            { store, term, vote: told },
           )
         : phrase(
             '{store} restarted in term {term} and has voted for {vote} there, but had already announced its vote for {told}.',
-            {
-              store: nodeLabel(node),
-              term,
-              vote: peerLabel(past.region(region), vote),
-              told: peerLabel(past.region(region), voted.vote),
-            },
+            { store, term, vote: peerLabel(past.region(region), vote), told },
           ),
-    facts: { node, region, term, first: voted.vote, second: vote },
-    witnesses: [voted.by],
+    facts: { node, region, term, first: sentVote.vote, second: vote },
+    witnesses: [sentVote.by],
   };
 }
 
 function announcedTwice(
   envelope: RaftMessage,
-  { node, region, toldVote: before, toldTerm: said }: PeerPast,
+  { node, region, toldVote: before, toldTerm: sentTerm }: PeerPast,
   past: RaftPast,
 ): Finding | null {
   const vote = announcedVote(envelope.message);
@@ -175,6 +170,6 @@ function announcedTwice(
       },
     ),
     facts: { node, region, term, first: before.vote, second: vote },
-    witnesses: [before.by, said?.by],
+    witnesses: [before.by, sentTerm?.by],
   };
 }

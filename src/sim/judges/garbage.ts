@@ -10,7 +10,7 @@ import { newClock, readClock, setClock, setRate, steadyClock } from '../clock.ts
 import type { RecordId } from '../record-id.ts';
 import type { EventOfType } from '../record.ts';
 import type { RaftPast } from './raft-past.ts';
-import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge, evictOldest } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 import { isData, type KeyPast } from './txn-past.ts';
 import { txnWords } from './txns.ts';
@@ -147,8 +147,7 @@ function noteReport(memory: Memory, { event, at }: RecordOf<'network/sent'>): vo
       reader.triedAt = at;
       reader.isStalled = false;
     }
-    const [oldest] = reports.size > REPORTS_MAX ? reports.keys() : [];
-    if (oldest !== undefined) reports.delete(oldest);
+    evictOldest(reports, REPORTS_MAX);
   }
   if (message.type !== 'pd-response' || message.answer.type !== 'gc-state') return;
   const reader = readers.get(to);
@@ -201,11 +200,11 @@ function leftoverLock(
     });
   }
   if (gcSafePoint <= past.txns.safePoint) return null;
-  const left = memory.locks.find(
+  const leftover = memory.locks.find(
     ({ key, startTs, round }) => round <= gcSafePoint && keys.get(key)?.lock?.startTs === startTs,
   );
-  if (left === undefined) return null;
-  const { key, startTs } = left;
+  if (leftover === undefined) return null;
+  const { key, startTs } = leftover;
   return {
     says: phrase('Versions up to {gcSafePoint} may go, and {txn} still has a lock on {key}.', {
       gcSafePoint,
@@ -224,11 +223,13 @@ function neededVersion(
   key: Bytes,
 ): Finding | null {
   const ts = tsOf(event.commitTs);
-  const on: KeyPast | undefined = keys.get(key);
-  const gone = on?.writes.find((write) => write.ts === ts);
-  if (on === undefined || gone === undefined || gone.type === 'Rollback') return null;
-  const isHidden = on.writes.some((one) => isData(one) && one.ts > ts && one.ts <= safePoint);
-  if (ts <= safePoint && (isHidden || gone.type !== 'Put')) return null;
+  const history: KeyPast | undefined = keys.get(key);
+  const removed = history?.writes.find((write) => write.ts === ts);
+  if (history === undefined || removed === undefined || removed.type === 'Rollback') return null;
+  const isHidden = history.writes.some(
+    (write) => isData(write) && write.ts > ts && write.ts <= safePoint,
+  );
+  if (ts <= safePoint && (isHidden || removed.type !== 'Put')) return null;
   return {
     says: phrase('The version of {key} at {ts} is removed. Reads from {from} on need it.', {
       key: printable(key),
@@ -236,6 +237,6 @@ function neededVersion(
       from: Math.max(ts, safePoint),
     }),
     facts: { key, commitTs: ts, safePoint },
-    witnesses: [gone.by],
+    witnesses: [removed.by],
   };
 }

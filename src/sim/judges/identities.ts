@@ -100,8 +100,8 @@ interface PendingRemoval {
 export function noZombie(): Judge {
   const gone = new Map<PeerId, RecordId>();
   const memory = { gone, going: [] as readonly PendingRemoval[] };
-  const leave = (node: NodeId, left: readonly PendingRemoval[]): void => {
-    memory.going = memory.going.filter((each) => each.node !== node).concat(left);
+  const setPending = (node: NodeId, removals: readonly PendingRemoval[]): void => {
+    memory.going = memory.going.filter((each) => each.node !== node).concat(removals);
   };
   return judgeOf({
     id: 'inv:S6',
@@ -120,14 +120,14 @@ export function noZombie(): Judge {
     skipsReplication: true,
     memory,
     find({ event, id }, past) {
-      const mine = memory.going.filter(({ node }) => node === id.node);
+      const pending = memory.going.filter(({ node }) => node === id.node);
       switch (event.type) {
         case 'node/destroyed':
           for (const peer of past.peersOn(event.node)) gone.set(peer.id, id);
           return null;
         case 'node/killed':
         case 'node/panicked':
-          leave(event.node, []);
+          setPending(event.node, []);
           return null;
         case 'raftstore/leader-forced':
           // Allow removed peers on failed stores to return, empty and without their vote, because the survivor may have
@@ -138,25 +138,26 @@ export function noZombie(): Judge {
         case 'raftstore/peer-destroyed':
           // Ignore a peer that was dropped as unused. It was never removed from its Region, so it leaves no tombstone.
           if (event.reason === 'unused') return null;
-          leave(id.node, [...mine, { peer: event.peer, node: id.node, by: id, write: null }]);
+          setPending(id.node, [
+            ...pending,
+            { peer: event.peer, node: id.node, by: id, write: null },
+          ]);
           return null;
         case 'disk/write-started':
         case 'disk/durable': {
-          if (event.queue !== 'kv' || mine.length === 0) return null;
+          if (event.queue !== 'kv' || pending.length === 0) return null;
           const { write } = event;
           if (event.type === 'disk/write-started') {
-            leave(
-              id.node,
-              mine.map((each) => (each.write === null ? { ...each, write } : each)),
+            const started = pending.map((each) =>
+              each.write === null ? { ...each, write } : each,
             );
+            setPending(id.node, started);
             return null;
           }
           const isDone = (each: PendingRemoval) => each.write !== null && each.write <= write;
-          for (const each of mine) if (isDone(each)) gone.set(each.peer, each.by);
-          leave(
-            id.node,
-            mine.filter((each) => !isDone(each)),
-          );
+          for (const each of pending) if (isDone(each)) gone.set(each.peer, each.by);
+          const remaining = pending.filter((each) => !isDone(each));
+          setPending(id.node, remaining);
           return null;
         }
         default: {
@@ -211,8 +212,8 @@ export function peerIdentity(): Judge {
           witnesses: [home.by],
         };
       const other = past.peer(region.id, node);
-      const begins = other?.id === peer && !other.initialized;
-      if (other?.alive === true && !begins)
+      const isInitializing = other?.id === peer && !other.initialized;
+      if (other?.alive === true && !isInitializing)
         return {
           says:
             other.id === peer
@@ -229,14 +230,18 @@ export function peerIdentity(): Judge {
           witnesses: [other.startedBy],
         };
       const stores = region.peers.map(({ storeId }) => storeId);
-      const crowded = stores.find((store, i) => stores.indexOf(store) !== i);
-      if (crowded === undefined) return null;
+      const repeatedStore = stores.find((store, i) => stores.indexOf(store) !== i);
+      if (repeatedStore === undefined) return null;
       return {
         says: phrase('Region {region} has two peers on {store}.', {
           region: region.id,
-          store: nodeLabel(storeNode(crowded)),
+          store: nodeLabel(storeNode(repeatedStore)),
         }),
-        facts: { region: region.id, store: crowded, peers: region.peers.map((each) => each.id) },
+        facts: {
+          region: region.id,
+          store: repeatedStore,
+          peers: region.peers.map((each) => each.id),
+        },
         witnesses: [],
       };
     },

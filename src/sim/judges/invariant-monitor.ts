@@ -129,10 +129,9 @@ const isReset = (type: EventType) =>
 export class InvariantMonitor {
   readonly #judges: readonly Judge[];
   readonly #past = new RaftPast();
-  /** The judges that read each event type. */
-  readonly #listening = new Map<EventType, Judge[]>();
-  readonly #ofReplication: readonly Judge[];
-  readonly #hearsRaftWrites: boolean;
+  readonly #judgesByType = new Map<EventType, Judge[]>();
+  readonly #replicationJudges: readonly Judge[];
+  readonly #needsRaftWrites: boolean;
   readonly #violations = new Map<Judge, Violation>();
 
   constructor(judges: readonly Judge[] = allJudges()) {
@@ -140,15 +139,15 @@ export class InvariantMonitor {
     for (const judge of judges) {
       for (const type of judge.reads) {
         assert(!isUnjudged(type), `${judge.id} reads ${type}, which is not passed to judges`);
-        const others = this.#listening.get(type);
-        if (others === undefined) this.#listening.set(type, [judge]);
+        const others = this.#judgesByType.get(type);
+        if (others === undefined) this.#judgesByType.set(type, [judge]);
         else others.push(judge);
       }
     }
-    this.#hearsRaftWrites = judges.some(
+    this.#needsRaftWrites = judges.some(
       ({ reads, skipsReplication }) => reads.some(isWrite) && !skipsReplication,
     );
-    this.#ofReplication = judges.filter(
+    this.#replicationJudges = judges.filter(
       ({ reads, skipsReplication }) => reads.includes('network/sent') && !skipsReplication,
     );
   }
@@ -157,11 +156,11 @@ export class InvariantMonitor {
     if (type === 'network/sent') {
       const { message } = (record as RecordOf<typeof type>).event;
       if (message.type === 'raft' && isReplication(message.message.msgType))
-        return this.#ofReplication;
-    } else if (isWrite(type) && !this.#hearsRaftWrites) {
+        return this.#replicationJudges;
+    } else if (isWrite(type) && !this.#needsRaftWrites) {
       if ((record as RecordOf<typeof type>).event.queue === 'raft') return undefined;
     }
-    return this.#listening.get(type);
+    return this.#judgesByType.get(type);
   }
 
   /** Judges the journal's next records, which must come in order and without gaps. Returns the new violations. */

@@ -38,15 +38,15 @@ export type JudgeMemory = Record<string, unknown>;
 
 /** Restores a judge's saved state. Maps and sets are refilled in place, because the judge holds references to them. */
 export function restoreMemory(memory: JudgeMemory, saved: JudgeMemory): void {
-  for (const [name, was] of Object.entries(saved)) {
+  for (const [name, savedValue] of Object.entries(saved)) {
     const current = memory[name];
-    if (current instanceof Map && was instanceof Map) {
+    if (current instanceof Map && savedValue instanceof Map) {
       current.clear();
-      for (const [key, value] of was) current.set(key, value);
-    } else if (current instanceof Set && was instanceof Set) {
+      for (const [key, value] of savedValue) current.set(key, value);
+    } else if (current instanceof Set && savedValue instanceof Set) {
       current.clear();
-      for (const value of was) current.add(value);
-    } else memory[name] = was;
+      for (const value of savedValue) current.add(value);
+    } else memory[name] = savedValue;
   }
 }
 
@@ -109,7 +109,12 @@ export const nodeLabel = (node: string): string =>
 export const replicaKey = (region: RegionId, node: NodeId): number =>
   region * 10_000 + nodeRank(node);
 
-/** Checks for the event types that are never passed to the invariant checkers or `RaftPast`. They make up 40% of all records. */
+/** Deletes the map's oldest entry if it has more than `max` entries. */
+export function evictOldest<Key>(map: Map<Key, unknown>, max: number): void {
+  if (map.size > max) map.delete(map.keys().next().value as Key);
+}
+
+/** Whether the event type is never passed to the invariant checkers or `RaftPast`. These are 40% of all records. */
 export const isUnjudged = (type: EventType) =>
   type === 'network/delivered' ||
   type === 'raft/timeout-set' ||

@@ -137,15 +137,9 @@ function newerLeaderFinding(
   const region = past.region(holder.region);
   for (const other of region?.peers ?? []) {
     if (!other.alive || other.role !== 'Leader' || other.term <= holder.term) continue;
-    return leaseConflict(
-      holder,
-      {
-        node: other.node,
-        term: other.term,
-        by: region?.leaders.get(other.term)?.by ?? null,
-      },
-      transfers,
-    );
+    const { node, term } = other;
+    const by = region?.leaders.get(term)?.by ?? null;
+    return leaseConflict(holder, { node, term, by }, transfers);
   }
   return null;
 }

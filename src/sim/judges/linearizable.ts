@@ -66,7 +66,7 @@ export function* checkLinearizableInSteps(
     yield ops.length;
     // Skip a key that was never read, because writes alone are linearizable in any order.
     if (ops.every(({ step }) => step.needs === undefined)) continue;
-    const found = yield* checkRegister(ops, fromEmpty ? [null] : anyOf(ops));
+    const found = yield* checkRegister(ops, fromEmpty ? [null] : initialValues(ops));
     if (found === null) continue;
     if (found === 'too-many') {
       undecided ??= { verdict: 'undecided', key };
@@ -80,7 +80,7 @@ export function* checkLinearizableInSteps(
 }
 
 /** Lists a register's possible initial values. Only values that a client has seen matter. */
-function anyOf(ops: readonly RegisterOp[]): RegisterValue[] {
+function initialValues(ops: readonly RegisterOp[]): RegisterValue[] {
   const values = new Set<RegisterValue>([null]);
   for (const { step } of ops) if (step.needs !== undefined) values.add(step.needs);
   return [...values];
@@ -103,10 +103,7 @@ type SearchResult =
   | 'too-many'
   | { readonly op: RegisterOp; readonly possible: RegisterValue[] };
 
-/**
- * Searches with lookahead first, for speed. On failure, searches again without it, as lookahead may blame the wrong
- * operation.
- */
+/** Searches with lookahead, which is fast. Lookahead may blame the wrong operation, so a failure is rechecked without it. */
 function* checkRegister(
   ops: readonly RegisterOp[],
   initial: readonly RegisterValue[],
@@ -165,7 +162,7 @@ function* searchOrders(
 class Search {
   readonly #ops: readonly RegisterOp[];
   readonly #uses: ReadonlyMap<RegisterValue, number>;
-  readonly #foresight: Lookahead | null;
+  readonly #lookahead: Lookahead | null;
   readonly #running = new Set<number>();
   #states = new Map<string, State>();
   /** The end time of the operation that is being processed. */
@@ -177,7 +174,7 @@ class Search {
     lookahead: Lookahead | null,
   ) {
     this.#ops = ops;
-    this.#foresight = lookahead;
+    this.#lookahead = lookahead;
     this.#uses = lastUses(ops);
     for (const [i, value] of initial.entries()) this.#states.set(`${i}`, { value, done: [] });
   }
@@ -186,24 +183,21 @@ class Search {
     this.#running.add(op);
   }
 
-  /**
-   * Advances the search to the end of `op`. Returns null if `op` can be linearized, or else the values the key could have
-   * had.
-   */
+  /** Advances the search to the end of `op`. Returns null if `op` can be linearized, or else the key's possible values. */
   *end(op: number): Steps<null | 'too-many' | RegisterValue[]> {
     this.#now = this.#op(op).end ?? this.#now;
     this.#retire();
     const next = new Map<string, State>();
     const seen = new Map<string, State>();
     const open: State[] = [];
-    const see = (state: State): void => {
+    const enqueue = (state: State): void => {
       const read = this.#read(state);
       const key = this.#keyOf(read);
       if (seen.has(key)) return;
       seen.set(key, read);
       open.push(read);
     };
-    for (const state of this.#states.values()) see(state);
+    for (const state of this.#states.values()) enqueue(state);
     for (let state = open.pop(); state !== undefined; state = open.pop()) {
       if (seen.size > STATES_MAX) return 'too-many';
       yield this.#running.size;
@@ -215,7 +209,7 @@ class Search {
       }
       if (this.#mustStay(state)) continue;
       for (const other of this.#running)
-        if (this.#fits(state, other)) see(this.#place(state, other));
+        if (this.#fits(state, other)) enqueue(this.#place(state, other));
     }
     this.#running.delete(op);
     this.#states = next;
@@ -265,7 +259,7 @@ class Search {
 
   /** Checks whether the value must not be overwritten yet, because a later operation reads it and no write can restore it. */
   #mustStay({ value, done }: State): boolean {
-    if (this.#foresight?.isAwaited(value, this.#now) !== true) return false;
+    if (this.#lookahead?.isAwaited(value, this.#now) !== true) return false;
     return [...this.#running].every((op) => this.#op(op).step.sets !== value || done.includes(op));
   }
 
@@ -297,10 +291,7 @@ class Search {
     return false;
   }
 
-  /**
-   * Linearizes `op`. Pending writes whose values are not needed later are placed just before it, along with the reads of
-   * them.
-   */
+  /** Linearizes `op`. Pending writes whose values are not needed later go just before it, along with their reads. */
   #place({ value, done }: State, op: number): State {
     const { step } = this.#op(op);
     let placed = [...done, op];
@@ -310,7 +301,7 @@ class Search {
         if (hidden.needs !== undefined || hidden.sets === undefined || other === op) continue;
         if (done.includes(other)) continue;
         if (!this.#isUsed(hidden.sets)) placed.push(other);
-        else if (this.#foresight?.hasAllReaders(hidden.sets, this.#now) === true)
+        else if (this.#lookahead?.hasAllReaders(hidden.sets, this.#now) === true)
           placed = [...this.#read({ value: hidden.sets, done: placed }).done, other];
       }
     }

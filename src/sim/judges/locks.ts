@@ -3,7 +3,7 @@
 import { phrase } from '../../base/phrase.ts';
 import { printable } from '../../base/printable.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
-import { nodeLabel, judgeOf, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Judge, evictOldest } from './judge.ts';
 import { isData } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
@@ -87,10 +87,7 @@ const LOCKS_MAX = 1000;
 
 /** Checks that a finished transaction's locks can be removed. There is no time limit, since locks are resolved lazily. */
 export function noOrphanLock(): Judge {
-  /**
-   * Counts how often each operation has resolved each lock. The key includes the operation, as stale reads can share a
-   * timestamp.
-   */
+  /** How often each lock was resolved, counted per operation because stale reads can share a timestamp. */
   const settled = new Map<string, number>();
   return judgeOf({
     id: 'inv:M13',
@@ -105,10 +102,7 @@ export function noOrphanLock(): Judge {
         const lock = `${event.op} ${event.startTs} ${event.lockTs} ${key}`;
         const times = (settled.get(lock) ?? 0) + 1;
         settled.set(lock, times);
-        for (const oldest of settled.size > LOCKS_MAX ? settled.keys() : []) {
-          settled.delete(oldest);
-          break;
-        }
+        evictOldest(settled, LOCKS_MAX);
         if (times <= SETTLED_MAX) return null;
         return {
           says: phrase(

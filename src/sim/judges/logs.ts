@@ -3,7 +3,7 @@
 import { phrase } from '../../base/phrase.ts';
 import type { RaftPast, ElectedLeader, RegionPast } from './raft-past.ts';
 import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
-import { sameEntry, type TrackedEntry, type PeerPast } from './peer-past.ts';
+import { sameEntry, type TrackedEntry } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 
 export const leaderAppendOnly = (): Judge =>
@@ -144,13 +144,13 @@ function electedWithout(
 function incomplete(
   region: number,
   leader: Pick<ElectedLeader, 'term' | 'node'>,
-  of: {
+  missing: {
     index: number;
     known: { entry: TrackedEntry; term: number; by: TrackedEntry['by'] };
     mine: TrackedEntry | undefined;
   },
 ): Finding {
-  const { index, known, mine } = of;
+  const { index, known, mine } = missing;
   const lacks = phrase(
     '{store} is the leader in term {term}, but lacks entry {index} of term {entryTerm}, which was committed in term {knownTerm}.',
     {
@@ -192,7 +192,7 @@ function committedBehind(
   const entry = peer.log.at(index);
   if (entry === undefined) return null;
   for (const leader of region.leaders.values()) {
-    if (leader.term <= peer.term || lacks(region, leader, entry) === null) continue;
+    if (leader.term <= peer.term || !lacksEntry(region, leader, entry)) continue;
     const known = { entry, term: peer.term, by: leader.by };
     const mine = region.peerOn(leader.node)?.log.at(index);
     return incomplete(region.id, leader, { index, known, mine });
@@ -200,14 +200,11 @@ function committedBehind(
   return null;
 }
 
-/** Returns true if this leader's log lacked the entry, and null if it had the entry or that is no longer known. */
-function lacks(region: RegionPast, leader: ElectedLeader, entry: TrackedEntry): true | null {
+/** Whether this leader's log lacked the entry. False if that is no longer known. */
+function lacksEntry(region: RegionPast, leader: ElectedLeader, entry: TrackedEntry): boolean {
   if (leader.lastIndex < entry.index) return true;
   const peer = region.peerOn(leader.node);
-  if (!leadsStill(peer, leader.term)) return null;
-  const theirs = peer?.log.at(entry.index);
-  return theirs !== undefined && !sameEntry(theirs, entry) ? true : null;
+  if (peer?.role !== 'Leader' || peer.term !== leader.term) return false;
+  const theirs = peer.log.at(entry.index);
+  return theirs !== undefined && !sameEntry(theirs, entry);
 }
-
-const leadsStill = (peer: PeerPast | undefined, term: number): boolean =>
-  peer?.role === 'Leader' && peer.term === term;

@@ -52,7 +52,7 @@ export const newAppliedOrder = (): AppliedOrder => ({
   keys: newSurvivingKeys(),
 });
 
-const firstsFrom = (base: number, record: number): FirstApplies => ({
+const newHistory = (base: number, record: number): FirstApplies => ({
   base,
   terms: [0],
   records: [record],
@@ -69,16 +69,16 @@ export function noteApplied(
   order: AppliedOrder,
   { event, n }: RecordOf<'raftstore/applied'>,
 ): void {
-  const firsts = order.regions.get(event.region);
-  if (firsts === undefined || event.index !== firsts.base + firsts.terms.length) return;
-  firsts.terms.push(event.term);
-  firsts.records.push(n);
-  if (firsts.terms.length < 2 * ENTRIES_KEPT) return;
-  firsts.base += ENTRIES_KEPT;
-  firsts.terms.splice(0, ENTRIES_KEPT);
-  firsts.records.splice(0, ENTRIES_KEPT);
-  firsts.shapes = firsts.shapes.filter(({ index }) => index > firsts.base);
-  firsts.merges = firsts.merges.filter(({ index }) => index > firsts.base);
+  const history = order.regions.get(event.region);
+  if (history === undefined || event.index !== history.base + history.terms.length) return;
+  history.terms.push(event.term);
+  history.records.push(n);
+  if (history.terms.length < 2 * ENTRIES_KEPT) return;
+  history.base += ENTRIES_KEPT;
+  history.terms.splice(0, ENTRIES_KEPT);
+  history.records.splice(0, ENTRIES_KEPT);
+  history.shapes = history.shapes.filter(({ index }) => index > history.base);
+  history.merges = history.merges.filter(({ index }) => index > history.base);
 }
 
 /** A replica's contents: everything applied to the keys of `range` up to journal position `upTo`. */
@@ -95,9 +95,9 @@ export function replicaContentsOf(
   { region, node, applied }: { region: RegionId; node: NodeId; applied: number },
 ): ReplicaContents | null {
   const range = keys.replicas.get(node)?.get(region);
-  const firsts = regions.get(region);
-  if (range === undefined || firsts === undefined) return null;
-  const { base, records, shapes, mergedAt } = firsts;
+  const history = regions.get(region);
+  if (range === undefined || history === undefined) return null;
+  const { base, records, shapes, mergedAt } = history;
   const upTo = records[Math.max(0, applied - base)];
   if (upTo === undefined) return null;
   // A replica that has applied a split is responsible for its old range until the split is on disk.
@@ -114,7 +114,7 @@ export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly
     case 'raftstore/peer-started': {
       const known = regions.get(event.region.id);
       if (known === undefined || event.applied >= known.base + known.terms.length)
-        regions.set(event.region.id, firstsFrom(event.applied, n));
+        regions.set(event.region.id, newHistory(event.applied, n));
       return NONE;
     }
     case 'raftstore/region-split': {
@@ -152,9 +152,9 @@ export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly
         isExact: true,
       }));
     case 'raftstore/region-salvaged':
-      return [salvaged(order, event, n)];
+      return [salvageLoss(order, event, n)];
     case 'raftstore/leader-forced':
-      return forced(order, event, n);
+      return forcedLosses(order, event, n);
     default:
       return NONE;
   }
@@ -179,58 +179,52 @@ function noteShape({ regions }: AppliedOrder, index: number, region: Region): vo
   if (shapes !== undefined && index > (shapes.at(-1)?.index ?? 0)) shapes.push({ index, region });
 }
 
-function forced(
+function forcedLosses(
   { regions }: AppliedOrder,
   { described, applied, tail }: RecordOf<'raftstore/leader-forced'>['event'],
   until: number,
 ): DataLoss[] {
-  const firsts = regions.get(described.id);
-  if (firsts === undefined) return [];
-  const { base, terms, records, mergedAt, merges } = firsts;
-  firsts.mergedAt = null;
+  const history = regions.get(described.id);
+  if (history === undefined) return [];
+  const { base, terms, records, mergedAt, merges } = history;
+  history.mergedAt = null;
   if (applied < base) {
-    regions.set(described.id, firstsFrom(applied, until));
+    regions.set(described.id, newHistory(applied, until));
     return [{ region: described, since: 0, until, kept: applied, isExact: false }];
   }
-  const kept = lastKept(firsts, { applied, tail });
+  const kept = lastKept(history, { applied, tail });
   const firstLost = records[kept + 1 - base];
   const since = firstLost === undefined ? mergedAt : (records[kept - base] ?? 0);
   terms.length = records.length = Math.min(terms.length, kept + 1 - base);
-  firsts.shapes = firsts.shapes.filter(({ index }) => index <= kept);
+  history.shapes = history.shapes.filter(({ index }) => index <= kept);
   // An unapplied CommitMerge in the survivor's log preserves the source Region's data up to its PrepareMerge.
-  const ofSources = merges
+  const sourceLosses = merges
     .filter(({ index, term }) => index > kept && tail[index - applied - 1] === term)
     .flatMap(({ source }) => regions.get(source)?.frozen ?? [])
     .map(({ region, record }) => ({ region, since: record, until, kept: null, isExact: true }));
-  if (since === null) return ofSources;
+  if (since === null) return sourceLosses;
   // Exclude keys that a split in the survivor's log moves away, because their fate depends on their new Regions' logs.
-  const own = firsts.shapes.findLast(({ index }) => index > applied)?.region ?? described;
-  const parts = partsOutside(
-    own,
-    ofSources.map(({ region }) => region),
-  );
+  const own = history.shapes.findLast(({ index }) => index > applied)?.region ?? described;
+  const sources = sourceLosses.map(({ region }) => region);
+  const parts = partsOutside(own, sources);
   const lost = parts.map((region) => ({ region, since, firstLost, until, kept, isExact: true }));
-  return [...lost, ...ofSources];
+  return [...lost, ...sourceLosses];
 }
 
-function salvaged(
+function salvageLoss(
   { regions }: AppliedOrder,
   event: Extract<JournalRecord['event'], { type: 'raftstore/region-salvaged' }>,
   until: number,
 ): DataLoss {
   const unknown = { region: event.described, since: 0, until, kept: null, isExact: false };
-  const firsts = regions.get(event.from.id);
-  if (firsts === undefined) return unknown;
-  const { records, base, shapes } = firsts;
-  const kept = lastKept(firsts, event);
+  const history = regions.get(event.from.id);
+  if (history === undefined) return unknown;
+  const { records, base, shapes } = history;
+  const kept = lastKept(history, event);
   const since = records[kept - base];
   if (since === undefined) return unknown;
   // If the salvaged log has a split, the first lost entry is unknown, since another Region may have written these keys.
   const isSplit = shapes.some(({ index }) => index > event.applied && index <= kept);
-  return {
-    ...unknown,
-    since,
-    firstLost: isSplit ? undefined : records[kept + 1 - base],
-    isExact: true,
-  };
+  const firstLost = isSplit ? undefined : records[kept + 1 - base];
+  return { ...unknown, since, firstLost, isExact: true };
 }

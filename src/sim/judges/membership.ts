@@ -41,11 +41,8 @@ export function singleConfChange(): Judge {
       if (event.type === 'raftstore/peer-started') {
         // Changes lost in a power failure are no longer pending.
         const started = replicaKey(event.region.id, id.node);
-        const kept = pending.get(started) ?? [];
-        pending.set(
-          started,
-          kept.filter(({ index }) => index <= event.lastIndex),
-        );
+        const kept = (pending.get(started) ?? []).filter(({ index }) => index <= event.lastIndex);
+        pending.set(started, kept);
         return null;
       }
       const { region } = event;
@@ -58,13 +55,11 @@ export function singleConfChange(): Judge {
         return null;
       }
       if (event.type === 'raft/conf-changed')
-        return restored.delete(key) ? null : nested(event.confState, peer.conf, id.node);
+        return restored.delete(key) ? null : nestedJoint(event.confState, peer.conf, id.node);
       const known = (pending.get(key) ?? []).filter(({ index }) => index > peer.applied);
       if (event.type === 'raft/truncated') {
-        pending.set(
-          key,
-          known.filter(({ index }) => index < event.from),
-        );
+        const kept = known.filter(({ index }) => index < event.from);
+        pending.set(key, kept);
         return null;
       }
       let found: Finding | null = null;
@@ -88,7 +83,7 @@ export function singleConfChange(): Judge {
   });
 }
 
-function nested(
+function nestedJoint(
   conf: ConfState,
   before: Pick<ConfState, 'voters' | 'votersOutgoing'>,
   node: string,
@@ -154,17 +149,23 @@ export function confConsistency(): Judge {
       const here = waiting.get(id.node) ?? new Map<number, UnmatchedChanges>();
       waiting.set(id.node, here);
       const { changed, restored } = here.get(event.region) ?? NOTHING;
-      const wait = (next: UnmatchedChanges) => void here.set(event.region, next);
+      const setUnmatched = (next: UnmatchedChanges) => void here.set(event.region, next);
       switch (event.type) {
         case 'raftstore/region-changed':
-          wait({ changed: [...changed, event.to], restored });
+          setUnmatched({ changed: [...changed, event.to], restored });
           return findingOf(rolesProblem(event.to), factsOf(event.to));
         case 'raft/snapshot-restored':
-          wait({ changed: [], restored: [...restored, { index: event.index, conf: null }] });
+          setUnmatched({
+            changed: [],
+            restored: [...restored, { index: event.index, conf: null }],
+          });
           return null;
         case 'raftstore/snapshot-installed': {
           const conf = restored.find(({ index }) => index === event.index)?.conf ?? null;
-          wait({ changed: [], restored: restored.filter(({ index }) => index > event.index) });
+          setUnmatched({
+            changed: [],
+            restored: restored.filter(({ index }) => index > event.index),
+          });
           if (conf === null) return null;
           return findingOf(confMismatch(conf, event.to), { ...conf, ...factsOf(event.to) });
         }
@@ -172,7 +173,7 @@ export function confConsistency(): Judge {
           const { confState: conf } = event;
           const [region] = changed;
           const newest = restored.at(-1);
-          wait({
+          setUnmatched({
             changed: changed.slice(1),
             restored: newest === undefined ? [] : [...restored.slice(0, -1), { ...newest, conf }],
           });
@@ -215,8 +216,8 @@ function confProblem(conf: ConfState): Phrase | null {
 }
 
 function rolesProblem({ peers }: Region): Phrase | null {
-  const twice = peers.find((peer, i) => peers.findIndex(({ id }) => id === peer.id) !== i);
-  if (twice !== undefined) return phrase('peer {peer} is listed twice.', { peer: twice.id });
+  const repeated = peers.find((peer, i) => peers.findIndex(({ id }) => id === peer.id) !== i);
+  if (repeated !== undefined) return phrase('peer {peer} is listed twice.', { peer: repeated.id });
   return peers.some(({ role }) => role === 'Voter' || role === 'IncomingVoter')
     ? null
     : phrase('the Region has no voters.');

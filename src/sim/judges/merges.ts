@@ -20,17 +20,14 @@ export function mergeHandover(): Judge {
     const merge = merged.get(region);
     const rollback = rolledBack.get(region);
     if (merge === undefined || merge.commit !== rollback?.commit) return null;
+    const { target, commit } = merge;
+    const store = nodeLabel(merge.by.node);
     return {
       says: phrase(
         '{store} merged Region {region} into Region {target}, but {otherStore} rolled the same merge back.',
-        {
-          store: nodeLabel(merge.by.node),
-          region,
-          target: merge.target,
-          otherStore: nodeLabel(rollback.by.node),
-        },
+        { store, region, target, otherStore: nodeLabel(rollback.by.node) },
       ),
-      facts: { region, target: merge.target, commit: merge.commit },
+      facts: { region, target, commit },
       witnesses: [merge.by, rollback.by],
     };
   };
@@ -89,22 +86,18 @@ export function mergeHandover(): Judge {
           };
         }
         case 'raftstore/read-served': {
-          // Check only lease reads. A ReadIndex read was confirmed before the merge, so it is valid even if it is
-          // answered later.
-          const taken = event.path === 'local' ? merged.get(event.region) : undefined;
-          if (taken === undefined) return null;
+          // Check only lease reads. A ReadIndex read was confirmed before the merge, so a late answer is still valid.
+          const merge = event.path === 'local' ? merged.get(event.region) : undefined;
+          if (merge === undefined) return null;
+          const { region } = event;
+          const { target, by } = merge;
           return {
             says: phrase(
               '{store} answered a read from its lease on Region {region}, which {otherStore} had already merged into Region {target}.',
-              {
-                store: nodeLabel(node),
-                region: event.region,
-                otherStore: nodeLabel(taken.by.node),
-                target: taken.target,
-              },
+              { store: nodeLabel(node), region, otherStore: nodeLabel(by.node), target },
             ),
-            facts: { node, region: event.region, target: taken.target },
-            witnesses: [taken.by],
+            facts: { node, region, target },
+            witnesses: [by],
           };
         }
       }

@@ -51,12 +51,9 @@ export class OperationHistory {
         const end = { return: n, returnedAt: at };
         const { outcome } = event;
         if (outcome.status === 'ok')
-          this.#add(entriesOf(open, { status: 'ok', ...end }, outcome.result));
-        else {
-          const status = outcome.status === 'failed' ? 'fail' : 'unknown';
-          this.#add(entriesOf(open, { status, ...end }, null));
-        }
-        return;
+          return this.#add(entriesOf(open, { status: 'ok', ...end }, outcome.result));
+        const status = outcome.status === 'failed' ? 'fail' : 'unknown';
+        return this.#add(entriesOf(open, { status, ...end }, null));
       }
       case 'client/outside-sent': {
         const { op, message } = event;
@@ -134,8 +131,7 @@ function entriesOf(
 ): OperationEntry[] {
   const { op, client, call, calledAt } = timed;
   const { returnedAt, status } = end;
-  // List the fields explicitly, because in Node 20 an object that starts with a spread gets a slow hidden class of its
-  // own.
+  // List the fields explicitly: in Node 20, each object that starts with a spread gets a new, slow hidden class.
   const entry = <const Fields>(fields: Fields): OpTiming & Fields => ({
     op,
     client,
@@ -151,11 +147,7 @@ function entriesOf(
       return [entry({ operation: 'put', key: request.key, value: request.value })];
     case 'batch-put':
       return [...new Map(request.pairs)].map(([key, value]) =>
-        entry({
-          operation: 'put',
-          key,
-          value,
-        }),
+        entry({ operation: 'put', key, value }),
       );
     case 'delete':
       return [entry({ operation: 'delete', key: request.key, value: null })];
@@ -172,11 +164,7 @@ function entriesOf(
     case 'batch-get': {
       const found = new Map(result?.type === 'read' ? result.pairs : []);
       return request.keys.map((key) =>
-        entry({
-          operation: 'get',
-          key,
-          value: found.get(key) ?? null,
-        }),
+        entry({ operation: 'get', key, value: found.get(key) ?? null }),
       );
     }
     case 'cas': {

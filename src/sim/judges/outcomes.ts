@@ -53,7 +53,7 @@ export const trueCommit = (): Judge =>
       const txn = past.txns.txns.get(startTs);
       if (txn === undefined) return null;
       const { commit, acknowledged } = txn;
-      const untrue = (reported: number, commitTs: number | null) => ({
+      const mismatch = (reported: number, commitTs: number | null) => ({
         says:
           commitTs === null
             ? phrase('{txn} is reported as committed at {reported}, but it has no version.', {
@@ -70,13 +70,12 @@ export const trueCommit = (): Judge =>
       if (event.type === 'mvcc/write-written') {
         if (event.writeType === 'Rollback' || commit !== null || acknowledged === null) return null;
         const commitTs = tsOf(event.commitTs);
-        return commitTs === acknowledged.ts ? null : untrue(acknowledged.ts, commitTs);
+        return commitTs === acknowledged.ts ? null : mismatch(acknowledged.ts, commitTs);
       }
       if (event.commitTs === null) return null;
       if (commit !== null)
-        return commit.ts === event.commitTs ? null : untrue(event.commitTs, commit.ts);
-      // Skip async commits, which have no versions yet, and unnamed transactions, which may have committed in an earlier
-      // run.
-      return event.path === 'async' || txn.name === null ? null : untrue(event.commitTs, null);
+        return commit.ts === event.commitTs ? null : mismatch(event.commitTs, commit.ts);
+      // Skip async commits, which have no versions yet, and unnamed transactions, which may be from an earlier run.
+      return event.path === 'async' || txn.name === null ? null : mismatch(event.commitTs, null);
     },
   });

@@ -23,23 +23,18 @@ export function onePdLeader(): Judge {
       const { message, from, to } = event;
       const isAnswer = message.type === 'pd-response' && !('revision' in message.answer);
       if (!isAnswer && message.type !== 'pd-order') return null;
+      const store = nodeLabel(from);
+      const receiver = nodeLabel(to);
+      const otherStore = nodeLabel(leader.node);
       return {
         says: isAnswer
           ? phrase(
               '{store} answered {receiver} as PD’s leader, after {otherStore} had taken over.',
-              {
-                store: nodeLabel(from),
-                receiver: nodeLabel(to),
-                otherStore: nodeLabel(leader.node),
-              },
+              { store, receiver, otherStore },
             )
           : phrase(
               '{store} gave an order to {receiver} as PD’s leader, after {otherStore} had taken over.',
-              {
-                store: nodeLabel(from),
-                receiver: nodeLabel(to),
-                otherStore: nodeLabel(leader.node),
-              },
+              { store, receiver, otherStore },
             ),
         facts: { node: from, leader: leader.node, to },
         witnesses: [leader],
@@ -64,26 +59,18 @@ export function pdMonotonic(): Judge {
     newest.set(what, last);
     if (before === undefined || first > before.value) return null;
     const nodes: NodeId[] = [before.by.node, last.by.node];
+    const store = nodeLabel(last.by.node);
+    const otherStore = nodeLabel(before.by.node);
     return {
       says:
         what === 'id'
           ? phrase(
               '{store} gave out the id {first}, although {otherStore} had already given out {value}.',
-              {
-                store: nodeLabel(last.by.node),
-                first,
-                otherStore: nodeLabel(before.by.node),
-                value: before.value,
-              },
+              { store, first, otherStore, value: before.value },
             )
           : phrase(
               '{store} gave out the timestamp {first}, although {otherStore} had already given out {value}.',
-              {
-                store: nodeLabel(last.by.node),
-                first,
-                otherStore: nodeLabel(before.by.node),
-                value: before.value,
-              },
+              { store, first, otherStore, value: before.value },
             ),
       facts: { what, before: before.value, now: first, nodes },
       witnesses: [before.by],

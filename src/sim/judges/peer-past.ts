@@ -62,11 +62,11 @@ export class PeerPast {
     newList();
 
   /** Creates an uninitialized peer, like one that a Raft message creates. It stores nothing until a snapshot arrives. */
-  constructor(of: { readonly region: RegionId; readonly peer: PeerId; readonly by: RecordId }) {
-    this.node = of.by.node;
-    this.region = of.region;
-    this.id = of.peer;
-    this.startedBy = of.by;
+  constructor(origin: { readonly region: RegionId; readonly peer: PeerId; readonly by: RecordId }) {
+    this.node = origin.by.node;
+    this.region = origin.region;
+    this.id = origin.peer;
+    this.startedBy = origin.by;
   }
 
   /** Initializes the replica from a snapshot, keeping any entries that it received while the snapshot was being written. */

@@ -229,7 +229,6 @@ export class RaftPast {
     return this.region(region)?.peerOn(node);
   }
 
-  /** Returns the peers on a node. */
   peersOn(node: NodeId): readonly PeerPast[] {
     return this.#onNode.get(node) ?? NONE;
   }
@@ -390,8 +389,7 @@ export class RaftPast {
     const peer = known?.id === peerId ? known : this.#join(region, { peer: peerId, by: record.id });
     if (known === peer && peer.alive && !peer.initialized) peer.initialize(record);
     else peer.restart(record);
-    // On reused disks, a store may start out with entries that this journal never showed. Their writes are unknown, so
-    // forget all keys.
+    // On reused disks, a store may start with entries that this journal never showed, so forget all keys.
     if (this.txns.firstIssued > 0 && region.reached > 0 && peer.applied > region.reached)
       this.txns.keys.clear();
     region.reached = Math.max(region.reached, peer.applied);
@@ -400,10 +398,10 @@ export class RaftPast {
   }
 
   /** Adds a new peer to the Region, replacing any earlier peer on the same store. */
-  #join(region: RegionPast, of: { readonly peer: PeerId; readonly by: RecordId }): PeerPast {
-    const { node } = of.by;
+  #join(region: RegionPast, origin: { readonly peer: PeerId; readonly by: RecordId }): PeerPast {
+    const { node } = origin.by;
     const before = region.peerOn(node);
-    const peer = new PeerPast({ region: region.id, ...of });
+    const peer = new PeerPast({ region: region.id, ...origin });
     peer.appliedFirst = region.byId.get(peer.id)?.appliedFirst ?? 0;
     const others = this.peersOn(node).filter((other) => other !== before);
     this.#onNode.set(node, [...others, peer]);

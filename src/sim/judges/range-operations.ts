@@ -52,9 +52,9 @@ export class RangeOperations {
       bounds.pop();
       const { entry } = next;
       const covering = isConfirmedDelete(entry) ? this.#deletes : this.#others;
-      const place = countWhile(covering, ({ call }) => call < entry.call);
-      if (next.key === entry.key) covering.splice(place, 0, entry);
-      else covering.splice(covering.indexOf(entry, place), 1);
+      const index = countWhile(covering, ({ call }) => call < entry.call);
+      if (next.key === entry.key) covering.splice(index, 0, entry);
+      else covering.splice(covering.indexOf(entry, index), 1);
     }
   }
 

@@ -9,7 +9,7 @@ import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import { RangeTracker, MERGE_EVENTS, RANGE_EVENTS } from './range-tracker.ts';
-import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge, evictOldest } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
 type Bounds = Pick<Region, 'startKey' | 'endKey'>;
@@ -107,7 +107,7 @@ export function leadersDisjoint(): Judge {
 /** The number of versions tracked per Region. */
 const VERSIONS_MAX = 64;
 
-type Shape = { readonly range: string; readonly by: RecordId };
+type SplitResult = { readonly range: string; readonly by: RecordId };
 
 export function epochRange(): Judge {
   const known = new Map<RegionId, Map<number, SeenRange>>();
@@ -122,8 +122,7 @@ export function epochRange(): Judge {
     const { startKey, endKey } = region;
     if (first === undefined) {
       versions.set(version, { startKey, endKey, by });
-      const [oldest] = versions.keys();
-      if (versions.size > VERSIONS_MAX && oldest !== undefined) versions.delete(oldest);
+      evictOldest(versions, VERSIONS_MAX);
       return null;
     }
     if (first.startKey === startKey && first.endKey === endKey) return null;
@@ -193,14 +192,15 @@ export function epochRange(): Judge {
 }
 
 export function splitConservation(): Judge {
-  const made = new Map<string, Shape>();
+  const splits = new Map<string, SplitResult>();
   return judgeOf({
     id: 'inv:S5',
     name: 'split-conservation',
     reads: ['raftstore/region-split'],
-    memory: { made },
+    memory: { made: splits },
     forget({ id }) {
-      for (const place of made.keys()) if (place.startsWith(`${id} `)) made.delete(place);
+      for (const entryKey of splits.keys())
+        if (entryKey.startsWith(`${id} `)) splits.delete(entryKey);
     },
     find({ event, id }) {
       const { from, regions, region, index } = event;
@@ -213,9 +213,9 @@ export function splitConservation(): Judge {
           witnesses: [],
         };
       const range = JSON.stringify(regions.map((part) => [part.id, part.startKey, part.endKey]));
-      const place = `${region} ${index}`;
-      const first = made.get(place);
-      made.set(place, first ?? { range, by: id });
+      const entryKey = `${region} ${index}`;
+      const first = splits.get(entryKey);
+      splits.set(entryKey, first ?? { range, by: id });
       if (first === undefined || first.range === range) return null;
       return {
         says: phrase(

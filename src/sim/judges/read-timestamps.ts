@@ -107,17 +107,14 @@ function wrongRequest(
   if (required.readTs === null) return notFresh(required, past);
   const readTs = tsOf(message.request.version);
   if (readTs === required.readTs) return null;
+  const { startTs } = required;
   return {
     says: phrase('{txn} reads at {readTs}, but its isolation level requires {ts}.', {
-      txn: txnWords(past, required.startTs),
+      txn: txnWords(past, startTs),
       readTs,
       ts: required.readTs,
     }),
-    facts: {
-      startTs: required.startTs,
-      readTs: message.request.version,
-      required: required.readTs,
-    },
+    facts: { startTs, readTs: message.request.version, required: required.readTs },
     witnesses: [required.by],
   };
 }

@@ -8,7 +8,7 @@ import { isBlindWrite } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RegionPast } from './raft-past.ts';
-import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, judgeOf, type Finding, type Judge, evictOldest } from './judge.ts';
 import {
   checkAnswer,
   exemptLoss,
@@ -82,30 +82,26 @@ export function readIndex(): Judge {
         case 'raft/read-index-requested': {
           const round = `${node} ${event.from} ${event.ctx}`;
           // A replica retries if it gets no response. Track only its first request, which the leader may already have.
-          if (!rounds.has(round)) note(rounds, round, record, past.region(event.region));
+          if (!rounds.has(round)) track(rounds, round, record, past.region(event.region));
           return null;
         }
-        case 'network/sent':
-          if (isCall(event.message))
-            note(
-              calls,
-              `${node} ${event.message.id}`,
-              record,
-              past.region(event.message.context.regionId),
-            );
-          else if (calls.size > 0 && isAnswer(event.message))
-            calls.delete(`${event.to} ${event.message.id}`);
+        case 'network/sent': {
+          const { message, to } = event;
+          if (isCall(message))
+            track(calls, `${node} ${message.id}`, record, past.region(message.context.regionId));
+          else if (calls.size > 0 && isAnswer(message)) calls.delete(`${to} ${message.id}`);
           return registers === null ? null : checkWire(registers, record, event);
+        }
         case 'raft/read-index-dropped':
           rounds.delete(`${node} ${event.from} ${event.ctx}`);
           return null;
         case 'raft/read-index-confirmed': {
-          const start = taken(rounds, `${node} ${event.from} ${event.ctx}`);
+          const start = takeStart(rounds, `${node} ${event.from} ${event.ctx}`);
           return staleReadFinding(start, { node, region: event.region, index: event.index });
         }
         case 'raftstore/read-served': {
           const { region, readIndex: index } = event;
-          const start = taken(calls, `${event.client} ${event.request}`);
+          const start = takeStart(calls, `${event.client} ${event.request}`);
           const applied = past.peer(region, node)?.applied ?? index;
           if (applied < index)
             return {
@@ -116,8 +112,7 @@ export function readIndex(): Judge {
               facts: { node, region, index, applied },
               witnesses: [start?.by],
             };
-          // Exempt stale reads, which lag on purpose, and lease reads, which miss only unapplied entries that no client
-          // knows of.
+          // Exempt stale reads, which lag on purpose, and lease reads, which miss only entries that no client knows of.
           return event.path === 'local' || event.path === 'stale'
             ? null
             : staleReadFinding(start, { node, region, index });
@@ -146,7 +141,7 @@ const isCall = (message: NodeMessage): message is Call =>
 const isAnswer = (message: NodeMessage): message is Answer =>
   message.type === 'kv-response' || message.type === 'txn-response';
 
-function note(
+function track(
   map: Map<string, ReadStart>,
   key: string,
   { at, id }: JournalRecord,
@@ -156,14 +151,10 @@ function note(
   const { committed } = region;
   const committedBy = committed.at(committed.last)?.by ?? null;
   map.set(key, { region: region.id, committed: committed.last, committedBy, at, by: id });
-  if (map.size <= PENDING_READS_MAX) return;
-  for (const oldest of map.keys()) {
-    map.delete(oldest);
-    return;
-  }
+  evictOldest(map, PENDING_READS_MAX);
 }
 
-function taken(map: Map<string, ReadStart>, key: string): ReadStart | undefined {
+function takeStart(map: Map<string, ReadStart>, key: string): ReadStart | undefined {
   const start = map.get(key);
   map.delete(key);
   return start;

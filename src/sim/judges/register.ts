@@ -58,7 +58,7 @@ export function registerOps(key: Bytes, entries: readonly OperationEntry[]): Reg
 /** Returns the operation's precondition and effect on the key, or null if it neither reads nor writes it. */
 function stepOf(key: Bytes, entry: OperationEntry): RegisterStep | null {
   if (entry.status === 'fail') return null;
-  const known = entry.status === 'ok';
+  const isOk = entry.status === 'ok';
   switch (entry.operation) {
     case 'put':
     case 'delete':
@@ -66,18 +66,18 @@ function stepOf(key: Bytes, entry: OperationEntry): RegisterStep | null {
     case 'delete-range':
       return isInRange(key, { from: entry.key, to: entry.to }) ? { sets: null } : null;
     case 'get':
-      return known && entry.key === key ? { needs: entry.value } : null;
+      return isOk && entry.key === key ? { needs: entry.value } : null;
     case 'cas': {
       if (entry.key !== key) return null;
       const { expected, value, found } = entry;
       // An unanswered compare-and-swap matters only for its write, which happens only if the comparison succeeds.
-      if (!known) return { needs: expected, sets: value };
+      if (!isOk) return { needs: expected, sets: value };
       // A self-contradictory result gets a precondition that can never hold.
       if (entry.succeeded === (found !== expected)) return { needs: found, refuses: found };
       return entry.succeeded === true ? { needs: expected, sets: value } : { needs: found };
     }
     case 'scan':
-      return known && scanCovers(entry, key) ? { needs: scannedValue(entry, key) } : null;
+      return isOk && scanCovers(entry, key) ? { needs: scannedValue(entry, key) } : null;
   }
 }
 
@@ -124,11 +124,11 @@ export function lastUses(ops: readonly RegisterOp[]): Map<RegisterValue, number>
   };
   for (const { end, step } of ops) if (end !== null) extend(step.needs, end);
   const open = ops.filter(({ end }) => end === null);
-  for (let grows = true; grows;) {
-    grows = false;
+  for (let changed = true; changed;) {
+    changed = false;
     for (const { step } of open) {
       const until = step.sets === undefined ? undefined : uses.get(step.sets);
-      if (until !== undefined && extend(step.needs, until)) grows = true;
+      if (until !== undefined && extend(step.needs, until)) changed = true;
     }
   }
   return uses;

@@ -76,7 +76,7 @@ export function routeMonotonic(): Judge {
         }
         case 'disk/write-started':
           if (id.node === PD_NODE)
-            memory.staged = memory.staged.map((each) => named(each, event.write));
+            memory.staged = memory.staged.map((each) => withWrite(each, event.write));
           return null;
         case 'disk/durable':
           if (id.node !== PD_NODE) return null;
@@ -99,7 +99,7 @@ export function routeMonotonic(): Judge {
   });
 }
 
-const named = (staged: Staged, write: number): Staged =>
+const withWrite = (staged: Staged, write: number): Staged =>
   staged.write === null ? { ...staged, write } : staged;
 
 /** Adds a Region to the tree and removes any others that overlap it. */
@@ -125,17 +125,25 @@ function newerThan(tree: Tree, { region, term }: KnownRegion): KnownRegion | und
 function wentBack(before: KnownRegion, now: KnownRegion): Finding {
   return {
     says: phrase('PD replaced {before} with {after}, which is older.', {
-      before: words(before),
-      after: words(now),
+      before: describe(before),
+      after: describe(now),
     }),
-    facts: { regions: [before.region.id, now.region.id], before: marks(before), now: marks(now) },
+    facts: {
+      regions: [before.region.id, now.region.id],
+      before: versionsOf(before),
+      now: versionsOf(now),
+    },
     witnesses: [before.by],
   };
 }
 
-const marks = ({ region: { epoch }, term }: KnownRegion) => [epoch.version, epoch.confVer, term];
+const versionsOf = ({ region: { epoch }, term }: KnownRegion) => [
+  epoch.version,
+  epoch.confVer,
+  term,
+];
 
-const words = ({ region: { id, epoch }, term }: KnownRegion): Phrase =>
+const describe = ({ region: { id, epoch }, term }: KnownRegion): Phrase =>
   phrase('Region {region} in version {version} with conf_ver {confVer} and term {term}', {
     region: id,
     version: epoch.version,

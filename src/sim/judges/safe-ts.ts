@@ -20,7 +20,7 @@ import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
 /** A replica's safe-ts, and the replica's contents when it was set. */
-interface SafeTsPromise {
+interface SafeTsClaim {
   readonly region: RegionId;
   readonly safeTs: Ts;
   readonly held: ReplicaContents;
@@ -28,7 +28,7 @@ interface SafeTsPromise {
 }
 
 export function safeTsComplete(): Judge {
-  const claims = new Map<number, SafeTsPromise>();
+  const claims = new Map<number, SafeTsClaim>();
   /** Transactions that prewrote again after a recovery lost part of them. Their commit_ts may predate the recovery. */
   const relocked = new Set<Ts>();
   return judgeOf({
@@ -46,13 +46,11 @@ export function safeTsComplete(): Judge {
     memory: { claims, relocked },
     // After an unsafe recovery, stop checking only the safe-ts values that depend on lost entries.
     forget(_, losses) {
-      for (const [replica, { held }] of claims)
-        if (
-          losses.some(
-            ({ region, since }) => held.upTo > since && regionsOverlap(region, held.range),
-          )
-        )
+      for (const [replica, { held }] of claims) {
+        const { upTo, range } = held;
+        if (losses.some(({ region, since }) => upTo > since && regionsOverlap(region, range)))
           claims.delete(replica);
+      }
     },
     find({ event, id }, past) {
       if (claims.size === 0 && event.type !== 'raftstore/safe-ts-changed') return null;
@@ -93,7 +91,7 @@ export function safeTsComplete(): Judge {
 
 /** Finds a commit at or below this replica's safe-ts that another replica has applied but this one has not. */
 function missingCommit(
-  claim: SafeTsPromise,
+  claim: SafeTsClaim,
   past: RaftPast,
   excused: ReadonlySet<Ts>,
 ): Finding | null {
@@ -108,16 +106,11 @@ function missingCommit(
     });
     if (missed === undefined) continue;
     const { ts, startTs } = missed;
+    const txn = txnWords(past, startTs);
     return {
       says: phrase(
         '{store} has the safe-ts {safeTs} for {key}, but lacks what {txn} committed at {ts}.',
-        {
-          store: nodeLabel(by.node),
-          safeTs,
-          key: printable(key),
-          txn: txnWords(past, startTs),
-          ts,
-        },
+        { store: nodeLabel(by.node), safeTs, key: printable(key), txn, ts },
       ),
       facts: { node: by.node, region, key, safeTs, commitTs: ts },
       witnesses: [missed.by],
@@ -129,7 +122,7 @@ function missingCommit(
 /** Reports a new commit whose timestamp is at or below some replica's safe-ts. */
 function lateCommit(
   event: EventOfType<'mvcc/write-written'>,
-  claims: Iterable<SafeTsPromise>,
+  claims: Iterable<SafeTsClaim>,
   past: RaftPast,
 ): Finding | null {
   const { key, writeType: type } = event;

@@ -90,8 +90,8 @@ function noteLateRemovals(keys: SurvivingKeys, store: NodeId, event: JournalReco
   if (!isRemoval && event.type !== 'raftstore/snapshot-installed') return;
   const before = keys.replicas.get(store)?.get(event.region);
   if (before === undefined) return;
-  const taken = partsOutside(before, 'to' in event ? [event.to] : []);
+  const deleted = partsOutside(before, 'to' in event ? [event.to] : []);
   keys.survived = keys.survived.flatMap((held) =>
-    held.store === store ? partsOutside(held, taken) : [held],
+    held.store === store ? partsOutside(held, deleted) : [held],
   );
 }

@@ -26,10 +26,10 @@ export interface AppliedWriteRecord {
 /** Whether a rollback is being merged into an existing commit record. Only such a record gets a GC fence. */
 export const isRewrite = (
   event: EventOfType<'mvcc/write-written'>,
-  on: KeyPast | undefined,
+  known: KeyPast | undefined,
 ): boolean => {
   if (!event.overlappedRollback) return false;
-  const existing = on?.writes.find(({ ts }) => ts === tsOf(event.commitTs));
+  const existing = known?.writes.find(({ ts }) => ts === tsOf(event.commitTs));
   return existing === undefined ? event.gcFence !== null : existing.startTs === tsOf(event.startTs);
 };
 
@@ -76,7 +76,9 @@ export const oneOutcome = (): Judge =>
       const other =
         rolledBack === null
           ? null
-          : on?.writes.find((one) => one.startTs === rolledBack && one.type !== 'Rollback');
+          : on?.writes.find(
+              (record) => record.startTs === rolledBack && record.type !== 'Rollback',
+            );
       if (other !== undefined && other !== null && rolledBack !== null)
         return {
           says: phrase('{txn} is rolled back on {key}, where it has committed.', {
@@ -88,7 +90,7 @@ export const oneOutcome = (): Judge =>
         };
       if (type === 'Rollback') return null;
       const rollback = on?.writes.find(
-        (one) => one.ts === startTs && (one.type === 'Rollback' || one.hasRollback),
+        (record) => record.ts === startTs && (record.type === 'Rollback' || record.hasRollback),
       );
       if (rollback === undefined) return null;
       return {
@@ -153,9 +155,9 @@ export const allOrNothing = (): Judge =>
     find(write, past) {
       const { key, startTs, on, txn } = write;
       const rolledBack = rolledBackBy(write);
-      const gone = rolledBack === null ? undefined : past.txns.txns.get(rolledBack);
-      const commit = gone?.commit ?? gone?.acknowledged;
-      const isHere = on?.writes.some((one) => one.startTs === rolledBack) ?? false;
+      const rolledBackTxn = rolledBack === null ? undefined : past.txns.txns.get(rolledBack);
+      const commit = rolledBackTxn?.commit ?? rolledBackTxn?.acknowledged;
+      const isHere = on?.writes.some((record) => record.startTs === rolledBack) ?? false;
       if (rolledBack !== null && commit !== undefined && commit !== null && !isHere)
         return {
           says: phrase('{txn} is rolled back on {key}, and has committed.', {
@@ -186,7 +188,7 @@ export const oneCommitTs = (): Judge =>
     name: 'one-commit-ts',
     find({ key, ts, startTs, type, txn }, past) {
       if (type === 'Rollback') return null;
-      const other = [txn?.commit, txn?.acknowledged].find((one) => one && one.ts !== ts);
+      const other = [txn?.commit, txn?.acknowledged].find((record) => record && record.ts !== ts);
       if (other === undefined || other === null) return null;
       return {
         says: phrase('{txn} commits on {key} at {ts}, and elsewhere at {otherTs}.', {
@@ -212,20 +214,20 @@ export const asyncCommit = (): Judge =>
       if (primary === null || secondaries === null) return null;
       const keys = [primary, ...secondaries];
       const missing = keys.find((each) => !prewritten.has(each));
-      const least = keys.reduce((most, each) => Math.max(most, prewritten.get(each) ?? 0), 0);
+      const least = keys.reduce((max, each) => Math.max(max, prewritten.get(each) ?? 0), 0);
       if (missing === undefined && ts === least) return null;
-      const who = txnWords(past, startTs);
+      const txnName = txnWords(past, startTs);
       return {
         says:
           missing === undefined
             ? phrase('{txn} commits on {key} at {ts}. The locks on its keys say {least}.', {
-                txn: who,
+                txn: txnName,
                 key: printable(key),
                 ts,
                 least,
               })
             : phrase('{txn} commits on {key}, and has never locked {missing}.', {
-                txn: who,
+                txn: txnName,
                 key: printable(key),
                 missing: printable(missing),
               }),

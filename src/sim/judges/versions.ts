@@ -7,7 +7,7 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { EventOfType } from '../record.ts';
 import type { RaftPast } from './raft-past.ts';
-import { judgeOf, type Finding, type Judge } from './judge.ts';
+import { judgeOf, type Finding, type Judge, evictOldest } from './judge.ts';
 import {
   isReadingStatement,
   READER_EVENTS,
@@ -55,8 +55,7 @@ export const noLostUpdate = (): Judge =>
     name: 'no-lost-update',
     find({ key, ts, startTs, type, on, txn }, past) {
       if (type === 'Rollback') return null;
-      // Ignore Lock records that GC has removed, since they changed no value and no store can detect a conflict with
-      // them.
+      // Ignore Lock records that GC has removed: they changed no value, and no store can see a conflict with them.
       const newest = on?.writes.findLast(
         (write) => isData(write) || (write.type === 'Lock' && !write.isCollected),
       );
@@ -90,10 +89,7 @@ export const noLostUpdate = (): Judge =>
     },
   });
 
-/**
- * Returns the lock as a visible version if the read took its value, or if its transaction committed at or before the
- * read's timestamp.
- */
+/** Returns the lock as a visible version if the read took its value, or if it committed at or before the read's timestamp. */
 function lockedVersion(past: RaftPast, lock: LockPast | null, read: EventOfType<'mvcc/key-read'>) {
   if (lock === null || !isData(lock)) return null;
   const { startTs, type, by } = lock;
@@ -284,11 +280,10 @@ export function seesAcknowledged(): Judge {
       if (event.type === 'client/op-started' || event.type === 'client/outside-sent') {
         if (!beginsNow(event) || memory.newest === null) return null;
         begins.set(begin, memory.newest);
-        if (begins.size > BEGINS_MAX) begins.delete(begins.keys().next().value ?? '');
+        evictOldest(begins, BEGINS_MAX);
         return null;
       }
-      // Ignore a commit at a future timestamp that an external program made up, because the cluster guarantees nothing
-      // for it.
+      // The cluster guarantees nothing for a commit at a future timestamp that an external program made up.
       if (event.type === 'client/outside-answered' && confirmedIn(event) <= issued + 1)
         acknowledge(confirmedIn(event), id);
       const before = begins.get(begin);

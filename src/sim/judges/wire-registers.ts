@@ -13,7 +13,7 @@ import type {
 } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
-import { nodeLabel, type Finding } from './judge.ts';
+import { nodeLabel, type Finding, evictOldest } from './judge.ts';
 import { isLostKey, type DataLoss } from './losses.ts';
 import type { RegisterValue } from './register.ts';
 
@@ -80,15 +80,7 @@ const newWrite = (
   value: RegisterValue | undefined,
   begun: number,
   ended = Infinity,
-): Write => ({
-  call,
-  value,
-  begun,
-  ended,
-  gone: Infinity,
-  goneBy: null,
-  swappedBy: null,
-});
+): Write => ({ call, value, begun, ended, gone: Infinity, goneBy: null, swappedBy: null });
 
 function registerOf(registers: Registers, key: Bytes, n: number): Register {
   const { keys } = registers;
@@ -139,8 +131,8 @@ export function noteCall(registers: Registers, { n, id }: JournalRecord, message
   const call = `${id.node} ${message.id}`;
   const { request } = message;
   calls.set(call, { request, begun: n, by: id });
-  // Evict the oldest call. Its writes remain pending, as if it had never received a response.
-  if (calls.size > CALLS_MAX) calls.delete(calls.keys().next().value ?? '');
+  // An evicted call's writes remain pending, as if it had never received a response.
+  evictOldest(calls, CALLS_MAX);
   if (request.type === 'raw-get') registerOf(registers, request.key, n);
   if (request.type === 'raw-batch-get')
     for (const key of request.keys) registerOf(registers, key, n);
@@ -209,11 +201,8 @@ export function checkAnswer(
     const register = registers.keys.get(key);
     if (register === undefined || pending.begun < register.since) continue;
     const swaps = response.type === 'raw-cas' && response.succeeded;
-    const found = checkRead(
-      register,
-      { call, key, value: abbreviated(value), swaps, ...pending },
-      record,
-    );
+    const read = { call, key, value: abbreviated(value), swaps, ...pending };
+    const found = checkRead(register, read, record);
     if (found !== null) return found;
   }
   for (const register of close(registers, call, pending)) {
@@ -229,10 +218,7 @@ export function checkAnswer(
   return null;
 }
 
-/**
- * Returns the values that a response reveals. Keys missing from a scan are ignored, since it may have stopped at its
- * Region's end.
- */
+/** The values that a response reveals. Keys missing from a scan are ignored, since it may stop at its Region's end. */
 function readsOf(
   request: RawRequest,
   response: RawResponse,
@@ -262,26 +248,18 @@ function checkRead(register: Register, read: Read, record: JournalRecord): Findi
   const [only] = sources;
   if (only === undefined) {
     const stale = matching.at(-1);
-
+    const store = nodeLabel(record.id.node);
+    const client = nodeLabel(read.by.node);
     return {
       says:
         value === null
           ? phrase(
               '{store} told {client} that {key} was not found, but the clients’ earlier answers rule that out.',
-              {
-                store: nodeLabel(record.id.node),
-                client: nodeLabel(read.by.node),
-                key: printable(key),
-              },
+              { store, client, key: printable(key) },
             )
           : phrase(
               '{store} told {client} that {key} was {value}, but the clients’ earlier answers rule that out.',
-              {
-                store: nodeLabel(record.id.node),
-                client: nodeLabel(read.by.node),
-                key: printable(key),
-                value: printable(value),
-              },
+              { store, client, key: printable(key), value: printable(value) },
             ),
       facts: { node: record.id.node, client: read.by.node, key, value },
       witnesses: [read.by, stale?.swappedBy ?? stale?.goneBy],

@@ -15,7 +15,7 @@ export const RAW_CLIENT: NodeId = 'c3';
 export class LossClients {
   readonly #rng: Rng;
   readonly #modes: readonly TxnMode[];
-  /** The requests remaining in each client's transaction. `life` is the incarnation of the client that began it. */
+  /** The requests remaining in each client's transaction, and the incarnation of the client that began it. */
   readonly #scripts = new Map<NodeId, { requests: ClientRequest[]; readonly life: number }>();
   #values = 0;
   /** Whether clients may begin new work. While false, they only finish their open transactions. */

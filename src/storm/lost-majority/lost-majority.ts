@@ -89,7 +89,7 @@ export interface LossOptions {
   /** Skips replaying the recording. */
   readonly isRunOnce?: boolean;
   /** Called with the evidence used to check the recovery, if the test gets that far. */
-  readonly onTrial?: (trial: RecoveryEvidence) => void;
+  readonly onTrial?: (evidence: RecoveryEvidence) => void;
 }
 
 export async function runLostMajority(options: LossOptions): Promise<StormResult> {
@@ -108,11 +108,8 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
     }
   };
   const cluster = { stores: plan.stores, clients: 3, settings: settingsFor(plan) };
-  const storm = await Storm.start(
-    seed,
-    broken.length > 0 ? { ...cluster, broken } : cluster,
-    watch,
-  );
+  const config = broken.length > 0 ? { ...cluster, broken } : cluster;
+  const storm = await Storm.start(seed, config, watch);
   storm.recordsMax = RECORDS_MAX;
   const loss = new LostMajority(storm, { seed, plan, steps });
   await loss.prepare();
@@ -218,7 +215,7 @@ class LostMajority {
       Object.keys(world.pd.regions).length === this.#regions().length &&
       this.#isPdIdle() &&
       this.#misplaced().length === 0;
-    const order = async (request: PdCommand): Promise<void> => {
+    const askAndWait = async (request: PdCommand): Promise<void> => {
       await this.#ask(request);
       await this.#pass(8_000_000, isReady);
     };
@@ -227,15 +224,22 @@ class LostMajority {
     if (this.#has('learner')) {
       const voters = { role: 'voter', count: replicas, constraints: [] } as const;
       const rules = [voters, { role: 'learner', count: 1, constraints: [] }] as const;
-      await order({ type: 'set-rules', group: 'g', rules, from: null, to: null, space: 'raw' });
+      await askAndWait({
+        type: 'set-rules',
+        group: 'g',
+        rules,
+        from: null,
+        to: null,
+        space: 'raw',
+      });
     }
     const splits = between(rng, moment === 'merge' || moment === 'commit' ? 1 : 0, 2);
-    if (splits > 0) await order(this.#split(splits));
+    if (splits > 0) await askAndWait(this.#split(splits));
     for (const region of this.#regions()) {
       const store = pick(rng, region.peers).storeId;
-      if (stores > replicas && chance(rng, 300_000)) await order(this.#move(region));
+      if (stores > replicas && chance(rng, 300_000)) await askAndWait(this.#move(region));
       else if (chance(rng, 400_000))
-        await order({ type: 'transfer-leader', region: region.id, store });
+        await askAndWait({ type: 'transfer-leader', region: region.id, store });
     }
     this.#clients.begins = true;
     await this.#pass(between(rng, 300_000, 900_000));
@@ -244,13 +248,8 @@ class LostMajority {
   #split(count: number): PdCommand {
     const keys = Array.from({ length: count }, () => pick(this.#rng, KEYS.slice(1)));
     const sorted = [...new Set(keys)].toSorted();
-    return {
-      type: 'split-region',
-      region: null,
-      policy: 'usekey',
-      keys: sorted,
-      space: this.#space,
-    };
+    const space = this.#space;
+    return { type: 'split-region', region: null, policy: 'usekey', keys: sorted, space };
   }
 
   #move(region: Region): PdCommand {
@@ -282,9 +281,8 @@ class LostMajority {
     this.#changesLeft -= 1;
     this.#changedAt = now;
     const other = pick<LossMoment>(this.#rng, ['merge', 'move', 'split']);
-    await this.#ask(
-      this.#change(isFirst || chance(this.#rng, 500_000) ? this.#plan.moment : other),
-    );
+    const moment = isFirst || chance(this.#rng, 500_000) ? this.#plan.moment : other;
+    await this.#ask(this.#change(moment));
   }
 
   // ---- the loss ------------------------------------------------------------------------------------------------
@@ -327,18 +325,14 @@ class LostMajority {
     const rng = this.#rng;
     this.#changesLeft = 0;
     for (let left = between(rng, 2, 4); left > 0; left--) {
-      await this.#ask(
-        this.#change(pick<LossMoment>(rng, ['move', 'move', 'move', 'split', 'merge'])),
-      );
+      const moment = pick<LossMoment>(rng, ['move', 'move', 'move', 'split', 'merge']);
+      await this.#ask(this.#change(moment));
       await this.#pass(150_000);
       await this.#pass(2_000_000, () => this.#isPdIdle());
     }
   }
 
-  /**
-   * Picks the leader as a survivor, lets it apply entries before they are on disk, and cuts its power. Returns the
-   * restart command.
-   */
+  /** Makes the leader a survivor that applies entries before they are on disk and loses power. Returns its restart. */
   async #applyAhead(): Promise<Command[]> {
     const node = this.#leader();
     if (node === null) return [];
@@ -404,10 +398,8 @@ class LostMajority {
     const leading = voters.filter((id) => storeNode(id) === leader);
     const following = voters.filter((id) => storeNode(id) !== leader);
     const candidates = following.length === 0 ? voters : following;
-    const first = pick(
-      rng,
-      this.#plan.lag === 'ahead' && leading.length > 0 ? leading : candidates,
-    );
+    const isAhead = this.#plan.lag === 'ahead' && leading.length > 0;
+    const first = pick(rng, isAhead ? leading : candidates);
     const second = voters.length >= 5 && chance(rng, 700_000) ? [pick(rng, voters)] : [];
     const learners = peers
       .filter(({ role }) => role === 'Learner' && chance(rng, 600_000))
@@ -460,10 +452,8 @@ class LostMajority {
     const { list } = this.#storm.world.transactions;
     // The list is in order of arrival, not of timestamp, so take the minimum over all open transactions.
     const open = list.filter(({ endedAt }) => endedAt === null).map(({ startTs }) => startTs);
-    const request = {
-      type: 'gc',
-      safePoint: Math.min(list.at(-1)?.startTs ?? 1, ...open) - 1,
-    } as const;
+    const safePoint = Math.min(list.at(-1)?.startTs ?? 1, ...open) - 1;
+    const request = { type: 'gc', safePoint } as const;
     await this.#give({ type: 'request', client: RAW_CLIENT, request });
     // Allow time for GC, which waits two seconds before it deletes anything.
     await this.#pass(between(this.#rng, 1_500_000, 2_800_000));
@@ -519,10 +509,8 @@ class LostMajority {
         pick(rng, [3_200_000, 3_200_000, 3_200_000, between(rng, 4, 14) * 1_000_000]),
       );
     const isKnown = (id: StoreId): boolean => id in world.pd.stores;
-    await this.#pass(
-      5_000_000,
-      () => isGivenUp(world, failed) && servingStores(world).every(isKnown),
-    );
+    const isReady = (): boolean => isGivenUp(world, failed) && servingStores(world).every(isKnown);
+    await this.#pass(5_000_000, isReady);
   }
 
   // ---- the recovery --------------------------------------------------------------------------------------------
@@ -570,9 +558,9 @@ class LostMajority {
     const txnKeys = this.#space === 'txn' ? KEYS : [];
     const finalState = await resolvedFinalState(storm, txnKeys);
     if (typeof finalState === 'string') return [...stuck, finalState];
-    const trial = { ledger, promised: forecast, remains: finalState };
-    onTrial?.(trial);
-    const wrong = forecastProblems(trial);
+    const evidence = { ledger, promised: forecast, remains: finalState };
+    onTrial?.(evidence);
+    const wrong = forecastProblems(evidence);
     const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
     // Split once more, because only a new split could reuse a Region version that the lost stores had already used.
     await this.#ask(this.#split(1));

@@ -70,15 +70,8 @@ const MODES: readonly TxnMode[] = [
 
 export function drawLoss(seed: number, givenStores?: number): LossPlan {
   const rng = newRng(seed, 'lost majority');
-  const moment = pick<LossMoment>(rng, [
-    'merge',
-    'merge',
-    'move',
-    'move',
-    'split',
-    'commit',
-    'commit',
-  ]);
+  const moments: LossMoment[] = ['merge', 'merge', 'move', 'move', 'split', 'commit', 'commit'];
+  const moment = pick(rng, moments);
   const drawn = pick(rng, moment === 'move' ? [4, 4, 5, 5, 6, 7] : [3, 3, 3, 4, 4, 5, 5, 6, 7]);
   const stores = givenStores ?? drawn;
   const hasTxns = moment === 'commit' || chance(rng, 400_000);

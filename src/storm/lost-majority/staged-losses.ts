@@ -84,12 +84,8 @@ const STAGED_LOSSES: Readonly<
   async 'forgotten-split'(context, survivor) {
     const { storm } = context;
     await kill(context, survivor);
-    await storm.conductor.give({
-      type: 'hold-kind',
-      kind: 'region-heartbeat',
-      from: null,
-      to: null,
-    });
+    const heartbeats = { kind: 'region-heartbeat', from: null, to: null };
+    await storm.conductor.give({ type: 'hold-kind', ...heartbeats });
     await runOperator(context, context.split());
     await storm.ask('c1', [{ type: 'scan', from: '', to: '', limit: 1000 }]);
     return othersIn(context.region(), survivor);
@@ -97,17 +93,12 @@ const STAGED_LOSSES: Readonly<
   // The survivor misses its own removal, and a replica that is removed later leaves a tombstone on another store.
   async 'late-tombstone'(context, survivor) {
     const region = context.region();
-    const free = servingStores(context.storm.world).filter(
-      (id) => peerOn(region, id) === undefined,
-    );
+    const free = servingStores(context.storm.world).filter((id) => !peerOn(region, id));
     await kill(context, survivor);
-    for (const [i, from] of [survivor, pick(context.rng, othersIn(region, survivor))].entries())
-      await runOperator(context, {
-        type: 'transfer-peer',
-        region: region.id,
-        from,
-        to: free[i] ?? from,
-      });
+    for (const [i, from] of [survivor, pick(context.rng, othersIn(region, survivor))].entries()) {
+      const to = free[i] ?? from;
+      await runOperator(context, { type: 'transfer-peer', region: region.id, from, to });
+    }
     return othersIn(context.region(), survivor);
   },
 };
@@ -131,11 +122,9 @@ export async function playStagedLoss(staged: StagedLoss, context: LossContext): 
   for (const id of doomed) await conductor.give({ type: 'destroy', node: storeNode(id) });
   await conductor.give({ type: 'restart', node: storeNode(survivor) });
   if (staged === 'missed-removal' || staged === 'late-tombstone') {
-    await (staged === 'missed-removal'
-      ? waitForPdCheck(context)
-      : deliverRemovalLate(context, doomed));
-    // Check here that a replica survives, because the later data-loss forecast would not treat a missing replica as a
-    // bug.
+    if (staged === 'missed-removal') await waitForPdCheck(context);
+    else await deliverRemovalLate(context, doomed);
+    // Check here that a replica survives, because the later data-loss forecast would not treat its loss as a bug.
     if (!replicasOf(world, region.id).some(({ store }) => world.nodes[store]?.status === 'up'))
       breaches.push(
         `recovery:last-copy: S${survivor} deleted the last replica of Region ${region.id}`,

@@ -77,11 +77,8 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
       ? crash(node)
       : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
   pauses(context) {
-    const node = pick(context.rng, [
-      context.client,
-      somePd(context),
-      ...(canSpare(context) ? [context.store] : []),
-    ]);
+    const nodes = [context.client, somePd(context), ...(canSpare(context) ? [context.store] : [])];
+    const node = pick(context.rng, nodes);
     return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
   },
   partitions: (context) => [
@@ -91,20 +88,10 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
   'cut-links'(context) {
     const a = leaderIn(context);
     const b = storeNode(memberOf(context));
-    return cut(
-      pick(context.rng, [
-        [[a, b]],
-        [[b, a]],
-        [
-          [a, b],
-          [b, a],
-        ],
-        [
-          [a, b],
-          [b, a],
-        ],
-      ] as const),
-    );
+    const forward = [a, b] as const;
+    const backward = [b, a] as const;
+    const both = [forward, backward];
+    return cut(pick(context.rng, [[forward], [backward], both, both]));
   },
   // Half of the time, only the leader's inbound links are cut.
   'cut-off-leaders'(context) {
@@ -127,11 +114,8 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
       ? cut(storesOf(world).map((store) => [store, client]))
       : [[{ type: 'drop-kind', kind: null, from: null, to: client }]],
   'bad-links'(context) {
-    const link = profileFault(
-      context,
-      pick(context.rng, ['network', 'routes', 'elections']),
-      'link',
-    );
+    const profile = pick<StormProfile>(context.rng, ['network', 'routes', 'elections']);
+    const link = profileFault(context, profile, 'link');
     return link.type === 'link' ? [[link], [usualLink(link.from, link.to)]] : NOTHING;
   },
   'stray-messages': (context) => [
@@ -176,11 +160,8 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
   // Holds MsgTimeoutNow to stall a leader transfer, which the leader aborts after one election timeout.
   'stalled-transfers'(context) {
     const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(context));
-    return [
-      [...begin, ...FAULT_ACTIONS.transfers(context)[0]],
-      end,
-      between(context.rng, 8, 30) * 100_000,
-    ];
+    const [transfer] = FAULT_ACTIONS.transfers(context);
+    return [[...begin, ...transfer], end, between(context.rng, 8, 30) * 100_000];
   },
   splits({ world, rng, keys, spaces }) {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
@@ -191,13 +172,11 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
   merges(context) {
     const { world, rng } = context;
     const map = mapRegions(world);
-    const place = Math.max(
-      0,
-      map.findIndex(({ id }) => id === context.region),
-    );
-    const beside = [map[place - 1], map[place + 1]].flatMap((each) => each?.id ?? []);
-    if (beside.length === 0) return FAULT_ACTIONS.splits(context);
-    return pd({ type: 'merge-region', region: map[place]?.id ?? 1, target: pick(rng, beside) });
+    const found = map.findIndex(({ id }) => id === context.region);
+    const index = Math.max(0, found);
+    const neighbors = [map[index - 1], map[index + 1]].flatMap((each) => each?.id ?? []);
+    if (neighbors.length === 0) return FAULT_ACTIONS.splits(context);
+    return pd({ type: 'merge-region', region: map[index]?.id ?? 1, target: pick(rng, neighbors) });
   },
   members: (context) => [[admin(nemesisOf(context, 'raft'), context.world, context.region)]],
   operators: (context) => pd(operator(context)),
@@ -268,10 +247,7 @@ const membersOf = ({ world, region }: FaultContext): StoreId[] =>
 
 const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf(context));
 
-/**
- * Decides whether another store may go down. Usually only one is down at a time, because a cluster without a majority
- * exercises little code.
- */
+/** Whether another store may go down. Usually only one is, because a cluster without a majority exercises little code. */
 const canSpare = ({ world, rng }: FaultContext): boolean =>
   storesOf(world).every((id) => world.nodes[id]?.status === 'up') || chance(rng, 300_000);
 

@@ -45,7 +45,7 @@ export class MergeDriver {
     const begun = this.#begun;
     this.#begun = null;
     if (begun !== null && chance(rng, 250_000))
-      return changeOf({ ...contextOf(), rng }, begun.target);
+      return racingSplit({ ...contextOf(), rng }, begun.target);
     // Stall the source leader's disk, so that the other peers finish the merge before it applies PrepareMerge.
     if (begun !== null && contextOf().has('lease-reads')) {
       const { node } = begun;
@@ -75,11 +75,8 @@ export class MergeDriver {
     const { region, target } = first.request;
     if (leaderOf(world, region)?.store === leaderOf(world, target)?.store)
       return FAULT_ACTIONS.transfers({ ...context, region: target })[0];
-    const prewrites = Object.keys(world.clients).map((from) => ({
-      kind: 'kv-prewrite',
-      from,
-      to: null,
-    }));
+    const clients = Object.keys(world.clients);
+    const prewrites = clients.map((from) => ({ kind: 'kv-prewrite', from, to: null }));
     this.#delayed = [first];
     this.#ending = prewrites.map((each) => ({ type: 'release-kind', ...each }));
     return prewrites.map((each) => ({ type: 'hold-kind', ...each }));
@@ -92,7 +89,10 @@ function splitOrMerge(context: FaultContext): readonly Command[] {
 }
 
 /** Splits the merge's target Region without going through PD, so that the split races with CommitMerge. */
-function changeOf({ world, rng, keys, spaces, store }: FaultContext, region: RegionId): Command[] {
+function racingSplit(
+  { world, rng, keys, spaces, store }: FaultContext,
+  region: RegionId,
+): Command[] {
   const space = pick(rng, spaces);
   const bounds = keys.map((key) => boundOf(space, key)).filter(() => chance(rng, 500_000));
   if (bounds.length === 0) return [];

@@ -207,11 +207,11 @@ export function drawMix(
   const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
   // Each feature has its own random stream, so that adding one does not change the features of existing seeds.
   const isDrawn = (name: MixFeatureName): boolean => {
-    const { in: chapters, percent, late, needs } = MIX_FEATURES[name];
+    const { in: focuses, percent, late, needs } = MIX_FEATURES[name];
     if (fixed[name] !== undefined) return fixed[name];
     if (late === true && seed <= LAST_PINNED_SEED) return false;
     if (needs !== undefined && !isDrawn(needs)) return false;
-    const share = percent ?? (chapters.includes(chapter) ? IN_FOCUS_PERCENT : OFF_FOCUS_PERCENT);
+    const share = percent ?? (focuses.includes(chapter) ? IN_FOCUS_PERCENT : OFF_FOCUS_PERCENT);
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };
   const drawn = MIX_FEATURE_NAMES.filter(isDrawn);

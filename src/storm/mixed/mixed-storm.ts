@@ -86,15 +86,12 @@ const isCut = (action: MixAction): boolean =>
 const stopsClient = (action: MixAction): boolean =>
   ['cut-off-clients', 'pd-crashes'].includes(action);
 
-/** How long `#hound` waits for a client to retry. It is longer than the client's timeout. */
+/** How long `#forceRetry` waits for a client to retry. It is longer than the client's timeout. */
 const RETRY_WITHIN: Micros = 2_500_000;
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-/**
- * Returns the maximum number of journal records that a storm may produce. The limit is several times what the busiest
- * storm needs, yet a runaway storm reaches it within seconds.
- */
+/** A storm's record limit. It is several times what the busiest storm needs, yet a runaway one reaches it in seconds. */
 const recordsMax = ({ seconds }: StormMix): number => 200_000 + seconds * 10_000;
 
 /** Runs the seed's storm, but skips the replay that checks its recording. */
@@ -127,15 +124,15 @@ export class SwarmStorm implements StormKind {
   isRunOnce = false;
   readonly #mix: StormMix;
   readonly #rng: Rng;
-  readonly #strikes = new FaultScheduler();
+  readonly #faults = new FaultScheduler();
   /** Drives the clients that run bank transactions. It is null in a storm without transactions. */
-  readonly #tellers: BankWorkload | null;
+  readonly #bank: BankWorkload | null;
   /** Removes voters until a Region has only one. It is null unless the mix includes `shrinking-regions`. */
-  readonly #shrinks: RegionShrinker | null;
+  readonly #shrinker: RegionShrinker | null;
   /** Keeps splitting and merging Regions. It is null unless the mix includes `merges`. */
   readonly #merges: MergeDriver | null;
   /** Cuts off PD's leader until another member takes over. It is null unless the mix includes `pd-comebacks`. */
-  readonly #comebacks: PdRejoinDriver | null;
+  readonly #pdRejoins: PdRejoinDriver | null;
   /** Kills a majority for good, then runs unsafe recovery. It is null unless the mix includes `lost-majority`. */
   readonly #disaster: MajorityLoss | null;
   /** Replaces all the other stores while one is down. It is null unless the mix includes `replaced-stores`. */
@@ -155,15 +152,13 @@ export class SwarmStorm implements StormKind {
   #endsAt: Micros | null = null;
   #strikeAt: Micros = 0;
   #struckAt: Micros = 0;
-  #encores: {
+  #followUps: {
     readonly at: Micros;
     readonly context: FaultContext;
     readonly actions: readonly MixAction[];
   }[] = [];
-  #hounded: { readonly context: FaultContext; readonly until: Micros } | null = null;
-  /**
-   * The earliest time at which a new fault may end. `#hound` raises it so that faults can outlast a client's retries.
-   */
+  #retry: { readonly context: FaultContext; readonly until: Micros } | null = null;
+  /** The earliest time at which a new fault may end. `#forceRetry` raises it so that faults outlast a client's retries. */
   #noEndBefore: Micros = 0;
   #calmSince: Micros = 0;
 
@@ -172,9 +167,9 @@ export class SwarmStorm implements StormKind {
     this.#mix = mix;
     this.#rng = newRng(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
-    this.#shrinks = this.#has('shrinking-regions') ? new RegionShrinker(seed) : null;
+    this.#shrinker = this.#has('shrinking-regions') ? new RegionShrinker(seed) : null;
     this.#merges = this.#has('merges') ? new MergeDriver(seed) : null;
-    this.#comebacks = this.#has('pd-comebacks') ? new PdRejoinDriver(seed) : null;
+    this.#pdRejoins = this.#has('pd-comebacks') ? new PdRejoinDriver(seed) : null;
     this.#disaster = this.#has('lost-majority') ? new MajorityLoss(seed, this.#lost) : null;
     this.#replacement = this.#has('replaced-stores') ? new StoreReplacement(seed) : null;
     this.#staleReads = this.#has('resolved-ts') ? new StaleReads(seed, KEYS) : null;
@@ -187,10 +182,13 @@ export class SwarmStorm implements StormKind {
       keys: KEYS,
     };
     const options = bankOptionsOf(mix);
-    const tellers = options === null ? 0 : Math.max(1, clients - Number(this.#has('raw')));
-    this.#tellers =
-      options && new BankWorkload({ seed, accounts: KEYS, habits: options, clients: tellers });
-    this.#rawClients = Array.from({ length: clients - tellers }, (_, i) => `c${tellers + i + 1}`);
+    const bankClients = options === null ? 0 : Math.max(1, clients - Number(this.#has('raw')));
+    this.#bank =
+      options && new BankWorkload({ seed, accounts: KEYS, habits: options, clients: bankClients });
+    this.#rawClients = Array.from(
+      { length: clients - bankClients },
+      (_, i) => `c${bankClients + i + 1}`,
+    );
     this.cluster = {
       stores,
       clients,
@@ -206,8 +204,8 @@ export class SwarmStorm implements StormKind {
 
   readonly watch = (records: readonly JournalRecord[]): void => {
     for (const record of records) {
-      this.#strikes.note(record);
-      this.#tellers?.note(record);
+      this.#faults.note(record);
+      this.#bank?.note(record);
       this.#merges?.note(record);
       this.#disaster?.note(record);
       this.#staleReads?.note(record);
@@ -223,10 +221,10 @@ export class SwarmStorm implements StormKind {
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
     const rng = this.#rng;
-    const faults = this.#strikes;
-    const shrinks = this.#shrinks;
+    const faults = this.#faults;
+    const shrinker = this.#shrinker;
     if (this.#endsAt === null) await this.#begin(storm);
-    await this.#tellers?.work(storm);
+    await this.#bank?.work(storm);
     await this.#busy?.act(storm);
     if (this.#has('stale-reads')) await this.#staleReads?.act(storm);
     if (this.#rawClients.length > 0 && chance(rng, 80_000) && canSendMore(world))
@@ -234,20 +232,19 @@ export class SwarmStorm implements StormKind {
     const reached = await faults.advance(
       conductor,
       conductor.now + between(rng, 1, 40_000),
-      shrinks === null ? undefined : () => shrinks.isDue(world),
+      shrinker === null ? undefined : () => shrinker.isDue(world),
     );
-    await shrinks?.act(storm);
+    await shrinker?.act(storm);
     await this.#replacement?.act(storm, faults);
     await this.#disaster?.act(storm);
-    for (const command of this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ??
-      [])
+    const merging = this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ?? [];
+    for (const command of merging) await conductor.give(command);
+    for (const command of this.#pdRejoins?.due(conductor.now, world) ?? [])
       await conductor.give(command);
-    for (const command of this.#comebacks?.due(conductor.now, world) ?? [])
-      await conductor.give(command);
-    if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
+    if (!(await this.#forceRetry(storm, reached))) await this.#strikeIfDue(storm, reached);
     for (const { id: node, status } of Object.values(world.nodes))
       if (status === 'down' && !faults.isStruck(node) && !this.#lost.includes(node))
-        faults.endAt(this.#later(storm), node, { type: 'restart', node });
+        faults.endAt(this.#drawEnd(storm), node, { type: 'restart', node });
     await faults.endDue(conductor);
     for (const node of this.#lost)
       if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
@@ -255,18 +252,18 @@ export class SwarmStorm implements StormKind {
     // An unsafe recovery may legitimately lose a payment and change the bank's total. Only the final disk state shows
     // whether that happened, so after a recovery, defer reporting wrong totals until the test ends.
     if (this.#disaster?.hasRecovered !== true)
-      storm.breaches.push(...(this.#tellers?.wrong.splice(0) ?? []));
+      storm.breaches.push(...(this.#bank?.wrong.splice(0) ?? []));
   }
 
   async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
     const { conductor, world } = storm;
     const rng = this.#rng;
-    const faults = this.#strikes;
+    const faults = this.#faults;
     // Inject faults if a targeted protocol step has occurred, or if the next injection is overdue by `pace`.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#contextAt(world, reached));
-    const due = this.#encores.filter(({ at }) => conductor.now >= at - FOLLOW_UP_LEAD);
-    this.#encores = this.#encores.filter((followUp) => !due.includes(followUp));
+    const due = this.#followUps.filter(({ at }) => conductor.now >= at - FOLLOW_UP_LEAD);
+    this.#followUps = this.#followUps.filter((followUp) => !due.includes(followUp));
     for (const { context, actions } of due) await this.#strike(storm, context, actions);
     const { frequent, rare } = STEPS[this.#mix.chapter];
     faults.wanted = [
@@ -280,23 +277,23 @@ export class SwarmStorm implements StormKind {
    * Forces a client to retry a prewrite, and injects more faults during the retry. Returns true while this is in
    * progress, so that the caller postpones its regular faults.
    */
-  async #hound(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
+  async #forceRetry(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
     const { conductor, world } = storm;
-    const retry = this.#hounded;
+    const retry = this.#retry;
     if (retry === null) {
       if (!this.#has('hounded-retries') || reached?.event.type !== 'txn/prewritten') return false;
       if (Object.keys(world.regions).length >= KEYS.length || chance(this.#rng, 300_000))
         return false;
       const context = this.#contextAt(world, reached);
       for (const command of forceRetry(context)) await conductor.give(command);
-      this.#hounded = { context, until: conductor.now + RETRY_WITHIN };
+      this.#retry = { context, until: conductor.now + RETRY_WITHIN };
     } else if (reached?.id.node === retry.context.client) {
-      this.#hounded = null;
+      this.#retry = null;
       this.#noEndBefore = conductor.now + between(this.#rng, 1, 5) * 1_000_000;
       await this.#strike(storm, retry.context, actionsOf(this.#mix).filter(stopsClient));
-    } else if (conductor.now >= retry.until) this.#hounded = null;
-    this.#strikes.wanted =
-      this.#hounded === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
+    } else if (conductor.now >= retry.until) this.#retry = null;
+    this.#faults.wanted =
+      this.#retry === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
     return true;
   }
 
@@ -311,7 +308,7 @@ export class SwarmStorm implements StormKind {
           type: 'pd',
           request: { type: 'label-store', store, labels: zoneOf(store) },
         });
-    await this.#tellers?.open(storm);
+    await this.#bank?.open(storm);
     if (this.#full !== null)
       await conductor.give({ type: 'disk', node: this.#full, fault: ALMOST_FULL });
     this.#strikeAt = conductor.now;
@@ -332,21 +329,21 @@ export class SwarmStorm implements StormKind {
       const [begin, end = [], lasts] = FAULT_ACTIONS[pick(rng, actions)](context);
       for (const command of begin)
         if ((await conductor.give(command)).ok && command.type === 'kill-at')
-          this.#tellers?.trapped.add(command.node);
-      const at = lasts === undefined ? this.#later(storm) : conductor.now + lasts;
-      for (const command of end) this.#strikes.endAt(at, null, command);
+          this.#bank?.trapped.add(command.node);
+      const at = lasts === undefined ? this.#drawEnd(storm) : conductor.now + lasts;
+      for (const command of end) this.#faults.endAt(at, null, command);
       if (lasts !== undefined) {
         // This fault has a fixed duration. Other faults could cut it short, so postpone the next ones until it ends.
-        this.#encores.push({ at, context, actions: actions.filter(isCut) });
+        this.#followUps.push({ at, context, actions: actions.filter(isCut) });
         this.#strikeAt = this.#struckAt = at;
         return;
       }
-      if (end.length > 0 && chance(rng, 150_000)) this.#encores.push({ at, context, actions });
+      if (end.length > 0 && chance(rng, 150_000)) this.#followUps.push({ at, context, actions });
     }
   }
 
   /** Draws the time at which a fault ends. Most faults end before a timeout expires, but some outlast every timeout. */
-  #later({ conductor }: Storm): Micros {
+  #drawEnd({ conductor }: Storm): Micros {
     const most = pick(this.#rng, [500_000, 2_000_000, 2_000_000, 6_000_000]);
     return Math.max(this.#noEndBefore, conductor.now + between(this.#rng, 1000, most));
   }
@@ -374,7 +371,7 @@ export class SwarmStorm implements StormKind {
       keys: KEYS,
       lost: this.#lost,
       spaces: [
-        ...(this.#tellers === null ? [] : (['txn'] as const)),
+        ...(this.#bank === null ? [] : (['txn'] as const)),
         ...(this.#rawClients.length === 0 ? [] : (['raw'] as const)),
       ],
       store: stores.includes(node) && chance(rng, 700_000) ? node : pick(rng, stores),
@@ -384,7 +381,7 @@ export class SwarmStorm implements StormKind {
   }
 
   readonly clear = async (storm: Storm): Promise<void> => {
-    this.#strikes.wanted = [];
+    this.#faults.wanted = [];
     await makeProgressPossible(storm, {
       lost: this.#lost,
       disaster: this.#disaster,
@@ -395,16 +392,16 @@ export class SwarmStorm implements StormKind {
     this.#calmSince = storm.conductor.now;
   };
 
-  readonly finish = async (storm: Storm): Promise<void> => this.#tellers?.finish(storm);
+  readonly finish = async (storm: Storm): Promise<void> => this.#bank?.finish(storm);
 
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     const stuck = await waitUntilIdle(storm, this.#calmSince);
     if (stuck.length > 0) return stuck;
     const audit = await this.#disaster?.audit(storm);
-    if (audit?.hasTorn === true) this.#tellers?.excuse();
+    if (audit?.hasTorn === true) this.#bank?.excuse();
     return [
       ...(audit?.breaches ?? []),
-      ...((await this.#tellers?.afterwards(storm)) ?? []),
+      ...((await this.#bank?.afterwards(storm)) ?? []),
       ...((await this.#staleReads?.afterwards(storm)) ?? []),
       ...(this.#rawClients.length === 0 ? [] : await unreadable(storm, KEYS)),
       ...((await this.#busy?.afterwards(storm)) ?? []),
@@ -417,13 +414,11 @@ const canSendMore = (world: World): boolean =>
 
 function regionOf(step: JournalRecord | null): number | null {
   const event = step?.event ?? {};
-  const named = 'regionId' in event ? event.regionId : 'region' in event ? event.region : null;
-  return typeof named === 'number' ? named : null;
+  const region = 'regionId' in event ? event.regionId : 'region' in event ? event.region : null;
+  return typeof region === 'number' ? region : null;
 }
 
-/**
- * Returns the transaction modes and workload settings of the bank's clients, or null if the mix has no transactions.
- */
+/** The transaction modes and workload settings of the bank's clients, or null if the mix has no transactions. */
 function bankOptionsOf({ drawn, stores }: StormMix): BankClientOptions | null {
   const has = (name: MixFeatureName) => drawn.includes(name);
   const optimistic: TxnMode[] = [

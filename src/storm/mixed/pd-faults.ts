@@ -27,10 +27,13 @@ export function handOver({ world, rng }: PdFaultContext): Fault {
   const others = pdMembers(world).filter((each) => each !== pdNode(world));
   const node = pick(rng, others);
   const member = chance(rng, 200_000) ? null : node;
-  const ask: Command = { type: 'pd', request: { type: 'transfer-pd-leader', member } };
-  if (chance(rng, 600_000)) return [[ask]];
+  const transfer: Command = { type: 'pd', request: { type: 'transfer-pd-leader', member } };
+  if (chance(rng, 600_000)) return [[transfer]];
   const fault = { type: 'slow', by: between(rng, 1, 6) * 50_000 } as const;
-  return [[{ type: 'disk', node, fault }, ask], [{ type: 'disk', node, fault: { type: 'none' } }]];
+  return [
+    [{ type: 'disk', node, fault }, transfer],
+    [{ type: 'disk', node, fault: { type: 'none' } }],
+  ];
 }
 
 /**

@@ -55,11 +55,10 @@ export async function makeProgressPossible(storm: Storm, lasting: LastingFaults)
   }
   await conductor.advance(conductor.now + (lost.length > 0 ? SETTLING : 500_000));
   const recovers = disaster?.hasStruck === true;
-  for (const node of lost)
-    await conductor.give({
-      type: !recovers && isNeeded(world, node) ? 'restart' : 'destroy',
-      node,
-    });
+  for (const node of lost) {
+    const type = !recovers && isNeeded(world, node) ? 'restart' : 'destroy';
+    await conductor.give({ type, node });
+  }
   await addStores(storm, 1);
   const stuck = recovers ? await disaster.recover(storm) : null;
   if (stuck !== null) storm.breaches.push(stuck);

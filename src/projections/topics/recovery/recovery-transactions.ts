@@ -67,13 +67,12 @@ export function forecastTransactions(
   ranges: readonly RecoveredRange[],
 ): TxnForecast[] {
   if (ranges.length === 0) return [];
-  const entries = world.recovery.applied.filter(({ content }) => content.type === 'txn');
   return world.transactions.list.flatMap((txn) => {
     const keys = new Set([
       ...txn.buffer.map(([key]) => key),
       ...txn.asked.flatMap((asked) => asked.keys),
     ]);
-    const states = [...keys].toSorted().map((key) => stateOf(world, txn, key, entries, ranges));
+    const states = [...keys].toSorted().map((key) => stateOf(world, txn, key, ranges));
     const isTouched = states.some(({ before, after }) => before !== after);
     return (isTouched ? harmTo(world, txn, states) : null) ?? [];
   });
@@ -83,12 +82,13 @@ function stateOf(
   world: World,
   txn: TrackedTxn,
   key: Bytes,
-  entries: readonly AppliedEntry[],
   ranges: readonly RecoveredRange[],
 ): KeyState {
   const bound = boundOf('txn', key);
   const range = ranges.find(({ region }) => regionHolds(region, bound));
-  const onKey = entries.filter(({ content }) => 'keys' in content && content.keys.includes(key));
+  const onKey = world.recovery.applied.filter(
+    ({ content }) => content.type === 'txn' && content.keys.includes(key),
+  );
   const surviving = onKey.filter((entry) => range === undefined || !lacks(range.log, entry));
   const known = txn.keys.find((each) => each.key === key);
   const markAfter = (contents: readonly EntryContent[], first: Mark): Mark =>

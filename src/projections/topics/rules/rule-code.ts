@@ -16,10 +16,7 @@ export interface PredicateCode {
 
 export interface FactCode {
   readonly name: string;
-  /**
-   * The doc comment on this input in the rule's source, which also serves as a translatable message. It may be empty
-   * only if no predicate uses the input.
-   */
+  /** The input's doc comment, which is also a translatable message. It may be empty only if no predicate uses it. */
   readonly comment: string;
   readonly isTimestamp: boolean;
   /** True if the value is the id of a peer. */
@@ -70,7 +67,7 @@ const TOKEN =
  */
 const COMPUTES = /^(?:[-+*/%1-9]|[<>=]+-|physicalOf)/;
 
-/** Returns the predicate that made the decision: the rule's own or its replacement. Returns null if there is none. */
+/** Returns the predicate that made the decision, either the original or its replacement, or null if there is none. */
 function predicateThatRan(code: RuleCode, { override, values }: Decision): PredicateCode | null {
   if (override === null) return code.holds;
   if (override.type === 'written') return { text: override.text, facts: Object.keys(values ?? {}) };
@@ -133,8 +130,8 @@ export function usualCode(
 }
 
 /**
- * Checks whether a rule input (fact) is a timestamp or a peer id. An exercise may use a name that the rule does not
- * declare. Such an input is assumed to be of the given kind if any declared input is.
+ * Whether a rule input is a timestamp or a peer id. An exercise may use a name that the rule does not declare. That
+ * input is assumed to be of the given kind if any declared input is.
  */
 export const factIs = (
   kind: 'isTimestamp' | 'isPeer',

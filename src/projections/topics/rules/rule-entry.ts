@@ -3,6 +3,6 @@
 export interface RuleWords {
   /** States the rule in one sentence. */
   readonly rule: () => string;
-  /** Describes a check's result as a clause. `f` returns a rule input as text. Omitted if the rule records no results. */
+  /** Describes a check's result as a clause, if the rule records results. `f` returns a rule input as text. */
   readonly found?: (f: (name: string) => string, holds: boolean) => string;
 }

@@ -284,7 +284,6 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('It would delete versions that a transaction still reads.'),
 };
 
-/** Returns the sentence that states the rule, followed by its reason. */
 export function reasonedRule(rule: string): string {
   return paragraph([ruleWords(rule), REASONS[rule]?.() ?? null]);
 }

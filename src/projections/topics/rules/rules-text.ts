@@ -16,8 +16,8 @@ const ruleOff = (name: string): string => `rule ${name} off`;
 const mutateOff = (id: string): string => `mutate ${brokenName(id)} off`;
 
 /**
- * Lists the overridden rules first, and then every rule with its description. If `ids` is given, lists only those rules
- * or mutations. A single id is described in full.
+ * Lists the overridden rules, then every rule with its description. `ids` limits the list to certain rules or
+ * mutations, and a single id is described in full.
  */
 export function rulesText(
   { broken, written }: World,
@@ -27,14 +27,14 @@ export function rulesText(
   if (ids !== null)
     return ids.map((id) => (ids.length === 1 ? oneRuleText(query, id) : ruleLine(id))).join('\n');
   const rules = ALL_RULES.map((rule) => rule.id).filter((each) => !each.startsWith('mut:'));
-  const yours = Object.entries(written).map(([name, text]) =>
+  const rewritten = Object.entries(written).map(([name, text]) =>
     t('Your rule for {name}: {text}. To restore TiKV’s: {line}', {
       name,
       text,
       line: ruleOff(name),
     }),
   );
-  return [...yours, ...brokenLines(broken), ...rules.map(ruleLine)].join('\n');
+  return [...rewritten, ...brokenLines(broken), ...rules.map(ruleLine)].join('\n');
 }
 
 /** Describes one rule or mutation. For a mutation, it also lists the rules that the mutation changes. */

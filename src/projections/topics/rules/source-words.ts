@@ -28,10 +28,7 @@ function overrideWords(rule: AnyRule, override: RuleOverride): string {
     : t('Switched off on purpose: {name}.', { name });
 }
 
-/**
- * Returns the indented lines that the console prints under a rule. They cite the rule's source, and add a note if it
- * was replaced, weakened or switched off.
- */
+/** Returns the indented lines that the console prints under a rule: its source, and a note if it is overridden. */
 export function originLines({ rule: id, override }: Pick<Decision, 'rule' | 'override'>): string[] {
   const rule = must(ruleById(id), `the rule ${id}`);
   return [sourceWords(rule), ...(override === null ? [] : [overrideWords(rule, override)])].map(

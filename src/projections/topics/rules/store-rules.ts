@@ -1,4 +1,4 @@
-// Provides the text for each raftstore and PD rule: a one-sentence statement, and a description of each check's result.
+// The sentences that state each raftstore and PD rule, and that describe the result of checking it.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

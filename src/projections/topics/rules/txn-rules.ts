@@ -1,5 +1,4 @@
-// Provides the text for each MVCC and transaction rule: a one-sentence statement, and a description of each check's
-// result.
+// The sentences that state each MVCC and transaction rule, and that describe the result of checking it.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';
@@ -8,21 +7,18 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
   'mvcc/lock-blocks-read': {
     rule: () =>
       t('A read must not pass the lock of a transaction that could still commit before it.'),
-    found: (f, holds) =>
-      f('readTs') === 'TS_MAX'
-        ? t(
-            '{holds, select, true {the read asks for the latest value, and the owner of lock {lockTs} may already have committed} other {lock {lockTs} does not block a read of the latest value}}',
-            { holds, lockTs: f('lockTs') },
-          )
-        : holds
-          ? t('lock {lockTs} is older than the read at {readTs}', {
-              lockTs: f('lockTs'),
-              readTs: f('readTs'),
-            })
-          : t('lock {lockTs} does not block the read at {readTs}', {
-              lockTs: f('lockTs'),
-              readTs: f('readTs'),
-            }),
+    found: (f, holds) => {
+      const lockTs = f('lockTs');
+      const readTs = f('readTs');
+      if (readTs === 'TS_MAX')
+        return t(
+          '{holds, select, true {the read asks for the latest value, and the owner of lock {lockTs} may already have committed} other {lock {lockTs} does not block a read of the latest value}}',
+          { holds, lockTs },
+        );
+      return holds
+        ? t('lock {lockTs} is older than the read at {readTs}', { lockTs, readTs })
+        : t('lock {lockTs} does not block the read at {readTs}', { lockTs, readTs });
+    },
   },
   'txn/lock-blocks-write': {
     rule: () => t('A transaction cannot lock or write a key that another has locked.'),
@@ -41,11 +37,7 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
       holds
         ? t(
             'a version was committed at {conflictCommitTs}, after {isLocking, select, true {its lock statement’s timestamp, {ts}} other {it began at {ts}}}',
-            {
-              isLocking: f('isLocking'),
-              conflictCommitTs: f('conflictCommitTs'),
-              ts: f('ts'),
-            },
+            { isLocking: f('isLocking'), conflictCommitTs: f('conflictCommitTs'), ts: f('ts') },
           )
         : t('the newest version, {conflictCommitTs}, is older than {ts}', {
             conflictCommitTs: f('conflictCommitTs'),

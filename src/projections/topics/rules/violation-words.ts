@@ -1,5 +1,5 @@
-// Describes each invariant's violation in plain words, keyed by the name of its judge (invariant checker). Each text must
-// fit every possible violation, so the Raft ones say "entry" rather than "write": not all entries are client writes.
+// Describes each invariant violation in plain words, keyed by its checker's name. Each text must fit every possible
+// violation, so the Raft ones say "entry" rather than "write": not all entries are client writes.
 
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../state/format.ts';

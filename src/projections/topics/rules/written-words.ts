@@ -5,9 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import type { World } from '../../state/world.ts';
 
-/**
- * Names what to blame for a node's crash: the student's rule if it has disagreed with TiKV's, or else a bug in Loom.
- */
+/** Names what to blame for a node's crash: the student's rule if it has disagreed with TiKV's, or else a Loom bug. */
 export const culpritOf = ({ hasStrayed }: Pick<World, 'hasStrayed'>): string =>
   hasStrayed ? t('your rule') : t('a bug in Loom');
 
@@ -19,4 +17,4 @@ export const ruleAnswerWords = ({ text, facts }: RuleAnswer): string =>
 export const inQuotes = (text: string): string =>
   text.replaceAll(/`([^`]*)`/g, (_, quoted: string) => t('“{quoted}”', { quoted }));
 
-export const yesOrNo = (said: boolean): string => (said ? t('yes') : t('no'));
+export const yesOrNo = (answer: boolean): string => (answer ? t('yes') : t('no'));

@@ -15,7 +15,7 @@ import { versionsNow } from '../transactions/key-lookup.ts';
 interface Alarm {
   readonly region: RegionId;
   readonly kind: (typeof BY_URGENCY)[number];
-  /** How severe the alarm is. Alarms of the same kind are sorted by this value, largest first. */
+  /** Ranks alarms of the same kind, largest first. */
   readonly size: number;
 }
 
@@ -34,14 +34,14 @@ const BY_URGENCY = [
 export const LAG_ALARM_THRESHOLD = 10;
 
 /** Caches the latest result, because several views ask for the alarms at the same point in time. */
-let newest: { world: World; records: number; now: Micros; alarms: Alarm[] } | null = null;
+let cached: { world: World; records: number; now: Micros; alarms: Alarm[] } | null = null;
 
 /** Returns at most one alarm per Region, the most urgent first. */
 export function alarmsOf(world: World, now: Micros): readonly Alarm[] {
-  if (newest?.world === world && newest.records === world.records && newest.now === now)
-    return newest.alarms;
+  if (cached?.world === world && cached.records === world.records && cached.now === now)
+    return cached.alarms;
   const alarms = findAlarms(world, now);
-  newest = { world, records: world.records, now, alarms };
+  cached = { world, records: world.records, now, alarms };
   return alarms;
 }
 
@@ -102,7 +102,7 @@ function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Repl
   return { kind: 'lag', region: id, size: behind };
 }
 
-/** Finds the longest-expired lock in each Region. Uses current data, since a lagging replica may still hold stale locks. */
+/** Finds the longest-expired lock in each Region. Reads current data, as a lagging replica may hold stale locks. */
 function oldLocks(world: World, now: Micros): Map<RegionId, Alarm> {
   const found = new Map<RegionId, Alarm>();
   for (const { region, lock } of versionsNow(world)) {

@@ -32,8 +32,8 @@ export function availabilityOf(
   const running = voters.filter((store) => store !== lost && canServe(world, store));
   let best = { working: [] as NodeId[], hasMajority: false };
   // If a partition leaves two equal groups, prefer the group that can still reach PD.
-  const apart = (store: NodeId): number => Number(!canTalk(world, store, PD_NODE));
-  for (const hub of running.toSorted((a, b) => apart(a) - apart(b))) {
+  const pdRank = (store: NodeId): number => Number(!canTalk(world, store, PD_NODE));
+  for (const hub of running.toSorted((a, b) => pdRank(a) - pdRank(b))) {
     const working = running.filter((store) => canTalk(world, hub, store));
     const hasMajority = isQuorum(members, (peer) => working.includes(storeOf.get(peer) ?? ''));
     const isBetter =
@@ -55,7 +55,7 @@ export interface Shortfalls {
 }
 
 /** Caches each Region's availability. It rarely changes, since it depends only on the voters and the active faults. */
-const cache = new WeakMap<MappedRegion, readonly [given: string, Availability, keyof Shortfalls]>();
+const cache = new WeakMap<MappedRegion, readonly [key: string, Availability, keyof Shortfalls]>();
 
 export const shortfallsOf = untilChange((world): Shortfalls => {
   const faults = [
@@ -66,17 +66,17 @@ export const shortfallsOf = untilChange((world): Shortfalls => {
   for (const region of faults === '' ? [] : mapRegions(world)) {
     const { incoming, outgoing } = membersIn(world, region.id);
     const cacheKey = `${faults}/${incoming.join()}/${outgoing.join()}`;
-    let known = cache.get(region);
-    if (known?.[0] !== cacheKey) {
+    let cached = cache.get(region);
+    if (cached?.[0] !== cacheKey) {
       const now = availabilityOf(world, region);
       const hasSpare = now.working.every(
         (store) => availabilityOf(world, region, store).hasMajority,
       );
-      known = [cacheKey, now, now.hasMajority ? (hasSpare ? 'reduced' : 'noSpare') : 'stopped'];
-      cache.set(region, known);
+      cached = [cacheKey, now, now.hasMajority ? (hasSpare ? 'reduced' : 'noSpare') : 'stopped'];
+      cache.set(region, cached);
     }
-    const [, each, grade] = known;
-    if (each.working.length < each.voters.length) found[grade].push(each);
+    const [, each, severity] = cached;
+    if (each.working.length < each.voters.length) found[severity].push(each);
   }
   return found;
 });
@@ -91,7 +91,7 @@ export interface RegionCost {
   readonly isLeader: boolean;
 }
 
-/** Returns the impact of losing a store on each Region, in key order. Killing, pausing and isolating it are equivalent. */
+/** Returns each Region's impact from losing a store, in key order. A kill, a pause and isolation all count the same. */
 export function costOfLosing(world: StableWorld, store: NodeId): RegionCost[] {
   return mapRegions(world).map((region) => {
     const after = availabilityOf(world, region, store);

@@ -14,8 +14,7 @@ import {
 import { mapRegions, reaches } from '../cluster/region-map.ts';
 import { listed, nameIn, nodeName } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { missingVoters, missingVoterWords } from './outage-words.ts';
-import { asSentence } from '../wording/line.ts';
+import { missingVoters, missingVoterSentence } from './outage-words.ts';
 import { advice } from '../wording/advice.ts';
 
 export type NodeLoss = 'kill' | 'pause' | 'cut' | 'destroy' | 'retire';
@@ -216,13 +215,10 @@ const POINTS: Readonly<
 };
 
 function stopsWords(world: StableWorld, store: NodeId, stops: readonly RegionCost[]): string {
-  const missing = missingVoters(
-    world,
-    stops.map(({ after }) => after),
-  );
-  const others = missing.filter((each) => each !== store);
+  const after = stops.map((cost) => cost.after);
+  const others = missingVoters(world, after).filter((each) => each !== store);
   return paragraph([
-    others.length === 0 ? null : asSentence(missingVoterWords(world, others)),
+    others.length === 0 ? null : missingVoterSentence(world, others),
     t('{keys} could not be read or written.', { keys: keysWords(stops) }),
   ]);
 }
@@ -244,13 +240,13 @@ function keysWords(regions: readonly RegionCost[]): string {
   return t('Keys {ranges}', { ranges: listed(words) });
 }
 
-const membersOfPd = ({ pd }: StableWorld) =>
+const activeStores = ({ pd }: StableWorld) =>
   Object.values(pd.stores).filter(({ state }) => state !== 'Offline' && state !== 'Tombstone');
 
 /** Returns why PD would refuse to retire a store right now, or null if it would agree. */
 export function retireProblem(world: StableWorld): string | null {
   if (pdLeader(world) === null) return needsPdWords(world);
-  const left = Math.max(0, membersOfPd(world).length - 1);
+  const left = Math.max(0, activeStores(world).length - 1);
   const needed = world.pd.maxReplicas ?? 1;
   return left < needed
     ? paragraph([
@@ -265,7 +261,7 @@ export function retireProblem(world: StableWorld): string | null {
 
 function retireEffect(world: StableWorld, store: NodeId): Effect {
   const name = nodeName(store);
-  const isMember = membersOfPd(world).some(({ node }) => node === store);
+  const isMember = activeStores(world).some(({ node }) => node === store);
   const problem =
     retireProblem(world) ??
     (isMember ? null : t('{store} is not part of the cluster.', { store: name }));
@@ -278,7 +274,7 @@ function retireEffect(world: StableWorld, store: NodeId): Effect {
       note: problem,
     };
   const held = mapRegions(world).filter(({ stores }) => stores.includes(store));
-  const free = membersOfPd(world).filter(({ node }) => reaches(world, pdNode(world), node));
+  const free = activeStores(world).filter(({ node }) => reaches(world, pdNode(world), node));
   const waiting = held.filter(
     (region) =>
       !availabilityOf(world, region).hasMajority ||
@@ -308,18 +304,13 @@ function retireEffect(world: StableWorld, store: NodeId): Effect {
       : moved > 0
         ? t('PD moves its {moved, plural, one {# replica} other {# replicas}}.', { moved })
         : t('it leaves at once, because it is empty.');
-  const summary =
+  const brief =
     waiting > 0
       ? t('{waiting, plural, one {# replica} other {# replicas}} could not move yet', { waiting })
       : t(
           '{moved, plural, =0 {It would leave at once} one {PD would move # replica} other {PD would move # replicas}}',
           { moved },
         );
-  return {
-    brief: summary,
-    result,
-    isHarmful: waiting > 0,
-    points,
-    note: t('Retiring a store stops no Region.'),
-  };
+  const note = t('Retiring a store stops no Region.');
+  return { brief, result, isHarmful: waiting > 0, points, note };
 }

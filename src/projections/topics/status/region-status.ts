@@ -8,7 +8,7 @@ import { shortfallsOf, type Availability } from './availability.ts';
 import { candidatesOf, isAlive, leadersOf, termSpans } from '../cluster/selectors.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 
-/** A problem that keeps a leader from working. `cut-off` means that it cannot reach a majority, in one or both directions. */
+/** What keeps a leader from working. `cut-off` means that it cannot reach a majority, in one or both directions. */
 export type Impairment = 'paused' | 'cut-off' | 'disk-stuck' | 'disk-full' | 'disk-almost-full';
 
 export interface CandidateReplica extends Replica {
@@ -62,7 +62,7 @@ export function regionStatus(world: StableWorld, region: RegionId): RegionStatus
 }
 
 function diagnose(world: StableWorld, region: RegionId): RegionStatus {
-  if (world.regions[region] === undefined) return missing(world, region);
+  if (world.regions[region] === undefined) return missingStatus(world, region);
   const [leader = null, rival, ...moreRivals] = leadersOf(world, region);
   if (leader !== null && leader.forcedTerm === leader.term) return { kind: 'forced', leader };
   const availability = shortfallsOf(world).stopped.find((each) => each.region.id === region);
@@ -85,7 +85,7 @@ function diagnose(world: StableWorld, region: RegionId): RegionStatus {
   return { kind: 'rivals', leader, rivals: [rival, ...moreRivals], isSameTerm };
 }
 
-function missing(world: StableWorld, region: RegionId): RegionStatus {
+function missingStatus(world: StableWorld, region: RegionId): RegionStatus {
   if (mapRegions(world).length === 0) return { kind: 'starting' };
   const merge = world.timeline.merges.findLast(
     ({ source, mergedAt }) => source.id === region && mergedAt !== null,
@@ -120,7 +120,7 @@ function runningCandidates(world: StableWorld, region: RegionId): CandidateRepli
   );
 }
 
-/** Whether a candidate can unseat a healthy leader. It must be past pre-vote, have a higher term and reach a majority. */
+/** Whether a candidate can unseat a healthy leader: it is past pre-vote, has a higher term and reaches a majority. */
 const threatens = (world: StableWorld, candidate: CandidateReplica, leader: Replica): boolean =>
   candidate.campaign.kind === 'vote' &&
   candidate.campaign.term > leader.term &&

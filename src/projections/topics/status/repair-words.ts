@@ -33,20 +33,18 @@ export function repairWords(
   const pd = pdLeader(world);
   if (pd === null) return null;
   const count = regions.length;
-  const isRepaired = ({ region }: Availability) =>
+  const isUnderRepair = ({ region }: Availability) =>
     operatorOn(world.pd, region.id)?.plan.reason.type === 'store-down';
-  if (regions.some(isRepaired))
+  if (regions.some(isUnderRepair))
     return t('PD is replacing the missing {count, plural, one {replica} other {replicas}}.', {
       count,
     });
-  const missing = missingVoters(world, regions);
-  const known = Object.values(world.pd.stores);
   if (lacksSpareStore(world, regions)) return t('PD has no other store for a new replica.');
   // Show a countdown only for a single store that is not running. PD counts from the store's last heartbeat, whose time
   // is known only if the store was reachable until it failed.
-  const [store, ...others] = missing;
+  const [store, ...others] = missingVoters(world, regions);
   const node = store === undefined ? undefined : world.nodes[store];
-  const state = known.find((each) => each.node === store)?.state;
+  const state = Object.values(world.pd.stores).find((each) => each.node === store)?.state;
   if (node === undefined || others.length > 0 || node.status === 'up') return null;
   if (state !== 'Up' && state !== 'Disconnected') return null;
   const downTime = microsOf(world.settings['pd.max-store-down-time']);

@@ -116,10 +116,7 @@ function transit(
   return { span, lost, arrived: lost === null ? delivery : null };
 }
 
-/**
- * Returns when the node stopped working on a call, because it died or entered a pause that lasted until `to`. Returns
- * null if neither happened.
- */
+/** Returns when the node stopped working on a call because it died or stayed paused until `to`, or else null. */
 function stopOf(query: Query, node: NodeId, arrival: Timepoint, to: Micros): Timepoint | null {
   const pause = pauseAt(query, node, to);
   const stops: Timepoint[] = deathsIn(query, node, { from: arrival.at, to });
@@ -129,7 +126,7 @@ function stopOf(query: Query, node: NodeId, arrival: Timepoint, to: Micros): Tim
 
 /** If the node was paused just before `at`, returns the start of that pause. */
 export function pauseAt(query: Query, node: NodeId, at: Micros): Timepoint | null {
-  const isOurs = ({ event }: { event: { node: NodeId } }): boolean => event.node === node;
+  const isOurs = having({ node });
   const pause = last(query, 'node/paused', at - 1, isOurs);
   const isOver = (['node/resumed', 'node/killed', 'node/destroyed'] as const).some(
     (type) => (last(query, type, at - 1, isOurs)?.n ?? -1) > (pause?.n ?? -1),
@@ -141,7 +138,7 @@ export function pauseAt(query: Query, node: NodeId, at: Micros): Timepoint | nul
 function resumeOf(query: Query, node: NodeId, arrival: Timepoint, until: Micros): Timepoint {
   if (pauseAt(query, node, arrival.at) === null) return arrival;
   const later = { from: arrival.at, to: until };
-  const [resumed] = during(query, 'node/resumed', later, ({ event }) => event.node === node);
+  const [resumed] = during(query, 'node/resumed', later, having({ node }));
   return resumed ?? { n: arrival.n, at: until };
 }
 

@@ -14,6 +14,7 @@ import {
   newest,
   type Query,
   type RecordOf,
+  having,
 } from '../journal/search.ts';
 import { pauseAt } from './call-span.ts';
 import {
@@ -55,7 +56,7 @@ export interface OpLifetime {
 
 /** Finds when an operation started and how it ended. Returns null if the journal no longer has all of its records. */
 export function lifetimeOf(query: Query, op: number): OpLifetime | null {
-  const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
+  const isOurs = having({ op });
   const started = newest(query, 'client/op-started', isOurs);
   // Give up if the journal may have dropped records since the start, because a gap would look like a lost message.
   if (started === null || started.n < query.records.wholeFrom) return null;
@@ -69,9 +70,7 @@ export function lifetimeOf(query: Query, op: number): OpLifetime | null {
 }
 
 export interface CriticalPath {
-  /**
-   * The earlier operations that this one waited for in the client's queue. `end` is null for one that has not ended.
-   */
+  /** The earlier operations that this one waited for in the client's queue. `end` is null until one has ended. */
   readonly queue: readonly { readonly op: number; readonly end: Ended | null }[];
   readonly legs: readonly PathLeg[];
   /** The operation's other calls to stores. They ran in parallel with the path, or in the background after it. */
@@ -92,9 +91,7 @@ export function criticalPathOf(query: Query, lifetime: OpLifetime): CriticalPath
 
   const walk = { asked: query, op, begun, calls, own };
   // A client can be set to die at a given commit step. In that case, the path ends at that step.
-  const [trap = null] = during(query, 'client/trap-met', { from: to, to }, (each) =>
-    isTagged(each, op),
-  );
+  const [trap = null] = during(query, 'client/trap-met', { from: to, to }, having({ op }));
   const final = ended ?? trap;
   const open = final === null ? (heldLeg(walk, null) ?? openLeg(walk, lifetime)) : null;
   const input = open?.start ?? (final && inputOf(query, final));
@@ -121,7 +118,7 @@ function queueOf(query: Query, { op, client, started, to }: OpLifetime): Critica
   const isBusy = (record: JournalRecord): boolean =>
     record.n > started.n && (record.event.type === 'network/sent' || isTagged(record, op));
   if (inputOf(query, started).some(isBusy)) return [];
-  const booted = last(query, 'node/booted', started, ({ event }) => event.node === client);
+  const booted = last(query, 'node/booted', started, having({ node: client }));
   const isStep = ({ n, id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
     id.node === client && n > (booted?.n ?? -1) && isSessionRequest(event.request);
   // The queue is served in order, so the search can start at the last request that ended before this one began.
@@ -157,7 +154,7 @@ function isInTransaction(query: Query, record: JournalRecord, later: ReadonlySet
   const edges = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
     last(query, type, record, ({ id, event }) => id.node === node && !later.has(event.op)),
   );
-  const booted = last(query, 'node/booted', record, ({ event }) => event.node === node);
+  const booted = last(query, 'node/booted', record, having({ node }));
   return latest([...edges, booted])?.event.type === 'client/txn-begun';
 }
 
@@ -189,7 +186,7 @@ function hasSlept({ asked }: Walk, leg: PathLeg): boolean {
   return isAnswered(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
 }
 
-/** Returns the pause in which a step-by-step commit was waiting at `end` (or now, if `end` is null), if there is one. */
+/** If a step-by-step commit was waiting for `continue` at `end` (or now, if `end` is null), returns that wait. */
 function heldLeg({ asked, op }: Walk, end: InputRecords | null): PathLeg | null {
   const limit = end?.[0] ?? asked.world.at;
   const isOurs = (each: JournalRecord): boolean =>
@@ -200,6 +197,10 @@ function heldLeg({ asked, op }: Walk, end: InputRecords | null): PathLeg | null 
   return held.n > (continued?.n ?? -1) ? { type: 'held', start: inputOf(asked, held), end } : null;
 }
 
+function callLeg({ asked }: Walk, call: RpcCall, end: InputRecords | null): PathLeg {
+  return { type: 'call', call, start: inputOf(asked, call.sent), end };
+}
+
 /** Returns the call or sleep that the client was waiting for until `end`, or null if it cannot be determined. */
 function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
   const { asked, op, begun, calls, own } = walk;
@@ -207,21 +208,15 @@ function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
   if (held !== null) return held;
   const trigger = triggerOf(asked, end, begun);
   if (trigger === null) return null;
-  const callLeg = (call: RpcCall): PathLeg => ({
-    type: 'call',
-    call,
-    start: inputOf(asked, call.sent),
-    end,
-  });
   if (trigger.event.type === 'network/sent') {
     const id = callId({ ...trigger, event: trigger.event });
     const call = calls.find(({ sent }) => callId(sent) === id);
-    if (call !== undefined) return callLeg(call);
+    if (call !== undefined) return callLeg(walk, call, end);
   }
   if (trigger.id.node !== end[0].id.node) return null;
   // A timer woke the client. `trigger` is the first of the records that the client wrote when it set that timer.
   const start = inputOf(asked, trigger);
-  const backoff = recordsIn(start, 'client/backed-off').find((each) => isTagged(each, op));
+  const backoff = recordsIn(start, 'client/backed-off').find(having({ op }));
   if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
   const silent = calls.filter(
     (call) =>
@@ -233,7 +228,7 @@ function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
   );
   const node = failureIn(end, op)?.node;
   const call = silent.find(({ sent }) => sent.event.to === node) ?? silent[0];
-  return call === undefined ? { type: 'rest', start, end } : callLeg(call);
+  return call === undefined ? { type: 'rest', start, end } : callLeg(walk, call, end);
 }
 
 const isAnswered = (query: Query, { reply }: RpcCall, by: Micros): boolean =>
@@ -268,9 +263,7 @@ const CLEANUP: readonly string[] = [
 function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
   const { asked, op, begun, calls, own } = walk;
   const now = pauseAt(asked, client, to)?.at ?? to;
-  const backoffs = during(asked, 'client/backed-off', { from: begun, to }, (each) =>
-    isTagged(each, op),
-  );
+  const backoffs = during(asked, 'client/backed-off', { from: begun, to }, having({ op }));
   const givenUp = new Set(
     backoffs.flatMap((backoff) => {
       const leg = legBefore(walk, inputOf(asked, backoff));
@@ -280,20 +273,19 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
   const ours = calls.filter((call) => own.includes(call) || isPdCallFor(walk, call));
   // When a bank transfer restarts its transaction, it stops waiting for the calls of the previous attempt.
   const restart = backoffs.findLast(({ event }) => event.kind === 'txnRestart')?.n ?? -1;
-  const waiting: PathLeg[] = [
+  const backoffLeg = (backoff: BackedOff): PathLeg => ({
+    type: 'backoff',
+    backoff,
+    start: inputOf(asked, backoff),
+    end: null,
+  });
+  const waiting = [
     ...ours
       .filter(
         (call) => call.sent.n > restart && !givenUp.has(call) && !isAnswered(asked, call, now),
       )
-      .map(
-        (call) => ({ type: 'call', call, start: inputOf(asked, call.sent), end: null }) as const,
-      ),
-    ...backoffs
-      .filter(({ at, event }) => at + microsOf(event.waitMs) > now)
-      .map(
-        (backoff) =>
-          ({ type: 'backoff', backoff, start: inputOf(asked, backoff), end: null }) as const,
-      ),
+      .map((call) => callLeg(walk, call, null)),
+    ...backoffs.filter(({ at, event }) => at + microsOf(event.waitMs) > now).map(backoffLeg),
   ].toSorted((a, b) => a.start[0].n - b.start[0].n);
   const isCleanup = (leg: PathLeg | null): boolean =>
     leg?.type === 'backoff' && leg.backoff.event.kind !== 'txnRestart'
@@ -305,15 +297,12 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
   const isAwake = ({ start }: PathLeg): boolean =>
     !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
   const found = work.find(isAwake) ?? work[0] ?? waiting[0];
+  if (found !== undefined) return found;
   // If nothing is outstanding, the client must be sleeping. Fall back to its most recent call or backoff.
   const call = ours.at(-1);
   const backoff = backoffs.at(-1);
-  if (found !== undefined) return found;
-  if (backoff !== undefined && backoff.n > (call?.sent.n ?? -1))
-    return { type: 'backoff', backoff, start: inputOf(asked, backoff), end: null };
-  return call === undefined
-    ? null
-    : { type: 'call', call, start: inputOf(asked, call.sent), end: null };
+  if (backoff !== undefined && backoff.n > (call?.sent.n ?? -1)) return backoffLeg(backoff);
+  return call === undefined ? null : callLeg(walk, call, null);
 }
 
 /**
@@ -326,10 +315,7 @@ const isPdCallFor = ({ asked, op, begun }: Walk, { sent }: RpcCall): boolean =>
     (each) => isTagged(each, op) || (each.at === begun && each.event.type === 'client/op-ended'),
   );
 
-/**
- * Returns the records that tell which operation a call to PD was made for, since the call itself does not say. It
- * follows the chain of causes backward until it reaches records that have an operation id.
- */
+/** A call to PD does not name its operation, so this follows its causes backward to the records that do. */
 export function originOf(query: Query, sent: SendRecord): JournalRecord[] {
   const timeout = microsOf(query.world.settings['client.rpc-timeout']);
   for (let input = inputOf(query, sent); ;) {

@@ -1,5 +1,4 @@
-// Builds trace spans for the heartbeats that extend a transaction's lock TTL. They run in the background, so they do not
-// appear in the trace of any operation.
+// Builds trace spans for the heartbeats that extend a lock's TTL. They run in the background, outside any operation.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';
@@ -53,10 +52,10 @@ function rowsOf(query: Query, call: RpcCall, next: number | null, { to }: Interv
   const span = callSpan(query, call, { to: end, isOpen: false, error });
   if (span.kind !== 'failed') return [{ span }];
   const client = sent.event.from;
-  const rest = waitSpan({ at: end, n: sent.n }, Math.max(end, next ?? to), {
+  const backoffSpan = waitSpan({ at: end, n: sent.n }, Math.max(end, next ?? to), {
     wait: 'backoff',
     nodes: [client],
     name: nodeName(client),
   });
-  return [{ span }, { span: rest, backoff: 'error' }];
+  return [{ span }, { span: backoffSpan, backoff: 'error' }];
 }

@@ -4,18 +4,18 @@ import { t } from '../../../language/translate.ts';
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { NodeMessage } from '../../../tikv/node/message.ts';
-import { during, type Query } from '../journal/search.ts';
+import { during, type Query, having } from '../journal/search.ts';
 import { nameIn } from '../../state/format.ts';
 import { deliveryOf, type SendRecord } from '../journal/calls.ts';
 import { inputOf, triggerOf, type InputRecords } from '../journal/inputs.ts';
-import { newSpan, waitSpan, type Timepoint } from './spans.ts';
+import { newSpan, waitSpan, type Timepoint, type SpanFields } from './spans.ts';
 import type { SpanFacts, SpanKind, TraceSpan } from './trace.ts';
 
 export function travelSpan(
   { world }: Query,
   sent: SendRecord,
   to: Micros,
-  fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
+  fields: SpanFields,
 ): TraceSpan {
   const { from: sender, to: receiver } = sent.event;
   return newSpan(sent, to, {
@@ -89,5 +89,4 @@ const wasHeld = (query: Query, { at, id }: SendRecord, to: Micros): boolean =>
   during(query, 'network/held', { from: at, to }, ({ event }) => sameId(event.sent, id)).length > 0;
 
 const hasResumed = (query: Query, node: NodeId, at: Micros): boolean =>
-  during(query, 'node/resumed', { from: at, to: at }, ({ event }) => event.node === node).length >
-  0;
+  during(query, 'node/resumed', { from: at, to: at }, having({ node })).length > 0;

@@ -1,5 +1,5 @@
-// Finds the period during which a transaction's lock blocked a key. Traces blame that time on the lock, because even an
-// idle store could not have served the request sooner.
+// Finds how long a transaction's lock blocked a key. Traces blame that time on the lock, because even an idle store
+// could not have served the request sooner.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';

@@ -1,5 +1,4 @@
-// Builds the trace of one operation. It has a span for each call and sleep that the operation had to wait for. These form
-// its critical path, and the other calls are shown alongside.
+// Builds an operation's trace: a span for each call and sleep on its critical path, with its other calls alongside.
 
 import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';
@@ -49,7 +48,7 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
   const others = new Set(path.others.slice(0, OTHERS_MAX));
   const rows = path.legs.flatMap((leg) => rowsOf(query, lifetime, leg, others));
   const isOpen = ended === null && death === null;
-  const deciding = [...queued, unexplained, ...withWaits(query, rows)].filter(
+  const critical = [...queued, unexplained, ...withWaits(query, rows)].filter(
     (span) => span.to > span.from,
   );
   const span = { from: started.at, to };
@@ -63,7 +62,7 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
     ...span,
     end: ended !== null ? 'ended' : isOpen ? 'open' : 'abandoned',
     spans: [
-      ...deciding.map((each) => (isOpen && each.to === to ? { ...each, isOpen } : each)),
+      ...critical.map((each) => (isOpen && each.to === to ? { ...each, isOpen } : each)),
       ...[...others].map((call) => otherSpan(query, lifetime, call)),
     ].toSorted((a, b) => a.from - b.from),
     marks: marksIn(query, span),
@@ -94,10 +93,7 @@ function queueSpans({ client, started, to }: OpLifetime, { queue }: CriticalPath
   });
 }
 
-/**
- * Returns the trace rows for a leg, which is one call or sleep on the critical path. The leg's own row is followed by
- * rows for any time that the client then spent asleep or paused.
- */
+/** Returns the trace rows for one call or sleep on the critical path, plus any time then spent asleep or paused. */
 function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<RpcCall>): PathRow[] {
   const { op, client } = lifetime;
   const [first] = leg.start;
@@ -111,16 +107,16 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
   const error =
     leg.type === 'call' ? (failureIn(leg.end, op)?.type ?? silenceOf(query, leg, due)) : undefined;
   // A paused client does not handle a response or an expired timer until it resumes.
-  const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
+  const pausedFrom = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
   const received = leg.type === 'call' && error === undefined ? due : null;
-  const end = received?.at ?? resting;
-  const rest = (since: Timepoint, until: Micros): TraceSpan =>
+  const end = received?.at ?? pausedFrom;
+  const sleep = (since: Timepoint, until: Micros): TraceSpan =>
     waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
   const tails = [
-    received && rest(received, resting),
-    pause && pausedSpan(query, client, { at: resting, n: pause.n }, to),
+    received && sleep(received, pausedFrom),
+    pause && pausedSpan(query, client, { at: pausedFrom, n: pause.n }, to),
   ].flatMap((span) => (span && span.from < span.to ? { span } : []));
-  if (leg.type === 'rest') return [{ span: rest(first, end) }, ...tails];
+  if (leg.type === 'rest') return [{ span: sleep(first, end) }, ...tails];
   if (leg.type === 'backoff') {
     const { kind, error: from } = leg.backoff.event;
     const facts = {
@@ -142,15 +138,11 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
     return [{ span, backoff, isAsking: isLock }, ...tails];
   }
   const own = callSpan(query, leg.call, { to: end, isOpen: isOpen && end === to, error });
-  const [met] = recordsIn(leg.end, 'client/lock-met').filter(({ event }) => event.op === op);
+  const met = recordsIn(leg.end, 'client/lock-met').find(having({ op }));
   const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
-  const span = withSiblings(
-    query,
-    lifetime,
-    { ...leg, span: labelTimestamp(query, op, own, leg) },
-    others,
-  );
-  const isAsking = ASKING.includes(callKind(leg.call.sent.event.message));
+  const labeled = labelTimestamp(query, op, own, leg);
+  const span = withSiblings(query, lifetime, { ...leg, span: labeled }, others);
+  const isAsking = LOCK_WAIT_KINDS.includes(callKind(leg.call.sent.event.message));
   const coming = own.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
   return [{ span, met: lock, isAsking, coming }, ...tails];
 }
@@ -170,7 +162,7 @@ function silenceOf(
   return hasWaited ? 'timed-out' : 'unreachable';
 }
 
-const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
+const LOCK_WAIT_KINDS: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
 
 /**
  * Returns the moment at which the client could stop waiting. For a call, that is the arrival of the reply, or null if
@@ -193,11 +185,10 @@ function labelTimestamp(query: Query, op: number, span: TraceSpan, { end }: Path
     return { ...span, label: t('Get a start timestamp') };
   if (recordsIn(end, 'client/read-ts-chosen').length > 0)
     return { ...span, label: t('Get a read timestamp') };
-  // Once a stale read has chosen its timestamp, it asks PD for a new one only to validate that choice or to check a lock
-  // that it ran into.
-  const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
+  // Once a stale read has its timestamp, it asks PD for another only to validate the first or to check a lock.
+  const hasRecord = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
     last(query, type, span.from, having({ op })) !== null;
-  if (hasHad('client/stale-ts-chosen') && !hasHad('client/lock-met'))
+  if (hasRecord('client/stale-ts-chosen') && !hasRecord('client/lock-met'))
     return { ...span, label: t('Check the timestamp with PD') };
   const isCommit = recordsIn(end, 'client/txn-committing').length > 0;
   return isCommit ? { ...span, label: t('Get a commit timestamp') } : span;
@@ -223,12 +214,10 @@ function withSiblings(
   const stores = [call, ...siblings]
     .toSorted((a, b) => a.sent.n - b.sent.n)
     .map(({ sent }) => sent.event.to);
+  const messages = siblings.map(({ sent }) => sent.event.message);
   return {
     ...span,
-    label: callLabel(
-      message,
-      siblings.map(({ sent }) => sent.event.message),
-    ),
+    label: callLabel(message, messages),
     where: series([...new Set(stores)].map(nodeName)),
     children: [...span.children, ...siblings.map((each) => otherSpan(query, lifetime, each))],
   };

@@ -12,7 +12,7 @@ import type { TraceSpan } from './trace.ts';
 
 export type QueuedRecord = RecordOf<'cpu/queued'>;
 
-/** Returns the record of the request leaving the queue. Null if it is still queued, or if it was lost when its store died. */
+/** Returns the record of the request leaving the queue, or null if it is still queued or its store died first. */
 export function turnAfter(query: Query, queued: QueuedRecord): QueueTurn | null {
   const { client, request } = queued.event;
   const isOurs = having({ client, request }, queued.id.node);
@@ -26,10 +26,7 @@ export function frontOf(query: Query, queued: QueuedRecord): QueuedRecord | Queu
   return before && turnAfter(query, before);
 }
 
-/**
- * Returns when the CPU started on the request. If the CPU had replication work to finish first, this is unknown (null)
- * until the request is done.
- */
+/** Returns when the CPU started on the request. Behind replication work, this is null until the request is done. */
 export function serviceStartOf(query: Query, queued: QueuedRecord): Micros | null {
   const turn = turnAfter(query, queued);
   const front = frontOf(query, queued);
@@ -44,20 +41,20 @@ export function queueSpans(query: Query, queued: QueuedRecord, to: Micros): Trac
   const store = queued.id.node;
   const name = nodeName(store);
   const { region, length } = queued.event;
-  const about = { nodes: [store], facts: { region, queued: queued.n } };
+  const common = { nodes: [store], facts: { region, queued: queued.n } };
   const start = serviceStartOf(query, queued) ?? to;
   const where =
     length === 1
       ? ''
       : t('{count, plural, one {# request} other {# requests}} ahead', { count: length - 1 });
   const work = [
-    { ...waitSpan(queued, start, { wait: 'busy', name, ...about }), where },
+    { ...waitSpan(queued, start, { wait: 'busy', name, ...common }), where },
     newSpan({ n: queued.n, at: start }, to, {
       kind: 'cpu',
       cost: 'cpu',
       label: t('{store} serves it', { store: name }),
       where: t('processor'),
-      ...about,
+      ...common,
     }),
   ];
   const isHere = having({ node: store });

@@ -48,12 +48,8 @@ export function refusalFacts(
 function isExpected(query: Query, refused: Refused): boolean {
   const { region } = refused.event;
   const won = last(query, 'raft/became-leader', refused, having({ region }));
-  const gone = last(
-    query,
-    'raftstore/peer-destroyed',
-    refused,
-    having({ region }, refused.id.node),
-  );
+  const isHere = having({ region }, refused.id.node);
+  const gone = last(query, 'raftstore/peer-destroyed', refused, isHere);
   if (won === null) return false;
   const leader = { store: won.id.node, region };
   const { peers = [] } = regionAt(query, leader, refused) ?? {};

@@ -68,10 +68,7 @@ function actionOf(message: NodeMessage): Action {
 
 export const callKind = (message: NodeMessage): SpanKind => actionOf(message)[0];
 
-/**
- * Returns the label of a request's span, such as “Read ann”. The label also covers the keys of `others`, which are
- * requests of the same kind that were sent along with `message`.
- */
+/** Returns a label such as “Read ann”. It also covers the keys of `others`, similar requests sent at the same time. */
 export const callLabel = (message: NodeMessage, others: readonly NodeMessage[] = []): string =>
   actionOf(message)[1](keysOrCount([message, ...others].flatMap(keysIn).toSorted()));
 

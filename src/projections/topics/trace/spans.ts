@@ -14,11 +14,9 @@ export const timeOf = (spans: readonly Interval[]): Micros =>
 /** A position in the journal: a virtual time and a record number. */
 export type Timepoint = Pick<JournalRecord, 'at' | 'n'>;
 
-export const newSpan = (
-  { at, n }: Timepoint,
-  to: Micros,
-  fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
-): TraceSpan => ({
+export type SpanFields = Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>;
+
+export const newSpan = ({ at, n }: Timepoint, to: Micros, fields: SpanFields): TraceSpan => ({
   where: '',
   from: at,
   to,
@@ -42,20 +40,12 @@ export interface WaitDetails {
 
 export const waitSpan = (since: Timepoint, to: Micros, waiting: WaitDetails): TraceSpan => {
   const { wait, nodes, name, facts = {} } = waiting;
-  return newSpan(since, to, {
-    kind: 'wait',
-    label: waitLabel(wait, name),
-    cost: wait,
-    nodes,
-    facts,
-  });
+  const label = waitLabel(wait, name);
+  return newSpan(since, to, { kind: 'wait', label, cost: wait, nodes, facts });
 };
 
 /** Creates a parent span for `children`, which must not be empty. */
-export function groupOf(
-  children: readonly TraceSpan[],
-  fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
-): TraceSpan {
+export function groupOf(children: readonly TraceSpan[], fields: SpanFields): TraceSpan {
   const deciding = children.filter(({ isDeciding }) => isDeciding);
   const { from = 0, n = 0 } = deciding[0] ?? {};
   const { to = from, isOpen = false } = deciding.at(-1) ?? {};

@@ -58,8 +58,7 @@ export function storeSpans(query: Query, call: CallAtStore): TraceSpan[] {
 
 function workSpans(query: Query, call: CallAtStore): TraceSpan[] {
   const { sent, store, begun, reply, to } = call;
-  const isOurs = ({ id, event }: RecordOf<'raftstore/proposed' | 'raftstore/read-served'>) =>
-    id.node === store && event.client === sent.event.from && event.request === callId(sent);
+  const isOurs = having({ client: sent.event.from, request: callId(sent) }, store);
   const span = { from: begun.at, to };
   const milestones: JournalRecord[] = [
     ...during(query, 'raftstore/read-served', span, isOurs),
@@ -101,14 +100,14 @@ const before = (hops: readonly Interval[], stage: Stage): Stage => ({
 function waitSpans(query: Query, call: CallAtStore, stage: Stage, wait: WaitReason): TraceSpan[] {
   const { store, region } = call;
   const { to } = stage;
-  const about = { nodes: [store], name: nodeName(store), facts: { region } };
-  const turns =
+  const common = { nodes: [store], name: nodeName(store), facts: { region } };
+  const periods =
     wait === 'majority' || wait === 'snapshot'
-      ? turnsOf(query, call, stage, wait)
+      ? periodsOf(query, call, stage, wait)
       : [{ since: stage.begun, wait }];
-  return turns
-    .map((turn, i) =>
-      waitSpan(turn.since, turns[i + 1]?.since.at ?? to, { ...about, wait: turn.wait }),
+  return periods
+    .map(({ since, wait: reason }, i) =>
+      waitSpan(since, periods[i + 1]?.since.at ?? to, { ...common, wait: reason }),
     )
     .filter((span) => span.from < span.to);
 }
@@ -124,7 +123,7 @@ const PAUSE = ['node/paused', 'node/resumed'] as const;
  * Splits a leader's wait for its followers into periods, and returns when each begins. Periods in which the store is
  * paused or has lost leadership count as `paused` or `deposed`.
  */
-function turnsOf(
+function periodsOf(
   query: Query,
   call: CallAtStore,
   stage: Stage,
@@ -143,7 +142,7 @@ function turnsOf(
   return [
     { since: stage.begun, wait },
     ...changes.map((since) => ({ since, wait: waitAfter(since) })),
-  ].filter((turn, i, all) => turn.wait !== all[i - 1]?.wait);
+  ].filter((period, i, all) => period.wait !== all[i - 1]?.wait);
 }
 
 const raftIn = (message: NodeMessage, region: RegionId) =>
@@ -173,16 +172,11 @@ function replicationSpans(
   };
   const hops = hopsOf(query, stage, { kind: 'replicate', facts: { region, index }, labelOf });
   const awaited = hops.at(-1)?.nodes[0] ?? store;
-  const isFilled =
-    during(query, 'raftstore/snapshot-installed', stage, isOf({ store: awaited, region })).length >
-    0;
+  const isAwaited = isOf({ store: awaited, region });
+  const installs = during(query, 'raftstore/snapshot-installed', stage, isAwaited);
+  const wait = installs.length > 0 && awaited !== store ? 'snapshot' : 'majority';
   return [
-    ...waitSpans(
-      query,
-      call,
-      before(hops, stage),
-      isFilled && awaited !== store ? 'snapshot' : 'majority',
-    ),
+    ...waitSpans(query, call, before(hops, stage), wait),
     ...hops,
     ...(rest === undefined ? [] : waitSpans(query, call, rest, 'apply')),
   ].map((span) => ({ ...span, facts: { ...span.facts, region, index } }));
@@ -195,10 +189,7 @@ const CONFIRMING: Readonly<Record<string, () => string>> = {
   MsgReadIndexResp: () => t('The leader’s answer travels'),
 };
 
-/**
- * Returns the spans that precede a read. The store takes the keys' latches, gets a read index, and applies its log up
- * to that index.
- */
+/** Returns the spans before a read, in which the store takes the latches, gets a read index and applies up to it. */
 function readSpans(query: Query, call: CallAtStore, whole: Stage): TraceSpan[] {
   const { store, region } = call;
   const labelOf = (message: NodeMessage): string | null =>
@@ -208,12 +199,9 @@ function readSpans(query: Query, call: CallAtStore, whole: Stage): TraceSpan[] {
   const confirmed =
     served === undefined || hopsOf(query, whole, work).length > 0
       ? undefined
-      : during(
-          query,
-          'raft/read-index-confirmed',
-          whole,
-          ({ event }) => event.region === region,
-        ).find(({ event }) => event.index === served.event.readIndex);
+      : during(query, 'raft/read-index-confirmed', whole, having({ region })).find(
+          ({ event }) => event.index === served.event.readIndex,
+        );
   const [stage, rest] = confirmed === undefined ? [whole] : splitStage(query, whole, confirmed);
   const hops = hopsOf(query, stage, work);
   const others = [...new Set(hops.flatMap(({ nodes }) => nodes))].filter((node) => node !== store);
@@ -268,7 +256,7 @@ function lockWaitIn(input: InputRecords, { event: { message } }: SendRecord) {
   if (message.type !== 'txn-request' || message.request.type !== 'acquire-pessimistic-lock')
     return null;
   const { startTs } = message.request;
-  return recordsIn(input, 'txn/lock-wait-started').find(({ event }) => event.startTs === startTs);
+  return recordsIn(input, 'txn/lock-wait-started').find(having({ startTs }));
 }
 
 function lockWaitSpans(
@@ -278,9 +266,7 @@ function lockWaitSpans(
   started: RecordOf<'txn/lock-wait-started'>,
 ): TraceSpan[] {
   const { key, lockTs, token } = started.event;
-  const ended = during(query, 'txn/lock-wait-ended', whole, isOf(call)).find(
-    ({ event }) => event.token === token,
-  );
+  const ended = during(query, 'txn/lock-wait-ended', whole, isOf(call)).find(having({ token }));
   const [stage, rest] = ended === undefined ? [whole] : splitStage(query, whole, ended);
   const facts = { region: call.region, lock: { key, startTs: Number(lockTs) }, record: started.n };
   const label = t('Wait for the lock on {key}', { key: shown(key) });

@@ -9,7 +9,7 @@ import type { Trace, TracePart, TraceSpan } from './trace.ts';
 
 const wholeMs = (time: Micros): number => Math.round(time / 1000);
 
-/** Formats a span's duration, such as `177 ms`. Both ends are rounded relative to the trace's start so displayed times add up. */
+/** Formats a duration such as `177 ms`. Both ends are rounded relative to `start`, so that the times shown add up. */
 export function spanTime({ from, to }: Interval, start: Micros): string {
   const ms = wholeMs(to - start) - wholeMs(from - start);
   return `${commas(ms)}\u00a0ms`;
@@ -32,7 +32,7 @@ export const partsText = (trace: Trace): string =>
     timedParts(trace).map(({ label, shown }) => t('{part} {time}', { part: label, time: shown })),
   );
 
-/** Returns one line per span, with its start, duration and label. Spans off the critical path are collapsed and parenthesized. */
+/** Returns each span's start, duration and label. Spans off the critical path are collapsed and parenthesized. */
 export function traceLines(trace: Trace): string[] {
   const linesOf = (span: TraceSpan, depth: number): string[] => {
     const { label, where, isOpen, isDeciding, children } = span;

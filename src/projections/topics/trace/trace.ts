@@ -1,5 +1,4 @@
-// Defines a trace: a tree of spans that shows where an operation or a transaction spent its time. It is plain data,
-// derived from the journal.
+// Defines a trace: a tree of spans, derived from the journal, that shows where an operation or transaction spent time.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';

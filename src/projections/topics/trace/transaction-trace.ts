@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { deathsIn, during, newest, type Query } from '../journal/search.ts';
+import { deathsIn, during, newest, type Query, having } from '../journal/search.ts';
 import { capital, nodeName } from '../../state/format.ts';
 import { marksIn } from './operation-trace.ts';
 import { lifetimeOf, isSessionRequest, type OpLifetime } from './critical-path.ts';
@@ -11,19 +11,14 @@ import type { Trace, TraceSpan } from './trace.ts';
 
 /** Returns a transaction's operations, oldest first. The list is empty if its start is no longer in the journal. */
 export function operationsOf(query: Query, startTs: number): OpLifetime[] {
-  const begun = newest(query, 'client/txn-begun', ({ event }) => event.startTs === startTs);
+  const begun = newest(query, 'client/txn-begun', having({ startTs }));
   const first = begun && lifetimeOf(query, begun.event.op);
   if (first === null) return [];
   if (first.started.event.request.type === 'move') return [first];
   const { client, started } = first;
   const since = { from: started.at, to: query.world.at };
   const [death] = deathsIn(query, client, since).filter(({ n }) => n > started.n);
-  const [ended] = during(
-    query,
-    'client/txn-ended',
-    since,
-    ({ event }) => event.startTs === startTs,
-  );
+  const [ended] = during(query, 'client/txn-ended', since, having({ startTs }));
   const later = during(
     query,
     'client/op-started',
@@ -83,18 +78,13 @@ export function transactionTrace(
     spans.push(newSpan({ at, n: lifetime.started.n }, to, { kind: 'operation', ...fields }));
     at = to;
   }
-  const isEnded =
-    newest(query, 'client/txn-ended', ({ event }) => event.startTs === startTs) !== null;
+  const isEnded = newest(query, 'client/txn-ended', having({ startTs })) !== null;
   const since = { from: at, to: query.world.at };
   const deaths = deathsIn(query, client, since).filter(({ n }) => n > final.started.n);
   const to = isEnded ? at : Math.min(since.to, ...deaths.map((death) => death.at));
   const end = isEnded ? 'ended' : deaths.length > 0 ? 'abandoned' : 'open';
-  spans.push(
-    ...idleUntil(to, (final.ended ?? final.started).n).map((span) => ({
-      ...span,
-      isOpen: end === 'open',
-    })),
-  );
+  const idle = idleUntil(to, (final.ended ?? final.started).n);
+  spans.push(...idle.map((span) => ({ ...span, isOpen: end === 'open' })));
   const txn = 'name' in started.event.request ? (started.event.request.name ?? '') : '';
   const span = { from: started.at, to };
   const title = t('{client}: transaction {txn}', { client: name, txn });

@@ -4,7 +4,7 @@
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
 import { isPdNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
-import { instantAt, last, type Query, type Interval } from '../journal/search.ts';
+import { instantAt, last, type Query, type Interval, having } from '../journal/search.ts';
 import { shown } from '../../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
 import { blockingPeriodOf } from './lock-period.ts';
@@ -31,10 +31,7 @@ export interface PathRow {
 
 const BASE_COSTS: readonly (SpanCost | null)[] = ['network', 'disk', 'cpu', 'backoff'];
 
-/**
- * Returns a copy of the span with its network, disk, CPU and backoff time, plus any time in the category `also`,
- * reclassified as `cost`. Time attributed to other waits is unchanged.
- */
+/** Reclassifies the span's network, disk, CPU, backoff and `also` time as `cost`. Other waits are unchanged. */
 function attributeTo(
   span: TraceSpan,
   cost: WaitReason,
@@ -131,15 +128,14 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
       ({ span, backoff }) => backoff === 'error' || UNANSWERED.includes(span.facts.error ?? ''),
     );
     if (!hasWaited) return run;
-    let reason: { wait: WaitReason; facts: SpanFacts } | null = null;
+    let reason: RetryReason | null = null;
     const waits: WaitReason[] = [];
     const children = run.map(({ span, coming }) => {
       if (span.kind === 'failed') reason = reasonFor(query, span, reason);
       // Another error is on its way. Check the reason again, because the Region may have lost its leader by now.
       else if (coming && reason?.wait === 'route')
         reason = reasonFor(query, { ...span, facts: { ...span.facts, error: coming } }, reason);
-      // The reason is unknown if the client was paused after its call failed, because that call is then in an earlier
-      // group.
+      // The reason is unknown if the client was paused after its call failed, as that call is in an earlier group.
       if (reason === null) return span;
       // If a Region lookup had to wait for PD, keep that attribution instead of blaming the earlier failed call.
       if (span.kind === 'lookup' && span.children.some(({ kind }) => kind === 'wait')) return span;
@@ -164,12 +160,13 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
   });
 }
 
+interface RetryReason {
+  readonly wait: WaitReason;
+  readonly facts: SpanFacts;
+}
+
 /** Decides which wait a failed call and the backoff after it are attributed to. */
-function reasonFor(
-  query: Query,
-  call: TraceSpan,
-  previous: { wait: WaitReason; facts: SpanFacts } | null,
-): { wait: WaitReason; facts: SpanFacts } {
+function reasonFor(query: Query, call: TraceSpan, previous: RetryReason | null): RetryReason {
   const { nodes } = call;
   // If the call timed out in a store's queue, that queue is also the reason for the retries.
   const queued = call.facts.error === 'timed-out' ? queueOutlasted(call) : undefined;
@@ -200,18 +197,15 @@ function reasonFor(
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
 
-/**
- * If the call spent most of its time (excluding lock waits) in a store's queue, returns the number of its `cpu/queued`
- * record.
- */
+/** Returns the number of the call's `cpu/queued` record if it spent most of its time queued, not counting lock waits. */
 function queueOutlasted(call: TraceSpan): number | undefined {
-  const stay = call.children.filter(({ facts }) => facts.queued !== undefined);
+  const queued = call.children.filter(({ facts }) => facts.queued !== undefined);
   const locked = call.children.filter(({ cost }) => cost === 'lock');
-  return 2 * timeOf(stay) > lengthOf(call) - timeOf(locked) ? stay[0]?.facts.queued : undefined;
+  return 2 * timeOf(queued) > lengthOf(call) - timeOf(locked) ? queued[0]?.facts.queued : undefined;
 }
 
 const lastWinner = (query: Query, region: RegionId, at: Micros) =>
-  last(query, 'raft/became-leader', at, ({ event }) => event.region === region);
+  last(query, 'raft/became-leader', at, having({ region }));
 
 /** Whether the Region had no leader at the end of the span, or elected one during it. */
 function lacksLeader(query: Query, region: RegionId, { from, to }: Interval): boolean {
@@ -222,12 +216,7 @@ function lacksLeader(query: Query, region: RegionId, { from, to }: Interval): bo
 
 /** Whether a leader had committed an entry by `at`. This reveals a leader whose election record is no longer kept. */
 const isLedAt = (query: Query, region: RegionId, at: Micros): boolean =>
-  last(
-    query,
-    'raft/committed',
-    at,
-    ({ event }) => event.region === region && event.by === 'quorum',
-  ) !== null;
+  last(query, 'raft/committed', at, having({ region, by: 'quorum' })) !== null;
 
 const lockIn = ({ children }: TraceSpan): number =>
   children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
@@ -247,10 +236,10 @@ const firstEncounter = (earlier: SpanFacts | null, encounter: SpanFacts): SpanFa
  */
 function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
   let held: SpanFacts | null = null;
-  const marked = rows.map((row): Marked => {
+  const withLock = rows.map((row): RowWithLock => {
     const { span, met = null, isAsking } = row;
-    const place = lockIn(span);
-    const encounter = span.children[place]?.facts ?? met;
+    const index = lockIn(span);
+    const encounter = span.children[index]?.facts ?? met;
     const before = held;
     if (encounter === null) {
       held = isAsking ? before : null;
@@ -262,15 +251,14 @@ function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
     const lock = firstEncounter(before, encounter);
     held = met && firstEncounter(lock, met);
     const children = span.children.map((child, i) => {
-      if (i === place) return { ...child, facts: lock };
-      if (place >= 0 && i > place) return held === null ? child : attributeTo(child, 'lock', held);
-      // The lock's owner holds the key's latch while it commits, so waiting for the latch counts as waiting for the
-      // lock.
+      if (i === index) return { ...child, facts: lock };
+      if (index >= 0 && i > index) return held === null ? child : attributeTo(child, 'lock', held);
+      // The lock's owner holds the key's latch while it commits, so a latch wait counts as a lock wait.
       return before === null ? child : attributeTo(child, 'lock', before, 'latch');
     });
     return { row: { ...row, span: { ...span, children } }, lock };
   });
-  const all = withBusyStores(query, rows, marked);
+  const all = withBusyStores(query, rows, withLock);
   return runsOf(all, ({ lock }) => (lock?.lock ? `${lock.lock.startTs}` : null)).flatMap((run) => {
     const spans = run.map(({ row }) => row.span);
     const lock = run[0]?.lock?.lock;
@@ -285,7 +273,7 @@ function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
 }
 
 /** A trace row, paired with the lock that the operation was waiting for during it, if any. */
-interface Marked {
+interface RowWithLock {
   readonly row: PathRow;
   readonly lock: SpanFacts | null;
 }
@@ -301,9 +289,9 @@ const isBusyWait = ({ cost, facts }: TraceSpan): boolean =>
 function withBusyStores(
   { world }: Query,
   original: readonly PathRow[],
-  marked: readonly Marked[],
-): readonly Marked[] {
-  if (!leavesOf({ spans: original.map(({ span }) => span) }).some(isBusyWait)) return marked;
+  withLock: readonly RowWithLock[],
+): readonly RowWithLock[] {
+  if (!leavesOf({ spans: original.map(({ span }) => span) }).some(isBusyWait)) return withLock;
   // Count a read as blocked only if it backed off, because one status check usually gets a reader past a lock.
   const isStopped = original.some(({ backoff }) => backoff === 'lock');
   const encounters = original.flatMap(({ span, met }) => {
@@ -311,7 +299,7 @@ function withBusyStores(
     // Search all leaf spans, because a lock wait that timed out is nested inside a group of retries.
     const facts = leavesOf({ spans: [span] }).find(({ cost }) => cost === 'lock')?.facts ?? met;
     const period = facts?.lock && blockingPeriodOf(world, facts.lock, span.to);
-    return facts && period ? { facts, tenure: period, metFrom: span.from } : [];
+    return facts && period ? { facts, period, metFrom: span.from } : [];
   });
   return encounters
     .filter(
@@ -319,13 +307,13 @@ function withBusyStores(
         encounters.findIndex(({ facts }) => isSameLock(facts, encounter.facts)) === i,
     )
     .reduce(
-      (rows, { facts, tenure: period, metFrom }) =>
+      (rows, { facts, period, metFrom }) =>
         rows.map(({ row, lock }) => {
           const [span = row.span] = lockedDuring(row.span, period, facts);
           const isWaiting = metFrom <= span.from && span.from < period.to;
           return { row: { ...row, span }, lock: lock ?? (isWaiting ? facts : null) };
         }),
-      marked,
+      withLock,
     );
 }
 

@@ -36,7 +36,7 @@ export const lastChange = ({ deeds: actions, clients }: StableWorld): Micros =>
     ...Object.values(clients).map(({ load }) => load?.since ?? 0),
   );
 
-/** Returns the bottleneck diagnosis for the headline, or null if the user has changed something since it was made. */
+/** Returns the current bottleneck diagnosis, or null if the user has changed something since it was made. */
 export const currentVerdict = (world: StableWorld): LoadVerdict | null =>
   world.verdict !== undefined && world.verdict.held.at > lastChange(world) ? world.verdict : null;
 

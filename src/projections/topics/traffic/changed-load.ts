@@ -3,7 +3,7 @@
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 
-/** Returns the workload with `change` applied, set to run until stopped. Omits default options to keep its command short. */
+/** Applies `change`, and makes the workload run until stopped. Default options are omitted to keep the command short. */
 export function changedLoad(load: Load, change: Partial<Load>): Load {
   const { reads, keys, path } = trafficOptions({ ...load, ...change });
   return {

@@ -76,8 +76,8 @@ function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
 }
 
 const votersOf = (world: StableWorld, region: RegionId): readonly NodeId[] => {
-  const described = world.regions[region]?.region;
-  return described ? mapped(described).voters : [];
+  const known = world.regions[region]?.region;
+  return known ? mapped(known).voters : [];
 };
 
 /** The stages that a voter goes through to acknowledge an entry, from least to most advanced. */
@@ -99,7 +99,7 @@ function stageOf(world: StableWorld, leader: Replica, voter: NodeId, index: numb
   return replica.persistedIndex < index ? 'disk' : 'answer';
 }
 
-/** Attributes a commit's wait to the voter that will complete the majority, split evenly among voters at the same stage. */
+/** Blames a commit's wait on the voter that will complete the majority, or evenly on all voters at that stage. */
 function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWait[] {
   const { store, region } = leader;
   if (leader.commit >= index) return applyWaits(leader);
@@ -111,7 +111,7 @@ function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWa
     .at(voters.length >> 1);
   if (deciding === undefined || deciding === 'out' || deciding === 'done')
     return only('majority', store);
-  const awaited = voters.filter((_, place) => stages[place] === deciding);
+  const awaited = voters.filter((_, i) => stages[i] === deciding);
   const weight = 1 / awaited.length;
   return awaited.map((voter) => {
     if (deciding === 'disk' || deciding === 'snapshot')
@@ -156,8 +156,8 @@ function readWaits(
   if ((witness === undefined && voters.length > 1) || !canTalk(world, store, leader))
     return only('majority', leader);
   const stops = [store, leader, witness ?? leader, leader, store];
-  const hops = stops.slice(1).flatMap((to, place): [NodeId, NodeId][] => {
-    const from = stops[place] ?? to;
+  const hops = stops.slice(1).flatMap((to, i): [NodeId, NodeId][] => {
+    const from = stops[i] ?? to;
     return from === to ? [] : [[from, to]];
   });
   let remaining = elapsed;

@@ -19,8 +19,9 @@ import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
  * wait is longer. Both serve one request at a time, so shortening the other waits would only lengthen the queue.
  */
 export const QUEUED = 0.2;
-/** The thresholds for a nearly full CPU, a Region that causes most of a store's work, and one that gets nearly all requests. */
+/** A CPU that is busy for this share of the time is nearly full. */
 export const NEARLY_FULL = 0.8;
+/** A Region is hot if it causes this share of its store's work, or gets `NEARLY_ALL` of the requests. */
 const MOSTLY = 0.8;
 const NEARLY_ALL = 0.9;
 
@@ -93,8 +94,7 @@ function processorLimit(
     const isShared = servers.length > 1;
     if (isShared && servers.every((each) => busy(each) >= NEARLY_FULL))
       return { type: 'replicas-full', region };
-    // If reads are spread across the replicas and there are no writes, the leader has no reason to be busier than its
-    // followers.
+    // With reads spread over the replicas and no writes, the leader has no reason to be busier than its followers.
     if (isLeader && isShared && total((each) => measured[each]?.copied) === 0)
       return { type: 'unexplained' };
     const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT[keys];

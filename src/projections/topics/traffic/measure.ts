@@ -1,5 +1,4 @@
-// Measures throughput, latency, queue lengths and CPU use over the last few seconds. Every feature that shows or checks
-// traffic figures gets them from here.
+// Measures throughput, latency, queue lengths and CPU use over the last few seconds, for all features that need them.
 
 import { quantile } from '../../../base/sorted.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -67,17 +66,14 @@ function merged<T, R>(
 
 function measure(counts: readonly SecondCounts[]): TrafficMeasure {
   const seconds = Math.max(1, counts.length);
+  const skipped = sum(counts, (each) => each.wanted - each.started);
   const times = counts.flatMap((each) => each.times).toSorted((a, b) => a - b);
   return {
     seconds: counts.length,
     wanted: sum(counts, (each) => each.wanted) / seconds,
     done: times.length / seconds,
     failed: sum(counts, (each) => each.failed) / seconds,
-    skipped:
-      Math.max(
-        0,
-        sum(counts, (each) => each.wanted - each.started),
-      ) / seconds,
+    skipped: Math.max(0, skipped) / seconds,
     timedOut: sum(counts, (each) => each.timedOut) / seconds,
     median: quantile(times, 50),
     p99: quantile(times, 99),
@@ -97,8 +93,7 @@ function measureStore(counts: readonly StoreCounts[], seconds: number): StoreMea
   });
   const replicas = counts.map((each) => each.replicas);
   const work = total('serving') + total('copying');
-  // Cap CPU use at 100%. Work counts toward the second in which it is recorded, so a saturated second can go slightly
-  // over.
+  // Cap CPU use at 100%. Work counts toward the second in which it is recorded, so a full second can go slightly over.
   const time = Math.max(seconds * SECOND, work);
   return {
     serving: total('serving') / time,

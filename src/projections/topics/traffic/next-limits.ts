@@ -1,5 +1,4 @@
-// Finds the next limits behind the current bottleneck. Removing the bottleneck gains little while they remain, so the
-// diagnosis names them too.
+// Finds the limits that come after the current bottleneck, since removing it gains little while they remain.
 
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Bottleneck, RateLimit, SlowParts } from '../../state/bottleneck.ts';
@@ -20,7 +19,7 @@ export interface NextLimits {
   readonly faults: SlowParts | null;
 }
 
-/** At this share of request time, an average of more than one of a client's 32 concurrent requests is waiting for the latch. */
+/** At this share of request time, more than one of a client's 32 concurrent requests awaits the latch on average. */
 const LATCH_BUSY = 0.04;
 
 const NOT_PROCESSORS: readonly RateLimit['type'][] = [

@@ -29,7 +29,7 @@ export function stalledRegions(world: StableWorld): RegionId[] {
   });
 }
 
-/** Returns the paused or cut-off stores that clients are waiting on. Dead stores are excluded, as calls to them fail at once. */
+/** Returns the paused or cut-off stores that clients are waiting on. Calls to dead stores fail at once instead. */
 export const silentStores = (world: StableWorld): NodeId[] =>
   storesOf(world).filter(
     (store) =>

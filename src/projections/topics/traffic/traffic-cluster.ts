@@ -9,8 +9,8 @@ export const TRAFFIC_CLUSTER: ClusterConfig = {
   settings: {
     'cpu.request-time': 20,
     'replication.max-replicas': 3,
-    // Raise the Region, log and snapshot size limits. Loom's defaults suit a few writes per second. At 50, Regions split
-    // constantly.
+    // Raise the Region, log and snapshot size limits. The defaults suit a few writes per second, and at 50 per second
+    // Regions would split constantly.
     'coprocessor.region-split-keys': 1000,
     'coprocessor.region-max-keys': 1500,
     'coprocessor.region-split-size': 131_072,
@@ -20,8 +20,7 @@ export const TRAFFIC_CLUSTER: ClusterConfig = {
     'raftstore.raft-log-gc-count-limit': 250,
     'server.snap-chunk-len': 4096,
     'server.snap-io-max-bytes-per-sec': 65_536,
-    // Use PD's real minimum. With Loom's default, the Region that receives ascending keys would soon outweigh all the
-    // others.
+    // Use PD's real minimum. With Loom's default, the Region that gets ascending keys would soon outweigh the rest.
     'pd.min-region-size': 1_048_576,
     // Long enough that the last request in a full queue does not time out.
     'client.rpc-timeout': 4000,

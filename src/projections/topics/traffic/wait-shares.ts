@@ -5,10 +5,7 @@ import type { WaitShare } from '../../state/bottleneck.ts';
 import type { LoadCost, RegionSamples } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/**
- * A Region counts as a bottleneck if clients hit their request limit on it at least this fraction as often as on the
- * worst one.
- */
+/** A Region is a bottleneck if clients hit their request limit on it this often, relative to the worst Region. */
 const HOLDS_BACK = 0.25;
 
 /**

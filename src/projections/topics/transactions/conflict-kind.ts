@@ -23,6 +23,6 @@ export function conflictKind({
   return Number(conflictCommitTs) > Number(startTs) ? 'later-commit' : 'commit';
 }
 
-/** Checks whether a pessimistic lock request hit a commit newer than its for_update_ts, which the error does not include. */
+/** Whether a pessimistic lock request hit a commit newer than its for_update_ts, which the error does not include. */
 export const isAfterStatement = (error: PlainConflict): boolean =>
   error.reason === 'PessimisticRetry' && conflictKind(error) === 'later-commit';

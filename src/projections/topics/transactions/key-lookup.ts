@@ -11,14 +11,13 @@ import { mapRegions, regionAt } from '../cluster/region-map.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 
-/** The Region that holds a transactional key. */
 export const regionOfKey = (world: World, key: Bytes): RegionId | null =>
   regionAt(mapRegions(world), encodeKey(key));
 
 /** Returns the store that leads the key's Region, or null if there is no leader. */
 export function leaderOfKey(world: World, key: Bytes): NodeId | null {
-  const home = regionOfKey(world, key);
-  return home === null ? null : (leaderOf(world, home)?.store ?? null);
+  const region = regionOfKey(world, key);
+  return region === null ? null : (leaderOf(world, region)?.store ?? null);
 }
 
 /** Returns the store to read a key's versions from, or null if its Region has no leader and no store has the key. */
@@ -53,9 +52,9 @@ function findVersions(world: StableWorld, only: RegionId | null): KeyVersions[] 
   const found = new Map<Bytes, KeyVersions>();
   for (const [store, rows] of Object.entries(world.transactions.versions))
     for (const row of rows) {
-      const home = regionAt(regions, encodeKey(row.key));
-      if (home === null || (only !== null && home !== only)) continue;
-      const leader = leaderIn(home);
+      const region = regionAt(regions, encodeKey(row.key));
+      if (region === null || (only !== null && region !== only)) continue;
+      const leader = leaderIn(region);
       if (leader !== undefined && leader !== store) continue;
       // Without a leader, use the replica that has applied the most.
       if ((found.get(row.key)?.changedAt ?? -1) < row.changedAt) found.set(row.key, row);

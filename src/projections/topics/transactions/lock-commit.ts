@@ -1,5 +1,4 @@
-// Determines whether a lock's transaction has committed. It is separate from the engine's MVCC reader, so that the code
-// that builds `World` from the journal does not have to load that reader.
+// Determines whether a lock's transaction has committed, without making the journal's reducer load the MVCC reader.
 
 import { tsOf } from '../../../tikv/mvcc/timestamp.ts';
 import type { KeyVersions, LockRow } from '../../state/mvcc.ts';
@@ -19,8 +18,7 @@ function commitIn(versions: KeyVersions | null, startTs: LockRow['startTs']): nu
  */
 export function commitOfLock(world: World, { startTs, primary }: LockRow): number | null {
   const versions = versionsOfKey(world, primary);
-  // `World` keeps the versions of a limited number of keys. If the primary is not among them, fall back on what is
-  // known about the transaction.
+  // `World` keeps the versions of only so many keys. Without the primary's, fall back on the tracked transaction.
   if (versions === null) {
     const txn = txnOf(world, startTs);
     return txn === null || txn.committedAt === null ? null : txn.commitTs;

@@ -1,5 +1,4 @@
-// Explains why a store rejected a transaction's step. Each clause says only what can be known from the error and its
-// reason.
+// Explains why a store rejected a transaction's step, saying only what can be known from the error and its reason.
 
 import { t } from '../../../language/translate.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../tikv/txn/error.ts';

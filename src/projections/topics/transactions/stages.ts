@@ -42,10 +42,7 @@ const NAMES: Readonly<Record<StageKind, (keys: string) => readonly [string, stri
   rollback: () => [t('roll back'), t('roll back')],
 };
 
-/**
- * Returns a stage's long and short labels. An optimistic prewrite is labeled "Lock", because that is when its keys are
- * locked.
- */
+/** Returns a stage's long and short labels. An optimistic prewrite is labeled "Lock", because it takes the locks. */
 export function stageNames(
   kind: StageKind,
   isPessimistic: boolean,
@@ -81,9 +78,9 @@ export function txnStages(world: World, txn: TrackedTxn): TxnStage[] {
   const written = txn.buffer.map(([key]) => key);
   // A commit also prewrites the keys that were locked but not written.
   const locked = hasBegunCommit(txn) ? (txn.asked.at(-1)?.keys ?? []) : [];
-  const isWithdrawn =
+  const isRollingBack =
     txn.phase === 'rolled-back' || (pending?.type === 'rollback' && last?.outcome === null);
-  const ending = isWithdrawn
+  const ending = isRollingBack
     ? rollbackStages(txn)
     : commitStages(world, distinct([...locked, ...written]), txn.path, txn);
   return [...statementStages(txn, pending, MAX_STAGES - ending.length), ...ending];
@@ -100,13 +97,13 @@ export function moveStages(world: World, move: MoveRequest, txn: TrackedTxn | nu
 }
 
 /**
- * Returns the stages before the commit: one for all reads and one per locking statement. If there are more than `room`,
- * the oldest lock stages are merged.
+ * Returns the stages before the commit: one for all reads and one per locking statement. The oldest lock stages are
+ * merged to stay within `maxStages`.
  */
 function statementStages(
   txn: TrackedTxn,
   pending: ClientRequest | undefined,
-  room: number,
+  maxStages: number,
 ): TxnStage[] {
   const type = pending?.type;
   const named = pending === undefined ? [] : keysNamed(pending);
@@ -125,11 +122,14 @@ function statementStages(
   const held = asked
     .map(({ at, keys }) => ({ at, keys: keys.filter((key) => unlisted.delete(key)) }))
     .filter(({ keys }) => keys.length > 0);
-  const shared = held.splice(0, held.length - Math.max(1, room - reads.length - open.length) + 1);
-  if (shared[0]) held.unshift({ at: shared[0].at, keys: shared.flatMap(({ keys }) => keys) });
+  const merged = held.splice(
+    0,
+    held.length - Math.max(1, maxStages - reads.length - open.length) + 1,
+  );
+  if (merged[0]) held.unshift({ at: merged[0].at, keys: merged.flatMap(({ keys }) => keys) });
   const locks = held.map(({ keys }): TxnStage => ({ kind: 'lock', keys, isDone: true }));
   const beforeRead = held.filter(({ at }) => at < (txn.reads.at(-1)?.at ?? 0)).length;
-  return [...locks.toSpliced(beforeRead, 0, ...reads), ...open].slice(-room);
+  return [...locks.toSpliced(beforeRead, 0, ...reads), ...open].slice(-maxStages);
 }
 
 function rollbackStages({ deadlock, phase }: TrackedTxn): TxnStage[] {
@@ -146,12 +146,11 @@ function commitStages(
 ): TxnStage[] {
   if (keys.length === 0) return [];
   const primary = txn?.primary ?? keys[0] ?? '';
-  // Find the keys committed together with the primary. Prefer the actual request, as the Region may have split or merged
-  // since.
-  const home = regionOfKey(world, primary);
+  // Find the keys committed with the primary. Prefer the actual request, as the Region may have split or merged since.
+  const primaryRegion = regionOfKey(world, primary);
   const first =
     txn?.calls.findLast((call) => call.keys.includes(primary))?.keys ??
-    distinct([primary, ...keys]).filter((key) => regionOfKey(world, key) === home);
+    distinct([primary, ...keys]).filter((key) => regionOfKey(world, key) === primaryRegion);
   const rest = keys.filter((key) => !first.includes(key));
   // A key that was only checked for non-existence has no lock to commit, so it is finished once the transaction commits.
   const isCommitted = txn !== null && (txn.committedAt !== null || txn.phase === 'committed');

@@ -17,7 +17,7 @@ export type StaleReadRequest = Extract<ClientRequest, { type: 'read' }> & {
 export const isStaleRead = (request: ClientRequest): request is StaleReadRequest =>
   request.type === 'read' && request.read?.type === 'stale';
 
-/** Returns a timestamp's age by PD's clock, or by PD's latest timestamp if that is ahead of the clock, as after a restart. */
+/** Returns a timestamp's age by PD's clock, or by PD's latest timestamp if that is ahead, as after a restart. */
 export const ageOf = (world: World, ts: number, now = world.at): Micros =>
   Math.max(
     now - instantOn(world, pdNode(world), physicalOf(ts) * 1000),

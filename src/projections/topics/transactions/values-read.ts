@@ -9,7 +9,7 @@ export function valuesRead(
   world: World,
   { client, begunAt, lastOp, reads }: TrackedTxn,
 ): Map<Bytes, Bytes> {
-  const got = new Map<Bytes, Bytes>();
+  const values = new Map<Bytes, Bytes>();
   for (const { op, request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
     if (op > lastOp) continue;
     if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
@@ -20,7 +20,7 @@ export function valuesRead(
       result.value !== null &&
       reads.some(({ key }) => key === request.key)
     )
-      got.set(request.key, result.value);
+      values.set(request.key, result.value);
   }
-  return got;
+  return values;
 }

@@ -13,9 +13,9 @@ export function visibleTransactions(world: World, now: Micros): TrackedTxn[] {
   const { list } = world.transactions;
   const blocking = new Set(list.flatMap(({ waits }) => (waits === null ? [] : [waits.lockTs])));
   const rankOf = (txn: TrackedTxn): number | null => {
-    const over = finishedAt(txn);
+    const endedAt = finishedAt(txn);
     // A read-only transaction leaves nothing to show, so it disappears as soon as it ends.
-    if (over !== null) return txn.keys.length > 0 && over + VISIBLE_FOR > now ? 4 : null;
+    if (endedAt !== null) return txn.keys.length > 0 && endedAt + VISIBLE_FOR > now ? 4 : null;
     if (txn.waits !== null || blocking.has(txn.startTs) || isDeadlocked(txn)) return 0;
     if (lockedKeys(txn).length > 0) return 1;
     return txn.phase === 'open' ? 3 : 2;
@@ -31,16 +31,17 @@ export function visibleTransactions(world: World, now: Micros): TrackedTxn[] {
 
 /** Sorts transactions by start timestamp, except that a waiting transaction follows the one that blocks it. */
 export function besideBlockers<Row extends Waiting>(rows: readonly Row[]): Row[] {
-  const left = new Set(rows.toSorted((a, b) => a.startTs - b.startTs));
+  const unplaced = new Set(rows.toSorted((a, b) => a.startTs - b.startTs));
   const placed: Row[] = [];
   const place = (row: Row) => {
-    if (!left.delete(row)) return;
+    if (!unplaced.delete(row)) return;
     placed.push(row);
-    for (const other of [...left]) if (other.waits?.lockTs === row.startTs) place(other);
+    for (const other of [...unplaced]) if (other.waits?.lockTs === row.startTs) place(other);
   };
-  const here = new Set(rows.map(({ startTs }) => startTs));
-  for (const row of [...left]) if (row.waits === null || !here.has(row.waits.lockTs)) place(row);
-  for (const row of [...left]) place(row);
+  const listed = new Set(rows.map(({ startTs }) => startTs));
+  for (const row of [...unplaced])
+    if (row.waits === null || !listed.has(row.waits.lockTs)) place(row);
+  for (const row of [...unplaced]) place(row);
   return placed;
 }
 

@@ -9,7 +9,7 @@ export interface Permit {
 }
 
 /** Related commands share one permission, so a student who may cut a link may also repair it. */
-const SAME: Readonly<Record<string, string>> = {
+const SHARED_PERMISSIONS: Readonly<Record<string, string>> = {
   mend: 'cut',
   partition: 'cut',
   isolate: 'cut',
@@ -18,7 +18,7 @@ const SAME: Readonly<Record<string, string>> = {
 };
 
 /** Returns the entry that a permit's `allow` list needs in order to allow this console verb. */
-export const allowWord = (verb: string): string => SAME[verb] ?? verb;
+export const allowWord = (verb: string): string => SHARED_PERMISSIONS[verb] ?? verb;
 
 let limit: Permit | null = null;
 

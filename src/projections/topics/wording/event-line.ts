@@ -11,7 +11,7 @@ export interface EventLine {
   /** The whole sentence, without a final period. */
   readonly parts: readonly TextPart[];
   readonly nodes: readonly NodeId[];
-  /** Set if the line describes messages being sent. Messages sent to several stores in one step are merged into one line. */
+  /** Set if the line describes messages being sent. Those sent to several stores in one step share a line. */
   readonly sending?: Sending;
   /** The command or operator behind the line. */
   readonly act?: RecordedAct;

@@ -58,17 +58,16 @@ export interface ListLine {
   readonly act: RecordedAct | null;
 }
 
-/** Returns a unique key. It includes the icon, because one record can produce a second line, about an overdue heartbeat. */
+/** Returns a unique key. It includes the icon, since a record can produce a second line about an overdue heartbeat. */
 export const lineKey = (line: ListLine): string => `${line.n} ${line.glyph}`;
 
 export const textOfParts = (parts: readonly TextPart[]): string =>
   parts.map(({ text }) => text).join('');
 
-/** Returns a line's sentence as plain text. */
 export const lineText = (line: ListLine): string => textOfParts(line.parts);
 
 /** Turns a line or a clause into a sentence by adding a period. */
 export const asSentence = (clause: string): string => t('{clause}.', { clause });
 
-/** Removes a sentence's final period, because lines in the event list have none. This is purely cosmetic. */
+/** Removes a sentence's final period, because lines in the event list have none. */
 export const withoutPeriod = (sentence: string): string => sentence.replace(/[.。]$/u, '');

@@ -21,7 +21,7 @@ export interface Perspective {
   readonly isRuleSecret: boolean;
 }
 
-/** Returns the perspective at a given time. It can change within a run, as when the user takes over after a lesson's script. */
+/** Returns the perspective at a given time. It can change within a run, as when the user takes over from a lesson. */
 export type PerspectiveAt = (at: Micros, command?: Command) => Perspective;
 
 /** The default perspective, used outside lessons, in the console and on the command line. */
@@ -50,6 +50,6 @@ export const revealsRule = (
   { isRuleSecret }: Pick<Perspective, 'isRuleSecret'>,
 ): boolean => isRuleSecret && type === 'mutate';
 
-/** Returns the text shown in place of anything that would reveal the switched-off rule before the student has answered. */
+/** Returns the text that replaces anything that would reveal the switched-off rule before the student has answered. */
 export const secretRuleWords = (): string =>
   t('One rule is switched off. It is named once you have answered.');

@@ -1,5 +1,4 @@
-// The glossary of terms that a newcomer may not know. Each has two lines: what it is, and why it exists. Every view that
-// explains a term gets it from here.
+// The glossary of terms that a newcomer may not know. Each has two lines: what it is, and why it exists.
 
 import { perLanguage, t } from '../../../language/translate.ts';
 

@@ -131,7 +131,8 @@ export function ModeMenu({ column }: { readonly column: StepColumn }): ReactNode
 
 export function KeyHead({ stack, canAct, style }: HeadProps & { stack: KeyStack }): ReactNode {
   const { key, leader } = stack;
-  const location = leader === null ? t('no leader') : t('on {store}', { store: nodeName(leader) });
+  const leaderLabel =
+    leader === null ? t('no leader') : t('on {store}', { store: nodeName(leader) });
   return (
     <div className="step-head step-key-head" style={style}>
       <code className="ellipsis" title={shown(key)}>
@@ -140,8 +141,8 @@ export function KeyHead({ stack, canAct, style }: HeadProps & { stack: KeyStack 
       {canAct ? (
         <Menu
           opener={
-            <Button look="text" aria-label={`${shown(key)} ${location}`}>
-              {location}
+            <Button look="text" aria-label={`${shown(key)} ${leaderLabel}`}>
+              {leaderLabel}
               <Icon name="down" size={12} />
             </Button>
           }
@@ -149,7 +150,7 @@ export function KeyHead({ stack, canAct, style }: HeadProps & { stack: KeyStack 
           <KeyItems stack={stack} />
         </Menu>
       ) : (
-        <span>{location}</span>
+        <span>{leaderLabel}</span>
       )}
     </div>
   );

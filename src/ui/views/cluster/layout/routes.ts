@@ -136,7 +136,8 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     const y = bottom || plan.cardTop(from, row.startKey) + plan.card.height;
     const { y: top, height } = boxIn(plan.boxes, idOf.row(row.startKey));
     const below = top + height - plan.cardTop(from, row.startKey) - plan.card.height;
-    const [start, end] = [anchorOf(from), anchorOf(to)];
+    const start = anchorOf(from);
+    const end = anchorOf(to);
     return steppedPath({ ...start, y }, y + Math.min(20, below / 2), { ...end, y });
   }
 
