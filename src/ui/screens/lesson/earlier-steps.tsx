@@ -19,11 +19,11 @@ function stepNumber(state: SceneState): number {
   return Math.max(1, state.steps.length + Number(isQuestionOpen(state) && hasAnswer));
 }
 
-/** A step is listed as soon as the next one starts playing, so that its text can still be read. */
-function earlierOf(state: SceneState): readonly StepDone[] {
+/** Returns the steps to list. A step is listed as soon as the next one starts playing, so that it can still be read. */
+function earlierSteps(state: SceneState): readonly StepDone[] {
   const { steps, phase, world } = state;
-  const hasLeft = phase === 'running' && world === null && !isQuestionOpen(state);
-  return hasLeft ? steps : steps.slice(0, stepNumber(state) - 1);
+  const isNextPlaying = phase === 'running' && world === null && !isQuestionOpen(state);
+  return isNextPlaying ? steps : steps.slice(0, stepNumber(state) - 1);
 }
 
 /** Whether the earlier steps are collapsed by default, because the column shares its height with the picture or a panel. */
@@ -42,7 +42,7 @@ export function EarlierSteps(): ReactNode {
   const { scene, steps } = state;
   if (scene === null) return null;
   const at = stepNumber(state);
-  const earlier = earlierOf(state);
+  const earlier = earlierSteps(state);
   const isOpen = !isCollapsible || expandedAt === steps;
   const count = t('Step {at} of {steps}', { at, steps: scene.script.length });
   return (

@@ -35,8 +35,8 @@ export function followRuns(): void {
     if (misses !== null) noteMissed(scene.id, misses);
     if (!hasReachedEnd(run, state)) return;
     // Record answers only at the end, or the lesson would count as seen as soon as its last question was answered.
-    for (const [step, given] of Object.entries(run.first))
-      if (given !== false) noteAnswer(scene.id, step);
+    for (const [step, answer] of Object.entries(run.first))
+      if (answer !== false) noteAnswer(scene.id, step);
     noteDone(scene.id);
   }
 

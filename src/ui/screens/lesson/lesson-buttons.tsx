@@ -12,7 +12,7 @@ import { actionIcon } from '../../state/lesson/action-icon.ts';
 import { actionAwaited } from '../../state/lesson/step-action.ts';
 import { LessonEnd } from './lesson-end.tsx';
 
-function footerWords(state: SceneState): string {
+function footerText(state: SceneState): string {
   const { scene, steps, asking, phase, touched } = state;
   if (touched) return t('This lesson has a cluster of its own. Yours is safe.');
   if (actionAwaited(state) !== null) return t('Your turn. Time waits for you.');
@@ -28,17 +28,19 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
   // Move focus to Next after a prediction, because the focused option has just been disabled.
   useEffect(() => void (predicted && nextButton.current?.focus()), [predicted]);
   if (scene === null) return null;
-  const words = <p className="lesson-foot">{footerWords(state)}</p>;
-  if ((asking && !predicted) || touched || failure !== null || world !== null) return words;
+  const footer = <p className="lesson-foot">{footerText(state)}</p>;
+  if ((asking && !predicted) || touched || failure !== null || world !== null) return footer;
   const isRunning = phase === 'running' || hastens;
   const isBusy = isRunning || phase === 'coming';
   const isQuestionNext = (scene.script[steps.length]?.ask ?? null) !== null;
   const action = actionAwaited(state);
+  const isPrimary = !isQuiet || predicted;
   // Untranslated: These are class names.
-  const look = isQuiet && !predicted ? 'big-button' : 'big-button big-primary';
+  const nextClass = isPrimary ? 'big-button big-primary' : 'big-button';
+  const advance = action ? takeAction : nextStep;
   return (
     <div className="lesson-turns lesson-stays">
-      {words}
+      {footer}
       {isRunning && (
         <Button look="link" className="lesson-hurry scene-next" onClick={nextStep}>
           {t('Speed up')}
@@ -56,16 +58,18 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
         {t('Back (context: one step)')}
       </BigButton>
       {steps.length === scene.script.length && !isRunning ? (
-        <LessonEnd id={scene.id} look={look} />
+        <LessonEnd id={scene.id} isPrimary={isPrimary} />
       ) : (
         // Never use `disabled` here, because the button would lose focus at every step.
         <button
           type="button"
           ref={nextButton}
-          className={isBusy ? 'big-button' : `${look} scene-next ${action ? 'step-action' : ''}`}
+          className={
+            isBusy ? 'big-button' : `${nextClass} scene-next ${action ? 'step-action' : ''}`
+          }
           aria-keyshortcuts="PageDown"
           aria-disabled={isBusy}
-          onClick={isBusy ? undefined : action ? takeAction : nextStep}
+          onClick={isBusy ? undefined : advance}
         >
           {action && <Icon name={actionIcon(action.step)} size={22} />}
           <strong>

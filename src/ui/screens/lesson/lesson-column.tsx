@@ -89,8 +89,7 @@ function StepText(state: SceneState) {
   if (world !== null) return <AlternativeRun {...state} />;
   if (phase === 'coming' && step === undefined)
     return <p className="lesson-say">{t('The lesson’s cluster is starting.')}</p>;
-  if (next?.ask && (asking || phase === 'running'))
-    return <Question step={next} ask={next.ask} premise={premiseOf(state)} />;
+  if (next?.ask && (asking || phase === 'running')) return <Question step={next} ask={next.ask} />;
   const source = scene.script[steps.length - 1];
   if (step !== undefined && source?.ask && step.answer !== null)
     return <Answer state={state} ask={source.ask} chosen={answers[step.id] ?? null} />;
@@ -111,28 +110,17 @@ function StepText(state: SceneState) {
   );
 }
 
-/** Returns the last step, whose text introduces the question. Returns null if that step was itself a question. */
-function premiseOf({ steps }: SceneState): StepDone | null {
-  const step = steps.at(-1);
-  return step === undefined || step.answer !== null ? null : step;
-}
-
 /** Returns a function that fills in placeholders with the values that the script has captured as of this step. */
 const textFormatter = (scene: Scene | null, step: StepDone | null | undefined) =>
   sceneTextRenderer(scene ?? { id: '' }, step?.bound);
 
-function Question({
-  step,
-  ask,
-  premise,
-}: {
-  step: SceneStep;
-  ask: SceneQuestion;
-  premise: StepDone | null;
-}) {
+function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
   const { scene, answers, steps } = useScene();
   const asking = useScene((state) => state.asking && !state.predicted);
-  const render = textFormatter(scene, steps.at(-1));
+  const previous = steps.at(-1);
+  // The previous step's text introduces the question, unless that step was itself a question.
+  const premise = previous?.answer === null ? previous : null;
+  const render = textFormatter(scene, previous);
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];
   const task = useOpenTask();
@@ -224,6 +212,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
   const isRight = chosen === step.answer;
   const render = textFormatter(state.scene, step);
   const title = render(step.texts.title ?? '');
+  const needsRightPrefix = isRight && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''));
   const reply = (isRight ? null : picked?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
   const chosenOption = chosenAlternative(state);
   const other = chosenOption ?? ask.options.find(({ world }) => world !== null);
@@ -231,13 +220,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
     <>
       <p className="lesson-asked">{render(ask.question)}</p>
       <h2 className="lesson-head">
-        <Phrased
-          text={
-            isRight && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''))
-              ? t('Right. {title}', { title })
-              : title
-          }
-        />
+        <Phrased text={needsRightPrefix ? t('Right. {title}', { title }) : title} />
       </h2>
       {!isRight && picked !== undefined && (
         <p className="lesson-asked">
@@ -262,7 +245,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
 function RerunButton({ option, primary }: { option: SceneOption; primary: boolean }) {
   const { scene, steps } = useScene();
   const render = textFormatter(scene, steps.at(-1));
-  const isRule = option.world?.script.some((step) => rulesSwitchedIn(step.do).length > 0);
+  const switchesRule = option.world?.script.some((step) => rulesSwitchedIn(step.do).length > 0);
   return (
     <button
       type="button"
@@ -276,7 +259,9 @@ function RerunButton({ option, primary }: { option: SceneOption; primary: boolea
         </strong>
         {primary && (
           <small>
-            {isRule === true ? t('The same run, with a rule off') : t('The same run, changed')}
+            {switchesRule === true
+              ? t('The same run, with a rule off')
+              : t('The same run, changed')}
           </small>
         )}
       </span>

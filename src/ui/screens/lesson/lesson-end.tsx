@@ -2,8 +2,8 @@
 
 import { t } from '../../../language/translate.ts';
 import { isOpeningOrClosing, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import type { Route } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -51,13 +51,12 @@ export function SkipLink() {
   );
 }
 
-export function LessonEnd({ id, look }: { readonly id: string; readonly look: string }) {
+export function LessonEnd({ id, isPrimary }: { readonly id: string; readonly isPrimary: boolean }) {
   const screen = useRoute((route) => route.screen);
   const { words, go } = useLinkAfterTask() ?? nextLinkOf(placeOf(id), screen);
   return (
-    <button type="button" className={look} onClick={go}>
-      <strong>{words}</strong>
-      <Icon name="right" />
-    </button>
+    <BigButton isPrimary={isPrimary} hasArrow onClick={go}>
+      {words}
+    </BigButton>
   );
 }

@@ -31,7 +31,7 @@ export function Principle({ text, link }: Props): ReactNode {
   const picture = useScene(pictureShown);
   const isCollapsible = isTall(picture) && phone;
   const button = <RuleButton text={text} link={link} />;
-  const words = (
+  const principle = (
     <span>
       <Terms>{text}</Terms>
     </span>
@@ -45,14 +45,14 @@ export function Principle({ text, link }: Props): ReactNode {
       }}
     >
       <summary>{t('The principle')}</summary>
-      {words} {button}
+      {principle} {button}
     </details>
   ) : (
     <div className="lesson-rule">
       <small>
         {t('The principle')} {button}
       </small>
-      {words}
+      {principle}
     </div>
   );
 }

@@ -15,9 +15,10 @@ export function PictureToggle(): ReactNode {
   const { scene } = state;
   if (scene === null || figureStepFor(scene, undefined) === undefined) return null;
   const toggle = (): void => {
+    const target = isFigure ? 'cluster' : 'figure';
     const isDefault = replacesCluster(pictureOf(scene, stepShown(state))) !== isFigure;
     // Clear the override when switching back to the step's default picture, so that later steps use their own defaults.
-    setScene({ shows: isDefault ? null : isFigure ? 'cluster' : 'figure' });
+    setScene({ shows: isDefault ? null : target });
     setViewer({ view: null });
   };
   return (

@@ -16,7 +16,8 @@ export function TryIt() {
   const view = useView();
   const hasHandles = useScene((state) => resolveView(pictureShown(state)).handles !== undefined);
   const hasTools = useRoute((route) => route.tools === true);
-  if (words === null || !(hasHandles ? !hasTools : isFigure(view))) return null;
+  const canDrag = hasHandles ? !hasTools : isFigure(view);
+  if (words === null || !canDrag) return null;
   return (
     <div className="lesson-rule lesson-try" data-achieved={isAchieved || undefined}>
       <small>

@@ -24,10 +24,10 @@ export function WithVerdict({ children }: { readonly children: ReactNode }) {
   const { phone, narrow, lowPanel } = useScreenKind();
   // In a short window with the timeline open, the picture needs all the remaining space.
   const isCrowded = useViewer(({ timelineOpen }) => timelineOpen) && (phone || lowPanel);
-  const isOffered = useScene(isLesson) && !isCrowded;
+  const hasSlot = useScene(isLesson) && !isCrowded;
   const slot = useMemo(
-    () => (isOffered ? { element, isSecret } : null),
-    [isOffered, element, isSecret],
+    () => (hasSlot ? { element, isSecret } : null),
+    [hasSlot, element, isSecret],
   );
   return (
     <VerdictSlot value={slot}>

@@ -8,7 +8,7 @@ import { useSuggestion } from '../../panels/story/next-step-buttons.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 
 /** Checks for a plain Enter press that no focused control will handle. */
-const isFreeEnter = (event: KeyboardEvent): boolean =>
+const isUnhandledEnter = (event: KeyboardEvent): boolean =>
   event.key === 'Enter' &&
   !(event.repeat || event.defaultPrevented || hasModifier(event)) &&
   !isInside(event, FIELDS) &&
@@ -21,7 +21,7 @@ export function HeadlineStep(): ReactNode {
   useLayoutEffect(
     () =>
       listenToKeys('step', (event) =>
-        action !== undefined && isFreeEnter(event) ? () => perform(live, action) : null,
+        action !== undefined && isUnhandledEnter(event) ? () => perform(live, action) : null,
       ),
     [live, action],
   );

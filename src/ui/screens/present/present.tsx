@@ -56,7 +56,7 @@ import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 export function Present() {
   const [ref, size] = useSize<HTMLDivElement>();
   const isOnSlide = useRoute(({ screen }) => screen === 'slides');
-  const isRule = useIsRuleShown();
+  const isRuleShown = useIsRuleShown();
   const { scene, phase, hastens } = useScene();
   useLessonSpeed(phase === 'running');
   return (
@@ -71,7 +71,7 @@ export function Present() {
       <SceneMarks isAlone />
       {size !== null && size.height > 0 && <ProjectedView size={size} />}
       <Footer isAlone={!isOnSlide && !isEmbedded()} />
-      {isRule && (
+      {isRuleShown && (
         <div className="present-rule">
           <RuleCover />
         </div>
@@ -120,11 +120,11 @@ function ProjectedView({ size }: { size: Size }) {
   const view = useView();
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
-  const live = { head: what, lines: then === null ? [] : [then] };
+  const narration = { head: what, lines: then === null ? [] : [then] };
   // Replace the step's text once the user drags something in the picture, because it describes only the original run.
   const override = useStepCaption() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
   const stepText =
-    override === null ? slideTextOf(scene, chosen, live) : { head: null, lines: [override] };
+    override === null ? slideTextOf(scene, chosen, narration) : { head: null, lines: [override] };
   const text: SlideText = scene.headline === null ? stepText : { head: scene.headline, lines: [] };
   const closing = useEndedClosing();
   if (closing !== null && !isDemo && scene.headline === null)
@@ -134,15 +134,15 @@ function ProjectedView({ size }: { size: Size }) {
       </Loading>
     );
   const unit = unitOf(size);
-  const isChosen = scene.scene === null || isDemo || isFigure(view);
-  const name = isChosen ? view : resolveView(pictureShown(scene)).view;
+  const usesCurrentView = scene.scene === null || isDemo || isFigure(view);
+  const name = usesCurrentView ? view : resolveView(pictureShown(scene)).view;
   if (replacesCluster(name)) {
-    const beside = familyOf(name) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
+    const layout = familyOf(name) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
     return (
       <>
-        <Caption text={text} unit={unit} box={beside.words} />
-        <div className="stage-part" style={{ left: beside.left }}>
-          <View name={name} {...beside.picture} phone={false} isPresented />
+        <Caption text={text} unit={unit} box={layout.words} />
+        <div className="stage-part" style={{ left: layout.left }}>
+          <View name={name} {...layout.picture} phone={false} isPresented />
         </div>
       </>
     );

@@ -39,20 +39,20 @@ export function PresentationControls({ turn, children }: Props): ReactNode {
 /** The toolbar appears briefly on touch or when the mouse nears the bottom edge, and stays visible while it has focus. */
 function Toolbar({ turn, children }: Props): ReactNode {
   const [shown, setShown] = useState(false);
-  const cancel = useRef<Cancel>(null);
   useEffect(() => {
+    let cancelHide: Cancel | undefined;
     const onMove = ({ clientY, pointerType }: PointerEvent) => {
       if (pointerType !== 'touch' && clientY < innerHeight * 0.85) return;
       setShown(true);
-      cancel.current?.();
-      cancel.current = wallClock.after(BUTTONS_MS, () => setShown(false));
+      cancelHide?.();
+      cancelHide = wallClock.after(BUTTONS_MS, () => setShown(false));
     };
     addEventListener('pointermove', onMove);
     addEventListener('pointerdown', onMove);
     return () => {
       removeEventListener('pointerdown', onMove);
       removeEventListener('pointermove', onMove);
-      cancel.current?.();
+      cancelHide?.();
     };
   }, []);
   return (

@@ -42,7 +42,7 @@ const KEYS: Readonly<Record<string, KeyAction>> = {
 };
 
 // Untranslated: this is a selector.
-const TAKES_ARROWS = '[role="slider"], .schedule-view [role="grid"]';
+const ARROW_KEY_WIDGETS = '[role="slider"], .schedule-view [role="grid"]';
 
 function actionForKey(key: string): KeyAction | null {
   const { scene, asking, steps } = useScene.getState();
@@ -61,13 +61,13 @@ export const listenToSlideKeys = (turn: AdvanceSlide): (() => void) =>
     if (hasModifier(event) || (key === ' ' && isInside(event, 'button') && !isFreeSpace(event)))
       return null;
     // Untranslated: This is a key name prefix.
-    if (key.startsWith('Arrow') && isInside(event, TAKES_ARROWS)) return null;
+    if (key.startsWith('Arrow') && isInside(event, ARROW_KEY_WIDGETS)) return null;
     // A dialog on a slide, such as the one with a link to copy, handles its own keys.
     if (routeKindOf(routeNow()) === 'page' && isInside(event, '[role="dialog"]')) return null;
     // If the help dialog is open, let it handle the key. If a tool is active, let Escape cancel the tool first.
     const hasTool = useViewer.getState().tool !== null;
     if (routeNow().help !== undefined || (key === 'Escape' && hasTool)) return null;
-    const { black } = usePresentation.getState();
-    const act = black ? (key === 'Escape' ? stopPresenting : toggleBlack) : actionForKey(key);
+    if (usePresentation.getState().black) return key === 'Escape' ? stopPresenting : toggleBlack;
+    const act = actionForKey(key);
     return act && (() => act(turn));
   });

@@ -39,12 +39,12 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const unit = unitOf(wall);
   const footerHeight = useHasCurves() ? CURVES.height : 0;
   const hasMany = useManyRegions();
-  const isWhole = useView() === 'weave' || hasMany;
+  const showsAllRegions = useView() === 'weave' || hasMany;
   const shown = useRegionShown();
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const pointed = useScene((scene) => scene.pointed);
   const baseOptions: PictureOptions = {
-    region: isWhole ? null : shown,
+    region: showsAllRegions ? null : shown,
     cast: useModel(visibleNodesOf),
     detail: hasMany ? 'usual' : 'plain',
     keys,

@@ -20,8 +20,8 @@ const SIZES = [
   { fontSize: 17, minWidth: 0 },
 ];
 
-const BESIDE_WORDS = { x: 428, width: 844 };
-const ACROSS = { x: 8, width: 1264 };
+const BESIDE_TEXT = { x: 428, width: 844 };
+const FULL_WIDTH = { x: 8, width: 1264 };
 
 export interface ProjectorPlacement {
   readonly box: Box;
@@ -39,9 +39,9 @@ export function placeOnProjector(
   const overview = options.favorsLeaders ? favoringLeaders(base) : base;
   const unit = unitOf(area);
   const height = area.height / unit - 44 - (area.foot ?? 0);
-  const ring = options.cast === 'stores' ? planRing(overview, { ...ACROSS, height }) : null;
+  const ring = options.cast === 'stores' ? planRing(overview, { ...FULL_WIDTH, height }) : null;
   const isAcross = isBrief && options.detail === 'plain' && ring?.stores.length === 3 && !ring.tear;
-  const { x, width } = isAcross ? ACROSS : BESIDE_WORDS;
+  const { x, width } = isAcross ? FULL_WIDTH : BESIDE_TEXT;
   const box = { x: x + (area.width / unit - 1280) / 2, y: 12, width, height };
   return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
@@ -56,7 +56,7 @@ export const scaleIn = (
   options: PictureOptions,
   traffic: TrafficParts | null,
 ): number =>
-  traffic ? trafficScale(traffic, overview, options, box) : scaleOf(overview, options, box);
+  traffic ? trafficScale(traffic, overview, options, box) : clusterScale(overview, options, box);
 
 /** Returns the largest scale for the Traffic view that leaves room for each row's rates and each card's role. */
 function trafficScale(
@@ -76,14 +76,14 @@ function trafficScale(
 }
 
 /** Returns the largest scale at which the cluster fits, because a projected slide cannot be scrolled. */
-function scaleOf(
+function clusterScale(
   overview: Overview,
   { detail = 'usual', keys = [], favorsLeaders }: PictureOptions,
   area: Size,
 ): number {
   const { rows } = overview;
   // The number of Region rows that must be expanded: two to show a split, and enough to show every account.
-  const needed = Math.max(
+  const neededRows = Math.max(
     Math.min(2, rows.length),
     new Set(keys.map((key) => rowAt(rows, key))).size,
   );
@@ -99,7 +99,7 @@ function scaleOf(
     const isCramped = favorsLeaders === true && minWidth > 0 && plan.card.height < 124;
     // A lesson about locks needs cards tall enough to show the lock details.
     if (overview.topic === 'locks' && plan.card.height < 96) continue;
-    if (fits && isTall && !isCramped && open.length >= needed && plan.card.width >= minWidth)
+    if (fits && isTall && !isCramped && open.length >= neededRows && plan.card.width >= minWidth)
       return scale;
   }
   return 1;

@@ -90,17 +90,17 @@ function statusOf({ draft, progress, found, error }: Search): [words: string, to
       'commit',
     ];
   if (found !== undefined) return [paragraph(found.problems), 'fault'];
+  if (progress === undefined) return [t('Searching for an order that breaks it…')];
+  const { tried, total } = progress;
   return [
-    progress === undefined
-      ? t('Searching for an order that breaks it…')
-      : t('It can be broken. Searching for a fix: {tried, number} of {total, number} tried…', {
-          tried: progress.tried,
-          total: progress.total,
-        }),
+    t('It can be broken. Searching for a fix: {tried, number} of {total, number} tried…', {
+      tried,
+      total,
+    }),
   ];
 }
 
-/** The puzzle is not added automatically, because students may already have the current assignment. */
+/** Opens the Assignments page. It does not add the puzzle, because students may already have the current assignment. */
 function openAssignments(puzzle: Puzzle): void {
   navigate({ screen: 'teachers', page: 'assignments' });
   const title = puzzleTitle(puzzle);
@@ -116,12 +116,12 @@ interface CheckProps {
   readonly words: string;
   readonly isOn: boolean;
   /** Whether the box is always checked and disabled. */
-  readonly isGiven?: boolean;
+  readonly isRequired?: boolean;
   readonly onToggle: () => void;
 }
 
-const Check = ({ words, isOn, isGiven = false, onToggle }: CheckProps): ReactNode => (
-  <Checkbox checked={isOn || isGiven} disabled={isGiven} onChange={onToggle}>
+const Check = ({ words, isOn, isRequired = false, onToggle }: CheckProps): ReactNode => (
+  <Checkbox checked={isOn || isRequired} disabled={isRequired} onChange={onToggle}>
     {words}
   </Checkbox>
 );
@@ -236,7 +236,7 @@ function RuleFields({ plan, rules, children }: RuleProps): ReactNode {
             key={name}
             words={goalWords(hazard)}
             isOn={rules.avoid.includes(name)}
-            isGiven={hazard.kind === 'wrong' || name === rules.breaksWith}
+            isRequired={hazard.kind === 'wrong' || name === rules.breaksWith}
             onToggle={() => set({ avoid: toggled(rules.avoid, name) })}
           />
         ))}
@@ -248,23 +248,19 @@ function RuleFields({ plan, rules, children }: RuleProps): ReactNode {
             key={mode}
             words={MODE_TITLES[mode]()}
             isOn={rules.modes.includes(mode)}
-            isGiven={mode === plan.mode}
+            isRequired={mode === plan.mode}
             onToggle={() => set({ modes: toggled(rules.modes, mode) })}
           />
         ))}
       </fieldset>
       <fieldset>
         <legend>{t('Students may change the programs')}</legend>
-        <Check
-          words={t('Lock or unlock a read')}
-          isOn={rules.locks}
-          onToggle={() => set({ locks: !rules.locks })}
-        />
-        <Check
-          words={t('Move a step within its program')}
-          isOn={rules.moves}
-          onToggle={() => set({ moves: !rules.moves })}
-        />
+        <Checkbox checked={rules.locks} onChange={() => set({ locks: !rules.locks })}>
+          {t('Lock or unlock a read')}
+        </Checkbox>
+        <Checkbox checked={rules.moves} onChange={() => set({ moves: !rules.moves })}>
+          {t('Move a step within its program')}
+        </Checkbox>
       </fieldset>
     </>
   );

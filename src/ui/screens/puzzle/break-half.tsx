@@ -30,16 +30,16 @@ function useTurnKeys({ choice, undo }: Turns): void {
   const onKey = useEffectEvent((event: KeyboardEvent): (() => void) | null => {
     if (isInside(event, `${FIELDS}, [role=dialog], [role=menu]`) || event.altKey) return null;
     if (event.ctrlKey || event.metaKey) return event.key === 'z' ? undo : null;
-    const who = choice?.programs.findIndex(
+    const index = choice?.programs.findIndex(
       ({ txn, state }) => `${txn}` === event.key && state === 'ready',
     );
-    return who === undefined || who < 0 ? null : () => choice?.give(who);
+    return index === undefined || index < 0 ? null : () => choice?.give(index);
   });
   useEffect(() => listenToKeys('schedule', onKey), []);
 }
 
-/** `isBroken` is null until the student has ordered all the steps and the result has been checked. */
-function wordsOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Wording {
+/** Returns the headline. `given` is the order so far, and `isBroken` is null until a complete order has been checked. */
+function headlineOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Wording {
   if (given === '')
     return {
       what: words.what,
@@ -73,7 +73,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
   const words =
     shown === null || picture === null || error
       ? wordsWithoutRun(error)
-      : wordsOf(picture, shown.ask.given, isBroken);
+      : headlineOf(picture, shown.ask.given, isBroken);
   return (
     <main className="schedule-main puzzle-main" aria-busy={shown?.ask.given !== given}>
       <div className="schedule-words">

@@ -36,27 +36,32 @@ import {
 import { ProgramEditor } from './program-editor.tsx';
 import { useFixTest, type FixTest } from './use-fix-test.ts';
 
-const draw = (ask: RunPictureArgs): Promise<RunPicture> =>
-  experimentThreads().work('schedulePicture', ask);
+const draw = (args: RunPictureArgs): Promise<RunPicture> =>
+  experimentThreads().work('schedulePicture', args);
 
 /** The headline for the current fix. `run` describes the displayed `order`, once its table has been drawn. */
-function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Wording | undefined): Wording {
-  const about = run ? paragraph([run.what, run.then]) : null;
+function headlineOf(
+  puzzle: Puzzle,
+  test: FixTest,
+  order: string,
+  run: Wording | undefined,
+): Wording {
+  const runDescription = run ? paragraph([run.what, run.then]) : null;
   if (test.error !== null) return wordsWithoutRun(test.error);
-  if (test.isFixed) return { what: t('You fixed it.'), then: about };
+  if (test.isFixed) return { what: t('You fixed it.'), then: runDescription };
   if (test.doesWork === false)
     return { what: t('That changes what the programs do.'), then: otherWorkWords() };
-  if (test.beatenBy === undefined) return { what: t('Trying every order…'), then: about };
+  if (test.beatenBy === undefined) return { what: t('Trying every order…'), then: runDescription };
   const missed = test.goals.find(({ missedBy }) => missedBy.includes(order))?.hazard;
   if (missed === undefined)
-    return { what: t('This order is fine, but others are not.'), then: about };
+    return { what: t('This order is fine, but others are not.'), then: runDescription };
   if (countChanges(puzzle, test.fix) === 0)
     return { what: t('Make every order safe.'), then: allowedWords(puzzle) };
   // A run's description covers only its worst outcome, so if the fix failed by causing a wait, say that separately.
   const isExplained = missed.kind !== 'wait' || test.results.get(order)?.outcome === 'waited';
   return {
     what: t('This order beats your fix.'),
-    then: paragraph([isExplained ? null : hazardWords(missed), about]),
+    then: paragraph([isExplained ? null : hazardWords(missed), runDescription]),
   };
 }
 
@@ -65,12 +70,12 @@ function useEdits({ attempt: { fix }, change }: HalfProps): {
   readonly edit: (next: PuzzleFix) => void;
   readonly undo: (() => void) | undefined;
 } {
-  const [earlier, setEarlier] = useState<readonly PuzzleFix[]>([]);
-  const last = earlier.at(-1);
+  const [undoStack, setUndoStack] = useState<readonly PuzzleFix[]>([]);
+  const last = undoStack.at(-1);
   const undo =
     last &&
     ((): void => {
-      setEarlier(earlier.slice(0, -1));
+      setUndoStack(undoStack.slice(0, -1));
       change({ fix: last });
     });
   const onKey = useEffectEvent((event: KeyboardEvent) =>
@@ -81,7 +86,7 @@ function useEdits({ attempt: { fix }, change }: HalfProps): {
   useEffect(() => listenToKeys('schedule', onKey), []);
   const edit = (next: PuzzleFix): void => {
     if (JSON.stringify(next) === JSON.stringify(fix)) return;
-    setEarlier([...earlier, fix]);
+    setUndoStack([...undoStack, fix]);
     change({ fix: next });
   };
   return { edit, undo };
@@ -113,7 +118,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   useEffect(() => void (isFixed && save()), [isFixed]);
   const words = shown?.error
     ? wordsWithoutRun(shown.error)
-    : wordsOf(puzzle, test, order, isDrawn ? picture?.words : undefined);
+    : headlineOf(puzzle, test, order, isDrawn ? picture?.words : undefined);
   return (
     <main className="schedule-main puzzle-main" data-half="fix" aria-busy={!isDrawn}>
       <div className="schedule-words">
@@ -175,13 +180,13 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   );
 }
 
-interface SquaresProps {
+interface OrderGridProps {
   readonly test: FixTest;
   readonly ask: RunPictureArgs;
   readonly onOpen: (order: string) => void;
 }
 
-function OrderGrid({ test, ask, onOpen }: SquaresProps): ReactNode {
+function OrderGrid({ test, ask, onOpen }: OrderGridProps): ReactNode {
   const { list, results, error, fix } = test;
   const modes = [fix.mode];
   const rows = { [fix.mode]: list.orders.map((order) => results.get(order)?.outcome) };

@@ -28,8 +28,8 @@ export interface HalfProps {
 /** Returns the roles indexed by transaction number, as the table expects. */
 export function rolesOf(puzzle: Puzzle): string[] {
   const roles: string[] = [];
-  for (const [who, txn] of txnsOf(puzzle.schedule).entries())
-    roles[txn - 1] = puzzleText(puzzle, puzzle.roles[who] ?? '');
+  for (const [index, txn] of txnsOf(puzzle.schedule).entries())
+    roles[txn - 1] = puzzleText(puzzle, puzzle.roles[index] ?? '');
   return roles;
 }
 
@@ -81,11 +81,12 @@ export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): 
   const all = puzzle.hints[half];
   const revealed = all.slice(0, hints[half]);
   if (all.length === 0) return null;
+  const showLabel = revealed.length === 0 ? t('Show a hint') : t('Show another hint');
   return (
     <div className="puzzle-hints">
       <div aria-live="polite">
-        {revealed.map((hint, place) => (
-          <p key={place} className="schedule-story" data-tone="cloth">
+        {revealed.map((hint, index) => (
+          <p key={index} className="schedule-story" data-tone="cloth">
             {puzzleText(puzzle, hint)}
           </p>
         ))}
@@ -97,27 +98,22 @@ export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): 
             change({ hints: { ...hints, [half]: (revealed.length + 1) % (all.length + 1) } })
           }
         >
-          {revealed.length === all.length
-            ? t('Hide the hints')
-            : revealed.length === 0
-              ? t('Show a hint')
-              : t('Show another hint')}
+          {revealed.length === all.length ? t('Hide the hints') : showLabel}
         </Button>
       </div>
     </div>
   );
 }
 
-/** Links that open the run on the workbench. They are hidden in homework, where the student must stay on the task. */
-export function RunLinks({
-  ask,
-  op,
-}: {
+interface RunLinksProps {
   readonly ask: RunPictureArgs;
   readonly op: number | null;
-}): ReactNode {
-  const isOwnPage = useRoute(({ screen }) => screen === 'puzzle');
-  if (!isOwnPage) return null;
+}
+
+/** Links that open the run on the workbench. They are hidden in homework, where the student must stay on the task. */
+export function RunLinks({ ask, op }: RunLinksProps): ReactNode {
+  const isStandalone = useRoute(({ screen }) => screen === 'puzzle');
+  if (!isStandalone) return null;
   return (
     <div className="headline-links">
       {op !== null && (

@@ -30,21 +30,21 @@ export function ProgramEditor(props: Props): ReactNode {
   const defaultValues = defaultWriteValues(schedule);
   return (
     <div className="puzzle-programs">
-      {txnsOf(schedule).map((txn, who) => (
+      {txnsOf(schedule).map((txn, programIndex) => (
         <div key={txn} role="group" aria-label={t('{name}’s program', { name: nameOfTxn(txn) })}>
           <b className="step-name">{nameOfTxn(txn)}</b>
           <ol>
             {[...schedule.steps.entries()]
               .filter(([, step]) => step.txn === txn)
-              .map(([index, step], place) => (
+              .map(([index, step], stepIndex) => (
                 <ProgramStep
                   key={ids[index]}
                   {...props}
                   id={ids[index] ?? ''}
                   step={step}
                   label={plannedLabel(step, defaultValues.get(index))}
-                  who={who}
-                  place={place}
+                  programIndex={programIndex}
+                  stepIndex={stepIndex}
                 />
               ))}
           </ol>
@@ -58,23 +58,28 @@ interface StepProps extends Props {
   readonly id: string;
   readonly step: ScheduleStep;
   readonly label: string;
-  /** The index of the step's program, and the step's index within that program. */
-  readonly who: number;
-  readonly place: number;
+  readonly programIndex: number;
+  /** The step's index within its program. */
+  readonly stepIndex: number;
 }
 
-function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: StepProps): ReactNode {
+function ProgramStep(props: StepProps): ReactNode {
+  const { puzzle, fix, onChange, id, step, label, programIndex, stepIndex } = props;
   const { phone } = useScreenKind();
   const { locks, moves } = puzzle.allowed;
   const name = nameOfTxn(step.txn);
   const isLocked = step.does === 'lock';
   const takesLock = isLocked || (fix.mode === 'lock-reads' && isLockable(step));
+  const earlierIcon = phone ? 'up' : 'left';
+  const laterIcon = phone ? 'down' : 'right';
   const moveButton = (direction: -1 | 1): ReactNode => {
-    const places = fix.programs[who] ?? [];
-    const swapped = places.map((each, at) =>
-      at === place || at === place + direction ? (places[2 * place + direction - at] ?? -1) : each,
-    );
-    const moved = { ...fix, programs: fix.programs.with(who, swapped) };
+    const program = fix.programs[programIndex] ?? [];
+    const neighbor = stepIndex + direction;
+    const swapped = program.map((each, i) => {
+      if (i === stepIndex) return program[neighbor] ?? -1;
+      return i === neighbor ? (program[stepIndex] ?? -1) : each;
+    });
+    const moved = { ...fix, programs: fix.programs.with(programIndex, swapped) };
     const canMove = isAllowed(puzzle, moved);
     const words =
       direction < 0
@@ -84,7 +89,7 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
     return (
       <Button
         look="bare small"
-        icon={direction < 0 ? (phone ? 'up' : 'left') : phone ? 'down' : 'right'}
+        icon={direction < 0 ? earlierIcon : laterIcon}
         iconSize={14}
         aria-label={words}
         hint={

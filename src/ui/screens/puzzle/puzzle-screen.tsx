@@ -44,12 +44,12 @@ function Halves({ onward, owner = '', ...props }: Omit<Props, 'back'>): ReactNod
   // The parent may pass a new puzzle object on each render, which must not restart the runs.
   const [puzzle] = useState(props.puzzle);
   const [attempt, change] = usePuzzleAttempt(puzzle, props.answer, owner);
-  const shown = useRef(attempt.half);
+  const previousHalf = useRef(attempt.half);
   // Restore focus after switching between “Break it” and “Fix it”, because the switch is remounted.
   useEffect(() => {
-    if (shown.current !== attempt.half)
+    if (previousHalf.current !== attempt.half)
       document.querySelector<HTMLElement>('.puzzle-halves [aria-pressed=true]')?.focus();
-    shown.current = attempt.half;
+    previousHalf.current = attempt.half;
   }, [attempt.half]);
   const half = { ...props, puzzle, attempt, change };
   return attempt.half === 'break' ? <BreakHalf {...half} /> : <FixHalf {...half} onward={onward} />;

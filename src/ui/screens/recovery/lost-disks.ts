@@ -27,7 +27,7 @@ export function lostDisksOf(
 
 /** Restores the replicas and keys of destroyed stores, for drawing only. The stores stay destroyed. */
 export function withLostDisks(world: World, disks: LostDisks): World {
-  const restored = <T>(part: (of: World) => Readonly<Record<NodeId, T>>): Record<NodeId, T> => {
+  const restored = <T>(part: (state: World) => Readonly<Record<NodeId, T>>): Record<NodeId, T> => {
     const all = { ...part(world) };
     for (const [store, before] of disks) {
       const old = part(before)[store];
@@ -39,6 +39,9 @@ export function withLostDisks(world: World, disks: LostDisks): World {
     ...world,
     replicas: restored(({ replicas }) => replicas),
     stored: restored(({ stored }) => stored),
-    transactions: { ...world.transactions, versions: restored((of) => of.transactions.versions) },
+    transactions: {
+      ...world.transactions,
+      versions: restored((each) => each.transactions.versions),
+    },
   };
 }

@@ -96,18 +96,17 @@ export function lossSentences({ recovery: { run, losses } }: World): string[] {
       : [],
   );
   const keys = [...new Set(txnKeys)].map((key) => shown(key));
-  return [
-    writes.length === 0
-      ? []
-      : t('The recovery lost {writes}.', { writes: firstOf(writes, LOSSES_NAMED) }),
-    keys.length === 0
-      ? []
-      : t('The recovery lost transaction records for {keys}.', {
-          keys: firstOf(keys, LOSSES_NAMED),
-        }),
-  ].flat();
+  const sentences: string[] = [];
+  if (writes.length > 0)
+    sentences.push(t('The recovery lost {writes}.', { writes: firstOf(writes, LOSSES_NAMED) }));
+  if (keys.length > 0)
+    sentences.push(
+      t('The recovery lost transaction records for {keys}.', { keys: firstOf(keys, LOSSES_NAMED) }),
+    );
+  return sentences;
 }
 
+/** The stores whose reports a recovery waits for. */
 const awaitedStores = (world: World, failed: readonly StoreId[]): NodeId[] =>
   Object.values(world.pd.stores)
     .filter(({ id, state }) => state !== 'Tombstone' && !failed.includes(id))
@@ -137,12 +136,12 @@ export function blockerWords(world: World, failed: readonly StoreId[]): string |
       '{stores} {count, plural, one {is} other {are}} destroyed too. The recovery cannot finish unless the command names {count, plural, one {it} other {them}}.',
       { stores: nodeNames(destroyed), count: destroyed.length },
     );
-  const silent = awaited.filter(
+  const unreachable = awaited.filter(
     (node) => world.nodes[node]?.status !== 'up' || !reaches(world, node, pd),
   );
-  if (silent.length === 0) return null;
+  if (unreachable.length === 0) return null;
   return t('{stores} cannot answer PD, and a recovery waits for every survivor.', {
-    stores: nodeNames(silent),
+    stores: nodeNames(unreachable),
   });
 }
 
@@ -303,6 +302,17 @@ function whyNoneLost(
     : t('{store} has every confirmed write in this Region.', { store: nodeName(survivor) });
 }
 
+function whyLost({ client, key, value, txn }: LostWrite, survivor: NodeId | null): string[] {
+  const confirmed =
+    value === null
+      ? t('{client} deleted {key} and got OK.', { client, key: shown(key) })
+      : t('{client} wrote {write} and got OK.', { client, write: writeWords(key, value) });
+  if (survivor === null) return [confirmed, t('No replica has it.')];
+  const store = nodeName(survivor);
+  if (txn === null) return [confirmed, t('{store} never received it.', { store })];
+  return [confirmed, t('{store} lacks a part of {txn}.', { store, txn })];
+}
+
 function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string[] {
   const { survivor, lost, appearing } = forecast;
   if (forecast.atRiskOn !== null)
@@ -313,22 +323,7 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
   const unconfirmed = listed(
     appearing.slice(0, WRITES_NAMED).map(([key, value]) => writeWords(key, value)),
   );
-  const sentences =
-    last === undefined
-      ? [whyNoneLost(forecast, harmed)]
-      : [
-          last.value === null
-            ? t('{client} deleted {key} and got OK.', { client: last.client, key: shown(last.key) })
-            : t('{client} wrote {write} and got OK.', {
-                client: last.client,
-                write: writeWords(last.key, last.value),
-              }),
-          survivor === null
-            ? t('No replica has it.')
-            : last.txn === null
-              ? t('{store} never received it.', { store: nodeName(survivor) })
-              : t('{store} lacks a part of {txn}.', { store: nodeName(survivor), txn: last.txn }),
-        ];
+  const sentences = last === undefined ? [whyNoneLost(forecast, harmed)] : whyLost(last, survivor);
   if (appearing.length === 0) return sentences;
   const appears =
     appearing.length > WRITES_NAMED

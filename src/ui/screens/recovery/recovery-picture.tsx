@@ -125,10 +125,10 @@ function survivorTags(
   const loss: Tag = { look: 'note', tone: 'fault', words: isFinal ? t('lost') : t('at risk') };
   for (const card of cards) {
     const { store, parts } = card;
-    const rescue = forecast.regions.find(
+    const recovered = forecast.regions.find(
       ({ survivor, region }) => survivor === store && regionsOverlap(region, card),
     );
-    if (rescue?.atRiskOn === null)
+    if (recovered?.atRiskOn === null)
       tags[idOf.card(card)] = { look: 'note', words: isRecovered ? t('recovered') : t('survives') };
     if (!forecast.failed.map(storeNode).includes(store)) continue;
     for (const { bound, value, next } of parts.flatMap(({ tiles }) => tiles)) {
@@ -140,10 +140,11 @@ function survivorTags(
   return tags;
 }
 
-function Outcome({
-  column,
-  onShow,
-}: { column: RecoveryColumn } & Pick<PictureProps, 'onShow'>): ReactNode {
+interface OutcomeProps extends Pick<PictureProps, 'onShow'> {
+  readonly column: RecoveryColumn;
+}
+
+function Outcome({ column, onShow }: OutcomeProps): ReactNode {
   const { name, keys, left, lost, isHarmed, outcome, why } = column;
   return (
     <section className="recovery-outcome" data-harmed={isHarmed}>
@@ -165,12 +166,11 @@ function Outcome({
   );
 }
 
-/** The fraction of a lane that a write's label may take up. (recovery.css) */
+/** The fraction of a lane that a write's label may take up. It must match recovery.css. */
 const LABEL_SHARE = 0.075;
 
-export function RecoveryLanes({
-  model: { lanes, from, to, now, forecast },
-}: Pick<PictureProps, 'model'>) {
+export function RecoveryLanes({ model }: Pick<PictureProps, 'model'>) {
+  const { lanes, from, to, now, forecast } = model;
   const [behind] = lanes;
   if (behind === undefined) return null;
   const percentAt = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, to - from)}%`;

@@ -28,7 +28,7 @@ import {
 } from '../../../projections/topics/recovery/recovery-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
-import { storeNode, type Micros } from '../../../tikv/ids.ts';
+import { storeNode, type Micros, type StoreId } from '../../../tikv/ids.ts';
 import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
@@ -85,18 +85,16 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   const recover = async (): Promise<void> => {
     const { pd, settings } = source.world;
     // Wait for the disconnect timeout first, because PD refuses to remove a store that it still considers connected.
-    if (
-      request.stores.some(
-        (id) => pd.stores[id]?.state === UP && source.world.nodes[storeNode(id)]?.status !== 'up',
-      )
-    )
+    const seemsConnected = (id: StoreId): boolean =>
+      pd.stores[id]?.state === UP && source.world.nodes[storeNode(id)]?.status !== 'up';
+    if (request.stores.some(seemsConnected))
       // Untranslated: this is a console line.
       await session.run(`wait ${settings['pd.max-store-disconnect'] + 100}ms`);
     const fresh = modelNow();
     setModel(fresh);
     // The user agreed to specific losses, so ask again if they have changed.
     const isLessCertain = isCertain(model.forecast) && !isCertain(fresh.forecast);
-    if (isLessCertain || costOf(fresh) !== costOf(model)) {
+    if (isLessCertain || lossFingerprint(fresh) !== lossFingerprint(model)) {
       setRefusal(
         t('The forecast has changed, so the recovery has not begun. Read it and choose again.'),
       );
@@ -126,19 +124,18 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     close();
     void actAll(session, commands);
   };
+  const title = (): string => {
+    if (progress === null) return questionOf(model);
+    if (progress.isFinished) return resultOf(model);
+    return problem === null
+      ? t('PD is recovering the cluster.')
+      : t('The cluster has not recovered.');
+  };
   return (
     <Modal
       onClose={close}
       className="dialog-page recovery"
-      title={
-        progress === null
-          ? questionOf(model)
-          : progress.isFinished
-            ? resultOf(model)
-            : problem === null
-              ? t('PD is recovering the cluster.')
-              : t('The cluster has not recovered.')
-      }
+      title={title()}
       onOpenAutoFocus={(event) => {
         event.preventDefault();
         notNow.current?.focus();
@@ -171,7 +168,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
       </div>
       <RecoveryPicture model={model} isRecovered={progress?.isFinished === true} onShow={show} />
       <div className="recovery-buttons">
-        {isAsking && restartable !== undefined && progress === null && (
+        {restartable !== undefined && progress === null && (
           <BigButton
             isPrimary
             onClick={() => issue(model.restartable.map((node) => ({ type: 'restart', node })))}
@@ -206,7 +203,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
           </BigButton>
         )}
         {progress?.isRunning === true && (
-          <BigButton isPrimary={false} onClick={() => void issueLogged(session, ABORT_RECOVERY)}>
+          <BigButton onClick={() => void issueLogged(session, ABORT_RECOVERY)}>
             {t('Abort the recovery')}
           </BigButton>
         )}
@@ -256,7 +253,7 @@ function progressOf(world: World, startedAt: Micros | null) {
 }
 
 const lostOf = ({ forecast }: RecoveryModel): LostWrite[] => lostWritesOf(forecast);
-const costOf = (model: RecoveryModel): string =>
+const lossFingerprint = (model: RecoveryModel): string =>
   JSON.stringify([lostOf(model), hasMore(model), harmsUnconfirmed(model)]);
 const hasMore = ({ forecast }: RecoveryModel): boolean =>
   forecast.regions.some((region) => region.hasMore);

@@ -14,7 +14,7 @@ interface Props {
   readonly review: Review;
   /** Whether the review was restored from the cache after a reload, which discards the submitted files. */
   readonly isKept: boolean;
-  /** Files are being dragged over the page. */
+  /** Whether files are being dragged over the page. */
   readonly isOver: boolean;
 }
 

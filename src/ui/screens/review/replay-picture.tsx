@@ -61,8 +61,8 @@ export function ReplayPicture({ scene, frame, at, last }: Props): ReactNode {
       unitOf({ width: innerWidth, height: innerHeight }),
       innerWidth < innerHeight ? size.width / PORTRAIT_WIDTH : 0,
     );
-    const whole = overviewOf(last, last.at, options.region, options.cast);
-    const overview = overviewOn((traffic ?? options).topic, last, whole);
+    const base = overviewOf(last, last.at, options.region, options.cast);
+    const overview = overviewOn((traffic ?? options).topic, last, base);
     const box = { width: size.width / unit, height: size.height / unit };
     return unit * scaleIn(box, overview, options, traffic);
   }, [size, last, options, traffic]);

@@ -113,10 +113,12 @@ const ACTIONS_SHOWN = 6;
 
 function Actions({ sentences, taken, onChoose }: ActionsProps): ReactNode {
   const from = Math.max(0, Math.min(sentences.length, taken + 2) - ACTIONS_SHOWN);
-  const numbered = sentences.map((text, i) => ({ text, number: i + 1 }));
+  const listed = sentences
+    .map((text, i) => ({ text, number: i + 1 }))
+    .slice(from, from + ACTIONS_SHOWN);
   return (
     <ol className="review-actions" aria-label={t('Actions (context: of a learner)')}>
-      {numbered.slice(from, from + ACTIONS_SHOWN).map(({ text, number }) => (
+      {listed.map(({ text, number }) => (
         <li key={number} aria-current={number === taken ? 'step' : undefined}>
           <button type="button" onClick={() => onChoose(number)}>
             <b>{number}</b> {text}

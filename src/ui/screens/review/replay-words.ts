@@ -15,8 +15,8 @@ export function replayTitle({ kind, people, task }: ReviewedRun): string {
   if (kind === 'solution')
     return t('{people, plural, one {# person} other {# people}} solved it this way', { people });
   if (kind === 'failure') return t('{people} people got this far', { people });
-  const whose = task.isOwn ? t('The author’s solution') : t('Loom’s own solution');
-  return people === 0 ? whose : t('{solution}, since nobody solved it', { solution: whose });
+  const solution = task.isOwn ? t('The author’s solution') : t('Loom’s own solution');
+  return people === 0 ? solution : t('{solution}, since nobody solved it', { solution });
 }
 
 /** Describes each action with its sentence from the workbench's event list, or else with its console command. */

@@ -20,8 +20,14 @@ interface Props {
 export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
   // Accept dropped submissions on every slide, or the page would open the file and show its name to the class.
   const isOver = useDrops();
-  useHiddenNotices();
-  useGradebookOf(assignment);
+  // Hide notices while the slide is shown, because the gradebook's notices mention files and students by name.
+  useOwnNoticeBar();
+  useLayoutEffect(() => () => closeNotice(), []);
+  // Select this assignment in the gradebook once submissions arrive, so that their grades are there after the review.
+  const isBusy = useBusy();
+  useEffect(() => {
+    if (isBusy) adoptAssignment(assignment);
+  }, [assignment, isBusy]);
   switch (slide.kind) {
     case 'hand-in':
       return <HandInSlide review={slide.review} isKept={slide.isKept} isOver={isOver} />;
@@ -35,18 +41,4 @@ export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
     case 'replay':
       return <ReplaySlide replay={slide.replay} />;
   }
-}
-
-/** Hides notices while the slide is shown, because the gradebook's notices mention files and students by name. */
-function useHiddenNotices(): void {
-  useOwnNoticeBar();
-  useLayoutEffect(() => () => closeNotice(), []);
-}
-
-/** Selects this assignment in the gradebook once submissions arrive, so that their grades are there after the review. */
-function useGradebookOf(assignment: Assignment): void {
-  const isBusy = useBusy();
-  useEffect(() => {
-    if (isBusy) adoptAssignment(assignment);
-  }, [assignment, isBusy]);
 }

@@ -10,7 +10,7 @@ import { useBusy, useGradebook } from '../gradebook/gradebook-store.ts';
 import { useBook, useRoster } from '../gradebook/use-book.ts';
 import { cacheReview, cachedReview } from '../gradebook/review-cache.ts';
 
-/** The id is URL-safe. Callers must cope with an id that disappears, because a late submission can remove a slide. */
+/** A slide of the review. Its id is URL-safe, and may stop existing, because a late submission can remove a slide. */
 export type ReviewSlide = { readonly id: string } & (
   | { readonly kind: 'hand-in'; readonly review: Review; readonly isKept: boolean }
   | { readonly kind: 'all-right' }

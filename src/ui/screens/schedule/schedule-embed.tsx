@@ -20,12 +20,11 @@ const WIDE = '(width >= 600px)';
 const HEIGHT_FOR_SQUARES = 720;
 
 /** The embed's initial route, saved for starting over because the reader's changes modify the URL. */
-let firstRoute: ScheduleRoute | undefined;
+let initialRoute: ScheduleRoute | undefined;
 let nextKey = 0;
 
 export function openScheduleEmbed(route: ScheduleRoute): Read<{ readonly figure: ReactNode }> {
-  const opened = firstRoute ?? route;
-  firstRoute = opened;
+  const opened = (initialRoute ??= route);
   const read = planFrom(writtenAt(opened));
   if (!read.ok) return read;
   // Use only one worker, because an article may have many embeds.

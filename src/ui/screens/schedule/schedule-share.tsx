@@ -24,14 +24,14 @@ export function ScheduleShare({ route, open, run }: Props): ReactNode {
   const [isRequested, setRequested] = useState(false);
   // The state to export as an image. It is captured once every run in the grid is done, so later edits do not affect it.
   const [snapshot, setSnapshot] = useState<ScheduleSnapshot | null>(null);
-  const endPicture = useCallback(() => setSnapshot(null), []);
+  const clearSnapshot = useCallback(() => setSnapshot(null), []);
   const { shown } = run;
   if (!shown?.answer) return null;
   if (isRequested && areSquaresDone(run)) {
     setRequested(false);
     setSnapshot({ route, open, run, picture: shown.answer });
   }
-  const askForPicture = (): void => {
+  const requestPicture = (): void => {
     setRequested(true);
     if (!areSquaresDone(run))
       showNotice({ text: t('Loom saves the picture as soon as every square has run.') });
@@ -48,7 +48,11 @@ export function ScheduleShare({ route, open, run }: Props): ReactNode {
         >
           {t('Copy embed code')}
         </MenuItem>
-        <MenuItem icon="stage" disabled={isRequested || snapshot !== null} onSelect={askForPicture}>
+        <MenuItem
+          icon="stage"
+          disabled={isRequested || snapshot !== null}
+          onSelect={requestPicture}
+        >
           {t('Save as a picture')}
         </MenuItem>
         <MenuItem
@@ -58,7 +62,7 @@ export function ScheduleShare({ route, open, run }: Props): ReactNode {
           {t('Save the recording')}
         </MenuItem>
       </Menu>
-      {snapshot && <SchedulePicture {...snapshot} onDone={endPicture} />}
+      {snapshot && <SchedulePicture {...snapshot} onDone={clearSnapshot} />}
     </>
   );
 }

@@ -48,7 +48,7 @@ function followNewest(slide: HTMLElement, step: number): () => void {
 interface Props {
   readonly route: ScheduleRoute;
   /** `turn` moves one step, and returns false if there is no step in that direction. */
-  readonly Controls: ComponentType<{ readonly turn: (way: DeckDirection) => boolean }>;
+  readonly Controls: ComponentType<{ readonly turn: (direction: DeckDirection) => boolean }>;
   /** Present only in an embed, which starts at step `first` and uses columns only if `isWide`. */
   readonly embed?: { readonly first: number; readonly isWide: boolean };
 }

@@ -44,10 +44,10 @@ export function useTypedText({ text }: OpenSchedule): TypedText {
   if (saved !== null && saved.baseText !== text) setSaved(null);
   const draft = saved?.draft ?? null;
   useEffect(() => {
-    const note = (): boolean => routeNow().screen === 'schedule' && saveHistoryNote({ draft });
-    note();
+    const saveDraft = (): boolean => routeNow().screen === 'schedule' && saveHistoryNote({ draft });
+    saveDraft();
     // Save the draft again after every navigation, because a URL change clears the state in the history entry.
-    return useNavigation.subscribe(note);
+    return useNavigation.subscribe(saveDraft);
   }, [draft]);
   const update = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
     const isValid = typed === '' || readSchedule(typed, { isPrinted }).ok;

@@ -134,8 +134,9 @@ function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): 
     const order = orders.list.orders[orders.rows[within]?.indexOf('wrong') ?? -1];
     return order && printSchedule(inOrder(schedule, order));
   };
-  const here = firstWrong(mode);
-  if (here !== undefined) return [t('Show an order that goes wrong'), { text: here }];
+  const wrongInThisMode = firstWrong(mode);
+  if (wrongInThisMode !== undefined)
+    return [t('Show an order that goes wrong'), { text: wrongInThisMode }];
   if (mode === 'none') return null;
   if (orders.rows.none?.[position] !== 'right')
     return [t('Try it without transactions'), { mode: 'none' }];

@@ -24,8 +24,8 @@ export function useOpenSchedule({ source, mode }: ScheduleRoute): OpenSchedule {
   return useMemo(() => {
     const written = writtenAt({ screen: 'schedule', source, mode });
     const read = planFrom(written);
-    const { text, mode: named, edition, without } = written.ok ? written : UNREADABLE;
-    const plan = read.ok ? read.plan : { schedule: NO_STEPS, mode: named, edition, without };
+    const { text, mode: writtenMode, edition, without } = written.ok ? written : UNREADABLE;
+    const plan = read.ok ? read.plan : { schedule: NO_STEPS, mode: writtenMode, edition, without };
     const isBlank = written.ok && text.trim() === '';
     return {
       text,

@@ -26,11 +26,11 @@ export function ClassLinks() {
   const scenes = groups.flatMap((group) => group.scenes);
   const chosen = scenes.find((scene) => scene.id === id) ?? scenes[0];
   const [question, setQuestion] = useState(0);
-  const [say, setSay] = useState('');
+  const [note, setNote] = useState('');
   if (chosen === undefined) return null;
   const place: SceneAnchor = {
     ...(question > 0 && { question }),
-    ...(say.trim() !== '' && { say: say.trim() }),
+    ...(note.trim() !== '' && { say: note.trim() }),
   };
   const choose = (next: string) => {
     setId(next);
@@ -71,10 +71,10 @@ export function ClassLinks() {
         <TextField
           className="desk-field"
           label={t('Your sentence')}
-          value={say}
+          value={note}
           maxLength={SAY_MAX}
           placeholder={t('Discuss it with your neighbor for two minutes.')}
-          onChange={setSay}
+          onChange={setNote}
         />
         <LinkField scene={chosen} place={place} />
       </div>

@@ -5,7 +5,6 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
-import { useScreenKind } from '../../components/use-size.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import {
@@ -46,8 +45,7 @@ interface Props {
 }
 
 export function CustomLessons({ feedback, say, dismiss }: Props) {
-  const { scenes, unstored } = useCustomScenes();
-  const { phone } = useScreenKind();
+  const { scenes } = useCustomScenes();
   const { granted } = usePersistence();
   useEffect(checkPersistence, []);
   const [isStoring] = useState(canStore);
@@ -71,16 +69,11 @@ export function CustomLessons({ feedback, say, dismiss }: Props) {
       <RowGroup icon="book" title={t('Your own lessons')} about={about} footer={<SaveForClass />}>
         {feedback !== null && <FeedbackRow key={feedback.words} {...feedback} dismiss={dismiss} />}
         {scenes.map((scene) => (
-          <CustomLessonRow
-            key={scene.id}
-            scene={scene}
-            stored={!unstored.includes(scene)}
-            say={say}
-          />
+          <CustomLessonRow key={scene.id} scene={scene} say={say} />
         ))}
         <CustomExerciseRows />
         <CustomPuzzleRows />
-        <DraftRows edit={phone ? null : openEditor} say={say} />
+        <DraftRows say={say} />
         <UnreadableRows say={say} />
         <li className="own-none">{t('You have none yet.')}</li>
       </RowGroup>
@@ -110,13 +103,8 @@ function FeedbackRow({ words, undo, dismiss }: FeedbackMessage & Pick<Props, 'di
   );
 }
 
-interface CustomLessonProps {
-  readonly scene: Scene;
-  readonly stored: boolean;
-  readonly say: ShowFeedback;
-}
-
-function CustomLessonRow({ scene, stored, say }: CustomLessonProps) {
+function CustomLessonRow({ scene, say }: { readonly scene: Scene; readonly say: ShowFeedback }) {
+  const isStored = useCustomScenes(({ unstored }) => !unstored.includes(scene));
   const { id } = scene;
   const title = sceneTitle(scene);
   const copyLink = () => {
@@ -131,7 +119,7 @@ function CustomLessonRow({ scene, stored, say }: CustomLessonProps) {
         title={title}
         open={() => openScene(scene)}
       />
-      {!stored && <span className="link-warning">{t('Not stored')}</span>}
+      {!isStored && <span className="link-warning">{t('Not stored')}</span>}
       <Button
         look="bare"
         icon="console"

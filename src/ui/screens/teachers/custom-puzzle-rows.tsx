@@ -8,8 +8,8 @@ import { removePuzzle, useCustomPuzzles } from '../../state/library/custom-puzzl
 import { RowTitle, RowButtons } from './draft-rows.tsx';
 
 export function CustomPuzzleRows(): ReactNode {
-  return useCustomPuzzles().map((own) => {
-    const { puzzle, text } = own;
+  return useCustomPuzzles().map((custom) => {
+    const { puzzle, text } = custom;
     const title = puzzleTitle(puzzle);
     return (
       <li key={puzzle.id}>
@@ -19,7 +19,7 @@ export function CustomPuzzleRows(): ReactNode {
           title={title}
           copyLink={() => copyPuzzleLink(puzzle)}
           save={() => savePuzzle(puzzle, text)}
-          remove={() => removePuzzle(own)}
+          remove={() => removePuzzle(custom)}
         />
       </li>
     );

@@ -1,9 +1,10 @@
-// Rows of "Your own lessons" that cannot be played: drafts, and data that this version cannot read.
+// The rows of “Your own lessons” for drafts and unreadable data, and the title and buttons that every row uses.
 
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
 import { assignments } from '../../state/library/joined-assignments.ts';
 import { storedRules } from '../../state/library/rule-work.ts';
 import { storedExercises } from '../../state/library/custom-exercises.ts';
@@ -12,8 +13,8 @@ import { storedScenes } from '../../state/library/stored-scenes.ts';
 import type { Collection } from '../../platform/stored-collection.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { removeUnreadableProgress, useUnreadableProgress } from '../../state/library/progress.ts';
-import type { LocalItem, UnreadableItem } from '../../platform/web-storage.ts';
-import { drafts, removeDraft } from '../../state/library/editor-store.ts';
+import type { UnreadableItem } from '../../platform/web-storage.ts';
+import { drafts, openEditor, removeDraft } from '../../state/library/editor-store.ts';
 
 export type ShowFeedback = (words: string, undo?: () => void) => void;
 
@@ -61,24 +62,19 @@ export const RowButtons = ({ title, copyLink, save, remove }: RowButtonsProps) =
 
 export const removedWords = (name: string): string => t('Removed {name}.', { name });
 
-/** `edit` is null if the screen is too small for the editor. */
-export function DraftRows({
-  edit,
-  say,
-}: {
-  edit: ((draft: LocalItem) => void) | null;
-  say: ShowFeedback;
-}) {
+/** Lists the drafts. They cannot be opened on a phone, whose screen is too small for the editor. */
+export function DraftRows({ say }: { say: ShowFeedback }) {
+  const { phone } = useScreenKind();
   const { entries } = drafts.use();
   return entries.map((draft) => {
     const title = /^title: *["']?(.*?)["']? *$/m.exec(draft.text)?.[1]?.slice(0, 80);
     const name = title ? t('Draft: {title}', { title }) : t('Draft: untitled');
     return (
       <li key={draft.key}>
-        {edit === null ? (
+        {phone ? (
           <span className="own-text">{name}</span>
         ) : (
-          <RowTitle icon="console" title={name} open={() => edit(draft)} />
+          <RowTitle icon="console" title={name} open={() => openEditor(draft)} />
         )}
         <RowButtons
           title={name}
@@ -114,15 +110,8 @@ const UnreadableRow = ({ item, file, remove, say }: UnreadableProps) => (
   </li>
 );
 
-function UnreadableIn<T>({
-  list,
-  file,
-  say,
-}: {
-  list: Collection<T>;
-  file: string;
-  say: ShowFeedback;
-}) {
+function UnreadableIn<T>(props: { list: Collection<T> } & Pick<UnreadableProps, 'file' | 'say'>) {
+  const { list, file, say } = props;
   const { unreadable } = list.use();
   return unreadable.map((item, i) => (
     <UnreadableRow key={i} item={item} file={file} remove={() => list.remove([item])} say={say} />

@@ -15,13 +15,13 @@ import { openLesson } from '../../actions/files/open-file.ts';
 export function MakeLessons({ say }: { readonly say: ShowFeedback }) {
   const { phone } = useScreenKind();
   const [isCopying, setCopying] = useState(false);
-  const refuse = (name: string, reason: string): void =>
+  const showError = (name: string, reason: string): void =>
     say(t('Loom could not open {name}. {reason}', { name, reason }));
   const openFile = async () => {
-    const file = await askForFile('.yaml,.yml,.json,.txt', refuse);
+    const file = await askForFile('.yaml,.yml,.json,.txt', showError);
     if (file === null) return;
     const opened = await openLesson(file.text);
-    if (!opened.ok) refuse(file.name, opened.reason);
+    if (!opened.ok) showError(file.name, opened.reason);
   };
   return (
     <RowGroup icon="add" title={t('Make your own')} about={t('A lesson is one short text file.')}>

@@ -108,7 +108,7 @@ function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
       <small>{t('One slide')}</small>
     </p>
   );
-  // In the welcome row, the intro slides' links come last, because its advice is about the welcome slide before them.
+  // The welcome row lists the intro slides last, because its advice is about the welcome slide, which comes first.
   const intro = slot === schedule[0] && introSlidesOf(schedule).map(slideLine);
   return (
     <tr>

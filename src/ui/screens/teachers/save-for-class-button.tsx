@@ -12,7 +12,7 @@ import { Modal } from '../../components/modal.tsx';
 import { useCustomScenes } from '../../state/library/custom-scenes.ts';
 
 export function SaveForClass(): ReactNode {
-  const own = useCustomScenes(({ scenes }) => scenes);
+  const lessons = useCustomScenes(({ scenes }) => scenes);
   const [isChoosing, setChoosing] = useState(false);
   const { said, save } = useClassFile();
   const saveWith = (scenes: readonly Scene[]): void => {
@@ -21,7 +21,10 @@ export function SaveForClass(): ReactNode {
   };
   return (
     <div className="teachers-save">
-      <Button icon="download" onClick={() => (own.length === 0 ? saveWith([]) : setChoosing(true))}>
+      <Button
+        icon="download"
+        onClick={() => (lessons.length === 0 ? saveWith([]) : setChoosing(true))}
+      >
         {t('Save for my class')}
       </Button>
       <p role="status">
@@ -36,25 +39,25 @@ export function SaveForClass(): ReactNode {
         open={isChoosing}
         onClose={() => setChoosing(false)}
       >
-        <LessonChoice own={own} save={saveWith} />
+        <LessonChoice lessons={lessons} save={saveWith} />
       </Modal>
     </div>
   );
 }
 
 interface ChoiceProps {
-  readonly own: readonly Scene[];
+  readonly lessons: readonly Scene[];
   readonly save: (scenes: readonly Scene[]) => void;
 }
 
-function LessonChoice({ own, save }: ChoiceProps): ReactNode {
+function LessonChoice({ lessons, save }: ChoiceProps): ReactNode {
   const [leftOut, setLeftOut] = useState<readonly string[]>([]);
   const toggle = (id: string): void =>
     setLeftOut(leftOut.includes(id) ? leftOut.filter((each) => each !== id) : [...leftOut, id]);
   return (
     <>
       <div className="class-lessons">
-        {own.map(({ id, title }) => (
+        {lessons.map(({ id, title }) => (
           <Checkbox key={id} checked={!leftOut.includes(id)} onChange={() => toggle(id)}>
             {sceneTitle({ id, title })}
           </Checkbox>
@@ -64,7 +67,7 @@ function LessonChoice({ own, save }: ChoiceProps): ReactNode {
         <Button
           look="primary"
           icon="download"
-          onClick={() => save(own.filter(({ id }) => !leftOut.includes(id)))}
+          onClick={() => save(lessons.filter(({ id }) => !leftOut.includes(id)))}
         >
           {t('Save the file')}
         </Button>

@@ -44,12 +44,12 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
       );
     });
   }, [recording, index, isRuleSecret]);
-  const nudge = (by: 1 | -1, word: string) => {
-    const next = nudged(recording, change, by);
+  const nudgeButton = (direction: 1 | -1, label: string) => {
+    const next = nudged(recording, change, direction);
     // Use `aria-disabled`, because `disabled` would take focus away from a button that the user is still pressing.
     return (
       <Button aria-disabled={next === null} onClick={() => next !== null && onChange(next)}>
-        {word}
+        {label}
       </Button>
     );
   };
@@ -78,8 +78,8 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
       >
         {t('Leave it out')}
       </Button>
-      {nudge(-1, t('Earlier'))}
-      {nudge(1, t('Later'))}
+      {nudgeButton(-1, t('Earlier'))}
+      {nudgeButton(1, t('Later'))}
       {killStepOf(command) === null && (
         <label>
           {sentence('at{field}s', {

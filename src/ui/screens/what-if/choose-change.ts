@@ -13,23 +13,25 @@ const NUDGE: Micros = 50_000;
 export function nudged(
   recording: Recording,
   change: CommandChange,
-  by: 1 | -1,
+  direction: 1 | -1,
 ): CommandChange | null {
   const { index } = change;
   const { at: issuedAt, command } = changedCommand(recording, change);
   const killStep = killStepOf(command);
   if (killStep !== null) {
-    const adjacent = (from: typeof killStep) => COMMIT_STEPS[COMMIT_STEPS.indexOf(from) + by];
+    const adjacent = (from: typeof killStep) =>
+      COMMIT_STEPS[COMMIT_STEPS.indexOf(from) + direction];
     const next = adjacent(change.type === 'step' ? change.step : killStep);
     const step = next === killStep ? adjacent(killStep) : next;
     return step === undefined ? null : { type: 'step', index, step };
   }
   const from = change.type === 'move' ? change.at : issuedAt;
-  const next = from + by * NUDGE;
-  const target = next === issuedAt ? next + by * NUDGE : next;
+  const next = from + direction * NUDGE;
+  const target = next === issuedAt ? next + direction * NUDGE : next;
   const at = Math.min(recording.end?.at ?? 0, Math.max(0, target));
   const forbidden = forbiddenSpan(recording, index, at);
-  const allowedAt = forbidden === null ? at : by > 0 ? forbidden.to : forbidden.from - 1;
+  let allowedAt = at;
+  if (forbidden !== null) allowedAt = direction > 0 ? forbidden.to : forbidden.from - 1;
   const canMove =
     allowedAt >= 0 && allowedAt !== from && forbiddenSpan(recording, index, allowedAt) === null;
   return canMove ? { type: 'move', index, at: allowedAt } : null;

@@ -88,8 +88,8 @@ function nodeFacts(world: World, node: NodeId): string[] {
   const pending = world.clients[node]?.open[0]?.request;
   const count = replicasOn(world, node).length;
   const work = pending ? t('asks to {request}', { request: requestWords(pending) }) : t('idle');
-  const holds = t('{count, plural, one {# replica} other {# replicas}}', { count });
-  return [nodeStatusWord(status), kind === 'store' ? holds : work];
+  const replicas = t('{count, plural, one {# replica} other {# replicas}}', { count });
+  return [nodeStatusWord(status), kind === 'store' ? replicas : work];
 }
 
 /** Matches replicas by key range, because the same Region may have different ids in the two histories. */

@@ -34,12 +34,14 @@ interface Props {
   readonly onShow: (side: WhatIfSide) => void;
 }
 
-const BAND = 32;
+const BAND_HEIGHT = 32;
 /** The top edge of each band. history-bands.css positions the names beside the bands to match. */
 const TOPS = { yours: 52, other: 128, shared: 90 } as const;
 const HEIGHT = 226;
 const PHONE_HEIGHT = 196;
 const OPERATIONS_MAX = 60;
+/** The time that one step of the playhead's slider covers. */
+const SLIDER_STEP: Micros = 10_000;
 
 // Untranslated: These are key names.
 const SHORTCUTS = { yours: 'Alt ←', other: 'Alt →' } as const;
@@ -65,7 +67,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
       const { left, top } = currentTarget.getBoundingClientRect();
       const x = clientX - left;
       const y = clientY - top;
-      const side = SIDES.find((each) => y >= TOPS[each] && y <= TOPS[each] + BAND);
+      const side = SIDES.find((each) => y >= TOPS[each] && y <= TOPS[each] + BAND_HEIGHT);
       // Pressing the other history's band switches to it without seeking, so that the user can compare the same moment.
       if (side !== undefined && side !== shown && x > layout.x(fork)) onShow(side);
       else seek(x);
@@ -97,10 +99,10 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
           type="range"
           aria-label={t('Playhead of both histories')}
           aria-valuetext={t('{time} seconds', { time: shortClock(at) })}
-          min={Math.floor(from / 10_000)}
-          max={Math.ceil(until / 10_000)}
-          value={at >= until ? Math.ceil(until / 10_000) : Math.round(at / 10_000)}
-          onChange={({ target }) => onSeek(Math.min(until, target.valueAsNumber * 10_000))}
+          min={Math.floor(from / SLIDER_STEP)}
+          max={Math.ceil(until / SLIDER_STEP)}
+          value={at >= until ? Math.ceil(until / SLIDER_STEP) : Math.round(at / SLIDER_STEP)}
+          onChange={({ target }) => onSeek(Math.min(until, target.valueAsNumber * SLIDER_STEP))}
         />
       </div>
       <div className="what-if-names">
@@ -139,20 +141,20 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
   const words = t('First difference: {firstDifference}', { firstDifference });
   const pillWidth = Math.min(layout.right, textWidth(words, 14, true) + 32);
   const middle = (stem + x) / 2;
-  const shared = TOPS.shared + BAND / 2;
-  const half = BAND / 2;
+  const shared = TOPS.shared + BAND_HEIGHT / 2;
+  const half = BAND_HEIGHT / 2;
   return (
     <>
       <Patterns prefix="what-if" />
       {SIDES.map((side) => {
         const y = TOPS[side] + half;
-        const curve = (by: number) => `${middle} ${shared + by} ${middle} ${y + by}`;
+        const curve = (offset: number) => `${middle} ${shared + offset} ${middle} ${y + offset}`;
         const back = `${middle} ${y + half} ${middle} ${shared + half}`;
         return (
           <g key={side} data-side={side}>
             <path
               className="what-if-led"
-              d={`M${stem} ${shared - half}C${curve(-half)} ${x} ${y - half}v${BAND}C${back} ${stem} ${shared + half}Z`}
+              d={`M${stem} ${shared - half}C${curve(-half)} ${x} ${y - half}v${BAND_HEIGHT}C${back} ${stem} ${shared + half}Z`}
             />
             <Bands
               segments={segments[side]}
@@ -167,7 +169,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
                 x={x}
                 y={TOPS[side]}
                 width={layout.right - x}
-                height={BAND}
+                height={BAND_HEIGHT}
               />
             )}
             <Operations
@@ -175,7 +177,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
                 ({ startedAt, endedAt }) => (endedAt ?? end) >= fork && startedAt <= until,
               )}
               layout={layout}
-              y={TOPS[side] + BAND + 17}
+              y={TOPS[side] + BAND_HEIGHT + 17}
             />
           </g>
         );
@@ -213,7 +215,7 @@ function Bands({ segments, layout, left, right, y }: BandProps) {
   return segments.map(({ from, to, words, shortWords, look }, i) => {
     // Leave a gap between a segment and the previous one.
     const x = Math.max(left, layout.x(from) + 1);
-    const box = { x, y, width: Math.min(right, layout.x(to)) - x, height: BAND };
+    const box = { x, y, width: Math.min(right, layout.x(to)) - x, height: BAND_HEIGHT };
     return (
       box.width > 0 && <Band key={i} box={box} kind={look} texts={[words, shortWords]} size={14} />
     );

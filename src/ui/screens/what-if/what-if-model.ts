@@ -92,10 +92,12 @@ const HAS_WORKING_LEADER: Readonly<Record<RegionStatus['kind'], boolean>> = {
 export function clusterStateOf(world: World): Pick<BandSegment, 'words' | 'look'> {
   const regions = Object.keys(world.regions).map(Number);
   const isMany = regions.length > 1;
-  const unled = regions.filter((region) => !HAS_WORKING_LEADER[regionStatus(world, region).kind]);
-  if (regions.length === 0 || unled.some((region) => leaderOf(world, region) === null))
+  const withoutLeader = regions.filter(
+    (region) => !HAS_WORKING_LEADER[regionStatus(world, region).kind],
+  );
+  if (regions.length === 0 || withoutLeader.some((region) => leaderOf(world, region) === null))
     return { look: 'nobody', words: isMany ? t('Regions without a leader') : t('no leader') };
-  if (unled.length > 0)
+  if (withoutLeader.length > 0)
     return {
       look: 'nobody',
       words: isMany ? t('Regions without a working leader') : t('no working leader'),

@@ -62,7 +62,7 @@ const firstChange = (subject: Subject): WhatIfChange =>
  * Extends the recording if a rule is switched off. Readers often pause right at the rule's decision, so the run would
  * otherwise end before the missing rule had any effect.
  */
-const longEnough = (recording: Recording, subject: Subject): Recording =>
+const extendIfRuleOff = (recording: Recording, subject: Subject): Recording =>
   typeof subject === 'number' ? recording : extended(recording);
 
 function extended(recording: Recording): Recording {
@@ -106,7 +106,7 @@ export function WhatIfView({ subject }: { subject: Subject }) {
 }
 
 function Comparison({ given, subject }: { given: Recording; subject: Subject }) {
-  const [recording, setRecording] = useState(() => longEnough(given, subject));
+  const [recording, setRecording] = useState(() => extendIfRuleOff(given, subject));
   const customTitle = useWhatIfRequest(({ asked }) =>
     asked?.number === subject && isCurrent(asked.visit) ? asked.question : null,
   );
@@ -313,6 +313,7 @@ interface PicturesProps extends Omit<KeepHistoryProps, 'isStale'> {
 function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
   const scene = useScene();
   const runName = isOwnRun(scene) ? t('your run') : t('the lesson’s run');
+  const oppositeNames = { yours: t('what if'), other: runName };
   const cast = useMemo(() => castOf(result), [result]);
   const ref = useRef<HTMLDivElement>(null);
   // On a phone, the button that plays both histories is below the pictures, so scroll them back into view.
@@ -321,23 +322,22 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
   }, [shown]);
   return (
     <div ref={ref} className="what-if-pictures" data-shown={shown} data-cast={cast}>
-      {(shown === 'both' ? SIDES : [shown]).map((side) => {
-        const props = {
-          world: worldAt(result[side], at),
-          beside: worldAt(result[opposite(side)], at),
-          besideName: shown === 'both' ? null : side === 'other' ? runName : t('what if'),
-          chosen: side === 'other' ? chosen : null,
-          onChoose,
-        };
-        return (
-          <section key={side} aria-label={historyNameOf(scene, result, side)}>
-            <h3>
-              {historyNameOf(scene, result, side)} <span>{seconds(at)}</span>
-            </h3>
-            <HistoryPicture {...props} at={at} cast={cast} />
-          </section>
-        );
-      })}
+      {(shown === 'both' ? SIDES : [shown]).map((side) => (
+        <section key={side} aria-label={historyNameOf(scene, result, side)}>
+          <h3>
+            {historyNameOf(scene, result, side)} <span>{seconds(at)}</span>
+          </h3>
+          <HistoryPicture
+            world={worldAt(result[side], at)}
+            beside={worldAt(result[opposite(side)], at)}
+            besideName={shown === 'both' ? null : oppositeNames[side]}
+            chosen={side === 'other' ? chosen : null}
+            onChoose={onChoose}
+            at={at}
+            cast={cast}
+          />
+        </section>
+      ))}
     </div>
   );
 }

@@ -24,7 +24,7 @@ import { ViewMenu, ViewTabs } from './view-tabs.tsx';
 export const BenchBar = () => (useScreenKind().phone ? <PhoneBar /> : <DesktopBar />);
 
 /** The logo button, which shows the same cluster without the tools. */
-function Home() {
+function HomeButton() {
   const isInScene = useInScene();
   return (
     <h1 className="bench-home">
@@ -55,12 +55,12 @@ function DesktopBar() {
   const watched = useScene((state) => state.watched);
   const [origin, backWords] = useOrigin();
   const isChallenge = useScene(({ scene }) => (scene?.challenge ?? null) !== null);
-  const labeled = (icon: IconName, word: string) =>
-    isNarrow ? { look: 'bare', icon, 'aria-label': word } : { look: 'plain', children: word };
+  const labeled = (icon: IconName, label: string) =>
+    isNarrow ? { look: 'bare', icon, 'aria-label': label } : { look: 'plain', children: label };
   return (
     <header className="top-bar bench-bar">
       <div className="top-left">
-        <Home />
+        <HomeButton />
         <span className="top-line" aria-hidden="true" />
         {watched !== null && (
           <Button look="plain" icon="left" aria-label={backWords} onClick={watched.leave}>
@@ -99,7 +99,7 @@ function ExitButton() {
   const isInScene = useInScene();
   const [, backWords] = useOrigin();
   const watched = useScene((state) => state.watched);
-  if (watched === null) return isInScene ? <CloseTools inBar /> : <Home />;
+  if (watched === null) return isInScene ? <CloseTools inBar /> : <HomeButton />;
   return <Button look="bare" icon="left" aria-label={backWords} onClick={watched.leave} />;
 }
 

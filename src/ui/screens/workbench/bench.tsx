@@ -42,9 +42,9 @@ function useSideState(phone: boolean): 'palette' | 'open' | 'closed' {
   );
   const isCovered = useCoveringSelection() !== null;
   const isTapping = useGesture((gesture) => gesture.isTapping);
-  const isRule = useIsRuleShown();
+  const isRuleShown = useIsRuleShown();
   if (isPaletteOpen) return 'palette';
-  return isOpen || isRule || (isCovered && !isTapping) ? 'open' : 'closed';
+  return isOpen || isRuleShown || (isCovered && !isTapping) ? 'open' : 'closed';
 }
 
 export function Bench({ palette }: { readonly palette: ReactNode }) {

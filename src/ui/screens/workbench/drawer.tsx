@@ -13,7 +13,10 @@ import { Loading } from '../../components/loading.tsx';
 const DEFAULT_HEIGHT = 280;
 const MIN_HEIGHT = 120;
 const KEY_STEP = 24;
-const BY_KEY: Readonly<Record<string, number>> = { ArrowUp: KEY_STEP, ArrowDown: -KEY_STEP };
+const HEIGHT_CHANGES: Readonly<Record<string, number>> = {
+  ArrowUp: KEY_STEP,
+  ArrowDown: -KEY_STEP,
+};
 
 export function Drawer() {
   const { phone } = useScreenKind();
@@ -33,10 +36,10 @@ export function Drawer() {
   if (parts.length === 0 || (phone && (isSheetOpen || isPaletteOpen))) return null;
   const shown = phone ? parts.slice(-1) : parts;
   const onKeyDown = (event: KeyboardEvent): void => {
-    const by = BY_KEY[event.key];
-    if (by === undefined) return;
+    const change = HEIGHT_CHANGES[event.key];
+    if (change === undefined) return;
     event.preventDefault();
-    resize(box().height + by);
+    resize(box().height + change);
   };
   return (
     <div className="drawer" ref={ref} style={{ flexBasis: `calc(${height} * var(--px))` }}>

@@ -66,10 +66,10 @@ export function usePanelMemory(): void {
     else {
       // A panel that was explicitly requested, such as the “Why?” panel in a URL, takes precedence over the saved one.
       const isRequested = last === null ? side !== 'now' : !SAVED_PANELS.includes(side);
-      const stays = isRequested || tracedIn(routeNow()) !== undefined;
-      usePanels.setState({ ...savedPanels(view), ...(stays && { side }) });
+      const keepsSide = isRequested || tracedIn(routeNow()) !== undefined;
+      usePanels.setState({ ...savedPanels(view), ...(keepsSide && { side }) });
       // Earlier releases saved a separate `pd` panel, which is now shown by selecting PD.
-      if (!stays && storedFor(view)['side'] === 'pd') {
+      if (!keepsSide && storedFor(view)['side'] === 'pd') {
         select({ type: 'node', node: 'pd1' });
         savePanels(view, usePanels.getState());
       }

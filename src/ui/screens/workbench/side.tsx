@@ -46,29 +46,36 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const isInScene = useInScene();
   const openPanel = usePanels(({ side }) => side);
   const panel = useCoveringSelection() === null ? openPanel : 'selection';
-  const isRule = useIsRuleShown();
+  const isRuleShown = useIsRuleShown();
   const view = useView();
   const isTrace = useRoute(tracedIn) !== undefined || (view === 'trace' && !isInScene);
+  if (!isOpen && !phone) return null;
   if (!isOpen)
-    return phone ? (
+    return (
       <Loading area="side">
         <Headline />
       </Loading>
-    ) : null;
+    );
   const isLesson = isInScene && panel === 'now' && !isTrace;
-  const nowContent = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
-  const invitesActions = panel === 'messages' || (panel === 'now' && nowContent !== undefined);
+  const workbenchContent = view === 'calls' ? PROGRAM : undefined;
+  const nowContent = isInScene ? <SceneColumn /> : workbenchContent;
+  const showsNewestAction = panel === 'messages' || (panel === 'now' && nowContent !== undefined);
   // The trace panel shares the layout of the “Why?” panel, because both show the same summary.
-  const look = isLesson ? 'lesson' : isTrace && panel === 'now' ? 'why' : panel;
+  const panelLook = isTrace && panel === 'now' ? 'why' : panel;
+  const look = isLesson ? 'lesson' : panelLook;
   return (
-    <aside className="bench-side" aria-label={t('Side panel')} data-job={isRule ? 'rule' : look}>
-      {isRule && <RuleCover />}
+    <aside
+      className="bench-side"
+      aria-label={t('Side panel')}
+      data-job={isRuleShown ? 'rule' : look}
+    >
+      {isRuleShown && <RuleCover />}
       <div className="bench-side-job">
         <Loading withScreen shows={panel}>
           <SidePanel now={isTrace ? TRACE : nowContent} />
         </Loading>
       </div>
-      {invitesActions && !phone && <NewestAction />}
+      {showsNewestAction && !phone && <NewestAction />}
       {phone && !isLesson && (
         <button
           type="button"
@@ -87,9 +94,9 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
 function Headline() {
   const { what, then } = useNarration();
   const view = useView();
-  const isOwn = useScene(({ scene, watched }) => scene === null && watched === null);
+  const isOwnCluster = useScene(({ scene, watched }) => scene === null && watched === null);
   const hasStep =
-    isOwn && view !== 'calls' && view !== 'trace' && VIEW_PARTS[view].Panel === undefined;
+    isOwnCluster && view !== 'calls' && view !== 'trace' && VIEW_PARTS[view].Panel === undefined;
   return (
     <aside className="bench-side" aria-label={t('Side panel')}>
       <button

@@ -87,12 +87,11 @@ interface ReplicaProps {
 }
 
 function Replica({ account, row, isLeader }: ReplicaProps): ReactNode {
-  const region = row + 1;
   return (
     <g transform={`translate(6 ${30 + row * 49})`} data-look={isLeader ? 'on-leader' : undefined}>
       <rect width={80} height={44} rx={3} data-look={isLeader ? 'leader' : 'cloth'} />
       <Label x={40} y={9}>
-        {t('Region {region}', { region })}
+        {t('Region {region}', { region: row + 1 })}
       </Label>
       <Label x={40} y={22} look="key">
         {pairOf(account)}

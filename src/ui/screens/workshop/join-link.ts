@@ -38,9 +38,10 @@ export function joinLinkOf(assignment: Assignment, base: string, opening?: strin
   const isPlanned =
     planned !== undefined &&
     assignmentFragment({ ...planned, title: assignment.title }) === fragment;
-  const rest = fragment === opening ? '' : isPlanned ? print({ screen: 'join', plan }) : fragment;
-  const link = base + rest;
-  return { link, isTypeable: rest !== fragment, isScannable: link.length <= SCANNABLE_MAX };
+  const address = isPlanned ? print({ screen: 'join', plan }) : fragment;
+  const suffix = fragment === opening ? '' : address;
+  const link = base + suffix;
+  return { link, isTypeable: suffix !== fragment, isScannable: link.length <= SCANNABLE_MAX };
 }
 
 /** Redirects a short URL to its assignment's full URL. */

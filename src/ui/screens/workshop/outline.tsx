@@ -4,11 +4,10 @@
 import { useLayoutEffect, type ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
-import { toTeachers } from '../../actions/lesson/exit-links.ts';
+import { linkTo, toTeachers } from '../../actions/lesson/exit-links.ts';
 import { showSlide } from '../../actions/lesson/presentation-slides.ts';
 import { startPresenting, resumeWithF5 } from '../../actions/lesson/presentation.ts';
 import { Button } from '../../components/button.tsx';
-import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { SplitPage } from '../bars/split-page.tsx';
@@ -47,10 +46,10 @@ export function Outline({ slides, slide, assignment, isReview }: OutlineProps): 
   useLayoutEffect(resumeWithF5, []);
   const outline = outlineOf(slides);
   const current = outline[indexOfSlide(outline, slide.id)];
-  const toGradebook = {
-    words: teachersPageName('gradebook'),
-    go: () => navigate({ screen: 'teachers', page: 'gradebook' }),
-  };
+  const toGradebook = linkTo(teachersPageName('gradebook'), {
+    screen: 'teachers',
+    page: 'gradebook',
+  });
   const back = isReview ? toGradebook : offersTeaching() ? toTeachers() : null;
   const presentFrom = (chosen: Slide): void => {
     if (chosen !== current) showSlide(chosen.id);

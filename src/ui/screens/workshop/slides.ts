@@ -34,8 +34,6 @@ const reviewSlides = (reviews: readonly ReviewSlide[]): Slide[] =>
 
 export const lessonSlideOf = ({ id }: Task): string => LESSON_SLIDE + id;
 
-const discussionSlideOf = (slot: Slot): string => `discuss-${firstSlideOf(slot)}`;
-
 export function firstSlideOf({ kind, tasks, block }: Slot): string {
   if (kind === 'present') return lessonSlideOf(must(tasks[0], 'a lesson to present'));
   return block === undefined ? kind : `${kind}-${block.id}`;
@@ -63,7 +61,7 @@ function mainSlides(slot: Slot, reviews: readonly ReviewSlide[]): Slide[] {
 
 function discussionOf(slot: Slot): Slide[] {
   const question = slot.talk?.question;
-  return question ? [{ id: discussionSlideOf(slot), kind: 'discussion', question }] : [];
+  return question ? [{ id: `discuss-${firstSlideOf(slot)}`, kind: 'discussion', question }] : [];
 }
 
 export const introSlidesOf = (schedule: readonly Slot[]): Slide[] => [

@@ -44,9 +44,8 @@ export function Workshop(props: Props): ReactNode {
     // Prefer the assignment in the class file to the one stored in this browser, because it is what the students have.
     const embedded = carriedAssignment();
     const inFile = embedded?.ok && embedded.assignment.id === id ? embedded.assignment : undefined;
-    return (
-      (onlyReview ? (stored ?? inFile) : (inFile ?? stored)) ?? (meeting && assignmentOf(meeting))
-    );
+    const preferred = onlyReview ? (stored ?? inFile) : (inFile ?? stored);
+    return preferred ?? (meeting && assignmentOf(meeting));
   }, [id, onlyReview, stored, meeting]);
   const isKnown = assignment !== undefined && (onlyReview === true || meeting !== undefined);
   useEffect(() => {
@@ -57,11 +56,8 @@ export function Workshop(props: Props): ReactNode {
     refuseAddress(t('this address'), reason);
     stopPresenting();
   }, [isKnown, onlyReview]);
-  return (
-    isKnown && (
-      <Slides {...props} assignment={assignment} meeting={onlyReview ? undefined : meeting} />
-    )
-  );
+  if (!isKnown) return null;
+  return <Slides {...props} assignment={assignment} meeting={onlyReview ? undefined : meeting} />;
 }
 
 interface SlidesProps extends Props {
@@ -117,11 +113,11 @@ function useSlideEntry(route: RouteTo<'slides'>, slide: Slide): void {
   const visit = useNavigation((navigation) => navigation.visit);
   const scene = slide.kind === 'lesson' ? slide.scene : null;
   // Redirect an unknown slide id, unless it is a review slide, which may come back once the submissions are regraded.
-  const isWrong = (route.slide ?? slide.id) !== slide.id && slide.kind !== 'review';
+  const isUnknownSlide = (route.slide ?? slide.id) !== slide.id && slide.kind !== 'review';
   useLayoutEffect(() => {
     if (!isCurrent(visit)) return;
-    if (isWrong) showSlide(slide.id);
+    if (isUnknownSlide) showSlide(slide.id);
     else if (scene !== null && !hasThread(visit))
       asWork('route', playScene(scene, route.place ?? {})).catch(reportFailure);
-  }, [visit, isWrong, slide.id, scene, route.place]);
+  }, [visit, isUnknownSlide, slide.id, scene, route.place]);
 }

@@ -1,9 +1,9 @@
 // The page's single animation loop. Each frame advances the session, notifies the stage (the main picture) and runs the
 // animations. Panels are notified about twelve times a second. No frames are requested while time is stopped and
-// nothing changes. The loop has two cheaper modes, in which a timer advances the session. It idles while only
-// heartbeats move: each result is drawn once, and the browser's compositor animates the heartbeats. It batches under
-// heavy load: only a change, such as a command's records or a move into the past, gets a frame. A demo filmed frame by
-// frame never batches.
+// nothing changes. The loop has two cheaper modes, in which a timer advances the session:
+// - Idling, while only heartbeats move. Each result is drawn once, and the browser's compositor animates them.
+// - Batching, under heavy load. Only a change, such as a command's records or a move into the past, gets a frame. A
+//   demo that is filmed frame by frame never batches.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -95,7 +95,7 @@ function finishAnimations(): void {
 export function startFrames(session: Session, world: WorldSource): () => void {
   let notifiedAt = 0;
   let drawnAt = 0;
-  let drawn = '';
+  let drawnKey = '';
   let changedAt = 0;
   let advancedAt = 0;
   let isRequested = false;
@@ -145,7 +145,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       reportFailure(error);
     }
   };
-  const records = (): void => {
+  const onRecords = (): void => {
     wake();
     if (!isRequested) draw(wallClock.now());
   };
@@ -169,10 +169,10 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       }
       drawnAt = wallMs;
       const now = world.shownAt();
-      const picture = `${world.version} ${world.liveVersion} ${now} ${world.liveAt()}`;
-      if (needsRedraw || picture !== drawn) changedAt = wallMs;
+      const pictureKey = `${world.version} ${world.liveVersion} ${now} ${world.liveAt()}`;
+      if (needsRedraw || pictureKey !== drawnKey) changedAt = wallMs;
       needsRedraw = false;
-      drawn = picture;
+      drawnKey = pictureKey;
       if (wallMs - changedAt <= REST_AFTER_MS)
         for (const listener of listeners) listener(now, wallMs);
     } catch (error) {
@@ -197,7 +197,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const stops = [
     addPlayer(isPlaying),
     session.subscribe(wake),
-    session.onRecords({ reset: wake, rewind: wake, records }),
+    session.onRecords({ reset: wake, rewind: wake, records: onRecords }),
     world.lookBack.subscribe(wake),
     // After “Try again”, a frame must check whether the failure recurs.
     useViewer.subscribe(({ failure }, before) => failure !== before.failure && wake()),

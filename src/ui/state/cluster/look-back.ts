@@ -55,18 +55,18 @@ export class LookBack {
   readonly #listeners = new Set<() => void>();
   readonly #past = new WorldHistory();
   /** The point in the past to show in the next frame, if it has changed. */
-  #wanted: Cut | null = null;
+  #pending: Cut | null = null;
   /** The real time of the replay's previous frame. */
   #wallMs: number | null = null;
   /** The fraction of a microsecond of virtual time left over from the last frame. */
-  #rest = 0;
+  #remainder = 0;
   #excerpt: Excerpt | null = null;
 
   constructor(session: Session, changed: () => void) {
     this.#session = session;
     this.#changed = () => {
       changed();
-      this.#askForFrame();
+      this.#requestFrame();
     };
   }
 
@@ -76,7 +76,7 @@ export class LookBack {
     return () => this.#listeners.delete(listener);
   }
 
-  #askForFrame(): void {
+  #requestFrame(): void {
     for (const listener of this.#listeners) listener();
   }
 
@@ -123,7 +123,7 @@ export class LookBack {
   /** Moves to an instant, including all of its events. Any time that is not in the past returns the view to the present. */
   to(at: Micros): void {
     if (at >= this.#session.shownAt()) return this.backToNow();
-    this.#want({ at: Math.max(Math.round(at), this.begins()), records: null });
+    this.#request({ at: Math.max(Math.round(at), this.begins()), records: null });
   }
 
   /** Moves to the moment right after the journal record with this number. */
@@ -131,7 +131,7 @@ export class LookBack {
     const kept = this.#session.kept();
     const record = kept[n - (kept[0]?.n ?? 0)];
     if (record === undefined || n + 1 < this.#firstCount()) return this.to(this.begins());
-    return this.#want({ at: record.at, records: n + 1 });
+    return this.#request({ at: record.at, records: n + 1 });
   }
 
   /** Moves by this much time, backward if it is negative. */
@@ -140,12 +140,12 @@ export class LookBack {
   }
 
   /** Moves one record back or forward. */
-  step(by: 1 | -1): void {
+  step(direction: 1 | -1): void {
     const kept = this.#session.kept();
     const newest = (kept.at(-1)?.n ?? -1) + 1;
-    const cut = this.#wanted ?? this.looking;
+    const cut = this.#pending ?? this.looking;
     const shown = cut === null ? newest : (cut.records ?? recordsUntil(kept, cut.at));
-    const count = shown + by;
+    const count = shown + direction;
     if (count >= newest) return this.backToNow();
     if (count < Math.max(1, this.#firstCount())) return undefined;
     return this.toRecord(count - 1);
@@ -161,15 +161,15 @@ export class LookBack {
 
   replay(excerpt: Excerpt): void {
     this.#wallMs = null;
-    this.#wanted = null;
+    this.#pending = null;
     this.#excerpt = excerpt;
-    this.#rest = 0;
+    this.#remainder = 0;
     this.#show({ at: excerpt.from, records: null }, true);
   }
 
   /** The past instant that the next frame draws, or null for the present. */
   get targetAt(): Micros | null {
-    return (this.#wanted ?? this.looking)?.at ?? null;
+    return (this.#pending ?? this.looking)?.at ?? null;
   }
 
   /** Set while the narrated replay of the whole run is playing or paused. */
@@ -179,7 +179,7 @@ export class LookBack {
 
   /** Whether no past instant is shown or pending. */
   get isLive(): boolean {
-    return this.looking === null && this.#wanted === null;
+    return this.looking === null && this.#pending === null;
   }
 
   /** Whether the past is playing at the session's speed, as opposed to an excerpt's pace. */
@@ -189,7 +189,7 @@ export class LookBack {
 
   backToNow(): void {
     this.#excerpt = null;
-    this.#wanted = null;
+    this.#pending = null;
     this.#wallMs = null;
     if (this.looking === null) return;
     this.looking = null;
@@ -199,19 +199,19 @@ export class LookBack {
   /** Called once per animation frame. */
   frame(wallMs: number): void {
     const { looking } = this;
-    if (looking?.replaying === true && this.#wanted === null) this.#replay(looking, wallMs);
-    const cut = this.#wanted;
+    if (looking?.replaying === true && this.#pending === null) this.#replay(looking, wallMs);
+    const cut = this.#pending;
     if (cut === null) return;
-    this.#wanted = null;
+    this.#pending = null;
     this.#show(cut, this.looking?.replaying ?? false);
   }
 
-  #want(cut: Cut): void {
+  #request(cut: Cut): void {
     if (this.#excerpt !== null && this.looking?.replaying === true) this.toggleReplay();
     this.#excerpt = null;
-    this.#wanted = cut;
+    this.#pending = cut;
     this.#wallMs = null;
-    this.#askForFrame();
+    this.#requestFrame();
   }
 
   #firstCount(): number {
@@ -222,16 +222,16 @@ export class LookBack {
     const elapsed = Math.min(wallMs - (this.#wallMs ?? wallMs), LONGEST_FRAME_MS);
     this.#wallMs = wallMs;
     const { speed } = this.#session.state();
-    const from = looking.at + this.#rest;
+    const from = looking.at + this.#remainder;
     const due =
       this.#excerpt === null
         ? from + (elapsed * Math.min(speed === 'max' ? FASTEST : speed, FASTEST)) / 1000
         : advanceReplay(this.#excerpt.parts, from, elapsed);
     const at = Math.floor(due);
-    this.#rest = due - at;
+    this.#remainder = due - at;
     if (this.#excerpt !== null && at >= this.#excerpt.to) return this.#finish(this.#excerpt);
     if (at >= this.#session.shownAt()) return this.backToNow();
-    this.#wanted = { at, records: null };
+    this.#pending = { at, records: null };
   }
 
   #finish({ to, story, onEnd }: Excerpt): void {

@@ -37,9 +37,9 @@ export const isCut = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
 /** Whether a node is cut off from every other store in both directions. */
 export function isIsolated(world: StableWorld, node: NodeId): boolean {
   const others = nodesOf(world, 'store').filter((other) => other.id !== node);
-  return (
-    others.length > 0 && others.every(({ id }) => isCut(world, node, id) && isCut(world, id, node))
-  );
+  const isCutFrom = ({ id }: NodeState): boolean =>
+    isCut(world, node, id) && isCut(world, id, node);
+  return others.length > 0 && others.every(isCutFrom);
 }
 
 /** Counts the stores, excluding any whose disk was destroyed. */

@@ -27,7 +27,7 @@ const NO_LINES: readonly ListLine[] = [];
 
 type Subscribe = (listener: () => void) => () => void;
 
-/** The counter behind `WorldSource.history`. Each lesson has its own source, so it is shared to keep ids unique. */
+/** The counter behind `WorldSource.history`. All sources share it, so that ids stay unique across lessons. */
 let histories = 0;
 
 /** The number of frames over which one round of panel updates is spread. */
@@ -48,7 +48,7 @@ export class WorldSource {
   readonly lookBack: LookBack;
   #list: EventList | null = null;
   /** The event list's language, or null if its lines are in more than one. */
-  #listedIn: Language | null = languageNow();
+  #listLanguage: Language | null = languageNow();
   /** Looks up a record's position in the journal. */
   #numbers = new RecordNumbers();
   /** The sum of `version` and `liveVersion` when the panels were last notified. */
@@ -68,7 +68,7 @@ export class WorldSource {
   #foldError: unknown = null;
   readonly #session: Session;
   readonly #listeners = new Set<() => void>();
-  readonly #stage = new Set<() => void>();
+  readonly #stageListeners = new Set<() => void>();
 
   constructor(session: Session) {
     this.#session = session;
@@ -87,7 +87,7 @@ export class WorldSource {
         this.liveVersion++;
       },
       rewind: (begin, shared) => this.#rewind(begin, shared),
-      records: (batch, reached) => this.#take(batch, reached),
+      records: (batch, reached) => this.#applyRecords(batch, reached),
     });
   }
 
@@ -101,19 +101,19 @@ export class WorldSource {
     this.history = ++histories;
     this.lookBack.rewind(begin);
     // Keep the selection only if it means the same thing in the new history. Numeric ids may now refer to something else.
-    const isSame = ['node', 'link', 'key', 'dying'].includes(
+    const keepsSelection = ['node', 'link', 'key', 'dying'].includes(
       useViewer.getState().selection?.type ?? '',
     );
-    setViewer({ opened: null, said: null, ...(!isSame && { selection: null }) });
+    setViewer({ opened: null, said: null, ...(!keepsSelection && { selection: null }) });
     this.version++;
     this.liveVersion++;
   }
 
-  #take(batch: readonly JournalRecord[], reached: Micros): void {
-    if (this.#listedIn !== languageNow()) this.#listedIn = null;
+  #applyRecords(batch: readonly JournalRecord[], reached: Micros): void {
+    if (this.#listLanguage !== languageNow()) this.#listLanguage = null;
     const { code } = listModule.getState();
     try {
-      if (this.#list === null) this.#listAgain();
+      if (this.#list === null) this.#rebuildList();
       for (const record of batch) {
         this.#numbers.take(record);
         if (this.#list !== null) code?.listRecord(this.#list, this.live, record);
@@ -146,7 +146,7 @@ export class WorldSource {
 
   /** The newest lines, oldest first. */
   get lines(): readonly ListLine[] {
-    if (this.#list === null || this.#listedIn !== languageNow()) this.#listAgain();
+    if (this.#list === null || this.#listLanguage !== languageNow()) this.#rebuildList();
     return this.#list?.lines ?? NO_LINES;
   }
 
@@ -154,11 +154,11 @@ export class WorldSource {
    * Rebuilds the event list in the current language by replaying the retained records. Older lines cannot be rebuilt, and
    * keep their language.
    */
-  #listAgain(): void {
+  #rebuildList(): void {
     const { code } = listModule.getState();
     if (code === null) return;
     this.#list ??= code.newEventList();
-    this.#listedIn = languageNow();
+    this.#listLanguage = languageNow();
     const world = this.lookBack.earliestWorld();
     if (world === null) return;
     const from = world.records;
@@ -194,8 +194,8 @@ export class WorldSource {
 
   /** Subscribes to changes in the same frame in which they are drawn. Returns a function that unsubscribes. */
   readonly subscribeStage: Subscribe = (listener) => {
-    this.#stage.add(listener);
-    return () => this.#stage.delete(listener);
+    this.#stageListeners.add(listener);
+    return () => this.#stageListeners.delete(listener);
   };
 
   /** Called when a hook has a new value, which means that its component will re-render. */
@@ -207,7 +207,7 @@ export class WorldSource {
   announceStage(): void {
     if (this.#announcedToStage === this.version) return;
     this.#announcedToStage = this.version;
-    for (const listener of this.#stage) listener();
+    for (const listener of this.#stageListeners) listener();
   }
 
   /** Notifies every view if anything has changed since the last call. */

@@ -7,15 +7,12 @@ import { useScene } from './scene-store.ts';
 import { perspectiveOfAct, type SceneActors } from './scene-perspective.ts';
 
 /** If all commands are the user's, this returns the same array, so that no view re-renders. */
-export const linesForScene = (
-  state: SceneActors,
-  lines: readonly ListLine[],
-): readonly ListLine[] =>
-  state.scene === null && state.staged === null
-    ? lines
-    : lines.map((line) =>
-        line.act === null ? line : lineInPerspective(line, perspectiveOfAct(state, line)),
-      );
+export function linesForScene(state: SceneActors, lines: readonly ListLine[]): readonly ListLine[] {
+  if (state.scene === null && state.staged === null) return lines;
+  return lines.map((line) =>
+    line.act === null ? line : lineInPerspective(line, perspectiveOfAct(state, line)),
+  );
+}
 
 export function useLinesForScene(lines: readonly ListLine[]): readonly ListLine[] {
   const state = useScene();

@@ -13,14 +13,9 @@ export type SceneActors = Pick<
   'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'ownAt' | 'staged' | 'acted'
 >;
 
-function actorAt(
-  { scene, steps, phase, touched, handIn, ownAt, staged }: SceneActors,
-  at: Micros,
-): Actor {
-  if (scene === null)
-    return staged !== null && (staged.at === 'all' || staged.at.includes(at))
-      ? staged.actor
-      : 'you';
+function actorAt(state: SceneActors, at: Micros): Actor {
+  const { scene, steps, phase, touched, handIn, ownAt, staged } = state;
+  if (scene === null) return staged?.at === 'all' || staged?.at.includes(at) ? staged.actor : 'you';
   if (handIn !== null || ownAt.includes(at)) return 'you';
   if (!touched && scene.challenge === null) return 'lesson';
   // Attribute any command after the script's end to the user. This covers those from `window.lab`, which `ownAt` omits.
@@ -33,11 +28,8 @@ function actorAt(
  * Checks whether the student issued this command by pressing a lesson step's action button. Steps can start at the same
  * time, so the command is compared too.
  */
-function isStudentAction(
-  { scene, steps, acted }: SceneActors,
-  at: Micros,
-  command?: Command,
-): boolean {
+function isStudentAction(state: SceneActors, at: Micros, command?: Command): boolean {
+  const { scene, steps, acted } = state;
   if (scene === null || acted.length === 0) return false;
   const startsAtTime = (i: number): boolean =>
     Math.round((steps[Math.max(0, i - 1)]?.at ?? -1) * 1000) === at;

@@ -23,7 +23,7 @@ function storedFor(cluster = ''): Staged | null {
   return actor === undefined || !Array.isArray(at) ? null : { actor, at: at.map(Number) };
 }
 
-function show(session: Session): void {
+function publishStaged(session: Session): void {
   const cluster = session.state().cluster?.id;
   if (cached === null || cached.cluster !== cluster)
     cached = { cluster, staged: storedFor(cluster) };
@@ -34,9 +34,9 @@ function show(session: Session): void {
 
 /** Keeps the scene store up to date while the user's own cluster is shown. */
 export function followStaged(session: Session): void {
-  session.subscribe(() => show(session));
-  useScene.subscribe(() => show(session));
-  show(session);
+  session.subscribe(() => publishStaged(session));
+  useScene.subscribe(() => publishStaged(session));
+  publishStaged(session);
 }
 
 async function commandsOf(session: Session): Promise<Recording['commands']> {
@@ -53,7 +53,7 @@ export async function asActor<T>(
   const before = session.state().cluster?.id;
   const earlier = (await commandsOf(session)).length;
   inProgress = { actor, at: 'all' };
-  show(session);
+  publishStaged(session);
   try {
     const result = await work();
     const cluster = session.state().cluster?.id;
@@ -69,6 +69,6 @@ export async function asActor<T>(
     return result;
   } finally {
     inProgress = null;
-    show(session);
+    publishStaged(session);
   }
 }

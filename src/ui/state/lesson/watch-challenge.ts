@@ -20,19 +20,18 @@ export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
   let current = newReferee([]);
   const attempt = (): ChallengeAttempt | null =>
     current.referee?.hasBegun === true ? current.referee.attempt : null;
-  const begin = (records: readonly JournalRecord[]): void => {
-    current = newReferee(records);
-  };
   const keptBefore = (records: number): readonly JournalRecord[] =>
     session.kept()[0]?.n === 0 ? session.kept().slice(0, records) : [];
   const stop = session.onRecords({
     reset: () => {
-      begin([]);
+      current = newReferee([]);
       publishAttempt();
     },
     // Rebuild the referee from the retained records, which are always complete when a challenge switches histories. The
     // next batch publishes the result.
-    rewind: () => begin(session.kept()),
+    rewind: () => {
+      current = newReferee(session.kept());
+    },
     records: (batch) => {
       current.lab.take(batch);
       publishAttempt();

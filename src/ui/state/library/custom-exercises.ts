@@ -29,14 +29,11 @@ export const storedExercises = storedCollection<CustomExercise>('exercise', (tex
   return read.ok ? { ok: true, value: { ...read, text } } : { ...read, name };
 });
 
-/** Returns the exercise with its text in the current language, which may have changed since it was parsed. */
-const reworded = (own: CustomExercise): CustomExercise => ({
-  ...own,
-  exercise: exerciseIn(own.file),
-});
-
+/** Returns the exercises with their text in the current language, which may have changed since they were parsed. */
 export const useCustomExercises = (): CustomExercise[] =>
-  storedExercises.use(({ entries }) => entries).map(({ value }) => reworded(value));
+  storedExercises
+    .use(({ entries }) => entries)
+    .map(({ value }) => ({ ...value, exercise: exerciseIn(value.file) }));
 
 const entryNamed = (name: string): StoredEntry<CustomExercise> | undefined =>
   storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
@@ -56,9 +53,9 @@ export function registerExercise({ id, own }: RuleTask): string {
 }
 
 function customNamed(name: string): CustomExercise | undefined {
-  const own = assigned.get(name) ?? entryNamed(name)?.value;
+  const custom = assigned.get(name) ?? entryNamed(name)?.value;
   // Give an assigned exercise the name under which the student's work is stored.
-  return own && { ...own, exercise: { ...exerciseIn(own.file), name } };
+  return custom && { ...custom, exercise: { ...exerciseIn(custom.file), name } };
 }
 
 /** Null if this browser has no exercise with this name or number. */
@@ -84,40 +81,43 @@ export function storeExercise(text: string): ExerciseLookup {
   return read;
 }
 
-export function removeExercise(own: CustomExercise): void {
-  const entry = entryNamed(own.exercise.name);
+export function removeExercise(custom: CustomExercise): void {
+  const entry = entryNamed(custom.exercise.name);
   if (entry !== undefined) storedExercises.remove([entry]);
-  offerUndo(t('Removed the exercise “{title}”', { title: own.exercise.title }), () =>
-    storeExercise(own.text),
+  offerUndo(t('Removed the exercise “{title}”', { title: custom.exercise.title }), () =>
+    storeExercise(custom.text),
   );
 }
 
 /** Finds an exercise by name, by number, or by the path of a file hosted next to Loom. `fragment` may hold a custom one. */
-export async function exerciseAt(which: string, fragment: string): Promise<ExerciseLookup> {
-  const builtIn = findExercise(which);
+export async function exerciseAt(nameOrPath: string, fragment: string): Promise<ExerciseLookup> {
+  const builtIn = findExercise(nameOrPath);
   if (builtIn !== null) return { ok: true, exercise: builtIn };
   if (fragment.startsWith(FRAGMENT_PREFIX)) {
     const body = readBody(fragment.slice(FRAGMENT_PREFIX.length), 'exercise');
     if (!body.ok) return body;
     return storeExercise(typeof body.content === 'string' ? body.content : '');
   }
-  if (/[/.]/.test(which)) {
-    const file = await fetchBeside(which, 'exercise');
+  if (/[/.]/.test(nameOrPath)) {
+    const file = await fetchBeside(nameOrPath, 'exercise');
     return file.ok ? storeExercise(file.text) : file;
   }
-  const own = customNamed(which);
-  if (own !== undefined) return { ok: true, exercise: own.exercise };
+  const custom = customNamed(nameOrPath);
+  if (custom !== undefined) return { ok: true, exercise: custom.exercise };
   const names = series(builtInExercises().map(({ name }) => name));
   return refuse(
-    t('There is no exercise `{name}`. Use one of: {names}.', { name: which.slice(0, 40), names }),
+    t('There is no exercise `{name}`. Use one of: {names}.', {
+      name: nameOrPath.slice(0, 40),
+      names,
+    }),
   );
 }
 
 /** A link to the exercise that includes `answer` unless it is empty. A custom exercise is embedded in the link. */
 export function exerciseAddress({ name }: Exercise, answer: string): string {
   const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
-  const own = customNamed(name);
+  const custom = customNamed(name);
   return addressOf(
-    `?${query}${own === undefined ? '' : FRAGMENT_PREFIX + writeBody(JSON.stringify(own.text))}`,
+    `?${query}${custom === undefined ? '' : FRAGMENT_PREFIX + writeBody(JSON.stringify(custom.text))}`,
   );
 }

@@ -45,10 +45,10 @@ export function storePuzzle(text: string): Read<{ readonly puzzle: Puzzle }> {
   return read;
 }
 
-export function removePuzzle(own: CustomPuzzle): void {
-  const entry = entryNamed(own.puzzle.id);
+export function removePuzzle(custom: CustomPuzzle): void {
+  const entry = entryNamed(custom.puzzle.id);
   if (entry !== undefined) storedPuzzles.remove([entry]);
-  offerUndo(t('Removed the puzzle “{title}”', { title: puzzleTitle(own.puzzle) }), () =>
-    storePuzzle(own.text),
+  offerUndo(t('Removed the puzzle “{title}”', { title: puzzleTitle(custom.puzzle) }), () =>
+    storePuzzle(custom.text),
   );
 }

@@ -66,11 +66,10 @@ export function writeLesson(text: string): void {
 export function chooseDraft(from?: LocalItem | string): void {
   const [newest] = drafts.use.getState().entries;
   const chosen = from ?? (useEditor.getState().text === null ? newest : undefined);
-  if (chosen !== undefined) {
-    base = typeof chosen === 'string' ? null : chosen;
-    refused = null;
-    open(typeof chosen === 'string' ? chosen : chosen.text);
-  }
+  if (chosen === undefined) return;
+  base = typeof chosen === 'string' ? null : chosen;
+  refused = null;
+  open(typeof chosen === 'string' ? chosen : chosen.text);
 }
 
 export function openEditor(from?: LocalItem | string): void {

@@ -14,8 +14,8 @@ import { useCustomScenes } from './custom-scenes.ts';
 
 /** Returns the scene with this id, or an error that lists the known ids. */
 export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
-  const own = useCustomScenes.getState().scenes.find((scene) => scene.id === id);
-  if (own !== undefined) return { ok: true, scene: own };
+  const custom = useCustomScenes.getState().scenes.find((scene) => scene.id === id);
+  if (custom !== undefined) return { ok: true, scene: custom };
   const source = BUILT_IN.find((each) => each.id === id);
   if (source !== undefined) return readSceneData(source);
   const known = series(SCENES.map((each) => each.id));
@@ -38,7 +38,7 @@ const builtInGroups = (): SceneGroup[] =>
 /** All scenes that can be opened, grouped by chapter. The list also reflects changes made in other tabs. */
 export function useKnownGroups(): readonly SceneGroup[] {
   const [builtIn] = useState(builtInGroups);
-  const scenes = useCustomScenes((own) => own.scenes);
+  const scenes = useCustomScenes((state) => state.scenes);
   return useMemo(
     () => (scenes.length === 0 ? builtIn : [...builtIn, { title: t('Your own'), scenes }]),
     [builtIn, scenes],

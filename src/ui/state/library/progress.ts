@@ -45,39 +45,36 @@ type Fact =
 const KEY = 'progress';
 const NOT_STARTED: LessonStatus = { answered: [], done: false };
 
-const progressOf = ({ lessons }: Pick<CourseProgress, 'lessons'>, id: string): LessonStatus =>
-  (Object.hasOwn(lessons, id) ? lessons[id] : undefined) ?? NOT_STARTED;
+/** Reads an id's entry, ignoring inherited properties such as `constructor`. */
+const entryFor = <T>(entries: Readonly<Record<string, T>>, id: string): T | undefined =>
+  Object.hasOwn(entries, id) ? entries[id] : undefined;
 
 export function hintsOf({ hints }: Pick<CourseProgress, 'hints'>, id: string): number {
   const count = isRecord(hints) && Object.hasOwn(hints, id) ? hints[id] : 0;
   return typeof count === 'number' ? count : 0;
 }
 
-const fewestMissed = ({ missed = {} }: CourseProgress, id: string): number =>
-  (Object.hasOwn(missed, id) ? missed[id] : undefined) ?? Infinity;
-
-/** Returns the same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
-function withFacts(progress: CourseProgress, added: readonly string[]): CourseProgress {
-  return added.reduce((sum, fact) => {
-    const [kind, id = '', detail = ''] = fact.split('.');
-    const lesson = progressOf(sum, id);
-    const changed = (change: Partial<LessonStatus>): CourseProgress => ({
-      ...sum,
-      lessons: { ...sum.lessons, [id]: { ...lesson, ...change } },
-    });
-    if (kind === 'answered' && !lesson.answered.includes(detail))
-      return changed({ answered: [...lesson.answered, detail] });
-    if (kind === 'begun' && lesson === NOT_STARTED) return changed({});
-    if (kind === 'done' && !lesson.done) return changed({ done: true });
-    const best = Object.hasOwn(sum.challenges, id) ? sum.challenges[id] : undefined;
-    if (kind === 'solved' && Number(detail) < (best ?? Infinity))
-      return { ...sum, challenges: { ...sum.challenges, [id]: Number(detail) } };
-    if (kind === 'hints' && Number(detail) > hintsOf(sum, id))
-      return { ...sum, hints: { ...sum.hints, [id]: Number(detail) } };
-    if (kind === 'missed' && Number(detail) < fewestMissed(sum, id))
-      return { ...sum, missed: { ...sum.missed, [id]: Number(detail) } };
-    return sum;
-  }, progress);
+/** Returns the same object if the fact adds nothing. An unknown fact, which a later release may write, is skipped. */
+function withFact(progress: CourseProgress, fact: string): CourseProgress {
+  const [kind, id = '', detail = ''] = fact.split('.');
+  const { lessons, challenges, hints, missed = {} } = progress;
+  const lesson = entryFor(lessons, id) ?? NOT_STARTED;
+  const changed = (change: Partial<LessonStatus>): CourseProgress => ({
+    ...progress,
+    lessons: { ...lessons, [id]: { ...lesson, ...change } },
+  });
+  if (kind === 'answered' && !lesson.answered.includes(detail))
+    return changed({ answered: [...lesson.answered, detail] });
+  if (kind === 'begun' && lesson === NOT_STARTED) return changed({});
+  if (kind === 'done' && !lesson.done) return changed({ done: true });
+  const count = Number(detail);
+  if (kind === 'solved' && count < (entryFor(challenges, id) ?? Infinity))
+    return { ...progress, challenges: { ...challenges, [id]: count } };
+  if (kind === 'hints' && count > hintsOf(progress, id))
+    return { ...progress, hints: { ...hints, [id]: count } };
+  if (kind === 'missed' && count < (entryFor(missed, id) ?? Infinity))
+    return { ...progress, missed: { ...missed, [id]: count } };
+  return progress;
 }
 
 const isLesson = (data: unknown): data is LessonStatus =>
@@ -119,7 +116,7 @@ function readSummary(): { summary: CourseProgress; unreadable: UnreadableItem | 
 /** Each fact is stored as a key with an empty value. */
 const facts = storedCollection(KEY, (_, value) => ({ ok: true, value }));
 
-const factsThat = (areStored: boolean): string[] =>
+const factsWhereStored = (areStored: boolean): string[] =>
   facts.use
     .getState()
     .entries.flatMap(({ value, isStored }) => (isStored === areStored ? [value] : []));
@@ -137,10 +134,10 @@ export const useUnreadableProgress = create<{ readonly unreadable: UnreadableIte
 
 function refresh(last?: string): void {
   const { summary, unreadable } = readSummary();
-  const sum = withFacts(summary, factsThat(true));
-  const stored = last === undefined || last === sum.last ? sum : { ...sum, last };
+  const merged = factsWhereStored(true).reduce(withFact, summary);
+  const stored = last === undefined || last === merged.last ? merged : { ...merged, last };
   if (stored !== summary && unreadable === null) writeLocal('localStorage', KEY, stored);
-  const shown = withFacts(stored, factsThat(false));
+  const shown = factsWhereStored(false).reduce(withFact, stored);
   const { lessons, challenges, hints = {}, missed = {} } = shown;
   useProgress.setState({ lessons, challenges, hints, missed, last: shown.last });
   useUnreadableProgress.setState({ unreadable });
@@ -152,11 +149,11 @@ onLanguageChange(() => refresh());
 
 function note(fact: Fact, lesson?: string): void {
   const known = useProgress.getState();
-  if (withFacts(known, [fact]) !== known) {
+  if (withFact(known, fact) !== known) {
     // Along with each new fact, retry any that failed to be stored earlier.
-    const refused = factsThat(false);
+    const refused = factsWhereStored(false);
     for (const name of [...refused, fact]) facts.put('', { name });
-    if (factsThat(false).length === 0) askToPersist();
+    if (factsWhereStored(false).length === 0) askToPersist();
     else if (refused.length === 0)
       showNotice({
         topic: 'progress',

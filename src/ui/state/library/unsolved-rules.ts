@@ -92,8 +92,6 @@ export function unsolvedExercise(id: string): PosedExercise | null {
     ...assignedInAnyTab(),
     ...knownExercises().filter(isStarted),
   ];
-  return (
-    posed.find(({ name, rule }) => topicOf(rule) === topicOf(id) && workOn(name).solved === null) ??
-    null
-  );
+  const isAboutRule = ({ rule }: PosedExercise): boolean => topicOf(rule) === topicOf(id);
+  return posed.find((each) => isAboutRule(each) && workOn(each.name).solved === null) ?? null;
 }

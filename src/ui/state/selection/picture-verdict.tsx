@@ -1,5 +1,5 @@
-// Shows a picture's verdict, its one-sentence summary, if the picture does not implement `Figure`. Such a picture
-// computes the sentence itself, and renders it through a portal into a slot that the lesson provides.
+// Shows the verdict (one-line conclusion) of a picture that is not a `Figure`. Such a picture computes the sentence
+// itself, and renders it through a portal into a slot that the lesson provides.
 
 import { createContext, useContext } from 'react';
 import { createPortal } from 'react-dom';

@@ -21,7 +21,7 @@ export function stopOf(speed: Speed): number {
 }
 
 /** Returns the next slower (−1) or faster (1) speed. */
-export function stepped(speed: Speed, by: 1 | -1): Speed {
-  const stop = Math.min(SPEEDS.length - 1, Math.max(0, stopOf(speed) + by));
+export function stepped(speed: Speed, direction: 1 | -1): Speed {
+  const stop = Math.min(SPEEDS.length - 1, Math.max(0, stopOf(speed) + direction));
   return SPEEDS[stop] ?? speed;
 }

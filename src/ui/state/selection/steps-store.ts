@@ -25,5 +25,5 @@ export const useSteps = create<StepsState>()(() => ({ ways: {}, draft: null, sen
 
 export const setDraft = (draft: StepDraft | null): void => useSteps.setState({ draft });
 
-export const setTxnOptions = (client: NodeId, way: StepRequest['way']): void =>
-  useSteps.setState(({ ways }) => ({ ways: { ...ways, [client]: way } }));
+export const setTxnOptions = (client: NodeId, options: StepRequest['way']): void =>
+  useSteps.setState(({ ways }) => ({ ways: { ...ways, [client]: options } }));

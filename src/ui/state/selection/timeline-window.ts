@@ -68,10 +68,10 @@ export function focusWindow(
   return { from, squeezedFrom, to: squeezedFrom + Math.round(rest * 2 ** Math.max(1, doublings)) };
 }
 
-/** Returns the frozen range `held`, shifted only if `at` lies outside it. */
-export function windowAround(at: Micros, held: TimelineWindow): TimelineWindow {
-  if (at >= held.from && at <= held.to) return held;
-  const span = windowSpanOf(held);
+/** Returns the frozen range, shifted only if `at` lies outside it. */
+export function windowAround(at: Micros, frozen: TimelineWindow): TimelineWindow {
+  if (at >= frozen.from && at <= frozen.to) return frozen;
+  const span = windowSpanOf(frozen);
   const step = span / 8;
   const from = Math.max(0, Math.floor((at - span / 3) / step) * step);
   return { from, to: from + span };
@@ -80,7 +80,7 @@ export function windowAround(at: Micros, held: TimelineWindow): TimelineWindow {
 const SHORTEST: Micros = 2 * SECOND;
 
 /** Halves or doubles the visible span, between a minimum of two seconds and a maximum of the whole run. */
-export function zoomed(span: Micros, by: 1 | -1, now: Micros): Micros {
-  const whole = Math.max(16 * SECOND, now / NOW_MAX);
-  return Math.min(Math.max(by > 0 ? span / 2 : span * 2, SHORTEST), whole);
+export function zoomed(span: Micros, direction: 1 | -1, now: Micros): Micros {
+  const longest = Math.max(16 * SECOND, now / NOW_MAX);
+  return Math.min(Math.max(direction > 0 ? span / 2 : span * 2, SHORTEST), longest);
 }

@@ -22,11 +22,11 @@ export const useTimelineZoom = create<TimelineZoom>()(() => ({
 export const setTimelineZoom = useTimelineZoom.setState;
 
 /** Zooms in (1) or out (−1). */
-export function zoomBy(by: 1 | -1, liveAt: Micros): void {
+export function zoomBy(direction: 1 | -1, liveAt: Micros): void {
   const { span: chosen, shown, held } = useTimelineZoom.getState();
-  const span = zoomed(chosen ?? shown, by, liveAt);
+  const span = zoomed(chosen ?? shown, direction, liveAt);
   if (held === null) return setTimelineZoom({ span });
   // When zooming out, extend the frozen range into the past too. Otherwise it would gain only empty future time.
-  const from = by > 0 ? held.from : Math.min(held.from, timelineWindow(liveAt, span).from);
+  const from = direction > 0 ? held.from : Math.min(held.from, timelineWindow(liveAt, span).from);
   return setTimelineZoom({ span, held: { from, to: from + span } });
 }

@@ -3,6 +3,7 @@
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import { NONE } from '../../../base/lists.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -34,8 +35,6 @@ export function useManyRegions(): boolean {
   const isThrottled = hasManyRegions(useShown().world);
   return usePacedModel(isThrottled, hasManyRegions, []);
 }
-
-const NONE: readonly Bytes[] = [];
 
 function pinsOf(
   pinned: readonly Bytes[],

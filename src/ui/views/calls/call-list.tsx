@@ -1,7 +1,6 @@
 // Renders an external program's calls and their requests as a waterfall. Clicking a row jumps to that point in time.
 
-import { memo, useLayoutEffect, useRef, useState } from 'react';
-import type { ReactNode, UIEvent } from 'react';
+import { memo, useLayoutEffect, useRef, useState, type ReactNode, type UIEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { hasRetries, type CallItem } from '../../../projections/topics/programs/call.ts';
 import type { CallLog } from '../../../projections/topics/programs/program-calls.ts';
@@ -38,14 +37,14 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
   const { chosen } = useCallSelection();
   const [filter, setFilter] = useState(NO_FILTER);
   /** The last item listed, once the user has paged back or is hovering over a fast-moving list. */
-  const [last, setLast] = useState<{ item: CallItem; isPointed: boolean } | null>(null);
+  const [last, setLast] = useState<{ item: CallItem; isHovered: boolean } | null>(null);
   const now = live.source.liveAt();
   const isBusy = isBusyAt(log, now);
   const matching = callsMatching(log, filter, now);
   const { from, to } = windowOf(matching, {
     last: last?.item ?? null,
     chosen: chosen?.call ?? matching.find(({ id }) => `${id}` === chosen?.row) ?? null,
-    size: isBusy && chosen === null && last?.isPointed !== false ? PAGE_WHILE_BUSY : PAGE,
+    size: isBusy && chosen === null && last?.isHovered !== false ? PAGE_WHILE_BUSY : PAGE,
   });
   const items = matching.slice(from, to);
   const newest = items.findLast((item) => item.type === 'call') ?? null;
@@ -55,10 +54,10 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
   if (to === matching.length && matching === log.items && log.others.length > 0)
     spans.push(othersSpan(log.others, source));
   const axisCall = focus !== null && items.includes(focus) ? focus : newest;
-  const page = (item: CallItem | undefined) => setLast(item ? { item, isPointed: false } : null);
+  const page = (item: CallItem | undefined) => setLast(item ? { item, isHovered: false } : null);
   const freezeList = () => {
     const item = items.at(-1);
-    if (isBusy && last === null && item !== undefined) setLast({ item, isPointed: true });
+    if (isBusy && last === null && item !== undefined) setLast({ item, isHovered: true });
   };
   const select = ({ call, request, at }: CallSpan, row: string) => {
     if (row !== OTHERS) selectCallRow(live, { call, request, row }, at);
@@ -68,6 +67,9 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
     request === null &&
     (log.calls <= EXPANDED_CALLS_MAX || call === focus || hasRetries(call));
   const { box, onScroll } = useScrolling(chosen?.row ?? null);
+  const hint = phone
+    ? t('Tap a row to go to that moment.')
+    : t('Click a row to go to that moment.');
   return (
     <section className="calls" aria-label={t('Your calls')}>
       <header className="calls-head">
@@ -75,17 +77,11 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
         {log.calls > FILTERS_ABOVE ? (
           <Filters log={log} filter={filter} onChange={setFilter} />
         ) : (
-          spans.length > 0 && (
-            <p>
-              {phone
-                ? t('Tap a row to go to that moment.')
-                : t('Click a row to go to that moment.')}
-            </p>
-          )
+          spans.length > 0 && <p>{hint}</p>
         )}
       </header>
       {spans.length === 0 ? (
-        <NoRows log={log} isFiltered={log.calls > 0} />
+        <NoRows isFiltered={log.calls > 0} />
       ) : (
         <div
           className="calls-rows"
@@ -93,7 +89,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
           onScrollCapture={onScroll}
           onPointerEnter={freezeList}
           onPointerLeave={({ pointerType }) =>
-            pointerType === 'mouse' && last?.isPointed === true && setLast(null)
+            pointerType === 'mouse' && last?.isHovered === true && setLast(null)
           }
           onFocus={freezeList}
         >
@@ -134,13 +130,13 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
   );
 });
 
-function NoRows({ log, isFiltered }: { readonly log: CallLog; readonly isFiltered: boolean }) {
-  // Show “Loading” during a replay, or if the log has calls that the list has not drawn yet.
-  const isLoading = useSessionState().phase.name === 'rerunning' || log.calls > 0;
+function NoRows({ isFiltered }: { readonly isFiltered: boolean }) {
+  const isLoading = useSessionState().phase.name === 'rerunning';
   const words = isLoading ? t('Loading the calls…') : t('Waiting for a program…');
   return <p className="calls-empty">{isFiltered ? t('No call matches.') : words}</p>;
 }
 
+/** Returns the range of items to list. It ends at `last`, or else surrounds `chosen`, or else holds the newest items. */
 function windowOf(
   items: readonly CallItem[],
   { last, chosen, size }: { last: CallItem | null; chosen: CallItem | null; size: number },

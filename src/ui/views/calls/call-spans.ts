@@ -174,9 +174,11 @@ export function domainAround(
     for (const call of [calls[index - step], calls[index + step]]) {
       if (call === undefined) continue;
       const elapsed = callDuration(call, now);
-      const wider = [Math.min(from, call.at), Math.max(to, call.at + elapsed)] as const;
-      if (wider[1] - wider[0] > SPREAD_MAX * (busy + elapsed)) continue;
-      [from, to] = wider;
+      const widerFrom = Math.min(from, call.at);
+      const widerTo = Math.max(to, call.at + elapsed);
+      if (widerTo - widerFrom > SPREAD_MAX * (busy + elapsed)) continue;
+      from = widerFrom;
+      to = widerTo;
       busy += elapsed;
     }
   return [from, to];

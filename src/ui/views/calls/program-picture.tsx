@@ -51,16 +51,16 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: CallSe
   // Under load the newest request changes every frame, so only a selected request determines the Region.
   const region = chosen !== null && target !== null && target in world.regions ? target : shown;
   const isOpen = exchange !== undefined && now < (exchange.endedAt ?? Infinity);
-  const card = programCard(world, isOpen ? { ...exchange, ...UNANSWERED } : exchange);
-  const call = chosen?.call?.requests.some((each) => each.exchange === exchange) && chosen.call;
-  const callLabel = call &&
-    exchange &&
-    card.status === 'up' && {
+  let card = programCard(world, isOpen ? { ...exchange, ...UNANSWERED } : exchange);
+  const call = chosen?.call;
+  if (exchange && card.status === 'up' && call?.requests.some((each) => each.exchange === exchange))
+    card = {
+      ...card,
       doing: t('called {call}, which sent {rpc}', { call: call.name, rpc: exchange.rpc }),
     };
   return {
     region,
-    clients: [{ ...card, ...callLabel }],
+    clients: [card],
     arrows: exchange === undefined ? [] : arrowsOf(world, now, card.node, exchange),
     tags: leaderTags(world, now, region),
     verdict: verdictOf(world, exchange, isOpen),
@@ -119,13 +119,9 @@ function verdictOf(world: World, exchange: ProgramRpc | undefined, isOpen: boole
   const { rpc } = exchange;
   const node = nodeName(exchange.to);
   if (isOpen) return t('Your program is waiting for {node} to answer {rpc}.', { node, rpc });
-  return exchange.answer === null
-    ? t('{node} did not answer {rpc}.', { node, rpc })
-    : t('{node} answered {rpc} with “{answer}”.', {
-        node,
-        rpc,
-        answer: responseWords(world, exchange),
-      });
+  if (exchange.answer === null) return t('{node} did not answer {rpc}.', { node, rpc });
+  const answer = responseWords(world, exchange);
+  return t('{node} answered {rpc} with “{answer}”.', { node, rpc, answer });
 }
 
 /** Labels the leader's store with its Region and any recent election, unless the store's header already shows a fault. */
@@ -136,9 +132,8 @@ function leaderTags(world: World, now: Micros, region: RegionId): Tags {
     hasManyRegions(world) ? t('Region {region}.', { region }) : null,
     age < RECENT_ELECTION ? t('Elected {time} ago.', { time: duration(age) }) : null,
   ]);
-  return leader === null || words === '' || storeRemark(world, leader.store) !== null
-    ? {}
-    : { [leader.store]: { look: 'note', tone: 'plain', words } };
+  if (leader === null || words === '' || storeRemark(world, leader.store) !== null) return {};
+  return { [leader.store]: { look: 'note', tone: 'plain', words } };
 }
 
 export function ProgramPicture(): ReactNode {

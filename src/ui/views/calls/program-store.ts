@@ -33,20 +33,21 @@ export const useCallSelection = create<{ readonly chosen: CallSelection | null }
 
 export const clearCallSelection = (): void => useCallSelection.setState({ chosen: null });
 
-const logs = new WeakMap<WorldSource, { log: CallLog }>();
+const logs = new WeakMap<WorldSource, CallLog>();
 
 /** The log keeps recording while its screen is closed, so that it misses no calls. */
 function logOf({ session, source }: Live): CallLog {
   const known = logs.get(source);
-  if (known !== undefined) return known.log;
-  const entry = { log: new CallLog() };
-  logs.set(source, entry);
+  if (known !== undefined) return known;
+  let log = new CallLog();
+  logs.set(source, log);
   const records = (batch: ReturnType<Live['session']['kept']>): void => {
-    entry.log.setLatency(microsOf(source.live.settings['network.latency']));
-    for (const record of batch) entry.log.take(record);
+    log.setLatency(microsOf(source.live.settings['network.latency']));
+    for (const record of batch) log.take(record);
   };
   const reset = (): void => {
-    entry.log = new CallLog();
+    log = new CallLog();
+    logs.set(source, log);
     // Deferred, because the first call happens during a React render.
     queueMicrotask(clearCallSelection);
   };
@@ -55,7 +56,7 @@ function logOf({ session, source }: Live): CallLog {
     records(session.kept());
   };
   session.onRecords({ reset, rewind, records });
-  return entry.log;
+  return log;
 }
 
 /** Records calls whichever screen is open, so that none are lost when old journal records are dropped. */
@@ -136,9 +137,8 @@ export function notableCall(log: CallLog, now: Micros): ApiCall | null {
 /** The time to show for a request: when its response is in flight or, if it has none, when the request is. */
 function momentOf({ sentAt, endedAt, answer }: ProgramRpc, { live }: WorldSource): Micros {
   const halfway = microsOf(live.settings['network.latency']) / 2;
-  return answer === null || endedAt === null
-    ? sentAt + halfway
-    : Math.max(sentAt, endedAt - halfway);
+  if (answer === null || endedAt === null) return sentAt + halfway;
+  return Math.max(sentAt, endedAt - halfway);
 }
 
 /** Selects a row and jumps to its time, if the records for that time are still retained. */

@@ -33,22 +33,22 @@ export function Totals({ keys, hasBoth = false }: Props): ReactNode {
   // If the totals differ and the read total is hidden, hide both. The stored one alone would suggest that money was lost.
   if (totals === null || (hidesRead && totals.verdict === 'differ')) return null;
   const { stored, read, verdict } = totals;
-  const isMisled = seen !== null && verdict === 'same' && !hasBoth;
+  const showsWrongRead = seen !== null && verdict === 'same' && !hasBoth;
   // Whether to show a single total. The stored sum is never a spoiler, because its values are already on screen.
-  const isSingle = verdict === 'same' && !hasBoth && !isSecret && !isMisled;
+  const isSingle = verdict === 'same' && !hasBoth && !isSecret && !showsWrongRead;
   return (
     <dl className="totals">
       <div data-names={isSingle ? 'mark:total' : undefined}>
         <dt>{isSingle ? t('Total') : t('Stored right now')}</dt>
         <dd>{stored}</dd>
       </div>
-      {isMisled && (
+      {showsWrongRead && (
         <div data-read="bad">
           <dt>{t('What {client} has read', { client: seen.client })}</dt>
           <dd>{seen.sum}</dd>
         </div>
       )}
-      {!isSingle && !isMisled && !hidesRead && (
+      {!isSingle && !showsWrongRead && !hidesRead && (
         <div data-names="mark:total" data-read={verdict}>
           <dt>{t('What any new read returns')}</dt>
           <dd>{read}</dd>

@@ -53,12 +53,10 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
-  const lines = (traffic?.trafficLines ?? pictureLinesOf)(
-    drawn,
-    step,
-    options.arrows,
-    extras,
-  ).filter(({ mark }) => mark !== 'thread' || options.hasMessages !== false);
+  const linesOf = traffic?.trafficLines ?? pictureLinesOf;
+  const lines = linesOf(drawn, step, options.arrows, extras).filter(
+    ({ mark }) => mark !== 'thread' || options.hasMessages !== false,
+  );
   const tags = options.tagsOf?.(cards) ?? options.tags;
   const costs = useCosts();
   const remarks = { ...(!options.isBare && overview.remarks), ...costs.regions };
@@ -134,7 +132,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   );
 });
 
-/** A fault tool used on a key acts on the key's store. Without a tool, clicking a collapsed row expands it. */
+/** Handles a click on the picture. A fault tool on a key acts on its store. Without a tool, a collapsed row expands. */
 function handleClick(
   owner: Live | Detached,
   drawn: DrawnCluster,
@@ -143,11 +141,10 @@ function handleClick(
 ): void {
   const { target, currentTarget, shiftKey } = event;
   const [entity, element] = entityAt(target) ?? [];
-  const [previewed] = entityAt(element?.closest('.replica-card') ?? target) ?? [];
-  if (previewed?.type === 'node' && onNode?.(previewed.node)) return;
+  const [clicked] = entityAt(element?.closest('.replica-card') ?? target) ?? [];
+  if (clicked?.type === 'node' && onNode?.(clicked.node)) return;
   const isLive = 'session' in owner;
-  if (isLive && previewed !== undefined && toolsNow()?.applyTool(owner, previewed, shiftKey))
-    return;
+  if (isLive && clicked !== undefined && toolsNow()?.applyTool(owner, clicked, shiftKey)) return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
   const isBackground = target instanceof Element && target.matches('.store-frame, .cluster-ground');

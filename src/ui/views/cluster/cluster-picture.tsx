@@ -46,7 +46,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isThrottled = useModel(isLarge) || isBusy;
   const extras = useExtras();
   const tools = useTools();
-  const whole = usePacedModel(
+  const baseOverview = usePacedModel(
     isThrottled,
     (world, now) =>
       overviewOn(
@@ -58,8 +58,11 @@ export const ClusterPicture = memo(function ClusterPicture(
   );
   const { clients } = props;
   const overview = useMemo(
-    () => ({ ...(favorsLeaders ? favoringLeaders(whole) : whole), ...(clients && { clients }) }),
-    [whole, clients, favorsLeaders],
+    () => ({
+      ...(favorsLeaders ? favoringLeaders(baseOverview) : baseOverview),
+      ...(clients && { clients }),
+    }),
+    [baseOverview, clients, favorsLeaders],
   );
   const { rows, inUse } = overview;
   const attention = useAttention(props.keys, topic);
@@ -81,8 +84,9 @@ export const ClusterPicture = memo(function ClusterPicture(
     chosen.length > 0 &&
     (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > LESSON_ROWS_MAX);
   // Prefer collapsed rows (stripes) if they have room for labels, because they are then as informative as full cards.
-  const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
-  const prefersStripes = hasWords && rows.length > 2 * LESSON_ROWS_MAX;
+  const hasRoomForLabels =
+    topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
+  const prefersStripes = hasRoomForLabels && rows.length > 2 * LESSON_ROWS_MAX;
   const spreadZones = extras?.spreadZones;
   const size = useMemo(
     () => ({ width, height, detail, spreadZones, hasCorner, canSteer }),

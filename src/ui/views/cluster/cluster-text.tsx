@@ -38,8 +38,8 @@ const ENTRIES_SHOWN = 3;
 export function ClusterText({ question: { world, picture }, scene }: TextProps): ReactNode {
   const requested = topicOf(picture);
   const view = resolveView(picture);
-  const isWhole = view.view === 'weave' && !view.pins;
-  const hasRates = requested ? requested.name === 'load' : isWhole && showsTraffic(world);
+  const showsAllRegions = view.view === 'weave' && !view.pins;
+  const hasRates = requested ? requested.name === 'load' : showsAllRegions && showsTraffic(world);
   const topic = hasRates ? TRAFFIC : requested;
   const chosen =
     topic?.keys?.(world) ?? scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
@@ -138,12 +138,8 @@ const rowSummary = (row: OpenRow, { remarks }: Overview, hasKeys: boolean): stri
     ].flatMap((line) => line || []),
   );
 
-function Heads({
-  heads,
-  groups,
-  groupedBy,
-  hasNames,
-}: Overview & { readonly hasNames: boolean }): ReactNode {
+function Heads(props: Overview & { readonly hasNames: boolean }): ReactNode {
+  const { heads, groups, groupedBy, hasNames } = props;
   const stores = groups.flatMap((group) => heads.filter(({ node }) => group.stores.includes(node)));
   return (
     <thead>

@@ -29,15 +29,16 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   // With only one Region, omit the title on a phone to save space. Also omit it in the first lessons, which have not
   // introduced the word “Region” yet.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
-  const isWhole = name === 'weave';
+  const showsAllRegions = name === 'weave';
   const isInScene = useInScene();
   const isBank = pinned.length > 0 && topicOptions.topic === undefined;
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
-  const footerHeight = !isBank ? 0 : phone ? 44 : 72;
+  const bankFooterHeight = phone ? 44 : 72;
+  const footerHeight = isBank ? bankFooterHeight : 0;
   const hasCorner =
-    isWhole && !isBank && !topicOptions.topic?.heading && !phone && !isNarrow(width);
+    showsAllRegions && !isBank && !topicOptions.topic?.heading && !phone && !isNarrow(width);
   const options: PictureOptions = {
-    region: isWhole ? null : region,
+    region: showsAllRegions ? null : region,
     detail: hasNumbers ? 'numbers' : 'usual',
     keys,
     hasCorner,
@@ -47,18 +48,20 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
     ...topicOptions,
   };
   const hasTraffic = useTraffic(options) !== null;
-  const wholeHead = topicOptions.topic?.heading ? (
+  const clusterHead = topicOptions.topic?.heading ? (
     <TopicHeader topic={topicOptions.topic} />
   ) : (
     <ClusterHeader phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
   );
-  const usualHead = isWhole ? !lesson.hidesRegion && wholeHead : hasTitle && <RegionHeader />;
+  const usualHead = showsAllRegions
+    ? !lesson.hidesRegion && clusterHead
+    : hasTitle && <RegionHeader />;
   const bankHead = !isInScene && <BankHeader keys={pinned} phone={phone} />;
   // Use the same element for the whole cluster and for a single Region, so that the cards animate between the two
   // layouts.
   return (
     <>
-      {isBank && (isWhole || !hasMany) ? bankHead : usualHead}
+      {isBank && (showsAllRegions || !hasMany) ? bankHead : usualHead}
       <ClusterPicture width={width} height={height - footerHeight} {...options} />
       {isBank && <BankFooter keys={pinned} height={footerHeight} />}
     </>

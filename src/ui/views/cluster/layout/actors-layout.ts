@@ -25,27 +25,26 @@ export function planActors(
 ): ActorsPlan {
   if (clients.length === 0 && pd === null) return { boxes: [], bottom: area.y };
   const height = actorHeight(area);
-  const member = isNarrow(area.width) ? 62 : 72;
+  const memberWidth = isNarrow(area.width) ? 62 : 72;
   // Give clients as much width as possible if they show a transaction's steps.
   const hasSteps = clients.some(({ startTs }) => startTs !== null);
   const share = clients.length > 2 ? 0.2 : clients.length > 1 || hasSteps ? 0.31 : 0.45;
   const usual = clamp(110, area.width * share, 300);
   const pdWidth =
-    pd === null ? -GAP : Math.min(area.width, Math.max(usual, pd.members.length * member + 12));
-  const fit = (width: number): number => Math.floor(width / (NARROWEST_CLIENT + GAP));
-  const perLine = Math.max(1, fit(area.width + GAP));
+    pd === null
+      ? -GAP
+      : Math.min(area.width, Math.max(usual, pd.members.length * memberWidth + 12));
+  const clientsThatFit = (width: number): number => Math.floor(width / (NARROWEST_CLIENT + GAP));
+  const perLine = Math.max(1, clientsThatFit(area.width + GAP));
   const boxes: [string, Box][] = [];
   let y = area.y;
   const place = (line: typeof clients, available: number): void => {
-    const even = Math.min(
-      pd === null && !hasSteps && line.length === 1 && (line[0]?.steps.length ?? 0) < 2
-        ? WIDEST_ALONE
-        : Infinity,
-      available / line.length,
-    );
-    const isShared = line.some(({ startTs }) => startTs !== null);
+    const isAlone =
+      pd === null && !hasSteps && line.length === 1 && (line[0]?.steps.length ?? 0) < 2;
+    const even = Math.min(isAlone ? WIDEST_ALONE : Infinity, available / line.length);
+    const hasTransaction = line.some(({ startTs }) => startTs !== null);
     const idle = line.filter(
-      ({ startTs, steps }) => isShared && startTs === null && steps.length === 0,
+      ({ startTs, steps }) => hasTransaction && startTs === null && steps.length === 0,
     );
     const small = Math.min(even, NARROWEST_CLIENT + GAP);
     const large = even + ((even - small) * idle.length) / (line.length - idle.length);
@@ -57,7 +56,7 @@ export function planActors(
     }
   };
   let remaining = clients;
-  for (; remaining.length > fit(area.width - pdWidth); y += height + GAP) {
+  for (; remaining.length > clientsThatFit(area.width - pdWidth); y += height + GAP) {
     place(remaining.slice(0, perLine), area.width + GAP);
     remaining = remaining.slice(perLine);
   }
@@ -90,10 +89,8 @@ export function placeSteps(
   fontSize = 14,
 ): PlacedStep[] {
   const available = cardWidth - 2 * ACTOR_PADDING;
-  const current = Math.max(
-    0,
-    steps.findLastIndex(({ state }) => state !== 'to-do'),
-  );
+  const lastStarted = steps.findLastIndex(({ state }) => state !== 'to-do');
+  const current = Math.max(0, lastStarted);
   const labeled = (isLong: (index: number) => boolean): Omit<PlacedStep, 'x'>[] =>
     steps.map((step, index) => {
       const words = isLong(index) ? step.words : step.shortWords;

@@ -44,20 +44,18 @@ export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
   const head = isLow ? 22 : height < (plan.detail === 'plain' ? 100 : 110) ? 26 : tallHead;
   const padding = isLow || width < 186 || (plan.detail === 'logs' && height < 110) ? 4 : 8;
   const log = logHeight(plan, width, height - head - padding);
-  const usual = isNarrow(plan.width)
+  const tileArea = { width: width - 2 * padding, height: height - head - padding - log };
+  const usualTileWidth = isNarrow(plan.width)
     ? 50
     : clamp(54, width / (plan.detail === 'plain' ? 3.4 : 2.4), 84);
   // A short tile shows its name and value side by side, so it has to be wider.
-  const tile = height - head - padding - log < LOW_TILE || plan.hasLongKeys ? 88 : usual;
-  const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
-  const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
-  const named =
-    plan.detail === 'logs' ? 3 : clamp(2, Math.floor((width - 2 * padding - 26) / NAMED_CELL), 4);
-  const cells = log > 0 ? named : width < 220 ? 3 : 5;
-  const topicSpace = topicGrid(plan.topic, {
-    width: width - 2 * padding,
-    height: height - head - padding - log,
-  });
+  const tile = tileArea.height < LOW_TILE || plan.hasLongKeys ? 88 : usualTileWidth;
+  const perLine = Math.max(1, Math.floor((tileArea.width + TILE_GAP) / tile));
+  const lines = tileArea.height >= 96 && plan.detail !== 'plain' ? 2 : 1;
+  const labeledCells =
+    plan.detail === 'logs' ? 3 : clamp(2, Math.floor((tileArea.width - 26) / NAMED_CELL), 4);
+  const cells = log > 0 ? labeledCells : width < 220 ? 3 : 5;
+  const topicSpace = topicGrid(plan.topic, tileArea);
   return { head, padding, log, perLine, tiles: perLine * lines, cells, perCut: 0, ...topicSpace };
 }
 
@@ -69,11 +67,8 @@ export function sharedSpace(plan: PicturePlan): Pick<CardSpace, 'tiles' | 'perCu
 }
 
 /** Returns the log's height, or 0 if there is no room for a log. `free` is the height that it shares with the tiles. */
-function logHeight(
-  { detail, topic, hasLargeTiles }: PicturePlan,
-  width: number,
-  free: number,
-): number {
+function logHeight(plan: PicturePlan, width: number, free: number): number {
+  const { detail, topic, hasLargeTiles } = plan;
   if (detail === 'plain' || topic !== undefined || width < (detail === 'logs' ? 140 : 186))
     return 0;
   const tiles = { usual: hasLargeTiles ? 80 : 56, numbers: 44, logs: 24 }[detail];

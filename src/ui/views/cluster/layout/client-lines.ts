@@ -58,11 +58,9 @@ const WAIT_TONES: Readonly<Record<WaitLine['kind'], Tone>> = {
   served: 'commit',
 };
 
-export function waitLines({
-  overview,
-  layout: { plan, boxes },
-  routes,
-}: DrawnCluster): PictureLine[] {
+/** Returns the lines from each client's steps to the stores or locks that they involve. */
+export function waitLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
+  const { plan, boxes } = layout;
   return overview.clients.flatMap(({ node: client, steps, waits }) => {
     const card = boxIn(boxes, client);
     const placed = placeSteps(steps, card.width);

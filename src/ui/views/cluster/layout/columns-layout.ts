@@ -70,13 +70,9 @@ export function spreadStores(
   const { groups, groupedBy, heads } = overview;
   const narrow = isNarrow(size.width);
   const margin = marginOf(size.width);
-  const gutter = narrow
-    ? 0
-    : heads.length > 6 || size.width < 800
-      ? 116
-      : size.width < 1000
-        ? 132
-        : 146;
+  const wideGutter = size.width < 1000 ? 132 : 146;
+  const usualGutter = heads.length > 6 || size.width < 800 ? 116 : wideGutter;
+  const gutter = narrow ? 0 : usualGutter;
   const storeGap = narrow || heads.length > 6 ? 5 : 12;
   const groupGap = narrow ? 18 : 44;
   const gaps = groups.flatMap(({ stores }, g) =>
@@ -113,11 +109,8 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   const usualLane = isAlone ? 0 : isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
   const lane = isAboutRequests(overview) ? clamp(32, size.height - 248, 60) : usualLane;
   const arcs = overview.hasDelaysOnArcs && !narrow ? 56 : 26;
-  const top =
-    actors.bottom +
-    lane +
-    (faults.length > 0 && !isAlone && size.height >= 400 ? arcs : 0) +
-    caption;
+  const arcSpace = faults.length > 0 && !isAlone && size.height >= 400 ? arcs : 0;
+  const top = actors.bottom + lane + arcSpace + caption;
   const storeHead = isTight && column >= 110 ? 32 : narrow || column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {

@@ -89,13 +89,14 @@ const relativesOf = (card: CardModel, { cards }: Layout): CardModel[] =>
   cards.filter((other) => other.store === card.store && regionsOverlap(card, other));
 
 /** Finds where a card's keys are in the `other` layout: in part of a card, in several cards, in a stripe, or nowhere. */
-function counterpart(card: CardModel, own: Layout, other: Layout): Box {
+function counterpart(card: CardModel, layout: Layout, other: Layout): Box {
   const relatives = relativesOf(card, other);
-  const [whole] = relatives;
-  if (whole !== undefined && relatives.length === 1) return shareOf(card, whole, own, other);
-  if (whole !== undefined)
+  const [relative] = relatives;
+  if (relative !== undefined && relatives.length === 1)
+    return shareOf(card, relative, layout, other);
+  if (relative !== undefined)
     return boundingBox(relatives.map((it) => boxIn(other.boxes, idOf.card(it))));
-  const box = boxIn(own.boxes, idOf.card(card));
+  const box = boxIn(layout.boxes, idOf.card(card));
   const row = other.boxes.get(idOf.row(card.startKey));
   const isStripe = row !== undefined && row.height < other.plan.card.height;
   return isStripe
@@ -103,15 +104,15 @@ function counterpart(card: CardModel, own: Layout, other: Layout): Box {
     : { ...box, y: box.y + box.height / 2, height: 0 };
 }
 
-/** Returns the part of `whole`'s box that holds `card`'s keys. The cut falls between two tiles, or between two rows of tiles. */
-function shareOf(card: CardModel, whole: CardModel, own: Layout, other: Layout): Box {
-  const box = boxIn(other.boxes, idOf.card(whole));
-  const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
-  const lines = new Set(tileIds(whole).map((id) => boxIn(other.boxes, id).y));
-  const isVertical = whole.parts.length > 1 || lines.size > 1;
-  const halves = relativesOf(whole, own).map(({ startKey }) => startKey);
+/** Returns the part of `parent`'s box that holds `card`'s keys. The cut falls between two tiles or two rows of tiles. */
+function shareOf(card: CardModel, parent: CardModel, layout: Layout, other: Layout): Box {
+  const box = boxIn(other.boxes, idOf.card(parent));
+  const keys = parent.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
+  const lines = new Set(tileIds(parent).map((id) => boxIn(other.boxes, id).y));
+  const isVertical = parent.parts.length > 1 || lines.size > 1;
+  const halves = relativesOf(parent, layout).map(({ startKey }) => startKey);
   const bounds =
-    whole.parts.length > 1 ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
+    parent.parts.length > 1 ? parent.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
   const before = (bound: string): number =>
     bounds.filter((it) => it < bound).length / bounds.length;
   const from = before(card.startKey);
@@ -141,7 +142,7 @@ function newTileStart(tile: Box, card: Box, start: Box): Box {
   };
 }
 
-function boxBetween(from: Box, to: Box, part: number): Box {
-  const at = (side: keyof Box): number => mix(from[side], to[side], part);
+function boxBetween(from: Box, to: Box, progress: number): Box {
+  const at = (side: keyof Box): number => mix(from[side], to[side], progress);
   return { x: at('x'), y: at('y'), width: at('width'), height: at('height') };
 }

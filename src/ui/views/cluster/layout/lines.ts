@@ -98,17 +98,17 @@ function threads({ overview, rows, layout: { plan, cards }, routes }: DrawnClust
       });
     const all = members(plan.stores, false);
     const running = sides.map((side) => members(side, true));
-    const isWhole = running.some((side) => side.length === all.length);
-    return [...(isWhole ? [] : join(all, true)), ...running.flatMap((side) => join(side, false))];
+    const isConnected = running.some((side) => side.length === all.length);
+    return [
+      ...(isConnected ? [] : join(all, true)),
+      ...running.flatMap((side) => join(side, false)),
+    ];
   });
 }
 
 /** A single Region's picture draws every link between its stores. The whole cluster's picture draws only faulty links. */
-function linkLines({
-  overview: { faults, heads, scope, groups, groupedBy, stripes },
-  layout: { plan },
-  routes,
-}: DrawnCluster): PictureLine[] {
+function linkLines({ overview, layout: { plan }, routes }: DrawnCluster): PictureLine[] {
+  const { faults, heads, scope, groups, groupedBy, stripes } = overview;
   const line = (
     from: NodeId,
     to: NodeId,
@@ -154,8 +154,7 @@ const arrowLines = ({ routes }: DrawnCluster, arrows: readonly Arrow[]): Picture
     const offset = (i - (arrows.length - 1) / 2) * (LABEL_HEIGHT + 8);
     const lane = routes.link(from, to)?.map(({ x, y }) => ({ x, y: y + offset }));
     if (lane === undefined) return [];
-    const look = { tone, mark: 'message', isDashed: false } as const;
-    return { id: `arrow/${i}`, lane, words, ...look };
+    return { id: `arrow/${i}`, lane, words, tone, mark: 'message', isDashed: false };
   });
 
 function stepLines({ routes }: DrawnCluster, step: ShownStep | null): PictureLine[] {

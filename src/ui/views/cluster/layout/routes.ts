@@ -83,6 +83,8 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     ...rows.map((row) => nameBox(layout, row)),
   ];
   const anchorOf = (node: NodeId): Point => (isStore(node) ? topOf : bottomOf)(boxIn(boxes, node));
+  const alongLane = (from: NodeId, to: NodeId): Lane =>
+    steppedPath(anchorOf(from), plan.laneY, anchorOf(to));
 
   /** With two stacks, the first leg of the path to `other`: from `node` into the gap (tear) between the stacks. */
   function toTear(node: NodeId, other: NodeId): Lane {
@@ -112,13 +114,10 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
       if (lane.length === 2 || isStore(from) === isStore(to)) return lane;
       // Route a client's request above the stores and then straight down, if no other store is in the way.
       const { x, y } = anchorOf(isStore(from) ? from : to);
-      const isOpen = !obstacles.some((box) =>
-        overlaps(box, { x: x - 4, y: 0, width: 8, height: y }),
-      );
-      return isOpen ? steppedPath(anchorOf(from), plan.laneY, anchorOf(to)) : lane;
+      const drop = { x: x - 4, y: 0, width: 8, height: y };
+      return obstacles.some((box) => overlaps(box, drop)) ? lane : alongLane(from, to);
     }
-    if (!isStore(from) || !isStore(to))
-      return steppedPath(anchorOf(from), plan.laneY, anchorOf(to));
+    if (!isStore(from) || !isStore(to)) return alongLane(from, to);
     const rise = clamp(20, Math.abs(a.x - b.x) / 9, a.y - caption - plan.laneY + 14);
     return curveThrough(steppedPath(anchorOf(from), a.y - caption - rise, anchorOf(to)));
   }
@@ -129,11 +128,8 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     if (row === undefined) return null;
     if (isRing) return link(from, to);
     const rowCards = cards.filter((card) => card.endKey === row.endKey);
-    const bottom = Math.max(
-      0,
-      ...rowCards.map((card) => bottomOf(boxIn(boxes, idOf.card(card))).y),
-    );
-    const y = bottom || plan.cardTop(from, row.startKey) + plan.card.height;
+    const bottoms = rowCards.map((card) => bottomOf(boxIn(boxes, idOf.card(card))).y);
+    const y = Math.max(0, ...bottoms) || plan.cardTop(from, row.startKey) + plan.card.height;
     const { y: top, height } = boxIn(plan.boxes, idOf.row(row.startKey));
     const below = top + height - plan.cardTop(from, row.startKey) - plan.card.height;
     const start = anchorOf(from);

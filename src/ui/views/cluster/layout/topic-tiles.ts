@@ -56,7 +56,10 @@ export function smallTiles(
   let line = 0;
   let splitsHeight = 0;
   const places = tiles.map(({ isAfterSplit }) => {
-    if (isAfterSplit || column === perLine) [column, line] = [0, line + 1];
+    if (isAfterSplit || column === perLine) {
+      column = 0;
+      line++;
+    }
     if (isAfterSplit) splitsHeight += CUT_HEIGHT;
     return { x: area.x + dx * column++, line, below: splitsHeight };
   });

@@ -52,16 +52,9 @@ export function spreadZones(overview: Overview, size: Size): ColumnWidths {
   // A zone gets a column for each store, and more if its clients need it.
   const shareOf = ({ stores, actors = [] }: StoreGroup): number =>
     Math.max(1, stores.length, narrow ? 0 : Math.min(actors.length, 3) * ACTOR.columns);
-  const taken =
-    2 * margin +
-    gutter +
-    sum(gaps) +
-    CARD_GAP * sum(groups, ({ stores }) => stores.slice(1).length);
-  const column = clamp(
-    NARROWEST_COLUMN,
-    (size.width - taken) / sum(groups, shareOf),
-    WIDEST_COLUMN,
-  );
+  const cardGaps = CARD_GAP * sum(groups, ({ stores }) => stores.slice(1).length);
+  const free = size.width - (2 * margin + gutter + sum(gaps) + cardGaps);
+  const column = clamp(NARROWEST_COLUMN, free / sum(groups, shareOf), WIDEST_COLUMN);
   const widths = widthsOf(overview, column);
   const columns: Pick<Box, 'x' | 'width'>[] = [];
   let x = margin + gutter;

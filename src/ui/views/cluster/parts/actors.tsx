@@ -19,20 +19,17 @@ import { useSelectedNode } from './store-frames.tsx';
 /** Cards narrower than this omit their static labels. */
 const MIN_WIDTH = 116;
 
-export const Actors = ({
-  overview: { clients, pd },
-  layout: { boxes, plan },
-}: DrawnCluster): ReactNode => (
+export const Actors = ({ overview: { clients, pd }, layout }: DrawnCluster): ReactNode => (
   <div role="group" aria-label={t('Clients and the placement driver')}>
     {clients.map((client) => (
       <Client
         key={client.node}
         client={client}
-        box={boxIn(boxes, client.node)}
-        isPlain={plan.detail === 'plain'}
+        box={boxIn(layout.boxes, client.node)}
+        isPlain={layout.plan.detail === 'plain'}
       />
     ))}
-    {pd !== null && <Pd pd={pd} boxes={boxes} />}
+    {pd !== null && <Pd pd={pd} boxes={layout.boxes} />}
   </div>
 );
 
@@ -127,13 +124,13 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
   if (members.length === 0 || !boxes.has(idOf.pd))
     return (members.length === 0 ? [null] : members).map((member) => {
       const { node, status } = member ?? pd;
-      const own = boxIn(boxes, node);
+      const memberBox = boxIn(boxes, node);
       const does = member?.words ?? doing;
       return (
         <StoreCard
           key={node}
           {...card}
-          style={styleOf(own)}
+          style={styleOf(memberBox)}
           look={status}
           data-names={namesOf('pd', node)}
         >
@@ -146,9 +143,9 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
           >
             <span className="actor-head ellipsis">
               {member ? <strong>{member.name}</strong> : name}{' '}
-              {own.width >= MIN_WIDTH && t('planner')}
+              {memberBox.width >= MIN_WIDTH && t('planner')}
             </span>
-            <span className="actor-doing">{clippedToLines(does, own)}</span>
+            <span className="actor-doing">{clippedToLines(does, memberBox)}</span>
           </button>
         </StoreCard>
       );

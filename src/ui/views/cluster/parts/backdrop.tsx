@@ -30,25 +30,22 @@ export function Sides({ overview, layout: { plan, boxes } }: DrawnCluster): Reac
     const x = before === undefined ? area.x : before.x + before.width;
     const gap = { ...boundingBox(areas), x, width: area.x - x };
     const caption = { ...area, y: area.y - CAPTION, height: CAPTION };
+    const captionAt = (y: number) => ({
+      className: 'store-group ellipsis',
+      style: styleOf({ ...caption, y }),
+    });
     return (
       <Fragment key={stores[0]}>
-        <p className="store-group ellipsis" style={styleOf(caption)} title={captions[0]}>
+        <p {...captionAt(caption.y)} title={captions[0]}>
           <span>{fitting(captions, plan.tear ? 18 : 14, area.width - 8)}</span>
         </p>
         {company !== undefined && !plan.tear?.partsActors && (
-          <p
-            className="store-group ellipsis"
-            style={styleOf({ ...caption, y: caption.y - CAPTION })}
-          >
+          <p {...captionAt(caption.y - CAPTION)}>
             <span>{company}</span>
           </p>
         )}
         {ability && plan.tear && !isSecret && (
-          <p
-            className="store-group ellipsis"
-            style={styleOf({ ...caption, y: area.y + area.height + 4 })}
-            data-tone={ability.tone}
-          >
+          <p {...captionAt(area.y + area.height + 4)} data-tone={ability.tone}>
             {fitting(ability.wordings, 18, area.width - 8)}
           </p>
         )}

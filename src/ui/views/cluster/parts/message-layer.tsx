@@ -49,14 +49,8 @@ interface Props extends DrawnCluster {
   readonly isMeant: ((flight: Flight) => boolean) | undefined;
 }
 
-export function MessageLayer({
-  rows,
-  routes,
-  lines,
-  counts,
-  hasNumbers,
-  isMeant = () => true,
-}: Props): ReactNode {
+export function MessageLayer(props: Props): ReactNode {
+  const { rows, routes, lines, counts, hasNumbers, isMeant = () => true } = props;
   const source = useShown();
   const visibility = useMessageVisibility();
   const selected = useViewer(({ selection }) =>
@@ -65,17 +59,15 @@ export function MessageLayer({
   const canSelect = useDetached() === null && !visibility.playing;
   const isInScene = useInScene();
   const open = rows.map(({ region }) => region);
+  // Lessons hide CheckLeader and routine reports to PD, which have no line to follow and would look like specks.
+  const isHidden = (flight: Flight): boolean =>
+    isInScene && (flight.kind.startsWith('pd') || isBackground(flight.message)) && isTick(flight);
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
     const all = (visibility.messages ? source.world.flights : []).filter(
       (flight) =>
         (flight.region === null || open.includes(flight.region)) &&
-        // Lessons hide CheckLeader and routine reports to PD, which have no line to follow and would look like specks.
-        !(
-          isInScene &&
-          (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
-          isTick(flight)
-        ) &&
+        !isHidden(flight) &&
         (visibility.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
     );

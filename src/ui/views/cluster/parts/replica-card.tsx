@@ -71,14 +71,14 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
   const { store, status, role, notes, log, parts, received, amount } = card;
   const tiles = parts.flatMap((part) => part.tiles);
   const size = box.width < 120 ? 13 : room.head >= 40 && !props.hasNumbers ? 16 : 14;
-  const inner = box.width - 2 * room.padding - 4 - indent;
-  const timer = props.hasNumbers && status !== 'down' && inner > 240 ? 90 : 0;
+  const headWidth = box.width - 2 * room.padding - 4 - indent;
+  const timerWidth = props.hasNumbers && status !== 'down' && headWidth > 240 ? 90 : 0;
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color already identifies a follower or candidate, so a note can replace the role.
   const noteOnly = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
-  const head = fitting([...wordings, ...noteOnly, role], size - 1, inner - timer);
-  const fontSize = textWidth(head, size, true) <= inner ? size : size - 1;
-  const free = inner - textWidth(head, size, true);
+  const head = fitting([...wordings, ...noteOnly, role], size - 1, headWidth - timerWidth);
+  const fontSize = textWidth(head, size, true) <= headWidth ? size : size - 1;
+  const free = headWidth - textWidth(head, size, true);
   const hasMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
   const hasGap = card.gap !== null && room.log >= NUMBERED_LOG && box.width >= 220;
   return (

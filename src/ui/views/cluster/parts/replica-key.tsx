@@ -62,21 +62,21 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const nameSize = !isWeak && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
   const letters = Math.floor((isLow ? inner * 0.6 : inner) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
-  const beside = inner - codeWidth(name, nameSize) - 6;
+  const widthBesideName = inner - codeWidth(name, nameSize) - 6;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= inner);
-  const named = namesOwner && !isWeak && owner !== null && news !== tile.news[0];
-  const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
+  const showsOwner = namesOwner && !isWeak && owner !== null && news !== tile.news[0];
+  const tags = showsOwner ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
   // If there is no room for the status line, show the lock's expiry in preference to its role.
   const expiry = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
-  const tagWidth = box.width < 170 ? beside : beside - 30;
+  const tagWidth = box.width < 170 ? widthBesideName : widthBesideName - 30;
   const tagSize = box.width < 130 ? 12 : 14;
   const tag = [...expiry, ...tags, ...(news && isWeak ? [] : progressWords(tile))].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagWidth,
   );
   const { before, main, after: pending } = valuesOf(tile);
-  const width = isLow ? beside : inner;
+  const width = isLow ? widthBesideName : inner;
   // To avoid truncation on a narrow tile, show a dash for a missing value and omit the arrow before the pending one.
   const fits = (text: string): boolean => textWidth(text, 12, true) <= width;
   const now = tile.state === 'absent' && !fits(main) ? '–' : main;
@@ -93,14 +93,8 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
     );
   const hasOwnLine = box.height >= (news ? 96 : 56);
   const hasNext = extra !== '' && (sizeFor(extra) >= (hasOwnLine ? 16 : 12) || now === '');
-  const largest =
-    isLow || tile.instead !== null
-      ? 16
-      : clamp(
-          17,
-          Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3),
-          isWeak ? 20 : 42,
-        );
+  const proportional = Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3);
+  const largest = isLow || tile.instead !== null ? 16 : clamp(17, proportional, isWeak ? 20 : 42);
   return (
     <span className="tile-face">
       <span className="tile-name" style={{ fontSize: nameSize }}>
