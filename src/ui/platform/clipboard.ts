@@ -31,13 +31,9 @@ export interface CopyRequest {
   readonly feedback?: 'note' | 'caller' | 'caller-warns' | 'dialog';
 }
 
-interface CopyDialogState extends CopyRequest {
-  readonly copied: boolean;
-}
-
-export const useCopyDialog = create<{ readonly shown: CopyDialogState | null }>()(() => ({
-  shown: null,
-}));
+export const useCopyDialog = create<{
+  readonly shown: (CopyRequest & { readonly copied: boolean }) | null;
+}>()(() => ({ shown: null }));
 
 export async function writeClipboard(text: string): Promise<boolean> {
   try {

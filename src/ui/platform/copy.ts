@@ -6,7 +6,7 @@ import { isLocalHost, linksLeadNowhere } from './public-address.ts';
 import { useCopyDialog, writeClipboard, type CopyRequest } from './clipboard.ts';
 
 /** Some mail programs truncate links at 1,024 characters. */
-const MAIL_SAFE = 1000;
+const MAIL_SAFE_LENGTH = 1000;
 
 export function localWarning(link: string): string | null {
   const { hostname } = new URL(link);
@@ -16,10 +16,10 @@ export function localWarning(link: string): string | null {
 }
 
 export const lengthWarning = (link: string): string | null =>
-  link.length > MAIL_SAFE
+  link.length > MAIL_SAFE_LENGTH
     ? t(
         'This link has {length, number} characters, and some mail programs cut off links longer than {most, number}. A file is safer.',
-        { length: link.length, most: MAIL_SAFE },
+        { length: link.length, most: MAIL_SAFE_LENGTH },
       )
     : null;
 
@@ -36,12 +36,11 @@ export async function copy(
     return copied;
   }
   const warns = feedback !== 'caller-warns';
-  const [local, long] = warns ? [localWarning(text), lengthWarning(text)] : [null, null];
-  const warnings = paragraph([link.warning ?? null, long]);
-  const buttons: NoticeButton[] = [
-    ...(local === null ? [] : [{ label: t('Change the address'), run: openDialog }]),
-    ...(warnings === '' || !link.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
-  ];
+  const local = warns ? localWarning(text) : null;
+  const warnings = paragraph([link.warning ?? null, warns ? lengthWarning(text) : null]);
+  const buttons: NoticeButton[] = [];
+  if (local !== null) buttons.push({ label: t('Change the address'), run: openDialog });
+  if (warnings !== '' && link.save) buttons.push({ label: t('Save as a file'), run: link.save });
   const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, warnings]);
   const isTransient = local === null && warnings === '';
   if (words !== '')

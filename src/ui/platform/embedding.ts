@@ -21,8 +21,8 @@ export function sandboxAllows(token: string): boolean | null {
 
 /** Shows a notice that offers to open Loom in a new tab, if the iframe allows that. */
 export function noteBlocked(text: string, overrides: Partial<PageNotice> = {}): void {
-  const ownTab = { label: t('Open in a new tab'), run: () => void open(location.href) };
-  const buttons = sandboxAllows('allow-popups') === true ? [ownTab] : [];
+  const newTab = { label: t('Open in a new tab'), run: () => void open(location.href) };
+  const buttons = sandboxAllows('allow-popups') === true ? [newTab] : [];
   showNotice({ topic: 'frame', text, buttons, ...overrides });
 }
 
@@ -42,17 +42,12 @@ function formsWork(): boolean {
 /** Reports the permissions that Loom needs from the start. Others are reported when they are first needed. */
 export function checkEmbedding(): void {
   if (!isEmbedded()) return;
-  const missing: string[][] = [
-    ...(window.origin === 'null' ? [['allow-same-origin', t('Nothing is stored here.')]] : []),
-    ...(formsWork()
-      ? []
-      : [['allow-forms', t('Buttons such as Send and Create do not work here.')]]),
-  ];
-  if (missing.length === 0) return;
-  const effects = missing.map(([, effect = '']) => effect);
-  noteBlocked(
-    paragraph([...effects, permissionWords(listed(missing.map(([token = '']) => token)))]),
-  );
+  const missing = new Map<string, string>();
+  if (window.origin === 'null') missing.set('allow-same-origin', t('Nothing is stored here.'));
+  if (!formsWork())
+    missing.set('allow-forms', t('Buttons such as Send and Create do not work here.'));
+  if (missing.size === 0) return;
+  noteBlocked(paragraph([...missing.values(), permissionWords(listed([...missing.keys()]))]));
 }
 
 export function printPage(): void {

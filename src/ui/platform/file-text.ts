@@ -24,14 +24,14 @@ export async function readChosen(file: File): Promise<Read<{ readonly text: stri
     : textOfFile(file.name, bytes);
 }
 
-/** Lets the user choose a file. Returns null if they cancel. If the file is unreadable, calls `refused` and returns null. */
+/** Lets the user choose a file. Returns null if they cancel. If the file is unreadable, calls `onError` and returns null. */
 export async function askForFile(
   accept: string,
-  refused: (name: string, reason: string) => void,
+  onError: (name: string, reason: string) => void,
 ): Promise<{ readonly name: string; readonly text: string } | null> {
   const file = await chooseFile(accept);
   if (file === null) return null;
   const read = await readChosen(file);
-  if (!read.ok) refused(file.name, read.reason);
+  if (!read.ok) onError(file.name, read.reason);
   return read.ok ? { name: file.name, text: read.text } : null;
 }

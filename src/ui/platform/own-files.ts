@@ -1,4 +1,4 @@
-// Reads the files that this page is made of, from its server or from the single file that holds them.
+// Reads Loom's own build files, either from the server or, in the single-file build, from the page itself.
 
 import { singleFile } from '../../browser/protocol/single-file.ts';
 import { t } from '../../language/translate.ts';

@@ -78,10 +78,10 @@ export const enteredAddress = (): Read<{ readonly base: string }> =>
   );
 
 export function linkBase(): string {
-  const own = `${isFile() ? 'file://' : location.origin}${location.pathname}`;
-  if (!isPageLocal()) return own;
+  const pageUrl = `${isFile() ? 'file://' : location.origin}${location.pathname}`;
+  if (!isPageLocal()) return pageUrl;
   const read = enteredAddress();
-  return read.ok ? read.base : own;
+  return read.ok ? read.base : pageUrl;
 }
 
 /** Checks whether links would point to a local file. They would be useless to others, so Loom offers a file instead. */

@@ -1,5 +1,5 @@
-// Turns the narrator's suggested next step into an action. Without one, suggests recovering a lost majority, showing what
-// a recovery lost, or stopping a load.
+// Turns the narrator's suggested next step into an action. If the narrator has no suggestion, the action recovers a
+// lost majority, shows what a recovery lost, or stops a load.
 
 import type { Action } from '../../actions/table/action.ts';
 import type { World } from '../../../projections/state/world.ts';

@@ -34,10 +34,10 @@ export function curveLabels(
     }
     const load = trafficIn(command);
     if (load === null) return mark;
-    const before = faults.findLast(
+    const previous = faults.findLast(
       (each) => each.at < at && ['load', 'load-stop'].includes(each.command.type),
     );
-    return { ...mark, text: changeWords(load, trafficIn(before?.command) ?? load) };
+    return { ...mark, text: changeWords(load, trafficIn(previous?.command) ?? load) };
   });
 }
 

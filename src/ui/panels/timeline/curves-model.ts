@@ -84,14 +84,14 @@ export function curvePaths(
   const timeY = scaleOf(rows.time, [MIN_TIME_SCALE, ...seconds.map(({ median }) => median ?? 0)]);
   const x = (second: number): string => layout.x(second * SECOND).toFixed(1);
   const steps = (yOf: (second: TrafficSecond) => number | null): string => {
-    let reached = -1;
+    let previousEnd = -1;
     let path = '';
     for (const each of seconds) {
       const y = yOf(each);
       if (y === null) continue;
-      path += each.second === reached ? `V${y}` : `M${x(each.second)} ${y}`;
-      reached = each.second + 1;
-      path += `H${x(reached)}`;
+      path += each.second === previousEnd ? `V${y}` : `M${x(each.second)} ${y}`;
+      previousEnd = each.second + 1;
+      path += `H${x(previousEnd)}`;
     }
     return path;
   };

@@ -3,12 +3,8 @@
 import { GrowingBand } from './time-band.tsx';
 import type { PartProps } from './timeline-model.ts';
 
-interface RowProps extends PartProps {
-  /** The font size. */
-  readonly size: number;
-}
-
-export const LeaderRow = ({ model, layout, rows, size }: RowProps) => (
+/** `size` is the font size. */
+export const LeaderRow = ({ model, layout, rows, size }: PartProps & { readonly size: number }) => (
   <>
     {model.bands.map(({ key, ...band }) => (
       <g key={key}>

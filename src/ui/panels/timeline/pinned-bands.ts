@@ -41,7 +41,7 @@ export function pinnedTimeline(
 ): PinnedTimeline {
   const isVisible = (band: PinnedBand) => band.from <= to && (band.to ?? now) >= from;
   const { list } = world.transactions;
-  const txns = list.filter((txn) => keys.some((key) => rowOf(txn, key) !== undefined));
+  const txns = list.filter((txn) => keys.some((key) => keyStateOf(txn, key) !== undefined));
   const bands = keys.flatMap((key, row) => [
     ...valuesOf(txns, key, row),
     ...locksOf(txns, key, row, now),
@@ -60,13 +60,13 @@ export function pinnedTimeline(
   };
 }
 
-const rowOf = (txn: TrackedTxn, name: Bytes) => txn.keys.find(({ key }) => key === name);
+const keyStateOf = (txn: TrackedTxn, name: Bytes) => txn.keys.find(({ key }) => key === name);
 
 /** A band for each value, from its commit to the next one. */
 function valuesOf(list: readonly TrackedTxn[], key: Bytes, row: number): PinnedBand[] {
   const changes = list
     .flatMap((txn) => {
-      const state = rowOf(txn, key);
+      const state = keyStateOf(txn, key);
       const [, value = null] = txn.buffer.find(([each]) => each === key) ?? [];
       return state?.end === 'committed' && state.endedAt !== null
         ? [{ at: state.endedAt, text: value === null ? t('deleted') : shown(value) }]
@@ -79,14 +79,14 @@ function valuesOf(list: readonly TrackedTxn[], key: Bytes, row: number): PinnedB
     row,
     text,
     from: at,
-    kind: i === 0 ? ('value' as const) : ('changed' as const),
+    kind: i === 0 ? 'value' : 'changed',
     to: changes[i + 1]?.at ?? null,
   }));
 }
 
 function locksOf(list: readonly TrackedTxn[], key: Bytes, row: number, now: Micros): PinnedBand[] {
   const spans = list.flatMap((txn) => {
-    const state = rowOf(txn, key);
+    const state = keyStateOf(txn, key);
     return state === undefined ? [] : locksIn(state).map((span) => ({ txn, ...span }));
   });
   return spans.flatMap(({ txn, lockedAt, expiresAt, endedAt }): PinnedBand[] => {

@@ -1,5 +1,5 @@
-// Renders the timeline's time markers: the playhead, the present, and the start of the retained history. They avoid
-// `discs`, the horizontal extents of the numbered “Why?” steps.
+// Renders the timeline's time markers: the playhead, the present, and the start of the retained history. The markers
+// keep clear of the numbered “Why?” steps, whose horizontal extents are passed in as `discs`.
 
 import { useRef } from 'react';
 import { textWidth } from '../../../language/text-width.ts';
@@ -39,8 +39,8 @@ export function useNowMark({ layout }: TimelineFrame): number | null {
   );
 }
 
-const isUnder = (discs: readonly Extent[], x: number, half: number): boolean =>
-  discs.some(({ from, to }) => x + half > from && x - half < to);
+const overlapsAny = (discs: readonly Extent[], x: number, radius: number): boolean =>
+  discs.some(({ from, to }) => x + radius > from && x - radius < to);
 
 interface MarkerProps extends TimelineFrame {
   readonly discs: readonly Extent[];
@@ -51,9 +51,9 @@ export function NowMark({ x, layout, rows, discs }: MarkerProps & { readonly x: 
   useFrameAndLayout((shown) => {
     const taken = [...discs, extentAround(layout.x(shown), 9)];
     const after = Math.max(...taken.map(({ to }) => to)) + 13;
-    const labelX = isUnder(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
+    const labelX = overlapsAny(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
     setChanged(label.current, 'x', labelX.toFixed(0));
-    setChanged(label.current, 'visibility', isUnder(taken, labelX, 12) ? 'hidden' : 'visible');
+    setChanged(label.current, 'visibility', overlapsAny(taken, labelX, 12) ? 'hidden' : 'visible');
   });
   return (
     <g className="timeline-now">
@@ -71,7 +71,7 @@ export function Playhead({ layout, rows, discs }: MarkerProps) {
   useFrameAndLayout((now) => {
     const x = layout.x(now);
     setChanged(ref.current, 'transform', `translate(${x.toFixed(1)} 0)`);
-    setChanged(ref.current, 'data-capped', String(!isUnder(discs, x, 3)));
+    setChanged(ref.current, 'data-capped', String(!overlapsAny(discs, x, 3)));
   });
   return (
     <g ref={ref} className="playhead">

@@ -1,18 +1,12 @@
 // Lets the user pick one second in the traffic charts, to see its statistics and trace its slowest request.
 
-import {
-  useState,
-  type KeyboardEvent,
-  type MouseEvent,
-  type PointerEvent,
-  type ReactNode,
-} from 'react';
+import { useState, type MouseEvent, type PointerEvent, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import { duration } from '../../../projections/state/format.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import { openSlowest } from '../../actions/open-slowest.ts';
 import { useLive } from '../../state/cluster/live.ts';
-import { stepInRow } from './step-in-row.ts';
+import { rowKeyHandler } from './step-in-row.ts';
 import { px } from './timeline-layout.ts';
 import type { TimelineFrame } from './timeline-model.ts';
 import { SECOND } from '../../../tikv/ids.ts';
@@ -21,7 +15,7 @@ interface Props extends TimelineFrame {
   readonly seconds: readonly TrafficSecond[];
 }
 
-/** A second tap within this many pixels counts as a tap on the same second. */
+/** Tapping again within this many pixels of the chosen second opens its slowest request. */
 const TAP_RADIUS = 16;
 
 function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): string[] {
@@ -72,14 +66,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
     event.stopPropagation();
     point(event);
   };
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const next = stepInRow(seconds, current, event.key);
-    if (event.key === 'Enter') openSlowest(live, current);
-    else if (next === undefined) return;
-    else setChosen(next.second);
-    event.preventDefault();
-    event.stopPropagation();
-  };
+  const choose = ({ second }: TrafficSecond): void => setChosen(second);
   return (
     <>
       <div
@@ -108,25 +95,25 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
         onMouseDown={(event) => event.preventDefault()}
         onFocus={() => setChosen(chosen ?? last.second)}
         onBlur={() => setChosen(null)}
-        onKeyDown={onKeyDown}
+        onKeyDown={rowKeyHandler(seconds, current, choose, () => openSlowest(live, current))}
       />
-      {shown !== undefined && <Readout of={shown} isTouch={isTouch} layout={layout} rows={rows} />}
+      {shown && <Readout stats={shown} isTouch={isTouch} layout={layout} rows={rows} />}
     </>
   );
 }
 
 interface ReadoutProps extends TimelineFrame {
-  readonly of: TrafficSecond;
+  readonly stats: TrafficSecond;
   readonly isTouch: boolean;
 }
 
-function Readout({ of, isTouch, layout, rows }: ReadoutProps): ReactNode {
+function Readout({ stats, isTouch, layout, rows }: ReadoutProps): ReactNode {
   const { lookBack } = useLive().source;
-  const from = layout.x(of.second * SECOND);
-  const to = layout.x((of.second + 1) * SECOND);
+  const from = layout.x(stats.second * SECOND);
+  const to = layout.x((stats.second + 1) * SECOND);
   const totalWidth = layout.right + layout.rightMargin;
   const isLeft = from > totalWidth / 2;
-  const isKept = of.slowest !== null && of.second * SECOND >= lookBack.begins();
+  const canTrace = stats.slowest !== null && stats.second * SECOND >= lookBack.begins();
   return (
     <>
       <div
@@ -143,10 +130,10 @@ function Readout({ of, isTouch, layout, rows }: ReadoutProps): ReactNode {
         aria-hidden="true"
         style={isLeft ? { right: px(totalWidth - from + 6) } : { left: px(to + 6) }}
       >
-        {linesOf(of).map((line) => (
+        {linesOf(stats).map((line) => (
           <span key={line}>{line}</span>
         ))}
-        {isKept && (
+        {canTrace && (
           <small>
             {isTouch ? t('Tap again for the slowest.') : t('Click to trace the slowest request.')}
           </small>

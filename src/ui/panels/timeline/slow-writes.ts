@@ -8,8 +8,9 @@ import type { World } from '../../../projections/state/world.ts';
 
 /** A write must take longer than this to count as slow. */
 export const SLOW_FROM: Micros = 500_000;
+/** A slow write also takes more than this many times the median duration of a call. */
 const MEDIAN_FACTOR = 3;
-/** The median is taken over this many writes. */
+/** The median is taken over this many recent writes. */
 const RECENT = 20;
 /** The number of sequential RPCs that a transaction makes when nothing goes wrong. A raw write makes one. */
 const CALLS = { commit: 3, move: 5 };
@@ -19,12 +20,14 @@ const USUAL_CALL: Micros = 150_000;
 export type EndedWrite = WriteMark & { readonly endedAt: Micros };
 
 const hasEnded = (write: WriteMark): write is EndedWrite => write.endedAt !== null;
-const took = ({ startedAt, endedAt }: EndedWrite): Micros => endedAt - startedAt;
+const durationOf = ({ startedAt, endedAt }: EndedWrite): Micros => endedAt - startedAt;
 const callsOf = ({ txn }: WriteMark): number => (txn === undefined ? 1 : CALLS[txn]);
 
 /** The median time of one call. */
 function medianOf(writes: readonly EndedWrite[]): Micros {
-  const durations = writes.map((write) => took(write) / callsOf(write)).toSorted((a, b) => a - b);
+  const durations = writes
+    .map((write) => durationOf(write) / callsOf(write))
+    .toSorted((a, b) => a - b);
   return durations[Math.floor((durations.length - 1) / 2)] ?? 0;
 }
 
@@ -35,7 +38,7 @@ function medianOf(writes: readonly EndedWrite[]): Micros {
  */
 export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
   const done = writes.filter(hasEnded).filter(({ outcome }) => outcome === 'ok');
-  const long = done.filter((write) => took(write) > SLOW_FROM);
+  const long = done.filter((write) => durationOf(write) > SLOW_FROM);
   const slow = new Set<number>();
   if (long.length === 0) return slow;
   done.sort((a, b) => a.endedAt - b.endedAt);
@@ -45,7 +48,7 @@ export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
     const previous = count;
     while ((done[count]?.endedAt ?? Infinity) <= write.startedAt) count++;
     if (count > previous) median = medianOf(done.slice(Math.max(0, count - RECENT), count));
-    const excess = took(write) - (callsOf(write) - 1) * (median || USUAL_CALL);
+    const excess = durationOf(write) - (callsOf(write) - 1) * (median || USUAL_CALL);
     if (excess > Math.max(SLOW_FROM, MEDIAN_FACTOR * median)) slow.add(write.op);
   }
   return slow;

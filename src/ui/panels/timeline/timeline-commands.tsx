@@ -5,7 +5,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import { extentAround, placeTexts, px, type Extent, type TimelineRows } from './timeline-layout.ts';
+import { extentAround, placeTexts, px, type Extent } from './timeline-layout.ts';
 import type { CommandModel, PartProps } from './timeline-model.ts';
 
 export interface TimelineLabel {
@@ -76,27 +76,20 @@ export const Ticks = ({ model, layout, rows }: PartProps) => (
         d={`M${layout.x(at)} ${rows.band - 6}V${rows.band + rows.bandHeight}`}
       />
     ))}
-    {model.commands.map(({ key, at, kind }) => (
-      <CommandTick key={key} kind={kind} x={layout.x(at)} rows={rows} />
-    ))}
+    {model.commands.map(({ key, at, kind }) => {
+      const x = layout.x(at);
+      const top = rows.marks - 4;
+      const triangle = `M${x - 4} ${top + 1}h8l-4 7z`;
+      if (kind === 'asked')
+        return <path key={key} data-mark="asked" className="asked-mark" d={triangle} />;
+      return (
+        <path
+          key={key}
+          data-mark={kind}
+          className={kind === 'mend' ? 'mend-line' : 'fault-line'}
+          d={`M${x} ${top}V${rows.band + rows.bandHeight}`}
+        />
+      );
+    })}
   </>
 );
-
-interface TickProps {
-  readonly kind: CommandModel['kind'];
-  readonly x: number;
-  readonly rows: TimelineRows;
-}
-
-function CommandTick({ kind, x, rows }: TickProps) {
-  const top = rows.marks - 4;
-  if (kind === 'asked')
-    return <path data-mark="asked" className="asked-mark" d={`M${x - 4} ${top + 1}h8l-4 7z`} />;
-  return (
-    <path
-      data-mark={kind}
-      className={kind === 'mend' ? 'mend-line' : 'fault-line'}
-      d={`M${x} ${top}V${rows.band + rows.bandHeight}`}
-    />
-  );
-}

@@ -60,14 +60,15 @@ export function layoutTimeline(
     squeezedFrom === undefined
       ? scaleLinear([from, to], [left, right])
       : scaleLinear([from, squeezedFrom, to], [left, bend, right]);
-  const even = niceTicks(from, squeezedFrom ?? to, Math.max(3, (right - left) / PIXELS_PER_TICK));
+  const tickCount = Math.max(3, (right - left) / PIXELS_PER_TICK);
+  const regular = niceTicks(from, squeezedFrom ?? to, tickCount);
   const squeezed =
     squeezedFrom === undefined
       ? []
       : niceTicks(squeezedFrom, to, 2)
           .filter((tick) => scale(tick) > bend + TICK_WIDTH)
           .slice(-1);
-  const ticks = [...even, ...squeezed]
+  const ticks = [...regular, ...squeezed]
     .filter((tick) => tick % (SECOND / 10) === 0)
     .map((tick) => ({ x: scale(tick), label: `${tick / SECOND}\u00a0s` }));
   return {
@@ -143,8 +144,9 @@ export function placeTexts(
   });
 }
 
-/** Shifts ascending positions as little as possible, so that they are `pitch` apart and inside the bounds. */
+/** Shifts ascending positions as little as possible, so that they are at least `pitch` apart and inside the bounds. */
 export function spread(positions: readonly number[], pitch: number, bounds: Extent): number[] {
+  // A run is a group of neighbors that would overlap. They are spaced evenly around their mean position.
   const runs: { sum: number; count: number }[] = [];
   const startOf = ({ sum, count }: (typeof runs)[number]): number => {
     const length = (count - 1) * pitch;

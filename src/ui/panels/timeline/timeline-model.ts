@@ -46,7 +46,7 @@ export function timelineModel(world: World, layout: TimelineLayout, scope: Timel
   const inside = ({ at }: { readonly at: Micros }): boolean => at >= from && at <= to;
   const votes = world.timeline.campaigns.filter((mark) => mark.kind === 'vote' && inside(mark));
   const voteTimes = votes.map(({ at }) => at);
-  const bands = region === null ? outagesOf(world) : bandsOf(world, region, showsTerms);
+  const bands = region === null ? outagesOf(world) : leaderBandsOf(world, region, showsTerms);
   return {
     bands: bands.filter((band) => (band.to ?? to) >= from && band.from <= to),
     /** The campaigns that have not won. A successful one appears as the start of a leader's band. */
@@ -55,7 +55,7 @@ export function timelineModel(world: World, layout: TimelineLayout, scope: Timel
       .map(({ store, term, at }) => ({ key: `${store} ${term}`, at, store })),
     /** When all Regions are shown, the number of campaigns in each histogram bucket. */
     elections: region === null ? histogram(layout, voteTimes) : null,
-    splits: bordersOf(world, region).filter(inside).slice(-MARKS_MAX),
+    splits: splitsAndMerges(world, region).filter(inside).slice(-MARKS_MAX),
     commands: world.timeline.faults
       .map((mark, i) => ({ mark, i }))
       .filter(({ mark }) => inside(mark) && !mark.continues)
@@ -69,7 +69,7 @@ export function timelineModel(world: World, layout: TimelineLayout, scope: Timel
 }
 
 /** Lists the splits and merges, which are drawn with the same tick. */
-function bordersOf({ timeline }: World, only: RegionId | null) {
+function splitsAndMerges({ timeline }: World, only: RegionId | null) {
   const splits = timeline.splits
     .filter(({ region, made }) => only === null || region === only || made === only)
     .slice(-MARKS_MAX)
@@ -90,14 +90,15 @@ export function borderWords(split: TimelineModel['splits'][number]): string {
     : t('R{region} split at {border}', { region, border });
 }
 
+const bandWords = ({ kind, texts: [text = ''] }: LeaderBand): string =>
+  kind === 'led' ? t('leader {leader}', { leader: text }) : text;
+
 export function timelineDescription(
   { bands, splits, commands }: TimelineModel,
   more: readonly { readonly text: string }[] = [],
 ): string {
   const marks = [
-    ...bands.slice(-4).map(({ kind, texts: [text = ''] }) => {
-      return kind === 'led' ? t('leader {leader}', { leader: text }) : text;
-    }),
+    ...bands.slice(-4).map(bandWords),
     ...splits.slice(-4).map(borderWords),
     ...[...commands.slice(-4), ...more.slice(-4)].map(({ text }) => text),
   ];
@@ -132,7 +133,7 @@ export function markAt(model: TimelineModel, layout: TimelineLayout, at: Micros)
 }
 
 /** A band for each successive leader, and for each leaderless period in between. */
-function bandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBand[] {
+function leaderBandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBand[] {
   const led = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
   const bands: LeaderBand[] = [];
   // Start at the split that created the Region, so that the time before it does not count as leaderless.
@@ -159,7 +160,7 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBan
  */
 function outagesOf(world: World): LeaderBand[] {
   const outages = mapRegions(world)
-    .flatMap(({ id }) => bandsOf(world, id, false))
+    .flatMap(({ id }) => leaderBandsOf(world, id, false))
     .filter(({ kind }) => kind === 'nobody')
     .toSorted((a, b) => a.from - b.from);
   const bands: LeaderBand[] = [];

@@ -37,7 +37,7 @@ export interface TimelineScrubProps {
 /** Dragging within this distance of an edge scrolls the timeline. */
 const EDGE = 24;
 /** The maximum fraction of the window to scroll per frame. */
-const PER_FRAME = 0.02;
+const SCROLL_PER_FRAME = 0.02;
 const TENTH: Micros = 100_000;
 
 /** The slider moves in tenths of a second. */
@@ -48,6 +48,12 @@ const liveTenths = (_: World, now: Micros): number => tenths(now);
 function preventFlings(timeline: HTMLElement | null): void {
   // Use a native listener, because React's touch listeners are passive.
   timeline?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
+}
+
+/** How far `x` is inside a scrolling zone. It is negative at the left edge, positive at the right and zero elsewhere. */
+function edgeOvershoot(x: number, { left, right }: TimelineLayout): number {
+  if (x < left + EDGE) return x - left - EDGE;
+  return x > right - EDGE ? x - right + EDGE : 0;
 }
 
 export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
@@ -79,21 +85,17 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   const press = (event: PointerEvent): void => {
     if (event.target instanceof Element && event.target.matches('.curve-picker'))
       scrubCurves(event);
-    // The names and figures at the left are not part of the time axis.
+    // Ignore presses on the row labels and values at the left, which are not part of the time axis.
     else if (xOf(event) >= layout.left - EDGE) scrub(event);
   };
   useFrame(() => {
     const x = dragX.current;
     if (x === null) return;
-    const overshoot =
-      x < layout.left + EDGE
-        ? x - layout.left - EDGE
-        : x > layout.right - EDGE
-          ? x - layout.right + EDGE
-          : 0;
+    const overshoot = edgeOvershoot(x, layout);
     if (overshoot === 0 || (overshoot > 0 && source.liveAt() <= window.to)) return;
     const span = windowSpanOf(window);
-    const shift = Math.round(span * PER_FRAME * Math.max(-1, Math.min(1, overshoot / (2 * EDGE))));
+    const speed = Math.max(-1, Math.min(1, overshoot / (2 * EDGE)));
+    const shift = Math.round(span * SCROLL_PER_FRAME * speed);
     const earliest = Math.min(window.from, Math.max(0, lookBack.begins() - span / 8));
     const from = Math.min(
       Math.max(window.from + shift, earliest),
@@ -120,21 +122,17 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   );
 }
 
-interface HoverLabelProps extends TimelineScrubProps {
-  readonly at: Micros | null;
-}
-
 /** Shows the time under the pointer, and what happened then. */
-function HoverLabel({ at, model, layout }: HoverLabelProps) {
+function HoverLabel({ at, model, layout }: TimelineScrubProps & { readonly at: Micros | null }) {
   const { source } = useLive();
   if (at === null || at > source.liveAt()) return null;
   const x = layout.x(at);
   const mark = markAt(model, layout, at);
   const time = shortClock(at);
-  const left = x > (layout.left + layout.right) / 2;
+  const isLeft = x > (layout.left + layout.right) / 2;
   return (
     <div className="timeline-pointed" style={{ left: px(x) }} aria-hidden="true">
-      <span className={left ? 'timeline-pointed-words is-left' : 'timeline-pointed-words'}>
+      <span className={isLeft ? 'timeline-pointed-words is-left' : 'timeline-pointed-words'}>
         {mark === '' ? t('{time}\u00a0s', { time }) : t('{time}\u00a0s: {mark}', { time, mark })}
       </span>
     </div>

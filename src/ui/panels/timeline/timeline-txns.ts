@@ -23,7 +23,7 @@ export interface TimelineTxn extends Pick<TrackedTxn, 'startTs' | 'name' | 'comm
   readonly bars: readonly TxnBar[];
 }
 
-/** The time spans that the timeline can show. Once the transaction outlives the longest, the cluster is shown again. */
+/** The time spans that the timeline can show. Once a transaction is too old for the longest, the usual rows return. */
 const SPANS: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
 const ROWS = 3;
 
@@ -32,7 +32,7 @@ export function timelineTxns(
   world: World,
   now: Micros,
   chosen: number | null,
-): { txns: readonly TimelineTxn[]; stretch: Micros } | null {
+): { txns: readonly TimelineTxn[]; span: Micros } | null {
   const txn = chosen === null ? null : txnOf(world, chosen);
   if (txn === null) return null;
   const span = SPANS.find((each) => now - txn.begunAt < each * 0.8);
@@ -46,7 +46,7 @@ export function timelineTxns(
     .filter((other) => other !== txn && other.asked.length > 0 && overlaps(other))
     .toSorted((a, b) => Number(isRelated(b)) - Number(isRelated(a)) || b.startTs - a.startTs);
   const rows = besideBlockers([txn, ...others.slice(0, ROWS - 1)]);
-  return { txns: rows.map((each) => rowOf(world, each)), stretch: span };
+  return { txns: rows.map((each) => rowOf(world, each)), span };
 }
 
 function rowOf(world: World, txn: TrackedTxn): TimelineTxn {

@@ -39,6 +39,12 @@ export interface TimelineViewProps {
   readonly phone: boolean;
 }
 
+/** The space on each side of the time axis. `leftOfNames` applies when the rows are named after keys or transactions. */
+const MARGINS = {
+  phone: { left: 16, leftOfNames: 54, right: 16 },
+  desktop: { left: 100, leftOfNames: 124, right: 32 },
+};
+
 export const TimelineView = memo(function TimelineView(props: TimelineViewProps) {
   const { width, height, phone } = props;
   const keys = usePinned();
@@ -47,10 +53,11 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
   );
   const txns = useLiveModel((world, now) => timelineTxns(world, now, chosen), [chosen]);
   const showsWrites = keys.length === 0 && txns === null;
-  const left = phone ? (showsWrites ? 16 : 54) : showsWrites ? 100 : 124;
-  const rightMargin = phone ? 16 : 32;
+  const margins = phone ? MARGINS.phone : MARGINS.desktop;
+  const left = showsWrites ? margins.left : margins.leftOfNames;
+  const rightMargin = margins.right;
   const watchedSpan = useScene(({ watched }) => watched?.span ?? Infinity);
-  const usualSpan = txns?.stretch ?? Math.min(watchedSpan, defaultSpan(width - left - rightMargin));
+  const usualSpan = txns?.span ?? Math.min(watchedSpan, defaultSpan(width - left - rightMargin));
   const window = useTimelineWindow(keys.length === 0 ? usualSpan : PINNED_SPAN, showsWrites, phone);
   const layout = useMemo(
     () => layoutTimeline(window, { width, left, rightMargin }),
@@ -75,10 +82,11 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
     [keys, window],
   );
   const { places, discs } = placeSteps(marks, layout, phone);
-  const now = useNowMark({ layout, rows });
+  const frame = { layout, rows };
+  const now = useNowMark(frame);
   const commit = txns?.txns.find(({ startTs }) => startTs === chosen);
   const more = pinned?.words ?? commitWords(commit);
-  const part = { model, layout, rows };
+  const part = { model, ...frame };
   return (
     <>
       <svg
@@ -98,10 +106,10 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
         )}
         {writes !== null && <RegionRows {...part} counts={writes.counts} phone={phone} />}
         <Ticks {...part} />
-        <Axis layout={layout} rows={rows} />
-        <DiscardedPast layout={layout} rows={rows} />
-        {marks !== null && <StepLeads marks={marks} places={places} layout={layout} rows={rows} />}
-        {now !== null && <NowMark x={now} layout={layout} rows={rows} discs={discs} />}
+        <Axis {...frame} />
+        <DiscardedPast {...frame} />
+        {marks !== null && <StepLeads marks={marks} places={places} {...frame} />}
+        {now !== null && <NowMark x={now} discs={discs} {...frame} />}
       </svg>
       <TimelineScrub model={model} layout={layout} />
       <Labels
@@ -111,9 +119,9 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
         size={phone ? 12 : 13}
       />
       {writes !== null && (
-        <WritesRow model={writes} layout={layout} rows={rows} explained={explained} phone={phone} />
+        <WritesRow model={writes} explained={explained} phone={phone} {...frame} />
       )}
-      {txns !== null && <TxnRows txns={txns.txns} layout={layout} rows={rows} />}
+      {txns !== null && <TxnRows txns={txns.txns} {...frame} />}
       <svg className="timeline-above" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
         {commit !== undefined && commit.committedAt !== null && (
           <path
@@ -121,9 +129,9 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
             d={`M${layout.x(commit.committedAt)} ${rows.marks}V${rows.foot}`}
           />
         )}
-        <Playhead layout={layout} rows={rows} discs={discs} />
+        <Playhead discs={discs} {...frame} />
       </svg>
-      {marks !== null && <WhySteps marks={marks} places={places} layout={layout} rows={rows} />}
+      {marks !== null && <WhySteps marks={marks} places={places} {...frame} />}
     </>
   );
 });
@@ -182,7 +190,7 @@ function Axis({ layout, rows }: TimelineFrame) {
   const { axis, band, bandHeight } = rows;
   const { squeezedFrom } = layout.window;
   const x = squeezedFrom === undefined ? null : layout.x(squeezedFrom);
-  const slash = (by: number): string => `M${by + 3} ${band - 3}l-6 ${bandHeight + 6}`;
+  const slash = (at: number): string => `M${at + 3} ${band - 3}l-6 ${bandHeight + 6}`;
   return (
     <g className="axis">
       {axis !== null && <AxisTicks layout={layout} y={axis} />}

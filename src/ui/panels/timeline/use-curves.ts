@@ -10,8 +10,8 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 const LINGER_TIME: Micros = 60 * SECOND;
 
 /**
- * Checks whether to show the traffic charts. After a load ends, they stay until its last second is before `from`, or
- * until the user sends a request, which needs its own bar.
+ * Checks whether to show the traffic charts. After a load ends, the charts stay until the load's last second is earlier
+ * than `from`, or until the user sends a request, which needs a bar in the Writes row.
  */
 export function hasCurves(world: World, from: Micros): boolean {
   if (isHeavy(world)) return true;

@@ -121,7 +121,7 @@ export function writesModel(
   const { from, to } = layout.window;
   const inView = writes.filter((write) => write.startedAt <= to && (write.endedAt ?? now) >= from);
   const slow = slowWrites(writes);
-  const asked = latestProblemWrite(writes, slow)?.op ?? null;
+  const problemOp = latestProblemWrite(writes, slow)?.op ?? null;
   const isLoad = inView.length > BARS_MAX;
   const standsOut = ({ op, outcome, startedAt }: WriteMark): boolean =>
     outcome === null ? now - startedAt > SLOW_FROM : outcome !== 'ok' || slow.has(op);
@@ -134,7 +134,7 @@ export function writesModel(
     })
     .toSorted((a, b) => a.from - b.from);
   const groups = groupsOf(placed).map((group) => {
-    const lanes = lanesOf(group, [asked, explained]);
+    const lanes = lanesOf(group, [problemOp, explained]);
     const bars = lanes.flatMap((lane, i) =>
       lane.map(({ write }) => barOf(world, write, i, lanes.length)),
     );
@@ -151,6 +151,6 @@ export function writesModel(
       .filter((group) => group.count > group.bars.length)
       .map(({ at, count }) => ({ at, count })),
     counts: isLoad ? histogram(layout, doneAt) : null,
-    asked: bars.some(({ op }) => op === asked) ? asked : null,
+    asked: bars.some(({ op }) => op === problemOp) ? problemOp : null,
   };
 }

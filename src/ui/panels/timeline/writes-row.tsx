@@ -1,6 +1,6 @@
 // Renders the timeline's Writes row as a list with one tab stop. A slow or failed write gets a “Why?” button.
 
-import { useId, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { useId, useRef, useState } from 'react';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import { askWhy } from '../../actions/open-why.ts';
@@ -10,7 +10,7 @@ import { inside, Placer } from '../../drawing/placer.ts';
 import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive, type Live } from '../../state/cluster/live.ts';
 import { setChanged, setText } from '../../drawing/set-changed.ts';
-import { stepInRow } from './step-in-row.ts';
+import { rowKeyHandler } from './step-in-row.ts';
 import { boxOver, px, type TimelineLayout } from './timeline-layout.ts';
 import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -39,22 +39,15 @@ export function WritesRow(props: RowProps) {
   const [chosen, setChosen] = useState<number | null>(null);
   const current = bars.find(({ op }) => op === chosen) ?? bars.at(-1);
   if (current === undefined) return null;
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const next = stepInRow(bars, current, event.key);
-    if (event.key === 'Enter') explain(live, current.op);
-    else if (next === undefined) return;
-    else setChosen(next.op);
-    event.preventDefault();
-    event.stopPropagation();
-  };
-  const asked = bars.find(
+  const choose = ({ op }: WriteBar): void => setChosen(op);
+  const problemBar = bars.find(
     ({ op, startedAt }) =>
       op === model.asked && op !== explained && perspectiveAt(scene, startedAt).actor === 'you',
   );
   const row = boxOver({ from: layout.left, to: layout.right });
   const barBoxes = bars.map((bar) => boxOf(bar, layout));
   const placer = new Placer(row, barBoxes);
-  const place = asked && placeQuestion(asked, placer, row, props);
+  const place = problemBar && placeQuestion(problemBar, placer, row, props);
   return (
     <>
       <div
@@ -65,7 +58,7 @@ export function WritesRow(props: RowProps) {
         aria-orientation="horizontal"
         aria-activedescendant={`${id}-${current.op}`}
         style={{ top: px(rows.writes - 22) }}
-        onKeyDown={onKeyDown}
+        onKeyDown={rowKeyHandler(bars, current, choose, () => explain(live, current.op))}
         // The focus stays where it was, so that the page's shortcuts keep working after a click.
         onMouseDown={(event) => event.preventDefault()}
       >
@@ -90,7 +83,7 @@ export function WritesRow(props: RowProps) {
           {words}
         </span>
       ))}
-      {asked && place && <Question bar={asked} place={place} {...props} />}
+      {problemBar && place && <Question bar={problemBar} place={place} {...props} />}
     </>
   );
 }
@@ -119,15 +112,15 @@ interface BarProps {
   readonly isCovered: boolean;
 }
 
-const CODE_WIDTH = 7.8;
+const CODE_CHAR_WIDTH = 7.8;
 const PADDING = 20;
 
-/** The text that fits in a bar of this width. The duration is dropped last. */
+/** Returns the request and the duration to show in a bar. If space is short, the request is shortened or left out. */
 function wordsIn(width: number, line: string | null, time: string): [string, string] {
   const available = width - PADDING - textWidth(time, 13);
   if (available < -3) return ['', ''];
   const fitting = [line ?? '', line?.split(' ')[0] ?? ''].find(
-    (words) => (lengthInLetters(words) + 1) * CODE_WIDTH < available,
+    (words) => (lengthInLetters(words) + 1) * CODE_CHAR_WIDTH < available,
   );
   return [fitting ?? '', time];
 }
@@ -147,11 +140,10 @@ function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
     drawn.current = state;
     const width = Math.max(2, layout.x(end) - from);
     const took = `${shortClock(Math.max(0, end - bar.startedAt))}\u00a0s`;
-    const words = wordsIn(bar.lanes > 2 || isCovered ? 0 : width, bar.line, took);
-    const style = `left:${px(from)};width:${px(width)};--lane:${bar.lane}`;
-    setChanged(box.current, 'style', style);
-    setText(line.current, words[0]);
-    setText(time.current, words[1]);
+    const [lineText, timeText] = wordsIn(bar.lanes > 2 || isCovered ? 0 : width, bar.line, took);
+    setChanged(box.current, 'style', `left:${px(from)};width:${px(width)};--lane:${bar.lane}`);
+    setText(line.current, lineText);
+    setText(time.current, timeText);
   });
   const icon = ICONS[bar.ending];
   return (
@@ -210,13 +202,14 @@ export function placeQuestion(
   { layout, phone }: Pick<RowProps, 'layout' | 'phone'>,
 ): Box {
   const size = { width: textWidth(labelOf(bar, phone), 13, true) + 26, height: 1 };
-  const own = boxOf(bar, layout);
-  const { x, y } = centreOf(own);
+  const barBox = boxOf(bar, layout);
+  const { x, y } = centreOf(barBox);
   const positions = inside(row, { x: x + 1, y });
-  const free = placer.place([size], positions) ?? new Placer(row, [own]).place([size], positions);
+  const free =
+    placer.place([size], positions) ?? new Placer(row, [barBox]).place([size], positions);
   const place = free ?? {
     ...size,
-    x: Math.min(own.x + own.width + 4, layout.right - size.width),
+    x: Math.min(barBox.x + barBox.width + 4, layout.right - size.width),
     y: 0,
   };
   placer.avoid(place);
@@ -232,14 +225,13 @@ const TONES = { waiting: 'replication', done: 'replication', failed: 'fault', un
 
 function Question({ bar, place: { x, width }, rows, phone }: QuestionProps) {
   const live = useLive();
-  const style: CSSProperties = { left: px(x), top: px(rows.writes), width: px(width) };
   return (
     <button
       type="button"
       className="write-question"
       aria-label={phone ? questionOf(bar) : undefined}
       data-tone={TONES[bar.ending]}
-      style={style}
+      style={{ left: px(x), top: px(rows.writes), width: px(width) }}
       onClick={() => explain(live, bar.op)}
     >
       <span>{labelOf(bar, phone)}</span>

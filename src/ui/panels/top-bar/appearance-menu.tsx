@@ -7,7 +7,7 @@ import { Menu, MenuItem } from '../../components/menu.tsx';
 import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
 import { setTheme, useViewer } from '../../state/selection/viewer-store.ts';
 
-/** Renders the language and theme menu, with `children` as additional entries. */
+/** `children` are additional menu entries. */
 export function AppearanceMenu({ children }: { readonly children?: ReactNode }): ReactNode {
   const isDark = useViewer((viewer) => viewer.theme === 'dark');
   return (

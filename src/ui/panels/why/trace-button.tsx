@@ -12,12 +12,13 @@ import type { Selection } from '../../state/selection/viewer-store.ts';
 
 type Traceable = Extract<Selection, { type: TraceSubject['type'] }>;
 
-export function TraceButton({ of, look = 'small' }: { of: Traceable; look?: string }) {
+export function TraceButton({ of: target, look = 'small' }: { of: Traceable; look?: string }) {
   const { source } = useLive();
-  const subject = (): TraceSubject =>
-    of.type === 'operation'
-      ? { type: 'operation', op: of.op }
-      : { type: 'transaction', name: txnLabel(source.live, of.startTs), startTs: of.startTs };
+  const subject = (): TraceSubject => {
+    if (target.type === 'operation') return { type: 'operation', op: target.op };
+    const { startTs } = target;
+    return { type: 'transaction', name: txnLabel(source.live, startTs), startTs };
+  };
   return (
     <Button look={look} className="trace-button" onClick={() => openTrace(subject())}>
       {t('Open the trace')}

@@ -49,11 +49,8 @@ export function TracePanel() {
         <CloseButton closes={t('Close the trace')} onClose={closeTrace} />
       </header>
       <WholeLines className="why-body">
-        {found === null ? (
-          isTraceHidden && <p className="job-text">{absenceWords(subject)}</p>
-        ) : (
-          <SummaryLead brief={found.brief} trace={found.trace} />
-        )}
+        {found !== null && <SummaryLead brief={found.brief} trace={found.trace} />}
+        {found === null && isTraceHidden && <p className="job-text">{absenceWords(subject)}</p>}
       </WholeLines>
       {found !== null && (
         <footer className="job-foot">
@@ -76,7 +73,7 @@ export function TracePanel() {
   );
 }
 
-/** Shows the trace view while the route has a trace. A lesson's route has no view, so there it is set directly. */
+/** Shows the trace view while the route names a trace. A lesson's route cannot name a view, so this sets it directly. */
 export function TraceLayer(): null {
   const { source } = useLive();
   useEffect(() => {

@@ -19,10 +19,10 @@ export function WhenDecided({ about, answer }: Pick<OpenWhy, 'about' | 'answer'>
     const failedOp = target?.outcome && target.outcome.status !== 'ok' ? target.op : null;
     return outcomeBehind(answer, session.kept(), failedOp);
   }, [about, answer, session, source]);
-  const isRoot = answer.brief.reason.root.kind === 'chance';
-  if (!canAsk || (outcome === null && !isRoot)) return null;
+  const isCausedByChance = answer.brief.reason.root.kind === 'chance';
+  if (!canAsk || (outcome === null && !isCausedByChance)) return null;
   const open = (): void => openOdds(session, outcome ?? undefined);
-  if (!isRoot)
+  if (!isCausedByChance)
     return (
       <div className="why-odds">
         <Button icon="target" onClick={open}>

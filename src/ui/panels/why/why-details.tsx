@@ -60,7 +60,7 @@ export const reasonsBelow = ({ brief, reasons }: WhyAnswer): WhyAnswer['reasons'
 export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
   const { session, source } = useLive();
   const scene = useScene();
-  const looking = usePastView();
+  const pastView = usePastView();
   const jumpTo = ({ n }: ChainStep): void => {
     session.stop();
     source.lookBack.toRecord(n);
@@ -86,7 +86,7 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
             >
               <button
                 type="button"
-                aria-current={looking?.records === step.n + 1}
+                aria-current={pastView?.records === step.n + 1}
                 onClick={() => jumpTo(step)}
               >
                 <time>{clock(step.at)}</time>

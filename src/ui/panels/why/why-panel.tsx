@@ -107,12 +107,12 @@ function Steps({ brief }: { readonly brief: WhySummary }) {
       : unbroken(stepInPerspective(step, perspectiveOfAct(scene, step))),
   );
   const list = useRef<HTMLOListElement>(null);
-  const shown = useRef(current);
+  const previous = useRef(current);
   useEffect(() => {
     // Scroll only when the reader moves to another step. Scrolling a newly opened answer would hide its summary.
-    if (shown.current !== null && shown.current !== current)
+    if (previous.current !== null && previous.current !== current)
       list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
-    shown.current = current;
+    previous.current = current;
   }, [current]);
   return (
     <>

@@ -22,9 +22,8 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
   const open = (): void => {
     const { scene } = draftStatusOf(view);
     hasAdded.current = false;
-    if (scene === null) askToFix(view);
-    else
-      setRequest({ scene, near: [stepAtCursor(view) - 1, useScene.getState().steps.length - 1] });
+    if (scene === null) return askToFix(view);
+    setRequest({ scene, near: [stepAtCursor(view) - 1, useScene.getState().steps.length - 1] });
   };
   const choose: PickerProps['choose'] = (index, suggestion) => {
     hasAdded.current = true;

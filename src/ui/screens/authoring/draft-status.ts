@@ -34,13 +34,13 @@ const DEBOUNCE_MS = 500;
 const TIMEOUT_MS = 60_000;
 
 /** The text that is being checked, or was last checked. */
-let checked: string | null = null;
+let checkedText: string | null = null;
 let cancel: Cancel | undefined;
 
 /** Cancels a pending or running check. A finished check stays valid for its text. */
 export function stopChecking(): void {
   cancel?.();
-  if (useDraftStatus.getState().phase === 'checking') checked = null;
+  if (useDraftStatus.getState().phase === 'checking') checkedText = null;
 }
 
 /** Schedules a check of the text. Existing error markers stay until then, so that the lines do not jump on every keystroke. */
@@ -52,9 +52,9 @@ export function checkSoon(text: string): void {
 
 /** Returns the status so far, and starts playing the lesson unless this text has already been checked. */
 export function checkNow(text: string): DraftStatus {
-  if (text === checked) return useDraftStatus.getState();
+  if (text === checkedText) return useDraftStatus.getState();
   stopChecking();
-  checked = text;
+  checkedText = text;
   const status = parseDraft(text);
   useDraftStatus.setState(status);
   if (status.scene !== null) void playDraft(status.scene, text, status.wrong);

@@ -1,4 +1,5 @@
-// Manages the lesson draft's text editor. It outlives its screen, so the cursor and undo history survive presenting.
+// Manages the lesson draft's text editor. The editor is kept after its screen closes, so that the cursor and undo history
+// are still there when the author returns from presenting.
 
 import { EditorView } from '@codemirror/view';
 import { t } from '../../../language/translate.ts';

@@ -34,31 +34,29 @@ function DraftText({ onShown }: { readonly onShown: (view: EditorView) => void }
   return <div className="editor-text" ref={container} />;
 }
 
-function EditorBar({ view }: { readonly view: EditorView }): ReactNode {
-  return (
-    <div className="editor-bar">
-      <div className="editor-row">
-        <h2>{t('Write a lesson')}</h2>
-        <Button look="plain" icon="download" onClick={() => save(view)}>
-          {t('Save')}
-        </Button>
-        <Button look="plain" icon="help" onClick={() => openHelp('writing-lessons.md')}>
-          {t('Guide')}
-        </Button>
-        <Button look="bare" icon="close" hint={t('Close the editor')} onClick={closeEditor} />
-      </div>
-      <div className="editor-row">
-        <Button icon="play" aria-keyshortcuts="Control+Enter" onClick={() => playToCursor(view)}>
-          {t('Play up to the cursor')}
-        </Button>
-        <AddQuestion view={view} />
-        <Button look="primary" icon="stage" onClick={() => present(view)}>
-          {t('Present')}
-        </Button>
-      </div>
+const EditorBar = ({ view }: { readonly view: EditorView }): ReactNode => (
+  <div className="editor-bar">
+    <div className="editor-row">
+      <h2>{t('Write a lesson')}</h2>
+      <Button look="plain" icon="download" onClick={() => save(view)}>
+        {t('Save')}
+      </Button>
+      <Button look="plain" icon="help" onClick={() => openHelp('writing-lessons.md')}>
+        {t('Guide')}
+      </Button>
+      <Button look="bare" icon="close" hint={t('Close the editor')} onClick={closeEditor} />
     </div>
-  );
-}
+    <div className="editor-row">
+      <Button icon="play" aria-keyshortcuts="Control+Enter" onClick={() => playToCursor(view)}>
+        {t('Play up to the cursor')}
+      </Button>
+      <AddQuestion view={view} />
+      <Button look="primary" icon="stage" onClick={() => present(view)}>
+        {t('Present')}
+      </Button>
+    </div>
+  </div>
+);
 
 function EditorFooter({ view }: { readonly view: EditorView }): ReactNode {
   const status = useDraftStatus();

@@ -20,7 +20,7 @@ import { TopButton } from '../../components/top-button.tsx';
 
 const ShareButton = deferred(() => import('../../panels/share/share-button.tsx'), 'ShareButton');
 
-const LookMenu = lazily(() => import('../../panels/top-bar/appearance-menu.tsx'), 'AppearanceMenu');
+const MoreMenu = lazily(() => import('../../panels/top-bar/appearance-menu.tsx'), 'AppearanceMenu');
 
 interface Props {
   /** The back link, or null on a page without one. Screens that show the user's own cluster omit this prop. */
@@ -37,7 +37,7 @@ interface Props {
 
 export function LearnBar(props: Props) {
   const { back, group, title, share = false, isCrowded = false, children } = props;
-  const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const { phone } = useScreenKind();
   const number = useOpenTask((task) => task?.number);
   const prefix = number === undefined ? group : t('Task {number}', { number });
@@ -63,7 +63,7 @@ export function LearnBar(props: Props) {
       </div>
       <div className="top-right">
         {children}
-        {!phone && !challenge && !isEditor && share && (
+        {!phone && !isChallenge && !isEditor && share && (
           <Button look="plain" icon="stage" onClick={startPresenting}>
             {t('Present')}
           </Button>
@@ -71,7 +71,7 @@ export function LearnBar(props: Props) {
         {share && <ShareButton />}
         {phone && (isCrowded || title !== undefined) ? (
           <Loading isSmall>
-            <LookMenu />
+            <MoreMenu />
           </Loading>
         ) : (
           <>

@@ -30,7 +30,7 @@ interface Props {
   readonly challenge: Challenge;
 }
 
-/** The attempts that have auto-started, keyed by their steps, so that remounting in the workbench does not undo a pause. */
+/** The attempts that have already started, keyed by their steps. A remount must not restart one that the user paused. */
 const started = new WeakSet<object>();
 
 export function ChallengeColumn({ scene, challenge }: Props) {
@@ -95,10 +95,19 @@ function Task({ scene, challenge }: Props): ReactNode {
           {!homework && <SolvedBefore id={scene.id} />}
           <Rules challenge={challenge} off={rule} />
           <Hints id={scene.id} hints={challenge.hints.map((hint) => sceneText(scene, hint))} />
-          <StartAgain />
+          <Button icon="restart" className="challenge-again" onClick={() => backTo(Infinity)}>
+            {t('Start again')}
+          </Button>
         </>
       ) : (
-        <AttemptFailed reason={attemptFailureWords(scene, failed)} />
+        <div className="challenge-over" role="status">
+          <p className="lesson-say">
+            <strong>{t('Not solved.')}</strong> {attemptFailureWords(scene, failed)}
+          </p>
+          <BigButton isPrimary icon="restart" onClick={() => backTo(Infinity)}>
+            {t('Try again')}
+          </BigButton>
+        </div>
       )}
       {!homework && (
         <div className="challenge-ways">
@@ -122,29 +131,8 @@ function Briefing({ scene }: { scene: Scene }) {
 
 /** Tells the user that they have solved this challenge before, since the run itself is lost on a reload. */
 function SolvedBefore({ id }: { id: string }) {
-  const before = useProgress(({ challenges }) => Object.hasOwn(challenges, id));
-  const fresh = useAttempt(({ attempt }) => attempt?.actions === 0);
-  if (!before || !fresh) return null;
+  const wasSolved = useProgress(({ challenges }) => Object.hasOwn(challenges, id));
+  const isUntouched = useAttempt(({ attempt }) => attempt?.actions === 0);
+  if (!wasSolved || !isUntouched) return null;
   return <p className="lesson-rule">{t('You solved this before. This is a new attempt.')}</p>;
-}
-
-function StartAgain() {
-  return (
-    <Button icon="restart" className="challenge-again" onClick={() => backTo(Infinity)}>
-      {t('Start again')}
-    </Button>
-  );
-}
-
-function AttemptFailed({ reason }: { reason: string }) {
-  return (
-    <div className="challenge-over" role="status">
-      <p className="lesson-say">
-        <strong>{t('Not solved.')}</strong> {reason}
-      </p>
-      <BigButton isPrimary icon="restart" onClick={() => backTo(Infinity)}>
-        {t('Try again')}
-      </BigButton>
-    </div>
-  );
 }

@@ -9,10 +9,10 @@ export const useHintsRead = (id: string, { length }: readonly unknown[]): number
   useProgress((progress) => Math.min(length, hintsOf(progress, id)));
 
 export function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
-  const read = useHintsRead(id, hints);
-  const next = () => noteHints(id, read + 1);
+  const revealed = useHintsRead(id, hints);
+  const next = () => noteHints(id, revealed + 1);
   if (hints.length === 0) return null;
-  if (read === 0)
+  if (revealed === 0)
     return (
       <Button look="link" onClick={next}>
         {t('Show a hint')}
@@ -20,13 +20,13 @@ export function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
     );
   return (
     <div className="lesson-rule hint" role="status">
-      {hints.slice(0, read).map((hint, i) => (
+      {hints.slice(0, revealed).map((hint, i) => (
         <p key={hint}>
           <strong>{t('Hint {number} of {total}.', { number: i + 1, total: hints.length })}</strong>{' '}
           {hint}
         </p>
       ))}
-      {read < hints.length && (
+      {revealed < hints.length && (
         <Button look="link" onClick={next}>
           {t('Next hint')}
         </Button>

@@ -75,17 +75,17 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const { playing } = useSessionState();
   const { allow } = challenge;
   const isCustom = useScene(({ scene }) => scene !== null && isCustomScene(scene.id));
-  const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
+  const isCapacity = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const { narrow } = useScreenKind();
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
-  const consoleVerbs = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
+  const consoleVerbs = isCapacity ? allow.filter((verb) => verb !== 'join') : allow;
   const hasConsole = usesPdCtl({ allow: consoleVerbs });
   // Keep the console after a win. The user may still be typing, and the remaining letters would act as shortcuts.
   if (isSolved && (!hasConsole || narrow)) return null;
   return (
     <div
       className="challenge-tools"
-      data-compact={(isBusy && !narrow) || undefined}
+      data-compact={(isCapacity && !narrow) || undefined}
       role="toolbar"
       aria-label={t('What you may do')}
     >
@@ -101,7 +101,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
           </Button>
           <span className="top-line" aria-hidden="true" />
           <Tools allow={allow} />
-          {isBusy && <CapacityTools allow={allow} />}
+          {isCapacity && <CapacityTools allow={allow} />}
           {isCustom && allow.some(isKeyed) && <KeyTools allow={allow} />}
           <ClientTools allow={isCustom ? allow.filter((verb) => !isKeyed(verb)) : allow} />
           <BankTools allow={allow} />
@@ -184,11 +184,12 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   return clients.map(({ client, alone, write, read }) => {
     const key = read ?? write.key;
     const prefix = alone ? '' : `${client}: `;
-    const ask = (request: ClientRequest) => void act(session, { type: 'request', client, request });
+    const send = (request: ClientRequest) =>
+      void act(session, { type: 'request', client, request });
     return (
       <Fragment key={client}>
         {allow.includes('put') && (
-          <Button icon="send" onClick={() => ask(write)}>
+          <Button icon="send" onClick={() => send(write)}>
             {prefix}
             {alone
               ? t('Write {key}', { key: write.key })
@@ -196,7 +197,7 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
           </Button>
         )}
         {allow.includes('get') && (
-          <Button icon="eye" disabled={read === null} onClick={() => ask({ type: 'get', key })}>
+          <Button icon="eye" disabled={read === null} onClick={() => send({ type: 'get', key })}>
             {prefix}
             {t('Read {key}', { key })}
           </Button>
@@ -284,8 +285,7 @@ export function Budget({ most }: { most: number | null }) {
 
 /** Shows the safety checks' verdict. It turns green only for a win, because a safe cluster may be far from the goal. */
 export function RefereeChip() {
-  const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
-  const [first] = broken;
+  const first = useAttempt((state) => state.attempt?.broken[0]);
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
   const isSafe = first === undefined && !failed;
   // Report writes lost in an unsafe recovery separately. They were acknowledged, but the safety checks allow the loss.
@@ -295,9 +295,10 @@ export function RefereeChip() {
     : t('no promise is broken');
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
   // In a capacity challenge, report progress toward the goal instead, because safety is not at stake.
-  const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
+  const isCapacity = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const progress = isSolved ? t('the goal is met') : t('the goal is not met yet');
-  const verdict = failed ? t('this attempt failed') : isBusy && !hasLost ? progress : safeWords;
+  const status = isCapacity && !hasLost ? progress : safeWords;
+  const verdict = failed ? t('this attempt failed') : status;
   const isNeutral = isSafe && (hasLost || !isSolved);
   const { source } = useLive();
   const found = useSessionState().violations.find(({ violation }) => violation.name === first);
@@ -332,5 +333,3 @@ export function BrokenChip() {
     </p>
   );
 }
-
-const NONE: readonly string[] = [];

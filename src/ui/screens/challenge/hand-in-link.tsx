@@ -46,10 +46,11 @@ function HandIn({ scene, challenge }: Props) {
   }, []);
   const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
   const copyLink = async () => {
-    // Use the unwrapped session to link to the present, because the time on screen may be before the win.
+    // Link to the lesson's present state rather than the moment on screen, which may be before the win.
     const link = await (shownThread()?.on.session ?? session).link();
     if (!link.ok) return setStatus(link.reason);
-    const address = `${addressOf('')}${handInQuery(handedIn)}${link.fragment}${isCustomScene(scene.id) ? carryScene(scene) : ''}`;
+    const customScene = isCustomScene(scene.id) ? carryScene(scene) : '';
+    const address = addressOf(`${handInQuery(handedIn)}${link.fragment}${customScene}`);
     const copied = await copy({
       text: address,
       title: t('Link to hand in'),

@@ -15,8 +15,8 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
-/** The command history key for all drills. Each attempt has a new cluster, so per-cluster keys would evict the user's. */
-const DRILLS = 'drills';
+/** All drills share one command history. Each attempt has a new cluster, so a history per cluster would evict the user's. */
+const HISTORY_KEY = 'drills';
 
 const typed = (text: string): PromptInput => ({ text, recalled: null });
 
@@ -50,7 +50,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (line.trim() === '') return;
-    addLine(DRILLS, line.trim());
+    addLine(HISTORY_KEY, line.trim());
     // The line stays selected, so that Enter repeats it and typing replaces it.
     setPrompt({ text: line, recalled: { back: 1, draft: '' } });
     input.current?.setSelectionRange(0, line.length);
@@ -64,7 +64,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
     if (!['ArrowUp', 'ArrowDown'].includes(event.key) || event.nativeEvent.isComposing) return;
     event.preventDefault();
     setPrompt(
-      stepThrough(lineHistoryOf(DRILLS), prompt, event.key === 'ArrowUp' ? 1 : -1) ?? prompt,
+      stepThrough(lineHistoryOf(HISTORY_KEY), prompt, event.key === 'ArrowUp' ? 1 : -1) ?? prompt,
     );
   };
   return (
@@ -78,11 +78,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         )}
       </pre>
       {isLong && (
-        <Button
-          type="button"
-          aria-expanded={isOpen}
-          onClick={() => setOpened(isOpen ? null : reply)}
-        >
+        <Button aria-expanded={isOpen} onClick={() => setOpened(isOpen ? null : reply)}>
           {isOpen ? t('Less') : t('More')}
         </Button>
       )}

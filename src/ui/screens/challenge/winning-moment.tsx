@@ -1,4 +1,4 @@
-// Rewinds the view to the moment of a win, because time has usually advanced a little before the page hears of it.
+// Rewinds the view to the moment of a win, because time has usually moved on a little by the time the win is reported.
 
 import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

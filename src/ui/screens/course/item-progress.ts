@@ -54,8 +54,8 @@ export function itemProgressOf(place: ItemPlace, { progress, rules }: Achievemen
     return kind === 'challenge' ? { kind: 'solved', actions: null } : { kind: 'correct' };
   const { answered = [], done = false } = progress.lessons[id] ?? {};
   // Earlier releases marked a lesson as done once all the questions it had then were answered, right or wrong.
-  const wasTicked = answerKeysOf(id).some((key) => key.every((each) => answered.includes(each.id)));
-  return done || wasTicked ? { kind: 'seen', missed } : OPEN;
+  const wasDone = answerKeysOf(id).some((key) => key.every((each) => answered.includes(each.id)));
+  return done || wasDone ? { kind: 'seen', missed } : OPEN;
 }
 
 export const stopsWith = (earned: Achievements, ...kinds: ItemProgress['kind'][]): ItemPlace[] =>
@@ -72,8 +72,8 @@ export type NextInCourse =
 const MOVED_TO_ISOLATION: ReadonlySet<string> = new Set(['versions-seek', 'txn-same-key']);
 
 /**
- * Checks whether an item is still to do. An unseen lesson always is. A chapter's intro or finale no longer is once the
- * user has started it or moved past it.
+ * Checks whether the user has yet to do an item. A lesson is pending until it has been seen. A chapter's intro or finale
+ * stops being pending as soon as the user starts it or moves past it.
  */
 function isPending(place: ItemPlace, earned: Achievements): boolean {
   const { stop, kind, chapter } = place;
@@ -123,31 +123,33 @@ export function continueLabel(upNext: NextInCourse): string {
 
 /** The note beside an item's title: its progress, or else its prerequisite or duration. */
 export function noteOf(place: ItemPlace, earned: Achievements): string {
-  const mark = itemProgressOf(place, earned);
-  switch (mark.kind) {
+  const progress = itemProgressOf(place, earned);
+  switch (progress.kind) {
     case 'correct':
       return t('Answered correctly');
     case 'solved':
-      return mark.actions === null
+      return progress.actions === null
         ? t('Solved')
-        : t('Solved in {count, plural, one {# action} other {# actions}}', { count: mark.actions });
+        : t('Solved in {count, plural, one {# action} other {# actions}}', {
+            count: progress.actions,
+          });
     case 'seen':
-      return mark.missed === null
+      return progress.missed === null
         ? t('Seen')
         : t('Seen, {count, plural, one {one answer} other {# answers}} missed', {
-            count: mark.missed,
+            count: progress.missed,
           });
     case 'open':
-      return openNote(place, mark.tries, earned);
+      return openNote(place, progress.tries, earned);
   }
 }
 
 /** A shorter progress note for the horizontal course map, where each lesson has little space. */
 export function shortNoteOf(place: ItemPlace, earned: Achievements): string {
-  const mark = itemProgressOf(place, earned);
-  if (mark.kind === 'correct') return t('All correct');
-  return mark.kind === 'seen' && mark.missed !== null
-    ? t('Seen, {count} missed', { count: mark.missed })
+  const progress = itemProgressOf(place, earned);
+  if (progress.kind === 'correct') return t('All correct');
+  return progress.kind === 'seen' && progress.missed !== null
+    ? t('Seen, {count} missed', { count: progress.missed })
     : noteOf(place, earned);
 }
 

@@ -12,12 +12,12 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { openHelp, openList } from '../../navigation/navigate.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 
-export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
+export function RoadBar({ isLandingPage }: { readonly isLandingPage: boolean }) {
   const { phone } = useScreenKind();
   return (
     <header className="top-bar road-bar">
       <div className="top-left">
-        {!(phone && isDoor) && (
+        {!(phone && isLandingPage) && (
           <Button
             look="plain"
             className="road-home"
@@ -29,13 +29,12 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
             <span>Loom</span>
           </Button>
         )}
-        {isDoor ? (
+        {isLandingPage && (
           <Button look="plain" icon="left" onClick={openList}>
             {t('Course')}
           </Button>
-        ) : (
-          !phone && <span className="road-name">{t('Course')}</span>
         )}
+        {!isLandingPage && !phone && <span className="road-name">{t('Course')}</span>}
       </div>
       {!phone && <PaletteField />}
       <div className="top-right">
@@ -43,7 +42,19 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
           {t('Workbench')}
         </Button>
         {phone ? (
-          <PhoneButtons />
+          <>
+            <Button
+              look="bare"
+              icon="search"
+              aria-label={t('Search')}
+              onClick={() => openPalette()}
+            />
+            <AppearanceMenu>
+              <MenuItem icon="help" onSelect={() => openHelp()}>
+                {t('Help')}
+              </MenuItem>
+            </AppearanceMenu>
+          </>
         ) : (
           <>
             <LanguageButton />
@@ -68,16 +79,3 @@ const PaletteField = () => (
     </kbd>
   </button>
 );
-
-function PhoneButtons() {
-  return (
-    <>
-      <Button look="bare" icon="search" aria-label={t('Search')} onClick={() => openPalette()} />
-      <AppearanceMenu>
-        <MenuItem icon="help" onSelect={() => openHelp()}>
-          {t('Help')}
-        </MenuItem>
-      </AppearanceMenu>
-    </>
-  );
-}

@@ -137,6 +137,7 @@ function StopWords({ place, earned, isNext }: WordsProps) {
   );
 }
 
+/** The text of a chapter's intro or finale. */
 const BookendWords = ({ place, earned, isNext }: WordsProps) =>
   isNext ? (
     <>

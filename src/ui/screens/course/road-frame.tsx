@@ -6,11 +6,11 @@ import { RoadBar } from './road-bar.tsx';
 
 interface Props {
   /** Whether this is the landing page for operators or teachers, rather than the course map. */
-  readonly isDoor?: boolean;
+  readonly isLandingPage?: boolean;
   readonly children: ReactNode;
 }
 
-export function RoadFrame({ isDoor = false, children }: Props) {
+export function RoadFrame({ isLandingPage = false, children }: Props) {
   const { phone, verticalRoad, threeColumns } = useScreenKind();
   return (
     <div
@@ -19,8 +19,8 @@ export function RoadFrame({ isDoor = false, children }: Props) {
       data-phone={phone || undefined}
       data-narrow={(!verticalRoad && !threeColumns) || undefined}
     >
-      <RoadBar isDoor={isDoor} />
-      <main className={isDoor ? 'road-scroll door' : 'road-scroll road'}>{children}</main>
+      <RoadBar isLandingPage={isLandingPage} />
+      <main className={isLandingPage ? 'road-scroll door' : 'road-scroll road'}>{children}</main>
     </div>
   );
 }
@@ -32,7 +32,7 @@ interface LandingProps {
 }
 
 export const LandingPage = ({ title, about, children }: LandingProps) => (
-  <RoadFrame isDoor>
+  <RoadFrame isLandingPage>
     <div className="road-head">
       <h1>{title}</h1>
       <p>{about}</p>

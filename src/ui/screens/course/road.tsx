@@ -58,7 +58,9 @@ function useScrollToCurrent(): void {
   useLayoutEffect(() => {
     const before = shown.current;
     shown.current = { fold };
-    if (before === null ? useNavigation.getState().by === 'return' : before.fold === fold) return;
+    const keepsScroll =
+      before === null ? useNavigation.getState().by === 'return' : before.fold === fold;
+    if (keepsScroll) return;
     if (fold !== undefined) {
       reveal('.road-sheet');
       // If the section is taller than the window, keep its button and top in view.

@@ -13,9 +13,9 @@ export function YourAssignments() {
   const stored = assignments.use(({ entries }) => entries);
   if (stored.length === 0) return null;
   const open = async (body: string): Promise<void> => {
-    const done = (await import('../homework/homework-store.ts')).loadHomework(body);
-    if (done.ok) navigate({ screen: 'assignment', body });
-    else setProblem(done.reason);
+    const result = (await import('../homework/homework-store.ts')).loadHomework(body);
+    if (result.ok) navigate({ screen: 'assignment', body });
+    else setProblem(result.reason);
   };
   return (
     <section className="road-assignments" aria-label={t('Your assignments')}>

@@ -75,7 +75,7 @@ const returnToFigure = (): (() => void) =>
     if (state.steps !== before.steps && !isFree(state)) setScene({ shows: null });
   });
 
-/** Kills or restarts a selected store. In the key diagrams a click only selects, and an embed has no action panel. */
+/** Kills or restarts a store once it is selected. Some views only select on a click, and embeds have no action panel. */
 function useKillSelected(): void {
   const live = useLive();
   const selection = useViewer((viewer) => viewer.selection);

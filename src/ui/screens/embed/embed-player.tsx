@@ -34,7 +34,7 @@ function segmentOf({ source }: Live): ReplayPart {
   return { from, to: source.liveAt(), wallMs: REPLAY_MS };
 }
 
-function lookAt(live: Live, parts: readonly ReplayPart[], fraction: number): void {
+function showFraction(live: Live, parts: readonly ReplayPart[], fraction: number): void {
   live.session.stop();
   live.source.lookBack.to(timeAtFraction(parts, fraction));
 }
@@ -47,7 +47,7 @@ function seek(live: Live, position: number): void {
   const { steps, phase } = useScene.getState();
   const step = Math.max(1, Math.ceil(position));
   if (phase === 'standing' && step === steps.length)
-    lookAt(live, [segmentOf(live)], position - step + 1);
+    showFraction(live, [segmentOf(live)], position - step + 1);
   else backTo(step, () => useScene.getState().failure === null && seek(live, seekTarget));
 }
 
@@ -84,16 +84,17 @@ export function Player(): ReactNode {
 function StepPlayer(): ReactNode {
   const live = useLive();
   const state = useScene();
-  const free = isFree(state);
-  const [at, steps] = free ? [1, 1] : [state.steps.length, state.scene?.script.length ?? 1];
+  const isOffScript = isFree(state);
+  const at = isOffScript ? 1 : state.steps.length;
+  const steps = isOffScript ? 1 : (state.scene?.script.length ?? 1);
   return (
     <Controls
       max={steps}
-      step={free ? 0.005 : 0.05}
+      step={isOffScript ? 0.005 : 0.05}
       positionOf={(past) => at - 1 + fractionAt([segmentOf(live)], past ?? Infinity)}
-      wordsOf={(past) => (free ? timeWords(past) : t('Step {at} of {steps}', { at, steps }))}
+      wordsOf={(past) => (isOffScript ? timeWords(past) : t('Step {at} of {steps}', { at, steps }))}
       onSeek={(position) =>
-        free ? lookAt(live, [segmentOf(live)], position) : seek(live, position)
+        isOffScript ? showFraction(live, [segmentOf(live)], position) : seek(live, position)
       }
       onPlay={() => playOrPause(live)}
     />
@@ -108,7 +109,7 @@ function usePlan(): ReplayPlan | null {
   const version = useSyncExternalStore(live.source.subscribe, () =>
     playing ? null : live.source.liveVersion,
   );
-  // The plan's headlines depend on the narrator, which loads its text about traffic later.
+  // Replan when the narrator's version changes, because its text about traffic loads later and affects the headlines.
   return useMemo(
     () => (version !== null && narratorVersion ? planReplay(live) : null),
     [live, version, narratorVersion],
@@ -148,7 +149,7 @@ function StoryPlayer({ isAsShared }: { readonly isAsShared: () => boolean }): Re
       marks={actions.map((at) => fractionAt(parts, at))}
       positionOf={(past) => fractionAt(parts, past ?? Infinity)}
       wordsOf={wordsOf}
-      onSeek={(position) => lookAt(live, (plan ?? planReplay(live)).parts, position)}
+      onSeek={(position) => showFraction(live, (plan ?? planReplay(live)).parts, position)}
       onPlay={play}
       onReplay={() => replay(0)}
     />

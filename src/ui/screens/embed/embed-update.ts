@@ -1,4 +1,4 @@
-// Reloads an embed at its current step after a site update. It has no offline copy of the files that the update removes.
+// Reloads an embed at its current step after the site is updated, because embeds keep no offline copy of the old files.
 
 import { create } from 'zustand';
 import { isInDeck, stayInDeck } from '../../actions/lesson/deck.ts';

@@ -23,7 +23,7 @@ export function EmbedWords(): ReactNode {
   const { refusal } = useEmbed();
   const { scene, steps, moves, asking, note } = state;
   if (scene === null || isFree(state) || isPast) return <Narrated />;
-  const say = sceneTextRenderer(scene, steps.at(-1)?.bound);
+  const renderText = sceneTextRenderer(scene, steps.at(-1)?.bound);
   const { head, lines, stretches } = slideTextOf(state, null, { head: null, lines: [] });
   if (isQuestionShown(state))
     return (
@@ -37,13 +37,13 @@ export function EmbedWords(): ReactNode {
               aria-disabled={!asking || state.predicted}
               onClick={() => submitAnswer(id)}
             >
-              {say(text)}
+              {renderText(text)}
             </Button>
           ))}
         </div>
       </FittedText>
     );
-  const asked = scene.script[steps.length - 1]?.ask;
+  const lastAsk = scene.script[steps.length - 1]?.ask;
   const replacement = stepCaption ?? tryWords(state);
   // Hidden text still takes up space, so that the picture does not shift while the user drags something in it.
   return (
@@ -52,7 +52,7 @@ export function EmbedWords(): ReactNode {
         className="embed-step"
         data-moved={moves.length > 0 || stepCaption !== null || undefined}
       >
-        {asked && <p>{say(asked.question)}</p>}
+        {lastAsk && <p>{renderText(lastAsk.question)}</p>}
         {head !== null && <h1>{head}</h1>}
         <p className="embed-reason">
           {stretches?.map((segment, i) => <Chip key={i} stretch={segment} />) ?? lines}

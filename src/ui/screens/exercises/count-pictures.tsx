@@ -5,7 +5,7 @@ import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { Card, Controls, numberOf, type FactPictureProps } from './fact-controls.tsx';
 
-interface PickProps {
+interface ValuePickerProps {
   /** The noun shown with each value, such as “replica”. */
   readonly word: string;
   /** Whether to draw the choices as store cards. Set for replicas and voters, but not for terms. */
@@ -18,7 +18,7 @@ interface PickProps {
 }
 
 /** Renders a row of buttons for picking one value. */
-function Pick({ word, isStore, values, isChosen, name, onPick }: PickProps) {
+function ValuePicker({ word, isStore, values, isChosen, name, onPick }: ValuePickerProps) {
   return (
     <div className="rule-pick">
       {values.map((value) => (
@@ -56,7 +56,7 @@ export function Ballot(props: FactPictureProps) {
   const { facts, set, children } = props;
   const ids = valuesFor(props, ['candidate', 'votedFor'], 5);
   const row = (name: string, values: readonly (number | null)[]) => (
-    <Pick
+    <ValuePicker
       word={t('replica')}
       values={values}
       isStore
@@ -69,12 +69,12 @@ export function Ballot(props: FactPictureProps) {
     <>
       <Card name={t('Candidate')} note={t('asks in this term')} look="candidate">
         {row('candidate', ids)}
-        <Controls names={['candidate', 'longerLog']} of={props} />
+        <Controls names={['candidate', 'longerLog']} {...props} />
       </Card>
       {children}
       <Card name={t('You')} note={t('have voted for')}>
         {row('votedFor', [...ids, null])}
-        <Controls names={['votedFor']} of={props} />
+        <Controls names={['votedFor']} {...props} />
       </Card>
     </>
   );
@@ -85,14 +85,14 @@ export function TwoTerms(props: FactPictureProps) {
   const terms = valuesFor(props, ['senderTerm', 'myTerm'], 9);
   const row = (name: string) => (
     <>
-      <Pick
+      <ValuePicker
         word={t('term')}
         values={terms}
         isChosen={(term) => term === facts[name]}
         name={name}
         onPick={(term) => set({ [name]: term })}
       />
-      <Controls names={[name]} of={props} />
+      <Controls names={[name]} {...props} />
     </>
   );
   return (
@@ -128,26 +128,25 @@ type QuorumPicture = keyof typeof QUORUMS;
 export function Quorum({ picture, ...props }: FactPictureProps & { picture: QuorumPicture }) {
   const { facts, set, children } = props;
   const { count, term, note, cell } = QUORUMS[picture];
-  const have = numberOf(facts, count);
+  const confirmed = numberOf(facts, count);
+  const myTerm = numberOf(facts, 'myTerm');
   return (
     <>
       <Card name={t('Voters')} note={note()}>
-        <Pick
+        <ValuePicker
           word={t('voter')}
           values={Array.from({ length: numberOf(facts, 'voters') }, (_, i) => i + 1)}
           isStore
-          isChosen={(voter) => (voter ?? 0) <= have}
+          isChosen={(voter) => (voter ?? 0) <= confirmed}
           name={count}
-          onPick={(voter) => set({ [count]: voter === have && have > 1 ? have - 1 : voter })}
+          onPick={(voter) =>
+            set({ [count]: voter === confirmed && confirmed > 1 ? confirmed - 1 : voter })
+          }
         />
-        <Controls names={[count, 'voters']} of={props} />
+        <Controls names={[count, 'voters']} {...props} />
       </Card>
       {children}
-      <Card
-        name={t('You')}
-        note={t('lead in term {term}', { term: numberOf(facts, 'myTerm') })}
-        look="leader"
-      >
+      <Card name={t('You')} note={t('lead in term {term}', { term: myTerm })} look="leader">
         <LogStrip density="large" className="rule-own-log">
           <LogCell
             state="disk"
@@ -160,12 +159,12 @@ export function Quorum({ picture, ...props }: FactPictureProps & { picture: Quor
             <LogCell
               state="disk"
               tone="term2"
-              label={t('term {term}', { term: numberOf(facts, 'myTerm') })}
+              label={t('term {term}', { term: myTerm })}
               note={t('empty')}
             />
           )}
         </LogStrip>
-        <Controls names={[term, 'myTerm']} of={props} />
+        <Controls names={[term, 'myTerm']} {...props} />
       </Card>
     </>
   );

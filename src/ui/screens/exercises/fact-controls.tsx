@@ -82,8 +82,8 @@ export function FactControl({ fact, facts, set }: FactControlProps) {
   // Include the current value, which may come from a failing run and lie outside the exercise's usual range.
   const near = typeof value === 'number' && value > 1 && value < 12 ? [value - 1, value] : [value];
   const values = [...new Set([...fact.values, ...near])].toSorted((a, b) => order(a) - order(b));
-  const step = (by: number) => {
-    const next = values[values.indexOf(value) + by];
+  const step = (offset: number) => {
+    const next = values[values.indexOf(value) + offset];
     return next === undefined ? null : () => set({ [name]: next });
   };
   return (
@@ -93,12 +93,14 @@ export function FactControl({ fact, facts, set }: FactControlProps) {
   );
 }
 
-export const Controls = ({ names, of }: { names: readonly string[]; of: FactPictureProps }) => (
+type ControlsProps = FactPictureProps & { readonly names: readonly string[] };
+
+export const Controls = ({ names, exercise, facts, set }: ControlsProps) => (
   <div className="rule-controls">
-    {of.exercise.facts
+    {exercise.facts
       .filter(({ name }) => names.includes(name))
       .map((fact) => (
-        <FactControl key={fact.name} fact={fact} facts={of.facts} set={of.set} />
+        <FactControl key={fact.name} fact={fact} facts={facts} set={set} />
       ))}
   </div>
 );
@@ -123,6 +125,7 @@ const KEYS: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
+/** A slider thumb that moves between the columns of its parent's grid. */
 export function Handle({ label, values, at, trails = false, onMove, children }: HandleProps) {
   const move = (target: number): void => {
     const column = Math.min(values.length - 1, Math.max(0, target));
@@ -138,10 +141,10 @@ export function Handle({ label, values, at, trails = false, onMove, children }: 
     },
   });
   const onKeyDown = (event: KeyboardEvent): void => {
-    const by = KEYS[event.key];
-    if (by === undefined) return;
+    const offset = KEYS[event.key];
+    if (offset === undefined) return;
     event.preventDefault();
-    move(at + by);
+    move(at + offset);
   };
   return (
     <div

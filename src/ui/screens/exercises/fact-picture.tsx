@@ -29,7 +29,7 @@ const KINDS: Readonly<Record<ExercisePicture, Kind>> = {
   facts: 'facts',
 };
 
-const captions = (): Readonly<Record<Kind, readonly [head: string, how: string]>> => ({
+const captions = (): Readonly<Record<Kind, readonly [head: string, instruction: string]>> => ({
   logs: [t('Try it on two logs.'), t('Drag the end of a log. Click an entry to change its term.')],
   voters: [t('Try it on a few voters.'), t('Click a voter, or change a number.')],
   times: [t('Try it on a few timestamps.'), t('Drag a marker along the line.')],
@@ -55,14 +55,14 @@ export function FactPicture({ attempt }: { attempt: ExerciseAttempt }) {
   const { phone } = useScreenKind();
   const facts = KINDS[picture] === 'times' ? onTheLine(attempt.facts) : attempt.facts;
   const says = compiled.ok ? evaluateRule(compiled.rule, facts) : null;
-  const [head, how] = captions()[KINDS[picture]];
+  const [head, instruction] = captions()[KINDS[picture]];
   const set = (changed: Facts): void => attempt.change(reconcile(exercise, facts, changed));
   return (
     <section className="rule-picture" aria-label={t('The facts')}>
       <p className="rule-caption">
         <strong>{head}</strong>{' '}
         <span>
-          {phone && KINDS[picture] === 'logs' ? t('Tap an entry to change its term.') : how}
+          {phone && KINDS[picture] === 'logs' ? t('Tap an entry to change its term.') : instruction}
         </span>
       </p>
       <Drawing exercise={exercise} facts={facts} set={set}>

@@ -73,25 +73,23 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
   const moveEnd = (to: number): void => change({ ...logs, [side]: { terms, last: to } });
   const from = phone ? Math.max(0, last - PHONE_COLUMNS + 1) : 0;
   const columns = logs.indexes.slice(from, phone ? from + PHONE_COLUMNS : LENGTH);
-  const tags = [end, under].map(
+  const [endTag, markedTag] = [end, under].map(
     (fact) => fact !== null && <Tag key={fact} name={fact} value={facts[fact]} />,
   );
   const used = [logs.theirs, logs.mine].flatMap((log) => log.terms.slice(0, log.last + 1));
   const coloredTerms = [...new Set(used)].toSorted((a, b) => a - b).slice(-3);
   const isSent = picture === 'append' && side === 'theirs';
+  const senderRole = picture === 'two-logs' ? 'candidate' : 'leader';
+  const dragHint = phone ? '' : t('drag');
   return (
-    <Card
-      name={name}
-      note={note}
-      look={side === 'mine' ? 'follower' : picture === 'two-logs' ? 'candidate' : 'leader'}
-    >
+    <Card name={name} note={note} look={side === 'mine' ? 'follower' : senderRole}>
       <div className="rule-log">
         {columns.map((index, i) => {
           const column = from + i;
           const term = terms[column] ?? 0;
           return (
             <div key={index} className="rule-column" style={{ gridColumn: i + 1 }}>
-              <span>{column === last && !phone ? tags[0] : index}</span>
+              <span>{column === last && !phone ? endTag : index}</span>
               {column <= last ? (
                 <LogCell
                   state="disk"
@@ -106,13 +104,10 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
                   state="missing"
                   data-under-handle={(column === last + 1 && !phone) || undefined}
                   tone={isSent && column === last + 1 ? 'replication' : undefined}
-                  note={
-                    column === last + 1 &&
-                    (isSent ? t('new (context: log entry)') : phone ? '' : t('drag'))
-                  }
+                  note={column === last + 1 && (isSent ? t('new (context: log entry)') : dragHint)}
                 />
               )}
-              <span>{column === marked && !phone && tags[1]}</span>
+              <span>{column === marked && !phone && markedTag}</span>
             </div>
           );
         })}
@@ -125,9 +120,9 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
             less={last > 0 ? () => moveEnd(last - 1) : null}
             more={last < LENGTH - 1 ? () => moveEnd(last + 1) : null}
           >
-            {tags[0]}
+            {endTag}
           </Stepper>
-          {tags[1]}
+          {markedTag}
         </div>
       )}
     </Card>

@@ -32,8 +32,8 @@ function enter(done: Done, { warning }: ReturnOffer): boolean {
 
 export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
   const offer = await returnOffer(session);
-  const made = await session.clusters.create({ name: t('Your rule'), ...PLAN });
-  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made, offer))
+  const created = await session.clusters.create({ name: t('Your rule'), ...PLAN });
+  if (!enter(created.ok ? await session.give({ type: 'write-rule', rule, text }) : created, offer))
     return;
   showSide('rules');
   session.play();

@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/cases.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
 import { scenariosOf, STORMS } from '../../../exercises/scenarios.ts';
 import { tally, type RuleTestOutcome, type RefereeProgress } from '../../../exercises/verdict.ts';
 import { t } from '../../../language/translate.ts';
@@ -48,6 +49,20 @@ function progressOf(test: RuleTest): RefereeProgress | null {
   return test.type === 'running' ? test.progress : null;
 }
 
+function casesSummary(exercise: Exercise, progress: RefereeProgress | null): string {
+  if (progress === null) {
+    const count = smallCases(exercise).length;
+    return t('Your rule is tried on {count, plural, one {# small case} other {# small cases}}.', {
+      count,
+    });
+  }
+  const { differing, total } = progress.cases;
+  return t(
+    'Your rule differs from {source} in {differing} of {count, plural, one {# small case} other {# small cases}}.',
+    { source: exercise.source, differing, count: total },
+  );
+}
+
 export function RefereePanel({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, test } = attempt;
   const { lowPanel, phone } = useScreenKind();
@@ -81,21 +96,7 @@ export function RefereePanel({ attempt }: { attempt: ExerciseAttempt }) {
                 <Cases attempt={attempt} />
               </>
             ) : (
-              <p>
-                {progress === null
-                  ? t(
-                      'Your rule is tried on {count, plural, one {# small case} other {# small cases}}.',
-                      { count: smallCases(exercise).length },
-                    )
-                  : t(
-                      'Your rule differs from {source} in {differing} of {count, plural, one {# small case} other {# small cases}}.',
-                      {
-                        source: exercise.source,
-                        differing: progress.cases.differing,
-                        count: progress.cases.total,
-                      },
-                    )}
-              </p>
+              <p>{casesSummary(exercise, progress)}</p>
             )}
           </div>
           <div>

@@ -68,21 +68,20 @@ export function Refuted(props: Refutation & { attempt: ExerciseAttempt }) {
   const step = steps[at];
   const decision = step?.decision ?? undefined;
   const shown = [decision, step?.refusal].flatMap((each) => each ?? []);
+  const answerSentence = ({ node, said }: (typeof shown)[number]): ReactNode => {
+    const answer = <YesOrNo says={said} />;
+    return shown.length > 1
+      ? sentence('On {store} it said {answer}.', { store: nodeName(node), answer })
+      : sentence('Your rule said {answer}.', { answer });
+  };
   const exchange = (
     <Exchange picture={exercise.picture} says={decision?.said ?? null}>
-      {shown.map(({ node, facts, said }) => (
+      {shown.map((each) => (
         <RuleEvaluation
-          key={node}
+          key={each.node}
           rule={rule}
-          facts={facts}
-          verdict={
-            shown.length > 1
-              ? sentence('On {store} it said {answer}.', {
-                  store: nodeName(node),
-                  answer: <YesOrNo says={said} />,
-                })
-              : sentence('Your rule said {answer}.', { answer: <YesOrNo says={said} /> })
-          }
+          facts={each.facts}
+          verdict={answerSentence(each)}
         />
       ))}
     </Exchange>
@@ -139,12 +138,12 @@ export function Refuted(props: Refutation & { attempt: ExerciseAttempt }) {
   );
 }
 
-function summary(outcomes: readonly RuleTestOutcome[], of: 'scenarios' | 'storms' = 'scenarios') {
+function summary(outcomes: readonly RuleTestOutcome[], { isStorms = false } = {}) {
   const count = (wanted: RuleTestOutcome): number =>
     outcomes.filter((each) => each === wanted).length;
   if (count('failed') > 0) return <em>{tally(outcomes)}</em>;
   if (count('passed') === 0) return t('skipped');
-  return of === 'storms'
+  return isStorms
     ? t('{count} passed (context: storms)', { count: count('passed') })
     : t('{count} passed', { count: count('passed') });
 }
@@ -163,7 +162,7 @@ const Score = ({ exercise, progress }: { exercise: Exercise; progress: RefereePr
       <strong>{t('Scenarios')}</strong> {summary(progress.scenes.map(({ outcome }) => outcome))}
     </span>
     <span>
-      <strong>{t('Storms')}</strong> {summary(progress.storms, 'storms')}
+      <strong>{t('Storms')}</strong> {summary(progress.storms, { isStorms: true })}
     </span>
   </p>
 );
@@ -206,7 +205,7 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
             names={factsOf(row)}
             judged={row.id === decision?.node ? judged : null}
             small={row !== sender && row.id !== decision?.node && (hasDecider || rows.length > 3)}
-            shows={!hasDecider}
+            hasDecider={hasDecider}
           />
           {row === sender && children}
         </Fragment>
@@ -232,6 +231,7 @@ const SENDER_FACTS = [
 
 /** The names of the rule inputs that are log indexes. Each is shown above the entry that it points to. */
 const INDEXES = ['index', 'myIndex', 'prevIndex', 'myLastIndex', 'lastSent'];
+/** For each rule input that is a term, the input that holds its entry's index. The term is shown below that entry. */
 const INDEX_OF_TERM: Readonly<Record<string, string>> = {
   term: 'index',
   myTerm: 'myIndex',
@@ -247,22 +247,19 @@ interface ReproductionRowProps {
   /** The index of the entry that the rule was asked about. */
   readonly judged: number | null;
   readonly small: boolean;
-  /**
-   * Whether to mark the row's network cut, and to show the row on a phone even if it is `small`. True when the store that
-   * made the decision has no row.
-   */
-  readonly shows: boolean;
+  /** Whether the store that made the decision has a row. If not, every row shows its network cut and appears on phones. */
+  readonly hasDecider: boolean;
 }
 
-function ReproductionRow({ row, facts, names, judged, small, shows }: ReproductionRowProps) {
+function ReproductionRow({ row, facts, names, judged, small, hasDecider }: ReproductionRowProps) {
   const { phone } = useScreenKind();
-  const at = (index: number | null, indexOf: (name: string) => string | undefined): string[] =>
+  const namesAt = (index: number | null, indexOf: (name: string) => string | undefined): string[] =>
     phone || index === null ? [] : names.filter((name) => facts[indexOf(name) ?? ''] === index);
   const cells = row.cells.map((cell) => ({
     ...cell,
     cell,
-    above: at(cell.index, (name) => INDEXES.find((each) => each === name)),
-    below: at(cell.index, (name) => INDEX_OF_TERM[name]),
+    above: namesAt(cell.index, (name) => INDEXES.find((each) => each === name)),
+    below: namesAt(cell.index, (name) => INDEX_OF_TERM[name]),
     isJudged: judged !== null && cell.index === judged,
   }));
   const placed = cells.flatMap(({ above, below }) => [...above, ...below]);
@@ -272,10 +269,10 @@ function ReproductionRow({ row, facts, names, judged, small, shows }: Reproducti
       className="rule-card rule-row"
       role="group"
       aria-label={row.name}
-      hidden={phone && small && !shows}
+      hidden={phone && small && hasDecider}
       data-small={small || undefined}
       data-role={row.state}
-      data-cut={(row.isCut && shows) || undefined}
+      data-cut={(row.isCut && !hasDecider) || undefined}
     >
       {row.state === null && !row.isClient ? (
         <KeyTile name={row.name} />

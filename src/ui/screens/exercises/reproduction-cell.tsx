@@ -44,9 +44,10 @@ export function ReproductionCell({ row, cell, isSmall, isMarked, style }: Props)
         <span>{what}</span> <strong>{when}</strong>
       </span>
     );
+  const unlockedState = look === 'confirmed' ? 'committed' : 'applied';
   return (
     <KeyTile
-      state={look === 'lock' ? 'locked' : look === 'confirmed' ? 'committed' : 'applied'}
+      state={look === 'lock' ? 'locked' : unlockedState}
       lock={look === 'lock' && !isSmall ? {} : undefined}
       value={isSmall ? undefined : what}
       {...shared}

@@ -39,12 +39,12 @@ export function ReproductionStrip({ steps, at, show }: Props) {
   const rows = steps.flatMap((step) => step.rows);
   const cells = rows.flatMap((row) => row.cells);
   const first = cells.findLast(({ look, index }) => look === 'first' && index !== null);
-  const stepButton = (by: number, hint: string) => (
+  const stepButton = (offset: number, hint: string) => (
     <Button
-      icon={by < 0 ? 'left' : 'right'}
+      icon={offset < 0 ? 'left' : 'right'}
       aria-label={hint}
       look="plain"
-      onClick={() => show(Math.min(steps.length - 1, Math.max(0, at + by)))}
+      onClick={() => show(Math.min(steps.length - 1, Math.max(0, at + offset)))}
     />
   );
   return (

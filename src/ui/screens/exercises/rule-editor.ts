@@ -11,9 +11,9 @@ import { editorBasics } from '../../components/code-editor.ts';
 export const PROMPT_ID = 'rule-prompt';
 export const MISTAKE_ID = 'rule-mistake';
 
-export interface RuleEditorOptions {
-  changed(text: string): void;
-  test(): void;
+interface RuleEditorOptions {
+  readonly changed: (text: string) => void;
+  readonly test: () => void;
 }
 
 const FACT = Decoration.mark({ class: 'rule-fact' });
@@ -49,16 +49,12 @@ export function newRuleEditor(
   parent: HTMLElement,
   exercise: Exercise,
   text: string,
-  config: RuleEditorOptions,
+  { changed, test }: RuleEditorOptions,
 ): EditorView {
   const extensions = [
     // Without an open completion list, Tab moves focus out of the editor as usual.
     keymap.of([{ key: 'Tab', run: acceptCompletion }]),
-    editorBasics(
-      completions(exercise),
-      (typed) => config.changed(typed),
-      () => config.test(),
-    ),
+    editorBasics(completions(exercise), changed, test),
     marks(exercise),
     placeholder(t('Type a rule, or click a fact')),
     EditorView.contentAttributes.of({

@@ -30,7 +30,7 @@ interface Props {
   readonly link?: string | undefined;
 }
 
-/** Reads its props only on mount, because it then removes `answer` and `link` from the URL so a reload skips them. */
+/** Reads its props only on mount. It then removes `answer` and `link` from the URL, so that a reload ignores them. */
 export function RulePage(props: Props) {
   const [{ name, answer: offered = null, link = '' }] = useState(props);
   const [found, setFound] = useState<ExerciseLookup | null>(null);

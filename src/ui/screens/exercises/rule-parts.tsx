@@ -81,12 +81,13 @@ interface ExchangeProps {
 /** Shows the question as a down arrow and the answer as an up arrow, with the rule between them. */
 export function Exchange({ picture, says, children }: ExchangeProps) {
   const [question, yes, no] = exchanges()[picture];
+  const answer = says ? yes : no;
   return (
     <div className="rule-exchange">
       <span className="rule-arrow">{question}</span>
       <div className="rule-between">{children}</div>
       <span className="rule-arrow" data-up data-waits={says === null || undefined}>
-        {says === null ? '?' : says ? yes : no}
+        {says === null ? '?' : answer}
       </span>
     </div>
   );
@@ -152,6 +153,7 @@ function linesOf(node: Expression, join = '', within = ''): Line[] {
   }));
 }
 
+/** A rule with one comparison and at most this many tokens is drawn in large type. */
 const LARGE_TOKENS_MAX = 5;
 
 export const YesOrNo = ({ says }: { says: boolean }): ReactNode => (
@@ -170,7 +172,7 @@ export function RuleEvaluation({ rule, facts, verdict }: EvaluationProps) {
     'sign' in token ? token.sign : String(facts[token.fact] ?? null);
   const lines = linesOf(rule.expression);
   const tokens = tokensOf(rule.expression);
-  const named = (token: Token, i: number) => (
+  const renderToken = (token: Token, i: number) => (
     <Fragment key={i}>
       {'fact' in token ? <b className="rule-fact">{token.fact}</b> : token.sign}
       {'sign' in token && token.sign === '!' ? '' : ' '}
@@ -182,7 +184,7 @@ export function RuleEvaluation({ rule, facts, verdict }: EvaluationProps) {
         <div className="rule-large">
           {tokens.map((token, i) => (
             <span key={i} data-sign={'sign' in token || undefined}>
-              <code>{named(token, i)}</code>
+              <code>{renderToken(token, i)}</code>
               <strong>{valueText(token)}</strong>
             </span>
           ))}
@@ -203,7 +205,7 @@ export function RuleEvaluation({ rule, facts, verdict }: EvaluationProps) {
                 </code>
                 <code>
                   {opens && `${opens} `}
-                  {tokensOf(part).map(named)}
+                  {tokensOf(part).map(renderToken)}
                   {closes}
                 </code>
                 <code>

@@ -73,7 +73,8 @@ export function Timestamps({ picture, ...props }: FactPictureProps & { picture: 
       <Line participant={participant} facts={facts} set={set} />
       <Controls
         names={[...Object.keys(participant.marks), ...(participant.more ?? [])]}
-        of={{ ...props, set }}
+        {...props}
+        set={set}
       />
     </Card>
   ));
@@ -100,12 +101,9 @@ function Line({ participant, facts, set }: LineProps) {
           {time}
         </span>
       ))}
-      {from === undefined ? (
-        <em>{t('The key has no lock.')}</em>
-      ) : (
-        to !== undefined && <i style={{ gridColumn: `${from} / ${to + 1}` }} />
-      )}
-      {marks.map(([name, word]) => (
+      {from === undefined && <em>{t('The key has no lock.')}</em>}
+      {to !== undefined && <i style={{ gridColumn: `${from} / ${to + 1}` }} />}
+      {marks.map(([name, label]) => (
         <Handle
           key={name}
           label={name}
@@ -113,7 +111,7 @@ function Line({ participant, facts, set }: LineProps) {
           at={numberOf(facts, name) - 1}
           onMove={(column) => set({ [name]: column + 1 })}
         >
-          {word}
+          {label}
         </Handle>
       ))}
     </div>

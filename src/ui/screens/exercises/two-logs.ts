@@ -44,6 +44,7 @@ function indexesAround(low: number, high: number): number[] {
 const stepped = (before: number, column: number, from: number): number[] =>
   range(0, LENGTH).map((i) => (i < column ? before : from));
 
+/** Returns the terms of their log and of mine. `theirs` and `mine` are the columns in which the logs end. */
 function termsOf(picture: LogPicture, facts: Facts, theirs: number, mine: number) {
   const fact = (name: string): number => Number(facts[name] ?? facts['prevTerm']);
   if (picture === 'tail') {
@@ -58,11 +59,11 @@ function termsOf(picture: LogPicture, facts: Facts, theirs: number, mine: number
 }
 
 export function logsOf(picture: LogPicture, facts: Facts): Logs {
-  const a = Number(facts[ENDS[picture].theirs]);
-  const b = Number(facts[ENDS[picture].mine]);
-  const indexes = indexesAround(Math.min(a, b), Math.max(a, b));
-  const theirs = indexes.indexOf(a);
-  const mine = indexes.indexOf(b);
+  const theirIndex = Number(facts[ENDS[picture].theirs]);
+  const myIndex = Number(facts[ENDS[picture].mine]);
+  const indexes = indexesAround(Math.min(theirIndex, myIndex), Math.max(theirIndex, myIndex));
+  const theirs = indexes.indexOf(theirIndex);
+  const mine = indexes.indexOf(myIndex);
   const [theirTerms, myTerms] = termsOf(picture, facts, theirs, mine);
   const terms = [...theirTerms, ...myTerms];
   const lowestTerm = Math.min(...terms, Math.max(1, Math.max(...terms) - 2));

@@ -141,7 +141,7 @@ export function useExerciseAttempt(exercise: Exercise, linked: string | null): E
         ? { rule: compiled.rule, verdict: test.verdict, pictures: test.pictures }
         : null,
     isFixing: screen === 'fix',
-    write: (now) => noteWork(name, { text: now }),
+    write: (newText) => noteWork(name, { text: newText }),
     change: (facts) => setPicture(({ loads }) => ({ facts, loads })),
     start: () => void (compiled.ok && start()),
     cancel: () => running.current?.abort(),

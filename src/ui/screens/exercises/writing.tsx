@@ -66,19 +66,17 @@ function Task({ exercise: { title, intro, number } }: { exercise: Exercise }) {
   );
 }
 
-function Verdict({ verdict: { headline, text, think, kind } }: { verdict: RuleVerdict }) {
-  return (
-    <>
-      <h1 className="lesson-head" data-verdict={kind}>
-        <Phrased text={headline} />
-      </h1>
-      <p className="lesson-say">
-        <Ticked>{text}</Ticked>
-      </p>
-      <Think>{think}</Think>
-    </>
-  );
-}
+const Verdict = ({ verdict: { headline, text, think, kind } }: { verdict: RuleVerdict }) => (
+  <>
+    <h1 className="lesson-head" data-verdict={kind}>
+      <Phrased text={headline} />
+    </h1>
+    <p className="lesson-say">
+      <Ticked>{text}</Ticked>
+    </p>
+    <Think>{think}</Think>
+  </>
+);
 
 function Offer({ attempt }: { attempt: ExerciseAttempt }) {
   const { offered } = attempt;
@@ -153,11 +151,11 @@ const PHONE_SIGNS = [...COMPARE, '&&', '||', '!', '(', ')', '/', '2', 'null'];
 
 function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
   const { phone } = useScreenKind();
-  const word = (text: string, look: string) => (
+  const insertButton = (text: string, className: string) => (
     <button
       key={text}
       type="button"
-      className={look}
+      className={className}
       aria-label={t('Insert {text}', { text })}
       // Keep focus in the editor, so that a phone's keyboard stays open.
       onMouseDown={(event) => event.preventDefault()}
@@ -170,14 +168,16 @@ function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
     <>
       {phone && (
         <div className="rule-keys">
-          {exercise.facts.map(({ name }) => word(name, 'rule-tag'))}
-          {PHONE_SIGNS.map((sign) => word(sign, 'rule-sign'))}
+          {exercise.facts.map(({ name }) => insertButton(name, 'rule-tag'))}
+          {PHONE_SIGNS.map((sign) => insertButton(sign, 'rule-sign'))}
         </div>
       )}
       <dl className="rule-facts">
         {exercise.facts.map(({ name, about }) => (
           <div key={name}>
-            <dt>{phone ? <code className="rule-fact">{name}</code> : word(name, 'rule-tag')}</dt>
+            <dt>
+              {phone ? <code className="rule-fact">{name}</code> : insertButton(name, 'rule-tag')}
+            </dt>
             <dd>{about}</dd>
           </div>
         ))}
@@ -205,16 +205,12 @@ function mainAction(attempt: ExerciseAttempt, afterTask: NavLink | null): MainAc
     return { label: t('Test my rule'), icon: 'play', act: () => attempt.start() };
   if (afterTask !== null) return { label: afterTask.words, icon: 'right', act: afterTask.go };
   const next = builtInExercises().find(({ number }) => number === (exercise.number ?? -1) + 1);
-  return next === undefined
-    ? {
-        label: t('Choose what to do next'),
-        act: listOf(placeOf(exercise.name, 'rule'), routeNow()).go,
-      }
-    : {
-        label: t('Next rule'),
-        icon: 'right',
-        act: () => navigate({ screen: 'rule', name: next.name }),
-      };
+  if (next === undefined) {
+    const list = listOf(placeOf(exercise.name, 'rule'), routeNow());
+    return { label: t('Choose what to do next'), act: list.go };
+  }
+  const openNext = (): void => navigate({ screen: 'rule', name: next.name });
+  return { label: t('Next rule'), icon: 'right', act: openNext };
 }
 
 function Actions({ attempt }: { attempt: ExerciseAttempt }) {

@@ -52,28 +52,29 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
         : null,
     [stage, experiment, runs, guess, series, measure],
   );
-  const place =
-    task === undefined && isBuiltIn(experiment) ? placeOf(experiment.id, 'experiment') : null;
+  const isHomework = task !== undefined;
+  const place = !isHomework && isBuiltIn(experiment) ? placeOf(experiment.id, 'experiment') : null;
+  const isCustom = place === null && !isHomework;
   const note = findings?.note ?? null;
-  const setup = useSetup(
-    experiment,
-    place === null && task === undefined,
-    isNew && stage === 'guess',
-  );
+  const setup = useSetup(experiment, isCustom, isNew && stage === 'guess');
   const changeSetup = (): void => setup.open('form');
   const showScript = <Button onClick={() => setup.open('script')}>{t('Show the script')}</Button>;
   return (
     <ChartFrame
-      back={
-        place === null && task === undefined
-          ? { words: t('Course'), go: openList }
-          : listOf(place, route)
-      }
+      back={isCustom ? { words: t('Course'), go: openList } : listOf(place, route)}
       group={t('Experiment')}
       title={experiment.title}
-      onShare={task === undefined ? () => shareExperiment(experiment) : undefined}
+      onShare={isHomework ? undefined : () => shareExperiment(experiment)}
       stage={stage}
-      kicker={<Kicker stage={stage} />}
+      kicker={
+        <div className="lesson-count">
+          <span role="status">{STAGE_NAMES[stage]()}</span>
+          <span className="lesson-dots" aria-hidden="true">
+            <i data-done />
+            <i data-done={stage === 'result'} data-now={stage !== 'guess'} />
+          </span>
+        </div>
+      }
       headline={findings?.title ?? experiment.question}
       words={
         <>
@@ -89,9 +90,7 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
           {(stage === 'running' || stage === 'stopped') && <Progress trial={trial} />}
           {stage === 'result' && (
             <ResultActions trial={trial} task={task}>
-              {task === undefined && (
-                <BigButton onClick={changeSetup}>{t('Change the setup')}</BigButton>
-              )}
+              {!isHomework && <BigButton onClick={changeSetup}>{t('Change the setup')}</BigButton>}
             </ResultActions>
           )}
         </>
@@ -109,7 +108,7 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
       {stage === 'guess' ? (
         <GuessArea trial={trial}>
           {/* Hide these in homework, because a student could run the script from the dialog and skip the guess. */}
-          {task === undefined && (
+          {!isHomework && (
             <>
               <Button onClick={changeSetup}>{t('Change the setup')}</Button>
               {showScript}
@@ -132,18 +131,6 @@ const STAGE_NAMES: Readonly<Record<TrialState['stage'], () => string>> = {
   stopped: () => t('Stopped'),
   result: () => t('Result'),
 };
-
-function Kicker({ stage }: Pick<TrialState, 'stage'>): ReactNode {
-  return (
-    <div className="lesson-count">
-      <span role="status">{STAGE_NAMES[stage]()}</span>
-      <span className="lesson-dots" aria-hidden="true">
-        <i data-done />
-        <i data-done={stage === 'result'} data-now={stage !== 'guess'} />
-      </span>
-    </div>
-  );
-}
 
 function Progress({ trial }: { readonly trial: TrialStore }): ReactNode {
   const state = useStore(trial);

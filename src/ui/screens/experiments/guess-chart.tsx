@@ -79,9 +79,9 @@ function marksOf({ plotted, guess }: Props, axes: Axes): ChartMark[] {
 const listenForArrows = (focusChart: () => void): (() => void) =>
   listenToKeys('picture', (event) => {
     // Untranslated: This is a selector.
-    const isFree = event.target === document.body || isInside(event, '.plot-words > h1');
+    const isUnfocused = event.target === document.body || isInside(event, '.plot-words > h1');
     // Untranslated: This is a key name prefix.
-    return isFree && event.key.startsWith('Arrow') && !hasModifier(event) ? focusChart : null;
+    return isUnfocused && event.key.startsWith('Arrow') && !hasModifier(event) ? focusChart : null;
   });
 
 interface Stroke {

@@ -1,6 +1,6 @@
 // Renders the text, buttons and chart of an experiment's first stage, in which the student guesses the result.
 
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, type PropsWithChildren, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { scaleWords, seriesName } from '../../../experiments/chart/chart-words.ts';
 import { plotDataOf } from '../../../experiments/chart/plot-data.ts';
@@ -33,13 +33,12 @@ export function GuessWords({ state }: { readonly state: TrialState }): ReactNode
   return <Paragraphs of={[prompt]} />;
 }
 
-export function GuessActions({
-  trial,
-  task,
-}: {
+interface TrialProps {
   readonly trial: TrialStore;
-  readonly task: ExperimentHomework | undefined;
-}): ReactNode {
+  readonly task?: ExperimentHomework | undefined;
+}
+
+export function GuessActions({ trial, task }: TrialProps): ReactNode {
   const guess = guessOf(useStore(trial));
   const run = (): void => {
     task?.onGuess(guess);
@@ -76,13 +75,7 @@ export function SameInEveryRun({ experiment }: { readonly experiment: Experiment
 }
 
 /** The children are extra buttons for the footer. */
-export function GuessArea({
-  trial,
-  children,
-}: {
-  readonly trial: TrialStore;
-  readonly children?: ReactNode;
-}): ReactNode {
+export function GuessArea({ trial, children }: PropsWithChildren<TrialProps>): ReactNode {
   const state = useStore(trial);
   const { phone } = useScreenKind();
   const plotted = plotDataOf(state.experiment, [], { ...state, guess: null });

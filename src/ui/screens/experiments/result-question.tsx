@@ -19,23 +19,21 @@ function feedbackOf(ask: ExperimentQuestion, answer: string): string {
     : t('Not quite. The answer is: {answer}', { answer: right.text });
 }
 
-export function ResultQuestion({ ask, answer, onAnswer }: Props): ReactNode {
-  return (
-    <div className="trial-question" role="group" aria-label={ask.question}>
-      <h2>{ask.question}</h2>
-      {ask.options.map(({ id, text }) => (
-        <button
-          key={id}
-          type="button"
-          aria-pressed={id === answer}
-          aria-disabled={answer !== null}
-          onClick={() => answer === null && onAnswer(id)}
-        >
-          {text}
-          {answer !== null && id === ask.answer && <Icon name="check" />}
-        </button>
-      ))}
-      <p role="status">{answer !== null && feedbackOf(ask, answer)}</p>
-    </div>
-  );
-}
+export const ResultQuestion = ({ ask, answer, onAnswer }: Props): ReactNode => (
+  <div className="trial-question" role="group" aria-label={ask.question}>
+    <h2>{ask.question}</h2>
+    {ask.options.map(({ id, text }) => (
+      <button
+        key={id}
+        type="button"
+        aria-pressed={id === answer}
+        aria-disabled={answer !== null}
+        onClick={() => answer === null && onAnswer(id)}
+      >
+        {text}
+        {answer !== null && id === ask.answer && <Icon name="check" />}
+      </button>
+    ))}
+    <p role="status">{answer !== null && feedbackOf(ask, answer)}</p>
+  </div>
+);

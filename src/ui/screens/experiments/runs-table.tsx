@@ -58,21 +58,18 @@ function fieldsOf({ experiment, measure, theories, guess, points }: PlotData): F
   return fields.filter(({ cell }) => points.some((point) => cell(point) !== ''));
 }
 
-function samplesOf(
-  plotted: PlotData,
-  point: PlottedPoint,
-): { name: string; run: ExperimentRun | undefined }[] {
-  return groups(point.runs, (run) => stripOf(plotted, run)).flatMap(([strip, runs]) => {
+/** Picks the runs to offer for a point: the lowest, median and highest, and one of each kind that has no plotted value. */
+function samplesOf(plotted: PlotData, point: PlottedPoint): { name: string; run: ExperimentRun }[] {
+  const samples = groups(point.runs, (run) => stripOf(plotted, run)).flatMap(([strip, runs]) => {
     if (strip !== null) return [{ name: STRIP_NAMES[strip](), run: runs[0] }];
+    const median = runs.find((run) => plotted.valueOf(run) === point.summary.estimate?.value);
     return [
       { name: t('Lowest'), run: runs[0] },
-      {
-        name: t('Median'),
-        run: runs.find((run) => plotted.valueOf(run) === point.summary.estimate?.value),
-      },
+      { name: t('Median'), run: median },
       { name: t('Highest'), run: runs.at(-1) },
     ];
   });
+  return samples.flatMap(({ name, run }) => (run === undefined ? [] : { name, run }));
 }
 
 export function RunsTable({ plotted }: { readonly plotted: PlotData }): ReactNode {
@@ -89,19 +86,16 @@ export function RunsTable({ plotted }: { readonly plotted: PlotData }): ReactNod
               <td key={i}>{cell(point)}</td>
             ))}
             <td>
-              {samplesOf(plotted, point).map(
-                ({ name, run }) =>
-                  run !== undefined && (
-                    <Button
-                      key={name}
-                      look="small"
-                      title={runOrigin(plotted, run)}
-                      onClick={() => void openRun(plotted, run)}
-                    >
-                      {name}
-                    </Button>
-                  ),
-              )}
+              {samplesOf(plotted, point).map(({ name, run }) => (
+                <Button
+                  key={name}
+                  look="small"
+                  title={runOrigin(plotted, run)}
+                  onClick={() => void openRun(plotted, run)}
+                >
+                  {name}
+                </Button>
+              ))}
             </td>
           </tr>
         ))}

@@ -58,12 +58,7 @@ export function FirstVisit(): ReactNode {
   });
   useEffect(() => code?.followTour(live), [code, live]);
   // Hide the tour's button during a replay, where it would invite the user to change the past.
-  if (useReplayedStory())
-    return (
-      <FirstColumn head={what} text={then} isTouring>
-        {null}
-      </FirstColumn>
-    );
+  if (useReplayedStory()) return <FirstColumn head={what} text={then} isTouring />;
   return (
     <FirstColumn head={what} text={then} isTouring={tour.act !== null}>
       {/* Ignore the second click of a double click, which would trigger the next step. */}

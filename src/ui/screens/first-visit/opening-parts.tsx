@@ -20,7 +20,7 @@ interface ColumnProps {
   readonly text?: string | null;
   /** During the tour, the text keeps a fixed height, so that nothing jumps when it changes. */
   readonly isTouring?: boolean;
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 export const FirstColumn = ({ head, text, isTouring, children }: ColumnProps): ReactNode => (

@@ -12,7 +12,7 @@ export interface FirstScreenIntro {
   readonly kill: Command | null;
 }
 
-/** Returns the headline and the command that kills the leader. A changed cluster only gets a note on which stores are down. */
+/** Returns the headline and the command that kills the leader. Once the cluster has changed, there is no command. */
 export function openingOf(world: World): FirstScreenIntro {
   const stores = storesOf(world);
   const down = stores.filter((store) => !isAlive(world, store));

@@ -79,16 +79,15 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: TourView }
   // Hide the tour's progress in a shared run, because it would be the sender's progress and not this user's.
   const isShared = useSharedHistory() === live.source.history;
   if (!useModel(isChanged)) return null;
+  const isEnd = step?.type === 'end';
+  const startOver = (): void => void startTourOver(live.session);
   const links = [
-    step?.type === 'end' && { words: t('Send your own transactions'), go: openTransactions },
-    step?.type === 'end' && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
-    step?.type === 'end' && { words: t('See it under traffic'), go: goToTraffic },
+    isEnd && { words: t('Send your own transactions'), go: openTransactions },
+    isEnd && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
+    isEnd && { words: t('See it under traffic'), go: goToTraffic },
     act !== null && { words: t('Find out why'), go: () => openFromTour(ACTS[act].stop) },
     canReplay && { words: t('Replay'), go: () => replayRun(live) },
-    step?.type !== 'stuck' && {
-      words: t('Start over'),
-      go: () => void startTourOver(live.session),
-    },
+    step?.type !== 'stuck' && { words: t('Start over'), go: startOver },
   ].filter((link) => link !== false);
   const acts = TOUR_ACTS.map((each) => ACTS[each].name());
   const current = act === null || isShared ? -1 : TOUR_ACTS.indexOf(act);

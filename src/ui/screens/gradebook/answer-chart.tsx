@@ -17,11 +17,8 @@ interface Props {
   readonly total?: number;
 }
 
-export function AnswerChart({
-  question,
-  lines,
-  total = lines.reduce((sum, { count }) => sum + count, 0),
-}: Props): ReactNode {
+export function AnswerChart({ question, lines, total }: Props): ReactNode {
+  const fullBar = total ?? lines.reduce((sum, { count }) => sum + count, 0);
   return (
     <table className="tally">
       <caption>{question}</caption>
@@ -34,7 +31,7 @@ export function AnswerChart({
               {note !== undefined && <small> {note}</small>}
             </th>
             <td>
-              <Share part={count} of={total} />
+              <Share part={count} of={fullBar} />
             </td>
             <td>{count}</td>
           </tr>

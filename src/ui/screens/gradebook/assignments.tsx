@@ -95,8 +95,7 @@ export function Assignments() {
       words={
         <>
           <h1 className="lesson-head">{t('Set homework for your class.')}</h1>
-          <Fields draft={draft} change={change} />
-          <Predictions draft={draft} replace={replace} />
+          <Fields draft={draft} replace={replace} />
           {draft.tasks.length === 0 ? (
             <p className="lesson-say">{t('Pick at least one task.')}</p>
           ) : (
@@ -161,6 +160,7 @@ function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
     storeAssignment(planned);
     return choose(planned);
   };
+  const unusedPlans = MEETINGS.filter(({ id }) => assignmentNamed(id) === undefined);
   return (
     <Select
       options={[...byName].map(([name, assignment]) => [name, labelOf(assignment)])}
@@ -170,23 +170,14 @@ function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
     >
       <option value="">{t('A new assignment')}</option>
       <optgroup label={t('Workshop plans')}>
-        <Options
-          of={MEETINGS.filter(({ id }) => assignmentNamed(id) === undefined).map(
-            ({ id, title }) => [id, title()],
-          )}
-        />
+        <Options of={unusedPlans.map(({ id, title }) => [id, title()])} />
       </optgroup>
     </Select>
   );
 }
 
-function Fields({
-  draft,
-  change,
-}: {
-  draft: Assignment;
-  change: (to: Partial<Assignment>) => void;
-}) {
+function Fields({ draft, replace }: { draft: Assignment; replace: (next: Assignment) => void }) {
+  const { predictions, ...rest } = draft;
   return (
     <>
       <TextField
@@ -195,7 +186,7 @@ function Fields({
         value={inLanguage(draft.title)}
         maxLength={80}
         placeholder={t('Homework')}
-        onChange={(typed) => change({ title: retyped(draft.title, typed) })}
+        onChange={(typed) => replace({ ...draft, title: retyped(draft.title, typed) })}
       />
       <TextField
         className="desk-field"
@@ -203,31 +194,19 @@ function Fields({
         value={inLanguage(draft.about ?? '')}
         maxLength={600}
         placeholder={t('Hand in the file by Friday.')}
-        onChange={(typed) => change({ about: retyped(draft.about ?? '', typed) })}
+        onChange={(typed) => replace({ ...draft, about: retyped(draft.about ?? '', typed) })}
+      />
+      <SelectField
+        className="desk-field"
+        label={t('A prediction in a lesson earns credit')}
+        options={[
+          ['right', t('Only if it is right')],
+          ['made', t('Whether it is right or wrong')],
+        ]}
+        value={predictions ?? 'right'}
+        onChange={(choice) => replace(choice === 'made' ? { ...rest, predictions: 'made' } : rest)}
       />
     </>
-  );
-}
-
-function Predictions({
-  draft,
-  replace,
-}: {
-  draft: Assignment;
-  replace: (next: Assignment) => void;
-}): ReactNode {
-  const { predictions, ...rest } = draft;
-  return (
-    <SelectField
-      className="desk-field"
-      label={t('A prediction in a lesson earns credit')}
-      options={[
-        ['right', t('Only if it is right')],
-        ['made', t('Whether it is right or wrong')],
-      ]}
-      value={predictions ?? 'right'}
-      onChange={(choice) => replace(choice === 'made' ? { ...rest, predictions: 'made' } : rest)}
-    />
   );
 }
 
@@ -286,7 +265,7 @@ interface PickerProps {
 
 /** All tasks to choose from, custom ones first. A task in `known` replaces the one with the same key. */
 function useAvailableTasks(known: readonly Task[]): Task[] {
-  const own = useCustomScenes(({ scenes }) => scenes);
+  const customScenes = useCustomScenes(({ scenes }) => scenes);
   const exercises = useCustomExercises();
   const rules = useMemo(
     () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
@@ -294,7 +273,7 @@ function useAvailableTasks(known: readonly Task[]): Task[] {
   );
   const puzzles = useCustomPuzzles();
   const offered: Task[] = [
-    ...own
+    ...customScenes
       .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
       .map((scene) => sceneTask(scene, true)),
     ...rules,
@@ -321,7 +300,7 @@ function Picker({ tasks, findings, change }: PickerProps) {
   const shown = useAvailableTasks([...unchecked, ...tasks]).filter(
     (task) => isFoundBy(filter, task) && (!onlyChecked || tasks.includes(task)),
   );
-  const put = (task: Task, next: Task): void => change(tasks.with(tasks.indexOf(task), next));
+  const update = (task: Task, next: Task): void => change(tasks.with(tasks.indexOf(task), next));
   const toggle = (task: Task): void => {
     if (!tasks.includes(task)) return change(withTask(tasks, task));
     if (!comesFromLibrary(task)) setUnchecked([...unchecked, task]);
@@ -364,7 +343,7 @@ function Picker({ tasks, findings, change }: PickerProps) {
                   </span>
                 </Checkbox>
                 {tasks.includes(task) && (
-                  <Choices task={task} found={findings(task)} put={(next) => put(task, next)} />
+                  <Choices task={task} found={findings(task)} put={(next) => update(task, next)} />
                 )}
               </div>
             ))}

@@ -23,7 +23,7 @@ import { AnswerChart } from './answer-chart.tsx';
 import { ExperimentAnswer } from './experiment-answer.tsx';
 import { decide, useBusy, useGradebook } from './gradebook-store.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
-import { MarkButton } from './marks-table.tsx';
+import { CellList } from './marks-table.tsx';
 import {
   canReplay,
   replayCell,
@@ -79,11 +79,7 @@ function StudentDetails({ book, row }: { book: Gradebook; row: GradeRow }) {
   return (
     <div className="marks-list">
       <p>{t('Score: {score}%', { score: scoreIn(row) })}</p>
-      {row.cells.map((cell, i) => (
-        <p key={i}>
-          {taskTitle(cell.task)} <MarkButton book={book} row={row} cell={cell} />
-        </p>
-      ))}
+      <CellList book={book} row={row} cells={row.cells} />
       {row.concerns.map((concern, i) => (
         <p key={i} className="desk-note">
           {rowNoteWords(concern, book.short)}
@@ -99,6 +95,7 @@ function StudentDetails({ book, row }: { book: Gradebook; row: GradeRow }) {
   );
 }
 
+/** A button that undoes the teacher's manual match of a submission to this student. */
 function UndoPick({ decision }: { decision: string | undefined }) {
   if (decision === undefined) return null;
   const undo = () => {

@@ -43,7 +43,6 @@ import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replayCell, showDialog } from './open-cell.ts';
 import { useBook, useRoster } from './use-book.ts';
 import { SINGLE, WhatToGrade } from './what-to-grade.tsx';
-import { PlatformButton } from './platform-table.tsx';
 import { GuessedNames } from './roster-form.tsx';
 
 export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
@@ -64,11 +63,7 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
         <>
           <WhatToGrade chosen={chosen?.id ?? SINGLE} entries={entries} />
           {chosen !== null && (
-            <AssignmentSummary
-              book={book}
-              students={people.length > 0 ? book.rows.length : 0}
-              isBusy={isBusy}
-            />
+            <AssignmentSummary book={book} students={people.length > 0 ? book.rows.length : 0} />
           )}
           {chosen === null && !isBusy && <ChallengesSummary book={book} />}
           {isBusy && <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>}
@@ -122,15 +117,8 @@ function ChallengesSummary({ book }: { book: Book }) {
   );
 }
 
-function AssignmentSummary({
-  book,
-  students,
-  isBusy,
-}: {
-  book: Book;
-  students: number;
-  isBusy: boolean;
-}) {
+function AssignmentSummary({ book, students }: { book: Book; students: number }) {
+  const isBusy = useBusy();
   const hasRoster = useGradebook(({ roster }) => roster !== null);
   const count = handInCount(book);
   const title = assignmentTitle(book.assignment);
@@ -238,7 +226,9 @@ function CheckResults({ book, count }: { book: Book; count: number }) {
       <BigButton isPrimary={!same} icon="download" onClick={() => saveTable(book)}>
         {t('Save as a table (CSV)')}
       </BigButton>
-      <PlatformButton />
+      <BigButton icon="download" onClick={() => showDialog({ kind: 'platform' })}>
+        {t('Save for my platform')}
+      </BigButton>
       <ReviewButton book={book} />
       <p className="desk-note">{t('After a reload, add the hand-ins again.')}</p>
     </>
@@ -273,21 +263,18 @@ function openReviewItem({ kind, number, rows: [row], cells: [cell] }: ReviewItem
 const UNMATCHED_MAX = 20;
 
 function UnmatchedList({ book }: { book: Book }) {
-  const looks = book.looks.filter(({ kind }) => kind === 'unknown');
-  if (looks.length === 0) return null;
+  const unmatched = book.looks.filter(({ kind }) => kind === 'unknown');
+  if (unmatched.length === 0) return null;
+  const hidden = unmatched.length - UNMATCHED_MAX;
   return (
     <ul className="waiting" aria-label={t('Not on the roster')}>
-      {looks
+      {unmatched
         .slice(0, UNMATCHED_MAX)
         .map(
           ({ number, rows: [row] }) =>
             row && <UnmatchedItem key={row.unknown?.key} book={book} row={row} number={number} />,
         )}
-      {looks.length > UNMATCHED_MAX && (
-        <li>
-          {t('{count} more appear as you settle these.', { count: looks.length - UNMATCHED_MAX })}
-        </li>
-      )}
+      {hidden > 0 && <li>{t('{count} more appear as you settle these.', { count: hidden })}</li>}
     </ul>
   );
 }

@@ -144,16 +144,16 @@ useAssignments.subscribe(({ all, earlier }, before) => {
 /** Caches one assignment per list of custom scenes, because a new assignment object causes all runs to be rechecked. */
 const challengeAssignments = new WeakMap<readonly Scene[], Assignment>();
 
-export function singleChallenges(ownScenes: readonly Scene[]): Assignment {
-  const known = challengeAssignments.get(ownScenes);
+export function singleChallenges(customScenes: readonly Scene[]): Assignment {
+  const known = challengeAssignments.get(customScenes);
   if (known !== undefined) return known;
-  const own = ownScenes.filter(({ challenge }) => challenge !== null);
-  const builtIn = builtInChallenges().filter(({ id }) => !own.some((scene) => scene.id === id));
+  const custom = customScenes.filter(({ challenge }) => challenge !== null);
+  const builtIn = builtInChallenges().filter(({ id }) => !custom.some((scene) => scene.id === id));
   const assignment = assignmentOfChallenges([
-    ...own.map((scene) => ({ scene, isOwn: true })),
+    ...custom.map((scene) => ({ scene, isOwn: true })),
     ...builtIn.map((scene) => ({ scene, isOwn: false })),
   ]);
-  challengeAssignments.set(ownScenes, assignment);
+  challengeAssignments.set(customScenes, assignment);
   return assignment;
 }
 

@@ -57,15 +57,15 @@ export function useDrops(): boolean {
 }
 
 export function CheckProgress() {
-  const { done, of } = useGradebook((state) => state.progress) ?? { done: 0, of: 0 };
+  const { done, of: total } = useGradebook((state) => state.progress) ?? { done: 0, of: 0 };
   return (
     <>
       <p className="lesson-say">
-        {of === 0
+        {total === 0
           ? t('Reading the files.')
-          : t('{done} of {total} are checked.', { done, total: of })}
+          : t('{done} of {total} are checked.', { done, total })}
       </p>
-      <progress aria-label={t('Checked (context: hand-ins)')} value={done} max={of || 1} />
+      <progress aria-label={t('Checked (context: hand-ins)')} value={done} max={total || 1} />
     </>
   );
 }

@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** Adds question text to an old answer key, which stores only ids, by looking it up in the current lesson. */
-const worded = (key: AnswerKey, questions: readonly WordedQuestion[]): WordedQuestion[] =>
+const withQuestionText = (key: AnswerKey, questions: readonly WordedQuestion[]): WordedQuestion[] =>
   key.map(
     ({ id, right }) =>
       questions.find((question) => question.id === id) ?? {
@@ -27,8 +27,8 @@ const worded = (key: AnswerKey, questions: readonly WordedQuestion[]): WordedQue
 
 function answerWords({ options, right }: WordedQuestion, given: string | null | undefined): string {
   const textOf = (id: string): string => options.find((each) => each.id === id)?.text ?? id;
-  const answer =
-    given === undefined ? t('No answer') : given === null ? t('Show me the answer') : textOf(given);
+  const noAnswer = given === null ? t('Show me the answer') : t('No answer');
+  const answer = typeof given === 'string' ? textOf(given) : noAnswer;
   return given === right
     ? t('{answer} · Right', { answer })
     : t('{answer} · The right answer: {right}', { answer, right: textOf(right ?? '') });
@@ -37,7 +37,7 @@ function answerWords({ options, right }: WordedQuestion, given: string | null | 
 export function LessonAnswers({ answers, questions, earlier }: Props) {
   return (
     <>
-      {(earlier === null ? questions : worded(earlier, questions)).map((question) => (
+      {(earlier === null ? questions : withQuestionText(earlier, questions)).map((question) => (
         <p key={question.id}>
           <strong>{question.text}</strong>
           <br />

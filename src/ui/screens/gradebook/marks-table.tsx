@@ -58,33 +58,28 @@ interface MarkProps {
   readonly tabIndex?: number;
 }
 
-export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
+function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
   const { best, same, look, task } = cell;
   const state = isFlagged(cell) ? 'flagged' : cellStatus(cell);
   const isPending = useBusy() && best === null;
   const absent = isPending ? t('checking') : stateWord('missing');
   const words = best === null ? absent : diagnosisLabel(best.diagnosis, book.short);
   const detail = best && detailWords(best.diagnosis);
-  const flag =
+  const [flagTitle, flagText] =
     same.count > 0
       ? [
           t('same run'),
           t('as {names}', { names: shortList(same.names.map(book.short), same.count) }),
         ]
       : [stateWord(cellStatus(cell)), words];
+  const caveat = best ? SELF_REPORTED[task.kind]?.() : undefined;
   return (
     <button
       type="button"
       className="mark"
       data-state={state}
       tabIndex={tabIndex}
-      title={
-        state === 'flagged'
-          ? cellWords(cell, book.short)
-          : best
-            ? SELF_REPORTED[task.kind]?.()
-            : undefined
-      }
+      title={state === 'flagged' ? cellWords(cell, book.short) : caveat}
       onClick={() => (isPending ? showDialog({ kind: 'row', row }) : openCell(row, cell))}
     >
       {state === 'solved' && <Icon name="check" size={14} />}
@@ -92,7 +87,7 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
         <>
           {look !== null && <i className="look-number">{look.number}</i>}
           <span>
-            <strong>{flag[0]}</strong> {flag[1]}
+            <strong>{flagTitle}</strong> {flagText}
           </span>
         </>
       ) : (
@@ -166,9 +161,9 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
   const [rowLimit, setRowLimit] = useState(ROWS_AT_ONCE);
   const { tasks } = book.assignment;
   const groups = Object.entries(GROUPS)
-    .map(([kind, title]) => ({ title: title(), own: tasks.filter((task) => task.kind === kind) }))
-    .filter(({ own }) => own.length > 0);
-  const ordered = groups.flatMap(({ own }) => own);
+    .map(([kind, title]) => ({ title: title(), items: tasks.filter((task) => task.kind === kind) }))
+    .filter(({ items }) => items.length > 0);
+  const ordered = groups.flatMap(({ items }) => items);
   const order = ordered.map((task) => tasks.indexOf(task));
   const cellsOf = (row: GradeRow) => order.flatMap((i) => row.cells[i] ?? []);
   const rows = book.rows.slice(0, rowLimit);
@@ -182,30 +177,27 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
           <CollapsedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
         ))}
         {more}
-        {tasks.map(
-          (task) =>
-            isTallied(task) && (
-              <Button
-                key={keyOf(task)}
-                look="plain"
-                onClick={() => showDialog({ kind: 'class', task })}
-              >
-                {t('The class on “{task}”', { task: taskTitle(task) })}
-              </Button>
-            ),
-        )}
+        {tasks.filter(isTallied).map((task) => (
+          <Button
+            key={keyOf(task)}
+            look="plain"
+            onClick={() => showDialog({ kind: 'class', task })}
+          >
+            {t('The class on “{task}”', { task: taskTitle(task) })}
+          </Button>
+        ))}
       </div>
     );
   const startsGroup = (task: Task) =>
-    groups.slice(1).some(({ own }) => own[0] === task) || undefined;
+    groups.slice(1).some(({ items }) => items[0] === task) || undefined;
   return (
     <div className="marks">
       <table>
         <thead>
           <tr>
             <td />
-            {groups.map(({ title, own }, i) => (
-              <th key={title} scope="colgroup" colSpan={own.length} data-gap={i > 0 || undefined}>
+            {groups.map(({ title, items }, i) => (
+              <th key={title} scope="colgroup" colSpan={items.length} data-gap={i > 0 || undefined}>
                 <span>{title}</span>
               </th>
             ))}
@@ -263,15 +255,17 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
   );
 }
 
-function CollapsedRow({
-  book,
-  row,
-  cells,
-}: {
-  book: Gradebook;
-  row: GradeRow;
-  cells: readonly GradeCell[];
-}) {
+type RowProps = Pick<MarkProps, 'book' | 'row'> & { readonly cells: readonly GradeCell[] };
+
+/** Lists a student's results, with one task on each line. */
+export const CellList = ({ book, row, cells }: RowProps): ReactNode =>
+  cells.map((cell) => (
+    <p key={keyOf(cell.task)}>
+      {taskTitle(cell.task)} <MarkButton book={book} row={row} cell={cell} />
+    </p>
+  ));
+
+function CollapsedRow({ book, row, cells }: RowProps) {
   const isBusy = useBusy();
   const solved = t('{count} of {all}', { count: solvedIn(row), all: cells.length });
   return (
@@ -283,11 +277,7 @@ function CollapsedRow({
           {isBusy ? t('checking') : `${solved} · ${scoreIn(row)}%`}
         </span>
       </summary>
-      {cells.map((cell) => (
-        <p key={keyOf(cell.task)}>
-          {taskTitle(cell.task)} <MarkButton book={book} row={row} cell={cell} />
-        </p>
-      ))}
+      <CellList book={book} row={row} cells={cells} />
     </details>
   );
 }

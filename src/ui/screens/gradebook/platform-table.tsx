@@ -15,24 +15,15 @@ import { columnLabel } from '../../../grading/roster-words.ts';
 import type { RosterTable } from '../../../grading/roster.ts';
 import { t } from '../../../language/translate.ts';
 import { download } from '../../actions/report-and-save.ts';
-import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, SelectField, TextField } from '../../components/fields.tsx';
 import { setGradeHeading, useGradebook } from './gradebook-store.ts';
 import { showDialog } from './open-cell.ts';
 import { useRosterTable } from './roster-form.tsx';
 
-export function PlatformButton() {
-  return (
-    <BigButton icon="download" onClick={() => showDialog({ kind: 'platform' })}>
-      {t('Save for my platform')}
-    </BigButton>
-  );
-}
-
-function ChangeRoster() {
-  return <Button onClick={() => showDialog({ kind: 'roster' })}>{t('Change the roster')}</Button>;
-}
+const ChangeRoster = () => (
+  <Button onClick={() => showDialog({ kind: 'roster' })}>{t('Change the roster')}</Button>
+);
 
 export function PlatformForm({ book }: { book: Gradebook }) {
   const table = useRosterTable();

@@ -127,13 +127,9 @@ export function RosterForm() {
   );
 }
 
-function LayoutChoices({
-  table,
-  onChoose,
-}: {
-  table: RosterTable;
-  onChoose: (layout: RosterLayout) => void;
-}) {
+type LayoutProps = { table: RosterTable; onChoose: (layout: RosterLayout) => void };
+
+function LayoutChoices({ table, onChoose }: LayoutProps) {
   const { header, headings, names } = table;
   const toggle = (column: number): void =>
     onChoose({

@@ -23,13 +23,9 @@ const isFor = (id: string, { problem }: GradeEntry): boolean =>
     ? id === problem.assignment
     : problem?.kind === 'other-challenge' && id === SINGLE;
 
-export function WhatToGrade({
-  chosen,
-  entries,
-}: {
-  chosen: string;
-  entries: readonly GradeEntry[];
-}) {
+type Props = { chosen: string; entries: readonly GradeEntry[] };
+
+export function WhatToGrade({ chosen, entries }: Props) {
   const { all } = useAssignments();
   const [embedded] = useState(carriedAssignment);
   if (all.length === 0) return embedded?.ok === false && <p>{embedded.reason}</p>;

@@ -7,7 +7,7 @@ import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
-import { SelectField } from '../../components/fields.tsx';
+import { Checkbox, SelectField } from '../../components/fields.tsx';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import { useKnownGroups } from '../../state/library/known-scenes.ts';
@@ -17,7 +17,6 @@ import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/pu
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
 import { resolveView } from '../../../projections/pictures/views/names.ts';
 import { Loading } from '../../components/loading.tsx';
-import type { TextProps } from '../../drawing/view-props.ts';
 import { ClusterText } from '../../views/cluster/cluster-text.tsx';
 import { VIEW_PARTS } from '../../views/view-components.tsx';
 import { useHandouts, type HandoutResult } from './use-handouts.ts';
@@ -66,22 +65,14 @@ export function Handouts() {
             value={chosen}
             onChange={setChosen}
           />
-          <label>
-            <input
-              type="checkbox"
-              checked={answers}
-              onChange={({ target }) => setAnswers(target.checked)}
-            />{' '}
+          <Checkbox checked={answers} onChange={setAnswers}>
+            {' '}
             {t('With answers')}
-          </label>
-          <label>
-            <input
-              type="checkbox"
-              checked={onePerPage}
-              onChange={({ target }) => setOnePerPage(target.checked)}
-            />{' '}
+          </Checkbox>
+          <Checkbox checked={onePerPage} onChange={setOnePerPage}>
+            {' '}
             {t('One question per page')}
-          </label>
+          </Checkbox>
           <Button look="primary" icon="print" disabled={!isReady} onClick={printPage}>
             {t('Print')}
           </Button>
@@ -164,10 +155,13 @@ interface QuestionProps {
 
 function Question({ number, question, scene, answers }: QuestionProps) {
   const { narration, text, options, answer, rule } = question;
+  const { Text = ClusterText } = VIEW_PARTS[resolveView(question.picture).view];
   return (
     <section>
       {narration.length > 0 && <p>{paragraph(narration)}</p>}
-      <ViewText question={question} scene={scene} />
+      <Loading>
+        <Text question={question} scene={scene} />
+      </Loading>
       <h2>
         {number}. {text}
       </h2>
@@ -188,14 +182,5 @@ function Question({ number, question, scene, answers }: QuestionProps) {
         <p className="paper-room">{t('Why?')}</p>
       )}
     </section>
-  );
-}
-
-function ViewText(props: TextProps) {
-  const { Text = ClusterText } = VIEW_PARTS[resolveView(props.question.picture).view];
-  return (
-    <Loading>
-      <Text {...props} />
-    </Loading>
   );
 }

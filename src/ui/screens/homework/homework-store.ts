@@ -154,7 +154,8 @@ export function loadHomework(body: string): Done {
 export function homeworkTitle(route: RouteTo<'assignment' | 'task'>): string | null {
   const { body, assignment: open } = useHomework.getState();
   const read = body === route.body ? null : readAssignmentBody(route.body, LIBRARY);
-  const assignment = read === null ? open : read.ok ? read.assignment : null;
+  if (read?.ok === false) return null;
+  const assignment = read?.assignment ?? open;
   const task = assignment?.tasks.find((each) => 'task' in route && keyOf(each) === route.task);
   return task === undefined ? assignment && assignmentTitle(assignment) : taskTitle(task);
 }

@@ -110,18 +110,11 @@ function descriptionOf(assignment: Assignment, task: Task, sheet: ScoreSheet): O
   const endsBlock = blocks.length > 1 && isBlockDone(block, sheet);
   const listWords = (): string =>
     endsBlock ? t('Finish block {number}', { number: block.number }) : t('All tasks');
-  return {
-    number,
-    freePredictions: freePredictions(assignment, task),
-    onward:
-      next === undefined
-        ? { words: listWords, nextTitle: null, go: openList }
-        : {
-            words: () => t('Next task'),
-            nextTitle: () => taskTitle(next),
-            go: () => openTask(next),
-          },
-  };
+  const onward: OpenTask['onward'] =
+    next === undefined
+      ? { words: listWords, nextTitle: null, go: openList }
+      : { words: () => t('Next task'), nextTitle: () => taskTitle(next), go: () => openTask(next) };
+  return { number, freePredictions: freePredictions(assignment, task), onward };
 }
 
 /** Stops watching when the student navigates away, so that later work does not count toward this task. */
@@ -225,7 +218,6 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
     if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
     const isWon = attempt.solvedAt !== null;
     if (attempt.actions === 0 && !isWon) return;
-    // Solving earns one more than the goals met (below), because all goals can be met briefly without solving the challenge.
     const met = attempt.goals.filter((at) => at !== null).length;
     const save = (exported: string): void => {
       const read = readRecording(exported);
@@ -233,6 +225,7 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
       const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
       const hints = hintsOf(useProgress.getState(), task.id);
       const run = { kind: 'challenge', revision: revisionOf(task.scene), hints, moment } as const;
+      // Solving counts as one more goal, because all goals can be met briefly without solving the challenge.
       saveWork(task, run, [met + Number(isWon), attempt.goals.length + 1]);
     };
     state.live?.session

@@ -25,7 +25,7 @@ interface Props {
   readonly locked: boolean;
 }
 
-/** Scrolls to the task that the student just left. Back and reload restore their own scroll position. */
+/** Scrolls to the task that the student just left, except after Back or a reload, which restore the scroll position. */
 function reveal(row: HTMLElement | null): void {
   if (useNavigation.getState().by !== 'return') row?.scrollIntoView({ block: 'center' });
 }

@@ -94,24 +94,23 @@ function ProgramLesson() {
 
 function ClusterScreen() {
   const scene = useScene((state) => state.scene);
-  const running = useScene((state) => state.phase === 'running' && !state.touched);
-  useLessonSpeed(scene !== null && running);
+  const isScriptRunning = useScene((state) => state.phase === 'running' && !state.touched);
+  useLessonSpeed(scene !== null && isScriptRunning);
   const { phone, narrow, low, lowPanel } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const challenge = useOpenChallenge();
-  const world = useScene((state) => state.world !== null);
+  const hasWorld = useScene((state) => state.world !== null);
   const picture = useScene(pictureShown);
   const isTight = (sharesColumn: boolean): boolean =>
     phone ? isTall(picture) || timeline : narrow || low || sharesColumn || (lowPanel && timeline);
   return (
     <Frame isTight={isTight}>
-      {challenge === null ? (
-        world && (
-          <Loading withScreen isSmall>
-            <BrokenChip />
-          </Loading>
-        )
-      ) : (
+      {challenge === null && hasWorld && (
+        <Loading withScreen isSmall>
+          <BrokenChip />
+        </Loading>
+      )}
+      {challenge !== null && (
         <div className="challenge-head">
           <Loading withScreen isSmall>
             <RefereeChip />
@@ -140,7 +139,7 @@ interface FrameProps {
 
 function Frame({ isTight, children }: FrameProps) {
   const isPlain = useScene((state) => state.scene === null);
-  const { phone, low, threeColumns } = useScreenKind();
+  const { phone, low, lowPanel, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const isRule = useIsRuleShown();
   const events = useViewer((viewer) => viewer.panelOpen) || isRule;
@@ -174,21 +173,14 @@ function Frame({ isTight, children }: FrameProps) {
         </Loading>
       )}
       {phone && <PanelButtons />}
-      <Footer timeline={timeline} phone={phone} />
-    </div>
-  );
-}
-
-function Footer({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) {
-  const { lowPanel } = useScreenKind();
-  return (
-    <div className="learn-deck">
-      <PictureNotices room={timeline && !phone && !lowPanel ? 'kept' : undefined} />
-      {timeline && (
-        <Loading withScreen>
-          <TimeControls phone={phone} />
-        </Loading>
-      )}
+      <div className="learn-deck">
+        <PictureNotices room={timeline && !phone && !lowPanel ? 'kept' : undefined} />
+        {timeline && (
+          <Loading withScreen>
+            <TimeControls phone={phone} />
+          </Loading>
+        )}
+      </div>
     </div>
   );
 }
@@ -293,14 +285,14 @@ function PlainBar() {
 
 /** The buttons that switch the picture and open the timeline, the events and the workbench. */
 function PanelButtons() {
-  const scene = useInScene();
+  const isInScene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
   // A transaction schedule runs on separate clusters, so these panels would have nothing to show.
   if (useScene(pictureShown) === 'schedule' && !timeline && !events) return null;
   return (
     <div className="learn-parts">
-      {scene && (
+      {isInScene && (
         <Loading withScreen failed={renderNothing}>
           <PictureToggle />
         </Loading>
@@ -324,7 +316,7 @@ function PanelButtons() {
       <Button
         look="plain"
         icon="panels"
-        onClick={() => (scene ? setMode({ tools: true }) : chooseScreen('bench'))}
+        onClick={() => (isInScene ? setMode({ tools: true }) : chooseScreen('bench'))}
       >
         {t('Workbench')}
       </Button>

@@ -78,14 +78,12 @@ export const Paragraphs = ({ of }: { readonly of: readonly (readonly TextPart[])
     </p>
   ));
 
-export function FootNote({ title, children }: { title: string; children: ReactNode }): ReactNode {
-  return (
-    <section className="plot-note">
-      <h2>{title}</h2>
-      {children}
-    </section>
-  );
-}
+export const FootNote = ({ title, children }: { title: string; children: ReactNode }) => (
+  <section className="plot-note">
+    <h2>{title}</h2>
+    {children}
+  </section>
+);
 
 interface AreaProps {
   readonly title: string;
@@ -99,32 +97,27 @@ interface AreaProps {
   readonly children: ReactNode;
 }
 
-export function ChartArea(props: AreaProps): ReactNode {
-  const { title, about, switches, status, tools, children } = props;
-  return (
-    <section className="plot-area" aria-label={t('Chart')}>
-      <div className="plot-head">
-        <h2>{title}</h2>
-        <div className="plot-tools">{switches}</div>
-        <p>{about}</p>
-      </div>
-      {children}
-      <div className="plot-foot">
-        <div className="plot-status">{status}</div>
-        <div className="plot-tools">{tools}</div>
-      </div>
-    </section>
-  );
-}
+export const ChartArea = ({ title, about, switches, status, tools, children }: AreaProps) => (
+  <section className="plot-area" aria-label={t('Chart')}>
+    <div className="plot-head">
+      <h2>{title}</h2>
+      <div className="plot-tools">{switches}</div>
+      <p>{about}</p>
+    </div>
+    {children}
+    <div className="plot-foot">
+      <div className="plot-status">{status}</div>
+      <div className="plot-tools">{tools}</div>
+    </div>
+  </section>
+);
 
 /** The children are the table's head and body. */
-export function ChartTable({ label, children }: { label: string; children: ReactNode }): ReactNode {
-  return (
-    <div className="plot-table" role="group" aria-label={label} tabIndex={0}>
-      <table aria-label={label}>{children}</table>
-    </div>
-  );
-}
+export const ChartTable = ({ label, children }: { label: string; children: ReactNode }) => (
+  <div className="plot-table" role="group" aria-label={label} tabIndex={0}>
+    <table aria-label={label}>{children}</table>
+  </div>
+);
 
 interface ProgressProps {
   readonly done: number;

@@ -1,6 +1,6 @@
 // Renders a chart's shapes (marks) as SVG in the page's theme, sized to the available space.
 
-import { createElement, memo, type ComponentProps, type ReactNode } from 'react';
+import { createElement, memo, type ComponentProps, type MouseEvent, type ReactNode } from 'react';
 import {
   attributesOf,
   type Drawing,
@@ -23,9 +23,7 @@ export const Marks = memo(({ marks }: { readonly marks: readonly ChartMark[] }):
   ),
 );
 
-interface ChartSvgProps extends ComponentProps<'svg'> {
-  readonly drawing: Drawing;
-}
+type ChartSvgProps = ComponentProps<'svg'> & { readonly drawing: Drawing };
 
 /** The children are drawn over the marks. */
 export function ChartSvg({ drawing, children, ...rest }: ChartSvgProps): ReactNode {
@@ -59,11 +57,9 @@ export function ChartViewport({
 }
 
 /** The pointer's position within the drawing that handles the event. */
-export function pointerPosition(event: {
-  readonly clientX: number;
-  readonly clientY: number;
-  readonly currentTarget: Element;
-}): ChartPoint {
+export function pointerPosition(
+  event: Pick<MouseEvent, 'clientX' | 'clientY' | 'currentTarget'>,
+): ChartPoint {
   const { left, top } = event.currentTarget.getBoundingClientRect();
   return { x: (event.clientX - left) / typeScale(), y: (event.clientY - top) / typeScale() };
 }

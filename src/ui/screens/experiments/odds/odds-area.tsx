@@ -1,6 +1,7 @@
 // Renders the right side of the Odds screen: a chart or table of an outcome's probability over time, and its controls.
 
 import { useState, type ReactNode } from 'react';
+import type { ChartSize } from '../../../../experiments/chart/marks.ts';
 import { oddsChart, oddsSvg } from '../../../../experiments/odds/chart/odds-chart.ts';
 import { drawSentence, stepLabel, timeWords } from '../../../../experiments/odds/draw-words.ts';
 import { oddsCsv, type Odds, type OddsPoint } from '../../../../experiments/odds/odds.ts';
@@ -35,6 +36,15 @@ export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
       : oddsHeading(outcome);
   const hasSurvey = odds !== null || offers.length > 0 || stage !== 'running';
   const label = t('{title}, over the time of the run. The table has the numbers.', { title });
+  const chart = (size: ChartSize): ReactNode =>
+    odds && (
+      <ChartSvg
+        drawing={oddsChart(odds, size)}
+        role="img"
+        aria-label={label}
+        data-points={odds.points.length}
+      />
+    );
   return (
     <ChartArea
       title={title}
@@ -69,20 +79,7 @@ export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
       {isTable && odds !== null ? (
         <OddsTable odds={odds} actor={actor} label={title} />
       ) : (
-        stage !== 'refused' && (
-          <ChartViewport>
-            {(size) =>
-              odds && (
-                <ChartSvg
-                  drawing={oddsChart(odds, size)}
-                  role="img"
-                  aria-label={label}
-                  data-points={odds.points.length}
-                />
-              )
-            }
-          </ChartViewport>
-        )
+        stage !== 'refused' && <ChartViewport>{chart}</ChartViewport>
       )}
     </ChartArea>
   );

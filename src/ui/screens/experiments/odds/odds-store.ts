@@ -18,7 +18,7 @@ export interface OddsState {
   readonly run: OddsRun | null;
   /** The outcomes that the user can choose to measure. */
   readonly offers: readonly TimedOutcome[];
-  /** Some of its points are missing until the stage is `done`. */
+  /** The odds measured so far. Some points are missing until the stage is `done`. */
   readonly odds: Odds | null;
   readonly done: number;
   /** The total number of runs to compute, of which `done` have finished. */

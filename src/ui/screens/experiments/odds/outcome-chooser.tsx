@@ -55,16 +55,15 @@ export function OutcomeChooser({ offers, asked, measured, onChoose }: ChooserPro
         options={[...options, [TYPED, t('A condition'), t('that holds at the run’s end')]]}
         onChoose={choose}
       />
-      {isTyped && <ConditionForm first={isListed() ? '' : asked} onChoose={onChoose} />}
+      {isTyped && <ConditionForm initial={isListed() ? '' : asked} onChoose={onChoose} />}
     </div>
   );
 }
 
-function ConditionForm({
-  first,
-  onChoose,
-}: { readonly first: string } & Pick<ChooserProps, 'onChoose'>): ReactNode {
-  const [text, setText] = useState(first);
+type FormProps = Pick<ChooserProps, 'onChoose'> & { readonly initial: string };
+
+function ConditionForm({ initial, onChoose }: FormProps): ReactNode {
+  const [text, setText] = useState(initial);
   const [problem, setProblem] = useState<string | null>(null);
   const problemId = useId();
   const submit = (event: SyntheticEvent): void => {

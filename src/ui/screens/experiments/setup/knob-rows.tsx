@@ -5,7 +5,7 @@ import { FREE_NAME, type Knob } from '../../../../experiments/setup/knobs.ts';
 import { fixedRow, knobOf, variedRow, type KnobRow } from '../../../../experiments/setup/setup.ts';
 import { t } from '../../../../language/translate.ts';
 import { Button } from '../../../components/button.tsx';
-import { SelectField, TextField } from '../../../components/fields.tsx';
+import { SelectField, TextField, type SelectOption } from '../../../components/fields.tsx';
 
 interface RowsProps {
   readonly knobs: readonly Knob[];
@@ -29,52 +29,46 @@ export function VariedRows({ knobs, rows, onChange }: RowsProps): ReactNode {
           onChoose={(chosen) => choose(i, chosen)}
         />
         {row && knob && (
-          <>
-            <TextField
-              label={knob.unit === '' ? t('Values') : t('Values, in {unit}', { unit: knob.unit })}
-              value={row.values}
-              onChange={(values) => onChange(rows.with(i, { ...row, values }))}
-            />
-            {knob.id === FREE_NAME && (
-              <AxisWords
-                row={row}
-                knob={knob}
-                onChange={(named) => onChange(rows.with(i, named))}
-              />
-            )}
-            <p className="fine-print setup-hint">{knob.about}</p>
-          </>
+          <ValueFields row={row} knob={knob} onChange={(next) => onChange(rows.with(i, next))} />
         )}
       </div>
     );
   });
 }
 
-interface AxisWordsProps {
+interface ValueFieldsProps {
   readonly row: KnobRow;
   readonly knob: Knob;
   readonly onChange: (row: KnobRow) => void;
 }
 
-/** Asks for an axis label and unit when the student varies a custom variable, whose meaning Loom cannot know. */
-function AxisWords({ row, knob, onChange }: AxisWordsProps): ReactNode {
-  return (
-    <div className="setup-row">
-      <TextField
-        label={t('Name of the value')}
-        maxLength={80}
-        value={row.label ?? knob.label}
-        onChange={(label) => onChange({ ...row, label })}
-      />
-      <TextField
-        label={t('Unit of the value')}
-        maxLength={20}
-        value={row.unit ?? knob.unit}
-        onChange={(unit) => onChange({ ...row, unit })}
-      />
-    </div>
-  );
-}
+/** Asks for a parameter's values. A custom variable also needs an axis label and a unit, because Loom cannot know them. */
+const ValueFields = ({ row, knob, onChange }: ValueFieldsProps): ReactNode => (
+  <>
+    <TextField
+      label={knob.unit === '' ? t('Values') : t('Values, in {unit}', { unit: knob.unit })}
+      value={row.values}
+      onChange={(values) => onChange({ ...row, values })}
+    />
+    {knob.id === FREE_NAME && (
+      <div className="setup-row">
+        <TextField
+          label={t('Name of the value')}
+          maxLength={80}
+          value={row.label ?? knob.label}
+          onChange={(label) => onChange({ ...row, label })}
+        />
+        <TextField
+          label={t('Unit of the value')}
+          maxLength={20}
+          value={row.unit ?? knob.unit}
+          onChange={(unit) => onChange({ ...row, unit })}
+        />
+      </div>
+    )}
+    <p className="fine-print setup-hint">{knob.about}</p>
+  </>
+);
 
 export function FixedRows({ knobs, rows, onChange }: RowsProps): ReactNode {
   const others = knobs.filter(
@@ -142,26 +136,20 @@ const GROUPS: readonly (readonly [RegExp, () => string])[] = [
   [/./, () => t('Other settings of a store')],
 ];
 
-const groupsOf = (knobs: readonly Knob[]): { title: string; members: Knob[] }[] =>
+const optionGroupsOf = (knobs: readonly Knob[]): SelectOption[] =>
   GROUPS.map(([, title], i) => ({
-    title: title(),
-    members: knobs.filter(({ id }) => GROUPS.findIndex(([ids]) => ids.test(id)) === i),
-  })).filter(({ members }) => members.length > 0);
+    heading: title(),
+    options: knobs
+      .filter(({ id }) => GROUPS.findIndex(([ids]) => ids.test(id)) === i)
+      .map(({ id, label }) => [id, label] as const),
+  })).filter(({ options }) => options.length > 0);
 
 /** A dropdown of parameters. A native select is used because it handles eighty options well, even on a phone. */
-function KnobSelect({ label, knobs, value, none, onChoose }: KnobSelectProps): ReactNode {
-  return (
-    <SelectField
-      label={label}
-      options={[
-        ...(none === null ? [] : [['', none] as const]),
-        ...groupsOf(knobs).map(({ title, members }) => ({
-          heading: title,
-          options: members.map((knob) => [knob.id, knob.label] as const),
-        })),
-      ]}
-      value={value}
-      onChange={(choice) => onChoose(knobs.find(({ id }) => id === choice) ?? null)}
-    />
-  );
-}
+const KnobSelect = ({ label, knobs, value, none, onChoose }: KnobSelectProps): ReactNode => (
+  <SelectField
+    label={label}
+    options={[...(none === null ? [] : [['', none] as const]), ...optionGroupsOf(knobs)]}
+    value={value}
+    onChange={(choice) => onChoose(knobs.find(({ id }) => id === choice) ?? null)}
+  />
+);

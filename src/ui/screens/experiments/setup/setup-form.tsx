@@ -1,6 +1,6 @@
 // The "Change the setup" form: what to vary, what happens in each run, and what to measure.
 
-import { useMemo, useState, type ReactNode } from 'react';
+import { useMemo, useState, type PropsWithChildren, type ReactNode } from 'react';
 import type { Experiment } from '../../../../experiments/experiment.ts';
 import { knobsOf } from '../../../../experiments/setup/knobs.ts';
 import {
@@ -35,12 +35,10 @@ export function SetupForm({ original, setup, wrongField, onChange }: SetupFormPr
     ],
     [original],
   );
-  const [chosen, setChosen] = useState(() =>
-    Math.max(
-      0,
-      presets.findIndex(({ steps }) => steps === setup.steps),
-    ),
-  );
+  const [chosen, setChosen] = useState(() => {
+    const index = presets.findIndex(({ steps }) => steps === setup.steps);
+    return Math.max(0, index);
+  });
   const change = (fields: Partial<Setup>): void => onChange({ ...setup, ...fields });
   const applyPreset = (position: number): void => {
     const starter = presets[position];
@@ -106,22 +104,14 @@ const rowOf = ({ name, value, label, unit }: MeasureRow): MeasureRow => ({
   unit,
 });
 
-function Part({
-  title,
-  isWrong,
-  children,
-}: {
-  readonly title: string;
-  readonly isWrong: boolean;
-  readonly children: ReactNode;
-}): ReactNode {
-  return (
-    <fieldset className="setup-part" data-wrong={isWrong}>
-      <legend>{title}</legend>
-      {children}
-    </fieldset>
-  );
-}
+type PartProps = PropsWithChildren<{ readonly title: string; readonly isWrong: boolean }>;
+
+const Part = ({ title, isWrong, children }: PartProps): ReactNode => (
+  <fieldset className="setup-part" data-wrong={isWrong}>
+    <legend>{title}</legend>
+    {children}
+  </fieldset>
+);
 
 interface MeasureProps {
   readonly offered: readonly MeasureRow[];

@@ -8,16 +8,11 @@ import { Loading } from '../../../components/loading.tsx';
 
 const SetupDialog = lazily(() => import('./setup-dialog.tsx'), 'SetupDialog');
 
-interface SetupOpener {
-  readonly open: (tab: SetupDraft['tab']) => void;
-  readonly dialog: ReactNode;
-}
-
 export function useSetup(
   experiment: Experiment,
   isOwn: boolean,
   opensAtOnce: boolean,
-): SetupOpener {
+): { readonly open: (tab: SetupDraft['tab']) => void; readonly dialog: ReactNode } {
   const [tab, setTab] = useState<SetupDraft['tab'] | null>(opensAtOnce ? 'form' : null);
   const dialog = tab !== null && (
     <Loading onClose={() => setTab(null)}>

@@ -11,7 +11,7 @@ import { wallClock } from '../../../clock/wall-clock.ts';
 export async function takeOver(live: Live, render: () => void): Promise<void> {
   // Resolves once the cluster is open and its records have reached the page. The app reports any error itself.
   const opened = live.session.exportRecording().catch(() => undefined);
-  await Promise.race([opened, blocked(live)]);
+  await Promise.race([opened, untilBlocked(live)]);
   // Wait for any press to end, because a press that starts on one button and ends on its replacement is not a click.
   while (document.querySelector('.early button:active') !== null)
     await new Promise((resolve) => wallClock.nextFrame(resolve));
@@ -23,11 +23,11 @@ export async function takeOver(live: Live, render: () => void): Promise<void> {
   if (!wasPressed) return;
   const killed = opened.then(() => killLeader(live));
   // Stop waiting if the database is blocked, because the notice that explains the delay loads only after this returns.
-  await Promise.race([killed, blocked(live)]);
+  await Promise.race([killed, untilBlocked(live)]);
 }
 
 /** Resolves when the session has to wait for the browser to open a database. */
-const blocked = ({ session }: Live): Promise<void> =>
+const untilBlocked = ({ session }: Live): Promise<void> =>
   new Promise((resolve) => {
     const check = (): void => {
       if (session.state().waitingFor !== null) resolve();
