@@ -79,8 +79,14 @@ function LessonText(state: SceneState): ReactNode {
   );
 }
 
+const Heading = ({ text }: { readonly text: string }): ReactNode => (
+  <h2 className="lesson-head">
+    <Phrased text={text} />
+  </h2>
+);
+
 function StepText(state: SceneState) {
-  const { scene, steps, phase, asking, failure, touched, world, answers } = state;
+  const { scene, steps, phase, asking, failure, touched, world } = state;
   const step = steps.at(-1);
   const next = scene?.script[steps.length];
   if (scene === null) return null;
@@ -92,14 +98,10 @@ function StepText(state: SceneState) {
   if (next?.ask && (asking || phase === 'running')) return <Question step={next} ask={next.ask} />;
   const source = scene.script[steps.length - 1];
   if (step !== undefined && source?.ask && step.answer !== null)
-    return <Answer state={state} ask={source.ask} chosen={answers[step.id] ?? null} />;
+    return <Answer state={state} ask={source.ask} />;
   return (
     <>
-      {step?.texts.title && (
-        <h2 className="lesson-head">
-          <Phrased text={stepWords(scene, step).title ?? ''} />
-        </h2>
-      )}
+      {step?.texts.title && <Heading text={stepWords(scene, step).title ?? ''} />}
       <p className="lesson-say">
         <MarkedText text={source?.say ?? ''} bound={step?.bound ?? {}} />
         <NamedRule />
@@ -133,9 +135,7 @@ function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
           <MarkedText text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
         </p>
       )}
-      <h2 className="lesson-head">
-        <Phrased text={render(ask.question)} />
-      </h2>
+      <Heading text={render(ask.question)} />
       <div className="answers" role="group" aria-label={render(ask.question)}>
         {ask.options.map((option, i) => (
           <button
@@ -199,15 +199,10 @@ function chosenAlternative({ scene, steps, answers }: SceneState): SceneOption |
   return options?.find(({ id, world }) => id === chosen && world !== null);
 }
 
-interface AnswerProps {
-  readonly state: SceneState;
-  readonly ask: SceneQuestion;
-  readonly chosen: string | null;
-}
-
-function Answer({ state, ask, chosen }: AnswerProps) {
+function Answer({ state, ask }: { readonly state: SceneState; readonly ask: SceneQuestion }) {
   const step = state.steps.at(-1);
   if (step === undefined) return null;
+  const chosen = state.answers[step.id] ?? null;
   const picked = ask.options.find(({ id }) => id === chosen);
   const isRight = chosen === step.answer;
   const render = textFormatter(state.scene, step);
@@ -219,9 +214,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
   return (
     <>
       <p className="lesson-asked">{render(ask.question)}</p>
-      <h2 className="lesson-head">
-        <Phrased text={needsRightPrefix ? t('Right. {title}', { title }) : title} />
-      </h2>
+      <Heading text={needsRightPrefix ? t('Right. {title}', { title }) : title} />
       {!isRight && picked !== undefined && (
         <p className="lesson-asked">
           {picked.note
@@ -283,9 +276,7 @@ function AlternativeRun({ scene, steps, world }: SceneState) {
     );
   return (
     <>
-      <h2 className="lesson-head">
-        <Phrased text={render(step.texts.title ?? '')} />
-      </h2>
+      <Heading text={render(step.texts.title ?? '')} />
       <p className="lesson-say">
         <MarkedText text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
       </p>

@@ -117,7 +117,6 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
 function withPointed(options: PictureOptions, pointed: readonly string[]): PictureOptions {
   const pointsAt = (kind: string): boolean => pointed.some((ref) => ref.startsWith(kind));
   if (pointsAt('pd')) return { ...options, cast: 'all' };
-  return pointsAt('client') && options.cast === 'stores'
-    ? { ...options, cast: 'clients' }
-    : options;
+  if (pointsAt('client') && options.cast === 'stores') return { ...options, cast: 'clients' };
+  return options;
 }

@@ -28,6 +28,13 @@ export function ShrinkToFit({ children }: { readonly children: ReactNode }): Rea
   );
 }
 
+/** A block of headings and paragraphs on a review slide. */
+export const FittedText = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <ShrinkToFit>
+    <div className="review-words">{children}</div>
+  </ShrinkToFit>
+);
+
 export const NumberedSteps = ({ steps }: { readonly steps: readonly string[] }): ReactNode => (
   <ShrinkToFit>
     <ol className="slide-list">

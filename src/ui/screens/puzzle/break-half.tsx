@@ -38,7 +38,7 @@ function useTurnKeys({ choice, undo }: Turns): void {
   useEffect(() => listenToKeys('schedule', onKey), []);
 }
 
-/** Returns the headline. `given` is the order so far, and `isBroken` is null until a complete order has been checked. */
+/** Returns the headline. `given` is the order so far, and `isBroken` is null until a full order is checked. */
 function headlineOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Wording {
   if (given === '')
     return {

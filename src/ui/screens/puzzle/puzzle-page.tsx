@@ -57,9 +57,8 @@ export function PuzzlePage({ source }: { readonly source: string }): ReactNode {
 function linkAfter(index: number): NavLink {
   const next = PUZZLES[index + 1];
   if (index < 0) return linkTo(t('Try Loom’s own puzzles'), { screen: 'puzzle', source: '' });
-  return next === undefined
-    ? linkTo(t('Back to the course'), { screen: 'course' })
-    : { words: t('Next puzzle'), go: () => openPuzzle(next) };
+  if (next === undefined) return linkTo(t('Back to the course'), { screen: 'course' });
+  return { words: t('Next puzzle'), go: () => openPuzzle(next) };
 }
 
 function OpenPuzzle({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {

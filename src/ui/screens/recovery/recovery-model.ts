@@ -203,7 +203,6 @@ function columnOf(
   failed: readonly StoreId[],
 ): RecoveryColumn {
   const { region, survivor, lost, unconfirmed, hasMore, atRiskOn } = forecast;
-  const { from, to } = endsOf(world, region);
   // Count the replicas that still exist. A stale survivor may list peers that have since deleted theirs.
   const alive = region.peers.filter(({ storeId }) => {
     const store = storeNode(storeId);
@@ -217,7 +216,7 @@ function columnOf(
   return {
     region: region.id,
     name: survivor === null ? t('No Region') : t('Region {id}', { id: region.id }),
-    keys: regionKeysWords({ from, to }),
+    keys: regionKeysWords(endsOf(world, region)),
     left:
       survivor === null
         ? t('no replica is left')

@@ -252,9 +252,9 @@ function progressOf(world: World, startedAt: Micros | null) {
   };
 }
 
-const lostOf = ({ forecast }: RecoveryModel): LostWrite[] => lostWritesOf(forecast);
+/** A summary of the forecast's losses, for detecting that they have changed. */
 const lossFingerprint = (model: RecoveryModel): string =>
-  JSON.stringify([lostOf(model), hasMore(model), harmsUnconfirmed(model)]);
+  JSON.stringify([lostWritesOf(model.forecast), hasMore(model), harmsUnconfirmed(model)]);
 const hasMore = ({ forecast }: RecoveryModel): boolean =>
   forecast.regions.some((region) => region.hasMore);
 const unconfirmedOf = ({ forecast }: RecoveryModel) =>
@@ -277,7 +277,7 @@ function questionOf({ restartable, forecast }: RecoveryModel): string {
 }
 
 function recoverLabel(model: RecoveryModel): string {
-  const { length } = lostOf(model);
+  const { length } = lostWritesOf(model.forecast);
   if (!isCertain(model.forecast)) return t('Recover anyway');
   if (hasMore(model)) return t('Recover and lose these writes');
   if (length === 0) return harmsUnconfirmed(model) ? t('Recover anyway') : t('Recover');
@@ -303,7 +303,7 @@ function resultOf(model: RecoveryModel): string {
 }
 
 function lossOf(model: RecoveryModel): string {
-  const { length } = lostOf(model);
+  const { length } = lostWritesOf(model.forecast);
   const { transactions } = model.forecast;
   const number = counted(length);
   if (length > 0)
@@ -333,7 +333,7 @@ function Cost({
 }) {
   const { forecast, survivors, restartable, columns } = model;
   const failed = forecast.failed.map(storeNode);
-  const lost = lostOf(model);
+  const lost = lostWritesOf(forecast);
   const unconfirmed = unconfirmedOf(model);
   const harms = forecast.transactions.map(harmWords).filter((words) => words !== null);
   const stores = nodeNames(failed);

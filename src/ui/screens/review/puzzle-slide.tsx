@@ -9,7 +9,7 @@ import { checkPuzzle } from '../../../puzzles/judge-puzzle.ts';
 import { fixWords, puzzleText, puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
 import { HalvesChart } from '../gradebook/puzzle-charts.tsx';
-import { ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
+import { FittedText, SlideFrame } from '../present/slide-frame.tsx';
 
 export function PuzzleSlide({ tally }: { readonly tally: PuzzleTally }): ReactNode {
   const { puzzle } = tally.task;
@@ -17,12 +17,10 @@ export function PuzzleSlide({ tally }: { readonly tally: PuzzleTally }): ReactNo
   return (
     <SlideFrame title={puzzleTitle(puzzle)}>
       <div className="slide-split review-question review-puzzle">
-        <ShrinkToFit>
-          <div className="review-words">
-            <p>{puzzleText(puzzle, puzzle.story)}</p>
-            {tally.people > 0 && <HalvesChart tally={tally} />}
-          </div>
-        </ShrinkToFit>
+        <FittedText>
+          <p>{puzzleText(puzzle, puzzle.story)}</p>
+          {tally.people > 0 && <HalvesChart tally={tally} />}
+        </FittedText>
         {common === undefined ? (
           <SearchedFix puzzle={puzzle} />
         ) : (
@@ -48,13 +46,11 @@ interface FixProps {
 
 /** The React key makes the text refit when the search finishes and `words` changes. */
 const FixWords = ({ puzzle, heading, words }: FixProps): ReactNode => (
-  <ShrinkToFit key={words}>
-    <div className="review-words">
-      <h2>{heading}</h2>
-      <p className="review-point">{words}</p>
-      {puzzle.afterword !== null && <p>{puzzleText(puzzle, puzzle.afterword)}</p>}
-    </div>
-  </ShrinkToFit>
+  <FittedText key={words}>
+    <h2>{heading}</h2>
+    <p className="review-point">{words}</p>
+    {puzzle.afterword !== null && <p>{puzzleText(puzzle, puzzle.afterword)}</p>}
+  </FittedText>
 );
 
 /** A puzzle file has no solution, so Loom searches for one if nobody in the class found one. */

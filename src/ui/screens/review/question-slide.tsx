@@ -5,7 +5,7 @@ import { taskTitle } from '../../../grading/custom-rule.ts';
 import { questionWords, type ReviewedQuestion } from '../../../grading/review-questions.ts';
 import { t } from '../../../language/translate.ts';
 import { AnswerChart } from '../gradebook/answer-chart.tsx';
-import { ShrinkToFit, SlideFrame, Statement } from '../present/slide-frame.tsx';
+import { FittedText, ShrinkToFit, SlideFrame, Statement } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly question: ReviewedQuestion;
@@ -26,13 +26,11 @@ export function QuestionSlide({ question, isRevealed }: Props): ReactNode {
   return (
     <SlideFrame title={title}>
       <div className="slide-split review-question">
-        <ShrinkToFit>
-          <div className="review-words">
-            <h2>{taskTitle(question.task)}</h2>
-            <p>{isExplained ? explanation : context}</p>
-            {isRevealed && principle !== null && <p className="review-point">{principle}</p>}
-          </div>
-        </ShrinkToFit>
+        <FittedText>
+          <h2>{taskTitle(question.task)}</h2>
+          <p>{isExplained ? explanation : context}</p>
+          {isRevealed && principle !== null && <p className="review-point">{principle}</p>}
+        </FittedText>
         <ShrinkToFit>
           <AnswerChart question={text} lines={shown} />
         </ShrinkToFit>

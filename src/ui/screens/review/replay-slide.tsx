@@ -13,7 +13,7 @@ import { Button } from '../../components/button.tsx';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { Goals } from '../challenge/challenge-goals.tsx';
 import { usePlayhead } from '../what-if/use-playhead.ts';
-import { ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
+import { FittedText, ShrinkToFit, SlideFrame } from '../present/slide-frame.tsx';
 import { ReplayPicture } from './replay-picture.tsx';
 import { actionSentences, endingWords, replayTitle } from './replay-words.ts';
 import { useFilm, type FilmState } from './use-film.ts';
@@ -39,9 +39,9 @@ function whyNoFilm(state: Exclude<FilmState, Film>, { run }: ReviewedRun): strin
   if (state === 'loading') return t('Replaying the run.');
   if (state === 'unavailable' && run === null)
     return t('This copy of the challenge has no solution to show. How would you solve it?');
-  return state === 'unavailable' && run?.hasStandIns
-    ? t('This run depends on text that a student typed, so only the Gradebook shows it.')
-    : t('Loom could not replay this run. Go back one slide and return to try again.');
+  if (state === 'unavailable' && run?.hasStandIns)
+    return t('This run depends on text that a student typed, so only the Gradebook shows it.');
+  return t('Loom could not replay this run. Go back one slide and return to try again.');
 }
 
 interface PlayerProps {
@@ -63,15 +63,13 @@ function Player({ scene, replay, film }: PlayerProps): ReactNode {
   return (
     <div className="review-replay" data-over={isOver || undefined}>
       <div className="review-side">
-        <ShrinkToFit>
-          <div className="review-words">
-            <h2>{sceneTitle(scene)}</h2>
-            <Actions sentences={sentences} taken={frame.actions} onChoose={playFrom} />
-            {replay.run?.hasStandIns && (
-              <small>{t('Typed text is shown as x1, x2 and so on.')}</small>
-            )}
-          </div>
-        </ShrinkToFit>
+        <FittedText>
+          <h2>{sceneTitle(scene)}</h2>
+          <Actions sentences={sentences} taken={frame.actions} onChoose={playFrom} />
+          {replay.run?.hasStandIns && (
+            <small>{t('Typed text is shown as x1, x2 and so on.')}</small>
+          )}
+        </FittedText>
         <div className="review-controls">
           <Button
             icon={playing ? 'pause' : isOver ? 'restart' : 'play'}

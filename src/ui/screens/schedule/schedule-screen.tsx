@@ -35,11 +35,8 @@ interface Props {
 
 export function ScheduleScreen({ route }: Props): ReactNode {
   useStoppedCluster();
-  return route.present ? (
-    <ScheduleSlideView route={route} Controls={PresentationControls} />
-  ) : (
-    <SchedulePage route={route} />
-  );
+  if (route.present) return <ScheduleSlideView route={route} Controls={PresentationControls} />;
+  return <SchedulePage route={route} />;
 }
 
 const listenToUndo = (): (() => void) =>

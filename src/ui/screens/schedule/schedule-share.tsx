@@ -2,7 +2,6 @@
 
 import { useCallback, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { ScheduleRoute } from '../../actions/schedule-address.ts';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { TopButton } from '../../components/top-button.tsx';
 import { copyEmbedCode } from '../../platform/embed-code.ts';
@@ -11,16 +10,9 @@ import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { copyScheduleLink, scheduleLink, saveScheduleRun } from './schedule-actions.ts';
 import { scheduleTitle } from './schedule-bars.tsx';
 import { SchedulePicture, type ScheduleSnapshot } from './schedule-picture.tsx';
-import type { OpenSchedule } from './use-open-schedule.ts';
-import { areSquaresDone, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
+import { areSquaresDone } from '../../views/schedule/use-schedule-run.ts';
 
-interface Props {
-  readonly route: ScheduleRoute;
-  readonly open: OpenSchedule;
-  readonly run: ScheduleRun;
-}
-
-export function ScheduleShare({ route, open, run }: Props): ReactNode {
+export function ScheduleShare({ route, open, run }: Omit<ScheduleSnapshot, 'picture'>): ReactNode {
   const [isRequested, setRequested] = useState(false);
   // The state to export as an image. It is captured once every run in the grid is done, so later edits do not affect it.
   const [snapshot, setSnapshot] = useState<ScheduleSnapshot | null>(null);

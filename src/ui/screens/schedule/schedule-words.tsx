@@ -141,9 +141,8 @@ function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): 
   if (orders.rows.none?.[position] !== 'right')
     return [t('Try it without transactions'), { mode: 'none' }];
   const text = firstWrong('none');
-  return text === undefined
-    ? null
-    : [t('Show what goes wrong without transactions'), { mode: 'none', text }];
+  if (text === undefined) return null;
+  return [t('Show what goes wrong without transactions'), { mode: 'none', text }];
 }
 
 export function NextSteps({ run }: { readonly run: ScheduleRun }): ReactNode {

@@ -105,7 +105,6 @@ function FeedbackRow({ words, undo, dismiss }: FeedbackMessage & Pick<Props, 'di
 
 function CustomLessonRow({ scene, say }: { readonly scene: Scene; readonly say: ShowFeedback }) {
   const isStored = useCustomScenes(({ unstored }) => !unstored.includes(scene));
-  const { id } = scene;
   const title = sceneTitle(scene);
   const copyLink = () => {
     const result = sceneAddress(scene, {});
@@ -130,7 +129,7 @@ function CustomLessonRow({ scene, say }: { readonly scene: Scene; readonly say: 
         title={title}
         copyLink={copyLink}
         save={() => saveScene(scene)}
-        remove={() => say(removedWords(title), removeScene(id))}
+        remove={() => say(removedWords(title), removeScene(scene.id))}
       />
     </li>
   );

@@ -75,9 +75,8 @@ function openingProblem(recording: Recording, subject: Subject): string | null {
   const problem = changeProblem(recording, firstChange(subject));
   if (typeof subject !== 'number') return problem;
   const isUnknown = subject === 0 ? actionsIn(recording).length > 0 : problem !== null;
-  return isUnknown
-    ? t('This run has no command {number}, so What if cannot open.', { number: subject })
-    : null;
+  if (!isUnknown) return null;
+  return t('This run has no command {number}, so What if cannot open.', { number: subject });
 }
 
 export function WhatIfView({ subject }: { subject: Subject }) {

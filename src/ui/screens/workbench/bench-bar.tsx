@@ -45,9 +45,8 @@ function HomeButton() {
 function useOrigin(): readonly [name: string, back: string] {
   const from = useRoute((route) => route.screen === 'watch' && route.from.screen);
   if (from === 'puzzle') return [t('Puzzle'), t('Back to the puzzle')];
-  return from === 'schedule'
-    ? [t('Schedule'), t('Back to the schedule')]
-    : [t('Chart'), t('Back to the chart')];
+  if (from === 'schedule') return [t('Schedule'), t('Back to the schedule')];
+  return [t('Chart'), t('Back to the chart')];
 }
 
 function DesktopBar() {

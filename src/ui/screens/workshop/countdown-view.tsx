@@ -51,9 +51,8 @@ function useCountdown({ plan, slide, minutes }: Props): [Countdown, (change: Cha
     saveCountdown(plan, slide, countdownOf(plan, slide, minutes));
     const stopListening = listenToKeys('countdown', (event) => {
       const change = KEYS[event.key.toLowerCase()];
-      return change && !hasModifier(event) && !isInside(event, FIELDS)
-        ? () => update(change)
-        : null;
+      if (!change || hasModifier(event) || isInside(event, FIELDS)) return null;
+      return () => update(change);
     });
     return () => {
       stopListening();

@@ -21,7 +21,7 @@ export const MINUTE_MS = 60_000;
 /** If the presenter leaves a slide within this time, it counts as skipped. */
 const GLANCE_MS = 10_000;
 
-/** A countdown that was hidden this long is left over from a rehearsal, and restarts. The limit depends on its state. */
+/** A countdown that was hidden this long is assumed to be left over from a practice run, and restarts. */
 const FORGET_AFTER_MS = { passed: 2 * MINUTE_MS, ended: 10 * MINUTE_MS, any: 45 * MINUTE_MS };
 
 export const started = (minutes: number): Countdown => ({

@@ -115,9 +115,8 @@ export class LookBack {
 
   /** The world after this many records, or null if they are no longer retained. */
   worldAfter(records: number): World | null {
-    return records < this.#firstCount()
-      ? null
-      : this.#past.worldAfter(this.#session.kept(), records);
+    if (records < this.#firstCount()) return null;
+    return this.#past.worldAfter(this.#session.kept(), records);
   }
 
   /** Moves to an instant, including all of its events. Any time that is not in the past returns the view to the present. */

@@ -116,7 +116,8 @@ function readSummary(): { summary: CourseProgress; unreadable: UnreadableItem | 
 /** Each fact is stored as a key with an empty value. */
 const facts = storedCollection(KEY, (_, value) => ({ ok: true, value }));
 
-const factsWhereStored = (areStored: boolean): string[] =>
+/** Returns either the facts that are stored, or those that could not be stored. */
+const factsByStorage = (areStored: boolean): string[] =>
   facts.use
     .getState()
     .entries.flatMap(({ value, isStored }) => (isStored === areStored ? [value] : []));
@@ -134,10 +135,10 @@ export const useUnreadableProgress = create<{ readonly unreadable: UnreadableIte
 
 function refresh(last?: string): void {
   const { summary, unreadable } = readSummary();
-  const merged = factsWhereStored(true).reduce(withFact, summary);
+  const merged = factsByStorage(true).reduce(withFact, summary);
   const stored = last === undefined || last === merged.last ? merged : { ...merged, last };
   if (stored !== summary && unreadable === null) writeLocal('localStorage', KEY, stored);
-  const shown = factsWhereStored(false).reduce(withFact, stored);
+  const shown = factsByStorage(false).reduce(withFact, stored);
   const { lessons, challenges, hints = {}, missed = {} } = shown;
   useProgress.setState({ lessons, challenges, hints, missed, last: shown.last });
   useUnreadableProgress.setState({ unreadable });
@@ -151,9 +152,9 @@ function note(fact: Fact, lesson?: string): void {
   const known = useProgress.getState();
   if (withFact(known, fact) !== known) {
     // Along with each new fact, retry any that failed to be stored earlier.
-    const refused = factsWhereStored(false);
+    const refused = factsByStorage(false);
     for (const name of [...refused, fact]) facts.put('', { name });
-    if (factsWhereStored(false).length === 0) askToPersist();
+    if (factsByStorage(false).length === 0) askToPersist();
     else if (refused.length === 0)
       showNotice({
         topic: 'progress',

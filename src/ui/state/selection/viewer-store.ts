@@ -62,13 +62,10 @@ export type Tool =
 
 /** An entity that has actions. */
 export type Entity =
-  | { readonly type: 'region'; readonly region: RegionId }
-  | { readonly type: 'transaction'; readonly startTs: number }
+  | Extract<Selectable, { type: 'region' | 'transaction' | 'message' | 'key' }>
   /** `region` picks one of the node's replicas. It defaults to the Region in focus. */
   | { readonly type: 'node'; readonly node: NodeId; readonly region?: RegionId }
-  | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both: boolean }
-  | { readonly type: 'message'; readonly id: string }
-  | KeyEntity;
+  | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both: boolean };
 
 /** A menu or a link's settings, opened at a point in the window. */
 export interface OpenPopup {

@@ -136,7 +136,7 @@ function NoRows({ isFiltered }: { readonly isFiltered: boolean }) {
   return <p className="calls-empty">{isFiltered ? t('No call matches.') : words}</p>;
 }
 
-/** Returns the range of items to list. It ends at `last`, or else surrounds `chosen`, or else holds the newest items. */
+/** Returns the range of items to list. It ends at `last`, or else surrounds `chosen`, or else has the newest. */
 function windowOf(
   items: readonly CallItem[],
   { last, chosen, size }: { last: CallItem | null; chosen: CallItem | null; size: number },

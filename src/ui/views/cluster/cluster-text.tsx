@@ -126,17 +126,17 @@ function Replica({ world, card, row, hasTerm }: ReplicaProps): ReactNode {
   );
 }
 
-const rowSummary = (row: OpenRow, { remarks }: Overview, hasKeys: boolean): string =>
-  series(
-    [
-      t('Region {region}', { region: row.region }),
-      row.size && t('{count, plural, one {# key} other {# keys}}', { count: row.size.count }),
-      remarks[row.region]?.words,
-      hasKeys &&
-        row.more > 0 &&
-        t('{count, plural, one {# key} other {# keys}} not shown', { count: row.more }),
-    ].flatMap((line) => line || []),
-  );
+function rowSummary(row: OpenRow, { remarks }: Overview, hasKeys: boolean): string {
+  const facts = [
+    t('Region {region}', { region: row.region }),
+    row.size && t('{count, plural, one {# key} other {# keys}}', { count: row.size.count }),
+    remarks[row.region]?.words,
+    hasKeys &&
+      row.more > 0 &&
+      t('{count, plural, one {# key} other {# keys}} not shown', { count: row.more }),
+  ];
+  return series(facts.flatMap((fact) => fact || []));
+}
 
 function Heads(props: Overview & { readonly hasNames: boolean }): ReactNode {
   const { heads, groups, groupedBy, hasNames } = props;

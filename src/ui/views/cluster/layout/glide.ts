@@ -104,7 +104,7 @@ function counterpart(card: CardModel, layout: Layout, other: Layout): Box {
     : { ...box, y: box.y + box.height / 2, height: 0 };
 }
 
-/** Returns the part of `parent`'s box that holds `card`'s keys. The cut falls between two tiles or two rows of tiles. */
+/** Returns the part of `parent`'s box that holds `card`'s keys. The cut falls between two tiles or rows of tiles. */
 function shareOf(card: CardModel, parent: CardModel, layout: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(parent));
   const keys = parent.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));

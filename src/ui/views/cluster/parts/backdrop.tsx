@@ -30,6 +30,7 @@ export function Sides({ overview, layout: { plan, boxes } }: DrawnCluster): Reac
     const x = before === undefined ? area.x : before.x + before.width;
     const gap = { ...boundingBox(areas), x, width: area.x - x };
     const caption = { ...area, y: area.y - CAPTION, height: CAPTION };
+    // Untranslated: These are class names.
     const captionAt = (y: number) => ({
       className: 'store-group ellipsis',
       style: styleOf({ ...caption, y }),
