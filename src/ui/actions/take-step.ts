@@ -44,10 +44,10 @@ export async function issueAndSettle(live: Live, command: Command): Promise<void
   if (await run(live, printCommand(command))) await settle(live);
 }
 
-export async function takeHelp(live: Live, help: UnblockAction): Promise<void> {
-  if ('command' in help) return issueAndSettle(live, help.command);
-  if ('request' in help) return takeStep(live, help.request.client, help.request.step);
-  const ms = Math.max(1, Math.ceil((help.until - live.source.shownAt()) / 1000));
+export async function takeHelp(live: Live, action: UnblockAction): Promise<void> {
+  if ('command' in action) return issueAndSettle(live, action.command);
+  if ('request' in action) return takeStep(live, action.request.client, action.request.step);
+  const ms = Math.max(1, Math.ceil((action.until - live.source.shownAt()) / 1000));
   if (await run(live, `wait ${ms}ms`)) await settle(live);
   return undefined;
 }

@@ -6,8 +6,7 @@ import { duration, percent } from '../../projections/state/format.ts';
 import { flightById } from '../../projections/state/flights.ts';
 import { isAlive } from '../../projections/topics/cluster/selectors.ts';
 import { txnOf } from '../../projections/topics/transactions/transaction.ts';
-import { newLink } from '../../projections/state/world.ts';
-import { linkKey, type StableWorld, type World } from '../../projections/state/world.ts';
+import { linkKey, newLink, type StableWorld, type World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeLoss } from '../../projections/topics/status/cost-words.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -248,10 +247,11 @@ function onLink(world: World, tool: Tool, target: LinkTarget): readonly Command[
 
 /** Cuts the link, or repairs it if it is already cut. A two-way link is repaired only if both directions are cut. */
 export function cutCommands(world: World, { from, to, both }: LinkTarget): readonly Command[] {
-  const there = isCut(world, from, to);
-  const back = isCut(world, to, from);
-  if (!both) return [{ type: there ? 'mend' : 'cut', from, to }];
-  if (!there || !back) return [{ type: 'partition', groups: [[from], [to]], oneWay: false }];
+  const isForwardCut = isCut(world, from, to);
+  const isBackwardCut = isCut(world, to, from);
+  if (!both) return [{ type: isForwardCut ? 'mend' : 'cut', from, to }];
+  if (!isForwardCut || !isBackwardCut)
+    return [{ type: 'partition', groups: [[from], [to]], oneWay: false }];
   return [
     { type: 'mend', from, to },
     { type: 'mend', from: to, to: from },

@@ -70,14 +70,15 @@ async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer
 }
 
 /** Opens the view that illustrates a console answer. */
-function illustrate(look: QueryResult): void {
-  if (look.type === 'versions' && isOnBench(routeNow())) lookAtRows({ type: 'key', key: look.key });
-  if (look.type === 'inside') lookInside({ store: look.store, region: look.region });
-  if (look.type === 'figure' && isOnBench(routeNow()))
-    setViewer({ view: look.name, ...(look.region !== null && { region: look.region }) });
-  if (look.type === 'snapshot') showRead({ timestamp: look.timestamp });
-  if (look.type === 'trace' && isOnBench(routeNow())) openTrace(look.subject);
-  if (look.type === 'comparison') showComparison(look.comparison);
+function illustrate(result: QueryResult): void {
+  if (result.type === 'versions' && isOnBench(routeNow()))
+    lookAtRows({ type: 'key', key: result.key });
+  if (result.type === 'inside') lookInside({ store: result.store, region: result.region });
+  if (result.type === 'figure' && isOnBench(routeNow()))
+    setViewer({ view: result.name, ...(result.region !== null && { region: result.region }) });
+  if (result.type === 'snapshot') showRead({ timestamp: result.timestamp });
+  if (result.type === 'trace' && isOnBench(routeNow())) openTrace(result.subject);
+  if (result.type === 'comparison') showComparison(result.comparison);
 }
 
 const consoleResultOf = (line: string, answer: RunAnswer): ConsoleResult => ({
@@ -104,7 +105,7 @@ function answerWords(answer: RunAnswer): string {
     case 'time':
       return t('The time is {time}\u00a0s.', { time: clock(answer.at * 1000) });
     case 'text':
-      return answer.look === undefined ? answer.text : lookWords(answer);
+      return answer.look === undefined ? answer.text : shortAnswer(answer);
     case 'pace':
       return paceWords(answer.pace);
     case 'link':
@@ -124,7 +125,7 @@ function paceWords(pace: Pace): string {
 }
 
 /** Shortens an answer to its first line, because a view shows the details. Help text is kept whole. */
-const lookWords = ({ text, look }: Extract<RunAnswer, { kind: 'text' }>): string =>
+const shortAnswer = ({ text, look }: Extract<RunAnswer, { kind: 'text' }>): string =>
   look?.type === 'help' ? text : (text.split('\n')[0] ?? '').replace(/:$/, '.');
 
 /** Runs console lines in order, and stops at the first that is refused. If all succeed, it lets time run. */

@@ -13,7 +13,7 @@ import { undoStartOver } from './report-and-save.ts';
 import { runLine } from './tools.ts';
 
 /** In a playground, a program has already seen the fault, so Undo repairs it instead of erasing it. */
-async function repair(session: Session): Promise<void> {
+async function undoInPlayground(session: Session): Promise<void> {
   await runLine(session, 'undo');
 }
 
@@ -24,7 +24,7 @@ export function canUndo({ session, source }: Live, commands: readonly Command[])
 
 /** Undoes the action that includes this command. */
 export async function undoAction(session: Session, given: GivenAt): Promise<void> {
-  if (isFollowing(session.state())) return repair(session);
+  if (isFollowing(session.state())) return undoInPlayground(session);
   return noteDone(session, 'undone', await session.histories.undo(given));
 }
 
@@ -35,7 +35,7 @@ export async function undoNewest({ session }: Live): Promise<void> {
     closeNotice();
     return undo.run();
   }
-  if (isFollowing(session.state())) return repair(session);
+  if (isFollowing(session.state())) return undoInPlayground(session);
   const done = await session.histories.undo();
   if (!done.ok && done.kind === 'nothing-to-undo' && session.state().cluster?.canUndo === true)
     return undoStartOver(session);

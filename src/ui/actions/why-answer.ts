@@ -16,11 +16,9 @@ function subjectOf(selection: WhyTarget, world: World, region: RegionId): WhySub
   switch (selection.type) {
     case 'node':
       if (selection.node.startsWith('c')) return { type: 'client', client: selection.node };
-      if (selection.node.startsWith('pd') && isPdGroup(world))
-        return { type: 'member', member: selection.node };
-      return selection.node.startsWith('pd')
-        ? { type: 'route', region }
-        : { type: 'store', store: selection.node, region };
+      if (!selection.node.startsWith('pd')) return { type: 'store', store: selection.node, region };
+      if (isPdGroup(world)) return { type: 'member', member: selection.node };
+      return { type: 'route', region };
     case 'dying':
       return { type: 'client', client: selection.client };
     case 'entry':

@@ -35,12 +35,11 @@ export function App({ live }: { live: Live }) {
 function WithSlides({ live }: { live: Live }) {
   const route = useRoute((now) => now.screen === 'slides' && now);
   const scene = useScene((state) => state.live);
-  if (!route) return <ActiveCluster live={live} />;
+  const cluster = <ActiveCluster live={live} />;
+  if (!route) return cluster;
   return (
     <LiveContext value={scene ?? live}>
-      <SlidesAround route={route}>
-        <ActiveCluster live={live} />
-      </SlidesAround>
+      <SlidesAround route={route}>{cluster}</SlidesAround>
     </LiveContext>
   );
 }

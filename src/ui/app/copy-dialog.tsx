@@ -49,8 +49,9 @@ interface ContentProps extends CopyRequest {
 }
 
 function Content({ text: original, about, link, copied, isFileOnly }: ContentProps) {
-  const plain = link === undefined ? original : addressOf(original.replace(/^[^?#]*/, ''));
-  const text = link?.toCode?.(plain) ?? plain;
+  // A link's origin and path follow Loom's public address, which the user can change while the dialog is open.
+  const current = link === undefined ? original : addressOf(original.replace(/^[^?#]*/, ''));
+  const text = link?.toCode?.(current) ?? current;
   const isCode = link?.toCode !== undefined;
   const field = useRef<HTMLTextAreaElement>(null);
   const [onClipboard, setOnClipboard] = useState(copied ? original : null);
@@ -59,10 +60,10 @@ function Content({ text: original, about, link, copied, isFileOnly }: ContentPro
     field.current?.focus();
     field.current?.select();
     // Try the legacy `execCommand` first, because it works even without the Clipboard API.
-    if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(plain);
+    if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(current);
   };
   const notCopied =
-    onClipboard === null && plain === original
+    onClipboard === null && current === original
       ? paragraph([t('Nothing was copied yet. Copy this by hand.'), whyBlocked()])
       : t('The address has changed, so copy this again.');
   // Keep the advice at the same position in the React tree, so that its field keeps focus while the user types.
@@ -71,7 +72,7 @@ function Content({ text: original, about, link, copied, isFileOnly }: ContentPro
       {!isFileOnly && (
         <>
           <p className="dialog-text" role="status">
-            {paragraph([about ?? null, onClipboard === plain ? t('It is copied.') : notCopied])}
+            {paragraph([about ?? null, onClipboard === current ? t('It is copied.') : notCopied])}
           </p>
           <textarea
             className="input share-address"

@@ -48,7 +48,7 @@ function handlerOf(live: Live, shortcut: string): (() => void) | null {
   return action === undefined ? null : () => perform(live, action);
 }
 
-/** Listens until the returned function is called. */
+/** Handles the cluster's keyboard shortcuts until the returned function is called. */
 export function listenToClusterKeys(live: Live): () => void {
   // Ignore a failed prefetch. The first key press retries the load and reports any error.
   afterFirstScreen(fetchTable).catch(() => undefined);
@@ -62,8 +62,9 @@ export function listenToClusterKeys(live: Live): () => void {
     const shortcut = shortcutOf(event);
     if (shortcut === null) return null;
     // Alt plus a number switches the view even while a field has focus.
-    const isFree = event.altKey || !(event.defaultPrevented || handlesKey(event.target, event.key));
-    return isFree ? handlerOf(live, shortcut) : null;
+    const isUnhandled =
+      event.altKey || !(event.defaultPrevented || handlesKey(event.target, event.key));
+    return isUnhandled ? handlerOf(live, shortcut) : null;
   });
   return () => {
     stop();

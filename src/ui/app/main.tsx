@@ -99,9 +99,9 @@ const idle = (): Promise<void> =>
 /** Renders the page, and resolves once the remaining code may be loaded. */
 async function draw(live: Live, render: () => void): Promise<void> {
   if (hasEarlyScreen()) {
-    const complete = takeOver(live, render).then(idle).then(loadCommon);
-    holdLazyParts(complete);
-    await complete;
+    const loaded = takeOver(live, render).then(idle).then(loadCommon);
+    holdLazyParts(loaded);
+    await loaded;
   } else {
     await loadCommon();
     render();

@@ -89,9 +89,9 @@ export function Screen() {
       <Loading failed={renderNothing}>
         <StageTerms />
       </Loading>
-      <WholeScreen>
+      <ScreenBoundary>
         <Frame />
-      </WholeScreen>
+      </ScreenBoundary>
       <PaletteHost hasCluster />
       <AroundCluster />
       <Help />
@@ -99,7 +99,7 @@ export function Screen() {
   );
 }
 
-function WholeScreen(props: { children: ReactNode; whileLoading?: ReactNode }) {
+function ScreenBoundary(props: { children: ReactNode; whileLoading?: ReactNode }) {
   const route = useRoute((now) => now);
   return <Loading failed={screenFailed} shows={route} {...props} />;
 }
@@ -169,10 +169,10 @@ function pageOf(route: Route): ReactNode {
 function Page() {
   const { route, visit } = useNavigation();
   return (
-    <WholeScreen key={visit} whileLoading={<p className="page">{t('Loading…')}</p>}>
+    <ScreenBoundary key={visit} whileLoading={<p className="page">{t('Loading…')}</p>}>
       {pageOf(route)}
       <KeepScroll visit={visit} />
-    </WholeScreen>
+    </ScreenBoundary>
   );
 }
 
@@ -187,14 +187,14 @@ export function BesideEditor({ children }: { children: ReactNode }) {
   );
   if (!isEditor || phone) return children;
   return (
-    <WholeScreen>
+    <ScreenBoundary>
       <div className="with-editor">
         <Loading withScreen>
           <LessonEditor />
         </Loading>
         <div>{children}</div>
       </div>
-    </WholeScreen>
+    </ScreenBoundary>
   );
 }
 
@@ -204,7 +204,7 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   useLayoutAttribute();
   return (
     <>
-      <WholeScreen>{isPage ? <Page /> : children}</WholeScreen>
+      <ScreenBoundary>{isPage ? <Page /> : children}</ScreenBoundary>
       <PaletteHost hasCluster={false} />
       <Help />
     </>
@@ -216,9 +216,9 @@ export function SlidesAround({ route, children }: PropsWithChildren<{ route: Rou
   useEffect(() => prefetch(Present), []);
   useLayoutAttribute();
   return (
-    <WholeScreen>
+    <ScreenBoundary>
       <Workshop route={route} lesson={children} help={<Help />} />
-    </WholeScreen>
+    </ScreenBoundary>
   );
 }
 

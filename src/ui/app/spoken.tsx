@@ -71,7 +71,7 @@ export const Spoken = memo(function Spoken() {
   const description = useModel(describeCluster);
   const isInScene = useInScene();
   const userActs = useIsUserActing();
-  // Do not announce the headline on the start screen, in a presentation or during a lesson's script: they have their own.
+  // The start screen, presentations and lesson scripts show text of their own, so no headline is announced there.
   const hasHeadline = useRoute((route) => !route.present && (isInScene || isOnBench(route)));
   const isAnnouncing = hasHeadline && userActs;
   return (
@@ -99,17 +99,21 @@ export const Spoken = memo(function Spoken() {
 /** Lists the messages in flight. It is a separate component so that its frequent updates do not rerender other lists. */
 function Messages() {
   const { playing } = useSessionState();
-  return <ul aria-label={t('Messages in flight')}>{playing ? <Sampled /> : <Exact />}</ul>;
+  return (
+    <ul aria-label={t('Messages in flight')}>
+      {playing ? <SampledMessages /> : <CurrentMessages />}
+    </ul>
+  );
 }
 
 const items = (lines: readonly string[]) => lines.map((words, i) => <li key={i}>{words}</li>);
 
-const Exact = () => items(useModel(inFlight));
+const CurrentMessages = () => items(useModel(inFlight));
 
 const SAMPLE_EVERY_MS = 1000;
 
 /** Renders the messages in flight while time runs. It updates only once a second, so that a screen reader can keep up. */
-function Sampled() {
+function SampledMessages() {
   const { source } = useLive();
   const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));
   useEffect(() => {

@@ -7,19 +7,13 @@ interface ChoiceProps<T extends string> {
   /** The accessible name. */
   readonly label: string;
   readonly value: T;
-  /** Each option's value, label and description. */
-  readonly options: readonly (readonly [T, string, string])[];
+  readonly options: readonly (readonly [value: T, label: string, description: string])[];
   readonly onChoose: (value: T) => void;
   readonly className?: string;
 }
 
-export function Choice<T extends string>({
-  label,
-  value,
-  options,
-  onChoose,
-  className = '',
-}: ChoiceProps<T>) {
+export function Choice<T extends string>(props: ChoiceProps<T>) {
+  const { label, value, options, onChoose, className = '' } = props;
   return (
     <Select.Root value={value} onValueChange={(chosen) => onChoose(chosen as T)}>
       <Select.Trigger className={`select ${className}`} aria-label={label}>

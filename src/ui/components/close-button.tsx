@@ -2,7 +2,7 @@
 
 import { Button } from './button.tsx';
 
-/** `label` is the accessible name, which says what the button closes. */
+/** `closes` is the accessible name, such as “Close help”. */
 export const CloseButton = ({ closes, onClose }: { closes: string; onClose: () => void }) => (
   <Button look="bare small" icon="close" aria-label={closes} onClick={onClose} />
 );

@@ -16,12 +16,8 @@ interface TextFieldProps
   readonly onChange?: (text: string) => void;
 }
 
-export function TextField({
-  label,
-  className = 'field',
-  onChange,
-  ...rest
-}: TextFieldProps): ReactNode {
+export function TextField(props: TextFieldProps): ReactNode {
+  const { label, className = 'field', onChange, ...rest } = props;
   const Tag = rest.rows === undefined ? 'input' : 'textarea';
   const report = ({ target }: ChangeEvent<{ value: string }>): void => onChange?.(target.value);
   return (

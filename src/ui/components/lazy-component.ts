@@ -10,22 +10,22 @@ import {
   tryOnce,
 } from '../../browser/protocol/downloads.ts';
 
-const loads: (() => Promise<unknown>)[] = [];
+const backgroundLoads: (() => Promise<unknown>)[] = [];
 const loadOf = new Map<unknown, () => Promise<unknown>>();
 
 let gate: Promise<unknown> = Promise.resolve();
-let isHeld = false;
+let isGateClosed = false;
 
 /** Delays all lazy loading until `until` settles, so that the first screen has the network to itself. */
 export function holdLazyParts(until: Promise<unknown>): void {
-  isHeld = true;
-  gate = until.finally(() => (isHeld = false));
+  isGateClosed = true;
+  gate = until.finally(() => (isGateClosed = false));
 }
 
 /** Throws if lazy loading is blocked by a failed download, so that a visible component shows an error instead of a blank. */
 async function failIfStalled(): Promise<void> {
   if (!isStalled()) await settledOrStalled(gate);
-  if (isHeld) throw new NotLoaded();
+  if (isGateClosed) throw new NotLoaded();
 }
 
 export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
@@ -40,7 +40,7 @@ export function forgetFailedParts(): void {
 
 /** Registers a non-component module for prefetching, and returns `load` unchanged. */
 export function lazyModule<Module>(load: () => Promise<Module>): () => Promise<Module> {
-  loads.push(load);
+  backgroundLoads.push(load);
   return load;
 }
 
@@ -82,5 +82,5 @@ export function prefetch(...parts: readonly unknown[]): void {
 
 export async function fetchTheRest(): Promise<void> {
   // Ignore failures here. A component is fetched again when it is shown, and reports the error then.
-  for (const load of loads) await inBackground(load).catch(() => undefined);
+  for (const load of backgroundLoads) await inBackground(load).catch(() => undefined);
 }

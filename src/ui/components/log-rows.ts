@@ -47,10 +47,13 @@ export const regionBefore = ({ region, namesRegion }: ListLine): RegionId | null
   namesRegion ? null : region;
 
 /** One column per node, in the same order as in the picture: stores, PD, clients. */
-export const logColumnsOf = (nodes: readonly NodeId[]): NodeId[] => {
-  const weight = (node: NodeId) => (node.startsWith('s') ? 0 : node.startsWith('pd') ? 1 : 2);
-  return nodes.toSorted((a, b) => weight(a) - weight(b) || nodeRank(a) - nodeRank(b));
-};
+export const logColumnsOf = (nodes: readonly NodeId[]): NodeId[] =>
+  nodes.toSorted((a, b) => kindRank(a) - kindRank(b) || nodeRank(a) - nodeRank(b));
+
+function kindRank(node: NodeId): number {
+  if (node.startsWith('s')) return 0;
+  return node.startsWith('pd') ? 1 : 2;
+}
 
 export interface RowMarks {
   /** The column of the acting node, or null if there is none. */

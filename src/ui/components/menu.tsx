@@ -52,4 +52,19 @@ export const MenuItem = ({ icon, aside, children, ...item }: MenuItemProps) => (
   </DropdownMenu.Item>
 );
 
+/** An item with a check mark. Choosing it leaves the menu open. */
+export const MenuCheckbox = ({
+  children,
+  ...item
+}: ComponentProps<typeof DropdownMenu.CheckboxItem>) => (
+  <DropdownMenu.CheckboxItem
+    className="menu-item"
+    onSelect={(event) => event.preventDefault()}
+    {...item}
+  >
+    <span className="menu-check">{item.checked && <Icon name="check" />}</span>
+    {children}
+  </DropdownMenu.CheckboxItem>
+);
+
 export const MenuLine = () => <DropdownMenu.Separator className="menu-line" />;

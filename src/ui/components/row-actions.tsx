@@ -7,6 +7,7 @@ import { Button } from './button.tsx';
 interface Props {
   /** The trash button's accessible name. */
   readonly ariaLabel: string;
+  /** The label of the button that confirms the deletion. */
   readonly confirm: string;
   readonly disabled?: boolean;
   readonly onDelete: () => Promise<void>;

@@ -50,6 +50,7 @@ export function useShrinking(
   return SHRINK ** shrinks;
 }
 
+/** Returns the scale at which a picture fits into `size`. The picture is enlarged only if `size` exceeds `roomy`. */
 export function useFittingScale(
   frame: RefObject<HTMLElement | null>,
   size: Size | null,

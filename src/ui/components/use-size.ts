@@ -66,7 +66,7 @@ function kindNow() {
     verticalRoad: width < 1240,
     /** Whether bars use short labels and columns drop their margins. */
     narrow: width < 1240,
-    /** A lesson's text, picture and events fit side by side. */
+    /** Whether a lesson's text, picture and events fit side by side. */
     threeColumns: width >= 1400,
     /** Whether the window is so short that the timeline omits its axis. */
     low: height < 720,

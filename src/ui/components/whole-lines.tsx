@@ -1,6 +1,6 @@
 // A scrolling box that shows only complete lines. Once scrolling stops, any line cut by an edge is covered.
 
-import { useEffect, useRef, type ComponentProps, type RefObject } from 'react';
+import { useEffect, useRef, type ComponentProps } from 'react';
 import { Icon } from './icon.tsx';
 import { throttled } from '../clock/timers.ts';
 
@@ -82,48 +82,48 @@ function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
   else box.removeAttribute('tabindex');
 }
 
-function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
-  useEffect(() => {
-    const frame = ref.current;
-    const box = frame?.firstElementChild;
-    if (!frame || !(box instanceof HTMLElement)) return undefined;
-    const measure = throttled(() => coverCutLines(frame, box));
-    const scheduleMeasure = (): void => measure.request(THROTTLE_MS);
-    const onScroll = (): void => {
-      frame.style.removeProperty('--cut-above');
-      frame.style.removeProperty('--cut-below');
-      frame.removeAttribute('data-more');
-      for (const control of box.querySelectorAll('[data-covered]'))
-        control.removeAttribute('data-covered');
-      measure.cancel();
-      scheduleMeasure();
-    };
-    const onClick = (event: MouseEvent): void => turnPage(frame, box, event);
-    const sizes = new ResizeObserver(() => coverCutLines(frame, box));
-    const changes = new MutationObserver(scheduleMeasure);
-    sizes.observe(box);
-    changes.observe(box, {
-      childList: true,
-      characterData: true,
-      subtree: true,
-      attributeFilter: ['open'],
-    });
-    box.addEventListener('scroll', onScroll, { passive: true });
-    box.addEventListener('click', onClick);
-    return () => {
-      measure.cancel();
-      sizes.disconnect();
-      changes.disconnect();
-      box.removeEventListener('click', onClick);
-      box.removeEventListener('scroll', onScroll);
-    };
-  }, [ref]);
+/** Keeps the covers up to date as the box scrolls, resizes or changes. Returns a function that stops doing so. */
+function watchCutLines(frame: HTMLElement, box: HTMLElement): () => void {
+  const measure = throttled(() => coverCutLines(frame, box));
+  const scheduleMeasure = (): void => measure.request(THROTTLE_MS);
+  const onScroll = (): void => {
+    frame.style.removeProperty('--cut-above');
+    frame.style.removeProperty('--cut-below');
+    frame.removeAttribute('data-more');
+    for (const control of box.querySelectorAll('[data-covered]'))
+      control.removeAttribute('data-covered');
+    measure.cancel();
+    scheduleMeasure();
+  };
+  const onClick = (event: MouseEvent): void => turnPage(frame, box, event);
+  const sizes = new ResizeObserver(() => coverCutLines(frame, box));
+  const changes = new MutationObserver(scheduleMeasure);
+  sizes.observe(box);
+  changes.observe(box, {
+    childList: true,
+    characterData: true,
+    subtree: true,
+    attributeFilter: ['open'],
+  });
+  box.addEventListener('scroll', onScroll, { passive: true });
+  box.addEventListener('click', onClick);
+  return () => {
+    measure.cancel();
+    sizes.disconnect();
+    changes.disconnect();
+    box.removeEventListener('click', onClick);
+    box.removeEventListener('scroll', onScroll);
+  };
 }
 
 /** A scrolling box that fills a flex column and hides partly visible lines. Props are passed to the scrolling element. */
 export function WholeLines({ className = '', ...box }: ComponentProps<'div'>) {
   const ref = useRef<HTMLDivElement>(null);
-  useWholeLines(ref);
+  useEffect(() => {
+    const frame = ref.current;
+    const scroller = frame?.firstElementChild;
+    return frame && scroller instanceof HTMLElement ? watchCutLines(frame, scroller) : undefined;
+  }, []);
   return (
     <div className="whole-lines" ref={ref}>
       <div className={`whole-lines-box ${className}`} {...box} />

@@ -91,7 +91,7 @@ export function newYamlEditor(
   config: EditorOptions,
 ): EditorView {
   const extensions = [
-    // Tab moves focus out of the editor as usual. Enter keeps the indent.
+    // Tab is left unbound, so that it moves focus out of the editor as usual.
     editorBasics(
       completionSource(config),
       (typed) => config.changed(typed),

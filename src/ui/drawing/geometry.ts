@@ -54,16 +54,17 @@ export function insidePart({ from, to }: Segment, box: Box): readonly [number, n
   const dy = to.y - from.y;
   let enter = 0;
   let leave = 1;
-  const sides: readonly (readonly [number, number])[] = [
+  // Each side of the box requires that `fraction * rate <= slack`.
+  const sides: readonly (readonly [rate: number, slack: number])[] = [
     [-dx, from.x - box.x],
     [dx, box.x + box.width - from.x],
     [-dy, from.y - box.y],
     [dy, box.y + box.height - from.y],
   ];
-  for (const [p, q] of sides) {
-    if (p === 0 && q < 0) return null;
-    if (p < 0) enter = Math.max(enter, q / p);
-    if (p > 0) leave = Math.min(leave, q / p);
+  for (const [rate, slack] of sides) {
+    if (rate === 0 && slack < 0) return null;
+    if (rate < 0) enter = Math.max(enter, slack / rate);
+    if (rate > 0) leave = Math.min(leave, slack / rate);
   }
   return enter < leave ? [enter, leave] : null;
 }

@@ -76,8 +76,8 @@ export const dragAmong = (start: Point, spotsOf: () => Point[], goTo: (index: nu
     const { x, y } = pointOf(pointer);
     const to = { x: drag.start.x + x - drag.pressed.x, y: drag.start.y + y - drag.pressed.y };
     // The diagram may rescale during a drag, so keep the original snap points unless their number has changed.
-    const now = spotsOf();
-    const spots = now.length === drag.spots.length ? drag.spots : now;
+    const currentSpots = spotsOf();
+    const spots = currentSpots.length === drag.spots.length ? drag.spots : currentSpots;
     goTo(least(spots.keys(), (i) => segmentLength({ from: spots[i] ?? to, to })) ?? 0);
   },
 });
@@ -86,6 +86,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
   const { held, spot, home, name, narrow, within, pageStep = 0, field, ...rest } = props;
   const { values } = held;
   const [pending, setPending] = useState<number | null>(null);
+  // The index of the value that the pill is on, or null while it rests at `home`.
   const at = home === undefined ? Math.max(0, values.indexOf(held.value as Value)) : pending;
   const value = values[at ?? 0] as Value;
   const point = at === null && home !== undefined ? home : spot(value);
@@ -140,7 +141,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
     event.stopPropagation();
   };
   const { x, width } = handleBox({ held: { ...held, value }, spot: () => point }, narrow, within);
-  const across = isSlider ? { left: x, width } : { left: point.x, maxWidth: within - point.x };
+  const horizontal = isSlider ? { left: x, width } : { left: point.x, maxWidth: within - point.x };
   const Tag = isSlider ? 'div' : 'label';
   return (
     <Tag
@@ -155,7 +156,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
       })}
       {...rest}
       className="picture-pill picture-handle"
-      style={{ ...across, top: point.y }}
+      style={{ ...horizontal, top: point.y }}
       data-handle={held.name}
       data-narrow={narrow || undefined}
       onPointerDown={onPointerDown}

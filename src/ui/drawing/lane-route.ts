@@ -23,8 +23,11 @@ const CLEARANCE = 6;
 const PORTS = [0.5, 0.2, 0.8];
 
 /** Returns the lane from one box to another that avoids the others. */
-export const laneBetween = (a: Box, b: Box, others: readonly Box[]): Lane =>
-  cutBefore(cutBefore(axisBetween(a, b, others).toReversed(), a).toReversed(), b);
+export function laneBetween(a: Box, b: Box, others: readonly Box[]): Lane {
+  const path = pathBetween(a, b, others);
+  const withoutStart = cutBefore(path.toReversed(), a).toReversed();
+  return cutBefore(withoutStart, b);
+}
 
 /** Ends the lane where it first comes near the box. */
 function cutBefore(lane: Lane, box: Box): Lane {
@@ -38,10 +41,10 @@ function cutBefore(lane: Lane, box: Box): Lane {
 }
 
 /** Returns a path between two boxes that avoids the others, or a straight line if no such path exists. */
-function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
-  const straight = [centreOf(a), centreOf(b)];
+function pathBetween(a: Box, b: Box, others: readonly Box[]): Lane {
+  const straight = [centreOf(a), centreOf(b)] as const;
   const obstacles = others.map((box) => grown(box, CLEARANCE));
-  if (isFree(straight[0] as Point, straight[1] as Point, obstacles)) return straight;
+  if (isFree(...straight, obstacles)) return straight;
   return routeAround(a, b, others, obstacles) ?? straight;
 }
 
@@ -61,32 +64,33 @@ function routeAround(
   const points = [...starts, ...corners, ...ends];
   const walls = [...obstacles, grown(a, -6), grown(b, -6)];
   const cost = points.map((_, i) => (i < starts.length ? 0 : Infinity));
-  const from = points.map(() => -1);
+  const previous = points.map(() => -1);
   const open = new Set(points.keys());
   for (;;) {
     let nearest = -1;
     for (const i of open) if ((cost[i] as number) < (cost[nearest] ?? Infinity)) nearest = i;
     if (nearest < 0) return null;
-    if (nearest >= points.length - ends.length) return pathTo(nearest, points, from);
+    if (nearest >= points.length - ends.length) return pathTo(nearest, points, previous);
     open.delete(nearest);
     const here = points[nearest] as Point;
     for (const i of open) {
       const there = points[i] as Point;
-      const through = (cost[nearest] as number) + segmentLength({ from: here, to: there }) + BEND;
+      const through =
+        (cost[nearest] as number) + segmentLength({ from: here, to: there }) + BEND_COST;
       if (through < (cost[i] as number) && isFree(here, there, walls)) {
         cost[i] = through;
-        from[i] = nearest;
+        previous[i] = nearest;
       }
     }
   }
 }
 
 /** Each bend costs as much as a detour of this many pixels. */
-const BEND = 24;
+const BEND_COST = 24;
 
-function pathTo(end: number, points: readonly Point[], from: readonly number[]): Lane {
+function pathTo(end: number, points: readonly Point[], previous: readonly number[]): Lane {
   const path: Point[] = [];
-  for (let i = end; i >= 0; i = from[i] as number) path.unshift(points[i] as Point);
+  for (let i = end; i >= 0; i = previous[i] as number) path.unshift(points[i] as Point);
   return path;
 }
 

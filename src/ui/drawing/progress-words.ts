@@ -5,9 +5,6 @@ import type { PeerProgress } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { capital, commas } from '../../projections/state/format.ts';
 
-const windowUsage = (world: World, { inflight }: PeerProgress): string =>
-  `${inflight}/${world.settings['raftstore.raft-max-inflight-msgs']}`;
-
 /** Summarizes a follower's progress, such as `Replicate, 2 in flight`, `Probe, waiting` or `Snapshot to 40`. */
 export function progressWords({ state, paused, inflight, pendingSnapshot }: PeerProgress): string {
   if (state === 'snapshot') return t('Snapshot to {index, number}', { index: pendingSnapshot });
@@ -25,6 +22,6 @@ export const progressCells = (world: World, progress: PeerProgress): string[] =>
   stateCell(progress),
   commas(progress.matched),
   commas(progress.next),
-  windowUsage(world, progress),
+  `${progress.inflight}/${world.settings['raftstore.raft-max-inflight-msgs']}`,
   progress.recentActive ? t('yes') : t('no'),
 ];

@@ -60,7 +60,7 @@ const matrixText = ({ a, b, c, d, e, f }: DOMMatrix): string =>
 
 const boxOf = ({ x, y, width, height }: DOMRect): Attributes => ({ x, y, width, height });
 
-const isClear = (color: string): boolean => /^rgba\(.*, 0\)$|\/ 0\)$/.test(color);
+const isTransparent = (color: string): boolean => /^rgba\(.*, 0\)$|\/ 0\)$/.test(color);
 
 let colorCanvas: CanvasRenderingContext2D | null = null;
 
@@ -104,8 +104,8 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
   const outerMatrix =
     outer === null ? new DOMMatrix() : (shape.parentNode as SVGGraphicsElement).getScreenCTM?.();
   if (matrix && outerMatrix) {
-    const own = matrixText(DOMMatrix.fromMatrix(outerMatrix).inverse().multiply(matrix));
-    if (own !== 'matrix(1 0 0 1 0 0)') copy.setAttribute('transform', own);
+    const transform = matrixText(DOMMatrix.fromMatrix(outerMatrix).inverse().multiply(matrix));
+    if (transform !== 'matrix(1 0 0 1 0 0)') copy.setAttribute('transform', transform);
   } else if (shape.hasAttribute('transform'))
     copy.setAttribute('transform', shape.getAttribute('transform')!);
   for (const child of shape.childNodes)
@@ -167,7 +167,7 @@ function copyBox(box: DOMRect, parent: Element, style: CSSStyleDeclaration, scal
     ? Infinity
     : length('border-top-left-radius');
   const rx = Math.min(radius, box.width / 2, box.height / 2);
-  if (!isClear(style.backgroundColor))
+  if (!isTransparent(style.backgroundColor))
     add(parent, 'rect', { ...boxOf(box), rx, fill: plainValue(style.backgroundColor) });
   const { left, top, right, bottom } = box;
   const sides = Object.entries({
@@ -185,7 +185,7 @@ function copyBox(box: DOMRect, parent: Element, style: CSSStyleDeclaration, scal
       'stroke-width': width,
       'stroke-dasharray': dashes,
     };
-    return width > 0 && !isClear(color) ? [{ d, pen }] : [];
+    return width > 0 && !isTransparent(color) ? [{ d, pen }] : [];
   });
   if (sides.length === 4) add(parent, 'rect', { ...boxOf(box), rx, ...sides[0]!.pen });
   else for (const { d, pen } of sides) add(parent, 'path', { d, ...pen });
@@ -199,7 +199,7 @@ function layerOf(node: Node): number {
   return node instanceof HTMLElement ? Math.max(0, ...Array.from(node.children, layerOf)) : 0;
 }
 
-let clips = 0;
+let clipCount = 0;
 
 function copyElement(element: Element, parent: Element): void {
   if (element instanceof SVGSVGElement) return copyShape(element, parent, null);
@@ -208,6 +208,7 @@ function copyElement(element: Element, parent: Element): void {
   // Skip hidden elements, including screen-reader-only content, which is marked by this clip path.
   if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)') return;
   const box = element.getBoundingClientRect();
+  // The scale that CSS transforms apply to the element, rounded to 0.05. A tiny element is assumed to be unscaled.
   const scale =
     element.offsetWidth > 8 ? Math.round((20 * box.width) / element.offsetWidth) / 20 : 1;
   const isVisible = style.visibility === 'visible';
@@ -218,7 +219,7 @@ function copyElement(element: Element, parent: Element): void {
   const overflows =
     element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight;
   if (overflows && style.overflow !== 'visible') {
-    const id = `clip-${++clips}`;
+    const id = `clip-${++clipCount}`;
     add(add(group, 'clipPath', { id }), 'rect', boxOf(box));
     group = add(group, 'g', { 'clip-path': `url(#${id})` });
   }
@@ -259,7 +260,7 @@ export async function svgOf(part: Element, title: string): Promise<string> {
   add(svg, 'title').append(xmlText(title));
   const sheet = add(svg, 'style');
   add(svg, 'rect', { ...boxOf(box), fill: getComputedStyle(part).getPropertyValue('--paper') });
-  clips = 0;
+  clipCount = 0;
   copyElement(part, svg);
   // Copy in the fill patterns that the picture uses, because they are defined elsewhere on the page.
   const used = new Set(

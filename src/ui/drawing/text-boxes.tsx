@@ -7,9 +7,9 @@ export const LINES_MAX = 12;
 
 export function TextLines({ lines }: { lines: readonly string[] }) {
   const more = lines.length - LINES_MAX;
-  return [...lines.slice(0, LINES_MAX), ...(more > 0 ? [t('and {more} more', { more })] : [])].map(
-    (line, i) => <span key={i}>{line}</span>,
-  );
+  const shown = lines.slice(0, LINES_MAX);
+  if (more > 0) shown.push(t('and {more} more', { more }));
+  return shown.map((line, i) => <span key={i}>{line}</span>);
 }
 
 export type TextBox = readonly [head: string, beside: string, lines: readonly string[]];

@@ -265,23 +265,23 @@ interface CostBarProps extends PropsWithChildren {
 
 /** Renders costs as one stacked bar with a legend. `children` are appended to the legend. */
 export function CostBar({ parts, says, children }: CostBarProps): ReactNode {
-  const looks = parts.map(({ cost }) => ({
+  const barProps = (cost: SpanCost) => ({
     className: 'span-bar',
     'data-tone': COLORS[cost],
     'data-solid': isSolid(cost) || undefined,
     'data-wait': isWait(cost) || undefined,
-  }));
+  });
   return (
     <div className="trace-bar">
       <div className="trace-bar-parts" role="img" aria-label={says}>
-        {parts.map(({ cost, size }, i) => (
-          <i key={cost} {...looks[i]} style={{ flexGrow: size }} />
+        {parts.map(({ cost, size }) => (
+          <i key={cost} {...barProps(cost)} style={{ flexGrow: size }} />
         ))}
       </div>
       <div className="trace-bar-legend">
-        {parts.map(({ cost, label, shown }, i) => (
+        {parts.map(({ cost, label, shown }) => (
           <span key={cost} aria-hidden>
-            <i {...looks[i]} />
+            <i {...barProps(cost)} />
             {label} <b>{shown}</b>
           </span>
         ))}

@@ -13,7 +13,7 @@ export function stopwatch(micros: Micros): string {
   const millis = Math.round(Math.max(0, micros) / 1000);
   if (millis < 1000) return `${millis}${NBSP}ms`;
   const seconds = millis / 1000;
-  return `${seconds < 10 ? seconds.toFixed(2) : seconds.toFixed(1)}${NBSP}s`;
+  return `${seconds.toFixed(seconds < 10 ? 2 : 1)}${NBSP}s`;
 }
 
 /** Returns a hint such as `, use read` if a key was not found but exists in the other key space (raw or transactional). */
@@ -21,21 +21,18 @@ export const elsewhereWord = ({ request, unseen }: Pick<Operation, 'request' | '
   unseen.length === 0 ? '' : t(', use {verb}', { verb: isRaw(request) ? 'read' : 'get' });
 
 /** Describes how a read was served, such as `S2, lease read`, or returns null if no store has served it. */
-export const servedWord = ({ served }: Operation): string | null =>
-  served === null
-    ? null
-    : t(
-        '{store}, {path, select, local {lease read} replica {replica read} stale {stale read} other {read index}}',
-        {
-          store: nodeName(served.store),
-          path: served.path,
-        },
-      );
+export function servedWord({ served }: Operation): string | null {
+  if (served === null) return null;
+  return t(
+    '{store}, {path, select, local {lease read} replica {replica read} stale {stale read} other {read index}}',
+    { store: nodeName(served.store), path: served.path },
+  );
+}
 
 /** Matches phrases that must stay on one line, such as `a = 1`, `1 − d`, `term 9` or `1.5 s`. */
-const BOUND =
+const UNBREAKABLE =
   / [=+−] |\b(?:[Tt]erm|[Ee]ntry|Region|[Oo]peration) (?=\d)|(?<=任期|日志|第) (?=\d)|(?<=\d) (?=m?s\b)/g;
 
 /** Uses non-breaking spaces within short phrases such as `a = 1` and `term 9`, so that they do not wrap. */
 export const unbroken = (text: string): string =>
-  text.replace(BOUND, (bound) => bound.replaceAll(' ', NBSP));
+  text.replace(UNBREAKABLE, (bound) => bound.replaceAll(' ', NBSP));

@@ -99,12 +99,12 @@ export function isFreeSpace(event: KeyboardEvent): boolean {
 
 /**
  * Makes Space call `toggle`, to start or pause playback. Space is ignored inside dialogs, except for the one that matches
- * the selector `own`. Returns a function that stops listening.
+ * the selector `playerDialog`. Returns a function that stops listening.
  */
-export const listenToSpace = (toggle: () => void, own = 'body'): (() => void) =>
+export const listenToSpace = (toggle: () => void, playerDialog = 'body'): (() => void) =>
   listenToKeys('player', (event) =>
     // Untranslated: this is a CSS selector.
-    isFreeSpace(event) && !isInside(event, `[role="dialog"]:not(${own})`) ? toggle : null,
+    isFreeSpace(event) && !isInside(event, `[role="dialog"]:not(${playerDialog})`) ? toggle : null,
   );
 
 /**

@@ -22,6 +22,8 @@ interface HistoryState {
   readonly note?: object;
 }
 
+type HistoryMethod = 'pushState' | 'replaceState';
+
 export const useNavigation = create<Navigation>()(() => ({
   route: { screen: 'first' },
   visit: '',
@@ -56,8 +58,10 @@ export function startNavigation(assignment: string | undefined, opening?: string
   }
   hasAddress = true;
   const isBareUrl = print(parseRoute(location.search + location.hash)) === '';
-  if (opening !== undefined && isBareUrl && history.state === null)
-    store('replaceState', null, location.pathname + print(parseRoute(opening), location.search));
+  if (opening !== undefined && isBareUrl && history.state === null) {
+    const address = location.pathname + print(parseRoute(opening), location.search);
+    writeHistory('replaceState', null, address);
+  }
   readAddress();
   // Pasting a link into the address bar of the open page also fires this event.
   addEventListener('popstate', () => {
@@ -77,15 +81,11 @@ function readAddress(): void {
   // Keep the visit id if the route is unchanged, so that an unrecognized fragment does not reopen the screen.
   const now = useNavigation.getState();
   const visit = now.visit !== '' && print(route) === print(now.route) ? now.visit : newVisit();
-  store('replaceState', { visit, layers }, location.href);
+  writeHistory('replaceState', { visit, layers }, location.href);
   useNavigation.setState({ route, visit, by: 'address' });
 }
 
-function store(
-  how: 'pushState' | 'replaceState',
-  entry: HistoryState | null,
-  address: string,
-): boolean {
+function writeHistory(how: HistoryMethod, entry: HistoryState | null, address: string): boolean {
   try {
     history[how](entry, '', address);
     return true;
@@ -95,19 +95,19 @@ function store(
   }
 }
 
-function show(next: Navigation, how: 'pushState' | 'replaceState'): void {
+function show(next: Navigation, how: HistoryMethod): void {
   const entry = { visit: next.visit, layers };
   const write = (): void => {
     const address = location.pathname + print(next.route, location.search);
     // An iframe shares its history with the host page, and Loom must not hijack that page's Back button.
-    store(isEmbedded() ? 'replaceState' : how, entry, address);
+    writeHistory(isEmbedded() ? 'replaceState' : how, entry, address);
   };
   if (queuedWrites !== null) queuedWrites.push(write);
   else if (hasAddress) write();
   useNavigation.setState(next);
 }
 
-function open(route: Route, how: 'pushState' | 'replaceState'): void {
+function open(route: Route, how: HistoryMethod): void {
   layers = [];
   const { present } = routeNow();
   show({ route: { present, ...route }, visit: newVisit(), by: 'control' }, how);
@@ -195,17 +195,14 @@ export const pageSearch = (): string => location.search;
 /** Changes a parameter that is not part of the route, if the URL has it. */
 export function updatePageParameter(name: string, value: string): void {
   const search = location.search.replace(new RegExp(`([?&]${name}=)[^&]*`), `$1${value}`);
-  if (hasAddress && search !== location.search)
-    store(
-      'replaceState',
-      history.state as HistoryState,
-      location.pathname + search + location.hash,
-    );
+  if (!hasAddress || search === location.search) return;
+  const address = location.pathname + search + location.hash;
+  writeHistory('replaceState', history.state as HistoryState, address);
 }
 
 /** Stores a note in the history entry until the route changes. Returns whether the browser accepted it. */
 export const saveHistoryNote = (note: object): boolean =>
-  store('replaceState', { ...(history.state as HistoryState), note }, location.href);
+  writeHistory('replaceState', { ...(history.state as HistoryState), note }, location.href);
 
 export const historyNote = (): object => (history.state as HistoryState | null)?.note ?? {};
 

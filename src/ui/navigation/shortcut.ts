@@ -14,14 +14,8 @@ const NAMES: Readonly<Record<string, string>> = {
 };
 
 /** Returns null for a combination that belongs to the browser. */
-export function shortcutOf({
-  key,
-  code,
-  shiftKey,
-  altKey,
-  ctrlKey,
-  metaKey,
-}: Press): string | null {
+export function shortcutOf(press: Press): string | null {
+  const { key, code, shiftKey, altKey, ctrlKey, metaKey } = press;
   const isLetter = /^[a-z]$/i.test(key);
   if (altKey) {
     // On a Mac, Alt turns a digit into a symbol, so only the key code identifies it.

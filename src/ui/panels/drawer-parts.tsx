@@ -1,6 +1,5 @@
 // Renders the parts of the drawer below the picture: the replicas' logs, and the links between stores.
 
-import { DropdownMenu } from 'radix-ui';
 import { useState, type ReactNode } from 'react';
 import { t } from '../../language/translate.ts';
 import { nodeName } from '../../projections/state/format.ts';
@@ -8,8 +7,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { LinkSquares } from './links/link-squares.tsx';
 import { Button } from '../components/button.tsx';
 import { CloseButton } from '../components/close-button.tsx';
-import { Icon } from '../components/icon.tsx';
-import { Menu } from '../components/menu.tsx';
+import { Menu, MenuCheckbox } from '../components/menu.tsx';
 import { useSize } from '../components/use-size.ts';
 import { toggleDrawer, type DrawerPart } from '../state/selection/panels.ts';
 import { logBounds } from '../views/logs/log-model.ts';
@@ -80,19 +78,16 @@ function Filter({ hidden, onChange }: FilterProps) {
   return (
     <Menu opener={opener} align="end">
       {stores.map((store) => (
-        <DropdownMenu.CheckboxItem
+        <MenuCheckbox
           key={store}
-          className="menu-item"
           checked={shown.includes(store)}
           disabled={shown.length === 1 && shown[0] === store}
           onCheckedChange={(isShown) =>
             onChange(isShown ? hidden.filter((each) => each !== store) : [...hidden, store])
           }
-          onSelect={(event) => event.preventDefault()}
         >
-          <span className="menu-check">{shown.includes(store) && <Icon name="check" />}</span>
           {nodeName(store)}
-        </DropdownMenu.CheckboxItem>
+        </MenuCheckbox>
       ))}
     </Menu>
   );

@@ -48,7 +48,7 @@ export function remoteOf(ownCluster: Live): Remote {
   const live = useScene.getState().live ?? ownCluster;
   return {
     async view(view, keys) {
-      const problem = show(ownCluster, view, keys.map(bytesOf));
+      const problem = showView(ownCluster, view, keys.map(bytesOf));
       await settled();
       return problem;
     },
@@ -82,7 +82,7 @@ function refusalOf({ session }: Live): string | null {
   return link?.reason ?? file?.text ?? null;
 }
 
-function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null {
+function showView(live: Live, name: DemoView, keys: readonly Bytes[]): string | null {
   const { view, pins, isPlain, topic } = resolveView(name);
   const needsKeys = pins === 'given';
   if (!needsKeys && keys.length > 0) return `The view ${name} takes no keys.`;
@@ -110,7 +110,7 @@ const pin = (keys: readonly Bytes[]): void => setViewer({ pinned: [...new Set(ke
 
 /** Pins the keys that transactions write or lock, until the script moves on to something else. */
 function followTransactions({ session, source }: Live): () => void {
-  const chosen = useViewer.getState().pinned;
+  const alreadyPinned = useViewer.getState().pinned;
   let shown: readonly Bytes[] = [];
   return session.onRecords({
     reset: () => undefined,
@@ -122,7 +122,7 @@ function followTransactions({ session, source }: Live): () => void {
       if (used.some((key) => !shown.includes(key)))
         shown = [...new Set([...used, ...shown])].slice(0, PINS_MAX);
       // Keep any keys that the page pinned itself, such as the bank's.
-      if (chosen.length === 0 && shown.join() !== before.join()) pin(shown);
+      if (alreadyPinned.length === 0 && shown.join() !== before.join()) pin(shown);
     },
   });
 }

@@ -20,8 +20,8 @@ import { settled } from '../../state/settled.ts';
 
 export const isInSchedule = (): boolean => routeNow().screen === 'schedule';
 
-/** Throws if no valid schedule is open. */
-function openPlan(): RunPlan {
+/** Returns the run plan of the open schedule. Throws if no valid schedule is open. */
+function currentPlan(): RunPlan {
   const route = routeNow();
   if (route.screen !== 'schedule')
     throw new Error("No schedule is open. Try open('?schedule=lost-update').");
@@ -85,7 +85,7 @@ function indexOfStep(steps: readonly ScheduleStep[], name: string): number {
  * order while a transaction waits.
  */
 function moveOf(name: string, side: 'before' | 'after', other: string): StepMove {
-  const { schedule } = openPlan();
+  const { schedule } = currentPlan();
   const steps = [...document.querySelectorAll<HTMLElement>('.schedule-sheet [data-step]')].flatMap(
     ({ dataset }) => schedule.steps.find((step) => printStep(step) === dataset['step']) ?? [],
   );
@@ -109,6 +109,6 @@ export function planMove(...move: Parameters<typeof moveOf>): StepMove | string 
 }
 
 export async function scheduleHash(): Promise<string> {
-  const recording = await experimentThreads().work('scheduleRecording', { plan: openPlan() });
+  const recording = await experimentThreads().work('scheduleRecording', { plan: currentPlan() });
   return (JSON.parse(recording) as { hash: string }).hash;
 }

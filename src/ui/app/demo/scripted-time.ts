@@ -76,6 +76,7 @@ export async function hurry(live: Live): Promise<void> {
   while (hasGoal()) await conductorOf(live).call.hurry();
 }
 
+/** Advances virtual time by one video frame. Returns false once there is nothing left to wait for. */
 export async function advance(live: Live): Promise<boolean> {
   await afterCalls();
   const { speed } = live.session.state();
@@ -89,8 +90,8 @@ export async function advance(live: Live): Promise<boolean> {
 async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
   const { session, source } = live;
   const { pump } = conductorOf(live).call;
-  const factor = 2 ** (Math.max(0, frames++ / FRAMES_PER_SECOND - RAMP_AFTER_SECONDS) / 2);
-  const by = Math.ceil((speed * factor) / FRAMES_PER_SECOND);
+  const speedup = 2 ** (Math.max(0, frames++ / FRAMES_PER_SECOND - RAMP_AFTER_SECONDS) / 2);
+  const by = Math.ceil((speed * speedup) / FRAMES_PER_SECOND);
   const start = session.shownAt();
   let ended = false;
   // Keep going until virtual time moves, so that what a lesson step does between two waits uses no video frames.

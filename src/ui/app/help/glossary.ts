@@ -13,11 +13,11 @@ function formsOf(heading: string): string[] {
   return (term?.forms ?? term?.labelForms)?.split('|') ?? [];
 }
 
-/** A translated term keeps its English name beside it, because papers and TiKV's code use that. */
+/** Returns a term's translated heading. It includes the English name, which papers and TiKV's code use. */
 function headingFor(english: string): string {
   const [name = english] = formsOf(english);
-  const kept = [english, ...inEnglish(() => formsOf(english))];
-  return kept.some((form) => form.toLowerCase() === name.toLowerCase())
+  const englishForms = [english, ...inEnglish(() => formsOf(english))];
+  return englishForms.some((form) => form.toLowerCase() === name.toLowerCase())
     ? english
     : t('{name} ({english})', { name, english });
 }

@@ -22,7 +22,7 @@ import { useSession } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { idOf, type Page } from './markdown.ts';
 import { currentPlace } from './moved.ts';
-import { allPages, groupName, groups, INDEX, isOnlyInEnglish } from './pages.ts';
+import { allPages, groups, INDEX, isOnlyInEnglish } from './pages.ts';
 import {
   enterManual,
   goBack,
@@ -124,8 +124,8 @@ function Contents({ shown }: { shown: Page | undefined }) {
     <nav className="help-contents" aria-label={t('Contents')}>
       {groups().map(({ title, pages }) => (
         <div key={title}>
-          {title !== '' && <p>{groupName(title)}</p>}
-          <ul aria-label={groupName(title) || undefined}>
+          {title !== '' && <p>{title}</p>}
+          <ul aria-label={title || undefined}>
             {pages.map((page) => (
               <li key={page.name}>
                 {link(page.name, page.title, page === shown)}
@@ -164,8 +164,8 @@ function Article({ page, visit, hidden }: { page: Page; visit: ManualPosition; h
     if (element === null) return;
     const [, anchor] = visit.place.split('#');
     const heading = anchor === undefined ? null : document.getElementById(idOf(anchor));
-    const covered = element.querySelector('.help-only-english')?.clientHeight ?? 0;
-    element.scrollTop = visit.scrollTop ?? (heading?.offsetTop ?? 0) - covered;
+    const bannerHeight = element.querySelector('.help-only-english')?.clientHeight ?? 0;
+    element.scrollTop = visit.scrollTop ?? (heading?.offsetTop ?? 0) - bannerHeight;
     element.querySelector('.help-found')?.classList.remove('help-found');
     if (heading && visit.sought && visit.scrollTop === null)
       showMatch(heading, visit.sought, element);
@@ -213,21 +213,19 @@ const linkToCorrecting = (words: ReactNode): ReactNode => (
   </a>
 );
 
-const AboutTranslation = () => (
-  <p>
-    {sentence(
-      'A language model made this translation, and <link>you can correct it</link>. Most of the manual is only in English.',
-      { link: linkToCorrecting },
-    )}
-  </p>
-);
-
 /** Says what works offline and which version of Loom this is. */
 function Footer() {
   const works = useOffline((offline) => offline.works);
   return (
     <div className="help-colophon">
-      {languageNow() !== ENGLISH && <AboutTranslation />}
+      {languageNow() !== ENGLISH && (
+        <p>
+          {sentence(
+            'A language model made this translation, and <link>you can correct it</link>. Most of the manual is only in English.',
+            { link: linkToCorrecting },
+          )}
+        </p>
+      )}
       <p>{offlineWords()[works]}</p>
       <p>
         {t('Loom {version}, revision {revision}. Apache License 2.0.', {

@@ -37,9 +37,9 @@ export function linkTargetOf(href: string, from: string): string | null {
 }
 
 const markdown = new MarkdownIt({ html: false });
-const MARKERS = /^<!--.*-->$/gm;
+const HTML_COMMENTS = /^<!--.*-->$/gm;
 
-const plain = (token: Token | undefined): string =>
+const plainText = (token: Token | undefined): string =>
   (token?.children ?? [])
     .filter(({ type }) => type !== 'image')
     .map(({ type, content }) => (type.endsWith('break') ? ' ' : content))
@@ -48,11 +48,11 @@ const plain = (token: Token | undefined): string =>
 const sourceOf = (image: Token | undefined): string => String(image?.attrGet('src'));
 
 markdown.renderer.rules['image'] = (tokens, i) =>
-  pictureHtml(sourceOf(tokens[i]), markdown.utils.escapeHtml(plain(tokens[i])));
+  pictureHtml(sourceOf(tokens[i]), markdown.utils.escapeHtml(plainText(tokens[i])));
 
 /** `anchors`, if given, override the anchors derived from the headings. */
 export function readPage(name: string, source: string, anchors: readonly string[] = []): Page {
-  const tokens = markdown.parse(source.replace(MARKERS, ''), {});
+  const tokens = markdown.parse(source.replace(HTML_COMMENTS, ''), {});
   const slugger = new Slugger();
   const sections: PageSection[] = [];
   const links: string[] = [];
@@ -61,12 +61,12 @@ export function readPage(name: string, source: string, anchors: readonly string[
   for (const [i, token] of tokens.entries()) {
     const section = sections.at(-1);
     if (token.type === 'heading_open') {
-      const heading = plain(tokens[i + 1]);
+      const heading = plainText(tokens[i + 1]);
       const anchor = anchors[sections.length] ?? slugger.slug(heading);
       sections.push({ anchor, heading, level: Number(token.tag[1]), text: '', images: [] });
       token.attrSet('id', idOf(anchor));
     } else if (section && token.content !== '' && tokens[i - 1]?.type !== 'heading_open') {
-      section.text += `${token.type === 'inline' ? plain(token) : token.content} `;
+      section.text += `${token.type === 'inline' ? plainText(token) : token.content} `;
     }
     if (section && /^(?:td|th|list_item)_close$/.test(token.type)) section.text += '· ';
     // Demote headings by two levels, so that they nest under the dialog's h2 title.
@@ -74,7 +74,7 @@ export function readPage(name: string, source: string, anchors: readonly string[
     // Label each cell with its column, because phones show table rows as lists.
     if (token.type === 'table_open') columns = [];
     if (token.type === 'tr_open') column = 0;
-    if (token.type === 'th_open') columns.push(plain(tokens[i + 1]));
+    if (token.type === 'th_open') columns.push(plainText(tokens[i + 1]));
     if (token.type === 'td_open') token.attrSet('data-column', columns[column++] ?? '');
     const inline = token.children ?? [];
     links.push(...routeLinks(inline, name));

@@ -52,17 +52,6 @@ export const groups = perLanguage((): readonly PageGroup[] => {
   ].filter(({ pages }) => pages.length > 0);
 });
 
-// Untranslated: the keys are the headings of the manual's table of pages.
-const GROUP_NAMES: Readonly<Record<string, () => string>> = {
-  Learn: () => t('Learn'),
-  Teach: () => t('Teach'),
-  Program: () => t('Program (context: verb)'),
-  Contribute: () => t('Contribute'),
-  Reference: () => t('Reference'),
-};
-
-export const groupName = (title: string): string => GROUP_NAMES[title]?.() ?? title;
-
 /** Whether this page has no translation in the user's language. */
 export const isOnlyInEnglish = ({ name }: Page): boolean =>
   languageNow() !== ENGLISH && name !== GLOSSARY && languageNow().pages?.[name] === undefined;

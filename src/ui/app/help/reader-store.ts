@@ -40,17 +40,18 @@ let scrollTop: number | null = null;
 export const noteScroll = (top: number): void => void (scrollTop = top);
 
 /** The default manual location for the screen on which Help was last opened. */
-let screenPlace = '';
+let lastScreenDefault = '';
 
-/** Opens the location in the URL. If there is none, Help resumes where it was closed, unless the screen has changed. */
-export function enterManual(urlPlace: string, forScreen: string): void {
+/** Opens `urlPlace`. If it is empty, Help resumes where it was closed, or at `screenDefault` if the screen changed. */
+export function enterManual(urlPlace: string, screenDefault: string): void {
   const { visit, query } = useReader.getState();
-  const isResumed = urlPlace === '' ? forScreen === screenPlace : urlPlace === visit.place;
-  screenPlace = forScreen;
+  const isResumed =
+    urlPlace === '' ? screenDefault === lastScreenDefault : urlPlace === visit.place;
+  lastScreenDefault = screenDefault;
   if (isResumed && query === '') return useReader.setState({ visit: { ...visit, scrollTop } });
   // Clear a query that came from outside Help. Its match is still highlighted, but Back will not lead to search results.
   useReader.setState({ query: '' });
-  return goTo(urlPlace === '' ? forScreen : urlPlace, query);
+  return goTo(urlPlace === '' ? screenDefault : urlPlace, query);
 }
 
 export const goTo = (place: string, foundBy = useReader.getState().query): void =>

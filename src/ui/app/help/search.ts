@@ -92,8 +92,7 @@ export function excerptOf(text: string, query: string): string[] {
     .filter(({ at }) => at >= from && at < to)
     .flatMap(({ at, end }) => [at, end]);
   const pieces = [from, ...edges].map((at, i) => text.slice(at, edges[i] ?? to));
-  const isCut = to < text.trimEnd().length;
-  return pieces.map((piece, i) =>
-    [i === 0 && from > 0 ? '… ' : '', piece, i === edges.length && isCut ? ' …' : ''].join(''),
-  );
+  if (from > 0) pieces[0] = `… ${pieces[0]}`;
+  if (to < text.trimEnd().length) pieces[edges.length] += ' …';
+  return pieces;
 }

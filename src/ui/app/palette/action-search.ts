@@ -19,7 +19,7 @@ export interface FoundAction {
 /** The menus whose actions only change what is shown. */
 const DISPLAY_MENUS: ReadonlySet<Action['place']> = new Set(['views', 'panels', 'page']);
 
-/** The cluster's zoom levels have no tabs, but count as views here. */
+/** Returns the action's menu. The cluster's zoom levels have no tabs, but count as views here. */
 const menuOf = ({ place, section }: Action): Action['place'] =>
   section === 'views' ? 'views' : place;
 
@@ -45,6 +45,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       const hasVerb =
         DISPLAY_MENUS.has(menuOf(action)) || words.some((word) => matchesWord(verbs, word));
       const isNamed = hasVerb && spellsOut(formsIn(names));
+      // The ranking criteria, most important first. They become the bits of `rank`, and the lowest rank wins.
       const misses = [
         action.unavailable !== undefined,
         !isNamed,

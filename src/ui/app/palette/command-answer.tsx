@@ -58,14 +58,14 @@ function useConsequences(entry: CommandLogEntry): void {
   useEffect(() => {
     if (record === undefined) return undefined;
     const consequences = new Consequences(record);
-    const look = (): void => {
+    const collect = (): void => {
       if (historyOf(session) !== history || consequences.done) return;
       const isNew = consequences.look(source.eventIndex());
       const { own, lines, done } = consequences;
       if (isNew || done) updateEntry(id, { caused: { own, lines: [...lines], done } });
     };
-    look();
-    return source.subscribe(look);
+    collect();
+    return source.subscribe(collect);
   }, [session, source, id, history, record]);
 }
 
@@ -75,7 +75,7 @@ const NO_LINES: readonly ListLine[] = [];
 export function useSummary(entry: CommandLogEntry): string {
   const outcome = useOutcome(entry);
   useConsequences(entry);
-  const [own] = useLinesForScene(entry.caused?.own ? [entry.caused.own] : NO_LINES);
+  const [ownLine] = useLinesForScene(entry.caused?.own ? [entry.caused.own] : NO_LINES);
   const { cluster } = useLive().session.state();
   const isRuleSecret = useScene(isCaseOpen);
   const { answer, words } = entry;
@@ -83,7 +83,7 @@ export function useSummary(entry: CommandLogEntry): string {
   if (answer === null) return '…';
   if (outcome !== null) return outcome;
   if (issued === null || (issued.op !== null && words !== '')) return words.split('\n')[0] ?? '';
-  if (own !== undefined && issued.op === null) return asSentence(lineText(own));
+  if (ownLine !== undefined && issued.op === null) return asSentence(lineText(ownLine));
   const perspective = { actor: 'you', isRuleSecret } as const;
   const text = commandText(issuedAlone(issued.command, cluster ?? undefined), perspective);
   return text === null
@@ -136,11 +136,11 @@ function AnswerBody({ entry, onFill }: Props): ReactNode {
 function CommandEffects({ entry, answer }: { entry: CommandLogEntry; answer: Issued }): ReactNode {
   const summary = useSummary(entry);
   const { own = null, lines = NO_LINES } = entry.caused ?? {};
-  const hasOwn = answer.op === null && own !== null;
-  const narrated = useLinesForScene(hasOwn ? [own, ...lines] : lines);
+  const hasOwnLine = answer.op === null && own !== null;
+  const narrated = useLinesForScene(hasOwnLine ? [own, ...lines] : lines);
   return (
     <>
-      {!hasOwn && <p className="palette-result">{summary}</p>}
+      {!hasOwnLine && <p className="palette-result">{summary}</p>}
       {narrated.map((line) => (
         <p key={lineKey(line)} className="palette-result">
           <time>{clock(line.at)}</time> {lineText(line)}

@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 /** A line submitted with Enter. Shift Enter sets `keepOpen`. */
 export interface Entered {
   readonly text: string;
-  readonly stays: boolean;
+  readonly keepOpen: boolean;
 }
 
 interface Typed {
@@ -28,7 +28,7 @@ export function startEarlyLine(text: string): void {
   field.addEventListener('keydown', (event) => {
     if (event.key === 'Tab' || (event.key === '/' && field.value === '')) event.preventDefault();
     if (event.key !== 'Enter') return;
-    entered.push({ text: field.value, stays: event.shiftKey });
+    entered.push({ text: field.value, keepOpen: event.shiftKey });
     field.value = '';
   });
   field.addEventListener('paste', (event) => {

@@ -42,6 +42,10 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
     setShowsAll(false);
     focusPrompt();
   };
+  const toggleAll = (): void => {
+    setShowsAll(!showsAll);
+    if (!phone) focusPrompt();
+  };
   const copyAll = (): void =>
     void copyText(log.current?.innerText ?? '', t('Your commands and their answers'));
   return (
@@ -58,13 +62,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
             {t('Clear')}
           </button>
         )}
-        <button
-          type="button"
-          onClick={() => {
-            setShowsAll(!showsAll);
-            if (!phone) focusPrompt();
-          }}
-        >
+        <button type="button" onClick={toggleAll}>
           {showsAll ? t('Show fewer') : t('Show all')}
         </button>
       </div>

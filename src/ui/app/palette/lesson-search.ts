@@ -81,8 +81,10 @@ function wordsAt(place: ItemPlace): SearchText {
 }
 
 /** An item's search weight. Lessons rank higher, because they explain terms that challenges and exercises only use. */
-const weightOf = ({ stop, kind }: ItemPlace): number =>
-  stop !== null ? 2 : kind === 'lesson' ? 1.5 : 1;
+function weightOf({ stop, kind }: ItemPlace): number {
+  if (stop !== null) return 2;
+  return kind === 'lesson' ? 1.5 : 1;
+}
 
 function lessonAt(place: ItemPlace): Lesson {
   const { id, kind } = place;

@@ -31,7 +31,7 @@ async function build(): Promise<SearchLibrary> {
   return { lessons, searchLessons: (query) => index.search(query), searchManual: null };
 }
 
-/** `onLessons` is called as soon as the lessons are indexed. */
+/** Indexes the lessons, and then the manual. `onLessons` is called as soon as the lessons are searchable. */
 export async function openLibrary(
   onLessons?: (library: SearchLibrary) => void,
 ): Promise<SearchLibrary> {

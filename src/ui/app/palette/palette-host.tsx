@@ -87,7 +87,8 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   const prompt = document.getElementById(PROMPT_ID);
   const open = (): void => (prompt === null ? openPalette() : prompt.focus());
   // Ignore Esc while submitted lines are still waiting to run, because closing the palette would drop them.
-  if (key === 'Escape') return hasEarlyLines() ? () => undefined : isOpen ? closePalette : null;
+  if (key === 'Escape' && hasEarlyLines()) return () => undefined;
+  if (key === 'Escape') return isOpen ? closePalette : null;
   if (key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey)
     return isOpen && isInPalette() ? closePalette : open;
   const isText = isInside(event, FIELDS) && (!isInPalette() || isInside(event, 'input'));
@@ -99,8 +100,8 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
 function returnFocus(opener: Element | null): void {
   takeEarlyLine();
   queueMicrotask(() => {
-    const isFree = document.activeElement === document.body;
-    if (isFree && (opener instanceof HTMLElement || opener instanceof SVGElement))
+    const isFocusLost = document.activeElement === document.body;
+    if (isFocusLost && (opener instanceof HTMLElement || opener instanceof SVGElement))
       opener.focus({ preventScroll: true });
   });
 }

@@ -17,11 +17,7 @@ import { completionRows } from './rows.ts';
 import { useLine, type PaletteLine, type LineState } from './use-line.ts';
 import { useListing, type PaletteContext } from './use-listing.ts';
 
-export function Palette(): ReactNode {
-  const live = useLive();
-  const context = useMemo(() => ({ live, isSearch: false, hasCluster: true }), [live]);
-  return <Panel context={context} />;
-}
+export const Palette = (): ReactNode => <Panel isSearch={false} hasCluster />;
 
 const WIDTH = 600;
 const MARGIN = 4;
@@ -36,8 +32,6 @@ function boxAtField(): { top: number; left: number; width: number } {
 }
 
 export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): ReactNode {
-  const live = useLive();
-  const context = useMemo(() => ({ live, isSearch: true, hasCluster }), [live, hasCluster]);
   const [box, setBox] = useState(boxAtField);
   useEffect(() => {
     const measure = (): void => setBox(boxAtField());
@@ -48,21 +42,21 @@ export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): R
     <>
       <div className="palette-outside" onClick={closePalette} />
       <div className="palette-at-field" style={box}>
-        <Panel context={context} />
+        <Panel isSearch hasCluster={hasCluster} />
       </div>
     </>
   );
 }
 
-const { stateChangeTypes: BY } = useCombobox;
+const { stateChangeTypes } = useCombobox;
 
 /** The Downshift events in which the user moves the highlight. Text and focus changes must keep it on the default row. */
 const MOVES: ReadonlySet<string> = new Set([
-  BY.InputKeyDownArrowDown,
-  BY.InputKeyDownArrowUp,
-  BY.InputKeyDownPageDown,
-  BY.InputKeyDownPageUp,
-  BY.ItemMouseMove,
+  stateChangeTypes.InputKeyDownArrowDown,
+  stateChangeTypes.InputKeyDownArrowUp,
+  stateChangeTypes.InputKeyDownPageDown,
+  stateChangeTypes.InputKeyDownPageUp,
+  stateChangeTypes.ItemMouseMove,
 ]);
 
 /** A row chosen with an arrow key or the pointer. The choice lasts until the text changes. */
@@ -71,7 +65,9 @@ interface Choice {
   readonly text: LineState['text'];
 }
 
-function Panel({ context }: { readonly context: PaletteContext }): ReactNode {
+function Panel({ isSearch, hasCluster }: Omit<PaletteContext, 'live'>): ReactNode {
+  const live = useLive();
+  const context = useMemo(() => ({ live, isSearch, hasCluster }), [live, isSearch, hasCluster]);
   const line = useLine(context);
   const { state } = line;
   const { sections, lead, isLoading } = useListing(context, state);
@@ -93,10 +89,10 @@ function Panel({ context }: { readonly context: PaletteContext }): ReactNode {
     scrollIntoView: (node: HTMLElement | undefined) => node?.scrollIntoView({ block: 'nearest' }),
     onHighlightedIndexChange({ type, highlightedIndex }) {
       if (MOVES.has(type)) choose(rows[highlightedIndex]);
-      if (type === BY.MenuMouseLeave) choose(undefined);
+      if (type === stateChangeTypes.MenuMouseLeave) choose(undefined);
     },
   });
-  const hovered = context.isSearch ? undefined : row?.action;
+  const hovered = isSearch ? undefined : row?.action;
   useEffect(() => {
     if (hovered === undefined || hovered.unavailable !== undefined) return undefined;
     setPreview(hovered);
@@ -117,8 +113,8 @@ function Panel({ context }: { readonly context: PaletteContext }): ReactNode {
   };
   return (
     <div className="palette" role="dialog" aria-label={t('Palette')}>
-      {!context.isSearch && <LastCommands onFill={line.write} />}
-      <Prompt line={line} isSearch={context.isSearch} combobox={combobox} onKeyDown={onKeyDown} />
+      {!isSearch && <LastCommands onFill={line.write} />}
+      <Prompt line={line} isSearch={isSearch} combobox={combobox} onKeyDown={onKeyDown} />
       <RowList
         sections={sections}
         text={state.text}
@@ -127,7 +123,7 @@ function Panel({ context }: { readonly context: PaletteContext }): ReactNode {
         onChoose={choose}
         onTake={take}
       />
-      <KeyHints isSearch={context.isSearch} />
+      <KeyHints isSearch={isSearch} />
     </div>
   );
 }

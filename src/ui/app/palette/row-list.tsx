@@ -22,19 +22,14 @@ const OVERSCAN = 40;
 /** Only this many rows, plus the highlighted one, show their action's impact, because computing it scans every Region. */
 const COST_ROWS = 12;
 
-export function RowList({
-  sections,
-  text,
-  isLoading,
-  combobox,
-  onChoose,
-  onTake,
-}: Props): ReactNode {
+export function RowList(props: Props): ReactNode {
+  const { sections, text, isLoading, combobox, onChoose, onTake } = props;
   const { highlightedIndex, getMenuProps, getItemProps } = combobox;
   const list = useRef<HTMLDivElement>(null);
   const [reached, setReached] = useState({ text, count: OVERSCAN });
   const count = Math.max(reached.count, highlightedIndex + OVERSCAN / 2);
   const isTouch = useRef(false);
+  // The id of the row that is waiting for a second tap.
   const [armed, setArmed] = useState<string | null>(null);
   if (reached.text !== text) {
     setReached({ text, count: OVERSCAN });
@@ -51,9 +46,9 @@ export function RowList({
   };
   const press = (row: PaletteRow, keepOpen: boolean): void => {
     // Touch has no hover, so the first tap on a harmful action only shows its impact.
-    const asksFirst = isTouch.current && armed !== row.id && costOf(row)?.isHarmful === true;
-    setArmed(asksFirst ? row.id : null);
-    if (asksFirst) onChoose(row);
+    const needsSecondTap = isTouch.current && armed !== row.id && costOf(row)?.isHarmful === true;
+    setArmed(needsSecondTap ? row.id : null);
+    if (needsSecondTap) onChoose(row);
     else onTake(row, keepOpen);
   };
   const starts = sections.map((_, i) =>

@@ -157,8 +157,10 @@ interface Matches {
 function likeliestFirst({ actions, selected, world }: PaletteQuery): Action[] {
   const ids = new Set(selected.map(({ id }) => id));
   const leader = world === null ? undefined : leaderOf(world, 1)?.store;
-  const rank = ({ id, entity }: Action): number =>
-    ids.has(id) ? 0 : entity?.type === 'node' && entity.node === leader ? 1 : 2;
+  const rank = ({ id, entity }: Action): number => {
+    if (ids.has(id)) return 0;
+    return entity?.type === 'node' && entity.node === leader ? 1 : 2;
+  };
   return actions.toSorted((a, b) => rank(a) - rank(b));
 }
 
@@ -200,7 +202,7 @@ function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null 
   const [lesson] = lessons.slice(0, 1).map(({ item }) => lessonRow(item));
   const [section] = sections.slice(0, 1).map(({ item }) => manualRow(item));
   const [action] = actions.filter(({ isNamed }) => isNamed).map((each) => actionRow(each.action));
-  const titled = lessons[0]?.fit === 'text' ? undefined : lesson;
+  const namedLesson = lessons[0]?.fit === 'text' ? undefined : lesson;
   if (asksForTerm(query, matches)) return section ?? null;
   if (isSearch && !looksLikeLine(text) && (library === null || lesson !== undefined))
     return lesson ?? null;
@@ -210,15 +212,16 @@ function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null 
     if (verb.words.length === 0) return action && completesVerb(action, verb) ? action : line;
     if (read.from === read.to || (words.length > 0 && !text.endsWith(' '))) return line;
     if (looksLikeLine(text)) return lessons[0]?.fit === 'name' ? (lesson ?? line) : line;
-    return action ?? titled ?? line;
+    return action ?? namedLesson ?? line;
   }
   if (action !== undefined) return action;
   if (library === null) return null;
-  if (looksLikeLine(text)) return titled ?? line ?? lesson ?? section ?? null;
-  if (lesson !== undefined || section !== undefined) return lesson ?? section ?? null;
-  return isSearch || library.searchManual === null ? null : line;
+  if (looksLikeLine(text)) return namedLesson ?? line ?? lesson ?? section ?? null;
+  const fallback = isSearch || library.searchManual === null ? null : line;
+  return lesson ?? section ?? fallback;
 }
 
+/** Cuts a section to `limit` rows plus a “Show more” row, unless the user has expanded it. */
 function folded(
   section: PaletteSection,
   limit: number,

@@ -30,6 +30,7 @@ import { settledListing, type PaletteContext, type TypedInput } from './use-list
 import { earlyLine } from './typed-schedule.ts';
 
 export interface LineState extends TypedInput, PromptInput {
+  /** The range of the text that caused an error, or null. */
   readonly wrong: { readonly from: number; readonly to: number } | null;
 }
 
@@ -83,7 +84,7 @@ function takeAction({ live, isSearch }: PaletteContext, action: Action, keepOpen
 export function useLine(context: PaletteContext): PaletteLine {
   const input = useRef<HTMLInputElement>(null);
   const [state, setState] = useState(lineWith(''));
-  // oxlint-disable-next-line react/refs -- Only the line's verbs read the field, and none of them runs while rendering.
+  // oxlint-disable-next-line react/refs -- Only the line's methods read the ref, and none of them runs during render.
   const [line] = useState(() => lineOf(context, input, setState));
   const opened = usePalette((palette) => palette.opened);
   useLayoutEffect(() => {
@@ -119,7 +120,7 @@ async function runPending(
     closePalette();
     chosen.run();
   }
-  for (const [i, { text, stays: keepOpen }] of entered.entries())
+  for (const [i, { text, keepOpen }] of entered.entries())
     await line.enter(text, keepOpen || i < entered.length - 1);
 }
 

@@ -69,11 +69,11 @@ export function useListing(
   const [revision, setRevision] = useState(0);
   const { text } = typed;
   const world = hasCluster ? live.source.world : null;
-  const isWanted = text.trim() === '' ? isSearch : !isPlainlyLine(text, world);
+  const needsLibrary = text.trim() === '' ? isSearch : !isPlainlyLine(text, world);
   useEffect(() => {
     const onLessons = (first: SearchLibrary): void => setLibrary((now) => now ?? first);
-    if (isWanted) loadLibrary(onLessons).then(setLibrary, reportFailure);
-  }, [isWanted]);
+    if (needsLibrary) loadLibrary(onLessons).then(setLibrary, reportFailure);
+  }, [needsLibrary]);
   useEffect(() => {
     const refresh = (): void => {
       throttle.cancel();
@@ -91,5 +91,5 @@ export function useListing(
     () => ({ ...listingNow(context, typed, library), revision }),
     [context, typed, library, revision],
   );
-  return { ...listing, isLoading: isWanted && (library?.searchManual ?? null) === null };
+  return { ...listing, isLoading: needsLibrary && (library?.searchManual ?? null) === null };
 }

@@ -141,15 +141,15 @@ export class TextIndex<Item extends Searchable> {
 }
 
 /** Returns the query words that are not in the item's `context`. If that leaves none, returns all the words. */
-function ownWords({ context }: Searchable, words: readonly string[]): readonly string[] {
+function wordsBeyondContext({ context }: Searchable, words: readonly string[]): readonly string[] {
   const contextWords = [...wordsOf(context).map(stemOf), ...formsIn(context).filter(isUnspaced)];
-  const own = words.filter((word) => !contextWords.includes(stemOf(word)));
-  return own.length > 0 ? own : words;
+  const remaining = words.filter((word) => !contextWords.includes(stemOf(word)));
+  return remaining.length > 0 ? remaining : words;
 }
 
 /** Returns 0 if the query is the title, the keyword's position if it is a keyword, and otherwise -1. */
 function nameIndex(item: Searchable, words: readonly string[]): number {
-  const phrases = [phraseOf(words), phraseOf(ownWords(item, words))];
+  const phrases = [phraseOf(words), phraseOf(wordsBeyondContext(item, words))];
   const matchesQuery = (name: string): boolean => phrases.includes(phraseOf(queryWords(name)));
   const indexes = item.keywords
     .split('\n')
@@ -160,7 +160,7 @@ function nameIndex(item: Searchable, words: readonly string[]): number {
 function fitOf(item: Searchable, words: readonly string[]): Fit {
   const has = (text: string): boolean => {
     const forms = formsIn(text);
-    return ownWords(item, words).every((word) => matchesWord(forms, word));
+    return wordsBeyondContext(item, words).every((word) => matchesWord(forms, word));
   };
   if (has(item.title)) return 'title';
   return has([item.title, item.keywords].join()) ? 'keywords' : 'text';

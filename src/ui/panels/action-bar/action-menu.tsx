@@ -43,6 +43,7 @@ export const ActionItems = ({ menu }: { readonly menu: MenuName }) => (
 export function ActionList({ actions }: { readonly actions: readonly Action[] }) {
   const hover = useActionHover(actions);
   const list = useRef<HTMLDivElement>(null);
+  // The open submenu's path. After going back, `left` names the submenu that was closed, whose entry gets the focus.
   const [level, setLevel] = useState<{ path: readonly string[]; left?: string } | null>(null);
   const path = level?.path ?? [];
   const title = path.at(-1);
@@ -154,7 +155,7 @@ function Entry({ action, hover }: { readonly action: Action; readonly hover: Act
         <span>
           {isHovered && hover.isConfirming ? t('Tap again: {action}', { action: label }) : label}
         </span>
-        {shortcut !== undefined && <KeyCap shortcut={shortcut} />}
+        {shortcut !== undefined && <kbd className="key">{shortcutLabel(shortcut)}</kbd>}
       </DropdownMenu.Item>
       {isHovered && <Popper.Anchor virtualRef={anchor} />}
       {isHovered && (
@@ -184,8 +185,5 @@ function rowAcrossMenu(item: Element | null): DOMRect {
 }
 
 // Untranslated: these are key names.
-const KeyCap = ({ shortcut }: { readonly shortcut: string }) => (
-  <kbd className="key">
-    {shortcut.startsWith('Ctrl ') ? withCommandKey(shortcut.slice('Ctrl '.length)) : shortcut}
-  </kbd>
-);
+const shortcutLabel = (shortcut: string): string =>
+  shortcut.startsWith('Ctrl ') ? withCommandKey(shortcut.slice('Ctrl '.length)) : shortcut;

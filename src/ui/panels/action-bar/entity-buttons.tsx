@@ -32,9 +32,12 @@ export function EntityButtons({ entity, hasWhy = true }: Props) {
   const onBar = actions.filter(
     ({ place, section }) => place === 'bar' && (hasWhy || section !== 'ask'),
   );
-  const firstOfChoice = (action: Action) =>
-    onBar.find(({ choiceOf }) => choiceOf === action.choiceOf) === action;
-  const buttons = onBar.filter((action) => action.choiceOf === undefined || firstOfChoice(action));
+  // Actions that are alternatives to each other share one button, which opens a menu of them.
+  const choicesOf = (action: Action) =>
+    onBar.filter(({ choiceOf }) => choiceOf === action.choiceOf);
+  const buttons = onBar.filter(
+    (action) => action.choiceOf === undefined || choicesOf(action)[0] === action,
+  );
   const more = actions.filter(({ place }) => place === 'more');
   return (
     <div className="entity-buttons">
@@ -44,7 +47,7 @@ export function EntityButtons({ entity, hasWhy = true }: Props) {
             // Keyed by index, so that the button keeps focus when “Hold” becomes “Release”.
             <BarButton key={i} action={action} hover={hover} />
           ) : (
-            <BarMenu key={i} actions={onBar.filter(({ choiceOf }) => choiceOf === action.choiceOf)}>
+            <BarMenu key={i} actions={choicesOf(action)}>
               {action.choiceOf}
             </BarMenu>
           ),

@@ -42,7 +42,7 @@ export function pointOf({ at, target }: OpenPopup): Readonly<{ left: number; top
   return { left: box.left + box.width / 2, top: box.top + box.height / 2 };
 }
 
-/** Listens until the returned function is called. */
+/** Opens context menus on right-clicks, long presses and the menu key, until the returned function is called. */
 export function listenToMenus(live: Live): () => void {
   const stop = new AbortController();
   const { signal } = stop;

@@ -62,8 +62,8 @@ function boxOf(entity: Entity, frame: Element): Box | null {
   if (element === null) return null;
   // In the ring layout, a store's button covers only its name, so outline its whole card instead.
   const store = element.matches('[data-on]') ? element.getAttribute('data-node') : null;
-  const whole = (store && frame.querySelector(`[data-menu-of=${store}]`)) || element;
-  const { left, top, width, height } = whole.getBoundingClientRect();
+  const outlined = (store && frame.querySelector(`[data-menu-of=${store}]`)) || element;
+  const { left, top, width, height } = outlined.getBoundingClientRect();
   const outer = frame.getBoundingClientRect();
   const box = { x: left - outer.left, y: top - outer.top, width, height };
   const x = box.x + width / 2;

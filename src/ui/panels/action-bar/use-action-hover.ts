@@ -16,7 +16,7 @@ export interface ActionHover {
     readonly onFocus: (event: FocusEvent) => void;
     readonly onBlur: () => void;
   };
-  /** Returns whether the action ran. */
+  /** Runs the action, unless it is unavailable or needs a confirming tap first. Returns whether it ran. */
   readonly press: (action: Action) => boolean;
 }
 
@@ -29,16 +29,16 @@ export function useActionHover(actions: readonly Action[]): ActionHover {
     previewQuietly(hovered);
     return () => void (usePreview.getState().aim === hovered && previewQuietly(null));
   }, [hovered]);
-  const point = (id: string) =>
+  const enter = (id: string) =>
     setState((old) => (old?.id === id ? old : { id, isConfirming: false }));
   const leave = (id: string) => setState((old) => (old?.id === id ? null : old));
   return {
     hovered,
     isConfirming: state?.isConfirming === true,
     hoverProps: ({ id }) => ({
-      onPointerEnter: ({ pointerType }) => void (pointerType !== 'touch' && point(id)),
+      onPointerEnter: ({ pointerType }) => void (pointerType !== 'touch' && enter(id)),
       onPointerLeave: ({ pointerType }) => void (pointerType !== 'touch' && leave(id)),
-      onFocus: ({ currentTarget }) => void (currentTarget.matches(':focus-visible') && point(id)),
+      onFocus: ({ currentTarget }) => void (currentTarget.matches(':focus-visible') && enter(id)),
       onBlur: () => leave(id),
     }),
     press: (action) => {

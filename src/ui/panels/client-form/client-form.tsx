@@ -48,14 +48,12 @@ const clientsOf = ({ clients }: World): NodeId[] => Object.keys(clients);
 const allowedOps = (): ReturnType<typeof operations> =>
   operations().filter(({ verb }) => mayAdvise(verb.split(' ')[0] ?? ''));
 
-const initialValues = (draft: Draft): FormValues => ({
-  verb: draft === null ? (allowedOps()[0]?.verb ?? 'put') : 'move',
-  words:
-    draft === null
-      ? DEFAULTS
-      : { ...DEFAULTS, payer: fieldText(draft.from), payee: fieldText(draft.to) },
-  path: DEFAULT_PATH,
-});
+function initialValues(draft: Draft): FormValues {
+  if (draft === null)
+    return { verb: allowedOps()[0]?.verb ?? 'put', words: DEFAULTS, path: DEFAULT_PATH };
+  const words = { ...DEFAULTS, payer: fieldText(draft.from), payee: fieldText(draft.to) };
+  return { verb: 'move', words, path: DEFAULT_PATH };
+}
 
 export function ClientForm({ client }: { readonly client: NodeId }) {
   const { session, source } = useLive();

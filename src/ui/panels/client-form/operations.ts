@@ -31,6 +31,7 @@ export const operations = perLanguage((): readonly Operation[] => {
     { name: 'value', label: t('new value') },
   ];
   const transfer = [
+    { name: 'amount', label: t('amount') },
     { name: 'payer', label: t('from') },
     { name: 'payee', label: t('to') },
   ];
@@ -41,11 +42,7 @@ export const operations = perLanguage((): readonly Operation[] => {
     { verb: 'read --stale', means: t('read an old value from one replica'), fields: aged },
     { verb: 'delete', means: t('remove a key'), fields: [key] },
     { verb: 'scan', means: t('read a range'), fields: range },
-    {
-      verb: 'move',
-      means: t('move money in a transaction'),
-      fields: [{ name: 'amount', label: t('amount') }, ...transfer],
-    },
+    { verb: 'move', means: t('move money in a transaction'), fields: transfer },
     { verb: 'cas', means: t('compare and swap'), fields: swap },
     // Untranslated: the verb is a console command.
     {

@@ -12,14 +12,6 @@ export const DEFAULT_PATH = ' ';
 // Untranslated: this is part of a console line.
 const pathOption = (path: string): string => ` --path ${path}`;
 
-/** Each read path's console option, label and description. */
-const paths = () =>
-  [
-    [DEFAULT_PATH, t('default'), t('as set by client.lease-reads')],
-    [pathOption('lease'), t('lease'), t('the leader’s lease: no message')],
-    [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
-  ] as const;
-
 /** The stores that a read can be sent to first, as options for a `Choice`. */
 export const useStores = (): (readonly [string, string, string])[] => [
   [NEAREST, t('at the nearest replica'), ''],
@@ -44,7 +36,12 @@ export function PathSelect({ path, onChoose }: PathSelectProps) {
       label={t('Read path')}
       className="path-select"
       value={path}
-      options={[...paths(), ...stores]}
+      options={[
+        [DEFAULT_PATH, t('default'), t('as set by client.lease-reads')],
+        [pathOption('lease'), t('lease'), t('the leader’s lease: no message')],
+        [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
+        ...stores,
+      ]}
       onChoose={onChoose}
     />
   );

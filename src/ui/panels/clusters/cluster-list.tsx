@@ -65,8 +65,9 @@ export function ClusterRows({ onOpened, children }: RowsProps) {
   const refresh = useCallback(() => {
     void session.clusters.list().then(setListed, () => setListed(EMPTY_LIST));
   }, [session]);
-  const loss = useSessionState().notices.findLast(({ kind }) => kind === 'storage-lost')?.id;
-  useEffect(refresh, [refresh, loss]);
+  const { notices } = useSessionState();
+  const storageLossId = notices.findLast(({ kind }) => kind === 'storage-lost')?.id;
+  useEffect(refresh, [refresh, storageLossId]);
   if (listed === null) return <p className="dialog-text">{t('Loading the list.')}</p>;
   return (
     <>
@@ -106,24 +107,21 @@ const withSize = (facts: string, bytes: number | null): string =>
   bytes === null ? facts : t('{facts}, {size}', { facts, size: bytesWords(bytes) });
 
 /** Describes a deletion. One cluster must always be open, so deleting the open one creates a fresh one with a new name. */
-const deletedWords = ({ open, name, isTraffic }: ClusterRow, now: string | undefined): string =>
-  open === 'here' && !isTraffic
-    ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
-        name: clusterName(name),
-        other: now === undefined ? t('A new cluster') : clusterName(now),
-      })
-    : t('{name} was deleted. You can undo this until you delete another cluster.', {
-        name: clusterName(name),
-      });
+function deletedWords(row: ClusterRow, replacement: string | undefined): string {
+  const name = clusterName(row.name);
+  if (row.open !== 'here' || row.isTraffic)
+    return t('{name} was deleted. You can undo this until you delete another cluster.', { name });
+  return t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
+    name,
+    other: replacement === undefined ? t('A new cluster') : clusterName(replacement),
+  });
+}
 
 async function restore(session: Session, name: string): Promise<void> {
   const done = await session.clusters.undoRemove();
+  const words = t('{name} is back, with all its data.', { name: clusterName(name) });
   // Untranslated: this is shown as a console line.
-  reportResult(
-    `bring back ${name}`,
-    done,
-    t('{name} is back, with all its data.', { name: clusterName(name) }),
-  );
+  reportResult(`bring back ${name}`, done, words);
 }
 
 /** Shows the most recently deleted cluster, which can still be restored. */
@@ -190,15 +188,12 @@ function Row({ row, onChanged, onOpened }: RowProps) {
       : session.clusters.open(row.id);
   const open = () =>
     void switchTo().then((done) => {
+      const words = t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
+        stores,
+        seed: row.seed,
+      });
       // Untranslated: this is shown as a console line.
-      reportResult(
-        `open ${row.name}`,
-        done,
-        t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
-          stores,
-          seed: row.seed,
-        }),
-      );
+      reportResult(`open ${row.name}`, done, words);
       if (done.ok) onOpened();
       else setProblem(done.reason);
     });

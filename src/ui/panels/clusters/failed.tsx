@@ -54,7 +54,7 @@ interface RecoveryOptionsProps {
 function RecoveryOptions({ canRetry, reloadHelps }: RecoveryOptionsProps): ReactNode {
   const home = homeSession();
   const state = useHomeState();
-  const isAway = useRoute(({ screen }) => screen !== 'first');
+  const isPastStartScreen = useRoute(({ screen }) => screen !== 'first');
   const isRunning = home !== undefined && state?.phase.name === 'running';
   const isAtRisk = isRunning && !isAllStored(state);
   return (
@@ -75,7 +75,7 @@ function RecoveryOptions({ canRetry, reloadHelps }: RecoveryOptionsProps): React
           </Button>
         )}
         {isRunning && <SaveCluster session={home} />}
-        {isRunning && isAway && (
+        {isRunning && isPastStartScreen && (
           <Button onClick={backToCluster}>{t('Back to your cluster')}</Button>
         )}
         {reloadHelps && !isAtRisk && <Reload look="" />}
@@ -129,14 +129,11 @@ export function Failed({ reason }: { readonly reason: string }): ReactNode {
         </Report>
       </Page>
     );
+  const title = hasStopped
+    ? t('The scene stopped because of a bug in Loom')
+    : t('This screen could not be shown');
   return (
-    <Page
-      title={
-        hasStopped
-          ? t('The scene stopped because of a bug in Loom')
-          : t('This screen could not be shown')
-      }
-    >
+    <Page title={title}>
       <RecoveryOptions canRetry={!hasStopped} reloadHelps={isCluster} />
       {isCluster && isAllStored(state) && <OtherClusters />}
       <Report text={reason} />

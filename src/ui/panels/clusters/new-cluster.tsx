@@ -163,13 +163,13 @@ function zoneWords(zones: number, stores: number): string {
 
 function storeWords(stores: number): string {
   const needed = Math.floor(stores / 2) + 1;
-  const may = stores - needed;
+  const mayFail = stores - needed;
   if (stores === 1) return t('With one store, nothing works while it is down.');
-  if (may === 0) return t('A majority of two is two, so no store may fail.');
+  if (mayFail === 0) return t('A majority of two is two, so no store may fail.');
   return t('A majority is {needed} of a Region’s {stores} replicas, so {may} may fail.', {
     needed,
     stores,
-    may,
+    may: mayFail,
   });
 }
 

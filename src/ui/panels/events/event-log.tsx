@@ -25,10 +25,10 @@ import { goTo, LINK_WORDS, linkOf, useLinks, type CausalLink } from './log-links
 import { useRowWindow } from '../../components/row-window.ts';
 import { px } from '../../drawing/place.ts';
 
-const ROW = 26;
+const ROW_HEIGHT = 26;
 /** Tall enough for a touch target and two lines of text. */
-const PHONE_ROW = 48;
-const COLUMN = 34;
+const PHONE_ROW_HEIGHT = 48;
+const COLUMN_WIDTH = 34;
 
 const nodesOf = (world: World): NodeId[] => logColumnsOf(Object.keys(world.nodes));
 const regionsOf = (world: World): number[] => Object.keys(world.regions).map(Number);
@@ -115,7 +115,7 @@ const EmptyNote = ({ lines }: { lines: readonly ListLine[] }) =>
   lines.length === 0 && <p className="panel-empty log-none">{t('No such event yet.')}</p>;
 
 function List({ lines }: { lines: readonly ListLine[] }) {
-  const { box, onScroll, rowHeight, trace, setActive, rows } = useRows(lines, PHONE_ROW);
+  const { box, onScroll, rowHeight, trace, setActive, rows } = useRows(lines, PHONE_ROW_HEIGHT);
   const choose = useCallback(
     (line: ListLine) => {
       setActive(lineKey(line));
@@ -130,7 +130,7 @@ function List({ lines }: { lines: readonly ListLine[] }) {
         style={{ height: lines.length * rowHeight, position: 'relative' }}
       >
         {rows.map(({ key, ...row }) => (
-          <Item key={key} {...row} of={lines.length} onChoose={choose} />
+          <Item key={key} {...row} count={lines.length} onChoose={choose} />
         ))}
       </ol>
       <EmptyNote lines={lines} />
@@ -139,7 +139,7 @@ function List({ lines }: { lines: readonly ListLine[] }) {
 }
 
 function Rows({ lines, columns }: RowsProps) {
-  const view = useRows(lines, ROW);
+  const view = useRows(lines, ROW_HEIGHT);
   const { source, box, height, rowHeight, onScroll, reveal, rows } = view;
   const { highlight, trace, active, setActive } = view;
   const indexOf = (key: string | null | undefined) =>
@@ -201,14 +201,20 @@ function Rows({ lines, columns }: RowsProps) {
 
 /** The row index that a key moves to, or null if it is not a navigation key. */
 function targetIndex(key: string, from: number, page: number, count: number): number | null {
-  const by = { ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -count, End: count };
-  const step = (by as Readonly<Record<string, number>>)[key];
+  const step = {
+    ArrowDown: 1,
+    ArrowUp: -1,
+    PageDown: page,
+    PageUp: -page,
+    Home: -count,
+    End: count,
+  }[key];
   return step === undefined ? null : Math.min(count - 1, Math.max(0, from + step));
 }
 
 // Untranslated: this is a CSS value.
 const templateOf = (columns: readonly NodeId[]): string =>
-  `${px(64)} ${px(columns.length * COLUMN)} 1fr`;
+  `${px(64)} ${px(columns.length * COLUMN_WIDTH)} 1fr`;
 
 const rowId = (key: string | null): string => `log-row-${(key ?? '').replace(' ', '-')}`;
 
@@ -218,6 +224,7 @@ interface RowProps {
   readonly top: number;
   readonly link: CausalLink;
   readonly active: boolean;
+  /** Whether the event happens after the past moment that the user is viewing. */
   readonly later: boolean;
 }
 
@@ -230,8 +237,8 @@ interface GridRowProps extends RowProps {
 const Row = memo(function Row(props: GridRowProps) {
   const { line, columns, link } = props;
   const marks = marksOf(line, columns);
-  const middle = (column: number) => column * COLUMN + COLUMN / 2;
-  const width = columns.length * COLUMN;
+  const middle = (column: number) => column * COLUMN_WIDTH + COLUMN_WIDTH / 2;
+  const width = columns.length * COLUMN_WIDTH;
   const words = lineText(line);
   return (
     <div
@@ -255,9 +262,9 @@ const Row = memo(function Row(props: GridRowProps) {
         className="log-cells"
         aria-label={series(line.nodes.map((node) => nameAmong(columns, node))) || t('all stores')}
       >
-        <svg viewBox={`0 0 ${width} ${ROW}`} aria-hidden="true">
+        <svg viewBox={`0 0 ${width} ${ROW_HEIGHT}`} aria-hidden="true">
           {columns.map((node, i) => (
-            <path key={node} className="log-lane" d={`M${middle(i)} 0V${ROW}`} />
+            <path key={node} className="log-lane" d={`M${middle(i)} 0V${ROW_HEIGHT}`} />
           ))}
           {marks.acts !== null &&
             marks.others.map((other) => (
@@ -287,7 +294,7 @@ function Arrow({ from, to }: { from: number; to: number }) {
   const direction = Math.sign(to - from);
   const start = from + direction * 9;
   const end = to - direction * 3;
-  const y = ROW / 2;
+  const y = ROW_HEIGHT / 2;
   return (
     <path
       className="log-arrow"
@@ -297,7 +304,7 @@ function Arrow({ from, to }: { from: number; to: number }) {
 }
 
 interface ItemProps extends RowProps {
-  readonly of: number;
+  readonly count: number;
   readonly onChoose: (line: ListLine) => void;
 }
 
@@ -308,7 +315,7 @@ const Item = memo(function Item(props: ItemProps) {
     <li
       className="log-item"
       aria-posinset={props.at + 1}
-      aria-setsize={props.of}
+      aria-setsize={props.count}
       data-link={link ?? undefined}
       data-later={props.later || undefined}
       data-active={active || undefined}

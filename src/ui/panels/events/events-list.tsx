@@ -34,11 +34,8 @@ import { Slots } from './row-recycling.ts';
 const LINES_MAX = 150;
 /** The number of lines listed until the user scrolls. It is small because the list changes twelve times a second. */
 const INITIAL_LINES = 30;
-/**
- * The options for virtualizing the list. `row` is the minimum height of `.event-button`. One extra row is rendered
- * below the visible area, so that Tab can reach it and scroll the list.
- */
-const WINDOW = { row: 34, anchor: 'top', around: 1 } as const;
+/** The options for virtualizing the list. `row` is the minimum height of `.event-button`. */
+const WINDOW = { row: 34, anchor: 'top' } as const;
 
 /** The kinds of events that are listed by default in the bank view, where replication is only background activity. */
 const BANK_FAMILIES: readonly LineFamily[] = ['clients', 'faults'];
@@ -206,6 +203,7 @@ interface EventRowProps {
   readonly line: ListLine;
   /** Whether the cluster has several Regions, in which case a line names its Region. */
   readonly many: boolean;
+  /** Whether the line is evidence of a violated invariant. */
   readonly witness: boolean;
   readonly chosen: boolean;
   readonly onChoose: (chosen: Chosen) => void;

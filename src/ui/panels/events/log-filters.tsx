@@ -1,13 +1,12 @@
 // Renders the event log's filters for kind, Region and text. Nodes are filtered in the column headers instead.
 
-import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
 import type { LineFamily } from '../../../projections/topics/wording/line.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Select } from '../../components/fields.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { Menu } from '../../components/menu.tsx';
+import { Menu, MenuCheckbox } from '../../components/menu.tsx';
 import { EVERYTHING, type LogFilter } from '../../components/log-rows.ts';
 
 interface LogFiltersProps {
@@ -19,14 +18,24 @@ interface LogFiltersProps {
 }
 
 export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps) {
-  const isUnfiltered = filter === EVERYTHING;
   return (
     <div className="log-filters">
       <KindFilter
         families={filter.families}
         onChoose={(families) => onFilter({ ...filter, families })}
       />
-      {regions.length > 1 && <RegionFilter filter={filter} onFilter={onFilter} regions={regions} />}
+      {regions.length > 1 && (
+        <Select
+          options={[
+            ['', t('All Regions')],
+            ...regions.map((region) => [region, t('Region {region}', { region })] as const),
+          ]}
+          className="input log-region"
+          aria-label={t('Region')}
+          value={filter.region ?? ''}
+          onChange={(id) => onFilter({ ...filter, region: id === '' ? null : Number(id) })}
+        />
+      )}
       <input
         className="input log-search"
         type="search"
@@ -38,7 +47,7 @@ export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps
       <span className="fine-print log-count" role="status">
         {t('{shown, plural, one {# line} other {# lines}}', { shown })}
       </span>
-      {!isUnfiltered && (
+      {filter !== EVERYTHING && (
         <Button look="text" onClick={() => onFilter(EVERYTHING)}>
           {t('Show all')}
         </Button>
@@ -73,16 +82,9 @@ export function KindFilter({ families, onChoose, align = 'start' }: KindFilterPr
   return (
     <Menu opener={opener} align={align}>
       {FAMILIES.map(([id, word]) => (
-        <DropdownMenu.CheckboxItem
-          key={id}
-          className="menu-item"
-          checked={chosen.includes(id)}
-          onCheckedChange={() => toggle(id)}
-          onSelect={(event) => event.preventDefault()}
-        >
-          <span className="menu-check">{chosen.includes(id) && <Icon name="check" />}</span>
+        <MenuCheckbox key={id} checked={chosen.includes(id)} onCheckedChange={() => toggle(id)}>
           {word()}
-        </DropdownMenu.CheckboxItem>
+        </MenuCheckbox>
       ))}
     </Menu>
   );
@@ -96,18 +98,3 @@ const FAMILIES: readonly (readonly [LineFamily, () => string])[] = [
   ['pd', () => t('PD')],
   ['messages', () => t('Messages')],
 ];
-
-function RegionFilter({ filter, onFilter, regions }: Omit<LogFiltersProps, 'shown'>) {
-  return (
-    <Select
-      options={[
-        ['', t('All Regions')],
-        ...regions.map((region) => [region, t('Region {region}', { region })] as const),
-      ]}
-      className="input log-region"
-      aria-label={t('Region')}
-      value={filter.region ?? ''}
-      onChange={(choice) => onFilter({ ...filter, region: choice === '' ? null : Number(choice) })}
-    />
-  );
-}

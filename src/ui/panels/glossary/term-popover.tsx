@@ -19,7 +19,7 @@ const FLAG = /(--[a-z][\w-]*)/;
 const TRAILING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
 const OPENING = /[“(（《]*$/;
 
-const withWholeFlags = (text: string): ReactNode[] =>
+const withUnbrokenFlags = (text: string): ReactNode[] =>
   unbroken(text)
     .split(FLAG)
     .map((part, i) =>
@@ -35,14 +35,16 @@ const withWholeFlags = (text: string): ReactNode[] =>
 /** Renders a sentence in which each glossary term opens its definition. */
 export function Terms({ children }: { children: string }) {
   const parts = termsIn(children);
+  const isTerm = (i: number): boolean => (parts[i]?.term ?? null) !== null;
+  // The punctuation that stays attached after and before part `i`, if that part is a term.
   const trailingOf = (i: number): string =>
-    (parts[i]?.term ?? null) === null ? '' : (TRAILING.exec(parts[i + 1]?.text ?? '')?.[0] ?? '');
+    isTerm(i) ? (TRAILING.exec(parts[i + 1]?.text ?? '')?.[0] ?? '') : '';
   const openingOf = (i: number): string =>
-    (parts[i]?.term ?? null) === null ? '' : (OPENING.exec(parts[i - 1]?.text ?? '')?.[0] ?? '');
+    isTerm(i) ? (OPENING.exec(parts[i - 1]?.text ?? '')?.[0] ?? '') : '';
   return parts.map(({ text, term }, i) =>
     term === null ? (
       <Fragment key={i}>
-        {withWholeFlags(
+        {withUnbrokenFlags(
           text.slice(trailingOf(i - 1).length, text.length - openingOf(i + 1).length),
         )}
       </Fragment>

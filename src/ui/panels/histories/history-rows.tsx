@@ -68,7 +68,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   const hidesLines = useScene(isCaseOpen);
   const session = useSession();
   const state = useSessionState();
-  const isHere = state.cluster?.id === cluster.id && state.histories.length > 0;
+  const isInOpenCluster = state.cluster?.id === cluster.id && state.histories.length > 0;
   const [isRenaming, setRenaming] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const { number, key, kind, live } = history;
@@ -80,12 +80,9 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   const open = async () => {
     // Close the list first, because it would cover the progress of a long replay.
     onOpened();
-    const opened = isHere ? null : await session.clusters.open(cluster.id);
-    noteDone(
-      session,
-      'opened',
-      opened?.ok === false ? opened : await session.histories.open(number),
-    );
+    const opened = isInOpenCluster ? null : await session.clusters.open(cluster.id);
+    const done = opened?.ok === false ? opened : await session.histories.open(number);
+    noteDone(session, 'opened', done);
   };
   const replay = () => replayOriginal(session, cluster, onOpened);
   const link = async () => {
@@ -112,7 +109,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
       {label}
     </Button>
   );
-  const isOwn = kind === 'earlier';
+  const isEarlier = kind === 'earlier';
   return (
     <li className="history-row" aria-current={live || undefined}>
       <div className="history-about">
@@ -151,10 +148,10 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
           disabled={live}
           onDelete={() => session.clusters.removeHistory(cluster.id, key).then(report)}
         >
-          {isOwn && !live && button(t('Open'), open)}
+          {isEarlier && !live && button(t('Open'), open)}
           {kind === 'original' && button(t('Replay'), replay)}
-          {isOwn && isHere && button(t('Rename'), () => setRenaming(!isRenaming))}
-          {isOwn && isHere && button(t('Copy link'), link)}
+          {isEarlier && isInOpenCluster && button(t('Rename'), () => setRenaming(!isRenaming))}
+          {isEarlier && isInOpenCluster && button(t('Copy link'), link)}
           {button(t('Save'), save)}
         </RowActions>
       </div>

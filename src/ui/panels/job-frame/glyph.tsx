@@ -13,6 +13,7 @@ const MUTED = 'var(--muted)';
 
 const circle = (r: number): string =>
   `M${8 - r} 8a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
+/** A rounded rectangle, inset by `x` and `y` from the edges of the 16 by 16 icon. */
 const box = (x: number, y: number): string =>
   `M${x + 1.5} ${y}H${14.5 - x}q1.5 0 1.5 1.5V${14.5 - y}q0 1.5-1.5 1.5H${x + 1.5}q-1.5 0-1.5-1.5V${y + 1.5}q0-1.5 1.5-1.5z`;
 

@@ -169,31 +169,29 @@ const regions = (): LegendMark[] => [
   mark('wait', t('What a client waits for'), line('M2 11H30', 'lock', 2.5, '4 4')),
 ];
 
-const bar = (end: ReactNode) => (
+const bar = (
+  <rect
+    x="1"
+    y="4"
+    width="23"
+    height="14"
+    rx="2"
+    fill="var(--replication-soft)"
+    stroke="var(--replication)"
+  />
+);
+
+/** A write's bar, with a circle at its end that shows the outcome. */
+const ended = (fill: string, sign: string) => (
   <>
-    <rect
-      x="1"
-      y="4"
-      width="23"
-      height="14"
-      rx="2"
-      fill="var(--replication-soft)"
-      stroke="var(--replication)"
-    />
-    {end}
+    {bar}
+    <circle cx="24" cy="11" r="7" fill={paint(fill)} />
+    {line(sign, 'paper', 1.5)}
   </>
 );
 
-const ended = (fill: string, sign: string) =>
-  bar(
-    <>
-      <circle cx="24" cy="11" r="7" fill={paint(fill)} />
-      {line(sign, 'paper', 1.5)}
-    </>,
-  );
-
 const timeline = (): LegendMark[] => [
-  mark('write-waiting', t('A write that waits'), bar(null)),
+  mark('write-waiting', t('A write that waits'), bar),
   mark('write-done', t('A write that is done'), ended('commit-text', 'M21 11l2 2.5 4-5')),
   mark('write-failed', t('A write that failed'), ended('fault-text', 'M21 8l6 6m0-6l-6 6')),
   mark(

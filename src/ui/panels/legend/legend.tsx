@@ -1,4 +1,4 @@
-// Renders the legend: the symbols now in the diagram, then all symbols. Hovering over one fades the others there.
+// Renders the legend: first the symbols now in the picture, then all symbols. Hovering over one fades the others.
 
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -144,7 +144,7 @@ function PresentMarks({ marks }: { readonly marks: readonly LegendMark[] }) {
 }
 
 function fadeAllBut({ names }: LegendMark): string {
-  const own = `:is(${names.map((name) => `[data-mark='${name}']`).join(', ')})`;
+  const selector = `:is(${names.map((name) => `[data-mark='${name}']`).join(', ')})`;
   // Untranslated: this is CSS.
-  return `${PICTURE} [data-mark]:not(${own}, :has(${own}), ${own} *) { opacity: 0.22; }`;
+  return `${PICTURE} [data-mark]:not(${selector}, :has(${selector}), ${selector} *) { opacity: 0.22; }`;
 }

@@ -8,18 +8,12 @@ import { useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { behaveAlike } from '../../../projections/topics/network/link.ts';
-import { newLink } from '../../../projections/state/world.ts';
+import { linkKey, newLink } from '../../../projections/state/world.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { linkKey } from '../../../projections/state/world.ts';
 import { linkWords } from '../../../projections/topics/network/link-words.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import { useLive } from '../../state/cluster/live.ts';
-import {
-  setViewer,
-  useViewer,
-  type OpenPopup,
-  type Entity,
-} from '../../state/selection/viewer-store.ts';
+import { setViewer, useViewer, type Entity } from '../../state/selection/viewer-store.ts';
 import { linkPresets } from './link-presets.ts';
 import { restoreFocus, pointOf } from '../action-bar/open-menu.ts';
 import { linkCommand } from '../../actions/tool-commands.ts';
@@ -30,10 +24,7 @@ type LinkTarget = Extract<Entity, { type: 'link' }>;
 export function LinkEditor() {
   const opened = useViewer((viewer) => viewer.opened);
   if (opened?.what !== 'link' || opened.target.type !== 'link') return null;
-  return <OpenEditor opened={opened} target={opened.target} />;
-}
-
-function OpenEditor({ opened, target }: { opened: OpenPopup; target: LinkTarget }) {
+  const { target } = opened;
   const close = () => setViewer({ opened: null });
   const title = t('Link {from} to {to}', { from: nodeName(target.from), to: nodeName(target.to) });
   return (
@@ -64,14 +55,10 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
   const { from, to } = target;
   const { world } = live.source;
   const [both, setBoth] = useState(target.both);
-  const [link, setLink] = useState<LinkProperties>(
-    () => world.links[linkKey(from, to)] ?? newLink(world, from, to),
-  );
   const [normal] = useState(() => newLink(world, from, to));
-  const commands = [
-    linkCommand({ ...link, from, to }),
-    ...(both ? [linkCommand({ ...link, from: to, to: from })] : []),
-  ];
+  const [link, setLink] = useState<LinkProperties>(world.links[linkKey(from, to)] ?? normal);
+  const commands = [linkCommand({ ...link, from, to })];
+  if (both) commands.push(linkCommand({ ...link, from: to, to: from }));
   const set = (change: Partial<LinkProperties>) => setLink((old) => ({ ...old, ...change }));
   return (
     <>
@@ -103,8 +90,8 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
       <SliderField
         name={t('Latency')}
         unit="ms"
-        most={1000}
-        least={1}
+        min={1}
+        max={1000}
         value={link.latency / 1000}
         onChange={(ms) =>
           set({ latency: ms * 1000, jitter: Math.min(link.jitter, (ms - 1) * 1000) })
@@ -114,20 +101,20 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
         name={t('Jitter, up or down')}
         unit="ms"
         value={link.jitter / 1000}
-        least={0}
-        most={link.latency / 1000 - 1}
+        min={0}
+        max={link.latency / 1000 - 1}
         onChange={(ms) => set({ jitter: ms * 1000 })}
       />
-      {rateFields().map(({ name, of }) => (
+      {rateFields().map(({ name, property }) => (
         <SliderField
-          key={of}
+          key={property}
           name={name}
           unit="%"
-          most={100}
-          least={0}
+          min={0}
+          max={100}
           parts={10}
-          value={link[of] / 10_000}
-          onChange={(share) => set({ [of]: Math.round(share * 10_000) })}
+          value={link[property] / 10_000}
+          onChange={(share) => set({ [property]: Math.round(share * 10_000) })}
         />
       ))}
       <p className="fine-print">{t('Only Raft messages can be duplicated or reordered.')}</p>
@@ -153,26 +140,26 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
 
 const rateFields = () =>
   [
-    { name: t('Lost'), of: 'lossPerMillion' },
-    { name: t('Duplicated'), of: 'duplicatePerMillion' },
-    { name: t('Reordered'), of: 'reorderPerMillion' },
+    { name: t('Lost'), property: 'lossPerMillion' },
+    { name: t('Duplicated'), property: 'duplicatePerMillion' },
+    { name: t('Reordered'), property: 'reorderPerMillion' },
   ] as const;
 
 interface SliderFieldProps {
   readonly name: string;
   readonly unit: string;
   readonly value: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   /** The typed value is rounded to this many steps per unit. The slider moves in whole units. */
   readonly parts?: number;
   readonly onChange: (value: number) => void;
 }
 
 /** A slider with a number input beside it. */
-function SliderField({ name, unit, value, least, most, parts = 1, onChange }: SliderFieldProps) {
+function SliderField({ name, unit, value, min, max, parts = 1, onChange }: SliderFieldProps) {
   const clamp = (number: number) =>
-    Math.min(Math.max(Math.round(number * parts) / parts, least), Math.max(least, most));
+    Math.min(Math.max(Math.round(number * parts) / parts, min), Math.max(min, max));
   const shown = clamp(value);
   const onInput = (text: string) => {
     const typed = Number(text);
@@ -186,16 +173,16 @@ function SliderField({ name, unit, value, least, most, parts = 1, onChange }: Sl
         name={name}
         value={shown}
         says={`${shown} ${unit}`}
-        min={least}
-        max={Math.max(most, least + 1)}
-        disabled={most <= least}
+        min={min}
+        max={Math.max(max, min + 1)}
+        disabled={max <= min}
         onChoose={onChange}
       />
       <input
         className="input quality-number"
         type="number"
-        min={least}
-        max={most}
+        min={min}
+        max={max}
         aria-label={t('{name}, {unit}', { name, unit })}
         step={1 / parts}
         value={shown}

@@ -1,14 +1,7 @@
 // Renders the network links as a matrix, with a row for each sender and a column for each receiver. A click selects one
 // direction of a link, or both with Shift. Dragging across several squares cuts them all.
 
-import {
-  memo,
-  useRef,
-  useState,
-  type KeyboardEvent,
-  type MouseEvent,
-  type PointerEvent,
-} from 'react';
+import { memo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { linkSquares, type LinkSquare } from '../../../projections/topics/network/link.ts';
 import { isPdGroup, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
@@ -45,8 +38,8 @@ export const LinkSquares = memo(function LinkSquares() {
     ((selection.from === from && selection.to === to) ||
       (selection.both === true && selection.from === to && selection.to === from));
   const chosen = rows.flat().find(isSelected) ?? tabStop;
-  const press = ({ from, to }: LinkSquare, both: boolean): void =>
-    clickEntity(live, { type: 'link', from, to, both }, both);
+  const editLink = ({ from, to }: LinkSquare, anchor: Element): void =>
+    openAt(live, { what: 'link', target: { type: 'link', from, to, both: false } }, anchor);
   const move = (event: KeyboardEvent) => {
     const next = neighbor(place, event.key, stores.length);
     if (next === null) return;
@@ -85,12 +78,11 @@ export const LinkSquares = memo(function LinkSquares() {
                 key={square.to}
                 square={square}
                 place={`${i}-${j}`}
-                isStop={square === tabStop}
+                isTabStop={square === tabStop}
                 isChosen={square === chosen}
                 isSelected={isSelected(square)}
                 drag={drag}
-                onPlace={() => setPlace([i, j])}
-                onAct={(event) => press(square, event.shiftKey)}
+                onFocus={() => setPlace([i, j])}
               />
             ))}
           </div>
@@ -102,16 +94,7 @@ export const LinkSquares = memo(function LinkSquares() {
           <Button
             look="small"
             aria-haspopup="dialog"
-            onClick={({ currentTarget }) =>
-              openAt(
-                live,
-                {
-                  what: 'link',
-                  target: { type: 'link', from: chosen.from, to: chosen.to, both: false },
-                },
-                currentTarget,
-              )
-            }
+            onClick={({ currentTarget }) => editLink(chosen, currentTarget)}
           >
             {t('Change…')}
           </Button>
@@ -154,7 +137,7 @@ interface DragToCut {
   readonly marked: ReadonlySet<string>;
 }
 
-const wayOf = ({ from, to }: LinkSquare): string => `${from}>${to}`;
+const directionId = ({ from, to }: LinkSquare): string => `${from}>${to}`;
 
 function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
   const live = useLive();
@@ -162,8 +145,8 @@ function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
   const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
   const cross = ({ target }: { target: EventTarget | null }): void => {
     const way = target instanceof Element && target.closest('[data-way]')?.getAttribute('data-way');
-    const square = squares.find((each) => wayOf(each) === way);
-    if (square !== undefined) crossed.current.set(wayOf(square), square);
+    const square = squares.find((each) => directionId(each) === way);
+    if (square !== undefined) crossed.current.set(directionId(square), square);
     if (wasDrag()) setMarked(new Set(crossed.current.keys()));
   };
   const wasDrag = (): boolean => crossed.current.size > 1;
@@ -187,21 +170,19 @@ function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
 interface SquareProps {
   readonly square: LinkSquare;
   readonly place: string;
-  readonly isStop: boolean;
+  readonly isTabStop: boolean;
   /** Whether the description below the matrix is about this square. */
   readonly isChosen: boolean;
   readonly isSelected: boolean;
   readonly drag: DragToCut;
-  readonly onPlace: () => void;
-  readonly onAct: (event: MouseEvent) => void;
+  readonly onFocus: () => void;
 }
 
-function Square(props: SquareProps) {
-  const { square, place, isStop, isChosen, isSelected, drag, onPlace, onAct } = props;
-  const { state, slow, lossy, rate } = square;
+function Square({ square, place, isTabStop, isChosen, isSelected, drag, onFocus }: SquareProps) {
+  const live = useLive();
+  const { from, to, state, slow, lossy, rate } = square;
   const name = squareName(square);
   if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
-  const way = wayOf(square);
   // Untranslated: this is a CSS value.
   const background = `color-mix(in srgb, var(--replication) ${Math.min(12, rate / 8)}%, var(--replication-soft))`;
   return (
@@ -209,25 +190,28 @@ function Square(props: SquareProps) {
       type="button"
       role="gridcell"
       className="link-square"
-      data-way={way}
+      data-way={directionId(square)}
       data-place={place}
       data-state={state}
       data-slow={slow}
       data-lossy={lossy}
-      data-marked={drag.marked.has(way)}
+      data-marked={drag.marked.has(directionId(square))}
       data-chosen={isChosen || isSelected}
       title={squareWords(square)}
       aria-selected={isSelected}
       aria-label={name}
-      tabIndex={isStop ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
       style={state === 'open' ? { background } : undefined}
-      onFocus={onPlace}
+      onFocus={onFocus}
       onPointerDown={drag.begin}
-      onClick={(event) => {
-        if (event.detail === 0 || !drag.wasDrag()) onAct(event);
+      onClick={({ detail, shiftKey: both }) => {
+        // Ignore the click that ends a drag. A click from the keyboard has a `detail` of 0.
+        if (detail === 0 || !drag.wasDrag())
+          clickEntity(live, { type: 'link', from, to, both }, both);
       }}
     >
-      {state === 'cut' ? <Icon name="close" size={14} /> : state === 'open' ? rate : null}
+      {state === 'cut' && <Icon name="close" size={14} />}
+      {state === 'open' && rate}
     </button>
   );
 }

@@ -51,28 +51,21 @@ const endOf = (flight: Flight): Micros => flight.arrivesAt ?? flight.lostAt ?? 0
 
 function flightRow(flight: Flight, now: Micros): MessageRow {
   const { heldAt, doomed } = flight;
-  return {
-    ...describe(flight),
-    id: flight.id,
-    state: heldAt !== null ? 'held' : doomed !== null ? 'doomed' : 'flying',
-    status:
-      heldAt !== null
-        ? t('held since {time}', { time: clock(heldAt) })
-        : deliveryLine(flight, now).text,
-  };
+  if (heldAt !== null)
+    return rowOf(flight, 'held', t('held since {time}', { time: clock(heldAt) }));
+  return rowOf(flight, doomed === null ? 'flying' : 'doomed', deliveryLine(flight, now).text);
 }
 
 function lossRow({ flight, at, reason }: LostMessage): MessageRow {
-  return {
-    ...describe(flight),
-    id: flight.id,
-    state: 'lost',
-    status: t('lost at {time}: {reason}', { time: clock(at), reason: lossWords(flight, reason) }),
-  };
+  const why = lossWords(flight, reason);
+  return rowOf(flight, 'lost', t('lost at {time}: {reason}', { time: clock(at), reason: why }));
 }
 
-const describe = (flight: Flight): Pick<MessageRow, 'name' | 'way' | 'label'> => ({
+const rowOf = (flight: Flight, state: MessageRow['state'], status: string): MessageRow => ({
   name: rpcName(flight.message),
   way: t('{from} to {to}', { from: nodeName(flight.from), to: nodeName(flight.to) }),
   label: messageLabel(flight.message),
+  id: flight.id,
+  state,
+  status,
 });

@@ -1,7 +1,7 @@
 // Lists the messages in flight, so that the user can select one without having to click a moving target. Held messages
 // come first, and recent losses come last, with their reasons.
 
-import { useRef, type KeyboardEvent } from 'react';
+import type { KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { isHolding } from '../../../projections/topics/network/active-faults.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -17,21 +17,22 @@ import { PanelFrame } from '../job-frame/panel-frame.tsx';
 const HOLD_ALL: Command = { type: 'hold-kind', kind: null, from: null, to: null };
 const RELEASE_ALL: Command = { type: 'release', message: null };
 
+/** Moves the focus between rows with the Up and Down keys. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step === undefined || !(event.target as Element).matches('.message-row')) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('.message-row')];
+  const at = buttons.findIndex((button) => button === document.activeElement);
+  buttons[Math.min(buttons.length - 1, Math.max(0, at + step))]?.focus();
+}
+
 export function MessagesPanel() {
   const live = useLive();
   const { rows, more } = useModel(messageList);
   const holding = useModel(isHolding);
   const { playing } = useSessionState();
-  const list = useRef<HTMLUListElement>(null);
-  const move = (event: KeyboardEvent) => {
-    const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
-    if (step === 0 || !(event.target as Element).matches('.message-row')) return;
-    event.preventDefault();
-    event.stopPropagation();
-    const buttons = [...(list.current?.querySelectorAll<HTMLElement>('.message-row') ?? [])];
-    const at = buttons.findIndex((button) => button === document.activeElement);
-    buttons[Math.min(buttons.length - 1, Math.max(0, at + step))]?.focus();
-  };
   const hold = (
     <Button look="plain small" onClick={() => issueAll(live, [holding ? RELEASE_ALL : HOLD_ALL])}>
       {holding ? t('Release all') : t('Hold all')}
@@ -46,7 +47,7 @@ export function MessagesPanel() {
             : t('No message is in flight right now. Step forward, and some will be.')}
         </p>
       )}
-      <ul aria-label={t('Choose a message')} ref={list} onKeyDown={move}>
+      <ul aria-label={t('Choose a message')} onKeyDown={moveFocus}>
         {rows.map((row, i) => (
           <Row key={`${row.id} ${row.state === 'lost'}`} row={row} first={i === 0} />
         ))}

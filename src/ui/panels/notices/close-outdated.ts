@@ -17,21 +17,21 @@ const beginsAction = ({ at, event, mark }: JournalRecord): boolean =>
 
 /** Closes the transient notice on each new user command. Returns a function that stops watching. */
 export function closeOutdated({ session }: Live): () => void {
-  /** Ignore the records replayed when the subscription starts, and those that a new history shares with the old one. */
+  // Ignore the records replayed when the subscription starts, and those that a new history shares with the old one.
   let isListening = false;
-  let shared = 0;
+  let sharedRecords = 0;
   const leaveCluster = (): void => {
-    shared = 0;
+    sharedRecords = 0;
     if (isListening && transientNotice()?.isAboutCluster) closeNotice();
   };
   const stop = session.onRecords({
     reset: leaveCluster,
     rewind(_begin, records) {
-      shared = records;
+      sharedRecords = records;
     },
     records(batch) {
       if (!isListening || session.state().phase.name !== 'running') return;
-      if (batch.some((record) => record.n >= shared && beginsAction(record))) closeNotice();
+      if (batch.some((record) => record.n >= sharedRecords && beginsAction(record))) closeNotice();
     },
   });
   isListening = true;

@@ -229,8 +229,8 @@ function SessionNotice({ notice }: { readonly notice: Exclude<Notice, StorageNot
     const run = (): void => void act(session, { type: 'restart', node });
     buttons.push({ label: t('Restart {node}', { node: longName(node) }), run });
   }
-  const reports = notice.kind === 'node-died' || notice.kind === 'history-begins-anew';
-  const report = reports ? notice.reason : null;
+  const hasReport = notice.kind === 'node-died' || notice.kind === 'history-begins-anew';
+  const report = hasReport ? notice.reason : null;
   if (report !== null) {
     const run = (): void => void copyText(report, t('Bug report'));
     buttons.push({ label: t('Copy report'), keepsNotice: true, run });

@@ -15,6 +15,7 @@ const NoticeList = lazily(() => import('./notice-list.tsx'), 'NoticeList');
 /** The number of mounted screens that position the bar themselves. */
 const useBarSlots = create(() => ({ count: 0 }));
 
+/** Hides the page's default notice bar while the calling component is mounted. */
 export function useOwnNoticeBar(): void {
   useLayoutEffect(() => {
     useBarSlots.setState(({ count }) => ({ count: count + 1 }));

@@ -24,8 +24,9 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
     keepsNotice: true,
     run: () => void saveRecording(session),
   };
-  const files = phase.name === 'running' ? [save] : [];
-  const isAtRisk = files.length > 0 && !isAllStored(state) && playground?.link !== 'following';
+  const saveButtons = phase.name === 'running' ? [save] : [];
+  const isAtRisk =
+    saveButtons.length > 0 && !isAllStored(state) && playground?.link !== 'following';
   return (
     <>
       {updated && (
@@ -34,10 +35,13 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
           head={t('Loom was updated.')}
           text={paragraph([
             t('Some parts will not open until you reload the page.'),
-            ...(isAtRisk ? [saveFirstWords()] : []),
+            isAtRisk ? saveFirstWords() : null,
           ])}
           cannotClose
-          buttons={[...(isAtRisk ? files : []), { label: t('Reload the page'), run: reloadPage }]}
+          buttons={[
+            ...(isAtRisk ? saveButtons : []),
+            { label: t('Reload the page'), run: reloadPage },
+          ]}
         />
       )}
       {isInScene && phase.name === 'newer' && phase.gaveWay && (
@@ -50,7 +54,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
           topic={`storage ${notice.id}`}
           {...REFUSED}
           {...storageWords(notice, state)}
-          buttons={files}
+          buttons={saveButtons}
           cannotClose={notice.kind === 'nothing-stored'}
           onClose={() => session.dismiss(notice.id)}
         />
@@ -65,7 +69,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
             'The computer may be busy, or another tab may be holding it. If this goes on, close Loom’s other tabs, and then reload this one.',
           )}
           cannotClose
-          buttons={files}
+          buttons={saveButtons}
         />
       )}
     </>

@@ -56,16 +56,12 @@ export function storageWords(notice: StorageNotice, state: SessionState): Notice
           freeSpaceAdvice(state),
         ]),
       };
-    case 'nothing-stored':
-      return notice.full
-        ? {
-            head: t('The browser’s storage is full, so the cluster is waiting.'),
-            text: freeSpaceAdvice(state),
-          }
-        : {
-            head: t('The browser does not save any data, so the cluster is waiting.'),
-            text: saveFirstWords(),
-          };
+    case 'nothing-stored': {
+      const head = notice.full
+        ? t('The browser’s storage is full, so the cluster is waiting.')
+        : t('The browser does not save any data, so the cluster is waiting.');
+      return { head, text: notice.full ? freeSpaceAdvice(state) : saveFirstWords() };
+    }
     case 'recording-not-stored':
       return {
         head: t('The browser refused to store the newest events.'),

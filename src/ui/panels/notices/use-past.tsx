@@ -29,6 +29,7 @@ export function usePastOr(newest: PageNotice | undefined): BarContent {
   );
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);
+  // Remember the notices that were open when the past view or its step last changed, to recognize newer ones.
   const older = useMemo(() => ({ isPast, step, notices: noticesNow() }), [isPast, step]);
   // On a phone, hide the notice while a challenge's winning moment is shown, because the diagram needs the space.
   if (!isPast || (isWin && phone)) return { notice: newest, more: null };
@@ -50,11 +51,10 @@ export function usePastOr(newest: PageNotice | undefined): BarContent {
     const text = t('You are looking at step {step}, in the past.', { step: step + 1 });
     return { notice: { ...past, text, buttons: [back] }, more: null };
   }
-  if (isWin)
-    return {
-      notice: { ...past, text: t('This is the winning moment.'), buttons: [{ label, run }] },
-      more: null,
-    };
+  if (isWin) {
+    const text = t('This is the winning moment.');
+    return { notice: { ...past, text, buttons: [{ label, run }] }, more: null };
+  }
   const replay: NoticeButton = {
     label: isReplaying ? t('Pause') : t('Play from here'),
     icon: isReplaying ? 'pause' : 'play',

@@ -11,7 +11,8 @@ const BREAKS = [/^[?:,]\s*$/, /^(?:\|\||\?\?)/, /^&&/, /^(?:[<>=]|!=)/, /^[-+*/%
 function strengthsOf(pieces: readonly CodePiece[]): number[] {
   let depth = 0;
   return pieces.slice(0, -1).map(({ text }) => {
-    depth += text === '(' ? 1 : text === ')' ? -1 : 0;
+    if (text === '(') depth += 1;
+    if (text === ')') depth -= 1;
     const rank = BREAKS.findIndex((operator) => operator.test(text));
     return rank < 0 ? Infinity : depth * BREAKS.length + rank;
   });

@@ -88,19 +88,17 @@ function advanceTo({ session, source }: Live, record: number | null): void {
   source.lookBack.toRecord(record);
 }
 
-function Meanings({ meanings }: { readonly meanings: readonly Meaning[] }): ReactNode {
-  return (
-    <dl className="rule-meanings">
-      {meanings.map(({ name, about }) => (
-        <div key={name}>
-          <dt>
-            <code>{name}</code>
-          </dt>
-          <dd>
-            <Ticked>{about}</Ticked>
-          </dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
+const Meanings = ({ meanings }: { readonly meanings: readonly Meaning[] }): ReactNode => (
+  <dl className="rule-meanings">
+    {meanings.map(({ name, about }) => (
+      <div key={name}>
+        <dt>
+          <code>{name}</code>
+        </dt>
+        <dd>
+          <Ticked>{about}</Ticked>
+        </dd>
+      </div>
+    ))}
+  </dl>
+);

@@ -14,11 +14,10 @@ export function Witnesses({ objection: { witnesses } }: { readonly objection: Pr
     <ol aria-label={t('Witnesses')}>
       {witnesses.map((record) => {
         const { words, index } = evidenceOf(source.live, record);
-        const show = (): void => {
+        const show = (): void =>
           select(
             index === null ? { type: 'node', node: record.id.node } : { type: 'entry', index },
           );
-        };
         return (
           <li key={record.n}>
             <button type="button" className="job-row witness" onClick={show}>

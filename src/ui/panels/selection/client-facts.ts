@@ -113,13 +113,11 @@ export function operationFacts(world: World, op: number, now: Micros): Selection
 function transactionOf(world: World, { client, startedAt, outcome }: Operation): FactCell | null {
   const result = outcome?.status === 'ok' ? outcome.result : null;
   const startTs = result !== null && 'startTs' in result ? result.startTs : null;
-  const txn = world.transactions.list.find(
-    (each) =>
-      each.startTs === startTs ||
-      (startTs === null &&
-        each.client === client &&
-        each.begunAt <= startedAt &&
-        each.endedAt === null),
+  // An operation without a start timestamp belongs to the transaction that its client has open.
+  const txn = world.transactions.list.find((each) =>
+    startTs === null
+      ? each.client === client && each.begunAt <= startedAt && each.endedAt === null
+      : each.startTs === startTs,
   );
   return txn === undefined ? null : toTransaction(world, txn.startTs);
 }

@@ -47,21 +47,14 @@ export function factsOf(
     // These two kinds render their own components below the title.
     case 'transaction': {
       const txn = txnOf(world, selection.startTs);
-      return (
-        txn && {
-          title: t('Transaction {name}', { name: txn.name }),
-          state: '',
-          parts: [],
-          links: ['figure-race'],
-        }
-      );
+      if (txn === null) return null;
+      const title = t('Transaction {name}', { name: txn.name });
+      return { title, state: '', parts: [], links: ['figure-race'] };
     }
-    case 'dying':
-      return {
-        title: t('Kill {client} at a step', { client: selection.client }),
-        state: '',
-        parts: [],
-      };
+    case 'dying': {
+      const title = t('Kill {client} at a step', { client: selection.client });
+      return { title, state: '', parts: [] };
+    }
   }
   return assertNever(selection);
 }

@@ -161,10 +161,7 @@ function listWords(items: readonly unknown[]): string {
         .slice(0, 4)
         .map(({ index, term }) => t('{index} (term {term})', { index, term })),
     );
-  return items.every((item) => typeof item !== 'object')
-    ? items
-        .slice(0, 6)
-        .map((item) => printable(String(item)))
-        .join(', ')
-    : `${items.length}`;
+  if (items.some((item) => typeof item === 'object')) return `${items.length}`;
+  const words = items.slice(0, 6).map((item) => printable(String(item)));
+  return words.join(', ');
 }

@@ -30,7 +30,7 @@ import { usePanelFocus } from './use-panel-focus.ts';
 
 interface Props {
   readonly selection: Selection;
-  /** Selects the simplified panel used in lessons and on the start screen, which have no other panels to link to. */
+  /** Whether to show the simplified panel, for lessons and the start screen, which have no other panels to link to. */
   readonly isPlain?: boolean;
 }
 

@@ -126,8 +126,10 @@ function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): FactTable
     roleLabel(standing),
   ];
   // A truncated list must still include the Region in focus, followed by those that the store leads.
-  const rank = ({ region, standing }: HeldRegion): number =>
-    region === focus ? 0 : standing === 'follower' ? 2 : 1;
+  const rank = ({ region, standing }: HeldRegion): number => {
+    if (region === focus) return 0;
+    return standing === 'follower' ? 2 : 1;
+  };
   const listed =
     replicas.length > ROWS_SHOWN ? replicas.toSorted((a, b) => rank(a) - rank(b)) : replicas;
   return { heads: [t('Region'), t('keys'), t('role')], ...firstRows(listed, row) };

@@ -28,7 +28,7 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     const origin = (): Element | null =>
       (entity && elementOf(entity, document.body, touched.current)) ?? opener;
     // The first Tab after a selection always enters the panel, because digit keys select a store without focusing it.
-    let isFresh = true;
+    let isNewSelection = true;
     let hasFocus = false;
     // Set while Shift+Tab passes through the panel's real DOM position, where jumping back to the entity would loop.
     let isPassingBack = false;
@@ -38,7 +38,8 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
       const stops = [...panel.current.querySelectorAll(TAB_STOPS)];
       if (!panel.current.contains(active)) {
         isPassingBack = event.shiftKey;
-        if (event.shiftKey || stops.length === 0 || !(isFresh || origin() === active)) return;
+        if (event.shiftKey || stops.length === 0 || !(isNewSelection || origin() === active))
+          return;
         event.preventDefault();
         focus(stops[0]);
       } else if (event.shiftKey) {
@@ -50,7 +51,7 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     };
     const onFocus = ({ target }: FocusEvent): void => {
       if (!(target instanceof Element) || target.closest(POPUPS)) return;
-      isFresh = false;
+      isNewSelection = false;
       // Return focus to the entity only for keyboard users. After a click, it would swallow the Space shortcut.
       hasFocus = Boolean(panel.current?.querySelector(':focus-visible'));
     };

@@ -123,7 +123,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
     if (text.trim() === '' || Number.isNaN(next)) return setProblem(t('Enter a number.'));
     return void set(next);
   };
-  const errorProps = problem === null ? {} : { 'aria-describedby': `problem-${name}` };
+  const problemId = problem === null ? undefined : `problem-${name}`;
   return (
     <form className="setting-form" onSubmit={submit}>
       {typeof value === 'boolean' ? (
@@ -133,7 +133,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
             aria-label={name}
             checked={value}
             onChange={() => void set(!value)}
-            {...errorProps}
+            aria-describedby={problemId}
           />
           {value ? t('on') : t('off')}
         </label>
@@ -146,7 +146,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
             aria-invalid={problem !== null}
             value={text}
             onChange={({ target }) => setText(target.value)}
-            {...errorProps}
+            aria-describedby={problemId}
           />
           <span className="fine-print setting-unit">{unitOf(setting)}</span>
           <Button type="submit" look="small" disabled={text === String(value)}>
@@ -155,7 +155,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
         </>
       )}
       {problem !== null && (
-        <p className="setting-problem" id={`problem-${name}`} role="alert">
+        <p className="setting-problem" id={problemId} role="alert">
           {problem}
         </p>
       )}

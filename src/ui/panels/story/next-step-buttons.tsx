@@ -28,11 +28,10 @@ function deadEndWords(world: World, _now: Micros, region: RegionId): string | nu
   if (replicasOf(world, region).length > 0) return null;
   const members = pdMembers(world);
   const surviving = members.filter((member) => world.nodes[member]?.status !== 'destroyed');
-  return surviving.length * 2 <= members.length
-    ? t(
-        'Stores need PD to start, and PD lost its disk. You can start over, or open another cluster.',
-      )
-    : null;
+  if (surviving.length * 2 > members.length) return null;
+  return t(
+    'Stores need PD to start, and PD lost its disk. You can start over, or open another cluster.',
+  );
 }
 
 function listSuggestion(live: Live): Action[] {
@@ -113,10 +112,13 @@ export function StepButton(props: Props): ReactNode {
 function SuggestionButton({ isFigure }: Props): ReactNode {
   const live = useLive();
   const action = useSuggestion();
-  const why = useModel(deadEndWords);
-  const usual = action && { label: action.title ?? action.label, run: () => perform(live, action) };
-  const step = useBankStep() ?? usual;
-  if (step === undefined) return why !== null && <p className="job-note">{why}</p>;
+  const deadEnd = useModel(deadEndWords);
+  const suggestion = action && {
+    label: action.title ?? action.label,
+    run: () => perform(live, action),
+  };
+  const step = useBankStep() ?? suggestion;
+  if (step === undefined) return deadEnd !== null && <p className="job-note">{deadEnd}</p>;
   return (
     <Button
       className="job-button try-next"

@@ -13,6 +13,7 @@ import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts'
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { ShowRuleButton } from '../rules/show-rule-button.tsx';
 
+/** Offers an action that unblocks a client or, after a crashed commit, to try a crash at every step. */
 export function HelpButton(): ReactNode {
   const live = useLive();
   const help = useModel(nextHelp);

@@ -91,7 +91,7 @@ function subjectOf({ op, record }: StoryRow): Selection | null {
 function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
   const live = useLive();
   const { kind, at, text, own } = row;
-  const first = own[0] && { at, command: own[0] };
+  const firstCommand = own[0] && { at, command: own[0] };
   const subject = isCurrent ? subjectOf(row) : null;
   const jump = (): void => {
     onChoose?.();
@@ -118,17 +118,17 @@ function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
               {t('Why?')}
             </Button>
           )}
-          {first && isNewest && canUndo(live, own) && (
+          {firstCommand && isNewest && canUndo(live, own) && (
             <Button
               look="text"
               title={withCommandKey('Z')}
-              onClick={({ detail }) => detail < 2 && void undoAction(live.session, first)}
+              onClick={({ detail }) => detail < 2 && void undoAction(live.session, firstCommand)}
             >
               {t('Undo')}
             </Button>
           )}
-          {first && (isNewest || isCurrent) && (
-            <Button look="text" onClick={() => openWhatIf(live.session, first)}>
+          {firstCommand && (isNewest || isCurrent) && (
+            <Button look="text" onClick={() => openWhatIf(live.session, firstCommand)}>
               {t('What if')}
             </Button>
           )}

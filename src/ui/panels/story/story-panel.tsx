@@ -23,7 +23,7 @@ const ClassicCases = lazily(() => import('./step-table-buttons.tsx'), 'ClassicCa
 
 export function StoryPanel(): ReactNode {
   const { what, then, claims } = useNarration();
-  const [isHeld, setHeld] = useState(false);
+  const [keepsHeight, setKeepsHeight] = useState(false);
   const head = useRef<HTMLDivElement>(null);
   const note = useScene(({ watched }) => watched?.note ?? null);
   const view = useView();
@@ -39,12 +39,12 @@ export function StoryPanel(): ReactNode {
         {note !== null && <WatchedNote note={note} />}
         <div ref={head}>
           {/* Omit the explanation while a diagram is open, because the diagram has its own. */}
-          <HeadlineText what={what} then={isFigure ? null : then} isHeld={isHeld} />
+          <HeadlineText what={what} then={isFigure ? null : then} keepsHeight={keepsHeight} />
           {ViewPanel === undefined && (
             <div
               className="next-step"
-              onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse')}
-              onPointerLeave={() => setHeld(false)}
+              onPointerEnter={({ pointerType }) => setKeepsHeight(pointerType === 'mouse')}
+              onPointerLeave={() => setKeepsHeight(false)}
               // On a phone, close the bottom sheet so that the action's effect is visible.
               onClick={() => closeSide('now')}
             >
@@ -91,24 +91,24 @@ export function StoryPanel(): ReactNode {
 interface HeadlineTextProps {
   readonly what: string;
   readonly then: string | null;
-  /** Whether the pointer is on a button below. The text then keeps its height, so that the button stays in place. */
-  readonly isHeld: boolean;
+  /** Set while the pointer is on a button below the text, so that the button stays in place. */
+  readonly keepsHeight: boolean;
 }
 
 /** The font scales to try when fitting a longer headline into the fixed height. If none fits, the box grows. */
 const SIZES = [1, 0.93, 0.87];
 
-function HeadlineText({ what, then, isHeld }: HeadlineTextProps) {
+function HeadlineText({ what, then, keepsHeight }: HeadlineTextProps) {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const box = ref.current;
-    if (box === null || !isHeld) return undefined;
+    if (box === null || !keepsHeight) return undefined;
     box.style.height = `${box.offsetHeight}px`;
     return () => box.removeAttribute('style');
-  }, [isHeld]);
+  }, [keepsHeight]);
   useLayoutEffect(() => {
     const box = ref.current;
-    if (box === null || !isHeld) return;
+    if (box === null || !keepsHeight) return;
     for (const size of SIZES) {
       box.style.setProperty('--fit', String(size));
       if (box.scrollHeight <= box.clientHeight) return;
