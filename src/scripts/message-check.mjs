@@ -71,7 +71,7 @@ export function checkMessages(path, source, isConverted) {
       exempt.has(node.start) ||
       (isInLab && isConsoleLine(node)) ||
       (isInUi && TECHNICAL_FIELDS.test(fieldName(node))) ||
-      (isInUi && isForTheCode(node)) ||
+      (isInUi && isCodeLiteral(node)) ||
       FOR_DEVELOPERS.includes(calleeName(node));
     let inner = childrenOf(node);
     if (isMessage(node)) {
@@ -101,7 +101,7 @@ const fieldName = (node) =>
   (node.type === 'Property' && node.key.name) ||
   '';
 
-/** In the UI, even a single word can be prose. @param {Node} node @param {boolean} isInUi @returns {boolean} */
+/** Whether a node holds user-facing text. In the UI, one word is enough. @param {Node} node @param {boolean} isInUi */
 function isProse(node, isInUi) {
   const text = textIn(node);
   if (node.type === 'JSXAttribute')
@@ -111,13 +111,13 @@ function isProse(node, isInUi) {
   return isInUi && /^\p{Lu}\p{Ll}+[.…?:]?$/u.test(text) && !KEY_NAME.test(text);
 }
 
-/** Users never see a compared literal or the arguments of `TAKE_CODE`. @param {Node} node @returns {boolean} */
-const isForTheCode = (node) =>
+/** Whether the node is a comparison with a literal, or a call of a function in `TAKE_CODE`. @param {Node} node */
+const isCodeLiteral = (node) =>
   node.type === 'CallExpression'
     ? TAKE_CODE.test(node.callee.name ?? node.callee.property?.name ?? '')
     : /^[!=]==$/.test(node.operator ?? '') && node.right.type === 'Literal';
 
-/** A verb's usage and examples, and functions such as `printSplit`, write console lines. @param {Node} node */
+/** Whether the node holds console syntax: a command's usage or example, or a `print…` function. @param {Node} node */
 const isConsoleLine = (node) =>
   node.type === 'Property'
     ? CONSOLE_LINES.includes(node.key.name)
@@ -154,7 +154,7 @@ function textIn(node) {
   return isText && typeof node.value === 'string' ? node.value : '';
 }
 
-/** @param {Node} node @returns {Node[]} */
+/** The operands of a string concatenation or a template literal. @param {Node} node @returns {Node[]} */
 function gluedParts(node) {
   if (node.type === 'TemplateLiteral') return node.expressions;
   return node.type === 'BinaryExpression' && node.operator === '+' ? [node.left, node.right] : [];
@@ -192,12 +192,16 @@ function callProblems(call) {
   ];
 }
 
-/** The values and tags that a message needs. @param {Element[]} elements @returns {string[]} */
-function namesIn(elements) {
-  return elements.flatMap((element) => {
-    if (element.type === TYPE.literal || element.type === TYPE.pound) return [];
-    if (element.type === TYPE.tag) return [element.value, ...namesIn(element.children)];
+/** Lists the elements and all their descendants. @param {Element[]} elements @returns {Element[]} */
+export const flattened = (elements) =>
+  elements.flatMap((element) => {
+    if (element.type === TYPE.tag) return [element, ...flattened(element.children)];
     const options = 'options' in element ? Object.values(element.options) : [];
-    return [element.value, ...options.flatMap(({ value }) => namesIn(value))];
+    return [element, ...options.flatMap(({ value }) => flattened(value))];
   });
-}
+
+/** The values and tags that a message needs. @param {Element[]} elements @returns {string[]} */
+const namesIn = (elements) =>
+  flattened(elements).flatMap((element) =>
+    element.type === TYPE.literal || element.type === TYPE.pound ? [] : element.value,
+  );

@@ -12,7 +12,7 @@ const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
  * and only some need the others. The chunks in `DIVIDED` are split by these groups, so that an embed downloads only the
  * code that it uses.
  */
-const EMBED_NEEDS = {
+const EMBED_ROOTS = {
   embed: /\/(?:embed-page\.tsx|(?:deferred-code|lazy-code|scene-session|page\/replays)\.ts)$/,
   figures: /\/ui\/views\/figures\/.*\.tsx$/,
   map: /\/(?:map-view|key-picture)\.tsx$/,
@@ -27,7 +27,7 @@ const EMBED_NEEDS = {
 
 /** @param {string} id @returns {boolean} */
 export const isForEmbeds = (id) =>
-  [...Object.values(EMBED_NEEDS), PARTS.boot, WORKER].some((roots) => matches(roots, id));
+  [...Object.values(EMBED_ROOTS), PARTS.boot, WORKER].some((roots) => matches(roots, id));
 
 /** The folders in `projections/pictures/figures` that each get a chunk. A folder is listed after those it imports. */
 const FACTS = ['kit', 'logs', 'election', 'majority', 'timestamps', 'race', 'merge', 'freshness'];
@@ -47,7 +47,7 @@ const PARTS = {
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
   soon: /\/(?:tooltip|scene-picture-view|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
   console: /\/(?:lab|lazy-code)\.ts$/,
-  player: EMBED_NEEDS.embed,
+  player: EMBED_ROOTS.embed,
   // This module gets its own chunk, so that the key views can load it without the code of the Merge figure.
   merging: /\/projections\/topics\/pd\/merge\.ts$/,
   ...Object.fromEntries(
@@ -63,17 +63,17 @@ const PARTS = {
   compare: /\/ui\/views\/commit-paths\/.*\.tsx$/,
 };
 
-/** The chunks that are split further by `EMBED_NEEDS`, because an embedded page needs only some of their modules. */
+/** The chunks that are split further by `EMBED_ROOTS`, because an embedded page needs only some of their modules. */
 const DIVIDED = new Set(['soon', 'reports', 'explain', 'second', 'tools', 'lessons', 'compare']);
 
 /**
- * Returns the keys of `EMBED_NEEDS` for each chunk that a part is split into. Small files compress badly, so the first
+ * Returns the keys of `EMBED_ROOTS` for each chunk that a part is split into. Small files compress badly, so the first
  * screen has one chunk for all embeds.
  * @param {string} part
  * @returns {string[][]}
  */
 function divisionsOf(part) {
-  const needs = Object.keys(EMBED_NEEDS);
+  const needs = Object.keys(EMBED_ROOTS);
   if (part === 'first') return [needs];
   return DIVIDED.has(part) ? needs.map((need) => [need]) : [];
 }
@@ -100,13 +100,13 @@ const matches = (pattern, id) => pattern.test(id.replaceAll('\\', '/'));
 
 /**
  * Returns the groups for code splitting. A module that matches several groups goes to the first.
- * @param {(part: string, id: string) => boolean} has
+ * @param {(part: string, id: string) => boolean} has whether the part's roots import the module, directly or not
  * @returns {import('vite').Rolldown.CodeSplittingGroup[]}
  */
 function groupsOf(has) {
   const isShared = (/** @type {string} */ id) => has('workers', id) && !matches(WORKER, id);
   /** @type {(name: string, needs: string[]) => import('vite').Rolldown.CodeSplittingGroup[]} */
-  const commonTo = (name, needs) => {
+  const embedGroups = (name, needs) => {
     // Exclude npm packages here, because a package's index imports all of its modules, even unused ones. Their modules
     // are instead bundled with the code that actually uses them.
     const test = (/** @type {string} */ id) =>
@@ -122,7 +122,7 @@ function groupsOf(has) {
     // Put all CSS into one file, so that the order of its rules is preserved.
     { name: 'styles', test: /\.css$|ui[\\/]styles\.ts$/ },
     ...Object.entries(PARTS).flatMap(([name, roots]) => [
-      ...divisionsOf(name).flatMap((needs) => commonTo(name, needs)),
+      ...divisionsOf(name).flatMap((needs) => embedGroups(name, needs)),
       { name: `${name}-shared`, test: (/** @type {string} */ id) => isShared(id) && has(name, id) },
       { name, test: (/** @type {string} */ id) => matches(roots, id) },
     ]),
@@ -189,7 +189,7 @@ export function pageParts() {
     },
     buildEnd() {
       parts.set('workers', reachedFrom(this, WORKER, { dynamic: true }));
-      for (const [name, roots] of Object.entries({ ...PARTS, ...EMBED_NEEDS }))
+      for (const [name, roots] of Object.entries({ ...PARTS, ...EMBED_ROOTS }))
         parts.set(name, reachedFrom(this, roots));
     },
     generateBundle(_, bundle) {

@@ -92,12 +92,12 @@ export function run(command, args, { env = {}, shell = false, print } = {}) {
  * @param {{ env?: Record<string, string>, program?: string, print?: Print }} [options]
  */
 export function runTool(name, args, { env = {}, program = name, print } = {}) {
-  const home = join(root, 'node_modules', name);
-  const { bin } = readJson(join(home, 'package.json'));
+  const folder = join(root, 'node_modules', name);
+  const { bin } = readJson(join(folder, 'package.json'));
   const file = typeof bin === 'string' ? bin : bin[program];
   return run(
     process.execPath,
-    ['--min-semi-space-size=32', ...OPTIMIZE_LATE, join(home, file), ...args],
+    ['--min-semi-space-size=32', ...OPTIMIZE_LATE, join(folder, file), ...args],
     { env, print },
   );
 }

@@ -24,7 +24,7 @@ export const withStatus = (tally, status) =>
 /** @param {Tally} tally */
 export const printTally = (tally) => KINDS.map((kind) => `${tally[kind]} ${kind}`).join(', ');
 
-/** External runners count only `passed` and `failed`. @param {string} line @returns {Tally} */
+/** Parses a summary line. A count that it omits is 0. @param {string} line @returns {Tally} */
 export const parseTally = (line) =>
   sum(...KINDS.map((kind) => ({ [kind]: Number(RegExp(`(\\d+) ${kind}`).exec(line)?.[1] ?? 0) })));
 

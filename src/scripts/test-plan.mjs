@@ -32,10 +32,10 @@ const PARTS = {
 
 /**
  * Without arguments, only the quick tier runs. A part or a filter selects from both tiers.
- * @param {string[]} words @returns {Plan | null}
+ * @param {string[]} argv @returns {Plan | null}
  */
-export function planTests(words) {
-  const args = words.flatMap((word) => (word.startsWith('--tier=') ? word.split('=') : [word]));
+export function planTests(argv) {
+  const args = argv.flatMap((word) => (word.startsWith('--tier=') ? word.split('=') : [word]));
   let tier = args.length === 0 ? 'quick' : 'all';
   while (args.includes('--tier')) tier = args.splice(args.indexOf('--tier'), 2)[1] ?? '';
   if (tier !== 'quick' && tier !== 'slow' && tier !== 'ci' && tier !== 'all') return null;

@@ -89,7 +89,7 @@ async function runPlaywright({ args, print }, variables) {
 
 /** @param {import('playwright/types/testReporter').JSONReportSuite} suite @returns {import('./slowest-files.mjs').TestTime[]} */
 function timesIn({ file, specs, suites = [] }) {
-  const own = specs.map(({ title, tests }) => {
+  const direct = specs.map(({ title, tests }) => {
     const ms = tests
       .flatMap(({ results }) => results)
       .reduce((total, { duration }) => total + duration, 0);
@@ -99,7 +99,7 @@ function timesIn({ file, specs, suites = [] }) {
   const grouped = suites.flatMap((suite) =>
     timesIn(suite).map((time) => ({ ...time, title: `${suite.title} › ${time.title}` })),
   );
-  return [...own, ...grouped];
+  return [...direct, ...grouped];
 }
 
 /** Gives a runner a file for its report, and reads that file. @param {(file: string) => Promise<number>} runner */

@@ -1,19 +1,11 @@
 // Checks a language's translations against the English source messages.
 import { TYPE } from '@formatjs/icu-messageformat-parser';
-import { parseMessage } from './message-check.mjs';
+import { flattened, parseMessage } from './message-check.mjs';
 
 /**
  * @typedef {import('@formatjs/icu-messageformat-parser').MessageFormatElement} Element
  * @typedef {Readonly<Record<string, string>>} Table
  */
-
-/** Lists the elements and all their descendants. @param {Element[]} elements @returns {Element[]} */
-const flattened = (elements) =>
-  elements.flatMap((element) => {
-    if (element.type === TYPE.tag) return [element, ...flattened(element.children)];
-    const options = 'options' in element ? Object.values(element.options) : [];
-    return [element, ...options.flatMap(({ value }) => flattened(value))];
-  });
 
 /** @param {Element} element @returns {string[]} */
 function nameOf(element) {
@@ -21,7 +13,7 @@ function nameOf(element) {
   return [element.type === TYPE.tag ? `<${element.value}>` : `{${element.value}}`];
 }
 
-/** A count that only chooses between English word forms may be left out. @param {Element} element @returns {boolean} */
+/** A translation may omit a count that only selects an English word form. @param {Element} element @returns {boolean} */
 const isNeeded = (element) =>
   element.type !== TYPE.plural || flattened([element]).some(({ type }) => type === TYPE.pound);
 
@@ -34,7 +26,7 @@ function invalidPluralForms(element, locale) {
   return Object.keys(element.options).filter((form) => form[0] !== '=' && !forms.includes(form));
 }
 
-/** In a message for `t`, an angle bracket is text. @param {string} english @returns {boolean} */
+/** Whether the message parses with tags enabled. If not, its angle brackets are plain text. @param {string} english */
 function canHaveTags(english) {
   try {
     parseMessage(english);

@@ -43,14 +43,13 @@ const before = existsSync(path)
   : { name: nameOf(code) ?? code, locale: code, messages: {} };
 
 const messages = updated(pageMessages(), before.messages);
-const texts = Object.fromEntries(
-  Object.keys({ ...sources, ...before.texts })
-    .map(
-      (owner) =>
-        /** @type {const} */ ([owner, updated(sources[owner] ?? [], before.texts?.[owner])]),
-    )
-    .filter(([owner]) => owner in sources),
-);
+/** @type {Record<string, Record<string, string>>} */
+const texts = {};
+for (const owner of Object.keys({ ...sources, ...before.texts })) {
+  // Update the tables of removed owners too, because that prints the translations that are dropped.
+  const table = updated(sources[owner] ?? [], before.texts?.[owner]);
+  if (owner in sources) texts[owner] = table;
+}
 writeFileSync(path, `${JSON.stringify({ ...before, messages, texts }, null, 2)}\n`);
 
 const all = [messages, ...Object.values(texts)].flatMap((table) => Object.values(table));

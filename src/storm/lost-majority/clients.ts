@@ -16,7 +16,10 @@ export class LossClients {
   readonly #rng: Rng;
   readonly #modes: readonly TxnMode[];
   /** The requests remaining in each client's transaction, and the incarnation of the client that began it. */
-  readonly #scripts = new Map<NodeId, { requests: ClientRequest[]; readonly life: number }>();
+  readonly #scripts = new Map<
+    NodeId,
+    { requests: ClientRequest[]; readonly incarnation: number }
+  >();
   #values = 0;
   /** Whether clients may begin new work. While false, they only finish their open transactions. */
   begins = true;
@@ -42,7 +45,7 @@ export class LossClients {
     for (const client of this.#modes.length === 0 ? [] : TXN_CLIENTS) {
       const incarnation = world.nodes[client]?.incarnation ?? 0;
       const known = this.#scripts.get(client);
-      const script = known?.life === incarnation ? known : { requests: [], life: incarnation };
+      const script = known?.incarnation === incarnation ? known : { requests: [], incarnation };
       this.#scripts.set(client, script);
       if (script.requests.length === 0 && this.begins && isIdle(client))
         script.requests = this.#transaction();
@@ -59,7 +62,7 @@ export class LossClients {
     }
   }
 
-  #value(): string {
+  #nextValue(): string {
     this.#values += 1;
     return `v${this.#values}`;
   }
@@ -67,7 +70,7 @@ export class LossClients {
   #rawWrite(): ClientRequest {
     const rng = this.#rng;
     const key = pick(rng, KEYS);
-    const value = this.#value();
+    const value = this.#nextValue();
     if (chance(rng, 80_000)) return { type: 'delete', key };
     if (chance(rng, 850_000))
       return { type: 'put', key: chance(rng, 400_000) ? key : key + value, value };
@@ -87,12 +90,13 @@ export class LossClients {
     const mode = pick(rng, this.#modes);
     const locks: ClientRequest[] = mode.pessimistic ? [{ type: 'lock', keys, wait: 500 }] : [];
     // Occasionally lock the first key without writing it, so that the primary has no value.
-    const written = keys.slice(Number(locks.length > 0 && keys.length > 1 && chance(rng, 150_000)));
-    const name = `t${this.#value()}`;
+    const skipsPrimary = locks.length > 0 && keys.length > 1 && chance(rng, 150_000);
+    const written = skipsPrimary ? keys.slice(1) : keys;
+    const name = `t${this.#nextValue()}`;
     return [
       { type: 'begin', name, ...mode },
       ...locks,
-      ...written.map((key): ClientRequest => ({ type: 'txn-put', key, value: this.#value() })),
+      ...written.map((key): ClientRequest => ({ type: 'txn-put', key, value: this.#nextValue() })),
       { type: 'commit', name: null },
     ];
   }

@@ -65,7 +65,12 @@ const STEPS: Readonly<Record<LossMoment, readonly ProtocolStep[]>> = {
 };
 
 /** The approximate number of steps that each operation takes with three replicas. */
-const STEPS_IN: Readonly<Record<LossMoment, number>> = { merge: 9, move: 18, split: 5, commit: 14 };
+const STEP_COUNTS: Readonly<Record<LossMoment, number>> = {
+  merge: 9,
+  move: 18,
+  split: 5,
+  commit: 14,
+};
 
 /** The interval between the clients' turns. */
 const ROUND: Micros = 40_000;
@@ -73,7 +78,7 @@ const ROUND: Micros = 40_000;
  * How long the cluster has to settle. This is longer than both the clients' retry period and the delay before a replica
  * asks PD whether it is still a member.
  */
-const AT_REST_WITHIN: Micros = 45_000_000;
+const SETTLE_TIMEOUT: Micros = 45_000_000;
 const RECORDS_MAX = 300_000;
 /** Only one run in this many is checked by replaying it, because a replay doubles the cost. */
 const REPLAYED_ONE_IN = 20;
@@ -111,7 +116,7 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   const config = broken.length > 0 ? { ...cluster, broken } : cluster;
   const storm = await Storm.start(seed, config, watch);
   storm.recordsMax = RECORDS_MAX;
-  const loss = new LostMajority(storm, { seed, plan, steps });
+  const loss = new LostMajority(storm, seed, plan, steps);
   await loss.prepare();
   const failed = await (staged === undefined ? loss.strike() : loss.stage(staged));
   const since = storm.conductor.now;
@@ -121,29 +126,23 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   return storm.judged(found, isRunOnce);
 }
 
-interface LostMajorityOptions {
-  readonly seed: number;
-  readonly plan: LossPlan;
-  /** Counts the protocol steps taken so far for the kind of operation that the failure will interrupt. */
-  readonly steps: { readonly taken: number };
-}
-
 class LostMajority {
   readonly #storm: Storm;
   readonly #plan: LossPlan;
-  readonly #steps: LostMajorityOptions['steps'];
+  /** Counts the protocol steps taken so far for the kind of operation that the failure will interrupt. */
+  readonly #steps: { readonly taken: number };
   readonly #rng: Rng;
   readonly #clients: LossClients;
   readonly #space: KeySpace;
   /** The storm targets the Region that contains this key. */
   readonly #key: string;
   /** The stores that fall behind, and then survive. */
-  #spared: readonly StoreId[] = [];
+  #survivors: readonly StoreId[] = [];
   /** The number of remaining splits, merges or moves. Each starts when PD has finished the previous one. */
   #changesLeft = 0;
   #changedAt: Micros = 0;
 
-  constructor(storm: Storm, { seed, plan, steps }: LostMajorityOptions) {
+  constructor(storm: Storm, seed: number, plan: LossPlan, steps: { readonly taken: number }) {
     this.#storm = storm;
     this.#plan = plan;
     this.#steps = steps;
@@ -161,7 +160,7 @@ class LostMajority {
     for (const command of commands) await this.#storm.conductor.give(command);
   }
 
-  #ask(request: PdCommand): Promise<void> {
+  #askPd(request: PdCommand): Promise<void> {
     return this.#give({ type: 'pd', request });
   }
 
@@ -188,20 +187,20 @@ class LostMajority {
   }
 
   /** Runs the clients until time is up or `isDue` returns true. With `isExact`, `isDue` is checked after every input. */
-  async #pass(micros: Micros, isDue = () => false, isExact = false): Promise<void> {
+  async #runClients(micros: Micros, isDue = () => false, isExact = false): Promise<void> {
     const storm = this.#storm;
     const { conductor } = storm;
     const end = conductor.now + micros;
     while (conductor.now < end && !isDue() && !storm.isCutOff) {
       await this.#clients.work(storm);
-      await this.#changeAgain();
+      await this.#startNextChange();
       await conductor.advance(Math.min(end, conductor.now + ROUND), isExact ? isDue : undefined);
     }
   }
 
-  #passSteps(count: number, within: Micros): Promise<void> {
+  #runForSteps(count: number, within: Micros): Promise<void> {
     const due = this.#steps.taken + count;
-    return this.#pass(within, () => this.#steps.taken >= due, true);
+    return this.#runClients(within, () => this.#steps.taken >= due, true);
   }
 
   // ---- before the loss -----------------------------------------------------------------------------------------
@@ -216,14 +215,16 @@ class LostMajority {
       this.#isPdIdle() &&
       this.#misplaced().length === 0;
     const askAndWait = async (request: PdCommand): Promise<void> => {
-      await this.#ask(request);
-      await this.#pass(8_000_000, isReady);
+      await this.#askPd(request);
+      await this.#runClients(8_000_000, isReady);
     };
     this.#clients.begins = false;
-    await this.#pass(8_000_000, () => Object.keys(world.pd.regions).length > 0);
+    await this.#runClients(8_000_000, () => Object.keys(world.pd.regions).length > 0);
     if (this.#has('learner')) {
-      const voters = { role: 'voter', count: replicas, constraints: [] } as const;
-      const rules = [voters, { role: 'learner', count: 1, constraints: [] }] as const;
+      const rules = [
+        { role: 'voter', count: replicas, constraints: [] },
+        { role: 'learner', count: 1, constraints: [] },
+      ] as const;
       await askAndWait({
         type: 'set-rules',
         group: 'g',
@@ -242,7 +243,7 @@ class LostMajority {
         await askAndWait({ type: 'transfer-leader', region: region.id, store });
     }
     this.#clients.begins = true;
-    await this.#pass(between(rng, 300_000, 900_000));
+    await this.#runClients(between(rng, 300_000, 900_000));
   }
 
   #split(count: number): PdCommand {
@@ -256,7 +257,7 @@ class LostMajority {
     const rng = this.#rng;
     const { id, peers } = region;
     const free = servingStores(this.#storm.world).filter((store) => !peerOn(region, store));
-    const behind = peers.filter(({ storeId }) => this.#spared.includes(storeId));
+    const behind = peers.filter(({ storeId }) => this.#survivors.includes(storeId));
     const from = pick(rng, behind.length > 0 && chance(rng, 600_000) ? behind : peers).storeId;
     if (free.length === 0 || chance(rng, 200_000))
       return { type: 'remove-peer', region: id, store: from };
@@ -274,7 +275,7 @@ class LostMajority {
       : { type: 'merge-region', region: other, target: region.id };
   }
 
-  async #changeAgain(): Promise<void> {
+  async #startNextChange(): Promise<void> {
     const { now } = this.#storm.conductor;
     if (this.#changesLeft === 0 || !this.#isPdIdle() || now < this.#changedAt + 200_000) return;
     const isFirst = this.#changedAt === 0;
@@ -282,7 +283,7 @@ class LostMajority {
     this.#changedAt = now;
     const other = pick<LossMoment>(this.#rng, ['merge', 'move', 'split']);
     const moment = isFirst || chance(this.#rng, 500_000) ? this.#plan.moment : other;
-    await this.#ask(this.#change(moment));
+    await this.#askPd(this.#change(moment));
   }
 
   // ---- the loss ------------------------------------------------------------------------------------------------
@@ -291,20 +292,20 @@ class LostMajority {
   async strike(): Promise<StoreId[]> {
     const { moment } = this.#plan;
     const rng = this.#rng;
-    const steps = STEPS_IN[moment];
-    this.#spare();
+    const steps = STEP_COUNTS[moment];
+    this.#chooseSurvivors();
     const changes = moment === 'commit' ? 0 : pick(rng, [1, 1, 1, 2, 2, 3]);
     this.#changesLeft = changes;
-    await this.#passSteps(chance(rng, 300_000) ? 0 : between(rng, 1, steps >> 1), 1_500_000);
-    await this.#pass(pick(rng, [0, 0, between(rng, 1, 80_000)]));
-    await this.#give(...this.#lag(), ...this.#troubleForClients());
+    await this.#runForSteps(chance(rng, 300_000) ? 0 : between(rng, 1, steps >> 1), 1_500_000);
+    await this.#runClients(pick(rng, [0, 0, between(rng, 1, 80_000)]));
+    await this.#give(...this.#lagCommands(), ...this.#clientFaults());
     if (this.#has('gc') && this.#space === 'txn') await this.#collectGarbage();
-    await this.#passSteps(between(rng, 1, steps * Math.max(1, changes)), 3_000_000);
-    await this.#pass(pick(rng, [0, 0, between(rng, 1, 120_000), between(rng, 1, 1_500_000)]));
+    await this.#runForSteps(between(rng, 1, steps * Math.max(1, changes)), 3_000_000);
+    await this.#runClients(pick(rng, [0, 0, between(rng, 1, 120_000), between(rng, 1, 1_500_000)]));
     if (this.#has('far-behind')) await this.#changeMore();
     if (this.#has('healed-first')) {
       await this.#heal(chance(rng, 500_000) ? this.#leader() : null);
-      await this.#pass(between(rng, 20_000, pick(rng, [150_000, 1_500_000])));
+      await this.#runClients(between(rng, 20_000, pick(rng, [150_000, 1_500_000])));
     }
     this.#clients.holdsCommits = chance(rng, 300_000);
     this.#changesLeft = 0;
@@ -314,7 +315,7 @@ class LostMajority {
     if (this.#has('late-messages') && !isExact) await this.#delayMessages(failed);
     for (const id of failed) await this.#give({ type: 'destroy', node: storeNode(id) });
     await this.#give(...restarts);
-    await this.#pass(between(rng, 0, 200_000));
+    await this.#runClients(between(rng, 0, 200_000));
     this.#clients.begins = false;
     await this.#waitForPd(failed);
     return failed;
@@ -326,20 +327,23 @@ class LostMajority {
     this.#changesLeft = 0;
     for (let left = between(rng, 2, 4); left > 0; left--) {
       const moment = pick<LossMoment>(rng, ['move', 'move', 'move', 'split', 'merge']);
-      await this.#ask(this.#change(moment));
-      await this.#pass(150_000);
-      await this.#pass(2_000_000, () => this.#isPdIdle());
+      await this.#askPd(this.#change(moment));
+      await this.#runClients(150_000);
+      await this.#runClients(2_000_000, () => this.#isPdIdle());
     }
   }
 
-  /** Makes the leader a survivor that applies entries before they are on disk and loses power. Returns its restart. */
+  /**
+   * Slows the leader's disk so that it applies entries before they are durable, then kills it and makes it a survivor.
+   * Returns the command that restarts it.
+   */
   async #applyAhead(): Promise<Command[]> {
     const node = this.#leader();
     if (node === null) return [];
     await this.#give({ type: 'disk', node, fault: { type: 'slow', by: 3_000_000 } });
-    await this.#pass(between(this.#rng, 700_000, 1_200_000));
+    await this.#runClients(between(this.#rng, 700_000, 1_200_000));
     await this.#give({ type: 'kill', node }, { type: 'disk', node, fault: { type: 'none' } });
-    this.#spared = [...this.#spared, this.#storm.world.nodes[node]?.number ?? 0];
+    this.#survivors = [...this.#survivors, this.#storm.world.nodes[node]?.number ?? 0];
     return [{ type: 'restart', node }];
   }
 
@@ -355,11 +359,11 @@ class LostMajority {
         const isChange = last.content.type === 'admin' && last.content.command === 'change-peer';
         return isChange && last.index > replica.commit;
       });
-    await this.#ask(this.#move(this.#region()));
-    await this.#pass(pick(this.#rng, [0, between(this.#rng, 1, 1_200_000)]));
-    await this.#pass(1_000_000, () => holders().length > 0, true);
+    await this.#askPd(this.#move(this.#region()));
+    await this.#runClients(pick(this.#rng, [0, between(this.#rng, 1, 1_200_000)]));
+    await this.#runClients(1_000_000, () => holders().length > 0, true);
     if (holders().length === 0) return false;
-    this.#spared = [...this.#spared, pick(this.#rng, holders())];
+    this.#survivors = [...this.#survivors, pick(this.#rng, holders())];
     return true;
   }
 
@@ -372,7 +376,7 @@ class LostMajority {
         await this.#give({ type: 'hold-kind', kind: null, from, to });
     }
     await this.#give({ type: 'heal', node: null });
-    await this.#pass(between(this.#rng, 300_000, 2_200_000));
+    await this.#runClients(between(this.#rng, 300_000, 2_200_000));
   }
 
   /** Destroys a majority like `strike`, but follows a script instead of random timing. */
@@ -381,7 +385,7 @@ class LostMajority {
       storm: this.#storm,
       rng: this.#rng,
       region: () => this.#region(),
-      pass: (micros, isDue, isExact) => this.#pass(micros, isDue, isExact),
+      pass: (micros, isDue, isExact) => this.#runClients(micros, isDue, isExact),
       split: () => this.#split(1),
     });
     this.#clients.begins = false;
@@ -390,7 +394,7 @@ class LostMajority {
   }
 
   /** Chooses the survivors: a minority of the Region's voters, and often its learners. */
-  #spare(): void {
+  #chooseSurvivors(): void {
     const rng = this.#rng;
     const { peers } = this.#region();
     const leader = this.#leader();
@@ -404,14 +408,14 @@ class LostMajority {
     const learners = peers
       .filter(({ role }) => role === 'Learner' && chance(rng, 600_000))
       .map(({ storeId }) => storeId);
-    this.#spared = [...new Set([first, ...second, ...learners])];
+    this.#survivors = [...new Set([first, ...second, ...learners])];
   }
 
-  #lag(): Command[] {
+  #lagCommands(): Command[] {
     const stores = storesOf(this.#storm.world);
     const leader = this.#leader() ?? 's1';
     // The first survivor always falls behind. Each of the others does so at random.
-    const lagging = this.#spared.filter((_, i) => i === 0 || chance(this.#rng, 600_000));
+    const lagging = this.#survivors.filter((_, i) => i === 0 || chance(this.#rng, 600_000));
     return lagging.map(storeNode).flatMap((node): Command[] => {
       const others = stores.filter((other) => other !== node);
       switch (this.#plan.lag) {
@@ -433,7 +437,7 @@ class LostMajority {
   }
 
   /** Returns commands that kill a client or cut it off from a store, leaving its commit unfinished or undetermined. */
-  #troubleForClients(): Command[] {
+  #clientFaults(): Command[] {
     const rng = this.#rng;
     return TXN_CLIENTS.flatMap((client): Command[] => {
       if (this.#space === 'raw') return [];
@@ -448,7 +452,7 @@ class LostMajority {
 
   /** Runs GC with a safe point just before the oldest open transaction. */
   async #collectGarbage(): Promise<void> {
-    await this.#pass(between(this.#rng, 0, 800_000));
+    await this.#runClients(between(this.#rng, 0, 800_000));
     const { list } = this.#storm.world.transactions;
     // The list is in order of arrival, not of timestamp, so take the minimum over all open transactions.
     const open = list.filter(({ endedAt }) => endedAt === null).map(({ startTs }) => startTs);
@@ -456,7 +460,7 @@ class LostMajority {
     const request = { type: 'gc', safePoint } as const;
     await this.#give({ type: 'request', client: RAW_CLIENT, request });
     // Allow time for GC, which waits two seconds before it deletes anything.
-    await this.#pass(between(this.#rng, 1_500_000, 2_800_000));
+    await this.#runClients(between(this.#rng, 1_500_000, 2_800_000));
   }
 
   /**
@@ -465,7 +469,7 @@ class LostMajority {
    */
   async #heal(leader: NodeId | null): Promise<void> {
     await this.#give({ type: 'heal', node: null });
-    for (const node of this.#spared.map(storeNode)) {
+    for (const node of this.#survivors.map(storeNode)) {
       if (this.#plan.lag === 'down') await this.#give({ type: 'restart', node });
       if (this.#plan.lag === 'slow-disk')
         await this.#give({ type: 'disk', node, fault: { type: 'none' } });
@@ -477,7 +481,7 @@ class LostMajority {
   #doomed(): StoreId[] {
     const rng = this.#rng;
     const region = this.#region();
-    const spared = chance(rng, 50_000) ? [] : this.#spared;
+    const spared = chance(rng, 50_000) ? [] : this.#survivors;
     const others = servingStores(this.#storm.world).filter((id) => !spared.includes(id));
     const doomed = others.filter((id) => chance(rng, peerOn(region, id) ? 850_000 : 250_000));
     for (const id of [...others, ...spared])
@@ -493,7 +497,8 @@ class LostMajority {
     if (this.#has('pd-restarts')) {
       const node = world.pd.group.leader ?? PD_NODE;
       await this.#give({ type: 'kill', node }, { type: 'restart', node });
-      if (this.#has('pd-group')) await this.#pass(15_000_000, () => world.pd.group.leader !== null);
+      if (this.#has('pd-group'))
+        await this.#runClients(15_000_000, () => world.pd.group.leader !== null);
     }
     for (const node of TXN_CLIENTS) {
       if (world.clients[node]?.trap !== null)
@@ -505,12 +510,12 @@ class LostMajority {
     if (this.#has('almost-full'))
       await this.#give({ type: 'disk', node, fault: { type: 'almost-full' } });
     if (!this.#has('late-news'))
-      await this.#pass(
+      await this.#runClients(
         pick(rng, [3_200_000, 3_200_000, 3_200_000, between(rng, 4, 14) * 1_000_000]),
       );
     const isKnown = (id: StoreId): boolean => id in world.pd.stores;
     const isReady = (): boolean => isGivenUp(world, failed) && servingStores(world).every(isKnown);
-    await this.#pass(5_000_000, isReady);
+    await this.#runClients(5_000_000, isReady);
   }
 
   // ---- the recovery --------------------------------------------------------------------------------------------
@@ -519,7 +524,7 @@ class LostMajority {
   async recover(failed: readonly StoreId[]): Promise<ForecastSnapshot> {
     const storm = this.#storm;
     const forecast = takeForecast(storm, failed);
-    await this.#ask({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
+    await this.#askPd({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
     // Sometimes start a read, so that its lock resolution races with the unfinished commits.
     if (this.#space === 'txn' && chance(this.#rng, 500_000)) {
       const request = { type: 'read', keys: KEYS, at: null } as const;
@@ -551,8 +556,8 @@ class LostMajority {
     if (this.#has('late-messages')) await this.#give({ type: 'release', message: null });
     await this.#refill();
     const unsettled = () => [...operationsLeft(world), ...this.#misplaced()];
-    const isAtRest = () => this.#clients.isDone && this.#isPdIdle() && unsettled().length === 0;
-    await this.#pass(AT_REST_WITHIN, () => storm.isSpoiled || isAtRest());
+    const isSettled = () => this.#clients.isDone && this.#isPdIdle() && unsettled().length === 0;
+    await this.#runClients(SETTLE_TIMEOUT, () => storm.isSpoiled || isSettled());
     if (storm.isSpoiled) return [];
     const stuck = unsettled();
     const txnKeys = this.#space === 'txn' ? KEYS : [];
@@ -563,8 +568,8 @@ class LostMajority {
     const wrong = forecastProblems(evidence);
     const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
     // Split once more, because only a new split could reuse a Region version that the lost stores had already used.
-    await this.#ask(this.#split(1));
-    await this.#pass(500_000);
+    await this.#askPd(this.#split(1));
+    await this.#runClients(500_000);
     const unserved = await unservedKeys(storm, KEYS, txnKeys);
     return [...wrong, ...stuck, ...left, ...unserved];
   }

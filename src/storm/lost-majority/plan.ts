@@ -8,7 +8,7 @@ import { SHORT_LOGS } from '../profiles/profiles.ts';
 /** The operation in progress when the stores die. */
 export type LossMoment = 'merge' | 'move' | 'split' | 'commit';
 
-/** How a survivor falls behind. With `ahead`, it is instead an isolated leader with entries that no other peer has. */
+/** How a survivor falls behind. `deaf` can send but not receive. `ahead` is an isolated leader with unreplicated entries. */
 export type SurvivorLag =
   | 'none'
   | 'isolated'
@@ -30,7 +30,7 @@ const FEATURES = {
   balancing: 10,
   'dying-clients': 25,
   'healed-first': 35,
-  // The survivor misses several whole changes, which leave tombstones and Regions that it has never heard of.
+  // The survivor misses several complete changes, so there are tombstones and Regions that it does not know about.
   'far-behind': 25,
   // The failed stores' last messages arrive after the recovery.
   'late-messages': 20,

@@ -105,10 +105,8 @@ const STAGED_LOSSES: Readonly<
 
 /** Adjusts a random plan so that it meets the requirements of a scripted failure. */
 export function planWith(staged: StagedLoss, plan: LossPlan): LossPlan {
-  const { features } = plan;
-  if (staged === 'forgotten-split')
-    return { ...plan, replicas: 3, modes: [], features: [...features, 'pd-restarts'] };
-  return { ...plan, replicas: 3 };
+  if (staged !== 'forgotten-split') return { ...plan, replicas: 3 };
+  return { ...plan, replicas: 3, modes: [], features: [...plan.features, 'pd-restarts'] };
 }
 
 /** Runs a failure script, then destroys and returns the stores that the script selects. */
@@ -136,10 +134,10 @@ export async function playStagedLoss(staged: StagedLoss, context: LossContext): 
 /** Waits long enough for the leaderless survivor to ask PD whether it is still a member. */
 async function waitForPdCheck(context: LossContext): Promise<void> {
   const { settings } = context.storm.world;
-  const asksAfter =
+  const delay =
     settings['raftstore.max-leader-missing-duration'] +
     2 * settings['raftstore.peer-stale-state-check-interval'];
-  await context.pass(microsOf(asksAfter));
+  await context.pass(microsOf(delay));
 }
 
 /** Delivers the survivor's removal notice at the earliest moment at which a recovery could begin. */

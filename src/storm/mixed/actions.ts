@@ -66,7 +66,7 @@ const REGIONS_MAX = 6;
 const STORES_MAX = 7;
 
 export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) => FaultSteps>> = {
-  'store-crashes': (context) => (canSpare(context) ? crash(context.store) : NOTHING),
+  'store-crashes': (context) => (canStopStore(context) ? crash(context.store) : NOTHING),
   'pd-crashes': (context) => crash(somePd(context)),
   'pd-handovers': handOver,
   'pd-partitions': splitPd,
@@ -77,7 +77,11 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
       ? crash(node)
       : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
   pauses(context) {
-    const nodes = [context.client, somePd(context), ...(canSpare(context) ? [context.store] : [])];
+    const nodes = [
+      context.client,
+      somePd(context),
+      ...(canStopStore(context) ? [context.store] : []),
+    ];
     const node = pick(context.rng, nodes);
     return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
   },
@@ -145,7 +149,7 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
     const offset = world.nodes[node]?.clock.offset ?? 0;
     return [[{ type: 'skew', node, offset, ppm: between(rng, -50, 50) }]];
   },
-  'clock-jumps': jump,
+  'clock-jumps': clockJump,
   // Never force an election when leases are in use, because leases rely on followers waiting out the election timeout.
   campaigns: (context) =>
     usesLeases(context.has)
@@ -247,8 +251,8 @@ const membersOf = ({ world, region }: FaultContext): StoreId[] =>
 
 const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf(context));
 
-/** Whether another store may go down. Usually only one is, because a cluster without a majority exercises little code. */
-const canSpare = ({ world, rng }: FaultContext): boolean =>
+/** Whether a store may be stopped. Usually only one is down at a time, because little code runs without a majority. */
+const canStopStore = ({ world, rng }: FaultContext): boolean =>
   storesOf(world).every((id) => world.nodes[id]?.status === 'up') || chance(rng, 300_000);
 
 /** Stale reads also use leases, because a leader serves a read above its safe-ts as a lease read. */
@@ -276,19 +280,19 @@ const disk = (node: NodeId, fault: DiskFault): FaultSteps => [
 
 /** Slows or stalls a disk for long enough that PD evicts the store's leaders. */
 function evictedStore({ rng, store }: FaultContext): FaultSteps {
-  const [watch] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
+  const [addScheduler] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
   const [begin, end = []] = disk(
     store,
     chance(rng, 500_000) ? { type: 'stuck' } : { type: 'slow', by: 300_000 },
   );
-  return [[...watch, ...begin], end, 12_000_000];
+  return [[...addScheduler, ...begin], end, 12_000_000];
 }
 
 /**
  * Makes a node's clock jump. Backward jumps are small, because the clock then stands still until it catches up. Stores
  * are exempt when leases are in use.
  */
-function jump({ world, rng, has, store, client }: FaultContext): FaultSteps {
+function clockJump({ world, rng, has, store, client }: FaultContext): FaultSteps {
   const member = somePd({ world, rng });
   const node = pick(rng, [member, member, client, ...(usesLeases(has) ? [] : [store])]);
   const by = chance(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
@@ -312,14 +316,12 @@ export const spreadOut = ({ clients }: World): Command[] => [
   ),
 ];
 
+/** Returns the command that adds a new store. It gets a zone label if the other stores have labels. */
 export function joining(world: World): Command {
   const stores = storesOf(world);
   const isLabeled = Object.values(world.pd.stores).some(({ labels }) => labels.length > 0);
-  return {
-    type: 'join',
-    node: nextStore(stores),
-    labels: isLabeled ? zoneOf(stores.length + 1) : [],
-  };
+  const labels = isLabeled ? zoneOf(stores.length + 1) : [];
+  return { type: 'join', node: nextStore(stores), labels };
 }
 
 /** A store without a replica of the Region, if there is one. */
@@ -361,13 +363,13 @@ function operator(context: FaultContext): PdCommand {
 }
 
 /** The schedulers that may be paused. Extending this list would change the runs for the seeds that tests rely on. */
-const PAUSED = SCHEDULER_NAMES.slice(0, 5);
+const PAUSABLE_SCHEDULERS = SCHEDULER_NAMES.slice(0, 5);
 
 function scheduler({ world, rng, store: node }: FaultContext): FaultSteps {
   const store = world.nodes[node]?.number ?? 0;
   if (chance(rng, 200_000)) {
     const duration = between(rng, 1, 5) * 1_000_000;
-    return pd({ type: 'pause-scheduler', name: pick(rng, PAUSED), duration });
+    return pd({ type: 'pause-scheduler', name: pick(rng, PAUSABLE_SCHEDULERS), duration });
   }
   if (chance(rng, 200_000))
     return pd({ type: 'store-limit', store, limit: null, rate: pick(rng, [null, 1, 15]) });

@@ -13,7 +13,7 @@ export type StormFocus = (typeof FOCUSES)[number];
 
 interface MixFeature {
   /** The focus areas in which a test is much more likely to include this feature. */
-  readonly in: readonly StormFocus[];
+  readonly in?: readonly StormFocus[];
   /** The percentage of storms that include the feature, regardless of their focus. */
   readonly percent?: number;
   readonly settings?: SettingChanges;
@@ -26,30 +26,29 @@ interface MixFeature {
 /** Seeds up to this one get no `late` features, so the storms that tests rely on do not change. */
 const LAST_PINNED_SEED = 100;
 
-const [T, G, P, R] = FOCUSES;
+const [TXN, GC, PLACEMENT, RAFT] = FOCUSES;
 
-const OF_PD_GROUP = { in: [], percent: 60, late: true, needs: 'pd-group' } as const;
-const OF_TRAFFIC = { in: [], percent: 35, late: true, needs: 'traffic' } as const;
-const OF_RESOLVED_TS = { in: [], percent: 40, needs: 'resolved-ts' } as const;
+const NEEDS_PD_GROUP = { percent: 60, late: true, needs: 'pd-group' } as const;
+const NEEDS_TRAFFIC = { percent: 35, late: true, needs: 'traffic' } as const;
+const NEEDS_RESOLVED_TS = { percent: 40, needs: 'resolved-ts' } as const;
 
 /** The client workloads. */
 const WORKLOADS = {
-  raw: { in: [R, P] },
-  '2pc': { in: [T, G] },
-  async: { in: [T, G] },
-  '1pc': { in: [T] },
-  pessimistic: { in: [T, G] },
-  'follower-reads': { in: [T, R] },
+  raw: { in: [RAFT, PLACEMENT] },
+  '2pc': { in: [TXN, GC] },
+  async: { in: [TXN, GC] },
+  '1pc': { in: [TXN] },
+  pessimistic: { in: [TXN, GC] },
+  'follower-reads': { in: [TXN, RAFT] },
   // Most runs with resolved-ts include stale reads. The rest are free to force elections and shift the stores' clocks,
   // which would break the leases that stale reads use.
-  'stale-reads': { ...OF_RESOLVED_TS, percent: 90 },
-  'old-reads': { in: [G] },
-  'long-transactions': { in: [G] },
-  gc: { in: [G] },
-  'unlocked-keys': { in: [], percent: 4 },
+  'stale-reads': { ...NEEDS_RESOLVED_TS, percent: 90 },
+  'old-reads': { in: [GC] },
+  'long-transactions': { in: [GC] },
+  gc: { in: [GC] },
+  'unlocked-keys': { percent: 4 },
   // Enabled only on request, because traffic makes a test several times slower.
   traffic: {
-    in: [],
     percent: 0,
     settings: {
       'cpu.request-time': 30,
@@ -61,101 +60,99 @@ const WORKLOADS = {
 
 /** The faults and administrator actions. */
 const ACTIONS = {
-  'store-crashes': { in: [R, P] },
-  'pd-crashes': { in: [T, G, P] },
-  'client-crashes': { in: [T, G] },
-  pauses: { in: [R, G] },
-  partitions: { in: [R] },
-  'cut-links': { in: [R, P] },
-  'cut-off-leaders': { in: [R] },
-  'cut-off-pd': { in: [P] },
-  'cut-off-clients': { in: [T] },
-  'lost-answers': { in: [T] },
-  'bad-links': { in: [R] },
-  'stray-messages': { in: [R] },
-  'late-calls': { in: [T, G] },
-  'late-raft': { in: [R] },
-  'late-pd': { in: [P] },
-  'late-rounds': OF_RESOLVED_TS,
-  'switched-rounds': { ...OF_RESOLVED_TS, percent: 25 },
-  'slow-disks': { in: [R] },
-  'full-disks': { in: [] },
-  'slow-stores': { in: [], percent: 20, late: true },
-  'clock-drift': { in: [] },
-  'clock-jumps': { in: [G] },
-  campaigns: { in: [R, P] },
-  transfers: { in: [R, P, T] },
-  'stalled-transfers': { in: [R] },
-  splits: { in: [T, G, P] },
-  merges: { in: [], percent: 35, late: true },
-  members: { in: [R, P] },
-  operators: { in: [P] },
-  schedulers: { in: [P] },
-  'placement-rules': { in: [P] },
-  'replica-counts': { in: [] },
+  'store-crashes': { in: [RAFT, PLACEMENT] },
+  'pd-crashes': { in: [TXN, GC, PLACEMENT] },
+  'client-crashes': { in: [TXN, GC] },
+  pauses: { in: [RAFT, GC] },
+  partitions: { in: [RAFT] },
+  'cut-links': { in: [RAFT, PLACEMENT] },
+  'cut-off-leaders': { in: [RAFT] },
+  'cut-off-pd': { in: [PLACEMENT] },
+  'cut-off-clients': { in: [TXN] },
+  'lost-answers': { in: [TXN] },
+  'bad-links': { in: [RAFT] },
+  'stray-messages': { in: [RAFT] },
+  'late-calls': { in: [TXN, GC] },
+  'late-raft': { in: [RAFT] },
+  'late-pd': { in: [PLACEMENT] },
+  'late-rounds': NEEDS_RESOLVED_TS,
+  'switched-rounds': { ...NEEDS_RESOLVED_TS, percent: 25 },
+  'slow-disks': { in: [RAFT] },
+  'full-disks': {},
+  'slow-stores': { percent: 20, late: true },
+  'clock-drift': {},
+  'clock-jumps': { in: [GC] },
+  campaigns: { in: [RAFT, PLACEMENT] },
+  transfers: { in: [RAFT, PLACEMENT, TXN] },
+  'stalled-transfers': { in: [RAFT] },
+  splits: { in: [TXN, GC, PLACEMENT] },
+  merges: { percent: 35, late: true },
+  members: { in: [RAFT, PLACEMENT] },
+  operators: { in: [PLACEMENT] },
+  schedulers: { in: [PLACEMENT] },
+  'placement-rules': { in: [PLACEMENT] },
+  'replica-counts': {},
   // New stores join only rarely, because a spare store hides most bugs in replica repair.
-  joins: { in: [] },
-  'deleted-stores': { in: [P] },
-  'lost-stores': { in: [P] },
-  'pd-handovers': OF_PD_GROUP,
-  'pd-partitions': OF_PD_GROUP,
-  'pd-leader-faults': OF_PD_GROUP,
-  'pd-clocks': OF_PD_GROUP,
+  joins: {},
+  'deleted-stores': { in: [PLACEMENT] },
+  'lost-stores': { in: [PLACEMENT] },
+  'pd-handovers': NEEDS_PD_GROUP,
+  'pd-partitions': NEEDS_PD_GROUP,
+  'pd-leader-faults': NEEDS_PD_GROUP,
+  'pd-clocks': NEEDS_PD_GROUP,
 } as const satisfies Record<string, MixFeature>;
 
 /** Tactics that target faults at specific situations. */
 const TACTICS = {
-  'lost-majority': { in: [], percent: 15, late: true },
-  'lasting-full-disk': { in: [], percent: 10, late: true },
-  'replaced-stores': { in: [], percent: 12, late: true, needs: 'merges' },
-  zones: OF_RESOLVED_TS,
-  'hounded-retries': { in: [T] },
-  'merges-under-commits': { in: [], percent: 20, late: true, needs: 'merges' },
-  'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
+  'lost-majority': { percent: 15, late: true },
+  'lasting-full-disk': { percent: 10, late: true },
+  'replaced-stores': { percent: 12, late: true, needs: 'merges' },
+  zones: NEEDS_RESOLVED_TS,
+  'hounded-retries': { in: [TXN] },
+  'merges-under-commits': { percent: 20, late: true, needs: 'merges' },
+  'pd-comebacks': { ...NEEDS_PD_GROUP, percent: 20 },
   // Kept rare, because it often leaves Regions leaderless, so little else gets tested.
-  'shrinking-regions': { in: [], percent: 12 },
+  'shrinking-regions': { percent: 12 },
 } as const satisfies Record<string, MixFeature>;
 
 const SETTINGS = {
-  'short-backoff': { in: [T], settings: { 'client.max-backoff': 1000 } },
-  'short-timeout': { in: [T], settings: { 'client.rpc-timeout': 700 } },
-  hibernation: { in: [], percent: 60, settings: { 'raftstore.hibernate-regions': true } },
-  'lease-reads': { in: [R], settings: { 'client.lease-reads': true } },
-  'short-logs': { in: [R], settings: SHORT_LOGS },
+  'short-backoff': { in: [TXN], settings: { 'client.max-backoff': 1000 } },
+  'short-timeout': { in: [TXN], settings: { 'client.rpc-timeout': 700 } },
+  hibernation: { percent: 60, settings: { 'raftstore.hibernate-regions': true } },
+  'lease-reads': { in: [RAFT], settings: { 'client.lease-reads': true } },
+  'short-logs': { in: [RAFT], settings: SHORT_LOGS },
   'small-regions': {
-    in: [],
     settings: { 'coprocessor.region-split-keys': 8, 'coprocessor.region-max-keys': 12 },
   },
   'merge-checker': {
-    in: [],
     late: true,
     settings: { 'schedule.max-merge-region-keys': 3, 'schedule.split-merge-interval': 2000 },
   },
-  'five-replicas': { in: [], percent: 10, late: true, settings: { 'replication.max-replicas': 5 } },
-  'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
-  'batch-append': { in: [], late: true, settings: { 'raftstore.messages-per-tick': 4096 } },
-  'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },
+  'five-replicas': { percent: 10, late: true, settings: { 'replication.max-replicas': 5 } },
+  'left-derive': { settings: { 'raftstore.right-derive-when-split': false } },
+  'batch-append': { late: true, settings: { 'raftstore.messages-per-tick': 4096 } },
+  'no-prevote': { settings: { 'raftstore.prevote': false } },
   // Never chosen at random, because leases are unsafe without CheckQuorum.
-  'no-check-quorum': { in: [], percent: 0, settings: { 'raftstore.check-quorum': false } },
+  'no-check-quorum': { percent: 0, settings: { 'raftstore.check-quorum': false } },
   // Makes timestamps consecutive numbers, so that one transaction's start_ts can equal another's commit_ts.
   'coarse-timestamps': {
-    in: [T],
+    in: [TXN],
     settings: { 'pd.tso-update-physical-interval': 2000, 'pd.lease': 4000 },
   },
-  'short-down-time': { in: [P], settings: { 'pd.max-store-down-time': 6000 } },
-  'pd-group': { in: [], percent: 35, late: true, settings: { 'pd.members': 3 } },
-  'five-pds': { ...OF_PD_GROUP, percent: 20, settings: { 'pd.members': 5 } },
+  'short-down-time': { in: [PLACEMENT], settings: { 'pd.max-store-down-time': 6000 } },
+  'pd-group': { percent: 35, late: true, settings: { 'pd.members': 3 } },
+  'five-pds': { ...NEEDS_PD_GROUP, percent: 20, settings: { 'pd.members': 5 } },
   // Enabled only on request, because resolved-ts rounds would change the journal of every existing seed.
-  'resolved-ts': { in: [], percent: 0, settings: { 'resolved-ts.enable': true } },
+  'resolved-ts': { percent: 0, settings: { 'resolved-ts.enable': true } },
   'quick-rounds': {
-    ...OF_RESOLVED_TS,
+    ...NEEDS_RESOLVED_TS,
     percent: 60,
     settings: { 'resolved-ts.advance-ts-interval': 250 },
   },
-  'load-splits': { in: [], percent: 60, needs: 'traffic', settings: { 'split.qps-threshold': 1 } },
+  'load-splits': { percent: 60, needs: 'traffic', settings: { 'split.qps-threshold': 1 } },
   // Merges so eagerly that a load-based split lasts only while the Region stays hot.
   'eager-merges': {
-    ...OF_TRAFFIC,
+    ...NEEDS_TRAFFIC,
     settings: {
       'schedule.max-merge-region-keys': 40,
       'schedule.max-merge-region-size': 10_000,
@@ -163,9 +160,9 @@ const SETTINGS = {
     },
   },
   // Shortens the timeout so that a few queued requests are enough to miss a deadline.
-  'tight-deadlines': { ...OF_TRAFFIC, settings: { 'client.rpc-timeout': 500 } },
+  'tight-deadlines': { ...NEEDS_TRAFFIC, settings: { 'client.rpc-timeout': 500 } },
   'no-balancing': {
-    in: [T, G, P],
+    in: [TXN, GC, PLACEMENT],
     settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
   },
 } as const satisfies Record<string, MixFeature>;
@@ -204,10 +201,10 @@ export function drawMix(
   fixed: Partial<Record<MixFeatureName, boolean>> = {},
 ): StormMix {
   const rng = newRng(seed, 'mix');
-  const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
+  const chapter = pick(rng, [TXN, TXN, TXN, GC, PLACEMENT, PLACEMENT, PLACEMENT, RAFT, RAFT]);
   // Each feature has its own random stream, so that adding one does not change the features of existing seeds.
   const isDrawn = (name: MixFeatureName): boolean => {
-    const { in: focuses, percent, late, needs } = MIX_FEATURES[name];
+    const { in: focuses = [], percent, late, needs } = MIX_FEATURES[name];
     if (fixed[name] !== undefined) return fixed[name];
     if (late === true && seed <= LAST_PINNED_SEED) return false;
     if (needs !== undefined && !isDrawn(needs)) return false;
@@ -215,17 +212,15 @@ export function drawMix(
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };
   const drawn = MIX_FEATURE_NAMES.filter(isDrawn);
-  const hasWork = drawn.some((name) =>
-    ['raw', '2pc', 'async', '1pc', 'pessimistic'].includes(name),
-  );
+  const hasWork = (['raw', '2pc', 'async', '1pc', 'pessimistic'] as const).some(isDrawn);
   return {
     chapter,
-    stores: pick(rng, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
-    clients: between(rng, chapter === P ? 2 : 3, 4),
+    stores: pick(rng, chapter === PLACEMENT ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
+    clients: between(rng, chapter === PLACEMENT ? 2 : 3, 4),
     // GC tests run longer, because a version must be 20 s old before it can be collected.
-    seconds: chapter === G ? 36 : 12,
+    seconds: chapter === GC ? 36 : 12,
     pace: pick(rng, [300_000, 600_000, 1_200_000]),
-    drawn: hasWork ? drawn : [chapter === T || chapter === G ? 'async' : 'raw', ...drawn],
+    drawn: hasWork ? drawn : [chapter === TXN || chapter === GC ? 'async' : 'raw', ...drawn],
   };
 }
 
@@ -266,7 +261,7 @@ export const trafficMix = (seed: number): StormMix =>
 export const safeTsMix =
   (...more: MixFeatureName[]) =>
   (): StormMix => ({
-    chapter: T,
+    chapter: TXN,
     stores: 3,
     clients: 3,
     seconds: 12,
@@ -276,7 +271,7 @@ export const safeTsMix =
 
 /** Tests only PD leadership. With odd seeds, PD's lease outlasts an election. */
 export const pdGroupMix = (seed: number): StormMix => ({
-  chapter: T,
+  chapter: TXN,
   stores: 3,
   clients: 4,
   seconds: 20,
@@ -294,7 +289,7 @@ export const pdGroupMix = (seed: number): StormMix => ({
 
 /** Tests only merges. Odd seeds use raw keys and lease reads, and even seeds use transactions. */
 export const mergeMix = (seed: number): StormMix => ({
-  chapter: R,
+  chapter: RAFT,
   stores: 3,
   clients: 4,
   seconds: 12,
@@ -310,7 +305,7 @@ export const mergeMix = (seed: number): StormMix => ({
  * hide a stale one.
  */
 export const mergeUnderCommitsMix = (): StormMix => ({
-  chapter: T,
+  chapter: TXN,
   stores: 3,
   clients: 4,
   seconds: 20,
@@ -320,7 +315,7 @@ export const mergeUnderCommitsMix = (): StormMix => ({
 
 /** Tests deposed PD leaders that rejoin the group, with a lease that outlasts an election. */
 export const pdRejoinMix = (): StormMix => ({
-  chapter: T,
+  chapter: TXN,
   stores: 3,
   clients: 2,
   seconds: 30,
@@ -330,7 +325,7 @@ export const pdRejoinMix = (): StormMix => ({
 
 /** Tests only a lost majority. With five replicas, two survive and can disagree. */
 export const recoveryMix = (): StormMix => ({
-  chapter: R,
+  chapter: RAFT,
   stores: 5,
   clients: 3,
   seconds: 16,
@@ -340,7 +335,7 @@ export const recoveryMix = (): StormMix => ({
 
 /** One store is lost, and another store's disk stays almost full. */
 export const fullDiskMix = (): StormMix => ({
-  chapter: P,
+  chapter: PLACEMENT,
   stores: 3,
   clients: 2,
   seconds: 6,
@@ -350,7 +345,7 @@ export const fullDiskMix = (): StormMix => ({
 
 /** Splits and merges Regions while one store is down and all the others are replaced. */
 export const replacementMix = (): StormMix => ({
-  chapter: P,
+  chapter: PLACEMENT,
   stores: 3,
   clients: 2,
   seconds: 24,
@@ -360,7 +355,7 @@ export const replacementMix = (): StormMix => ({
 
 /** Replicas are removed before their snapshots arrive, and their Regions are then merged away. */
 export const emptyPeerMix = (): StormMix => ({
-  chapter: P,
+  chapter: PLACEMENT,
   stores: 5,
   clients: 2,
   seconds: 14,
@@ -370,7 +365,7 @@ export const emptyPeerMix = (): StormMix => ({
 
 /** Placement rules change in a cluster that has few stores to spare. */
 export const tightRulesMix = (seed: number): StormMix => ({
-  chapter: P,
+  chapter: PLACEMENT,
   stores: 3 + (seed % 2),
   clients: 2,
   seconds: 6,

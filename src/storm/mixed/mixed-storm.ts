@@ -125,33 +125,35 @@ export class SwarmStorm implements StormKind {
   readonly #mix: StormMix;
   readonly #rng: Rng;
   readonly #faults = new FaultScheduler();
-  /** Drives the clients that run bank transactions. It is null in a storm without transactions. */
+  // Each of the following is null unless the mix includes its feature.
+  /** Drives the clients that run bank transactions. */
   readonly #bank: BankWorkload | null;
-  /** Removes voters until a Region has only one. It is null unless the mix includes `shrinking-regions`. */
+  /** Removes voters until a Region has only one. */
   readonly #shrinker: RegionShrinker | null;
-  /** Keeps splitting and merging Regions. It is null unless the mix includes `merges`. */
+  /** Keeps splitting and merging Regions. */
   readonly #merges: MergeDriver | null;
-  /** Cuts off PD's leader until another member takes over. It is null unless the mix includes `pd-comebacks`. */
+  /** Cuts off PD's leader until another member takes over. */
   readonly #pdRejoins: PdRejoinDriver | null;
-  /** Kills a majority for good, then runs unsafe recovery. It is null unless the mix includes `lost-majority`. */
-  readonly #disaster: MajorityLoss | null;
-  /** Replaces all the other stores while one is down. It is null unless the mix includes `replaced-stores`. */
+  /** Kills a majority for good, then runs unsafe recovery. */
+  readonly #majorityLoss: MajorityLoss | null;
+  /** Replaces all the other stores while one is down. */
   readonly #replacement: StoreReplacement | null;
-  /** The store whose disk stays almost full. It is null unless the mix includes `lasting-full-disk`. */
-  readonly #full: NodeId | null;
-  /** Sends stale reads, and checks that safe-ts catches up. It is null unless the mix includes `resolved-ts`. */
+  /** The store whose disk stays almost full. */
+  readonly #fullStore: NodeId | null;
+  /** Sends stale reads, and checks that safe-ts catches up. */
   readonly #staleReads: StaleReads | null;
-  /** Keeps the stores busy with varying traffic. It is null unless the mix includes `traffic`. */
+  /** Keeps the stores busy with varying traffic. */
   readonly #busy: BusyStores | null;
-  readonly #raw: Nemesis;
+
+  readonly #rawNemesis: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
   readonly #misrouted: StormViolation[] = [];
   readonly #lost: NodeId[] = [];
   /** The time at which fault injection ends. It is null until the clients have started. */
   #endsAt: Micros | null = null;
-  #strikeAt: Micros = 0;
-  #struckAt: Micros = 0;
+  #nextFaultAt: Micros = 0;
+  #lastFaultAt: Micros = 0;
   #followUps: {
     readonly at: Micros;
     readonly context: FaultContext;
@@ -160,7 +162,7 @@ export class SwarmStorm implements StormKind {
   #retry: { readonly context: FaultContext; readonly until: Micros } | null = null;
   /** The earliest time at which a new fault may end. `#forceRetry` raises it so that faults outlast a client's retries. */
   #noEndBefore: Micros = 0;
-  #calmSince: Micros = 0;
+  #faultsEndedAt: Micros = 0;
 
   constructor(seed: number, mix: StormMix, broken: readonly string[]) {
     const { stores, clients } = mix;
@@ -170,17 +172,15 @@ export class SwarmStorm implements StormKind {
     this.#shrinker = this.#has('shrinking-regions') ? new RegionShrinker(seed) : null;
     this.#merges = this.#has('merges') ? new MergeDriver(seed) : null;
     this.#pdRejoins = this.#has('pd-comebacks') ? new PdRejoinDriver(seed) : null;
-    this.#disaster = this.#has('lost-majority') ? new MajorityLoss(seed, this.#lost) : null;
+    this.#majorityLoss = this.#has('lost-majority') ? new MajorityLoss(seed, this.#lost) : null;
     this.#replacement = this.#has('replaced-stores') ? new StoreReplacement(seed) : null;
     this.#staleReads = this.#has('resolved-ts') ? new StaleReads(seed, KEYS) : null;
     this.#busy = this.#has('traffic') ? new BusyStores(seed, `c${clients}`) : null;
     const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
-    this.#full = this.#has('lasting-full-disk') ? full : null;
+    this.#fullStore = this.#has('lasting-full-disk') ? full : null;
     // To test follower reads, use the `elections` profile, whose clients send some of their reads to followers.
-    this.#raw = {
-      ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
-      keys: KEYS,
-    };
+    const profile = this.#has('follower-reads') ? 'elections' : 'calm';
+    this.#rawNemesis = { ...newNemesis(seed, profile), keys: KEYS };
     const options = bankOptionsOf(mix);
     const bankClients = options === null ? 0 : Math.max(1, clients - Number(this.#has('raw')));
     this.#bank =
@@ -207,7 +207,7 @@ export class SwarmStorm implements StormKind {
       this.#faults.note(record);
       this.#bank?.note(record);
       this.#merges?.note(record);
-      this.#disaster?.note(record);
+      this.#majorityLoss?.note(record);
       this.#staleReads?.note(record);
       const wrong = this.#replicaReads.find(record);
       if (wrong !== null) this.#misrouted.push(wrong);
@@ -228,7 +228,7 @@ export class SwarmStorm implements StormKind {
     await this.#busy?.act(storm);
     if (this.#has('stale-reads')) await this.#staleReads?.act(storm);
     if (this.#rawClients.length > 0 && chance(rng, 80_000) && canSendMore(world))
-      await conductor.give(request(this.#raw, world, this.#rawClients));
+      await conductor.give(request(this.#rawNemesis, world, this.#rawClients));
     const reached = await faults.advance(
       conductor,
       conductor.now + between(rng, 1, 40_000),
@@ -236,7 +236,7 @@ export class SwarmStorm implements StormKind {
     );
     await shrinker?.act(storm);
     await this.#replacement?.act(storm, faults);
-    await this.#disaster?.act(storm);
+    await this.#majorityLoss?.act(storm);
     const merging = this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ?? [];
     for (const command of merging) await conductor.give(command);
     for (const command of this.#pdRejoins?.due(conductor.now, world) ?? [])
@@ -251,7 +251,7 @@ export class SwarmStorm implements StormKind {
     storm.breaches.push(...this.#misrouted.splice(0));
     // An unsafe recovery may legitimately lose a payment and change the bank's total. Only the final disk state shows
     // whether that happened, so after a recovery, defer reporting wrong totals until the test ends.
-    if (this.#disaster?.hasRecovered !== true)
+    if (this.#majorityLoss?.hasRecovered !== true)
       storm.breaches.push(...(this.#bank?.wrong.splice(0) ?? []));
   }
 
@@ -260,15 +260,17 @@ export class SwarmStorm implements StormKind {
     const rng = this.#rng;
     const faults = this.#faults;
     // Inject faults if a targeted protocol step has occurred, or if the next injection is overdue by `pace`.
-    if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
+    if (reached !== null || conductor.now >= this.#nextFaultAt + this.#mix.pace)
       await this.#strike(storm, this.#contextAt(world, reached));
     const due = this.#followUps.filter(({ at }) => conductor.now >= at - FOLLOW_UP_LEAD);
     this.#followUps = this.#followUps.filter((followUp) => !due.includes(followUp));
     for (const { context, actions } of due) await this.#strike(storm, context, actions);
     const { frequent, rare } = STEPS[this.#mix.chapter];
     faults.wanted = [
-      ...(conductor.now >= this.#strikeAt ? [pick(rng, frequent)] : []),
-      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => chance(rng, 300_000)) : []),
+      ...(conductor.now >= this.#nextFaultAt ? [pick(rng, frequent)] : []),
+      ...(conductor.now >= this.#lastFaultAt + 30_000
+        ? rare.filter(() => chance(rng, 300_000))
+        : []),
       ...(this.#merges === null ? [] : [pick(rng, MERGE_STEPS)]),
     ];
   }
@@ -309,9 +311,9 @@ export class SwarmStorm implements StormKind {
           request: { type: 'label-store', store, labels: zoneOf(store) },
         });
     await this.#bank?.open(storm);
-    if (this.#full !== null)
-      await conductor.give({ type: 'disk', node: this.#full, fault: ALMOST_FULL });
-    this.#strikeAt = conductor.now;
+    if (this.#fullStore !== null)
+      await conductor.give({ type: 'disk', node: this.#fullStore, fault: ALMOST_FULL });
+    this.#nextFaultAt = conductor.now;
     this.#endsAt = conductor.now + this.#mix.seconds * 1_000_000;
   }
 
@@ -323,8 +325,8 @@ export class SwarmStorm implements StormKind {
   ): Promise<void> {
     const { conductor } = storm;
     const rng = this.#rng;
-    this.#struckAt = conductor.now;
-    this.#strikeAt = conductor.now + between(rng, 0, this.#mix.pace);
+    this.#lastFaultAt = conductor.now;
+    this.#nextFaultAt = conductor.now + between(rng, 0, this.#mix.pace);
     for (let left = actions.length === 0 ? 0 : between(rng, 1, 3); left > 0; left--) {
       const [begin, end = [], lasts] = FAULT_ACTIONS[pick(rng, actions)](context);
       for (const command of begin)
@@ -335,7 +337,7 @@ export class SwarmStorm implements StormKind {
       if (lasts !== undefined) {
         // This fault has a fixed duration. Other faults could cut it short, so postpone the next ones until it ends.
         this.#followUps.push({ at, context, actions: actions.filter(isCut) });
-        this.#strikeAt = this.#struckAt = at;
+        this.#nextFaultAt = this.#lastFaultAt = at;
         return;
       }
       if (end.length > 0 && chance(rng, 150_000)) this.#followUps.push({ at, context, actions });
@@ -361,7 +363,7 @@ export class SwarmStorm implements StormKind {
     const committing = waiting.filter(
       ({ request: { type } }) => type === 'commit' || type === 'move',
     );
-    const [operations = []] = [committing, waiting, open].filter((some) => some.length > 0);
+    const operations = [committing, waiting].find((some) => some.length > 0) ?? open;
     const operation = operations.length === 0 ? null : pick(rng, operations);
     const regions = Object.values(world.regions).map(({ region }) => region.id);
     return {
@@ -384,20 +386,20 @@ export class SwarmStorm implements StormKind {
     this.#faults.wanted = [];
     await makeProgressPossible(storm, {
       lost: this.#lost,
-      disaster: this.#disaster,
-      full: this.#full,
+      disaster: this.#majorityLoss,
+      full: this.#fullStore,
     });
     for (const [node, { trap }] of Object.entries(storm.world.clients))
       if (trap !== null) await storm.conductor.give({ type: 'kill-at', node, step: null });
-    this.#calmSince = storm.conductor.now;
+    this.#faultsEndedAt = storm.conductor.now;
   };
 
   readonly finish = async (storm: Storm): Promise<void> => this.#bank?.finish(storm);
 
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
-    const stuck = await waitUntilIdle(storm, this.#calmSince);
+    const stuck = await waitUntilIdle(storm, this.#faultsEndedAt);
     if (stuck.length > 0) return stuck;
-    const audit = await this.#disaster?.audit(storm);
+    const audit = await this.#majorityLoss?.audit(storm);
     if (audit?.hasTorn === true) this.#bank?.excuse();
     return [
       ...(audit?.breaches ?? []),

@@ -1,10 +1,9 @@
 // Builds the faults that a mixed storm (a randomized fault test) injects into a multi-member PD cluster.
 
-import { between, chance, newRng, pick } from '../../base/rng.ts';
+import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
 import { isPdGroup, pdMembers, pdNode } from '../../projections/topics/cluster/pd-group.ts';
 import { storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Rng } from '../../base/rng.ts';
 import { PPM_MAX } from '../../sim/clock.ts';
 import type { Command } from '../../sim/command.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -73,7 +72,7 @@ export function skewPd({ world, rng }: PdFaultContext): Fault {
 export class PdRejoinDriver {
   readonly #rng: Rng;
   /** The member that is currently cut off, if any. */
-  #away: NodeId | null = null;
+  #isolated: NodeId | null = null;
   #nextAt: Micros = 0;
 
   constructor(seed: number) {
@@ -83,13 +82,13 @@ export class PdRejoinDriver {
   /** Returns the commands to issue now. */
   due(now: Micros, world: World): readonly Command[] {
     const leader = pdNode(world);
-    const away = this.#away;
-    if (leader === away) this.#nextAt = now + between(this.#rng, 100_000, 800_000);
+    const isolated = this.#isolated;
+    if (leader === isolated) this.#nextAt = now + between(this.#rng, 100_000, 800_000);
     if (now < this.#nextAt) return [];
-    this.#away = away === null ? leader : null;
+    this.#isolated = isolated === null ? leader : null;
     this.#nextAt = now + between(this.#rng, 0, 400_000);
-    const member = away ?? leader;
-    const type = away === null ? 'cut' : 'mend';
+    const member = isolated ?? leader;
+    const type = isolated === null ? 'cut' : 'mend';
     return pdMembers(world)
       .filter((other) => other !== member)
       .flatMap((other) => [

@@ -28,7 +28,7 @@ const IDLE_FOR: Micros = 3_500_000;
 const AN_HOUR = 3_600_000;
 export const ALMOST_FULL = { type: 'almost-full' } as const;
 /** PD's default store limit in replicas per minute, which lets every repair finish within the recovery phase. */
-const FAST_ENOUGH = 15;
+const DEFAULT_STORE_LIMIT = 15;
 
 /** The faults that remain in effect after fault injection has stopped. */
 export interface LastingFaults {
@@ -67,8 +67,9 @@ export async function makeProgressPossible(storm: Storm, lasting: LastingFaults)
     await conductor.give({ type: 'disk', node: full, fault: { type: 'none' } });
   }
   for (const { store, type: limit, rate } of world.pd.limits.slice())
-    if (rate < FAST_ENOUGH) await askPd(storm, { type: 'store-limit', store, limit, rate: null });
-  await freeLeaders(storm);
+    if (rate < DEFAULT_STORE_LIMIT)
+      await askPd(storm, { type: 'store-limit', store, limit, rate: null });
+  await removeLeaderSchedulers(storm);
   await requireProgress(storm, () => undoneRepairs(world));
   await addStores(storm, world.pd.maxReplicas ?? 0);
   for (const { id: group } of world.pd.rules.slice())
@@ -95,7 +96,7 @@ async function addStores({ conductor, world }: Storm, count: number): Promise<vo
 }
 
 /** Removes the schedulers that grant or evict a store's leaders, if they could leave a Region with no eligible leader. */
-async function freeLeaders(storm: Storm): Promise<void> {
+async function removeLeaderSchedulers(storm: Storm): Promise<void> {
   const { pd } = storm.world;
   const binding = pd.schedulers.filter(({ name }) => {
     const known = schedulerNamed(name);
@@ -128,12 +129,16 @@ const hasSteadyPd = (world: World): boolean =>
 /** Checks whether any replica, going by its own view of the membership, needs this store for a majority. */
 export function isNeeded(world: World, store: NodeId): boolean {
   return Object.values(world.regions).some(({ region }) => {
-    const own = world.replicas[store]?.[region.id]?.peer;
+    const localPeer = world.replicas[store]?.[region.id]?.peer;
     const isMember = (peer: number) => region.peers.some(({ id }) => id === peer);
-    const listed = region.peers.find(({ storeId }) => storeId === world.nodes[store]?.number)?.id;
+    const listedPeer = region.peers.find(
+      ({ storeId }) => storeId === world.nodes[store]?.number,
+    )?.id;
     return replicasOf(world, region.id).some(
       ({ initialized, peer, members }) =>
-        initialized && isMember(peer) && !isQuorum(members, (id) => id !== own && id !== listed),
+        initialized &&
+        isMember(peer) &&
+        !isQuorum(members, (id) => id !== localPeer && id !== listedPeer),
     );
   });
 }
@@ -149,16 +154,16 @@ export async function waitUntilIdle(
   faultsEndedAt: Micros,
 ): Promise<readonly StormViolation[]> {
   const { conductor, world } = storm;
-  let left = [] as string[];
-  let leftAt = conductor.now;
+  let stuck = [] as string[];
+  let stuckAt = conductor.now;
   const isDecided = (): boolean => {
-    const now = unfinished(world);
-    if (now.length > 0) {
-      left = now;
-      leftAt = conductor.now;
+    const pending = unfinished(world);
+    if (pending.length > 0) {
+      stuck = pending;
+      stuckAt = conductor.now;
     }
-    return stalledOperators(world, faultsEndedAt).length > 0 || conductor.now - leftAt >= IDLE_FOR;
+    return stalledOperators(world, faultsEndedAt).length > 0 || conductor.now - stuckAt >= IDLE_FOR;
   };
   const late = await storm.settle('', isDecided, () => stopSplitMergeLoop(storm, faultsEndedAt));
-  return late === null ? stalledOperators(world, faultsEndedAt) : left.map((text) => text + late);
+  return late === null ? stalledOperators(world, faultsEndedAt) : stuck.map((text) => text + late);
 }

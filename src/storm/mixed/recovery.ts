@@ -33,7 +33,7 @@ export class MajorityLoss {
   /** The stores that stay down. The array is shared with the test driver. */
   readonly #lost: NodeId[];
   /** Whether the administrator waits for the other faults to end before recovering. */
-  readonly #isPatient: boolean;
+  readonly #waitsForFaults: boolean;
   readonly #ledger = new RecoveryLedger();
   #dueAt: Micros;
   /** When the storm last began or ended a fault. */
@@ -49,7 +49,7 @@ export class MajorityLoss {
     this.#rng = newRng(seed, 'disaster');
     this.#lost = lost;
     this.#dueAt = between(this.#rng, 3_500_000, 9_000_000);
-    this.#isPatient = chance(newRng(seed, 'patience'), 500_000);
+    this.#waitsForFaults = chance(newRng(seed, 'patience'), 500_000);
   }
 
   /** Whether any keys have been recovered from a survivor or recreated empty. */
@@ -68,7 +68,7 @@ export class MajorityLoss {
     if (conductor.now < this.#dueAt) return;
     this.#dueAt = conductor.now + between(this.#rng, 500_000, 3_500_000);
     if (!this.hasStruck) return this.#strike(storm);
-    if (this.#isPatient || isRecovering(world.recovery)) return;
+    if (this.#waitsForFaults || isRecovering(world.recovery)) return;
     const stuck = await this.#conclude(storm);
     if (stuck !== null) storm.breaches.push(stuck);
     if (this.#final === null) this.#open = await this.#attempt(storm);
@@ -131,12 +131,12 @@ export class MajorityLoss {
   async recover(storm: Storm): Promise<StormViolation | null> {
     const { world } = storm;
     if (this.#final !== null) return null;
-    const isSilent = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
+    const isDisconnected = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
     // Wait a moment, because a newly started PD assumes that every store is connected.
     await storm.conductor.advance(storm.conductor.now + 500_000);
     await storm.settle(
       '',
-      () => !isRecovering(world.recovery) && this.#failed(world).every(isSilent),
+      () => !isRecovering(world.recovery) && this.#failed(world).every(isDisconnected),
     );
     this.#final = await this.#attempt(storm);
     return recoveryProblem(storm, this.#final.since);
@@ -148,14 +148,11 @@ export class MajorityLoss {
     const ledger = this.#ledger;
     const finalState = await resolvedFinalState(storm, []);
     if (typeof finalState === 'string') return { hasTorn: false, breaches: [finalState] };
-    const forecast = this.#final?.forecast ?? null;
+    const promised = this.#final?.forecast ?? null;
     const txns = [...ledger.txns.values()];
     return {
       hasTorn: this.hasRecovered && txns.some((txn) => isDamaged(txn, ledger, finalState)),
-      breaches:
-        forecast === null
-          ? []
-          : forecastProblems({ ledger, promised: forecast, remains: finalState }),
+      breaches: promised ? forecastProblems({ ledger, promised, remains: finalState }) : [],
     };
   }
 }

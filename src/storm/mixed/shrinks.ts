@@ -7,7 +7,10 @@ import type { World } from '../../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
 
-/** How far a change gets before the leader is killed. Between commit and apply, peers may know more than it has persisted. */
+/**
+ * How far a change gets before the leader is killed. `commit` is listed twice, because between commit and apply, the
+ * followers may know more than the leader has persisted.
+ */
 const STAGES = ['appended', 'commit', 'commit', 'applied'] as const;
 
 /** The longest pause between two membership changes. It is short so that the changes outpace PD's repairs. */
@@ -51,7 +54,7 @@ export class RegionShrinker {
     }
   }
 
-  /** Removes or demotes a follower of the Region with the fewest. Returns when to kill the leader, or null to spare it. */
+  /** Removes or demotes a follower in the Region with the fewest followers. Returns when to kill the leader, or null. */
   async #shrink({ conductor, world }: Storm): Promise<KillTarget | null> {
     const rng = this.#rng;
     const [smallest] = Object.values(world.regions)

@@ -93,14 +93,15 @@ export class StaleReadOracle {
   #lose(loss: DataLoss): void {
     this.#losses.push(loss);
     for (const [versionKey, commit] of this.#commits)
-      if (isAfter(commit, loss)) this.#commits.delete(versionKey);
+      if (isAffectedBy(commit, loss)) this.#commits.delete(versionKey);
   }
 
   /** Reports reads that disagree with the final data, unless a recovery may have lost what they saw. No locks may be left. */
   wrongReads(): StormViolation[] {
     const commits = [...this.#commits.values()].toSorted((a, b) => a.ts - b.ts);
     return this.#reads.flatMap((read) => {
-      if (this.#losses.some((loss) => isAfter(read, loss) && read.began < loss.until)) return [];
+      if (this.#losses.some((loss) => isAffectedBy(read, loss) && read.began < loss.until))
+        return [];
       const { key, ts, value, op, n } = read;
       const final =
         commits.findLast((commit) => commit.key === key && commit.ts <= ts)?.value ?? null;
@@ -111,5 +112,5 @@ export class StaleReadOracle {
   }
 }
 
-const isAfter = ({ key, n }: Version, loss: DataLoss): boolean =>
+const isAffectedBy = ({ key, n }: Version, loss: DataLoss): boolean =>
   n > loss.since && isLostKey(loss, 'txn', key);

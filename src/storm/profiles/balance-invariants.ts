@@ -38,10 +38,8 @@ export function ownersProblems(world: World): StormViolation[] {
     if (leaderOf(world, region.id)?.store !== storeNode(leader.storeId))
       problems.push(`PD takes a store for the leader of Region ${region.id} that is not`);
   }
-  return [
-    ...problems,
-    ...[...replicasByRegion.keys()].map((id) => `PD does not know Region ${id}`),
-  ];
+  for (const id of replicasByRegion.keys()) problems.push(`PD does not know Region ${id}`);
+  return problems;
 }
 
 const hasReplica = (world: World, store: StoreId, region: RegionId): boolean =>
@@ -65,6 +63,7 @@ export const regionWeights = ({ pd }: World): RegionWeight[] =>
   }));
 
 /**
+ * Checks that PD's balance schedulers have nothing left to do.
  * balance-leader is done when no Region's leader store has more than `LEADER_TOLERANCE` leaders above another of the
  * Region's stores. balance-region is done when no replica could move to a store that lacks its Region and holds less
  * data, by a margin of more than the Region's size or the average size, whichever is larger. Neither guarantees anything

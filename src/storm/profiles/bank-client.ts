@@ -79,7 +79,7 @@ export function* bankClientScript(bank: BankContext): BankClientScript {
       if (chance(rng, 500_000)) yield* sumAccounts(bank, { at });
       else {
         const outcome = yield { type: 'read', keys: accounts, at };
-        if (outcome.status === 'ok') checkTotal(bank, outcome);
+        checkTotal(bank, outcome);
       }
     } else if (chance(rng, bank.habits.byHand ? 850_000 : 500_000))
       yield* pay(bank, pick(rng, modes));
@@ -96,16 +96,15 @@ const drawLevel = ({ rng, habits }: BankContext): TxnMode =>
 
 function* sumAccounts(bank: BankContext, mode: TxnMode): Script<void> {
   if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
-  const outcome = yield* read(bank, { ...SCAN, type: 'scan' });
-  if (outcome.status === 'ok') checkTotal(bank, outcome);
+  checkTotal(bank, yield* read(bank, { ...SCAN, type: 'scan' }));
   yield* think(bank);
-  const again = yield SCAN;
-  if (again.status === 'ok') checkTotal(bank, again);
+  checkTotal(bank, yield SCAN);
   yield ROLLBACK;
 }
 
+/** Reports a wrong total. A failed read is ignored, since faults may cause it. */
 function checkTotal({ accounts, tell }: BankContext, outcome: ClientOutcome): void {
-  const problem = totalProblem(accounts, outcome);
+  const problem = outcome.status === 'ok' ? totalProblem(accounts, outcome) : null;
   if (problem !== null) tell(problem);
 }
 

@@ -74,7 +74,7 @@ export class BankStorm implements StormKind {
   readonly #nemesis: Nemesis;
   readonly #rng: Rng;
   readonly #workload: BankWorkload;
-  readonly #held: HeldCommits;
+  readonly #heldCommits: HeldCommits;
   readonly #faults = new FaultScheduler();
 
   /** Whether to skip the replay check. It runs only for every fourth seed. */
@@ -85,23 +85,19 @@ export class BankStorm implements StormKind {
     this.isRunOnce = plan.seed % 4 !== 0;
     this.#nemesis = newNemesis(plan.seed, plan.profile);
     this.#rng = newRng(plan.seed, `${plan.profile} storm`);
-    this.#held = new HeldCommits(plan.seed);
+    this.#heldCommits = new HeldCommits(plan.seed);
+    const { seed, profile } = plan;
     const accounts = this.#nemesis.keys;
     this.cluster = { ...cluster, accounts };
-    const options = must(profileConfigOf(plan.profile).habits, 'what clients do');
-    this.#workload = new BankWorkload({
-      seed: plan.seed,
-      accounts,
-      habits: options,
-      clients: cluster.clients,
-    });
+    const habits = must(profileConfigOf(profile).habits, 'what clients do');
+    this.#workload = new BankWorkload({ seed, accounts, habits, clients: cluster.clients });
   }
 
   readonly watch = (records: readonly JournalRecord[]): void => {
     for (const record of records) {
       this.#faults.note(record);
       this.#workload.note(record);
-      this.#held.note(record);
+      this.#heldCommits.note(record);
     }
   };
 
@@ -116,7 +112,7 @@ export class BankStorm implements StormKind {
     const faults = this.#faults;
     if (workload.clients.length === 0) await workload.open(storm);
     await workload.work(storm);
-    await this.#held.continueDue(storm, false);
+    await this.#heldCommits.continueDue(storm, false);
     const reached = await faults.advance(conductor, conductor.now + between(rng, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
     // Pick a new target step often, because some steps do not occur for a long time.
@@ -133,7 +129,7 @@ export class BankStorm implements StormKind {
 
   readonly finish = async (storm: Storm): Promise<void> => {
     await this.#workload.finish(storm);
-    await this.#held.continueDue(storm, true);
+    await this.#heldCommits.continueDue(storm, true);
   };
 
   afterwards(storm: Storm): Promise<readonly StormViolation[]> {

@@ -60,7 +60,7 @@ export class BankWorkload {
   /** When the accounts were funded and when the newest transaction began, as physical timestamps in milliseconds. */
   #openedMs = 0;
   #newestMs = 0;
-  #isExcused = false;
+  #skipsBalanceChecks = false;
 
   constructor(plan: Plan) {
     this.#plan = plan;
@@ -73,7 +73,7 @@ export class BankWorkload {
 
   /** Makes the audit check only locks. Call it when the disks show that an unsafe recovery has lost a payment. */
   excuse(): void {
-    this.#isExcused = true;
+    this.#skipsBalanceChecks = true;
     this.wrong.length = 0;
   }
 
@@ -89,7 +89,7 @@ export class BankWorkload {
     this.#next.clear();
   };
 
-  /** Runs the final audit once every lock has expired. Reads must resolve ordinary locks, and a writer pessimistic ones. */
+  /** Runs the final audit once every lock has expired. Reads must clear prewrite locks, and a writer the rest. */
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     const { conductor, world } = storm;
     const accounts = this.#plan.accounts;
@@ -110,12 +110,12 @@ export class BankWorkload {
       ...afterReads.map(({ key }) => `the lock on ${key} has outlived its time and a read`),
       ...afterWriter.map(({ key }) => `the lock on ${key} has outlived its time and a writer`),
     ];
-    if (this.#isExcused) return locks;
+    if (this.#skipsBalanceChecks) return locks;
     return [
       ...this.wrong,
       ...(total === null ? [] : [total]),
       ...locks,
-      ...this.#everyTotal(),
+      ...this.#historicalTotalProblems(),
       ...[...this.#acknowledged]
         .filter(([write]) => !this.#written.has(write))
         .map(([write, name]) => `${name} was acknowledged, and there is no record of ${write}`),
@@ -123,7 +123,7 @@ export class BankWorkload {
   }
 
   /** Checks the total at each commit timestamp since the accounts were funded, and reports the first wrong one. */
-  #everyTotal(): readonly StormViolation[] {
+  #historicalTotalProblems(): readonly StormViolation[] {
     const amounts = new Map<string, number>();
     const writes = [...this.#written.values()]
       .filter(({ key }) => this.#plan.accounts.includes(key))

@@ -1,9 +1,9 @@
-// Defines the kinds of storm (randomized fault test) and their final checks. Most kinds follow a fault profile: clients
-// compete for a few keys, and every key must be readable at the end. In `splits`, a cluster grows under faults until it
-// has split fifty times. Its Regions must then tile the key space, in PD and on the stores, and be as balanced as the
-// schedulers guarantee. `generic` follows TinyKV's GenericTest (kv/test_raftstore/test_test.go): a scan must return
-// exactly the acknowledged writes. There, bits of the seed enable a second writer, lost and reordered messages,
-// partitions, crashes, membership changes and splits.
+// Defines the kinds of storm (randomized fault test) and their final checks:
+// - Most kinds follow a fault profile. Clients compete for a few keys, and every key must be readable at the end.
+// - In `splits`, a cluster grows under faults until it has split fifty times. Its Regions must then tile the key space,
+//   in PD and on the stores, and be as balanced as the schedulers guarantee.
+// - `generic` follows TinyKV's GenericTest (kv/test_raftstore/test_test.go): a scan must return exactly the
+//   acknowledged writes. Bits of the seed enable a second writer and each kind of fault.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -203,27 +203,27 @@ const SWITCHES: readonly (readonly string[])[] = [
 function generic(plan: StormPlan): StormKind {
   const { seed } = plan;
   const isOn = (bit: number) => ((seed >> bit) & 1) === 1;
-  const on = SWITCHES.filter((_, bit) => isOn(bit)).flat();
+  const enabled = SWITCHES.filter((_, bit) => isOn(bit)).flat();
   const nemesis = [newNemesis(seed, 'splits'), newNemesis(seed, 'regions')];
   const rng = newRng(seed, 'generic storm');
   const settings = {
     ...QUIET_PD,
     // Leave spare stores if the test changes membership. Otherwise, give every store a replica.
-    'replication.max-replicas': on.includes('change-peer') ? 3 : 5,
-    ...(on.includes('split')
+    'replication.max-replicas': enabled.includes('change-peer') ? 3 : 5,
+    ...(enabled.includes('split')
       ? { 'coprocessor.region-split-keys': 20, 'coprocessor.region-max-keys': 30 }
       : NO_SPLITS),
   };
   const faults = (world: World): Command[] => {
-    if (on.length === 0) return [];
+    if (enabled.length === 0) return [];
     // Occasionally kill all stores at once.
-    if (on.includes('kill') && chance(rng, 30_000))
+    if (enabled.includes('kill') && chance(rng, 30_000))
       return storesOf(world).map((node) => ({ type: 'kill', node }));
     for (;;) {
       const command = fault(pick(rng, nemesis), world);
       const targetsClient = 'node' in command && command.node?.startsWith('c');
       const kind = command.type === 'admin' ? command.request.type : command.type;
-      if (on.includes(kind) && !targetsClient) return [command];
+      if (enabled.includes(kind) && !targetsClient) return [command];
     }
   };
   const base = writerStorm(plan, settings, faults, isOn(0));

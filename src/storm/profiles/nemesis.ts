@@ -96,13 +96,16 @@ export async function unreadable(storm: Storm, keys: readonly string[]): Promise
   return violations;
 }
 
+const storeStates = ({ nodes }: World) =>
+  Object.values(nodes).filter(({ kind }) => kind === 'store');
+
 /** In the `elections` profile, half of the reads go to a replica. */
 function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: ReadPath } {
   if (profile !== 'elections' || chance(rng, 500_000)) return {};
-  const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
-  return { read: { type: 'replica', store: pick(rng, stores).number } };
+  return { read: { type: 'replica', store: pick(rng, storeStates(world)).number } };
 }
 
+/** Draws a fault, choosing its kind by the profile's weights. */
 export function fault(nemesis: Nemesis, world: World): Command {
   const { rng, profile } = nemesis;
   const weights = Object.entries(profileConfigOf(profile).kinds) as [StormFaultKind, number][];
@@ -114,7 +117,7 @@ export function fault(nemesis: Nemesis, world: World): Command {
 
 export function faultOfKind(kind: StormFaultKind, nemesis: Nemesis, world: World): Command {
   const { rng, profile } = nemesis;
-  const stores = Object.values(world.nodes).filter((node) => node.kind === 'store');
+  const stores = storeStates(world);
   const store = pick(rng, stores).id;
   switch (kind) {
     case 'power':
@@ -165,10 +168,10 @@ function power({ rng, profile }: Nemesis, world: World): Command {
   const down = nodes.filter((node) => node.status === 'down');
   if (down.length > 0 && (down.length * 2 >= nodes.length || chance(rng, 600_000)))
     return { type: 'restart', node: pick(rng, down).id };
-  const stores = nodes.filter((node) => node.kind === 'store');
-  return { type: 'kill', node: pick(rng, chance(rng, 800_000) ? stores : nodes).id };
+  return { type: 'kill', node: pick(rng, chance(rng, 800_000) ? storeStates(world) : nodes).id };
 }
 
+/** Destroys the store, or only kills it if half of the stores would then be gone. */
 function destroy(nemesis: Nemesis, stores: number, store: NodeId): Command {
   if ((nemesis.destroyed + 1) * 2 >= stores) return { type: 'kill', node: store };
   nemesis.destroyed += 1;
@@ -324,7 +327,7 @@ export function admin(
   region = pickRegion(nemesis, world),
 ): Command {
   const { rng, profile, keys } = nemesis;
-  const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
+  const stores = storeStates(world);
   const pickStore = () => pick(rng, stores).number;
   const node = leaderOf(world, region)?.store ?? pick(rng, stores).id;
   const ask = (request: AdminRequest): Command => ({ type: 'admin', node, region, request });
@@ -362,16 +365,16 @@ export function admin(
       });
     }
     default: {
-      const currentRole = members.find(({ storeId }) => storeId === store)?.role;
-      const kinds: RequestedChange['do'][] =
-        currentRole === undefined
-          ? ['add-learner', 'add-learner', 'add-peer']
-          : currentRole === 'Learner'
-            ? ['promote', 'remove-peer']
-            : voters > 2
-              ? ['remove-peer', 'demote']
-              : ['add-peer'];
-      return ask({ type: 'change-peer', changes: [{ do: pick(rng, kinds), store }] });
+      const role = members.find(({ storeId }) => storeId === store)?.role;
+      const change = { do: pick(rng, changesFor(role, voters)), store };
+      return ask({ type: 'change-peer', changes: [change] });
     }
   }
+}
+
+/** The membership changes to draw from for a store. `role` is undefined if the store has no replica. */
+function changesFor(role: string | undefined, voters: number): RequestedChange['do'][] {
+  if (role === undefined) return ['add-learner', 'add-learner', 'add-peer'];
+  if (role === 'Learner') return ['promote', 'remove-peer'];
+  return voters > 2 ? ['remove-peer', 'demote'] : ['add-peer'];
 }

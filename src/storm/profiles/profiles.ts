@@ -161,15 +161,7 @@ const PROFILE_CONFIGS = {
   // `bank-storm.ts` adds further faults in the middle of transactions.
   bank: {
     faults: 4,
-    kinds: {
-      cut: 2,
-      heal: 10,
-      disk: 1,
-      message: 4,
-      campaign: 1,
-      drift: 1,
-      admin: 10,
-    },
+    kinds: { cut: 2, heal: 10, disk: 1, message: 4, campaign: 1, drift: 1, admin: 10 },
     settings: BANK,
     keys: 'abcdef',
     habits: { collects: 2, adds: 10, looksBack: 12, thinks: 5, shops: 0 },

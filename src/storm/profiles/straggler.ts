@@ -27,15 +27,12 @@ export function straggle(rng: Rng, world: World): Command {
   if (leader === undefined || leader === slow || !oldVoters.includes(slow))
     return { type: 'disk', node: slow, fault: { type: 'none' } };
   const voters = votersOn(world, leader);
-  const slowSide = [slow, ...oldVoters.filter((id) => id !== slow && id !== leader)].slice(
-    0,
-    majorityOf(oldVoters),
-  );
+  const oldMajority = majorityOf(oldVoters);
+  const oldFollowers = oldVoters.filter((id) => id !== slow && id !== leader);
+  const slowSide = [slow, ...oldFollowers].slice(0, oldMajority);
   const leaderSide = stores.filter((id) => !slowSide.includes(id));
-  if (
-    slowSide.length === majorityOf(oldVoters) &&
-    leaderSide.filter((id) => voters.includes(id)).length >= majorityOf(voters)
-  )
+  const leaderVotes = leaderSide.filter((id) => voters.includes(id)).length;
+  if (slowSide.length === oldMajority && leaderVotes >= majorityOf(voters))
     return { type: 'partition', groups: [slowSide, leaderSide], oneWay: false };
   const other = pick(rng, stores);
   const demotes = voters.includes(other) && voters.length > 3 && other !== slow;

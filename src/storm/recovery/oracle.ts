@@ -70,20 +70,22 @@ function rangeProblems({
     region.endKey,
   ]);
   for (const bound of bounds) {
-    const named = forecast.regions.find(({ region }) => regionHolds(region, bound));
+    const predicted = forecast.regions.find(({ region }) => regionHolds(region, bound));
     const first = restarts.find(({ region }) => regionHolds(region, bound));
     const last = restarts.findLast(({ region }) => regionHolds(region, bound));
-    if (last?.from === null && named?.survivor !== null)
+    if (last?.from === null && predicted?.survivor !== null)
       problems.add(`Region ${last.region.id} was created empty, and the forecast did not say so`);
-    else if (named?.survivor === null && last?.from !== null)
+    else if (predicted?.survivor === null && last?.from !== null)
       problems.add('the forecast named an empty Region that was not created');
     else if (
-      named !== undefined &&
+      predicted !== undefined &&
       first !== undefined &&
-      (first.region.id === named.region.id || named.isSalvaged)
+      (first.region.id === predicted.region.id || predicted.isSalvaged) &&
+      first.from !== predicted.survivor
     )
-      if (first.from !== named.survivor)
-        problems.add(`Region ${first.region.id} went on from ${first.from}, not ${named.survivor}`);
+      problems.add(
+        `Region ${first.region.id} went on from ${first.from}, not ${predicted.survivor}`,
+      );
   }
   return [...problems];
 }
@@ -94,11 +96,13 @@ const restoredRangeOf = ({ restarts }: RecoveryLedger, space: KeySpace, key: Byt
 // ---- raw keys ------------------------------------------------------------------------------------------------
 
 function rawKeysOf({ ledger, promised, remains: finalState }: RecoveryEvidence): Set<Bytes> {
-  const named = promised.forecast.regions.flatMap(({ lost, unconfirmed, reverts, appearing }) => [
-    ...lost.filter(({ space }) => space === 'raw').map(({ key }) => key),
-    ...[...unconfirmed, ...reverts, ...appearing].map(([key]) => key),
-  ]);
-  return new Set([...ledger.applied.keys(), ...finalState.raw.keys(), ...named]);
+  const predicted = promised.forecast.regions.flatMap(
+    ({ lost, unconfirmed, reverts, appearing }) => [
+      ...lost.filter(({ space }) => space === 'raw').map(({ key }) => key),
+      ...[...unconfirmed, ...reverts, ...appearing].map(([key]) => key),
+    ],
+  );
+  return new Set([...ledger.applied.keys(), ...finalState.raw.keys(), ...predicted]);
 }
 
 const json = (values: readonly (Bytes | null)[]): string => JSON.stringify(values);
@@ -113,7 +117,7 @@ function rawProblem(
   const all = ledger.applied.get(key) ?? [];
   const before = all.filter(({ applied }) => applied < place);
   const after = all.filter(({ applied }) => applied >= place);
-  const now = finalState.raw.get(key) ?? null;
+  const finalValue = finalState.raw.get(key) ?? null;
   const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
   // Ignore in-flight writes in Regions that kept their majority, because the recovery did not affect them.
   const isAffected = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
@@ -127,7 +131,9 @@ function rawProblem(
   const newest = after.at(-1);
   // If the key was written after the forecast, check only that write, because it hides which earlier writes survived.
   if (newest !== undefined)
-    return now === newest.value ? null : `${key} is ${now}, although ${newest.value} came last`;
+    return finalValue === newest.value
+      ? null
+      : `${key} is ${finalValue}, although ${newest.value} came last`;
   const isConfirmed = ({ value, applied }: AppliedWrite): boolean =>
     ledger.confirmed.some(
       (write) =>
@@ -152,24 +158,23 @@ function rawProblem(
       ({ region, hasMore }) => hasMore && regionHolds(region, boundOf('raw', key)),
     ) ||
     ledger.endings.filter((n) => logged < n && n < place).length < ENDED_KEPT;
-  const costOf = (gone: readonly AppliedWrite[]) => ({
-    lost: gone
-      .filter((write) => mustBeListed(write) && isConfirmed(write))
-      .map(({ value }) => value),
-    unconfirmed: gone
-      .filter((write) => mustBeListed(write) && !isConfirmed(write))
-      .map(({ value }) => value),
-    reverts: gone.length === 0 ? [] : [now],
-  });
-  const describe = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
+  const lossOf = (gone: readonly AppliedWrite[]) => {
+    const listed = gone.filter(mustBeListed);
+    return {
+      lost: listed.filter(isConfirmed).map(({ value }) => value),
+      unconfirmed: listed.filter((write) => !isConfirmed(write)).map(({ value }) => value),
+      reverts: gone.length === 0 ? [] : [finalValue],
+    };
+  };
+  const describe = ({ lost, unconfirmed, reverts }: ReturnType<typeof lossOf>): string =>
     `lost ${json(lost.map(String).toSorted())}, unconfirmed ${json(unconfirmed)}, back to ${json(reverts)}`;
-  const named = describe(predicted);
+  const expected = describe(predicted);
   // Values are unique, but a missing key may have reverted to any delete or to before its first write, so try each.
   const found = [null, ...before.map(({ value }) => value)].flatMap((value, kept) =>
-    value === now ? [describe(costOf(before.slice(kept)))] : [],
+    value === finalValue ? [describe(lossOf(before.slice(kept)))] : [],
   );
-  if (found.includes(named)) return null;
-  return `${key} has ${found.at(-1) ?? `the value ${now}, which nobody wrote`}; the forecast named ${named}`;
+  if (found.includes(expected)) return null;
+  return `${key} has ${found.at(-1) ?? `the value ${finalValue}, which nobody wrote`}; the forecast named ${expected}`;
 }
 
 // ---- transactions --------------------------------------------------------------------------------------------
@@ -186,11 +191,11 @@ function effectOf(
   // Do not count a version as missing if GC removed it because a newer one exists.
   const isCollected = (key: Bytes): boolean =>
     traces.some(
-      (own) =>
-        own.key === key &&
-        own.kind === 'commit' &&
-        collected.has(`${key} ${own.commitTs}`) &&
-        commitsOn(key).some(({ commitTs }) => commitTs > own.commitTs),
+      (trace) =>
+        trace.key === key &&
+        trace.kind === 'commit' &&
+        collected.has(`${key} ${trace.commitTs}`) &&
+        commitsOn(key).some(({ commitTs }) => commitTs > trace.commitTs),
     );
   const missing = [...written].filter((key) => !stays.includes(key) && !isCollected(key));
   return { stays, missing };
@@ -214,7 +219,7 @@ interface SurvivorTraces {
   readonly anywhere: readonly MvccTrace[];
 }
 
-const has = (traces: readonly MvccTrace[], wanted: Omit<MvccTrace, 'commitTs'>): boolean =>
+const hasTrace = (traces: readonly MvccTrace[], wanted: Omit<MvccTrace, 'commitTs'>): boolean =>
   traces.some(
     ({ key, startTs, kind }) =>
       key === wanted.key && startTs === wanted.startTs && kind === wanted.kind,
@@ -227,18 +232,22 @@ function txnProblems(evidence: RecoveryEvidence): string[] {
   const anywhere = [...applied.values(), ...[...disks.values()].map(tracesInLogs)].flat();
   const surviving = { applied, anywhere };
   return [...ledger.txns.values()].flatMap((txn) => {
-    const named = forecast.transactions.find(({ startTs }) => startTs === txn.startTs);
+    const predicted = forecast.transactions.find(({ startTs }) => startTs === txn.startTs);
     const { stays, missing } = effectOf(txn, ledger, finalState);
+    const outcomeProblem = (): string | null => {
+      if (predicted === undefined)
+        return isDamaged(txn, ledger, finalState) ? 'is not named' : null;
+      if (predicted.kept.some((key) => missing.includes(key)))
+        return 'lacks a key that was to stay';
+      if (predicted.lost.some((key) => stays.includes(key))) return 'has a key that was to be lost';
+      return undecidedProblem(evidence, surviving, txn, predicted);
+    };
     const problem =
-      listsProblem(promised, txn, named) ??
-      lockProblem(evidence, surviving, txn, named) ??
-      (named === undefined
-        ? isDamaged(txn, ledger, finalState) && 'is not named'
-        : (named.kept.some((key) => missing.includes(key)) && 'lacks a key that was to stay') ||
-          (named.lost.some((key) => stays.includes(key)) && 'has a key that was to be lost') ||
-          undecidedProblem(evidence, surviving, txn, named));
-    if (problem === false || problem === null) return [];
-    const suffix = named === undefined ? '' : `; the forecast was ${JSON.stringify(named)}`;
+      listsProblem(promised, txn, predicted) ??
+      lockProblem(evidence, surviving, txn, predicted) ??
+      outcomeProblem();
+    if (problem === null) return [];
+    const suffix = predicted === undefined ? '' : `; the forecast was ${JSON.stringify(predicted)}`;
     return `transaction ${txn.name} ${problem}: it is on ${json(stays)}, and not on ${json(missing)}${suffix}`;
   });
 }
@@ -247,19 +256,19 @@ function txnProblems(evidence: RecoveryEvidence): string[] {
 function listsProblem(
   { forecast, place }: ForecastSnapshot,
   txn: LedgerTxn,
-  named: TxnForecast | undefined,
+  predicted: TxnForecast | undefined,
 ): string | null {
-  const { kept = [], lost = [], undecided = [] } = named ?? {};
+  const { kept = [], lost = [], undecided = [] } = predicted ?? {};
   const whileOpen = txn.prewriting < place ? 'committing' : 'open';
   const status = txn.ended >= place ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
-  if (named !== undefined && named.standing !== status) return `was ${status}`;
+  if (predicted !== undefined && predicted.standing !== status) return `was ${status}`;
   const covered = json([...kept, ...lost, ...undecided].toSorted());
-  if (named !== undefined && txn.prewriting < place)
+  if (predicted !== undefined && txn.prewriting < place)
     if (covered !== json([...txn.written].toSorted())) return 'has keys without a forecast';
-  const isOwn = (each: { readonly txn: string | null; readonly client: NodeId }) =>
+  const isOfTxn = (each: { readonly txn: string | null; readonly client: NodeId }) =>
     each.txn === txn.name && each.client === txn.client;
   const listed = [...forecast.regions.flatMap((region) => region.lost), ...forecast.lostElsewhere]
-    .filter(isOwn)
+    .filter(isOfTxn)
     .map(({ key }) => key);
   if (json(listed.toSorted()) !== json(status === 'confirmed' ? lost.toSorted() : []))
     return `has ${json(listed)} among the lost writes`;
@@ -275,7 +284,7 @@ function lockProblem(
   { ledger, promised: { place } }: RecoveryEvidence,
   surviving: SurvivorTraces,
   txn: LedgerTxn,
-  named: TxnForecast | undefined,
+  predicted: TxnForecast | undefined,
 ): string | null {
   const locks = txn.traces.filter(({ commitTs, applied }) => commitTs === 0 && applied < place);
   const isKept = (key: Bytes): boolean => {
@@ -284,24 +293,26 @@ function lockProblem(
     // If the key was locked twice, match `forUpdateTs` too, because the survivor may hold only the first lock, which its
     // log later releases.
     const isSecond = (txn.unlocked.get(key) ?? Infinity) < lock.applied;
-    return has(
+    return hasTrace(
       appliedOnSurvivor(ledger, surviving, key).filter(
         ({ forUpdateTs }) => !isSecond || forUpdateTs === lock.forUpdateTs,
       ),
       lock,
     );
   };
-  const kept = named?.lostLocks.find(isKept);
+  const kept = predicted?.lostLocks.find(isKept);
   if (kept !== undefined) return `lost no lock on ${kept}`;
   if (txn.ended < place || txn.prewriting < place) return null;
-  const unnamed = locks.find(
+  const unpredicted = locks.find(
     (lock) =>
       (txn.unlocked.get(lock.key) ?? Infinity) >= place &&
       restoredRangeOf(ledger, 'txn', lock.key) !== undefined &&
-      !has(surviving.anywhere, lock) &&
-      named?.lostLocks.includes(lock.key) !== true,
+      !hasTrace(surviving.anywhere, lock) &&
+      predicted?.lostLocks.includes(lock.key) !== true,
   );
-  return unnamed === undefined ? null : `lost its lock on ${unnamed.key} without being named`;
+  return unpredicted === undefined
+    ? null
+    : `lost its lock on ${unpredicted.key} without being named`;
 }
 
 /** The locks and records applied on the store that the key was recovered from (on any survivor, if it needed no recovery). */
@@ -310,9 +321,9 @@ function appliedOnSurvivor(
   surviving: SurvivorTraces,
   key: Bytes,
 ): readonly MvccTrace[] {
-  const restart = restoredRangeOf(ledger, 'txn', key);
-  if (restart === undefined) return [...surviving.applied.values()].flat();
-  return surviving.applied.get(restart.from ?? '') ?? [];
+  const range = restoredRangeOf(ledger, 'txn', key);
+  if (range === undefined) return [...surviving.applied.values()].flat();
+  return surviving.applied.get(range.from ?? '') ?? [];
 }
 
 /** Checks that a key is forecast as undecided only if the transaction lost something and the disks leave the outcome open. */
@@ -323,7 +334,7 @@ function undecidedProblem(
   { undecided }: TxnForecast,
 ): string | null {
   const isApplied = (wanted: Omit<MvccTrace, 'commitTs'>): boolean =>
-    has(appliedOnSurvivor(ledger, surviving, wanted.key), wanted);
+    hasTrace(appliedOnSurvivor(ledger, surviving, wanted.key), wanted);
   const before = traces.filter(({ applied }) => applied < place);
   const newest = [...new Map(before.map((trace) => [trace.key, trace])).values()];
   if (undecided.length > 0 && newest.every(isApplied)) return 'lost nothing, and was left open';
@@ -332,12 +343,12 @@ function undecidedProblem(
   const mayBeRelocked = (key: Bytes): boolean =>
     isSeenCommitted &&
     ended >= place &&
-    !has(surviving.anywhere, { key, startTs, kind: 'prewrite' });
+    !hasTrace(surviving.anywhere, { key, startTs, kind: 'prewrite' });
   const isDecided = (key: Bytes): boolean =>
     (isCommitted && !mayBeRelocked(key)) ||
     isApplied({ key, startTs, kind: 'commit' }) ||
     isApplied({ key, startTs, kind: 'rollback' }) ||
-    (ended < place && !has(surviving.anywhere, { key, startTs, kind: 'prewrite' }));
+    (ended < place && !hasTrace(surviving.anywhere, { key, startTs, kind: 'prewrite' }));
   const decided = undecided.find(isDecided);
   return decided === undefined ? null : `was already decided on ${decided}`;
 }

@@ -28,15 +28,11 @@ const LOCKS_GONE_WITHIN: Micros = 30_000_000;
 /** Captures the data-loss forecast that an administrator would see now. */
 export function takeForecast(storm: Storm, failed: readonly StoreId[]): ForecastSnapshot {
   const { world, conductor } = storm;
-  const survivors = servingStores(world)
+  const offline = Object.values(world.pd.stores).filter(({ state }) => state === 'Offline');
+  const survivors = [...servingStores(world), ...offline.map(({ id }) => id)]
     .filter((id) => !failed.includes(id))
     .map(storeNode);
-  const offline = Object.values(world.pd.stores)
-    .filter(({ id, state }) => state === 'Offline' && !failed.includes(id))
-    .map(({ id }) => storeNode(id));
-  const disks = [...storm.disks()].filter(
-    ([node]) => survivors.includes(node) || offline.includes(node),
-  );
+  const disks = [...storm.disks()].filter(([node]) => survivors.includes(node));
   return {
     forecast: forecastRecovery(world, failed),
     place: conductor.records,
@@ -192,8 +188,8 @@ export function placementProblems(
   return [...misplaced, ...leftovers, ...frozen];
 }
 
-const isMember = (led: readonly Region[], store: StoreId, id: number, peer?: number): boolean =>
-  led.some((region) => region.id === id && peerOn(region, store)?.id === (peer ?? 0));
+const isMember = (led: readonly Region[], store: StoreId, id: number, peer: number): boolean =>
+  led.some((region) => region.id === id && peerOn(region, store)?.id === peer);
 
 /** Reports replicas that remain only on disk, which a restart would bring back. */
 export function leftoversOnDisks(storm: Storm): StormViolation[] {
@@ -214,10 +210,9 @@ export function projectionProblems(world: World, { raw }: FinalDiskState): Storm
   if (rangesOf(projected).join() !== rangesOf(ledRegions(world)).join())
     return ['recovery:projection: the Regions are not those that the leaders have'];
   const data = new Map(projected.flatMap((region) => region.data));
-  const wrong = [...new Set([...data.keys(), ...raw.keys()])].filter(
-    (key) => data.get(key) !== raw.get(key),
-  );
-  return wrong.map(
-    (key) => `recovery:projection: ${key} is ${data.get(key)}, and ${raw.get(key)} on the disks`,
-  );
+  return [...new Set([...data.keys(), ...raw.keys()])]
+    .filter((key) => data.get(key) !== raw.get(key))
+    .map(
+      (key) => `recovery:projection: ${key} is ${data.get(key)}, and ${raw.get(key)} on the disks`,
+    );
 }

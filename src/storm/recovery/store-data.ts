@@ -65,6 +65,6 @@ export const rawPairsOn = (disk: DiskImage, regions: readonly Region[]): [Bytes,
   bytesOn(disk, 'cf_default').flatMap(([encoded, stored]): [Bytes, Bytes][] => {
     const key = decodeRawKey(encoded);
     const value = decodeRawValue(stored);
-    const isHeld = regions.some((region) => regionHolds(region, encoded));
-    return key === null || value === null || !isHeld ? [] : [[key, value]];
+    const isInRegions = regions.some((region) => regionHolds(region, encoded));
+    return key === null || value === null || !isInRegions ? [] : [[key, value]];
   });

@@ -215,8 +215,9 @@ export class Storm {
   #trackSnapshots({ event, id, cause }: JournalRecord): void {
     if (event.type === 'command/given') {
       const { command } = event;
-      const asks = command.type === 'admin' && command.request.type === 'request-snapshot';
-      this.#snapshotCommand = asks ? id : null;
+      const isSnapshotRequest =
+        command.type === 'admin' && command.request.type === 'request-snapshot';
+      this.#snapshotCommand = isSnapshotRequest ? id : null;
     } else if (event.type === 'raft/snapshot-requested') {
       if (cause !== null && this.#snapshotCommand !== null && sameId(cause, this.#snapshotCommand))
         this.#requesters = [...this.#requesters, { node: id.node, region: event.region }];

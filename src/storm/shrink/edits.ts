@@ -163,6 +163,6 @@ export function smallerClusters(recording: Recording): Recording[] {
     const others = broken.filter((other) => other !== rule);
     found.push(variant(others.length === 0 ? withoutBroken : { ...withoutBroken, broken: others }));
   }
-  const { accounts, ...unwatched } = cluster;
-  return accounts === undefined ? found : [...found, variant(unwatched)];
+  const { accounts, ...withoutAccounts } = cluster;
+  return accounts === undefined ? found : [...found, variant(withoutAccounts)];
 }

@@ -86,12 +86,10 @@ export const notLinearizable: HarmDetector = ({ base }) => {
       if (ended < due && !isEnd) return null;
       // Each check reads the whole operation history, so check less often as the history grows.
       due = ended + 1 + Math.floor(ended / 8);
-      const order = checkLinearizable(operationHistory.entries(), {
-        fromEmpty: base === undefined,
-      });
-      return order.verdict === 'violated'
-        ? harmOf('history', 'linearizability', translatePhrase(order.says))
-        : null;
+      const fromEmpty = base === undefined;
+      const order = checkLinearizable(operationHistory.entries(), { fromEmpty });
+      if (order.verdict !== 'violated') return null;
+      return harmOf('history', 'linearizability', translatePhrase(order.says));
     },
   };
 };
@@ -151,13 +149,13 @@ export async function tryRecording(
   recordsMax = Infinity,
 ): Promise<ShrinkAttempt> {
   const watcher = detector(recording);
-  let trial: ShrinkAttempt = { reproduction: null, records: 0 };
+  let attempt: ShrinkAttempt = { reproduction: null, records: 0 };
   const isOver = (conductor: Conductor, isEnd: boolean): boolean => {
     const harm = watcher.look(conductor, isEnd);
     const { records } = conductor;
     if (harm === null && !isEnd && records < recordsMax) return false;
     const reproduction = harm && { recording: conductor.recording(), hash: conductor.hash(), harm };
-    trial = { reproduction, records };
+    attempt = { reproduction, records };
     return true;
   };
   try {
@@ -172,7 +170,7 @@ export async function tryRecording(
   } catch (error) {
     if (!(error instanceof Stopped)) throw error;
   }
-  return trial;
+  return attempt;
 }
 
 /** Returns the recording up to its first failure, or null. Violations of unknown cause come before known TiKV flaws. */

@@ -85,15 +85,12 @@ export async function reproductionSteps({
     onRecords(records) {
       for (const record of records) {
         const { at, id, event } = record;
-        if (event.type === 'command/given')
-          steps.push({
-            at,
-            records: record.n + 1,
-            words: stepWords(event.command, world),
-            line: printCommand(event.command),
-            command: event.command.type,
-          });
-        else if (event.type === 'raft/became-leader') {
+        const position = { at, records: record.n + 1 };
+        if (event.type === 'command/given') {
+          const { command } = event;
+          const words = stepWords(command, world);
+          steps.push({ ...position, words, line: printCommand(command), command: command.type });
+        } else if (event.type === 'raft/became-leader') {
           const store = nodeName(id.node);
           const { region, term } = event;
           const words =
@@ -104,7 +101,7 @@ export async function reproductionSteps({
                   term,
                 })
               : t('{store} became the leader in term {term}', { store, term });
-          steps.push({ at, records: record.n + 1, words, line: null, command: null });
+          steps.push({ ...position, words, line: null, command: null });
         }
         foldRecord(world, record);
       }

@@ -54,7 +54,7 @@ const SLACK: Micros = 3_000_000;
 /** The shrinker tries removing every pair of commands only if there are at most this many commands. */
 const PAIRS_MAX = 16;
 /** The number of unsuccessful random perturbations before the shrinker gives up, and how far they move commands. */
-const SHAKES = 200;
+const PERTURBATIONS = 200;
 const NUDGE: Micros = 300_000;
 /** The units to which command times are rounded. The coarsest one that preserves the failure is used. */
 const TIME_UNITS: readonly Micros[] = [100_000, 10_000, 1000];
@@ -97,7 +97,7 @@ class Shrinker {
     return this.#current.commands.length;
   }
 
-  get #isSpent(): boolean {
+  get #isOutOfBudget(): boolean {
     const done = this.#done;
     const limit = this.#limit;
     return this.#isStopped || done.runs >= limit.runs || done.records >= limit.records;
@@ -109,7 +109,7 @@ class Shrinker {
     if (hasRuleOff && this.#best.harm.id !== 'condition')
       this.#blamesRule = await this.#needsRuleOff(this.#current);
     await this.#cutLongPauses();
-    for (let before = null; before !== this.#best && !this.#isSpent;) {
+    for (let before = null; before !== this.#best && !this.#isOutOfBudget;) {
       before = this.#best;
       await this.#dropGroups();
       await this.#dropChunks();
@@ -117,9 +117,9 @@ class Shrinker {
       await this.#shortenIdleTime();
       await this.#simplifyCommands();
       if (before === this.#best) await this.#dropPairs();
-      if (before === this.#best) await this.#shake();
+      if (before === this.#best) await this.#perturb();
     }
-    const isFinished = !this.#isSpent;
+    const isFinished = !this.#isOutOfBudget;
     await this.#roundTimes();
     return { ...this.#best, ...this.#done, isFinished };
   }
@@ -141,7 +141,7 @@ class Shrinker {
 
   /** Runs the candidate, and adopts it if it still fails before `until`. */
   async #try(candidate: Recording, until = recordingEnd(candidate) + SLACK): Promise<boolean> {
-    if (this.#isSpent) return false;
+    if (this.#isOutOfBudget) return false;
     const last = candidate.commands.at(-1)?.at ?? 0;
     const { reproduction, records } = await this.#play(endingAt(candidate, Math.max(last, until)));
     if (reproduction === null) return false;
@@ -167,7 +167,7 @@ class Shrinker {
     for (const { command } of this.#current.commands)
       for (const group of groupsOf(command)) sizes.set(group, (sizes.get(group) ?? 0) + 1);
     for (const [group] of [...sizes].toSorted(([, a], [, b]) => b - a)) {
-      if (this.#isSpent) return;
+      if (this.#isOutOfBudget) return;
       const rest = without(this.#current, ({ command }) => groupsOf(command).includes(group));
       if (rest.commands.length < this.#size - 1) await this.#try(rest);
     }
@@ -177,12 +177,17 @@ class Shrinker {
   async #dropChunks(): Promise<void> {
     for (let size = Math.ceil(this.#size / 2); size >= 1; size = Math.floor(size / 2)) {
       // Work backward, so that each removal leaves the earlier part of the run unchanged.
-      for (let to = this.#size; to > 0 && !this.#isSpent; to = Math.min(to - size, this.#size)) {
+      for (
+        let to = this.#size;
+        to > 0 && !this.#isOutOfBudget;
+        to = Math.min(to - size, this.#size)
+      ) {
         const from = Math.max(0, to - size);
         const rest = without(this.#current, (_, index) => index >= from && index < to);
-        const took = timeOf(this.#current, to) - timeOf(this.#current, from);
-        const isLong = size > 1 && took >= 1_000_000;
-        if (!isLong || !(await this.#try(shiftedEarlier(rest, from, took)))) await this.#try(rest);
+        const duration = timeOf(this.#current, to) - timeOf(this.#current, from);
+        const isLong = size > 1 && duration >= 1_000_000;
+        if (!isLong || !(await this.#try(shiftedEarlier(rest, from, duration))))
+          await this.#try(rest);
       }
     }
   }
@@ -196,21 +201,25 @@ class Shrinker {
   }
 
   /** Removes a random command and shifts others in time, because many commands matter only for their effect on timing. */
-  async #shake(): Promise<void> {
+  async #perturb(): Promise<void> {
     const rng = newRng(this.#done.runs, 'shake');
-    for (let left = SHAKES; left > 0 && this.#size > SHORT_LENGTH && !this.#isSpent; left--) {
+    for (
+      let left = PERTURBATIONS;
+      left > 0 && this.#size > SHORT_LENGTH && !this.#isOutOfBudget;
+      left--
+    ) {
       const gone = below(rng, this.#size);
       const moved = Math.min(this.#size - 2, between(rng, Math.max(0, gone - 2), gone + 2));
       const by = between(rng, 0, 2 * NUDGE) - NUDGE;
       const last = chance(rng, 500_000) ? moved : Infinity;
       const rest = without(this.#current, (_, index) => index === gone);
       const shaken = retimed(rest, (at, i) => (i >= moved && i <= last ? at + by : at));
-      if (await this.#try(shaken)) left = SHAKES;
+      if (await this.#try(shaken)) left = PERTURBATIONS;
     }
   }
 
   async #simplifyCluster(): Promise<void> {
-    for (let tried = 0; !this.#isSpent;) {
+    for (let tried = 0; !this.#isOutOfBudget;) {
       const candidate = smallerClusters(this.#current)[tried];
       if (candidate === undefined) return;
       if (clusterProblem(candidate.cluster) !== null || !(await this.#try(candidate))) tried += 1;
@@ -218,7 +227,7 @@ class Shrinker {
   }
 
   async #simplifyCommands(): Promise<void> {
-    for (let index = 0, tried = 0; !this.#isSpent;) {
+    for (let index = 0, tried = 0; !this.#isOutOfBudget;) {
       const timed = this.#current.commands[index];
       if (timed === undefined) return;
       const command = simplerCommands(timed.command)[tried];
@@ -231,7 +240,7 @@ class Shrinker {
 
   /** Shortens the pause before each command, trying the largest cut first. */
   async #shortenIdleTime(): Promise<void> {
-    for (let index = 0; index < this.#size && !this.#isSpent; index++) {
+    for (let index = 0; index < this.#size && !this.#isOutOfBudget; index++) {
       const pause = timeOf(this.#current, index) - timeOf(this.#current, index - 1);
       const kept = [IDLE_MIN / 2, 2_500_000, pause / 2].filter((left) => pause - left >= IDLE_MIN);
       for (const left of kept.toSorted((a, b) => a - b)) {
@@ -245,13 +254,14 @@ class Shrinker {
 
   /** Rounds the command times where possible, because `2.500` is easier to read and type than `2.473`. */
   async #roundTimes(): Promise<void> {
-    for (let index = 0; index < this.#size && !this.#isSpent; index++) {
+    for (let index = 0; index < this.#size && !this.#isOutOfBudget; index++) {
       const at = timeOf(this.#current, index);
       for (const unit of TIME_UNITS) {
         const round = Math.round(at / unit) * unit;
         if (round === at) break;
         if (round < timeOf(this.#current, index - 1)) continue;
-        if (await this.#try(retimed(this.#current, (own, i) => (i === index ? round : own)))) break;
+        if (await this.#try(retimed(this.#current, (time, i) => (i === index ? round : time))))
+          break;
       }
     }
   }

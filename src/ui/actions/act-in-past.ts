@@ -68,7 +68,10 @@ function prepareWhileViewing(session: Session, source: WorldSource): void {
   const prepare = (): void => {
     const cut = cutOf(source);
     if (cut === null) return;
-    if (isBusy) return void (cancel = wallClock.after(DEBOUNCE_MS, prepare));
+    if (isBusy) {
+      cancel = wallClock.after(DEBOUNCE_MS, prepare);
+      return;
+    }
     isBusy = true;
     // Ignore errors here, because the session's phase already reports them on the page.
     session.histories

@@ -78,6 +78,7 @@ export function clickEntity(live: Live, entity: Entity, keepsTool = false): void
   selectEntity(live, entity);
 }
 
+/** Selects a client and opens its request form, optionally prefilled. */
 export function openForm(
   client: NodeId,
   verb?: FormRequest['verb'],

@@ -70,7 +70,7 @@ export function logLine(
 
 /** Logs a command that a control has just issued, as if its line had been typed. */
 export function logIssued(session: Session, line: string, result: IssueResult): void {
-  // The newest command record is this command's: its records arrive before its response, and the next command's after.
+  // The last command record belongs to this command, because the worker sends a command's records before its response.
   const record = session.kept().findLast(({ event }) => event.type === 'command/given');
   const at = session.shownAt() / 1000;
   const complete = logLine(session, line);

@@ -31,10 +31,10 @@ export interface DropAction {
 
 /** Returns what dropping `dragged` on `onto` would do, or null if `onto` is not a drop target. */
 export function dropOf(world: World, dragged: DraggedEntity, onto: Entity): DropAction | null {
-  if (dragged.type === 'key')
-    return onto.type === 'key' && !isSameEntity(dragged, onto)
-      ? keyDrop(world, dragged, onto)
-      : null;
+  if (dragged.type === 'key') {
+    if (onto.type !== 'key' || isSameEntity(dragged, onto)) return null;
+    return keyDrop(world, dragged, onto);
+  }
   if (onto.type !== 'node' || onto.node === dragged.store) return null;
   if (world.nodes[onto.node]?.kind !== 'store') return null;
   const { words, request } = replicaMove(world, dragged, onto.node);

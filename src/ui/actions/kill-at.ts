@@ -19,7 +19,7 @@ import { startTransfer } from './move-money.ts';
 import { runSetup } from './run-setup.ts';
 import { advice } from '../../projections/topics/wording/advice.ts';
 
-/** The accounts for the transfer in which the client will be killed. With none, it is killed in its next commit. */
+/** Returns the accounts for the transfer that will be interrupted. If empty, the client is killed in its next commit. */
 export function accountsFor(
   world: World,
   client: NodeId,
@@ -62,11 +62,12 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
 
 /** Restarts the client, waits for its locks to expire, and clears them by having another client read the accounts. */
 async function cleanUp(
-  { session, source }: Live,
+  live: Live,
   client: NodeId,
   accounts: readonly Bytes[],
 ): Promise<string | null> {
-  const run = (line: string): Promise<string | null> => runSetup({ session, source }, [line]);
+  const { source } = live;
+  const run = (line: string): Promise<string | null> => runSetup(live, [line]);
   // Untranslated: this is a console line.
   const quiet = 'wait until {quiet()}';
   if (!isAlive(source.world, client)) {
@@ -74,12 +75,12 @@ async function cleanUp(
     const problem = await run(`restart ${client}`);
     if (problem !== null) return problem;
   }
-  const first = await run(quiet);
+  const waitProblem = await run(quiet);
   const isLocked = () =>
     bankOf(source.live, source.liveAt(), accounts).accounts.some(
       ({ state }) => state === 'locked' || state === 'expired',
     );
-  if (first !== null || !isLocked()) return first;
+  if (waitProblem !== null || !isLocked()) return waitProblem;
   const keys = accounts.map(wordOf).join(' ');
   // Untranslated: this is a console line.
   return (await run('wait 4s')) ?? (await run(`read ${keys}`)) ?? run(quiet);

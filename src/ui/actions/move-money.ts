@@ -15,6 +15,7 @@ import { pinsNow } from '../state/view/use-view.ts';
 interface Direction {
   readonly from: Bytes;
   readonly to: Bytes;
+  /** Whether the money goes from the second account back to the first. */
   readonly back: boolean;
 }
 

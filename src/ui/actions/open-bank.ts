@@ -64,9 +64,9 @@ function canHostBank(world: World): boolean {
   return heldKeys(world).size === 0 && isAllUp && isPlain && !hasCuts(world);
 }
 
-async function open({ session, source }: Live): Promise<void> {
-  const { phase } = session.state();
-  if (isLockedOut(phase) || !canHostBank(source.live)) {
+async function open(live: Live): Promise<void> {
+  const { session, source } = live;
+  if (isLockedOut(session.state().phase) || !canHostBank(source.live)) {
     const { warning, buttons } = await returnOffer(session);
     const created = await session.clusters.create({ name: t('The bank'), ...PLAN });
     if (!created.ok) return showStatus('', created.reason, true);
@@ -78,7 +78,7 @@ async function open({ session, source }: Live): Promise<void> {
   setViewer({ selection: null, region: null });
   closeSheet();
   setViewer(withPins(...ACCOUNTS));
-  const problem = await asActor(session, 'bank', () => fill({ session, source }));
+  const problem = await asActor(session, 'bank', () => fill(live));
   if (problem !== null) return showStatus('', problem, true);
   applyBankPace(session);
   session.play();
@@ -106,9 +106,8 @@ function spreadLeaders(world: World): string[] {
   const [first, second] = ACCOUNTS.map((key) => leaderOfKey(world, key));
   const region = regionOfKey(world, ACCOUNTS[1]);
   const free = storesOf(world).find((store) => store !== first);
-  return first !== second || second === null || region === null || free === undefined
-    ? []
-    : [`transfer-leader r${region} ${free} at ${second}`];
+  if (first !== second || second === null || region === null || free === undefined) return [];
+  return [`transfer-leader r${region} ${free} at ${second}`];
 }
 
 /** Returns one read per client, to warm up the clients' Region caches. */

@@ -40,11 +40,11 @@ export function toggleTraffic(live: Live): void {
 /** Whether this navigation needs the Traffic cluster, or null if either cluster will do. */
 function needsTraffic({ route, by }: Navigation): boolean | null {
   if (isInTraffic(route)) return true;
-  const isOwn =
+  const needsUserCluster =
     by === 'return'
       ? routeKindOf(route) === 'cluster'
       : by === 'control' && route.screen === 'first';
-  return isOwn ? false : null;
+  return needsUserCluster ? false : null;
 }
 
 function switchTo(live: Live, toTraffic: boolean, isWanted = (): boolean => true): void {

@@ -42,7 +42,7 @@ interface WhyContext {
 
 let context: WhyContext | null = null;
 /** The index of the explanation's most recently selected step. The user may since have moved to another time. */
-let chosen: number | null = null;
+let selectedStep: number | null = null;
 
 /** Opens the “Why?” panel to explain `about`, by default the current selection, at the time being shown. */
 export const askWhy = (
@@ -94,7 +94,7 @@ onLanguageChange(() => {
   const { live, askedAt } = context;
   live.source.lookBack.to(askedAt);
   live.source.lookBack.frame(wallClock.now());
-  openWhy(live, about, chosen ?? undefined);
+  openWhy(live, about, selectedStep ?? undefined);
 });
 
 /** Pauses the simulation and shows the cluster as it was at the given step of the current answer. */
@@ -118,7 +118,7 @@ export function showElection({ region, at }: ElectionLink): void {
 }
 
 function moveTo({ source }: Live, summary: WhySummary, index: number | null): void {
-  chosen = index;
+  selectedStep = index;
   const step = index === null ? undefined : summary.steps[index];
   if (step !== undefined) source.lookBack.to(step.at);
   highlight(summary, index);
@@ -144,12 +144,11 @@ function watch({ source }: Live, summary: WhySummary, op: number | null): () => 
     source.subscribeStage(() => {
       if (source.history !== history) return closeWhy();
       // A jump to the past has been requested but not drawn yet, so leave the highlight as it is.
-      if (source.looking === null && !source.lookBack.isLive) return undefined;
-      const isThere = chosen !== null && summary.steps[chosen]?.at === source.shownAt();
-      const current = isThere ? chosen : null;
-      return current === useWhyMarks.getState().marks?.current
-        ? undefined
-        : highlight(summary, current);
+      if (source.looking === null && !source.lookBack.isLive) return;
+      const isAtStep =
+        selectedStep !== null && summary.steps[selectedStep]?.at === source.shownAt();
+      const current = isAtStep ? selectedStep : null;
+      if (current !== useWhyMarks.getState().marks?.current) highlight(summary, current);
     }),
     useNavigation.subscribe((now) => {
       const hasLeft = now.visit !== visit || isOnBench(now.route) !== isBench;

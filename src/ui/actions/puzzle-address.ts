@@ -26,9 +26,8 @@ async function find(source: string): Promise<FoundPuzzle> {
     const file = await fetchBeside(source, 'puzzle');
     if (!file.ok) return file;
     const read = readPuzzleText(file.text);
-    return read.ok
-      ? read
-      : refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
+    if (read.ok) return read;
+    return refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
   }
   const puzzle = source === '' ? PUZZLES[0] : puzzleNamed(source);
   if (puzzle !== undefined) return { ok: true, puzzle };

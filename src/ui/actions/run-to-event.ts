@@ -46,10 +46,8 @@ export function toggleKind(kind: EventCategory): void {
 /** Names the selected event kinds, such as `election or answer`, or `notable event` if all are selected. */
 function kindWords(kinds: readonly EventCategory[]): string {
   if (kinds.length === 0 || kinds.length === EVENT_CATEGORIES.length) return t('notable event');
-  const words = EVENT_CATEGORIES.filter(({ id }) => kinds.includes(id)).map(({ id }) =>
-    categoryName(id),
-  );
-  return listed(words, 'or');
+  const selected = EVENT_CATEGORIES.map(({ id }) => id).filter((id) => kinds.includes(id));
+  return listed(selected.map(categoryName), 'or');
 }
 
 const isSelected = (kinds: readonly EventCategory[], kind: EventCategory | null): boolean =>

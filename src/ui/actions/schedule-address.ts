@@ -26,6 +26,7 @@ export type ScheduleRoute = RouteTo<'schedule'>;
 /** The URL's `source` value for an empty schedule. */
 export const BLANK = 'new';
 
+/** The engine edition that the page's URL asks for, or else the newest. */
 function pageEdition(): number {
   const requested = Number(new URLSearchParams(pageSearch()).get('edition'));
   return Number.isInteger(requested) && requested >= FIRST_EDITION && requested < NEWEST_EDITION
@@ -97,10 +98,10 @@ function openNow(): { readonly route: ScheduleRoute; readonly written: WrittenPl
   const { route } = useNavigation.getState();
   if (route.screen !== 'schedule') return null;
   const read = writtenAt(route);
-  return {
-    route,
-    written: read.ok ? read : { text: '', mode: 'optimistic', edition: pageEdition() },
-  };
+  const written: WrittenPlan = read.ok
+    ? read
+    : { text: '', mode: 'optimistic', edition: pageEdition() };
+  return { route, written };
 }
 
 /** Changes the open schedule. Undo reverts all the changes of one `gesture` at once. */

@@ -10,8 +10,13 @@ import { nodeStatusOf } from '../state/cluster/world-queries.ts';
  * Returns the command for the R key. It kills the selected node, or restarts it if it is down. Without a selection, it
  * restarts the Region's store that went down last, or else kills the leader. Returns null if there is no leader either.
  */
-export function stopOrStart(world: World, region: RegionId, chosen: NodeId | null): Command | null {
-  if (chosen !== null) return { type: isDown(world, chosen) ? 'restart' : 'kill', node: chosen };
+export function stopOrStart(
+  world: World,
+  region: RegionId,
+  selected: NodeId | null,
+): Command | null {
+  if (selected !== null)
+    return { type: isDown(world, selected) ? 'restart' : 'kill', node: selected };
   const down = replicasOf(world, region)
     .map(({ store }) => store)
     .filter((store) => nodeStatusOf(world, store) === 'down')

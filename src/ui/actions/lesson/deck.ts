@@ -22,7 +22,7 @@ interface SteppedScreen {
 }
 
 /** What this frame is showing: null for an error, and undefined until `joinDeck` is called. */
-let shown: Live | SteppedScreen | null | undefined;
+let content: Live | SteppedScreen | null | undefined;
 /** The position at which the URL opened the lesson. */
 let start: SceneAnchor = {};
 /** Whether the parent page has identified itself as a slide deck. Until then, Loom handles the keys itself. */
@@ -31,14 +31,14 @@ let hasDeck = false;
 let entry: 'first' | 'last' | null = null;
 /** Whether a press has already started playback on a slide that shows a run instead of a lesson. */
 let hasPlayed = false;
-/** A key press that the deck forwarded before it received `ready`. The lesson was already visible, so the press counts. */
+/** A key press that the deck forwarded before it received `ready`. It is handled once the deck has identified itself. */
 let earlyPress: DeckDirection | null = null;
 
 /** Posts to the parent page. Any origin is allowed, because these messages contain nothing sensitive. */
 const postToDeck = (message: DeckDirection | 'ready' | 'taken'): void =>
   parent.postMessage({ loom: message }, '*');
 
-const steppedScreen = (): SteppedScreen | null => (shown && 'take' in shown ? shown : null);
+const steppedScreen = (): SteppedScreen | null => (content && 'take' in content ? content : null);
 
 export const isInDeck = (): boolean => hasDeck;
 
@@ -49,8 +49,8 @@ export function stayInDeck(): void {
 
 /** Connects the frame's content (null if it is an error) to the parent slide deck. Call it before the content becomes visible. */
 export function joinDeck(next: Live | SteppedScreen | null): void {
-  const hasJoined = shown !== undefined;
-  shown = next;
+  const hasJoined = content !== undefined;
+  content = next;
   if (hasJoined && hasDeck && steppedScreen()) syncWithDeck();
   if (hasJoined || !isEmbedded()) return;
   const route = routeNow();
@@ -117,8 +117,8 @@ function syncWithDeck(): void {
 }
 
 function onPress(direction: DeckDirection): void {
-  if (!shown || ('session' in shown && hasFailed(shown))) postToDeck(direction);
-  else if (!isLoading()) postToDeck(handlePress(shown, direction) ? 'taken' : direction);
+  if (!content || ('session' in content && hasFailed(content))) postToDeck(direction);
+  else if (!isLoading()) postToDeck(handlePress(content, direction) ? 'taken' : direction);
 }
 
 /** Returns whether Loom handled the press. */

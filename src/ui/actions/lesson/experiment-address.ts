@@ -21,7 +21,7 @@ import { addressOf } from '../../platform/public-address.ts';
 
 export type FoundExperiment = Read<{ readonly experiment: Experiment }>;
 
-/** Compare the file itself, because an edited copy may keep a built-in experiment's id. */
+/** Whether this is an unmodified built-in experiment. The id is not enough, because an edited copy may keep it. */
 export const isBuiltIn = (experiment: Experiment): boolean =>
   builtInExperiment(experiment.id)?.file === experiment.file;
 
@@ -49,11 +49,10 @@ async function find(source: string): Promise<FoundExperiment> {
 
 const findOnce = oncePerVisit(find);
 
-export function experimentAt(source: string): Promise<FoundExperiment> {
+export async function experimentAt(source: string): Promise<FoundExperiment> {
+  const found = await findOnce(source);
   // Translate the cached experiment again, because the language may have changed since it was loaded.
-  return findOnce(source).then((found) =>
-    found.ok ? { ok: true, experiment: reworded(found.experiment) } : found,
-  );
+  return found.ok ? { ok: true, experiment: reworded(found.experiment) } : found;
 }
 
 /** Downloads the experiment as YAML. If `typed` is given, that text is saved verbatim to preserve the author's comments. */

@@ -20,6 +20,7 @@ const RAMP = [
   [7000, 30],
 ] as const;
 
+/** A steeper `RAMP`, for views that are marked `isBrisk`. */
 const FAST_RAMP = [
   [0, 6],
   [1200, 30],

@@ -62,13 +62,15 @@ export async function sceneAt(source: string, isReturn: boolean): Promise<SceneR
   if (!/[/.]/.test(source)) return sceneNamed(source);
   const file = await fetchBeside(source, 'lesson');
   if (!file.ok) return file;
-  const kept = await storeSceneText(file.text);
-  return kept.ok ? kept : refuse(t('{name}: {reason}', { name: file.shown, reason: kept.reason }));
+  const stored = await storeSceneText(file.text);
+  return stored.ok
+    ? stored
+    : refuse(t('{name}: {reason}', { name: file.shown, reason: stored.reason }));
 }
 
 function linkedScene(link: string, isReturn: boolean): SceneResult {
   const read = readSceneLink(link);
-  // Reloading an old tab must not undo a change that another tab made to the lesson.
+  // When the user returns to an old tab, do not store its copy if that would undo another tab's change to the lesson.
   if (!read.ok || (isReturn && wouldReplace(read.scene))) return read;
   return { ok: true, scene: storeScene(read.scene) };
 }

@@ -14,6 +14,7 @@ export const MIN_FONT_SIZE = 26;
 const MARGIN = 48;
 const TOP = 40;
 
+/** The number of screen pixels per drawing unit. */
 export const unitOf = (screen: Size): number => Math.min(screen.width / 1280, screen.height / 720);
 
 /** The text box beside the cluster leaves space below it for the account totals. */
@@ -36,7 +37,7 @@ export function arrangeKeys(screen: Size) {
   return { words, left, picture: { width, height: screen.height / scale, scale } };
 }
 
-/** The scale of lesson diagrams. They use font size 12, and need to be nearly as many units high as on a phone. */
+/** The scale of lesson figures. Their font size is 12, and they need nearly as many units of height as on a phone. */
 const FIGURE_SCALE = 1.6;
 
 /** Lays out text on the left and a figure, in its own units, on the right. */

@@ -28,7 +28,7 @@ export interface ReplayPlan {
 const LEAD_IN = { micros: 1000, wallMs: 1500 };
 /** The maximum time that a headline is shown while clients generate load, which otherwise plays in real time. */
 const LOAD_MS_MAX = 6000;
-/** Headlines change mostly right after an action, so sampling skips one more record for every this many records read. */
+/** Headlines are sampled less often as time passes after an action. The stride grows by one per this many records. */
 const THINNING = 200;
 
 interface Headline {
@@ -42,8 +42,8 @@ interface Headline {
 export const isUnfinished = ({ source }: Live): boolean =>
   hasLoad(source.live) || narration(source.live, source.liveAt()).pace !== 'rest';
 
-/** The rates in a traffic headline change constantly, so only a different bottleneck counts as a new headline. */
-const gistOf = ({ what, claims }: Narration): string =>
+/** The key by which headlines are compared. For traffic it is the bottleneck, because the rates change constantly. */
+const headlineKey = ({ what, claims }: Narration): string =>
   claims.flatMap((claim) => (claim.type === 'traffic' ? claim.limit.type : []))[0] ?? what;
 
 const actionsIn = (records: RetainedRecords): RunAction[] =>
@@ -69,7 +69,7 @@ function headlinesIn({ session }: Live, world: World, from: Micros, to: Micros):
     first ??= world.records;
     const narrated = narration(world, at, violations);
     const last = headlines.at(-1)?.narration;
-    if (last === undefined || gistOf(last) !== gistOf(narrated))
+    if (last === undefined || headlineKey(last) !== headlineKey(narrated))
       headlines.push({ at, narration: narrated, isLoaded: hasLoad(world) });
     at = ahead(Math.floor((world.records - first) / THINNING))?.at ?? to;
   }

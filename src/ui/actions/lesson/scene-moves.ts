@@ -15,7 +15,7 @@ import type { Cancel } from '../../clock/wall-clock.ts';
 /** A handle counts as stopped after this many milliseconds without movement. */
 const DEBOUNCE_MS = 400;
 
-let isFollowing = false;
+let isSimulating = false;
 let cancelCatchUp: Cancel | undefined;
 
 /** Simulates the lesson up to the point where its controls take effect, so that the first change responds quickly. */
@@ -28,7 +28,7 @@ export function prepareHandles(): void {
 /** Precomputes the runs for this handle's positions, because the user is about to move it. */
 export function expectHandle(name: string): void {
   const state = useScene.getState();
-  if (state.scene !== null && tryShown(state) !== null && !isFollowing)
+  if (state.scene !== null && tryShown(state) !== null && !isSimulating)
     triesOf(state.scene, state.steps.length - 1).playAhead(state.moves, name);
 }
 
@@ -38,11 +38,11 @@ export function moveHandle(move: HandleMove): void {
   if (tried === null) return;
   setScene({ moves: withMove(tried, state.moves, move), refused: null });
   cancelCatchUp?.();
-  if (isFollowing) return;
-  isFollowing = true;
+  if (isSimulating) return;
+  isSimulating = true;
   simulateMoves(move.name)
     .catch(reportFailure)
-    .finally(() => (isFollowing = false));
+    .finally(() => (isSimulating = false));
 }
 
 /** Toggles a two-state control, whose first value means off and whose second means on. */

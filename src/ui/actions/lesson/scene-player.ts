@@ -37,8 +37,9 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { refereedSession } from './refereed-session.ts';
 
-/** After a step that ran longer than `LONG_MS`, key presses within `PAUSE_MS` count as late attempts to fast-forward it. */
+/** A step that runs longer than this counts as long. */
 const LONG_MS = 1000;
+/** Key presses are ignored for this long after a long step, because they were probably meant to fast-forward it. */
 const PAUSE_MS = 350;
 
 /** Opens the scene as a new screen. */

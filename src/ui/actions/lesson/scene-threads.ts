@@ -49,9 +49,8 @@ const PAUSED_MAX = 5;
 /** The threads by history entry, least recently shown first. */
 const threads = new Map<string, Thread>();
 let shown: Thread | null = null;
-/** The user's own cluster. */
-let home: Live | null = null;
-let isHomeDrawn = false;
+let userCluster: Live | null = null;
+let isUserClusterDrawn = false;
 let stopFrames = (): void => undefined;
 let releaseLab = (): void => undefined;
 /** The latest request for a thread, kept while that thread is starting. */
@@ -96,14 +95,14 @@ function resume({ session, source }: Live): void {
   stopFrames = startFrames(session, source);
 }
 
-/** The user's own cluster, once the page has opened it. */
-export const homeSession = (): Live['session'] | undefined => home?.session;
+/** The session of the user's own cluster, once the page has opened it. */
+export const homeSession = (): Live['session'] | undefined => userCluster?.session;
 
 /** Pauses whichever cluster is drawn. */
 function pause(): void {
   stopFrames();
-  if (isHomeDrawn) home?.session.setVisible(false);
-  isHomeDrawn = false;
+  if (isUserClusterDrawn) userCluster?.session.setVisible(false);
+  isUserClusterDrawn = false;
   const thread = shown;
   if (thread === null) return;
   thread.paused = useScene.getState();
@@ -186,21 +185,21 @@ export async function startThread(init: (thread: Thread) => SceneState): Promise
 }
 
 /** Starts drawing the current history entry's thread, or the user's own cluster if it has none. */
-export function drawClusters(own: Live): void {
-  home = own;
-  stopFrames = startFrames(own.session, own.source);
-  isHomeDrawn = true;
+export function drawClusters(cluster: Live): void {
+  userCluster = cluster;
+  stopFrames = startFrames(cluster.session, cluster.source);
+  isUserClusterDrawn = true;
   onVisit(({ visit }) => {
     const thread = threads.get(visit);
     const kind = routeKindOf(routeNow());
     // Pause the user's cluster during a lesson. On other pages, pause it only if it runs traffic, which is expensive.
     const isPaused =
-      kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
-    const isHome = thread === undefined && !isPaused;
-    if (isHome && isHomeDrawn) return;
+      kind === 'scene' || (kind === 'page' && cluster.session.state().cluster?.isTraffic);
+    const showsUserCluster = thread === undefined && !isPaused;
+    if (showsUserCluster && isUserClusterDrawn) return;
     pause();
     if (thread !== undefined) show(thread);
-    else if (isHome) resume(own);
-    isHomeDrawn = isHome;
+    else if (showsUserCluster) resume(cluster);
+    isUserClusterDrawn = showsUserCluster;
   });
 }

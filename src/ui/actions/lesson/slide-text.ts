@@ -1,7 +1,7 @@
 // Computes the text that a presentation shows at each point of a lesson, one idea at a time: first what happened, then
 // the question, then its answer.
 
-import type { SceneQuestion, SceneStep } from '../../../scenes/scene-format.ts';
+import type { SceneQuestion } from '../../../scenes/scene-format.ts';
 import type { StepDone } from '../../../scenes/scene-run.ts';
 import {
   markedText,
@@ -17,17 +17,13 @@ import type { SlideText } from './present-layout.ts';
 
 const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
 
-const isNumberedInOrder = (options: SceneQuestion['options']): boolean =>
-  options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
-
 /**
  * Returns each option's keyboard shortcut: a store's number, or 0 for the option that is not a store. If several are not
  * stores, all options are numbered in order.
  */
 export function optionKeys({ options }: Pick<SceneQuestion, 'options'>): string[] {
-  return options.map(({ id }, i) =>
-    isNumberedInOrder(options) ? `${i + 1}` : (storeNumber(id) ?? '0'),
-  );
+  const isNumberedInOrder = options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
+  return options.map(({ id }, i) => (isNumberedInOrder ? `${i + 1}` : (storeNumber(id) ?? '0')));
 }
 
 /** Formats each option as a line that begins with its key. */
@@ -53,7 +49,7 @@ const hasNothingToRead = (step: StepDone | undefined): boolean =>
   step === undefined || step.answer !== null;
 
 export function slideTextOf(state: SceneState, chosen: string | null, live: SlideText): SlideText {
-  const { scene, steps, phase, failure, touched, world, answers } = state;
+  const { scene, steps, failure, touched, world, answers } = state;
   const step = steps.at(-1);
   if (scene === null) return live;
   if (failure !== null)
@@ -77,10 +73,10 @@ export function slideTextOf(state: SceneState, chosen: string | null, live: Slid
     const slide = questionOf(next.ask, render, markedOf(state, chosen));
     return { ...slide, lines: [...slide.lines, ...notes] };
   }
-  const picked = optionOf(scene.script[steps.length - 1], answers[step.id] ?? null);
-  const isWrong = picked !== null && picked.id !== step.answer && picked.why !== null;
-  if (phase === 'coming' && steps.length === 0) return { head: sceneTitle(scene), lines: [] };
-  const text = (isWrong ? picked.why : scene.script[steps.length - 1]?.say) ?? '';
+  const current = scene.script[steps.length - 1];
+  const picked = current?.ask?.options.find(({ id }) => id === answers[step.id]);
+  const isWrong = picked !== undefined && picked.id !== step.answer && picked.why !== null;
+  const text = (isWrong ? picked.why : current?.say) ?? '';
   const stretches = markedText(sceneText(scene, text), step.bound);
   return { head: stepWords(scene, step).title, lines: [render(text)], stretches };
 }
@@ -100,6 +96,3 @@ function questionOf(
   const options = ask.options.map(({ id }) => ({ id, isChosen: id === chosen }));
   return { head: render(ask.question), lines: optionLines(ask, render), options };
 }
-
-const optionOf = (step: SceneStep | undefined, id: string | null) =>
-  step?.ask?.options.find((option) => option.id === id) ?? null;

@@ -50,11 +50,11 @@ const showsCluster = (): boolean => routeKindOf(routeNow()) !== 'page';
 const allowed = ({ source }: Live, actions: readonly Action[]): Action[] =>
   actions.filter((action) => challengeBan(source.world, action) === null);
 
-/** The actions that are not tied to an entity. */
-export const generalActions = (live: Live): Action[] => allowed(live, everyGeneralAction(live));
-
 const everyGeneralAction = (live: Live): Action[] =>
   showsCluster() ? benchActions(live) : [courseAction(), ...pageActions()];
+
+/** The actions that are not tied to an entity. */
+export const generalActions = (live: Live): Action[] => allowed(live, everyGeneralAction(live));
 
 function benchActions(live: Live): Action[] {
   return [
@@ -110,8 +110,8 @@ function everyActionOn(live: Live, entity: Entity): Action[] {
 /** A store's menu fits only a few Regions: the one in focus, then those with a replica on the store, then the rest. */
 function regionsOffered(world: World, node: NodeId, focus: RegionId): RegionId[] {
   const all = mapRegions(world).map(({ id }) => id);
-  const held = all.filter((id) => world.replicas[node]?.[id] !== undefined);
-  return [...new Set([focus, ...held, ...all])].slice(0, MENU_ENTRIES_MAX - 1);
+  const hosted = all.filter((id) => world.replicas[node]?.[id] !== undefined);
+  return [...new Set([focus, ...hosted, ...all])].slice(0, MENU_ENTRIES_MAX - 1);
 }
 
 /** With more Regions than this, the palette lists only the one in focus and those named in the search text. */
@@ -128,15 +128,12 @@ function regionsListed(world: World, focus: RegionId, text: string): RegionId[] 
 function entitiesListed(live: Live, text: string): Entity[] {
   const { world } = live.source;
   const stores = storesOf(world);
-  const nodes = [
-    ...stores,
-    ...[...nodesOf(world, 'pd'), ...nodesOf(world, 'client')].map(({ id }) => id),
-  ];
+  const others = [...nodesOf(world, 'pd'), ...nodesOf(world, 'client')].map(({ id }) => id);
   const open = world.transactions.list.filter(({ endedAt }) => endedAt === null);
   const selected = entityOf(useViewer.getState().selection);
   const entities: Entity[] = [
     ...(selected === null ? [] : [selected]),
-    ...nodes.map((node) => ({ type: 'node', node }) as const),
+    ...[...stores, ...others].map((node) => ({ type: 'node', node }) as const),
     ...regionsListed(world, regionNow(live), text).map(
       (region) => ({ type: 'region', region }) as const,
     ),
@@ -168,15 +165,15 @@ export function allActions(live: Live, text = ''): Action[] {
   const actionsListed = (entity: Entity): Action[] => {
     if (entity.type !== 'node') return everyActionOn(live, entity);
     const offered = regionsOffered(world, entity.node, regionNow(live));
-    const held = offered.filter((id) => world.replicas[entity.node]?.[id] !== undefined);
-    const usual = isSameEntity(entity, selected) ? offered : [held[0] ?? regionNow(live)];
+    const hosted = offered.filter((id) => world.replicas[entity.node]?.[id] !== undefined);
+    const usual = isSameEntity(entity, selected) ? offered : [hosted[0] ?? regionNow(live)];
     return nodeActions(world, entity.node, [...new Set([...usual, ...named])], {
       offersRecovery: entity === recoveryNode,
     });
   };
   return allowed(live, [
     ...entities.flatMap(actionsListed),
-    ...entities.map((entity) => detailsAction(entity, entityName(live.source.world, entity))),
+    ...entities.map((entity) => detailsAction(entity, entityName(world, entity))),
     ...benchActions(live),
     ...(entities.some(({ type }) => type === 'key') ? [] : anyStaleRead(world, text)),
   ]);

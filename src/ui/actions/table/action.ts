@@ -60,6 +60,20 @@ export interface Action {
   readonly run: (live: Live) => void;
 }
 
+/** An action without its id and section. It may override the `place` that `placed` gives it. */
+export type UnplacedAction = Omit<Action, 'id' | 'place' | 'section'> &
+  Partial<Pick<Action, 'place'>>;
+
+/** Builds a section's actions from definitions keyed by id, in display order. Null definitions are skipped. */
+export const placed = (
+  place: Action['place'],
+  section: string,
+  entries: Readonly<Record<string, UnplacedAction | null>>,
+): Action[] =>
+  Object.entries(entries).flatMap(([id, entry]) =>
+    entry === null ? [] : { id, place, section, ...entry },
+  );
+
 /** Places an action in a titled group of the “More” menu, or in a submenu of that group. */
 export const inMore = (heading: string, ...under: string[]) =>
   ({ place: 'more', section: heading, heading, under }) as const;

@@ -9,20 +9,19 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { startOver } from '../cluster-files.ts';
 import { toggleTraffic } from '../open-traffic.ts';
 import { undoStartOver } from '../report-and-save.ts';
-import type { Action } from './action.ts';
+import { placed, type Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
 import { chooseRecording } from '../files/take-file.ts';
-
-const MANAGE = { place: 'cluster', section: 'manage' } as const;
 
 export function clusterActions({ session, source }: Live): Action[] {
   const { scene, watched } = useScene.getState();
   const settings: Action = {
-    ...MANAGE,
     id: 'settings',
     label: t('Settings'),
     title: t('Settings of this cluster'),
     icon: 'filter',
+    place: 'cluster',
+    section: 'manage',
     run: () => openDialog('settings'),
   };
   const actions = [
@@ -64,46 +63,33 @@ const presentAction = (): Action => ({
   run: startPresenting,
 });
 
-const ownClusterActions = (canUndo: boolean): Action[] => [
-  {
-    ...MANAGE,
-    id: 'start-over',
-    label: t('Start over'),
-    icon: 'restart',
-    hint: t('Starts this cluster again with the same seed. Your current run is kept.'),
-    run: ({ session }) => void startOver(session),
-  },
-  {
-    ...MANAGE,
-    // Keep undo in the menu for as long as it is possible, because the notice that offers it soon disappears.
-    place: canUndo ? 'cluster' : 'own',
-    id: 'undo-start-over',
-    label: t('Undo start over'),
-    icon: 'undo',
-    unavailable: canUndo ? undefined : t('This cluster has not started over.'),
-    run: ({ session }) => void undoStartOver(session),
-  },
-  {
-    ...MANAGE,
-    id: 'new-cluster',
-    label: t('New cluster'),
-    icon: 'add',
-    run: () => openDialog('new-cluster'),
-  },
-  {
-    ...MANAGE,
-    id: 'clusters',
-    label: t('All clusters and recordings'),
-    icon: 'folder',
-    run: () => openDialog('clusters'),
-  },
-  {
-    id: 'open-recording',
-    label: t('Open a recording'),
-    icon: 'folder',
-    place: 'own',
-    section: 'manage',
-    keywords: ['script', 'file'],
-    run: (live) => void chooseRecording(live),
-  },
-];
+const ownClusterActions = (canUndo: boolean): Action[] =>
+  placed('cluster', 'manage', {
+    'start-over': {
+      label: t('Start over'),
+      icon: 'restart',
+      hint: t('Starts this cluster again with the same seed. Your current run is kept.'),
+      run: ({ session }) => void startOver(session),
+    },
+    'undo-start-over': {
+      // Keep undo in the menu for as long as it is possible, because the notice that offers it soon disappears.
+      place: canUndo ? 'cluster' : 'own',
+      label: t('Undo start over'),
+      icon: 'undo',
+      unavailable: canUndo ? undefined : t('This cluster has not started over.'),
+      run: ({ session }) => void undoStartOver(session),
+    },
+    'new-cluster': { label: t('New cluster'), icon: 'add', run: () => openDialog('new-cluster') },
+    clusters: {
+      label: t('All clusters and recordings'),
+      icon: 'folder',
+      run: () => openDialog('clusters'),
+    },
+    'open-recording': {
+      label: t('Open a recording'),
+      icon: 'folder',
+      place: 'own',
+      keywords: ['script', 'file'],
+      run: (live) => void chooseRecording(live),
+    },
+  });

@@ -7,7 +7,7 @@ import { needsPdWords } from '../../../projections/topics/pd/pd-group-words.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
-import { type NodeId } from '../../../tikv/ids.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
 import { nodeStatusOf } from '../../state/cluster/world-queries.ts';
 import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
@@ -92,25 +92,18 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   ];
 }
 
-const runningClient = (world: StableWorld): NodeId | undefined =>
-  Object.keys(world.clients).find((client) => nodeStatusOf(world, client) === 'up');
-
-const stopLoad = (world: StableWorld, client: NodeId): Availability =>
-  nodeStatusOf(world, client) === 'up'
-    ? { commands: [{ type: 'load-stop', client }] }
-    : {
-        unavailable: paragraph([
-          t('{client} is paused.', { client }),
-          advice('resume', t('Resume it first.')),
-        ]),
-      };
+function stopLoad(world: StableWorld, client: NodeId): Availability {
+  if (nodeStatusOf(world, client) === 'up') return { commands: [{ type: 'load-stop', client }] };
+  const paused = t('{client} is paused.', { client });
+  return { unavailable: paragraph([paused, advice('resume', t('Resume it first.'))]) };
+}
 
 const hasOldVersions = untilChange(({ transactions }) =>
   Object.values(transactions.versions).some((keys) => keys.some(({ writes }) => writes.length > 1)),
 );
 
 function collect(world: StableWorld): Availability {
-  const client = runningClient(world);
+  const client = Object.keys(world.clients).find((each) => nodeStatusOf(world, each) === 'up');
   if (client === undefined) return { unavailable: noClient() };
   if (pdLeader(world) === null) return { unavailable: needsPdWords(world) };
   if (!hasOldVersions(world))

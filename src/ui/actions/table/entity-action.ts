@@ -17,6 +17,7 @@ export type ActionDef = Omit<Action, 'id' | 'entity' | 'run' | 'place' | 'sectio
 /** Action definitions by verb, in display order. Null marks one that does not currently apply. */
 export type ActionDefs = Readonly<Record<string, ActionDef | null>>;
 
+/** Builds an entity's actions for one section of its action bar or menu. */
 export function section(
   entity: Entity,
   where: Pick<Action, 'place' | 'section' | 'heading' | 'under'>,
@@ -55,7 +56,7 @@ export function byTool(
 /** Overrides for a tool action that removes the fault. */
 export const REPAIR = { icon: 'heal', hint: undefined } as const;
 
-/** The “Why?” action, the action bar's last button. `name` is a noun phrase, such as “the link between S1 and S2”. */
+/** The “Why?” action, which is the last button on the action bar. `name` is the entity's name or a noun phrase for it. */
 export const whyActions = (entity: Entity, name: string): Action[] =>
   section(
     entity,

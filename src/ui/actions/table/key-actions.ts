@@ -194,17 +194,18 @@ function moveEntry(world: World, entity: KeyEntity): ActionDef {
   const name = shown(from);
   const others = accountNames(world).filter((key) => key !== from);
   const to = others.find((key) => key > from) ?? others[0];
+  const obstacle = ifNoAccount(world, entity) ?? ifNoFreeClient(world);
   const entry = {
     label: t('Move money'),
     title: t('Move money from {name}…', { name }),
     verbs: ['move'],
     icon: 'twin',
-    unavailable: ifNoAccount(world, entity) ?? ifNoFreeClient(world),
+    unavailable: obstacle,
   } as const;
   if (to === undefined)
     return {
       ...entry,
-      unavailable: entry.unavailable ?? t('No other transactional key holds a whole number.'),
+      unavailable: obstacle ?? t('No other transactional key holds a whole number.'),
     };
   return {
     ...entry,

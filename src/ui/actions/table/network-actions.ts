@@ -41,36 +41,26 @@ export function linkActions(world: World, entity: Extract<Entity, { type: 'link'
     icon: isAllCut ? 'heal' : 'cut',
     commands: cutCommands(world, { ...entity, both: true }),
   };
+  const cut = isSevered
+    ? { ...REPAIR, label: t('Reconnect'), title: t('Reconnect {name}', { name }) }
+    : { title: t('Cut {name}', { name }), hint: t('Every message on this link is lost.') };
+  const delay =
+    link.latency >= slow
+      ? { ...REPAIR, label: t('Normal speed'), title: t('End the delay on {name}', { name }) }
+      : {
+          label: t('Slow (context: verb)'),
+          title: t('Slow {name}', { name }),
+          hint: t('Each message takes {time}.', { time: duration(slow) }),
+        };
+  const loss =
+    link.lossPerMillion > 0
+      ? { ...REPAIR, label: t('No loss'), title: t('Stop losing messages on {name}', { name }) }
+      : { label: t('Lossy'), title: t('Lose messages on {name}', { name }) };
   return [
     ...section(entity, ON_BAR, {
-      cut: byTool(
-        world,
-        'cut',
-        entity,
-        isSevered
-          ? { ...REPAIR, label: t('Reconnect'), title: t('Reconnect {name}', { name }) }
-          : { title: t('Cut {name}', { name }), hint: t('Every message on this link is lost.') },
-      ),
-      slow: byTool(
-        world,
-        'slow',
-        entity,
-        link.latency >= slow
-          ? { ...REPAIR, label: t('Normal speed'), title: t('End the delay on {name}', { name }) }
-          : {
-              label: t('Slow (context: verb)'),
-              title: t('Slow {name}', { name }),
-              hint: t('Each message takes {time}.', { time: duration(slow) }),
-            },
-      ),
-      lossy: byTool(
-        world,
-        'lossy',
-        entity,
-        link.lossPerMillion > 0
-          ? { ...REPAIR, label: t('No loss'), title: t('Stop losing messages on {name}', { name }) }
-          : { label: t('Lossy'), title: t('Lose messages on {name}', { name }) },
-      ),
+      cut: byTool(world, 'cut', entity, cut),
+      slow: byTool(world, 'slow', entity, delay),
+      lossy: byTool(world, 'lossy', entity, loss),
     }),
     ...whyActions(entity, name),
     ...section(

@@ -6,12 +6,12 @@ import { pushRoute, routeNow } from '../../navigation/navigate.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 
 /** On the workbench, switching adds a browser history entry, so that Back returns to the current view. */
-function goToDepth(view: ViewName, region: RegionId | null): void {
+function switchView(view: ViewName, region: RegionId | null): void {
   const route = routeNow();
   if (route.screen === 'bench') pushRoute({ ...route, view: addressOfView(view) });
   setViewer({ region, view, selection: null });
 }
 
-export const showRegion = (region: RegionId): void => goToDepth('ring', region);
+export const showRegion = (region: RegionId): void => switchView('ring', region);
 
-export const showWholeCluster = (): void => goToDepth('weave', null);
+export const showWholeCluster = (): void => switchView('weave', null);

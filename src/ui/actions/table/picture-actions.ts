@@ -42,7 +42,8 @@ const ZOOM_ICONS: Readonly<Record<Zoom, IconName>> = {
   in: 'zoom-in',
 };
 
-const askMessagesView = (request: MessagesRequest): void => useMessagesView.setState({ request });
+const sendToMessagesView = (request: MessagesRequest): void =>
+  useMessagesView.setState({ request });
 
 export function messagesZoom(): Record<Zoom, Action> {
   const name = t('Messages');
@@ -52,7 +53,7 @@ export function messagesZoom(): Record<Zoom, Action> {
       label,
       title,
       icon: ZOOM_ICONS[zoom],
-      run: () => askMessagesView(zoom),
+      run: () => sendToMessagesView(zoom),
     });
   return {
     earlier: action('earlier', t('Earlier'), t('Look earlier in {name}', { name })),
@@ -68,7 +69,7 @@ export const followAction = (): Action =>
     label: t('Follow'),
     title: t('Let Messages follow the playhead, or hold still'),
     icon: 'play',
-    run: () => askMessagesView('follow'),
+    run: () => sendToMessagesView('follow'),
   });
 
 export const heartbeatsAction = (isOn: boolean): Action =>
@@ -86,7 +87,7 @@ const subjectAction = (): Action =>
     id: 'messages-subject',
     label: t('Narrow Messages to one operation, transaction or Region…'),
     icon: 'filter',
-    run: () => askMessagesView('subject'),
+    run: () => sendToMessagesView('subject'),
   });
 
 // Untranslated: it is a console line.

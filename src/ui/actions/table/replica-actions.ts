@@ -57,7 +57,7 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): Ac
       unavailable: ifLeaderless,
     },
   });
-  const role =
+  const roleEntries =
     node === leader
       ? leaderEntries(region, node)
       : replica && asFollower(votersIn(members).includes(replica.peer));
@@ -86,7 +86,7 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): Ac
     commands: adminCommands(leader, region, { type: 'change-peer', changes: [] }),
     unavailable: ifLeaderless,
   };
-  return { ...role, ...membership, 'leave-joint': isJoint(members) ? leave : null };
+  return { ...roleEntries, ...membership, 'leave-joint': isJoint(members) ? leave : null };
 }
 
 /** Returns an entry for each store that could take the replica. PD can also move a replica off a store that is down. */

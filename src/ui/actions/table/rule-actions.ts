@@ -6,35 +6,31 @@ import type { Command } from '../../../sim/command.ts';
 import { showSide } from '../../state/selection/panels.ts';
 import { useRuleTools } from '../../state/selection/rule-tools.ts';
 import { act } from '../tools.ts';
-import type { Action } from './action.ts';
+import { placed, type Action } from './action.ts';
 
 export const findTheHarm = (): void => useRuleTools.setState({ isFinding: true });
 
 /** Returns the rule actions. `off` lists the disabled rules. While `isSecret` is set, no action reveals their names. */
 export const ruleActions = (off: readonly string[], isSecret: boolean): Action[] => [
-  {
-    id: 'break-a-rule',
-    label: t('Break a rule'),
-    icon: 'cut',
-    place: 'own',
-    section: 'rules',
-    verbs: ['mutate'],
-    keywords: ['mutate', 'mutation'],
-    run: () => {
-      showSide('rules');
-      useRuleTools.setState({ isBreaking: true });
+  ...placed('own', 'rules', {
+    'break-a-rule': {
+      label: t('Break a rule'),
+      icon: 'cut',
+      verbs: ['mutate'],
+      keywords: ['mutate', 'mutation'],
+      run: () => {
+        showSide('rules');
+        useRuleTools.setState({ isBreaking: true });
+      },
     },
-  },
-  {
-    id: 'find-the-harm',
-    label: t('Find the harm'),
-    title: t('Find the harm that breaking a rule does'),
-    icon: 'search',
-    place: 'own',
-    section: 'rules',
-    keywords: ['storm', 'reproduction'],
-    run: findTheHarm,
-  },
+    'find-the-harm': {
+      label: t('Find the harm'),
+      title: t('Find the harm that breaking a rule does'),
+      icon: 'search',
+      keywords: ['storm', 'reproduction'],
+      run: findTheHarm,
+    },
+  }),
   ...off.map((rule, index) => restoreAction(rule, index, isSecret)),
 ];
 

@@ -9,77 +9,65 @@ import { saveRecording } from '../cluster-files.ts';
 import { replayRun } from '../lesson/replay-run.ts';
 import { share, unchangedLesson } from '../lesson/share.ts';
 import { lazyModule } from '../../components/lazy-component.ts';
-import type { Action } from './action.ts';
-
-const COPY = { place: 'share', section: 'copy' } as const;
-const SAVE = { place: 'share', section: 'save' } as const;
-const FILES = { place: 'share', section: 'files' } as const;
+import { placed, type Action, type UnplacedAction } from './action.ts';
 
 const loadSaveRun = lazyModule(() => import('../lesson/save-run.ts'));
 
 export const shareActions = (live: Live): Action[] => [
-  {
-    ...COPY,
-    id: 'share',
-    label: t('Copy link'),
-    icon: 'link',
-    shortcut: 'C',
-    hint: t('Copies a link to the moment on the screen.'),
-    keywords: [t('Share this moment')],
-    run: ({ session }) => void share(session),
-  },
-  {
-    ...COPY,
-    id: 'embed',
-    label: t('Copy embed code'),
-    icon: 'stage',
-    hint: t('Copies the HTML for a live figure in an article or a slide.'),
-    keywords: [t('Share'), 'iframe', 'slides', 'article'],
-    run: ({ session }) => void share(session, 'embed'),
-  },
-  {
-    ...COPY,
-    id: 'replay',
-    label: t('Replay'),
-    title: t('Replay from the first action'),
-    icon: 'previous',
-    hint: t('Plays this run from its first action, as the readers of a link or an embed can.'),
-    run: replayRun,
-  },
-  // Omit “Save as a lesson” from builds packaged for a class, which have no lesson editor or list of custom lessons.
-  ...(offersTeaching() ? [lessonAction(live)] : []),
-  {
-    ...SAVE,
-    id: 'save-demo',
-    label: t('Save as a Playwright demo'),
-    icon: 'console',
-    hint: t('Saves a test that repeats this run in a browser, up to the present.'),
-    keywords: [t('Share'), t('Export')],
-    run: (current) => void loadSaveRun().then(({ saveAsDemo }) => saveAsDemo(current)),
-  },
-  {
-    ...FILES,
-    id: 'save-recording',
-    label: t('Save the recording'),
-    icon: 'download',
-    hint: t('Saves this run as a file that Loom can open again.'),
-    run: ({ session }) => void saveRecording(session),
-  },
-  {
-    ...FILES,
-    id: 'export',
-    label: t('Export…'),
-    icon: 'upload',
-    hint: t('Saves a picture, a diagram or a trace for other programs.'),
-    // Untranslated: these are file format names.
-    keywords: ['SVG', 'Mermaid', 'Perfetto'],
-    run: () => openDialog('export'),
-  },
+  ...placed('share', 'copy', {
+    share: {
+      label: t('Copy link'),
+      icon: 'link',
+      shortcut: 'C',
+      hint: t('Copies a link to the moment on the screen.'),
+      keywords: [t('Share this moment')],
+      run: ({ session }) => void share(session),
+    },
+    embed: {
+      label: t('Copy embed code'),
+      icon: 'stage',
+      hint: t('Copies the HTML for a live figure in an article or a slide.'),
+      keywords: [t('Share'), 'iframe', 'slides', 'article'],
+      run: ({ session }) => void share(session, 'embed'),
+    },
+    replay: {
+      label: t('Replay'),
+      title: t('Replay from the first action'),
+      icon: 'previous',
+      hint: t('Plays this run from its first action, as the readers of a link or an embed can.'),
+      run: replayRun,
+    },
+  }),
+  ...placed('share', 'save', {
+    // Omit “Save as a lesson” from builds packaged for a class, which have no lesson editor or list of custom lessons.
+    'save-lesson': offersTeaching() ? lessonEntry(live) : null,
+    'save-demo': {
+      label: t('Save as a Playwright demo'),
+      icon: 'console',
+      hint: t('Saves a test that repeats this run in a browser, up to the present.'),
+      keywords: [t('Share'), t('Export')],
+      run: (current) => void loadSaveRun().then(({ saveAsDemo }) => saveAsDemo(current)),
+    },
+  }),
+  ...placed('share', 'files', {
+    'save-recording': {
+      label: t('Save the recording'),
+      icon: 'download',
+      hint: t('Saves this run as a file that Loom can open again.'),
+      run: ({ session }) => void saveRecording(session),
+    },
+    export: {
+      label: t('Export…'),
+      icon: 'upload',
+      hint: t('Saves a picture, a diagram or a trace for other programs.'),
+      // Untranslated: these are file format names.
+      keywords: ['SVG', 'Mermaid', 'Perfetto'],
+      run: () => openDialog('export'),
+    },
+  }),
 ];
 
-const lessonAction = (live: Live): Action => ({
-  ...SAVE,
-  id: 'save-lesson',
+const lessonEntry = (live: Live): UnplacedAction => ({
   label: t('Save as a lesson'),
   icon: 'book',
   hint: t('Turns what you did, up to the moment on the screen, into the steps of a lesson.'),

@@ -19,18 +19,9 @@ import { isTimeRunning, toggleTime } from '../playground.ts';
 import { lookAtPrevious, runToNext, toggleKind, useRunUntil } from '../run-to-event.ts';
 import { undoStartOver } from '../report-and-save.ts';
 import { undoNewest } from '../undo.ts';
-import type { Action } from './action.ts';
+import { placed, type Action, type UnplacedAction } from './action.ts';
 
-type TimeAction = Omit<Action, 'place' | 'section'>;
-
-const placed = (
-  place: Action['place'],
-  section: string,
-  entries: readonly TimeAction[],
-): Action[] => entries.map((entry) => ({ ...entry, place, section }));
-
-const oddsEntry = (): TimeAction => ({
-  id: 'odds',
+const oddsEntry = (): UnplacedAction => ({
   label: t('When was it decided?'),
   title: t('When was it decided? Plot the odds of an outcome'),
   icon: 'target',
@@ -45,25 +36,22 @@ export function transportActions({ session, source }: Live): Action[] {
   const inPast = isRunning ? t('Pause') : t('Play from here');
   const inPresent = isRunning ? t('Stop time') : t('Run time');
   const isNotable = useRunUntil.getState().stepBy === 'notable';
-  return placed('own', 'time', [
-    {
-      id: 'run-time',
+  return placed('own', 'time', {
+    'run-time': {
       label: looking === null ? inPresent : inPast,
       icon: isRunning ? 'pause' : 'play',
       shortcut: 'Space',
       keywords: ['play', 'pause'],
       run: () => (source.looking === null ? toggleTime(session) : source.lookBack.toggleReplay()),
     },
-    {
-      id: 'step-back',
+    'step-back': {
       label: isNotable ? t('Go back one notable event') : t('Go back one event'),
       icon: 'step-back',
       shortcut: ',',
       keywords: ['step'],
       run: (live) => (isNotable ? lookAtPrevious(live) : source.lookBack.step(-1)),
     },
-    {
-      id: 'step',
+    step: {
       label: isNotable ? t('Go forward one notable event') : t('Go forward one event'),
       icon: 'step',
       shortcut: '.',
@@ -74,13 +62,12 @@ export function transportActions({ session, source }: Live): Action[] {
         else source.lookBack.step(1);
       },
     },
-  ]);
+  });
 }
 
 function speedActions({ session, source }: Live): Action[] {
   const state = session.state();
-  const hurry: TimeAction = {
-    id: 'hurry',
+  const hurry: UnplacedAction = {
     label: t('Hurry when idle'),
     icon: 'next',
     shortcut: 'Shift S',
@@ -90,63 +77,56 @@ function speedActions({ session, source }: Live): Action[] {
     run: () => session.setAutoPace(!state.autoPace),
   };
   // While the past is shown, the play button controls the replay, so the live cluster needs its own run/stop entry.
-  const cluster: TimeAction = {
-    id: 'run-cluster',
+  const cluster: UnplacedAction = {
     label: isTimeRunning(state) ? t('Stop the cluster') : t('Run the cluster'),
     icon: isTimeRunning(state) ? 'pause' : 'play',
     run: () => toggleTime(session),
   };
   return [
-    ...placed('speed', 'pace', source.looking === null ? [hurry] : [hurry, cluster]),
-    ...placed('speed', 'go', [
-      {
-        id: 'next-notable',
+    ...placed('speed', 'pace', { hurry, 'run-cluster': source.looking === null ? null : cluster }),
+    ...placed('speed', 'go', {
+      'next-notable': {
         label: t('Next notable event'),
         icon: 'next',
         shortcut: 'N',
         run: (live) => void runToNext(live),
       },
-      {
-        id: 'previous-notable',
+      'previous-notable': {
         label: t('Previous one'),
         title: t('Previous notable event'),
         icon: 'previous',
         shortcut: 'Shift N',
         run: lookAtPrevious,
       },
-      {
-        id: 'run-until',
+      'run-until': {
         label: t('Run until…'),
         icon: 'target',
         keywords: ['condition'],
         run: () => useRunUntil.setState({ isAsking: true }),
       },
-    ]),
-    ...placed('speed', 'zoom', [
-      {
-        id: 'zoom-in',
+    }),
+    ...placed('speed', 'zoom', {
+      'zoom-in': {
         label: t('Zoom in on the timeline'),
         icon: 'zoom-in',
         staysOpen: true,
         run: () => zoomBy(1, source.liveAt()),
       },
-      {
-        id: 'zoom-out',
+      'zoom-out': {
         label: t('Zoom out'),
         title: t('Zoom out on the timeline'),
         icon: 'zoom-out',
         staysOpen: true,
         run: () => zoomBy(-1, source.liveAt()),
       },
-    ]),
+    }),
   ];
 }
 
 /** The entries under “Step by” in the speed menu. */
 function stepActions(): Action[] {
   const { stepBy, kinds } = useRunUntil.getState();
-  const by = (size: typeof stepBy, label: string, title: string): TimeAction => ({
-    id: `step-by-${size}`,
+  const stepSize = (size: typeof stepBy, label: string, title: string): UnplacedAction => ({
     label,
     title,
     icon: 'step',
@@ -154,8 +134,10 @@ function stepActions(): Action[] {
     staysOpen: true,
     run: () => useRunUntil.setState({ stepBy: size }),
   });
-  const notable = EVENT_CATEGORIES.map(({ id }): TimeAction => ({
+  const notable = EVENT_CATEGORIES.map(({ id }): Action => ({
     id: `notable-${id}`,
+    place: 'speed',
+    section: 'notable',
     label: capital(categoryName(id)),
     title: t('Count as notable: {kind}', { kind: categoryName(id) }),
     heading: t('Which events are notable'),
@@ -166,67 +148,66 @@ function stepActions(): Action[] {
     run: () => toggleKind(id),
   }));
   return [
-    ...placed('speed', 'step-by', [
-      by('event', t('One event'), t('Step by one event')),
-      by('notable', t('One notable event'), t('Step by one notable event')),
-    ]),
-    ...placed('speed', 'notable', notable),
+    ...placed('speed', 'step-by', {
+      'step-by-event': stepSize('event', t('One event'), t('Step by one event')),
+      'step-by-notable': stepSize(
+        'notable',
+        t('One notable event'),
+        t('Step by one notable event'),
+      ),
+    }),
+    ...notable,
   ].map((action) => ({ ...action, under: [t('Step by')] }));
 }
 
 /** Keyboard equivalents of the controls on the playhead, the speed slider and the narration panel. */
 function keyActions({ session, source }: Live): Action[] {
-  const move = (shortcut: string, key: string, label: string, icon: IconName): TimeAction => ({
-    id: `playhead-${shortcut}`,
+  const move = (shortcut: string, key: string, label: string, icon: IconName): UnplacedAction => ({
     label,
     icon,
     shortcut,
     run: () => void moveByKey(source, key, shortcut.startsWith('Shift')),
   });
-  const speed = (by: 1 | -1, label: string, shortcut: string): TimeAction => ({
-    id: by > 0 ? 'faster' : 'slower',
+  const speed = (by: 1 | -1, label: string, shortcut: string): UnplacedAction => ({
     label,
     icon: by > 0 ? 'next' : 'slow',
     shortcut,
     keywords: ['speed'],
     run: () => session.setSpeed(stepped(session.state().speed, by)),
   });
-  const startOver: TimeAction = {
-    id: 'undo-start-over',
+  const startOver: UnplacedAction = {
     label: t('Undo start over'),
     icon: 'undo',
     run: () => void undoStartOver(session),
   };
-  return placed('own', 'time', [
-    speed(1, t('Let time run faster'), '+'),
-    speed(-1, t('Let time run slower'), '−'),
-    move('←', 'ArrowLeft', t('Look back 0.1 s'), 'left'),
-    move('→', 'ArrowRight', t('Look forward 0.1 s'), 'right'),
-    // Untranslated: the first argument is a keyboard shortcut.
-    move('Shift ←', 'ArrowLeft', t('Look back 1 s'), 'left'),
-    // Untranslated: the first argument is a keyboard shortcut.
-    move('Shift →', 'ArrowRight', t('Look forward 1 s'), 'right'),
-    move('Home', 'Home', t('Look at the beginning'), 'previous'),
-    move('End', 'End', t('Back to now'), 'clock'),
-    {
-      id: 'undo',
+  return placed('own', 'time', {
+    faster: speed(1, t('Let time run faster'), '+'),
+    slower: speed(-1, t('Let time run slower'), '−'),
+    'playhead-←': move('←', 'ArrowLeft', t('Look back 0.1 s'), 'left'),
+    'playhead-→': move('→', 'ArrowRight', t('Look forward 0.1 s'), 'right'),
+    // Untranslated: the id and the first argument name a keyboard shortcut.
+    'playhead-Shift ←': move('Shift ←', 'ArrowLeft', t('Look back 1 s'), 'left'),
+    // Untranslated: the id and the first argument name a keyboard shortcut.
+    'playhead-Shift →': move('Shift →', 'ArrowRight', t('Look forward 1 s'), 'right'),
+    'playhead-Home': move('Home', 'Home', t('Look at the beginning'), 'previous'),
+    'playhead-End': move('End', 'End', t('Back to now'), 'clock'),
+    undo: {
       label: t('Undo'),
       title: t('Undo the last command'),
       icon: 'undo',
       shortcut: 'Ctrl Z',
       run: (live) => void undoNewest(live),
     },
-    ...(session.state().cluster?.canUndo === true ? [startOver] : []),
-    {
-      id: 'what-if',
+    'undo-start-over': session.state().cluster?.canUndo === true ? startOver : null,
+    'what-if': {
       label: t('What if…'),
       title: t('What if: change a command, and compare'),
       icon: 'branch',
       shortcut: 'I',
       run: () => openWhatIf(session, { at: source.shownAt() }),
     },
-    ...(canAskOdds(useScene.getState()) ? [oddsEntry()] : []),
-  ]);
+    odds: canAskOdds(useScene.getState()) ? oddsEntry() : null,
+  });
 }
 
 export const timeActions = (live: Live): Action[] => [

@@ -20,7 +20,7 @@ import { stopOrStart } from '../stop-start.ts';
 import { toolKind, TOOLS, toolVerb } from '../tool-commands.ts';
 import { act } from '../tools.ts';
 import { cancel, clickEntity, toggleTool, openForm } from '../apply-tool.ts';
-import type { Action } from './action.ts';
+import { placed, type Action, type UnplacedAction } from './action.ts';
 import { tryEntry } from './try-actions.ts';
 
 /** Placement for actions that have a dedicated control instead of a menu entry. */
@@ -60,35 +60,32 @@ export function toolActions(): Action[] {
   });
   return [
     ...toolChoices,
-    {
-      ...OWN,
-      id: 'stop-start',
-      label: t('Kill the leader, or restart the store that is down'),
-      icon: 'restart',
-      shortcut: 'R',
-      verbs: ['kill', 'restart'],
-      run: stopStart,
-    },
-    {
-      ...OWN,
-      id: 'keep-tool',
-      label: t('Keep the tool'),
-      icon: 'lock',
-      shortcut: 'Q',
-      hint: t('Uses the tool on several targets. Shift-click does the same.'),
-      isOn: toolKept,
-      unavailable: activeTool === null ? t('Choose a tool first, such as Kill with K.') : undefined,
-      run: () => setViewer({ toolKept: !toolKept }),
-    },
-    {
-      ...OWN,
-      id: 'cancel',
-      label: t('Cancel'),
-      title: t('Put the tool down, or clear the selection'),
-      icon: 'close',
-      shortcut: 'Esc',
-      run: cancel,
-    },
+    ...placed('own', 'hand', {
+      'stop-start': {
+        label: t('Kill the leader, or restart the store that is down'),
+        icon: 'restart',
+        shortcut: 'R',
+        verbs: ['kill', 'restart'],
+        run: stopStart,
+      },
+      'keep-tool': {
+        label: t('Keep the tool'),
+        icon: 'lock',
+        shortcut: 'Q',
+        hint: t('Uses the tool on several targets. Shift-click does the same.'),
+        isOn: toolKept,
+        unavailable:
+          activeTool === null ? t('Choose a tool first, such as Kill with K.') : undefined,
+        run: () => setViewer({ toolKept: !toolKept }),
+      },
+      cancel: {
+        label: t('Cancel'),
+        title: t('Put the tool down, or clear the selection'),
+        icon: 'close',
+        shortcut: 'Esc',
+        run: cancel,
+      },
+    }),
   ];
 }
 
@@ -113,36 +110,32 @@ function selectActions({ source }: Live): Action[] {
       run: (live) => clickEntity(live, { type: 'node', node }),
     };
   });
-  const isAlone = mapRegions(source.world).length < 2;
-  const unavailable = isAlone ? t('There is only one Region.') : undefined;
+  const hasOneRegion = mapRegions(source.world).length < 2;
+  const unavailable = hasOneRegion ? t('There is only one Region.') : undefined;
   return [
     ...stores,
-    {
-      ...OWN,
-      id: 'previous-region',
-      label: t('Previous Region'),
-      icon: 'left',
-      shortcut: '[',
-      unavailable,
-      run: (live) => cycleRegion(live, -1),
-    },
-    {
-      ...OWN,
-      id: 'next-region',
-      label: t('Next Region'),
-      icon: 'right',
-      shortcut: ']',
-      unavailable,
-      run: (live) => cycleRegion(live, 1),
-    },
-    {
-      ...OWN,
-      id: 'why',
-      label: t('Ask why about the selection'),
-      icon: 'help',
-      shortcut: 'Y',
-      run: (live) => askWhy(live),
-    },
+    ...placed('own', 'hand', {
+      'previous-region': {
+        label: t('Previous Region'),
+        icon: 'left',
+        shortcut: '[',
+        unavailable,
+        run: (live) => cycleRegion(live, -1),
+      },
+      'next-region': {
+        label: t('Next Region'),
+        icon: 'right',
+        shortcut: ']',
+        unavailable,
+        run: (live) => cycleRegion(live, 1),
+      },
+      why: {
+        label: t('Ask why about the selection'),
+        icon: 'help',
+        shortcut: 'Y',
+        run: (live) => askWhy(live),
+      },
+    }),
   ];
 }
 
@@ -157,9 +150,7 @@ function cycleRegion({ source }: Live, by: 1 | -1): void {
 }
 
 /** The action that opens manual transactions. Palette searches also match its heading. */
-const manualTxnAction = (): Action => ({
-  ...OWN,
-  id: 'transactions-by-hand',
+const manualTxnEntry = (): UnplacedAction => ({
   label: t('Begin a transaction, lock keys and commit by hand'),
   heading: t('Transactions, locks and deadlocks'),
   icon: 'lock',
@@ -193,26 +184,24 @@ function requestActions({ source }: Live): Action[] {
   }));
   return [
     ...forms,
-    ...(formClients.length > 0 ? [manualTxnAction()] : []),
-    {
-      ...OWN,
-      id: 'move-money',
-      label: t('Move money with one client'),
-      icon: 'twin',
-      shortcut: 'M',
-      verbs: ['move'],
-      run: moveMoney,
-      ...unlessPinned('move'),
-    },
-    {
-      ...OWN,
-      id: 'move-together',
-      label: t('Move money with all clients at once'),
-      icon: 'twin',
-      shortcut: 'Shift M',
-      verbs: ['move'],
-      run: (live) => void moveTogether(live),
-      ...unlessPinned('conflict'),
-    },
+    ...placed('own', 'hand', {
+      'transactions-by-hand': formClients.length > 0 ? manualTxnEntry() : null,
+      'move-money': {
+        label: t('Move money with one client'),
+        icon: 'twin',
+        shortcut: 'M',
+        verbs: ['move'],
+        run: moveMoney,
+        ...unlessPinned('move'),
+      },
+      'move-together': {
+        label: t('Move money with all clients at once'),
+        icon: 'twin',
+        shortcut: 'Shift M',
+        verbs: ['move'],
+        run: (live) => void moveTogether(live),
+        ...unlessPinned('conflict'),
+      },
+    }),
   ];
 }

@@ -5,7 +5,6 @@ import {
   FIGURE_NAMES,
   tabOf,
   VIEW_NAMES,
-  type FigureName,
   type ViewName,
 } from '../../../projections/pictures/views/names.ts';
 import { VIEWS } from '../../../projections/pictures/views/view-table.ts';
@@ -14,8 +13,8 @@ import type { Live } from '../../state/cluster/live.ts';
 import { isNonClusterView, openedByClusterTab, openedByTab } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 
-function figureAction(name: FigureName, shown: ViewName): Action {
-  return {
+export const figureActions = (shown: ViewName): Action[] =>
+  FIGURE_NAMES.map((name) => ({
     id: `figure-${name}`,
     ...VIEWS[name].entry(),
     icon: 'book',
@@ -25,11 +24,7 @@ function figureAction(name: FigureName, shown: ViewName): Action {
     line: `figure ${name}`,
     isOn: name === shown,
     run: () => setViewer({ view: name === shown ? null : name }),
-  };
-}
-
-export const figureActions = (shown: ViewName): Action[] =>
-  FIGURE_NAMES.map((name) => figureAction(name, shown));
+  }));
 
 const openCluster = (live: Live): void => setViewer({ view: openedByClusterTab(live) });
 
