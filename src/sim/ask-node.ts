@@ -18,19 +18,21 @@ export async function runOnNode(node: WorldNode, request: RunRequest): Promise<R
 export const commandKey = (sim: Simulation, node: WorldNode): InputKey =>
   inputKeyOf(sim.now, KIND.command, node.id, node.commands);
 
-/** Delivers a command as an input to one node. */
+/** Delivers a command as an input to one node. Returns `op`, the number of the operation that it starts, or null. */
 export async function commandNode(
   sim: Simulation,
   command: AnyCommand,
   to: { readonly node: NodeId; readonly op?: number; readonly input: NodeCommand },
-): Promise<void> {
+): Promise<number | null> {
   const node = sim.node(to.node);
+  const op = to.op ?? null;
   const key = commandKey(sim, node);
   const cause = sim.nextWorldRecord();
   const result = await runOnNode(node, { type: 'command', key, command: to.input, cause });
   node.commands += 1;
-  sim.emit({ type: 'command/given', command, op: to.op ?? null }, null);
+  sim.emit({ type: 'command/given', command, op }, null);
   mergeResult(sim, node, result);
+  return op;
 }
 
 /** Delivers one command to several nodes. It is journaled after all of them have processed it or died. */
@@ -41,7 +43,7 @@ export async function commandNodes(
 ): Promise<void> {
   const cause = sim.nextWorldRecord();
   const index = sim.commands.length - 1;
-  const answers: [WorldNode, RunResult][] = [];
+  const results: [WorldNode, RunResult][] = [];
   const deaths: HostDied[] = [];
   for (const [id, input] of inputs) {
     const node = sim.node(id);
@@ -50,7 +52,7 @@ export async function commandNodes(
     const request: RunRequest =
       input.type === 'reseed' ? input : { type: 'command', key, command: input, cause };
     try {
-      answers.push([node, await runOnNode(node, request)]);
+      results.push([node, await runOnNode(node, request)]);
       node.commands += 1;
     } catch (error) {
       if (!(error instanceof HostDied)) throw error;
@@ -60,7 +62,7 @@ export async function commandNodes(
   const recorded =
     deaths.length === 0 ? command : await recordMissed(sim, command, { index, deaths });
   sim.emit({ type: 'command/given', command: recorded, op: null }, null);
-  for (const [node, result] of answers) mergeResult(sim, node, result);
+  for (const [node, result] of results) mergeResult(sim, node, result);
   for (const { node, kept } of deaths) await crashNode(sim, { type: 'crash', node, kept });
 }
 

@@ -23,7 +23,10 @@ export const withPds = <Settings extends SettingChanges>(
   pds: number | undefined,
 ): Settings => (pds === undefined || pds === 1 ? settings : { ...settings, 'pd.members': pds });
 
-/** The replica count when zones are used. With one per store, PD would have no placement choice and one zone could hold half. */
+/**
+ * The replica count when zones are used. With a replica on every store, PD would have no placement choice, and one zone
+ * could hold half of the replicas.
+ */
 export const ZONED_REPLICAS = 3;
 
 export const withZones = (settings: SettingChanges, zones: number): SettingChanges =>

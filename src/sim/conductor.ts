@@ -5,7 +5,7 @@
 
 import { assert } from '../base/assert.ts';
 import type { Plain } from '../base/plain.ts';
-import { settingsFrom, type Settings } from '../tikv/config.ts';
+import { settingsFrom } from '../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { copyClock } from './clock.ts';
@@ -32,21 +32,14 @@ export interface ConductorOptions extends SimulationOptions<Command> {
 }
 
 /** The shape of the data that `save` returns. */
-interface SavedConductor {
+interface SavedConductor extends Pick<
+  Simulation,
+  'now' | 'lastKey' | 'ops' | 'worldRecords' | 'settings' | 'broken' | 'edition' | 'seed'
+> {
   readonly nodes: readonly { readonly node: WorldNode; readonly loop: Plain | null }[];
   readonly network: Plain;
   readonly journal: Plain;
-  readonly now: Micros;
-  readonly lastKey: InputKey | null;
-  /** The number of client operations started so far. */
-  readonly ops: number;
-  /** The number of records that the simulator itself has written. */
-  readonly worldRecords: number;
-  readonly settings: Settings;
-  readonly broken: readonly string[];
-  readonly written?: Readonly<Record<string, string>>;
-  readonly edition: number;
-  readonly seed: number;
+  readonly written?: Simulation['written'];
 }
 
 /** Copies a node without its host. Starting from a fresh node keeps one object shape, which keeps the hot loops fast. */
@@ -60,7 +53,7 @@ const copyOf = (node: WorldNode): WorldNode =>
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #sim: Simulation<Command>;
-  /** The edition to upgrade to before running anything new. A replay leaves it at the first, and so never upgrades. */
+  /** The edition to upgrade to before running anything new. In a replay it stays at `FIRST_EDITION`. */
   #liveEdition = FIRST_EDITION;
 
   private constructor(options: ConductorOptions) {

@@ -70,7 +70,7 @@ const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
     .flat()
     .flatMap(({ write }) => write.ops);
 
-interface Copy {
+interface ReplayedCopy {
   readonly conductor: Conductor;
   readonly hosts: InspectedHosts;
   /** The point in the recording that this copy was last replayed to. */
@@ -80,8 +80,8 @@ interface Copy {
 /** Inspects the disks of a single run. Its recording may grow between calls, but must not be replaced. */
 export class DiskInspector {
   readonly #options: InspectorOptions;
-  #copy: Copy | null = null;
-  #points: readonly InspectorCheckpoint[] = [];
+  #copy: ReplayedCopy | null = null;
+  #checkpoints: readonly InspectorCheckpoint[] = [];
   /** Settles when the latest inspection ends, so that inspections run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -117,8 +117,8 @@ export class DiskInspector {
   }
 
   /** Returns a cluster to replay from: the cached copy, unless it is already past `cut` or a checkpoint is closer. */
-  async #copyBefore(recording: Recording, cut: Cut): Promise<Omit<Copy, 'cut'>> {
-    const point = [...this.#points, this.#options.pointBefore?.(cut.at) ?? []]
+  async #copyBefore(recording: Recording, cut: Cut): Promise<Omit<ReplayedCopy, 'cut'>> {
+    const point = [...this.#checkpoints, this.#options.pointBefore?.(cut.at) ?? []]
       .flat()
       .filter(({ at }) => at < cut.at)
       .toSorted((a, b) => b.records - a.records)[0];
@@ -130,7 +130,7 @@ export class DiskInspector {
     const betweenWindows = (conductor: Conductor): Promise<void> | null => {
       if (conductor.records < savedAt + CHECKPOINT_EVERY) return null;
       savedAt = conductor.records;
-      return this.#keepPoint(conductor, hosts);
+      return this.#saveCheckpoint(conductor, hosts);
     };
     const options = { ...planOf(recording), hosts, betweenWindows };
     if (point === undefined) return { hosts, conductor: await Conductor.start(options) };
@@ -141,7 +141,7 @@ export class DiskInspector {
     };
   }
 
-  async #keepPoint(conductor: Conductor, hosts: InspectedHosts): Promise<void> {
+  async #saveCheckpoint(conductor: Conductor, hosts: InspectedHosts): Promise<void> {
     const point: InspectorCheckpoint = {
       at: conductor.now,
       records: conductor.records,
@@ -149,9 +149,9 @@ export class DiskInspector {
       conductor: clonePlain(await conductor.save()),
       disks: [...hosts.disks].map(([node, disk]) => [node, disk.load()] as const),
     };
-    this.#points = [...this.#points, point].slice(-CHECKPOINTS_MAX);
+    this.#checkpoints = [...this.#checkpoints, point].slice(-CHECKPOINTS_MAX);
   }
 }
 
-const hasPassed = ({ conductor, cut: last }: Copy, { at, records }: Cut): boolean =>
+const hasPassed = ({ conductor, cut: last }: ReplayedCopy, { at, records }: Cut): boolean =>
   last.at > at || (last.at === at && (last.records ?? conductor.records) > (records ?? Infinity));

@@ -54,7 +54,7 @@ const N = Object.fromEntries(NAMES.map((name) => [name, ofText(name)])) as Recor
 >;
 
 /** Like `text`, but cached, for the few values that occur very often. */
-const word = (name: FieldHash, value: string): FieldHash => mix(name, ofName(value));
+const cachedText = (name: FieldHash, value: string): FieldHash => mix(name, ofName(value));
 const text = (name: FieldHash, value: string): FieldHash => mix(name, ofText(value));
 const time = (name: FieldHash, value: number | null): FieldHash =>
   value === null ? mix(name, OF_NULL) : int(name, value);
@@ -85,18 +85,20 @@ export const ofId = ({ node, n }: AllFields<Id, 'node n'>): FieldHash => {
   return last.ofId;
 };
 
-const VOTER = word(N.role, 'Voter');
+const VOTER = cachedText(N.role, 'Voter');
 
 const ofPeer = ({ id, storeId, role }: AllFields<Peer, 'id storeId role'>): FieldHash =>
   ofFields(
-    int(N.id, id) + int(N.storeId, storeId) + (role === 'Voter' ? VOTER : word(N.role, role)),
+    int(N.id, id) + int(N.storeId, storeId) + (role === 'Voter' ? VOTER : cachedText(N.role, role)),
   );
 
 const position = (index: number, term: number): number => int(N.index, index) + int(N.term, term);
 
 const ofEntry = onceForEntry((e: AllFields<Entry, 'index term entryType data context'>) =>
   e.context === undefined
-    ? ofFields(position(e.index, e.term) + word(N.entryType, e.entryType) + text(N.data, e.data))
+    ? ofFields(
+        position(e.index, e.term) + cachedText(N.entryType, e.entryType) + text(N.data, e.data),
+      )
     : ofPlain(e, 'entries'),
 );
 
@@ -104,7 +106,7 @@ const ofAppended = onceForEntry((e: AllFields<Appended, 'index term digest'>) =>
   ofFields(position(e.index, e.term) + int(N.digest, e.digest)),
 );
 
-const PUT = word(N.type, 'put');
+const PUT = cachedText(N.type, 'put');
 
 const ofPut = ({ key, value }: AllFields<Put, 'type key value'>): FieldHash =>
   ofFields(PUT + text(N.key, key) + text(N.value, value));
@@ -118,20 +120,20 @@ const ofTaken = onceForEntry((e: AllFields<Taken, 'index term digest content'>) 
   ),
 );
 
-type UsualInMessage = 'msgType to from index term logTerm commit context entries';
-type RareInMessage = 'commitTerm snapshot reject rejectHint requestSnapshot priority';
+type CommonMessageFields = 'msgType to from index term logTerm commit context entries';
+type RareMessageFields = 'commitTerm snapshot reject rejectHint requestSnapshot priority';
 
-const ofMessage = (m: AllFields<Message, UsualInMessage | RareInMessage>): FieldHash => {
+const ofMessage = (m: AllFields<Message, CommonMessageFields | RareMessageFields>): FieldHash => {
   const rare =
     m.commitTerm ?? m.snapshot ?? m.reject ?? m.rejectHint ?? m.requestSnapshot ?? m.priority;
   if (rare !== undefined) return ofPlain(m, 'message');
-  const head = word(N.msgType, m.msgType) + int(N.to, m.to) + int(N.from, m.from);
+  const head = cachedText(N.msgType, m.msgType) + int(N.to, m.to) + int(N.from, m.from);
   const log = position(m.index, m.term) + int(N.logTerm, m.logTerm) + int(N.commit, m.commit);
   const context = m.context === undefined ? 0 : text(N.context, m.context);
   return ofFields(head + log + context + mix(N.entries, ofList(m.entries, ofEntry, 'entries')));
 };
 
-const RAFT = word(N.type, 'raft');
+const RAFT = cachedText(N.type, 'raft');
 
 type Address = Pick<Envelope, 'regionId' | 'regionEpoch' | 'fromPeer' | 'toPeer'>;
 
@@ -156,10 +158,12 @@ const sumOfAddress = ({ regionId, regionEpoch, fromPeer, toPeer }: Address): num
   return sum;
 };
 
-type UsualInEnvelope = 'type regionId regionEpoch fromPeer toPeer message';
-type RareInEnvelope = 'startKey endKey diskUsage extra checkPeers isTombstone mergeTarget';
+type CommonEnvelopeFields = 'type regionId regionEpoch fromPeer toPeer message';
+type RareEnvelopeFields = 'startKey endKey diskUsage extra checkPeers isTombstone mergeTarget';
 
-const ofEnvelope = (m: AllFields<Envelope, UsualInEnvelope | RareInEnvelope>): FieldHash => {
+const ofEnvelope = (
+  m: AllFields<Envelope, CommonEnvelopeFields | RareEnvelopeFields>,
+): FieldHash => {
   const rare =
     m.startKey ??
     m.endKey ??
@@ -185,12 +189,12 @@ const ofContext = (
           mix(N.regionEpoch, ofEpoch(c.regionEpoch)) +
           mix(N.peer, ofPeer(c.peer)) +
           int(N.term, c.term) +
-          (c.read === undefined ? 0 : word(N.read, c.read)),
+          (c.read === undefined ? 0 : cachedText(N.read, c.read)),
       );
 
 const ofCall = (m: AllFields<Call, 'type id context request'>): FieldHash =>
   ofFields(
-    word(N.type, m.type) +
+    cachedText(N.type, m.type) +
       int(N.id, m.id) +
       mix(N.context, ofContext(m.context)) +
       mix(N.request, ofPlain(m.request, 'request')),
@@ -199,7 +203,7 @@ const ofCall = (m: AllFields<Call, 'type id context request'>): FieldHash =>
 const ofOther = (m: Sent): FieldHash =>
   m.type === 'kv-request' || m.type === 'txn-request' ? ofCall(m) : ofPlain(m, 'message');
 
-const SENT = word(N.type, 'network/sent');
+const SENT = cachedText(N.type, 'network/sent');
 const ofSent = (
   e: AllFields<Of<'network/sent'>, 'type from to message arrivesAt lostAt'>,
 ): FieldHash =>
@@ -212,11 +216,11 @@ const ofSent = (
       time(N.lostAt, e.lostAt),
   );
 
-const DELIVERED = word(N.type, 'network/delivered');
+const DELIVERED = cachedText(N.type, 'network/delivered');
 const ofDelivered = (e: AllFields<Of<'network/delivered'>, 'type sent to'>): FieldHash =>
   ofFields(DELIVERED + mix(N.sent, ofId(e.sent)) + mix(N.to, ofNode(e.to)));
 
-const TIMEOUT_SET = word(N.type, 'raft/timeout-set');
+const TIMEOUT_SET = cachedText(N.type, 'raft/timeout-set');
 const ofTimeoutSet = (
   e: AllFields<Of<'raft/timeout-set'>, 'type region randomizedElectionTimeout electionElapsed'>,
 ): FieldHash =>
@@ -227,7 +231,7 @@ const ofTimeoutSet = (
       int(N.electionElapsed, e.electionElapsed),
   );
 
-const PROGRESS = word(N.type, 'raft/progress-changed');
+const PROGRESS = cachedText(N.type, 'raft/progress-changed');
 const ofProgress = (
   e: AllFields<
     Of<'raft/progress-changed'>,
@@ -240,14 +244,14 @@ const ofProgress = (
       int(N.peer, e.peer) +
       int(N.matched, e.matched) +
       int(N.nextIdx, e.nextIdx) +
-      word(N.state, e.state) +
+      cachedText(N.state, e.state) +
       mix(N.paused, ofBoolean(e.paused)) +
       int(N.inflight, e.inflight) +
       int(N.pendingSnapshot, e.pendingSnapshot) +
       mix(N.recentActive, ofBoolean(e.recentActive)),
   );
 
-const WRITE_STARTED = word(N.type, 'disk/write-started');
+const WRITE_STARTED = cachedText(N.type, 'disk/write-started');
 const ofWriteStarted = (
   e: AllFields<Of<'disk/write-started'>, 'type queue write ops durableAt'>,
 ): FieldHash =>
@@ -259,11 +263,11 @@ const ofWriteStarted = (
       int(N.durableAt, e.durableAt),
   );
 
-const DURABLE = word(N.type, 'disk/durable');
+const DURABLE = cachedText(N.type, 'disk/durable');
 const ofDurable = (e: AllFields<Of<'disk/durable'>, 'type queue write'>): FieldHash =>
   ofFields(DURABLE + text(N.queue, e.queue) + int(N.write, e.write));
 
-const APPEND = word(N.type, 'raft/appended');
+const APPEND = cachedText(N.type, 'raft/appended');
 const ofAppend = (e: AllFields<Of<'raft/appended'>, 'type region from entries'>): FieldHash =>
   ofFields(
     APPEND +
@@ -272,11 +276,11 @@ const ofAppend = (e: AllFields<Of<'raft/appended'>, 'type region from entries'>)
       mix(N.entries, ofList(e.entries, ofAppended, 'entries')),
   );
 
-const PERSISTED = word(N.type, 'raft/persisted');
+const PERSISTED = cachedText(N.type, 'raft/persisted');
 const ofPersisted = (e: AllFields<Of<'raft/persisted'>, 'type region index term'>): FieldHash =>
   ofFields(PERSISTED + int(N.region, e.region) + position(e.index, e.term));
 
-const COMMITTED = word(N.type, 'raft/committed');
+const COMMITTED = cachedText(N.type, 'raft/committed');
 const ofCommitted = (
   e: AllFields<Of<'raft/committed'>, 'type region index term by verdicts'>,
 ): FieldHash =>
@@ -284,11 +288,11 @@ const ofCommitted = (
     COMMITTED +
       int(N.region, e.region) +
       position(e.index, e.term) +
-      word(N.by, e.by) +
+      cachedText(N.by, e.by) +
       mix(N.verdicts, ofPlain(e.verdicts, 'verdicts')),
   );
 
-const ENTRIES_TAKEN = word(N.type, 'raftstore/entries-taken');
+const ENTRIES_TAKEN = cachedText(N.type, 'raftstore/entries-taken');
 const ofEntriesTaken = (
   e: AllFields<Of<'raftstore/entries-taken'>, 'type region entries'>,
 ): FieldHash =>
@@ -296,11 +300,11 @@ const ofEntriesTaken = (
     ENTRIES_TAKEN + int(N.region, e.region) + mix(N.entries, ofList(e.entries, ofTaken, 'entries')),
   );
 
-const STORED = word(N.type, 'raftstore/persisted');
+const STORED = cachedText(N.type, 'raftstore/persisted');
 const ofStored = (e: AllFields<Of<'raftstore/persisted'>, 'type region index term'>): FieldHash =>
   ofFields(STORED + int(N.region, e.region) + position(e.index, e.term));
 
-const APPLIED = word(N.type, 'raftstore/applied');
+const APPLIED = cachedText(N.type, 'raftstore/applied');
 const ofApplied = (
   e: AllFields<Of<'raftstore/applied'>, 'type region index term digest state refused'>,
 ): FieldHash =>
@@ -313,7 +317,7 @@ const ofApplied = (
       (e.refused === undefined ? 0 : mix(N.refused, ofBoolean(e.refused))),
   );
 
-const ROUTED = word(N.type, 'client/routed');
+const ROUTED = cachedText(N.type, 'client/routed');
 const ofRouted = (
   e: AllFields<Of<'client/routed'>, 'type op regionId to attempt cached'>,
 ): FieldHash =>
@@ -326,7 +330,7 @@ const ofRouted = (
       mix(N.cached, ofBoolean(e.cached)),
   );
 
-const PROPOSED = word(N.type, 'raftstore/proposed');
+const PROPOSED = cachedText(N.type, 'raftstore/proposed');
 const ofProposed = (
   e: AllFields<Of<'raftstore/proposed'>, 'type region index term client request'>,
 ): FieldHash =>
@@ -338,11 +342,11 @@ const ofProposed = (
       int(N.request, e.request),
   );
 
-const LEASE = word(N.type, 'raftstore/lease-changed');
+const LEASE = cachedText(N.type, 'raftstore/lease-changed');
 const ofLease = (
   e: AllFields<Of<'raftstore/lease-changed'>, 'type region state until'>,
 ): FieldHash =>
-  ofFields(LEASE + int(N.region, e.region) + word(N.state, e.state) + time(N.until, e.until));
+  ofFields(LEASE + int(N.region, e.region) + cachedText(N.state, e.state) + time(N.until, e.until));
 
 export const ofEvent = (event: LoomEvent): FieldHash => {
   switch (event.type) {

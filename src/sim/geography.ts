@@ -30,6 +30,7 @@ export const DISTANCES_MAX = 200;
 export const zoneIn = ({ labels }: Geography, node: NodeId): string | null =>
   labels[node]?.find(({ key }) => key === 'zone')?.value ?? null;
 
+/** Whether `distance` is the entry for zones `a` and `b`, in either order. */
 export const spans = (
   distance: Pick<ZoneDistance, 'a' | 'b'>,
   a: string | null,

@@ -77,7 +77,8 @@ export function deliverNow(sim: Simulation, sent: RecordId, cause: RecordId): vo
 function reschedule(sim: Simulation, flight: InFlightMessage, at: Micros, cause: RecordId): void {
   sim.network.arriveAt(flight, at);
   const { sent, to } = flight;
-  const [arrivesAt, lostAt] = flight.reason === null ? [at, null] : [null, at];
+  const arrivesAt = flight.reason === null ? at : null;
+  const lostAt = flight.reason === null ? null : at;
   sim.emit({ type: 'network/rescheduled', sent, to, arrivesAt, lostAt }, cause);
 }
 

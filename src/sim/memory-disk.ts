@@ -103,7 +103,7 @@ class Table {
 }
 
 /** Copies a row so that the caller cannot mutate the disk. Rows that hold a string are immutable and are not copied. */
-const unshared = (row: Row): Row => (typeof row[1] === 'string' ? row : clonePlain(row));
+const copyRow = (row: Row): Row => (typeof row[1] === 'string' ? row : clonePlain(row));
 
 export class MemoryDisk implements DiskBackend {
   /** Tables are created on first write, because most nodes use only a few of them. */
@@ -118,7 +118,7 @@ export class MemoryDisk implements DiskBackend {
     const image: Partial<Record<DiskStore, Row[]>> = {};
     for (const store of DISK_STORES) {
       const rows = this.#tables.get(store)?.sorted() ?? [];
-      if (rows.length > 0) image[store] = rows.map(unshared);
+      if (rows.length > 0) image[store] = rows.map(copyRow);
     }
     return image;
   }

@@ -58,9 +58,14 @@ export function memoryHosts(options: MemoryHostsOptions = {}): MemoryHosts {
   };
 }
 
+const HANDLERS: Record<NodeIoHandling, <T>(value: T) => T> = {
+  plain: (value) => value,
+  clone: clonePlain,
+  freeze: deepFreeze,
+};
+
 function wrapper(handling: NodeIoHandling): (node: Node) => Node {
-  const pass =
-    handling === 'clone' ? clonePlain : handling === 'freeze' ? deepFreeze : <T>(value: T) => value;
+  const pass = HANDLERS[handling];
   return (node) => ({
     id: node.id,
     step: (input: NodeInput) => pass(node.step(pass(input))),

@@ -11,7 +11,6 @@ import type { NodeMessage } from '../tikv/node/message.ts';
 import type { LossReason, LinkQuality } from './event.ts';
 import { compareKeys, isBefore, KIND, type InputKey } from './input-key.ts';
 import type { Arrival } from './host.ts';
-import type { RecordId } from './record-id.ts';
 import { linkTiming, type Geography, type LinkTiming } from './geography.ts';
 
 /**
@@ -46,14 +45,10 @@ export interface InFlightMessage extends Arrival {
   readonly incarnation: number;
 }
 
-export interface OutgoingMessage {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly at: Micros;
-  readonly message: NodeMessage;
-  readonly sent: RecordId;
-  readonly incarnation: number;
-}
+export type OutgoingMessage = Pick<
+  InFlightMessage,
+  'from' | 'to' | 'at' | 'message' | 'sent' | 'incarnation'
+>;
 
 /** When a message arrives or is lost. A duplicated message has a second arrival time, and a held one has none yet. */
 export interface Delivery {
@@ -145,6 +140,7 @@ export class Network {
         if (!link.hasOwnTiming) Object.assign(link, this.usualTiming(from, to));
   }
 
+  /** The link's timing unless it was set explicitly: that between its nodes' zones, or else the cluster's default. */
   usualTiming(from: NodeId, to: NodeId): LinkTiming {
     return linkTiming(this.#geography, from, to) ?? this.#timing;
   }
@@ -223,7 +219,7 @@ export class Network {
     const isDuplicated = chance(rng, link.duplicatePerMillion);
     const isReordered = chance(rng, link.reorderPerMillion);
     const extraDelay = between(rng, 0, link.latency);
-    const raft = (isDuplicated || isReordered) && outgoing.message.type === 'raft';
+    const isRaft = (isDuplicated || isReordered) && outgoing.message.type === 'raft';
     const reason = link.cut ? 'cut' : isLost ? 'chance' : null;
     if (reason !== null) {
       const lostAt = at + Math.max(1, Math.floor((latency * lossPercent) / 100));
@@ -235,10 +231,10 @@ export class Network {
       return { arrivesAt: null, lostAt: null, twinArrivesAt: null, held: true };
     }
     const inOrder = Math.max(at + latency, link.lastArrival);
-    const arrivesAt = isReordered && raft ? inOrder + extraDelay : inOrder;
+    const arrivesAt = isReordered && isRaft ? inOrder + extraDelay : inOrder;
     if (arrivesAt === inOrder) link.lastArrival = arrivesAt;
     this.#add(flightOf(outgoing, nextKeyOf(receiver, arrivesAt), null));
-    const twinArrivesAt = isDuplicated && raft ? arrivesAt + extraDelay : null;
+    const twinArrivesAt = isDuplicated && isRaft ? arrivesAt + extraDelay : null;
     if (twinArrivesAt !== null)
       this.#add(flightOf(outgoing, nextKeyOf(receiver, twinArrivesAt), null));
     return { arrivesAt, lostAt: null, twinArrivesAt, held: false };

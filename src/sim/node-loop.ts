@@ -2,7 +2,7 @@
 // same code runs in every host; only the disk differs.
 // (determinism.md#node-inputs, #node-loop, #power-loss, #disk-commits, #pauses)
 
-import { assert, must } from '../base/assert.ts';
+import { assert, errorText, must } from '../base/assert.ts';
 import { newRng, RngStreams, type Rng } from '../base/rng.ts';
 import { newList, NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
@@ -111,7 +111,7 @@ export class NodeLoop {
   #run = newRun();
   #end: RunResult['end'] = null;
   /** A lower bound on when the next timer or disk completion is due. Messages that arrive earlier skip that check. */
-  #ownAt: Micros = 0;
+  #nextInternalAt: Micros = 0;
   /** The timer that fired as the node's most recent input, or null if that input was not a timer. */
   #justFired: Timer | null = null;
 
@@ -121,10 +121,10 @@ export class NodeLoop {
     this.#backend = backend;
     this.#options = options;
     this.#streams = new RngStreams(boot.seed);
-    const isSteady = isPdNode(boot.node) && boot.settings['pd.members'] > 1;
+    const hasMonotonicClock = isPdNode(boot.node) && boot.settings['pd.members'] > 1;
     this.#state = {
-      clock: isSteady ? steadyClock(boot.at, boot.clock.ppm) : copyClock(boot.clock),
-      wall: isSteady ? copyClock(boot.clock) : null,
+      clock: hasMonotonicClock ? steadyClock(boot.at, boot.clock.ppm) : copyClock(boot.clock),
+      wall: hasMonotonicClock ? copyClock(boot.clock) : null,
       timers: newList(),
       timersSet: 0,
       disk: newDisk(
@@ -209,7 +209,7 @@ export class NodeLoop {
     // Ticks cannot be skipped if the clock drifts, because they are then unevenly spaced. Nor can they be skipped under
     // a student's rule, which may read the time.
     if (timer !== timers.at(-1) || clock.ppm !== 0 || talk !== null)
-      return this.#ownKey()?.[0] ?? Infinity;
+      return this.#nextInternalKey()?.[0] ?? Infinity;
     const ticks = this.#node?.idleTicks?.(timer.name) ?? 0;
     return Math.min(
       timer.due + ticks * (timer.at - clock.shown),
@@ -236,13 +236,13 @@ export class NodeLoop {
   }
 
   #runBetweenWindows(request: Exclude<RunRequest, WindowRequest>): RunResult | Promise<RunResult> {
-    this.#ownAt = 0;
+    this.#nextInternalAt = 0;
     this.#justFired = null;
     switch (request.type) {
       case 'boot':
         return this.#runBoot(request.cause);
       case 'command': {
-        const now = this.#read(request.key);
+        const now = this.#localTime(request.key);
         if (request.command.type === 'break-rules') this.#noteRules(request.command.rules);
         this.#step(request.key, request.cause, { type: 'command', now, command: request.command });
         return this.#result();
@@ -284,7 +284,7 @@ export class NodeLoop {
     this.#node = this.#create();
     const digest = imageDigest(disk);
     const key = inputKeyOf(this.#boot.at, KIND.command, this.#boot.node, 0);
-    this.#step(key, cause, { type: 'boot', now: this.#read(key), disk });
+    this.#step(key, cause, { type: 'boot', now: this.#localTime(key), disk });
     return Object.assign(this.#result(), { digest });
   }
 
@@ -293,22 +293,22 @@ export class NodeLoop {
       const arrival = arrivals[i] as Arrival;
       const { key } = arrival;
       if (!isBefore(key, until)) break;
-      if (this.#ownAt <= key[0]) this.#runOwn(key);
+      if (this.#nextInternalAt <= key[0]) this.#runInternalInputs(key);
       if (this.#end === null) this.#arrive(key, arrival);
     }
-    const result = this.#result(this.#runOwn(until));
+    const result = this.#result(this.#runInternalInputs(until));
     const { ops } = this.#run;
     if (ops.length === 0) return result;
     const committed = this.#backend.commit(ops, { from, to: until });
-    return committed === undefined ? result : after(committed, result);
+    return committed === undefined ? result : resolveAfter(committed, result);
   }
 
   /** Runs the timers and disk completions before `until`, and returns the key of the next one. */
-  #runOwn(until: InputKey): InputKey | null {
+  #runInternalInputs(until: InputKey): InputKey | null {
     while (this.#end === null) {
-      const key = this.#ownKey();
+      const key = this.#nextInternalKey();
       if (key === null || !isBefore(key, until)) {
-        this.#ownAt = key?.[0] ?? 0;
+        this.#nextInternalAt = key?.[0] ?? 0;
         return key;
       }
       if (key[1] === KIND.timer) this.#fire(key, this.#state.timers.at(-1) as Timer);
@@ -318,7 +318,7 @@ export class NodeLoop {
   }
 
   /** Returns the key of the next disk completion or timer, whichever is earlier. A paused node's timers do not fire. */
-  #ownKey(): InputKey | null {
+  #nextInternalKey(): InputKey | null {
     const { disk, timers, paused } = this.#state;
     const pending = nextCompletion(disk);
     const timer = paused ? undefined : timers.at(-1);
@@ -338,7 +338,7 @@ export class NodeLoop {
   }
 
   #arrive(key: InputKey, arrival: Arrival): void {
-    const now = this.#read(key);
+    const now = this.#localTime(key);
     const { message, from, sent } = arrival;
     if (arrival.word) this.#step(key, sent, { type: 'send-failed', now, to: from, message });
     else this.#step(key, sent, { type: 'message', now, from, message });
@@ -350,7 +350,7 @@ export class NodeLoop {
    */
   #fire(key: InputKey, timer: Timer): void {
     const { name, n, cause } = timer;
-    this.#step(key, cause, { type: 'timer', now: this.#read(key), name });
+    this.#step(key, cause, { type: 'timer', now: this.#localTime(key), name });
     const { timers } = this.#state;
     if (timers.at(-1)?.n === n) timers.pop();
     this.#justFired = timer;
@@ -359,7 +359,12 @@ export class NodeLoop {
   #persisted(key: InputKey, pending: PendingWrite): void {
     const { queue, n, sync } = pending.write;
     const durable: SimEvent | null = sync ? { type: 'disk/durable', queue, write: n } : null;
-    this.#step(key, pending.cause, { type: 'persisted', now: this.#read(key), queue, n }, durable);
+    this.#step(
+      key,
+      pending.cause,
+      { type: 'persisted', now: this.#localTime(key), queue, n },
+      durable,
+    );
   }
 
   /** Delivers all inputs that queued up during the pause: first finished writes, then due timers, then messages. */
@@ -396,7 +401,7 @@ export class NodeLoop {
       output = talk ? stepOnWrittenRules(this.#node, timed, talk) : this.#node.step(timed);
       if (output.timers.length > 0) checkTimers(output, this.#state.clock.shown);
     } catch (error) {
-      this.#end = { key, cause, bug: error instanceof Error ? error.message : String(error) };
+      this.#end = { key, cause, bug: errorText(error) };
       return;
     }
     const { events, messages, writes, timers } = output;
@@ -410,7 +415,7 @@ export class NodeLoop {
       const stepCause = silent ? cause : { node: this.#boot.node, n: firstRecord };
       for (let i = 0; i < writes.length; i++) {
         const pending = submit(this.#state.disk, writes[i] as DiskWrite, key[0], stepCause);
-        this.#ownAt = Math.min(this.#ownAt, pending.dueAt);
+        this.#nextInternalAt = Math.min(this.#nextInternalAt, pending.dueAt);
         if (pending.write.sync) started = pushed(started, writeStarted(pending));
       }
       for (let i = 0; i < timers.length; i++)
@@ -446,7 +451,7 @@ export class NodeLoop {
     timer.due = instantOf(clock, at, now + 1);
     timer.n = this.#state.timersSet++;
     timer.cause = cause;
-    this.#ownAt = Math.min(this.#ownAt, timer.due);
+    this.#nextInternalAt = Math.min(this.#nextInternalAt, timer.due);
     let index = timers.push(timer) - 1;
     for (; index > 0 && (timers[index - 1] as Timer).due <= timer.due; index--)
       timers[index] = timers[index - 1] as Timer;
@@ -454,7 +459,7 @@ export class NodeLoop {
   }
 
   /** Reads the node's local clock at the virtual time of the given input. */
-  #read(key: InputKey): Micros {
+  #localTime(key: InputKey): Micros {
     return readClock(this.#state.clock, key[0]);
   }
 
@@ -468,7 +473,7 @@ export class NodeLoop {
       .toSorted((a, b) => b.due - a.due || b.n - a.n);
   }
 
-  #result(next = this.#ownKey()): RunResult {
+  #result(next = this.#nextInternalKey()): RunResult {
     return {
       steps: this.#run.steps,
       next: this.#end === null ? next : null,
@@ -484,7 +489,7 @@ const diskRng = ({ node, incarnation }: Boot, seed: number): Rng =>
 
 const isSynced = ({ sync }: DiskWrite): boolean => sync;
 
-const after = <T>(done: Promise<void>, value: T): Promise<T> => done.then(() => value);
+const resolveAfter = <T>(done: Promise<void>, value: T): Promise<T> => done.then(() => value);
 
 function checkTimers({ timers }: NodeOutput, now: Micros): void {
   for (let i = 0; i < timers.length; i++) {

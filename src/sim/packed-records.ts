@@ -6,23 +6,23 @@
 import type { RequiredField, DeepRequired } from '../base/all-fields.ts';
 import { interned } from '../base/memoize.ts';
 import type { RecordId } from './record-id.ts';
-import type { JournalRecord, LoomEvent } from './record.ts';
+import type { EventOfType, JournalRecord, LoomEvent } from './record.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import { Packer, Unpacker, type Packed } from './packing.ts';
 
-type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
-
 /** A Raft message or envelope with only its required fields. Optional fields are detected at run time by counting keys. */
-type Usual<T> = Pick<T, RequiredField<T>>;
-type Envelope = Extract<Of<'network/sent'>['message'], { readonly type: 'raft' }>;
+type RequiredPart<T> = Pick<T, RequiredField<T>>;
+type Envelope = Extract<EventOfType<'network/sent'>['message'], { readonly type: 'raft' }>;
 type Message = Envelope['message'];
-type UsualEnvelope = Omit<Usual<Envelope>, 'message'> & { readonly message: Usual<Message> };
+type RequiredEnvelope = Omit<RequiredPart<Envelope>, 'message'> & {
+  readonly message: RequiredPart<Message>;
+};
 
 /** The fields that an event's codec must carry: all except those that make it fall back to JSON. */
 type PackedFields<Event> =
-  Event extends Of<'network/sent'>
-    ? Omit<Event, 'message'> & { readonly message: UsualEnvelope }
-    : Event extends Of<'raftstore/applied'>
+  Event extends EventOfType<'network/sent'>
+    ? Omit<Event, 'message'> & { readonly message: RequiredEnvelope }
+    : Event extends EventOfType<'raftstore/applied'>
       ? Omit<Event, 'refused'>
       : Event;
 
@@ -60,7 +60,7 @@ function packMessage(out: Packer, m: Message): void {
   out.int(m.index).list(m.entries, packShared).int(m.commit);
 }
 
-function unpackMessage(from: Unpacker): DeepRequired<Usual<Message>> {
+function unpackMessage(from: Unpacker): DeepRequired<RequiredPart<Message>> {
   if (from.flag()) return from.part();
   return {
     msgType: from.part(),

@@ -19,7 +19,7 @@ export class Packer {
   #length = 0;
   readonly #parts: unknown[] = [];
   /** The index in `#parts` of each value written with `shared`. */
-  readonly #places = new Map<unknown, number>();
+  readonly #sharedIndexes = new Map<unknown, number>();
 
   constructor(wordsExpected: number) {
     this.#words = new Int32Array(wordsExpected + 1);
@@ -42,9 +42,9 @@ export class Packer {
 
   /** Like `part`, but a repeated name or object is written only once and shared after unpacking. */
   shared(value: unknown): this {
-    const index = this.#places.get(value);
+    const index = this.#sharedIndexes.get(value);
     if (index !== undefined) return this.int(index);
-    this.#places.set(value, this.#parts.length);
+    this.#sharedIndexes.set(value, this.#parts.length);
     return this.part(value);
   }
 

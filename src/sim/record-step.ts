@@ -31,7 +31,7 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
   if (durable !== null) journal.append(at, { node: from, n: n++ }, cause, durable);
   for (let i = 0; i < events.length; i++)
     journal.append(at, { node: from, n: n++ }, cause, events[i]!);
-  if (events.length > 0 && isPdNode(from)) followPd(sim, node, events);
+  if (events.length > 0 && isPdNode(from)) trackPdEvents(sim, node, events);
   for (let i = 0; i < started.length; i++)
     journal.append(at, { node: from, n: n++ }, cause, started[i]!);
   for (let i = 0; i < messages.length; i++) {
@@ -49,7 +49,7 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
 }
 
 /** Tracks PD's leader and the stores' zones, which the simulation needs to route PD commands and set link latencies. */
-function followPd(sim: Simulation, node: WorldNode, events: StepResult['events']): void {
+function trackPdEvents(sim: Simulation, node: WorldNode, events: StepResult['events']): void {
   for (const event of events) {
     const { type } = event;
     if (type === 'pd/store-changed')
@@ -92,6 +92,7 @@ export function mergeFlight(sim: Simulation, flight: InFlightMessage): void {
   // The receiver may not exist, because a recording's initial disks can refer to a store that is not in its cluster.
   const node = sim.nodes.get(flight.to);
   if (node === undefined) return lose(sim, flight, { at, reason: 'receiver-down' });
+  // A send-failure notice is not journaled. It only has to be queued if its node is paused.
   if (flight.word) {
     if (node.status === 'paused' && isFor(node, flight)) node.waiting.push(flight);
     return;

@@ -33,6 +33,7 @@ export interface Recording {
 /** Everything needed to start a cluster. */
 export type ClusterStart = Pick<Recording, 'edition' | 'seed' | 'cluster' | 'base'>;
 
+/** Extracts the fields needed to start a recording's cluster. */
 export const planOf = ({ edition, seed, cluster, base }: ClusterStart): ClusterStart => ({
   edition,
   seed,
@@ -44,8 +45,8 @@ export const planOf = ({ edition, seed, cluster, base }: ClusterStart): ClusterS
 export function mainCommandsOf<Each extends Pick<TimedCommand, 'command'> & Marked>(
   action: readonly Each[],
 ): readonly Each[] {
-  const isFrame = ({ command }: Each): boolean =>
+  const isBeginOrCommit = ({ command }: Each): boolean =>
     command.type === 'request' && ['begin', 'commit'].includes(command.request.type);
-  const main = action.filter((each) => !isSetup(each) && !isFrame(each));
+  const main = action.filter((each) => !isSetup(each) && !isBeginOrCommit(each));
   return main.length > 0 ? main : action;
 }

@@ -19,15 +19,15 @@ export interface ReplayOptions extends Omit<ConductorOptions, keyof ClusterStart
 const PROGRESS_INTERVAL = 1_000_000;
 
 /** Identifies a recording's command. `number` starts at 1, because it is shown to users. */
-interface Numbered {
+interface NumberedCommand {
   readonly number: number;
   readonly type: Command['type'];
 }
 
 /** The ways a replay can fail. The error messages for them are in `projections`. */
 export type ReplayMismatch =
-  | ({ readonly kind: 'differs-before-command' } & Numbered)
-  | ({ readonly kind: 'command-refused'; readonly refusal: CommandRefusal } & Numbered)
+  | ({ readonly kind: 'differs-before-command' } & NumberedCommand)
+  | ({ readonly kind: 'command-refused'; readonly refusal: CommandRefusal } & NumberedCommand)
   | { readonly kind: 'differs-before-end' | 'history-differs' }
   | { readonly kind: 'engine-failed'; readonly error: string };
 

@@ -100,6 +100,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   lastKey: InputKey | null = null;
   /** How many client operations have been started. */
   ops = 0;
+  /** The number of records that the simulator itself has written. */
   worldRecords = 0;
   /** The cached result of `statuses()`. It is rebuilt when a node's status has changed. */
   #statuses: NodeStatuses = new Map();
@@ -147,6 +148,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return next;
   }
 
+  /** Advances `lastKey` to this input, unless a later one has already run. */
   ranTo(key: InputKey): void {
     if (this.lastKey === null || isBefore(this.lastKey, key)) this.lastKey = key;
   }

@@ -25,14 +25,15 @@ interface Window {
   readonly from: InputKey;
   readonly until: InputKey;
   readonly flights: readonly InFlightMessage[];
-  answers: readonly NodeResult[];
+  results: readonly NodeResult[];
+  /** The errors of the hosts that died during this window. */
   died: readonly HostDied[];
 }
 
 /** Runs and journals the window. `until` is at most one lookahead after `from`. Returns null if it ran synchronously. */
 export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Promise<void> | null {
   const flights = sim.network.due(until);
-  const window: Window = { from, until, flights, answers: NONE, died: NONE };
+  const window: Window = { from, until, flights, results: NONE, died: NONE };
   let running: readonly Promise<void>[] = NONE;
   for (const node of sim.nodeList) {
     const arrivals = arrivalsOf(node, flights);
@@ -84,7 +85,7 @@ function runNode(
   const { from, until } = window;
   try {
     const result = node.host.run({ type: 'window', from, until, arrivals });
-    if (!('steps' in result)) return addResultLater(window, node, result);
+    if (!('steps' in result)) return addAsyncResult(window, node, result);
     addResult(window, node, result);
   } catch (error) {
     noteDeath(window, error);
@@ -94,10 +95,10 @@ function runNode(
 
 function addResult(window: Window, node: WorldNode, result: RunResult): void {
   const next = keyAt(result, 0, window.until);
-  window.answers = pushed(window.answers, { node, result, merged: 0, next, at: next[0] });
+  window.results = pushed(window.results, { node, result, merged: 0, next, at: next[0] });
 }
 
-const addResultLater = (
+const addAsyncResult = (
   window: Window,
   node: WorldNode,
   result: Promise<RunResult>,
@@ -113,18 +114,18 @@ function noteDeath(window: Window, error: unknown): void {
 }
 
 /** Merges the window's messages and node steps, each already sorted by key. A message precedes the step that receives it. */
-function merge(sim: Simulation, { flights, until, answers }: Window): void {
-  for (const { node, result } of answers) {
+function merge(sim: Simulation, { flights, until, results }: Window): void {
+  for (const { node, result } of results) {
     node.next = result.next;
     node.nextRecord = result.nextRecord;
     if (result.last !== null) sim.ranTo(result.last);
   }
   const { network } = sim;
-  for (let landed = 0; ;) {
-    const first = earliest(answers);
+  for (let mergedFlights = 0; ;) {
+    const first = earliest(results);
     const key = first?.next ?? until;
-    for (; landed < flights.length; landed++) {
-      const flight = flights[landed] as InFlightMessage;
+    for (; mergedFlights < flights.length; mergedFlights++) {
+      const flight = flights[mergedFlights] as InFlightMessage;
       if (flight.key !== key && isBefore(key, flight.key)) break;
       if (network.hasDue(flight.key)) loseBefore(sim, flight.key);
       mergeFlight(sim, flight);
@@ -135,11 +136,11 @@ function merge(sim: Simulation, { flights, until, answers }: Window): void {
   }
 }
 
-function earliest(answers: readonly NodeResult[]): NodeResult | null {
-  if (answers.length === 0) return null;
-  let first = answers[0] as NodeResult;
-  for (let i = 1; i < answers.length; i++) {
-    const other = answers[i] as NodeResult;
+function earliest(results: readonly NodeResult[]): NodeResult | null {
+  if (results.length === 0) return null;
+  let first = results[0] as NodeResult;
+  for (let i = 1; i < results.length; i++) {
+    const other = results[i] as NodeResult;
     if (other.at > first.at || other.next === first.next) continue;
     if (other.at < first.at || isBefore(other.next, first.next)) first = other;
   }
@@ -151,11 +152,11 @@ function keyAt({ steps, end }: RunResult, merged: number, until: InputKey): Inpu
   return merged === steps.length && end !== null ? end.key : until;
 }
 
-function mergeNext(sim: Simulation, answer: NodeResult, until: InputKey): void {
-  const { node, result } = answer;
-  const step = result.steps[answer.merged++];
-  answer.next = keyAt(result, answer.merged, until);
-  answer.at = answer.next[0];
+function mergeNext(sim: Simulation, nodeResult: NodeResult, until: InputKey): void {
+  const { node, result } = nodeResult;
+  const step = result.steps[nodeResult.merged++];
+  nodeResult.next = keyAt(result, nodeResult.merged, until);
+  nodeResult.at = nodeResult.next[0];
   if (step !== undefined) mergeStep(sim, node, step);
   else if (result.end !== null) mergeEnd(sim, node, result.end);
 }

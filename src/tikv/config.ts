@@ -22,18 +22,18 @@ export type Setting = NumberSetting | SwitchSetting;
 type Values = readonly [teach: number, tikv: number];
 type Bounds = readonly [min: number, max: number];
 
-const numbers =
-  (unit: NumberSetting['unit'], usual: Bounds) =>
-  ([teach, tikv]: Values, [min, max] = usual): NumberSetting => ({
+const numberSetting =
+  (unit: NumberSetting['unit'], defaultBounds: Bounds) =>
+  ([teach, tikv]: Values, [min, max] = defaultBounds): NumberSetting => ({
     teach,
     tikv,
     unit,
     min,
     max,
   });
-const ms = numbers('ms', [1, 3_600_000]);
-const count = numbers('count', [1, 1_000_000]);
-const bytes = numbers('bytes', [1, 2 ** 40]);
+const ms = numberSetting('ms', [1, 3_600_000]);
+const count = numberSetting('count', [1, 1_000_000]);
+const bytes = numberSetting('bytes', [1, 2 ** 40]);
 const flag = (teach: boolean, tikv: boolean): SwitchSetting => ({
   teach,
   tikv,

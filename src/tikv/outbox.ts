@@ -26,7 +26,7 @@ export interface StepOutput<M, E> {
   readonly isLast?: true;
 }
 
-const nothing = <M, E>(): {
+const emptyOutput = <M, E>(): {
   -readonly [Part in keyof StepOutput<M, E>]: StepOutput<M, E>[Part];
 } => ({ events: NONE, messages: NONE, writes: NONE, timers: NONE });
 
@@ -34,9 +34,9 @@ export class Outbox<M, E> implements Sink<M, E> {
   now: Micros = 0;
   /** The number of writes so far. It is saved with the node. */
   written = 0;
-  #output = nothing<M, E>();
+  #output = emptyOutput<M, E>();
   /** The output as it was when the node lost power. */
-  #last: StepOutput<M, E> | null = null;
+  #outputAtPowerLoss: StepOutput<M, E> | null = null;
 
   /** The events of this step so far. */
   get events(): readonly E[] {
@@ -75,14 +75,14 @@ export class Outbox<M, E> implements Sink<M, E> {
 
   /** Simulates a power loss. Any further output in this step is discarded. */
   cutPower(): void {
-    this.#last ??= { ...this.#output, isLast: true };
-    this.#output = nothing();
+    this.#outputAtPowerLoss ??= { ...this.#output, isLast: true };
+    this.#output = emptyOutput();
   }
 
   /** Returns this step's output and resets the outbox. */
   take(): StepOutput<M, E> {
-    const output = this.#last ?? this.#output;
-    this.#output = nothing();
+    const output = this.#outputAtPowerLoss ?? this.#output;
+    this.#output = emptyOutput();
     return output;
   }
 }

@@ -49,10 +49,9 @@ export const clientCommands: CommandTable<ClientsCommand> = {
     lasts: false,
     fault: null,
     refusal: ({ client }, world) => actorProblem(client, world, 'client', 'continue-commit'),
-    async carryOut(sim, command) {
+    carryOut(sim, command) {
       const { type, client: node, toEnd } = command;
-      await commandNode(sim, command, { node, input: { type, toEnd } });
-      return null;
+      return commandNode(sim, command, { node, input: { type, toEnd } });
     },
   },
   outside: {
@@ -87,20 +86,18 @@ export const clientCommands: CommandTable<ClientsCommand> = {
       const fits = duration === null || (Number.isSafeInteger(duration) && duration >= 1000);
       return fits ? null : { kind: 'load-too-short' };
     },
-    async carryOut(sim, command) {
-      const { client: node, load } = command;
-      await commandNode(sim, command, { node, input: { type: 'load', load } });
-      return null;
-    },
+    carryOut: (sim, command) =>
+      commandNode(sim, command, {
+        node: command.client,
+        input: { type: 'load', load: command.load },
+      }),
   },
   'load-stop': {
     nodes: ({ client }) => [client],
     lasts: false,
     fault: null,
     refusal: ({ client }, world) => actorProblem(client, world, 'client', 'stop-load'),
-    async carryOut(sim, command) {
-      await commandNode(sim, command, { node: command.client, input: { type: 'load-stop' } });
-      return null;
-    },
+    carryOut: (sim, command) =>
+      commandNode(sim, command, { node: command.client, input: { type: 'load-stop' } }),
   },
 };

@@ -42,16 +42,20 @@ export interface CommandFault {
   readonly timing?: LinkTiming;
 }
 
-type Does = CommandFault['does'];
+type FaultEffect = CommandFault['does'];
 
-export const onNodes = (does: Does, kind: FaultKind, ...nodes: NodeId[]): CommandFault => ({
+export const onNodes = (does: FaultEffect, kind: FaultKind, ...nodes: NodeId[]): CommandFault => ({
   kind,
   does,
   nodes,
   links: [],
 });
 
-export const onLinks = (does: Does, kind: FaultKind, ...links: LinkPattern[]): CommandFault => ({
+export const onLinks = (
+  does: FaultEffect,
+  kind: FaultKind,
+  ...links: LinkPattern[]
+): CommandFault => ({
   kind,
   does,
   nodes: [],

@@ -83,7 +83,18 @@ export type NetworkCommand =
   /** Releases one held message or, if `message` is null, releases all of them and removes every hold filter. */
   | { readonly type: 'release'; readonly message: RecordId | null };
 
-type Of<Type extends NetworkCommand['type']> = Extract<NetworkCommand, { readonly type: Type }>;
+type CommandOf<Type extends NetworkCommand['type']> = Extract<
+  NetworkCommand,
+  { readonly type: Type }
+>;
+
+/** The defaults for a command that acts on one message, which must still be in the network. */
+const ON_ONE_MESSAGE = {
+  nodes: () => [],
+  lasts: false,
+  refusal: ({ message }: { readonly message: RecordId }, world: ValidationContext) =>
+    messageProblem(message, world),
+};
 
 export const networkCommands: CommandTable<NetworkCommand> = {
   partition: {
@@ -194,10 +205,8 @@ export const networkCommands: CommandTable<NetworkCommand> = {
     ),
   },
   drop: {
-    nodes: () => [],
-    lasts: false,
+    ...ON_ONE_MESSAGE,
     fault: () => onLinks('break', 'message'),
-    refusal: ({ message }, world) => messageProblem(message, world),
     carryOut: journaled((sim, { message }) => dropMessage(sim, message)),
   },
   'drop-kind': {
@@ -212,8 +221,7 @@ export const networkCommands: CommandTable<NetworkCommand> = {
     }),
   },
   duplicate: {
-    nodes: () => [],
-    lasts: false,
+    ...ON_ONE_MESSAGE,
     fault: () => onLinks('break', 'message'),
     refusal: ({ message }, world) =>
       messageProblem(message, world) ??
@@ -221,8 +229,7 @@ export const networkCommands: CommandTable<NetworkCommand> = {
     carryOut: journaled((sim, { message }, { cause }) => duplicateMessage(sim, message, cause)),
   },
   delay: {
-    nodes: () => [],
-    lasts: false,
+    ...ON_ONE_MESSAGE,
     fault: () => onLinks('break', 'message'),
     refusal: ({ message, by }, world) =>
       Number.isSafeInteger(by) && by > 0 && by <= 60_000_000
@@ -231,17 +238,13 @@ export const networkCommands: CommandTable<NetworkCommand> = {
     carryOut: journaled((sim, { message, by }, { cause }) => delayMessage(sim, message, by, cause)),
   },
   deliver: {
-    nodes: () => [],
-    lasts: false,
+    ...ON_ONE_MESSAGE,
     fault: () => onLinks('steer', 'hold'),
-    refusal: ({ message }, world) => messageProblem(message, world),
     carryOut: journaled((sim, { message }, { cause }) => deliverNow(sim, message, cause)),
   },
   hold: {
-    nodes: () => [],
-    lasts: false,
+    ...ON_ONE_MESSAGE,
     fault: () => onLinks('break', 'hold'),
-    refusal: ({ message }, world) => messageProblem(message, world),
     carryOut: journaled((sim, { message }, { cause }) => holdMessage(sim, message, cause)),
   },
   'hold-kind': {
@@ -289,7 +292,7 @@ function endsOf({ from, to }: HoldFilter): NodeId[] {
 
 // ---- Validation ----
 
-function partitionProblem(groups: Of<'partition'>['groups']): CommandRefusal | null {
+function partitionProblem(groups: CommandOf<'partition'>['groups']): CommandRefusal | null {
   if (groups.length < 2 || groups.some((group) => group.length === 0))
     return { kind: 'too-few-sides' };
   const all = groups.flat();
@@ -317,7 +320,10 @@ const messageProblem = (id: RecordId, world: ValidationContext): CommandRefusal 
 
 // ---- Execution ----
 
-function* linksBetween({ groups, oneWay }: Of<'partition'>): Generator<Omit<LinkChange, 'cause'>> {
+function* linksBetween({
+  groups,
+  oneWay,
+}: CommandOf<'partition'>): Generator<Omit<LinkChange, 'cause'>> {
   for (const [i, side] of groups.entries()) {
     for (const [j, other] of groups.entries()) {
       if (i === j || (oneWay && i !== 0)) continue;

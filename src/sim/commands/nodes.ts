@@ -76,7 +76,7 @@ export type NodesCommand =
     }
   | NodeCrash;
 
-type Of<Type extends NodesCommand['type']> = Extract<NodesCommand, { readonly type: Type }>;
+type CommandOf<Type extends NodesCommand['type']> = Extract<NodesCommand, { readonly type: Type }>;
 
 export const nodes: CommandTable<NodesCommand> = {
   kill: {
@@ -96,10 +96,9 @@ export const nodes: CommandTable<NodesCommand> = {
       parseNodeId(node)?.kind === 'client'
         ? actorProblem(node, world, 'client', 'commit')
         : { kind: 'no-commit-steps', node },
-    async carryOut(sim, command) {
+    carryOut(sim, command) {
       const { node, step } = command;
-      await commandNode(sim, command, { node, input: { type: 'kill-at', step } });
-      return null;
+      return commandNode(sim, command, { node, input: { type: 'kill-at', step } });
     },
   },
   restart: {
@@ -260,7 +259,7 @@ export function nextClient(nodes: readonly NodeId[]): NodeId | null {
   return clients < CLIENTS_MAX ? `c${clients + 1}` : null;
 }
 
-function joinProblem(command: Of<'join'>, nodes: NodeStatuses): CommandRefusal | null {
+function joinProblem(command: CommandOf<'join'>, nodes: NodeStatuses): CommandRefusal | null {
   const kind = parseNodeId(command.node)?.kind;
   if (kind === 'store') return storeJoinProblem(command, nodes);
   if (kind !== 'client') return { kind: 'cannot-join', node: command.node };
@@ -269,7 +268,7 @@ function joinProblem(command: Of<'join'>, nodes: NodeStatuses): CommandRefusal |
   return command.node === next ? null : { kind: 'client-out-of-turn', next };
 }
 
-function storeJoinProblem({ node }: Of<'join'>, nodes: NodeStatuses): CommandRefusal | null {
+function storeJoinProblem({ node }: CommandOf<'join'>, nodes: NodeStatuses): CommandRefusal | null {
   const number = parseNodeId(node)?.number ?? 0;
   const stores = storesAmong(nodes);
   if (nodes.has(node)) return { kind: 'store-number-taken', node, next: nextStore(stores) };
@@ -285,7 +284,10 @@ function labelsProblem(labels: readonly StoreLabel[]): CommandRefusal | null {
   return repeated === undefined ? null : { kind: 'label-twice', label: repeated };
 }
 
-function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): CommandRefusal | null {
+function diskProblem(
+  { node, fault }: CommandOf<'disk'>,
+  nodes: NodeStatuses,
+): CommandRefusal | null {
   if (nodes.get(node) === 'destroyed') return { kind: 'no-disk', node };
   if (usageOn(fault) !== 'Normal' && parseNodeId(node)?.kind !== 'store')
     return { kind: 'no-user-data', node };
@@ -297,7 +299,10 @@ function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): CommandR
 
 // ---- Execution ----
 
-async function pauseOrResume(sim: Simulation, command: Of<'pause' | 'resume'>): Promise<null> {
+async function pauseOrResume(
+  sim: Simulation,
+  command: CommandOf<'pause' | 'resume'>,
+): Promise<null> {
   const node = sim.node(command.node);
   const arrivals = node.waiting;
   const isPause = command.type === 'pause';

@@ -17,27 +17,23 @@ export const pdCommands: CommandTable<PdRequestCommand> = {
     lasts: false,
     fault: null,
     refusal: ({ request }, world) => {
-      const running =
-        request.type === 'remove-failed-stores'
-          ? request.stores
-              .map(storeNode)
-              .find((node) => ['up', 'paused'].includes(world.statuses.get(node) ?? ''))
-          : undefined;
-      // Reject unsafe recovery while a "failed" store runs, since it would keep serving beside the recovered Region.
-      if (running !== undefined) return { kind: 'store-still-runs', node: running };
-      const successor = request.type === 'transfer-pd-leader' ? request.member : null;
-      if (successor !== null && !world.statuses.has(successor))
-        return { kind: 'no-such-member', node: successor };
-      return (
-        pdProblem(world, 'answer') ??
-        (successor === null ? null : actorProblem(successor, world, 'pd', 'take-over'))
-      );
+      if (request.type === 'remove-failed-stores') {
+        // Reject unsafe recovery while a "failed" store runs, since it would keep serving beside the recovered Region.
+        const running = request.stores
+          .map(storeNode)
+          .find((node) => ['up', 'paused'].includes(world.statuses.get(node) ?? ''));
+        if (running !== undefined) return { kind: 'store-still-runs', node: running };
+      }
+      if (request.type !== 'transfer-pd-leader' || request.member === null)
+        return pdProblem(world, 'answer');
+      const { member } = request;
+      if (!world.statuses.has(member)) return { kind: 'no-such-member', node: member };
+      return pdProblem(world, 'answer') ?? actorProblem(member, world, 'pd', 'take-over');
     },
     async carryOut(sim, command) {
       const { request } = command;
       const node = must(sim.pdLeader(), 'the leader of PD');
-      await commandNode(sim, command, { node, input: { type: 'pd', request } });
-      return null;
+      return commandNode(sim, command, { node, input: { type: 'pd', request } });
     },
   },
 };

@@ -32,10 +32,9 @@ export const raftCommands: CommandTable<ReplicaCommand> = {
     lasts: false,
     fault: ({ node }) => onNodes('steer', 'election', node),
     refusal: ({ node }, world) => actorProblem(node, world, 'store', 'campaign'),
-    async carryOut(sim, command) {
+    carryOut(sim, command) {
       const { node, region: regionId } = command;
-      await commandNode(sim, command, { node, input: { type: 'campaign', regionId } });
-      return null;
+      return commandNode(sim, command, { node, input: { type: 'campaign', regionId } });
     },
   },
   admin: {
@@ -44,10 +43,9 @@ export const raftCommands: CommandTable<ReplicaCommand> = {
     fault: null,
     refusal: ({ node, request }, world) =>
       actorProblem(node, world, 'store', 'admin') ?? unknownStoreProblem(request, world.statuses),
-    async carryOut(sim, command) {
+    carryOut(sim, command) {
       const { node, region: regionId, request } = command;
-      await commandNode(sim, command, { node, input: { type: 'admin', regionId, request } });
-      return null;
+      return commandNode(sim, command, { node, input: { type: 'admin', regionId, request } });
     },
   },
   'set-timer': {
@@ -74,13 +72,12 @@ export const raftCommands: CommandTable<ReplicaCommand> = {
   },
 };
 
+function storesNamedIn(request: AdminRequest): number[] {
+  if (request.type === 'transfer-leader') return [request.to];
+  return request.type === 'change-peer' ? request.changes.map(({ store }) => store) : [];
+}
+
 function unknownStoreProblem(request: AdminRequest, nodes: NodeStatuses): CommandRefusal | null {
-  const stores =
-    request.type === 'transfer-leader'
-      ? [request.to]
-      : request.type === 'change-peer'
-        ? request.changes.map(({ store }) => store)
-        : [];
-  const unknown = stores.find((store) => !nodes.has(storeNode(store)));
+  const unknown = storesNamedIn(request).find((store) => !nodes.has(storeNode(store)));
   return unknown === undefined ? null : { kind: 'no-such-store', node: storeNode(unknown) };
 }

@@ -31,7 +31,7 @@ export const stateMachineSafety = (): Judge =>
     },
   });
 
-/** Checks that a store applies only committed entries on its disk. A leader may apply its own before the fsync. */
+/** Checks that a store applies only committed entries that are on its disk. A leader need not wait for fsync. */
 export const appliedBound = (): Judge =>
   judgeOf({
     id: 'inv:R10',
@@ -81,19 +81,19 @@ export const appliedBound = (): Judge =>
   });
 
 /** Whether the Region or a neighbor overlaps the destroyed range. A merge may be applied but not yet reported. */
-function isNear(
+function isNearDestroyedRange(
   destroyed: BytesRange,
   id: RegionId,
-  held: ReadonlyMap<RegionId, TrackedRegion>,
+  regions: ReadonlyMap<RegionId, TrackedRegion>,
 ): boolean {
-  const own = held.get(id)?.region;
-  if (own === undefined) return true;
+  const current = regions.get(id)?.region;
+  if (current === undefined) return true;
   const bounds = boundsOf('txn', destroyed);
   const touches = ({ region }: TrackedRegion): boolean =>
-    region === own ||
-    (own.endKey !== '' && region.startKey === own.endKey) ||
-    (own.startKey !== '' && region.endKey === own.startKey);
-  return [...held.values()].some((each) => touches(each) && regionsOverlap(each.region, bounds));
+    region === current ||
+    (current.endKey !== '' && region.startKey === current.endKey) ||
+    (current.startKey !== '' && region.endKey === current.startKey);
+  return [...regions.values()].some((each) => touches(each) && regionsOverlap(each.region, bounds));
 }
 
 /** Checks that replicas at the same index have the same data, except where UnsafeDestroyRange has bypassed the log. */
@@ -116,7 +116,8 @@ export function replicaAgreement(): Judge {
       const { region, index, state } = event;
       const first = past.region(region)?.applied.at(index);
       if (first === undefined || first.state === state) return null;
-      if (memory.destroyed && isNear(memory.destroyed, region, ranges.on(id.node))) return null;
+      if (memory.destroyed && isNearDestroyedRange(memory.destroyed, region, ranges.on(id.node)))
+        return null;
       return {
         says: phrase(
           '{store} and {otherStore} both applied entry {index} of Region {region}, but have different data.',

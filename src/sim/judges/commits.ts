@@ -170,7 +170,9 @@ export function notOnDisks(
   conf: Voters,
   entry: TrackedEntry,
 ): { readonly holders: readonly string[]; readonly voters: readonly number[] } | null {
-  return tooFew(region, conf.voters, entry) ?? tooFew(region, conf.votersOutgoing, entry);
+  return (
+    missingQuorum(region, conf.voters, entry) ?? missingQuorum(region, conf.votersOutgoing, entry)
+  );
 }
 
 /** Like `notOnDisks`, but for a force leader in an unsafe recovery, where every surviving voter must have the entry. */
@@ -188,7 +190,7 @@ export function notOnSurvivors(
     : { holders, voters: survivors.map(({ id }) => id) };
 }
 
-function tooFew({ byId }: RegionPast, voters: readonly number[], entry: TrackedEntry) {
+function missingQuorum({ byId }: RegionPast, voters: readonly number[], entry: TrackedEntry) {
   if (voters.length === 0) return null;
   const minority = voters.length - (Math.floor(voters.length / 2) + 1);
   let holders: readonly string[] = NONE;
@@ -203,6 +205,6 @@ function tooFew({ byId }: RegionPast, voters: readonly number[], entry: TrackedE
 
 export function onDisk({ disk }: PeerPast, entry: TrackedEntry): boolean {
   if (entry.index <= disk.base) return true;
-  const held = disk.at(entry.index);
-  return held !== undefined && sameEntry(held, entry);
+  const stored = disk.at(entry.index);
+  return stored !== undefined && sameEntry(stored, entry);
 }

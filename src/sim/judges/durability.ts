@@ -27,14 +27,10 @@ export const persistBeforeReply = (): Judge =>
       // A peer created by a message stores nothing until it gets a snapshot.
       if (region === undefined || peer?.initialized !== true) return null;
       const { msgType, term } = event.message.message;
-      const found =
-        isReplication(msgType) && term === peer.kept.term
-          ? null
-          : unpersistedHardState(region, peer, event.message);
-      return (
-        found ??
-        (msgType === 'MsgAppendResponse' ? unpersistedEntry(region, peer, event.message) : null)
-      );
+      const isTermDurable = isReplication(msgType) && term === peer.kept.term;
+      const found = isTermDurable ? null : unpersistedHardState(region, peer, event.message);
+      if (found !== null || msgType !== 'MsgAppendResponse') return found;
+      return unpersistedEntry(region, peer, event.message);
     },
   });
 
@@ -150,7 +146,7 @@ interface Proposal {
 /** The maximum number of unanswered proposals to track. The oldest is evicted first. */
 const PENDING_MAX = 10_000;
 
-/** An acknowledged write must survive any failure of a minority of stores. */
+/** Checks that an acknowledged write would survive the failure of any minority of stores. */
 export function durableAck(): Judge {
   /** The unanswered proposals, keyed by request id. Each has a list, because different clients may use the same id. */
   const pending = new Map<number, readonly Proposal[]>();
@@ -181,7 +177,7 @@ export function durableAck(): Judge {
       if (!message.result.ok) return null;
       if (proposal !== undefined) return ackedEarly(proposal, { node: id.node, client: to }, past);
       // A transactional request may succeed without a proposal, because it can turn out to have nothing to write.
-      if (message.type === 'txn-response' || !saysWritten(message)) return null;
+      if (message.type === 'txn-response' || !reportsWrite(message)) return null;
       return {
         says: phrase('{store} told {receiver} that its write is done, but never proposed it.', {
           store: nodeLabel(id.node),
@@ -194,7 +190,7 @@ export function durableAck(): Judge {
   });
 }
 
-function saysWritten({ result }: KvResponse): boolean {
+function reportsWrite({ result }: KvResponse): boolean {
   if (!result.ok) return false;
   const { response } = result;
   if (response.type === 'raw-cas') return response.succeeded;

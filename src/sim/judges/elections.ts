@@ -29,30 +29,24 @@ export const electionSafety = (): Judge =>
     },
   });
 
-type TermRecord = RecordOf<
-  | 'raft/became-follower'
-  | 'raft/became-pre-candidate'
-  | 'raft/became-candidate'
-  | 'raft/became-leader'
-  | 'raft/voted'
-  | 'raftstore/peer-started'
-  | 'network/sent'
->;
+const TERM_EVENTS = [
+  'raft/became-follower',
+  'raft/became-pre-candidate',
+  'raft/became-candidate',
+  'raft/became-leader',
+  'raft/voted',
+  'raftstore/peer-started',
+  'network/sent',
+] as const;
+
+type TermRecord = RecordOf<(typeof TERM_EVENTS)[number]>;
 
 /** Checks that terms never decrease and that a peer votes once per term. A restart may lose an unsent term or vote. */
 export const termMonotonic = (): Judge =>
   judgeOf({
     id: 'inv:R9',
     name: 'term-monotonic',
-    reads: [
-      'raft/became-follower',
-      'raft/became-pre-candidate',
-      'raft/became-candidate',
-      'raft/became-leader',
-      'raft/voted',
-      'raftstore/peer-started',
-      'network/sent',
-    ],
+    reads: TERM_EVENTS,
     skipsReplication: true,
     find: (record, past) => {
       const peer = peerOf(record, past);
@@ -83,13 +77,13 @@ function termFinding({ event }: TermRecord, peer: PeerPast, past: RaftPast): Fin
     case 'raft/became-candidate':
       if (event.term === peer.term && peer.vote !== 0 && peer.vote !== peer.id)
         return votedTwice(peer, event.term, peer.id, past);
-      return wentBack(peer, event.term);
+      return termRegression(peer, event.term);
     default:
-      return wentBack(peer, event.term);
+      return termRegression(peer, event.term);
   }
 }
 
-function wentBack(peer: PeerPast, term: number): Finding | null {
+function termRegression(peer: PeerPast, term: number): Finding | null {
   if (term >= peer.term) return null;
   return {
     says: phrase('{store} went back from term {term} to term {otherTerm}.', {
@@ -115,7 +109,7 @@ function votedTwice(peer: PeerPast, term: number, candidate: number, past: RaftP
   };
 }
 
-/** After a restart, the disk must have the term and vote that the peer had already sent. */
+/** Reports a restart after which the disk lacks a term or vote that the peer had already sent. */
 function lostHardState(
   event: Extract<TermRecord['event'], { type: 'raftstore/peer-started' }>,
   peer: PeerPast,

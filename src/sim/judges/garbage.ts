@@ -12,7 +12,7 @@ import type { EventOfType } from '../record.ts';
 import type { RaftPast } from './raft-past.ts';
 import { nodeLabel, judgeOf, type Finding, type Judge, evictOldest } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
-import { isData, type KeyPast } from './txn-past.ts';
+import { isData } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
 /** How many of the clients' min start_ts reports to remember, since the network may deliver them late or twice. */
@@ -24,7 +24,7 @@ interface Reader {
   readonly by: RecordId;
   /** When PD last accepted a report of this transaction's start_ts, by PD's clock. */
   heardAt: Micros;
-  /** When the client last sent PD such a report. */
+  /** When the client last sent such a report to PD. */
   triedAt: Micros;
   /** Whether the client has been paused or had its clock changed since that report. */
   isStalled: boolean;
@@ -84,7 +84,7 @@ export function onlyGarbage(): Judge {
           noteReport(memory, record as RecordOf<'network/sent'>);
           return null;
         case 'client/txn-begun':
-          begin(memory, record as RecordOf<'client/txn-begun'>);
+          trackReader(memory, record as RecordOf<'client/txn-begun'>);
           return null;
         case 'client/txn-ended':
         case 'node/killed':
@@ -92,10 +92,10 @@ export function onlyGarbage(): Judge {
           memory.readers.delete('node' in event ? event.node : record.id.node);
           return null;
         case 'node/paused':
-          stall(memory, event.node);
+          markStalled(memory, event.node);
           return null;
         case 'node/clock-set':
-          stall(memory, event.node);
+          markStalled(memory, event.node);
           memory.drifts.set(event.node, event.ppm);
           if (event.node === memory.pdLeader) setRate(memory.pdClock, record.at, event.ppm);
           else if (event.node === PD_NODE && memory.pdLeader === null)
@@ -108,7 +108,7 @@ export function onlyGarbage(): Judge {
           return null;
         case 'pd/safe-point-moved':
           return (
-            disturbedReader(memory, record as RecordOf<'pd/safe-point-moved'>) ??
+            overtakenReader(memory, record as RecordOf<'pd/safe-point-moved'>) ??
             leftoverLock(memory, event, past)
           );
         case 'mvcc/write-removed': {
@@ -120,7 +120,7 @@ export function onlyGarbage(): Judge {
   });
 }
 
-function begin(
+function trackReader(
   { readers }: Memory,
   { event: { startTs }, id }: RecordOf<'client/txn-begun'>,
 ): void {
@@ -128,7 +128,7 @@ function begin(
   readers.set(id.node, { startTs, by: id, heardAt: never, triedAt: never, isStalled: false });
 }
 
-function stall({ readers }: Memory, node: NodeId): void {
+function markStalled({ readers }: Memory, node: NodeId): void {
   const reader = readers.get(node);
   if (reader !== undefined) reader.isStalled = true;
 }
@@ -159,7 +159,7 @@ function noteReport(memory: Memory, { event, at }: RecordOf<'network/sent'>): vo
  * Reports a safe point that advances past an open transaction. That is allowed only if PD has no recent report from the
  * client, and the client either tried to send one or was stalled.
  */
-function disturbedReader(
+function overtakenReader(
   memory: Memory,
   { event, at }: RecordOf<'pd/safe-point-moved'>,
 ): Finding | null {
@@ -216,14 +216,14 @@ function leftoverLock(
   };
 }
 
-/** Reports the removal of a version that is still needed by reads at or after the safe point. Rollback records never are. */
+/** Reports the removal of a version that reads at or after the safe point still need. Rollback records are exempt. */
 function neededVersion(
   event: EventOfType<'mvcc/write-removed'>,
   { txns: { keys, safePoint } }: RaftPast,
   key: Bytes,
 ): Finding | null {
   const ts = tsOf(event.commitTs);
-  const history: KeyPast | undefined = keys.get(key);
+  const history = keys.get(key);
   const removed = history?.writes.find((write) => write.ts === ts);
   if (history === undefined || removed === undefined || removed.type === 'Rollback') return null;
   const isHidden = history.writes.some(

@@ -1,12 +1,10 @@
 // Checks invariants S4, S6 and S7, which cover the identity of peers and the order of a Region's epochs.
 
 import { phrase } from '../../base/phrase.ts';
-import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
-import { storeNode } from '../../tikv/ids.ts';
+import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import type { Region, RegionEpoch } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { partOf } from '../../tikv/raftstore/apply.ts';
-import { MERGE_EVENTS } from './range-tracker.ts';
+import { REGION_REPORTS, reportedRegion } from './range-tracker.ts';
 import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 
 type Epochs = Map<number, { readonly epoch: RegionEpoch; readonly by: RecordId }>;
@@ -21,14 +19,7 @@ export function epochMonotonic(): Judge {
   return judgeOf({
     id: 'inv:S4',
     name: 'epoch-monotonic',
-    reads: [
-      'raftstore/peer-started',
-      'raftstore/region-changed',
-      ...MERGE_EVENTS,
-      'raftstore/region-split',
-      'raftstore/snapshot-installed',
-      'network/sent',
-    ],
+    reads: [...REGION_REPORTS, 'network/sent'],
     memory: { known, sent },
     find({ event, id }) {
       if (event.type === 'network/sent') {
@@ -36,16 +27,11 @@ export function epochMonotonic(): Judge {
         if (message.type === 'raft') raiseEpoch(sent, message.regionId, message.regionEpoch, id);
         return null;
       }
-      const region =
-        event.type === 'raftstore/region-split'
-          ? partOf(event.regions, event.region)
-          : 'to' in event
-            ? event.to
-            : event.region;
+      const region = reportedRegion(event);
       const replica = replicaKey(region.id, id.node);
       const before = (event.type === 'raftstore/peer-started' ? sent : known).get(replica);
       known.set(replica, { epoch: region.epoch, by: id });
-      return before === undefined ? null : wentBack(before, region, id);
+      return before === undefined ? null : epochRegression(before, region, id);
     },
   });
 }
@@ -61,7 +47,7 @@ function raiseEpoch(epochs: Epochs, region: RegionId, epoch: RegionEpoch, by: Re
   epochs.set(replica, { epoch: { confVer, version }, by });
 }
 
-function wentBack(
+function epochRegression(
   before: { readonly epoch: RegionEpoch; readonly by: RecordId },
   { id: region, epoch }: Region,
   { node }: RecordId,
@@ -184,6 +170,7 @@ interface PeerLocation {
   readonly by: RecordId;
 }
 
+/** Checks that a peer id stays with one Region and store, and that a store has at most one peer per Region. */
 export function peerIdentity(): Judge {
   const locations = new Map<PeerId, PeerLocation>();
   return judgeOf({
@@ -194,22 +181,22 @@ export function peerIdentity(): Judge {
     find({ event, id }, past) {
       const { peer, region } = event;
       const { node } = id;
-      const home = locations.get(peer);
-      if (home === undefined) locations.set(peer, { region: region.id, node, by: id });
-      else if (home.region !== region.id || home.node !== node)
+      const original = locations.get(peer);
+      if (original === undefined) locations.set(peer, { region: region.id, node, by: id });
+      else if (original.region !== region.id || original.node !== node)
         return {
           says: phrase(
             'Peer {peer} belongs to Region {region} on {store}, but started in Region {otherRegion} on {otherStore}.',
             {
               peer,
-              region: home.region,
-              store: nodeLabel(home.node),
+              region: original.region,
+              store: nodeLabel(original.node),
               otherRegion: region.id,
               otherStore: nodeLabel(node),
             },
           ),
-          facts: { peer, regions: [home.region, region.id], nodes: [home.node, node] },
-          witnesses: [home.by],
+          facts: { peer, regions: [original.region, region.id], nodes: [original.node, node] },
+          witnesses: [original.by],
         };
       const other = past.peer(region.id, node);
       const isInitializing = other?.id === peer && !other.initialized;

@@ -118,9 +118,9 @@ export interface SavedInvariantMonitor {
   readonly violations: readonly Violation[];
 }
 
-const isWrite = (type: EventType) => type === 'disk/write-started' || type === 'disk/durable';
+const isDiskWrite = (type: EventType) => type === 'disk/write-started' || type === 'disk/durable';
 
-const isReset = (type: EventType) =>
+const isRecoveryReset = (type: EventType) =>
   type === 'raftstore/leader-forced' ||
   type === 'raftstore/region-recreated' ||
   type === 'raftstore/region-salvaged' ||
@@ -145,7 +145,7 @@ export class InvariantMonitor {
       }
     }
     this.#needsRaftWrites = judges.some(
-      ({ reads, skipsReplication }) => reads.some(isWrite) && !skipsReplication,
+      ({ reads, skipsReplication }) => reads.some(isDiskWrite) && !skipsReplication,
     );
     this.#replicationJudges = judges.filter(
       ({ reads, skipsReplication }) => reads.includes('network/sent') && !skipsReplication,
@@ -157,7 +157,7 @@ export class InvariantMonitor {
       const { message } = (record as RecordOf<typeof type>).event;
       if (message.type === 'raft' && isReplication(message.message.msgType))
         return this.#replicationJudges;
-    } else if (isWrite(type) && !this.#needsRaftWrites) {
+    } else if (isDiskWrite(type) && !this.#needsRaftWrites) {
       if ((record as RecordOf<typeof type>).event.queue === 'raft') return undefined;
     }
     return this.#judgesByType.get(type);
@@ -182,7 +182,7 @@ export class InvariantMonitor {
         }
       }
       this.#past.take(record, type);
-      if (isReset(type))
+      if (isRecoveryReset(type))
         for (const judge of this.#judges)
           judge.forget?.((record as RecordOf<typeof type>).event.described, this.#past.losses);
     }

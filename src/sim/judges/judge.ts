@@ -88,15 +88,12 @@ export function violation(
 }
 
 /** Builds a judge whose `find` is typed to receive only the event types in `reads`. */
-export function judgeOf<T extends EventType>(parts: {
-  readonly id: Judge['id'];
-  readonly name: string;
-  readonly reads: readonly T[];
-  readonly skipsReplication?: true;
-  readonly memory?: JudgeMemory;
-  readonly forget?: Judge['forget'];
-  readonly find: (record: RecordOf<T>, past: RaftPast) => Finding | null;
-}): Judge {
+export function judgeOf<T extends EventType>(
+  parts: Omit<Judge, 'reads' | 'find'> & {
+    readonly reads: readonly T[];
+    readonly find: (record: RecordOf<T>, past: RaftPast) => Finding | null;
+  },
+): Judge {
   const { id, name, reads, skipsReplication, memory, forget, find } = parts;
   return { id, name, reads, skipsReplication, memory, forget, find } as unknown as Judge;
 }

@@ -92,12 +92,14 @@ interface State {
   readonly done: readonly number[];
 }
 
+/** The start or the end of the operation at index `op`. */
 interface Moment {
   readonly at: number;
   readonly op: number;
   readonly ends: boolean;
 }
 
+/** Null if a valid order exists. Otherwise, the search gave up or found an operation that cannot be linearized. */
 type SearchResult =
   | null
   | 'too-many'
@@ -186,12 +188,12 @@ class Search {
   /** Advances the search to the end of `op`. Returns null if `op` can be linearized, or else the key's possible values. */
   *end(op: number): Steps<null | 'too-many' | RegisterValue[]> {
     this.#now = this.#op(op).end ?? this.#now;
-    this.#retire();
+    this.#dropIrrelevantOps();
     const next = new Map<string, State>();
     const seen = new Map<string, State>();
     const open: State[] = [];
     const enqueue = (state: State): void => {
-      const read = this.#read(state);
+      const read = this.#linearizeReads(state);
       const key = this.#keyOf(read);
       if (seen.has(key)) return;
       seen.set(key, read);
@@ -207,13 +209,13 @@ class Search {
         next.set(this.#keyOf(after), after);
         continue;
       }
-      if (this.#mustStay(state)) continue;
+      if (this.#mustKeepValue(state)) continue;
       for (const other of this.#running)
-        if (this.#fits(state, other)) enqueue(this.#place(state, other));
+        if (this.#canGoNext(state, other)) enqueue(this.#linearize(state, other));
     }
     this.#running.delete(op);
     this.#states = next;
-    return next.size > 0 ? null : this.#possible(seen.values());
+    return next.size > 0 ? null : this.#possibleValues(seen.values());
   }
 
   #op(op: number): RegisterOp {
@@ -227,12 +229,12 @@ class Search {
 
   /** Returns a key for deduplicating states. Values that no remaining operation reads are treated as equal. */
   #keyOf({ value, done }: State): string {
-    const held = !this.#isUsed(value) ? '' : value === null ? ' -' : ` =${value}`;
-    return `${done.join()}${held}`;
+    if (!this.#isUsed(value)) return done.join();
+    return value === null ? `${done.join()} -` : `${done.join()} =${value}`;
   }
 
   /** Drops operations that never end and that nothing depends on, since their outcome no longer matters. */
-  #retire(): void {
+  #dropIrrelevantOps(): void {
     const useless = [...this.#running].filter((op) => {
       const { end, step } = this.#op(op);
       return end === null && !(step.sets !== undefined && this.#isUsed(step.sets));
@@ -248,7 +250,7 @@ class Search {
   }
 
   /** Linearizes every pending read that matches the current value. This is always safe, because reads change nothing. */
-  #read({ value, done }: State): State {
+  #linearizeReads({ value, done }: State): State {
     const reads: number[] = [];
     for (const op of this.#running) {
       const { step } = this.#op(op);
@@ -258,18 +260,18 @@ class Search {
   }
 
   /** Checks whether the value must not be overwritten yet, because a later operation reads it and no write can restore it. */
-  #mustStay({ value, done }: State): boolean {
+  #mustKeepValue({ value, done }: State): boolean {
     if (this.#lookahead?.isAwaited(value, this.#now) !== true) return false;
     return [...this.#running].every((op) => this.#op(op).step.sets !== value || done.includes(op));
   }
 
   /** Whether the operation can take effect next and is worth trying. */
-  #fits({ value, done }: State, op: number): boolean {
+  #canGoNext({ value, done }: State, op: number): boolean {
     const { step, end } = this.#op(op);
     if (step.sets === undefined || done.includes(op) || !allows(step, value)) return false;
     // Linearize an unanswered write only if a pending operation needs its value.
     if (end === null && !this.#isWanted(step.sets, done, op)) return false;
-    return !this.#hasTwin(done, op);
+    return !this.#hasEarlierEquivalent(done, op);
   }
 
   #isWanted(value: RegisterValue, done: readonly number[], by: number): boolean {
@@ -279,7 +281,7 @@ class Search {
   }
 
   /** Checks for a pending operation with the same effect that ends earlier. Trying only that one avoids redundant orders. */
-  #hasTwin(done: readonly number[], op: number): boolean {
+  #hasEarlierEquivalent(done: readonly number[], op: number): boolean {
     const { step, end } = this.#op(op);
     for (const other of this.#running) {
       if (other === op || done.includes(other)) continue;
@@ -292,7 +294,7 @@ class Search {
   }
 
   /** Linearizes `op`. Pending writes whose values are not needed later go just before it, along with their reads. */
-  #place({ value, done }: State, op: number): State {
+  #linearize({ value, done }: State, op: number): State {
     const { step } = this.#op(op);
     let placed = [...done, op];
     if (step.needs === undefined) {
@@ -302,14 +304,14 @@ class Search {
         if (done.includes(other)) continue;
         if (!this.#isUsed(hidden.sets)) placed.push(other);
         else if (this.#lookahead?.hasAllReaders(hidden.sets, this.#now) === true)
-          placed = [...this.#read({ value: hidden.sets, done: placed }).done, other];
+          placed = [...this.#linearizeReads({ value: hidden.sets, done: placed }).done, other];
       }
     }
     return { value: step.sets === undefined ? value : step.sets, done: ascending(placed) };
   }
 
   /** Returns the values of these states, and those that the running operations could write. */
-  #possible(states: Iterable<State>): RegisterValue[] {
+  #possibleValues(states: Iterable<State>): RegisterValue[] {
     const values = new Set<RegisterValue>();
     for (const { value, done } of states) {
       values.add(value);
@@ -328,7 +330,7 @@ const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a 
 const allows = ({ needs, refuses }: RegisterStep, value: RegisterValue): boolean =>
   (needs === undefined || needs === value) && (refuses === undefined || refuses !== value);
 
-const shown = (value: RegisterValue): Phrase | string =>
+const quoted = (value: RegisterValue): Phrase | string =>
   value === null ? phrase('nothing (context: no value)') : `"${printable(value)}"`;
 
 const either = (one: Phrase | string, other: Phrase | string): Phrase =>
@@ -336,36 +338,36 @@ const either = (one: Phrase | string, other: Phrase | string): Phrase =>
 
 function explain(key: Bytes, { entry }: RegisterOp, possible: readonly RegisterValue[]): Phrase {
   const { client } = entry;
-  const [first = '', ...rest] = possible.map(shown);
+  const [first = '', ...rest] = possible.map(quoted);
   const values = rest.reduce(either, first);
-  const could = phrase('At that time {key} could only be {values}.', { key: shown(key), values });
+  const could = phrase('At that time {key} could only be {values}.', { key: quoted(key), values });
   switch (entry.operation) {
     case 'get':
       return phrase('{client} read {key} and got {value}. {could}', {
         client,
-        key: shown(key),
-        value: shown(entry.value),
+        key: quoted(key),
+        value: quoted(entry.value),
         could,
       });
     case 'scan':
       return phrase('{client} scanned {key} and got {value}. {could}', {
         client,
-        key: shown(key),
-        value: shown(scannedValue(entry, key)),
+        key: quoted(key),
+        value: quoted(scannedValue(entry, key)),
         could,
       });
     case 'cas':
       return entry.succeeded === true
         ? phrase('{client} swapped {key}, because it was {expected}. {could}', {
             client,
-            key: shown(key),
-            expected: shown(entry.expected),
+            key: quoted(key),
+            expected: quoted(entry.expected),
             could,
           })
         : phrase('{client} did not swap {key}, because it was {found}. {could}', {
             client,
-            key: shown(key),
-            found: shown(entry.found),
+            key: quoted(key),
+            found: quoted(entry.found),
             could,
           });
     // Unreachable in practice: these operations have no precondition, so they can always be linearized.

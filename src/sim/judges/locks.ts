@@ -16,7 +16,7 @@ export const oneLock = (): Judge =>
       const { key, region } = event;
       const held = past.txns.keys.get(key)?.lock;
       const startTs = tsOf(event.startTs);
-      if (held === undefined || held === null || held.startTs === startTs) return null;
+      if (!held || held.startTs === startTs) return null;
       if (!past.isFirst(region, id.node)) return null;
       return {
         says: phrase('The lock of {txn} on {key} replaces the lock of {otherTxn}.', {
@@ -114,15 +114,15 @@ export function noOrphanLock(): Judge {
         };
       }
       const startTs = tsOf(event.startTs);
-      const over = event.primary === key ? txns.get(startTs)?.over.get(key) : undefined;
-      if (over === undefined || !past.isFirst(event.region, id.node)) return null;
+      const rolledBackBy = event.primary === key ? txns.get(startTs)?.over.get(key) : undefined;
+      if (rolledBackBy === undefined || !past.isFirst(event.region, id.node)) return null;
       return {
         says: phrase('{txn} locks its primary {key} after it was rolled back there.', {
           txn: txnWords(past, startTs),
           key: printable(key),
         }),
         facts: { key, startTs },
-        witnesses: [over],
+        witnesses: [rolledBackBy],
       };
     },
   });

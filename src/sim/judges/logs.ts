@@ -1,7 +1,7 @@
 // Checks invariants R2, R3 and R4: Raft's Leader Append-Only, Log Matching and Leader Completeness properties.
 
 import { phrase } from '../../base/phrase.ts';
-import type { RaftPast, ElectedLeader, RegionPast } from './raft-past.ts';
+import type { RaftPast, ElectedLeader, FirstCommit, RegionPast } from './raft-past.ts';
 import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type TrackedEntry } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
@@ -35,10 +35,7 @@ export const leaderAppendOnly = (): Judge =>
     },
   });
 
-interface ChainedEntry {
-  readonly index: number;
-  readonly term: number;
-  readonly digest: number;
+interface ChainedEntry extends Omit<TrackedEntry, 'by'> {
   /** The previous entry's term, or undefined if it is unknown. */
   readonly previous: number | undefined;
 }
@@ -117,11 +114,11 @@ export const leaderCompleteness = (): Judge =>
     reads: ['raft/became-leader', 'raft/committed'],
     find: (record, past) =>
       record.event.type === 'raft/became-leader'
-        ? electedWithout(record as RecordOf<'raft/became-leader'>, past)
-        : committedBehind(record as RecordOf<'raft/committed'>, past),
+        ? missingAtElection(record as RecordOf<'raft/became-leader'>, past)
+        : committedAfterElection(record as RecordOf<'raft/committed'>, past),
   });
 
-function electedWithout(
+function missingAtElection(
   { event, id }: RecordOf<'raft/became-leader'>,
   past: RaftPast,
 ): Finding | null {
@@ -136,19 +133,19 @@ function electedWithout(
     const known = committed.at(i);
     const mine = peer.log.at(i);
     if (known === undefined || (mine !== undefined && sameEntry(mine, known.entry))) continue;
-    return incomplete(region.id, { term: event.term, node: id.node }, { index: i, known, mine });
+    return missingEntryFinding(
+      region.id,
+      { term: event.term, node: id.node },
+      { index: i, known, mine },
+    );
   }
   return null;
 }
 
-function incomplete(
+function missingEntryFinding(
   region: number,
   leader: Pick<ElectedLeader, 'term' | 'node'>,
-  missing: {
-    index: number;
-    known: { entry: TrackedEntry; term: number; by: TrackedEntry['by'] };
-    mine: TrackedEntry | undefined;
-  },
+  missing: { index: number; known: Omit<FirstCommit, 'conf'>; mine: TrackedEntry | undefined },
 ): Finding {
   const { index, known, mine } = missing;
   const lacks = phrase(
@@ -180,7 +177,7 @@ function incomplete(
 }
 
 /** Reports an entry that an old leader commits after the election of a newer leader that lacks it. */
-function committedBehind(
+function committedAfterElection(
   { event, id }: RecordOf<'raft/committed'>,
   past: RaftPast,
 ): Finding | null {
@@ -195,7 +192,7 @@ function committedBehind(
     if (leader.term <= peer.term || !lacksEntry(region, leader, entry)) continue;
     const known = { entry, term: peer.term, by: leader.by };
     const mine = region.peerOn(leader.node)?.log.at(index);
-    return incomplete(region.id, leader, { index, known, mine });
+    return missingEntryFinding(region.id, leader, { index, known, mine });
   }
   return null;
 }

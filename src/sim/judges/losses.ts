@@ -204,9 +204,9 @@ function forcedLosses(
     .map(({ region, record }) => ({ region, since: record, until, kept: null, isExact: true }));
   if (since === null) return sourceLosses;
   // Exclude keys that a split in the survivor's log moves away, because their fate depends on their new Regions' logs.
-  const own = history.shapes.findLast(({ index }) => index > applied)?.region ?? described;
+  const remaining = history.shapes.findLast(({ index }) => index > applied)?.region ?? described;
   const sources = sourceLosses.map(({ region }) => region);
-  const parts = partsOutside(own, sources);
+  const parts = partsOutside(remaining, sources);
   const lost = parts.map((region) => ({ region, since, firstLost, until, kept, isExact: true }));
   return [...lost, ...sourceLosses];
 }

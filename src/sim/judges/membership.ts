@@ -5,12 +5,9 @@ import type { ConfState } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
-import { votersOf } from './peer-past.ts';
+import { votersOf, type TrackedEntry, type Voters } from './peer-past.ts';
 
-interface ConfEntry {
-  readonly index: number;
-  readonly by: RecordId;
-}
+type ConfEntry = Pick<TrackedEntry, 'index' | 'by'>;
 
 /**
  * Checks that a leader proposes only one membership change at a time. Changes that a new leader finds in its log are
@@ -83,11 +80,7 @@ export function singleConfChange(): Judge {
   });
 }
 
-function nestedJoint(
-  conf: ConfState,
-  before: Pick<ConfState, 'voters' | 'votersOutgoing'>,
-  node: string,
-): Finding | null {
+function nestedJoint(conf: ConfState, before: Voters, node: string): Finding | null {
   if (conf.votersOutgoing.length === 0 || before.votersOutgoing.length === 0) return null;
   return {
     says: phrase('{store} entered a joint configuration while it was already in one.', {
@@ -110,7 +103,7 @@ interface UnmatchedChanges {
   readonly restored: readonly { readonly index: number; readonly conf: ConfState | null }[];
 }
 
-const NOTHING: UnmatchedChanges = { changed: [], restored: [] };
+const NO_CHANGES: UnmatchedChanges = { changed: [], restored: [] };
 
 /**
  * Raft's configuration and the roles of the Region's peers must agree. A change updates the Region first, whereas a
@@ -146,10 +139,10 @@ export function confConsistency(): Judge {
             };
       if (event.type === 'raftstore/peer-started')
         return findingOf(rolesProblem(event.region), factsOf(event.region));
-      const here = waiting.get(id.node) ?? new Map<number, UnmatchedChanges>();
-      waiting.set(id.node, here);
-      const { changed, restored } = here.get(event.region) ?? NOTHING;
-      const setUnmatched = (next: UnmatchedChanges) => void here.set(event.region, next);
+      const byRegion = waiting.get(id.node) ?? new Map<number, UnmatchedChanges>();
+      waiting.set(id.node, byRegion);
+      const { changed, restored } = byRegion.get(event.region) ?? NO_CHANGES;
+      const setUnmatched = (next: UnmatchedChanges) => void byRegion.set(event.region, next);
       switch (event.type) {
         case 'raftstore/region-changed':
           setUnmatched({ changed: [...changed, event.to], restored });
@@ -223,7 +216,7 @@ function rolesProblem({ peers }: Region): Phrase | null {
     : phrase('the Region has no voters.');
 }
 
-/** `conf_ver` increases with every change of peers or roles, so equal versions must have equal peers. */
+/** Checks that equal `conf_ver` values mean equal peers, since every change of peers or roles increases it. */
 export function peerRoles(): Judge {
   /** For each Region, the newest `conf_ver` that was reported, and its roles. */
   const known = new Map<number, { confVer: number; roles: string; by: RecordId }>();

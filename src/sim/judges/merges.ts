@@ -7,8 +7,6 @@ import type { RecordId } from '../record-id.ts';
 import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
-type Merged = RecordOf<'raftstore/region-merged'>;
-
 export function mergeHandover(): Judge {
   /** The record at which each replica applied PrepareMerge. */
   const frozen = new Map<number, RecordId>();
@@ -71,7 +69,7 @@ export function mergeHandover(): Judge {
           const { source, commit, region: target } = event;
           if (!merged.has(source.id)) merged.set(source.id, { commit, target, by: id });
           const wasFrozen = frozen.delete(replicaKey(source.id, node));
-          return conflictingOutcomes(source.id) ?? incomplete({ event, id }, wasFrozen);
+          return conflictingOutcomes(source.id) ?? incompleteMerge({ event, id }, wasFrozen);
         }
         case 'raftstore/proposed': {
           const by = frozen.size === 0 ? undefined : frozen.get(replicaKey(event.region, node));
@@ -105,8 +103,8 @@ export function mergeHandover(): Judge {
   });
 }
 
-function incomplete(
-  { event, id }: Pick<Merged, 'event' | 'id'>,
+function incompleteMerge(
+  { event, id }: Pick<RecordOf<'raftstore/region-merged'>, 'event' | 'id'>,
   wasFrozen: boolean,
 ): Finding | null {
   const { from, source, to, commit } = event;

@@ -7,6 +7,7 @@ import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { judgeOf, type Judge } from './judge.ts';
 import { txnWords } from './txns.ts';
 
+/** Checks that a transaction that is reported as failed never commits, either before or after the report. */
 export const trueFailure = (): Judge =>
   judgeOf({
     id: 'inv:true-failure',

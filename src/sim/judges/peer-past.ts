@@ -126,7 +126,7 @@ export class PeerPast {
     this.gone = true;
   }
 
-  /** The index up to which nothing can change, except through a restart. */
+  /** The last index that is committed, applied and on disk. Only a restart can change the entries up to it. */
   get settled(): number {
     return Math.min(this.applied, this.committed, this.disk.last);
   }
@@ -137,6 +137,7 @@ export class PeerPast {
     this.disk.dropTo(Math.min(index, this.disk.last));
   }
 
+  /** Changes the peer's role and term, and updates its vote to match. */
   enter(role: StateRole, term: number): void {
     if (term !== this.term) this.vote = 0;
     this.term = term;
@@ -156,8 +157,8 @@ export class PeerPast {
   write(entries: Entries, by: RecordId): void {
     this.underWay.push(
       mapped(entries, (entry) => {
-        const held = this.log.at(entry.index);
-        if (held !== undefined && sameEntry(held, entry)) return held;
+        const logged = this.log.at(entry.index);
+        if (logged !== undefined && sameEntry(logged, entry)) return logged;
         return { index: entry.index, term: entry.term, digest: entry.digest, by };
       }),
     );

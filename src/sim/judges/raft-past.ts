@@ -99,11 +99,7 @@ export class RegionPast {
     const { term } = leadership;
     if (!this.leaders.has(term)) this.leaders.set(term, leadership);
     this.lastLed = Math.max(this.lastLed, term);
-    if (this.leaders.size <= LEADERS_MAX) return;
-    for (const oldest of this.leaders.keys()) {
-      this.leaders.delete(oldest);
-      return;
-    }
+    if (this.leaders.size > LEADERS_MAX) this.leaders.delete(this.leaders.keys().next().value!);
   }
 
   takeCommitted(index: number, by: RecordId): void {
@@ -129,8 +125,8 @@ export class RegionPast {
   goOnFrom(survivor: PeerPast, kept: number): void {
     const { committed, leaders } = this;
     let index = Math.max(survivor.committed, committed.base) + 1;
-    const isKept = (known?: FirstCommit, own?: TrackedEntry) =>
-      known && own && sameEntry(known.entry, own);
+    const isKept = (known?: FirstCommit, survivorEntry?: TrackedEntry) =>
+      known && survivorEntry && sameEntry(known.entry, survivorEntry);
     while (isKept(committed.at(index), survivor.log.at(index))) index += 1;
     if (committed.base > survivor.committed) committed.reset(survivor.committed);
     else committed.cut(index);
@@ -255,7 +251,7 @@ export class RaftPast {
         return;
       case 'network/sent': {
         const { message } = (record as RecordOf<typeof type>).event;
-        if (message.type === 'raft') this.#sent(message, id);
+        if (message.type === 'raft') this.#noteSent(message, id);
         else if (message.type === 'txn-request') takeRequest(this.txns, message.request);
         return;
       }
@@ -304,7 +300,7 @@ export class RaftPast {
         // Remove only the peers that are down. The force leader also excludes running peers that have no data yet, but
         // those may still receive it.
         for (const node of region.forcedWithout)
-          if (region.peerOn(node)?.alive !== true) this.#leave(region.id, node);
+          if (region.peerOn(node)?.alive !== true) this.#removePeer(region.id, node);
         return region.goOnFrom(survivor, losses[0]?.kept ?? region.reached);
       }
       case 'raftstore/peer-started':
@@ -313,7 +309,7 @@ export class RaftPast {
       case 'node/panicked':
         for (const peer of this.peersOn(event.node)) {
           peer.stop();
-          if (!peer.initialized) this.#leave(peer.region, event.node);
+          if (!peer.initialized) this.#removePeer(peer.region, event.node);
         }
         return;
       case 'node/destroyed':
@@ -338,11 +334,11 @@ export class RaftPast {
       }
       case 'raftstore/peer-created': {
         const region = this.#regions.get(event.region);
-        if (region !== undefined) this.#join(region, { peer: event.peer, by: id });
+        if (region !== undefined) this.#addPeer(region, { peer: event.peer, by: id });
         return;
       }
       case 'raftstore/peer-destroyed':
-        return this.#leave(event.region, id.node);
+        return this.#removePeer(event.region, id.node);
       case 'raftstore/range-destroyed':
         return forgetDestroyed(this.txns, event);
       case 'mvcc/lock-written':
@@ -367,7 +363,7 @@ export class RaftPast {
   }
 
   /** Removes the peer from its store. Its disk contents are remembered, because other peers have relied on them. */
-  #leave(region: RegionId, node: NodeId): void {
+  #removePeer(region: RegionId, node: NodeId): void {
     const peer = this.peer(region, node);
     if (peer === undefined) return;
     peer.destroy();
@@ -386,7 +382,8 @@ export class RaftPast {
       this.#regions.set(announced.id, region);
     }
     const known = region.peerOn(node);
-    const peer = known?.id === peerId ? known : this.#join(region, { peer: peerId, by: record.id });
+    const peer =
+      known?.id === peerId ? known : this.#addPeer(region, { peer: peerId, by: record.id });
     if (known === peer && peer.alive && !peer.initialized) peer.initialize(record);
     else peer.restart(record);
     // On reused disks, a store may start with entries that this journal never showed, so forget all keys.
@@ -398,7 +395,7 @@ export class RaftPast {
   }
 
   /** Adds a new peer to the Region, replacing any earlier peer on the same store. */
-  #join(region: RegionPast, origin: { readonly peer: PeerId; readonly by: RecordId }): PeerPast {
+  #addPeer(region: RegionPast, origin: { readonly peer: PeerId; readonly by: RecordId }): PeerPast {
     const { node } = origin.by;
     const before = region.peerOn(node);
     const peer = new PeerPast({ region: region.id, ...origin });
@@ -413,7 +410,7 @@ export class RaftPast {
   }
 
   /** Records the term and vote that a message announces, since other peers may now rely on them. */
-  #sent(envelope: RaftMessage, by: RecordId): void {
+  #noteSent(envelope: RaftMessage, by: RecordId): void {
     const peer = this.peer(envelope.regionId, by.node);
     if (peer?.initialized !== true) return;
     const { message } = envelope;

@@ -37,10 +37,10 @@ export class RangeOperations {
     this.#bounds.sort((a, b) => (a.key > b.key ? -1 : 1));
   }
 
-  /** Returns the key's `own` operations plus the range operations that affect it. Call it with keys in ascending order. */
-  joinedWith(key: Bytes, own: readonly OperationEntry[]): OperationEntry[] {
+  /** Returns `keyEntries` plus the range operations that affect the key. Call it with keys in ascending order. */
+  joinedWith(key: Bytes, keyEntries: readonly OperationEntry[]): OperationEntry[] {
     this.#moveTo(key);
-    const entries = own.concat(this.#others);
+    const entries = keyEntries.concat(this.#others);
     if (this.#deletes.length === 0) return entries;
     const reads = entries.filter((entry) => isRead(entry) && entry.status !== 'fail');
     return [...entries, ...new Set(reads.flatMap((read) => this.#deletesSeenBy(read)))];

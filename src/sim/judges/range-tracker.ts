@@ -7,27 +7,27 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RecordOf } from './record-of.ts';
 
-/** Each of these events gives the Region a new epoch on one store. */
-export const MERGE_EVENTS = [
+/** The events in which a store reports a Region's current range and epoch. */
+export const REGION_REPORTS = [
   'raftstore/merge-prepared',
   'raftstore/merge-rolled-back',
   'raftstore/region-merged',
-] as const;
-
-export const RANGE_EVENTS = [
-  ...MERGE_EVENTS,
   'raftstore/peer-started',
   'raftstore/region-changed',
   'raftstore/region-split',
-  'raftstore/snapshot-installing',
   'raftstore/snapshot-installed',
+] as const;
+
+export const RANGE_EVENTS = [
+  ...REGION_REPORTS,
+  'raftstore/snapshot-installing',
   'raftstore/peer-destroyed',
   'node/killed',
   'node/panicked',
   'node/destroyed',
 ] as const;
 
-type RangeRecord = RecordOf<(typeof RANGE_EVENTS)[number]>;
+export type RangeRecord = RecordOf<(typeof RANGE_EVENTS)[number]>;
 
 export interface TrackedRegion {
   readonly region: Region;
@@ -64,19 +64,7 @@ export class RangeTracker {
   }
 }
 
-type RegionReport = Extract<
-  RangeRecord['event'],
-  {
-    type:
-      | 'raftstore/peer-started'
-      | (typeof MERGE_EVENTS)[number]
-      | 'raftstore/region-changed'
-      | 'raftstore/region-split'
-      | 'raftstore/snapshot-installed';
-  }
->;
-
-function reportedRegion(event: RegionReport): Region {
+export function reportedRegion(event: RecordOf<(typeof REGION_REPORTS)[number]>['event']): Region {
   if (event.type === 'raftstore/peer-started') return event.region;
   return event.type === 'raftstore/region-split' ? partOf(event.regions, event.region) : event.to;
 }

@@ -8,7 +8,7 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { RangeTracker, MERGE_EVENTS, RANGE_EVENTS } from './range-tracker.ts';
+import { RangeTracker, RANGE_EVENTS, REGION_REPORTS, type RangeRecord } from './range-tracker.ts';
 import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge, evictOldest } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
@@ -57,7 +57,10 @@ interface LedRegion {
   readonly by: RecordId;
 }
 
-/** Checks that Regions with a leader and the same epoch version never overlap. Others may, if an old leader missed a split. */
+/**
+ * Checks that Regions with a leader and the same epoch version never overlap. Regions with different versions may
+ * overlap, because an old leader can miss a split.
+ */
 export function leadersDisjoint(): Judge {
   const ranges = new RangeTracker();
   const led = new Map<RegionId, LedRegion>();
@@ -71,7 +74,7 @@ export function leadersDisjoint(): Judge {
     },
     find({ event, id }) {
       if (event.type !== 'raft/became-leader') {
-        ranges.take({ event, id } as Parameters<RangeTracker['take']>[0]);
+        ranges.take({ event, id } as RangeRecord);
         return null;
       }
       const region = ranges.on(id.node).get(event.region)?.region;
@@ -109,6 +112,7 @@ const VERSIONS_MAX = 64;
 
 type SplitResult = { readonly range: string; readonly by: RecordId };
 
+/** Checks that a Region's epoch version always stands for the same key range, on every node. */
 export function epochRange(): Judge {
   const known = new Map<RegionId, Map<number, SeenRange>>();
   const recovered = new Set<RegionId>();
@@ -144,19 +148,17 @@ export function epochRange(): Judge {
   };
   const checkReader = (client: NodeId, id: RegionId): Finding | null => {
     if (!recovered.has(id)) return null;
-    const held = cached.get(replicaKey(id, client));
+    const cachedRegion = cached.get(replicaKey(id, client));
     const newest = Math.max(0, ...(known.get(id)?.keys() ?? []));
-    return held?.region.epoch.version === newest ? check(held.region, held.by) : null;
+    return cachedRegion?.region.epoch.version === newest
+      ? check(cachedRegion.region, cachedRegion.by)
+      : null;
   };
   return judgeOf({
     id: 'inv:S3',
     name: 'epoch-range',
     reads: [
-      'raftstore/peer-started',
-      'raftstore/region-changed',
-      ...MERGE_EVENTS,
-      'raftstore/region-split',
-      'raftstore/snapshot-installed',
+      ...REGION_REPORTS,
       'pd/bootstrapped',
       'pd/region-learned',
       'client/region-cached',
@@ -191,6 +193,7 @@ export function epochRange(): Judge {
   });
 }
 
+/** Checks that the parts of a split cover exactly the old range, and that every store gets the same parts. */
 export function splitConservation(): Judge {
   const splits = new Map<string, SplitResult>();
   return judgeOf({
@@ -251,11 +254,11 @@ function partsProblem(from: Region, parts: readonly Region[]): Phrase | null {
 }
 
 /** The maximum number of unapplied entries tracked per replica. The oldest is evicted first. */
-const OPEN_MAX = 4096;
+const UNAPPLIED_MAX = 4096;
 
 type EntryContent = RecordOf<'raftstore/entries-taken'>['event']['entries'][number]['content'];
 
-/** Checks only raw keys. Transactional keys are covered by their MVCC events. */
+/** Checks that a Region applies raw writes only within its key range. MVCC events cover the transactional keys. */
 export function keyInRegion(): Judge {
   const ranges = new RangeTracker();
   /** Each replica's unapplied writes, in ascending order. */
@@ -277,12 +280,12 @@ export function keyInRegion(): Judge {
           while (writes.length > 0 && writes.at(-1)!.index >= index) writes.pop();
           const key = keyOf(content);
           if (key !== null) writes.push({ index, key, by: id });
-          if (writes.length > OPEN_MAX) writes.shift();
+          if (writes.length > UNAPPLIED_MAX) writes.shift();
         }
         return null;
       }
       if (event.type !== 'raftstore/applied') {
-        ranges.take({ event, id } as Parameters<RangeTracker['take']>[0]);
+        ranges.take({ event, id } as RangeRecord);
         return null;
       }
       const writes = open.get(replicaKey(event.region, id.node));

@@ -79,7 +79,7 @@ export function wrongTimestamp(
       client.statements.delete(event.op);
       // Also check when the read ends, because one that is served from the client's cache sends no request.
       return required?.readTs === null && event.outcome.status === 'ok'
-        ? notFresh(required, past)
+        ? missingFreshTs(required, past)
         : null;
     }
     default:
@@ -104,7 +104,7 @@ function wrongRequest(
   if (message.type !== 'txn-request' && message.type !== 'kv-request') return null;
   const required = routed.shift() ?? null;
   if (required === null || !('version' in message.request)) return null;
-  if (required.readTs === null) return notFresh(required, past);
+  if (required.readTs === null) return missingFreshTs(required, past);
   const readTs = tsOf(message.request.version);
   if (readTs === required.readTs) return null;
   const { startTs } = required;
@@ -119,7 +119,7 @@ function wrongRequest(
   };
 }
 
-const notFresh = ({ startTs, by }: RequiredReadTs, past: RaftPast): Finding => ({
+const missingFreshTs = ({ startTs, by }: RequiredReadTs, past: RaftPast): Finding => ({
   says: phrase('{txn} reads without the fresh timestamp that read committed requires.', {
     txn: txnWords(past, startTs),
   }),

@@ -1,6 +1,6 @@
 // Checks the route-monotonic invariant: PD's Region tree never regresses. The judge mirrors the tree from PD's events.
-// After a power loss, PD starts from its disk and knows no terms, and a PD group's new leader reports its starting state.
-// (PD: pkg/core/region.go check, setRegionLocked)
+// After a power loss, a single PD restarts from its disk, which has no terms. In a PD group, each new leader reports
+// the tree that it starts with. (PD: pkg/core/region.go check, setRegionLocked)
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import { PD_NODE, type RegionId } from '../../tikv/ids.ts';
@@ -32,9 +32,9 @@ export function routeMonotonic(): Judge {
   };
   const learn = (known: KnownRegion): Finding | null => {
     const before = newerThan(memory.tree, known);
-    memory.tree = withKnown(memory.tree, known);
+    memory.tree = withRegion(memory.tree, known);
     if (!memory.isGroup) memory.staged = [...memory.staged, { known, write: null }];
-    return before === undefined ? null : wentBack(before, known);
+    return before === undefined ? null : regressionFinding(before, known);
   };
   return judgeOf({
     id: 'inv:route-monotonic',
@@ -81,7 +81,8 @@ export function routeMonotonic(): Judge {
         case 'disk/durable':
           if (id.node !== PD_NODE) return null;
           for (const { known, write } of memory.staged)
-            if (write !== null && write <= event.write) memory.disk = withKnown(memory.disk, known);
+            if (write !== null && write <= event.write)
+              memory.disk = withRegion(memory.disk, known);
           memory.staged = memory.staged.filter(
             ({ write }) => write === null || write > event.write,
           );
@@ -103,7 +104,7 @@ const withWrite = (staged: Staged, write: number): Staged =>
   staged.write === null ? { ...staged, write } : staged;
 
 /** Adds a Region to the tree and removes any others that overlap it. */
-function withKnown(tree: Tree, known: KnownRegion): Tree {
+function withRegion(tree: Tree, known: KnownRegion): Tree {
   const { id } = known.region;
   const others = [...tree].filter(
     ([other, { region }]) => other !== id && !regionsOverlap(region, known.region),
@@ -122,7 +123,7 @@ function newerThan(tree: Tree, { region, term }: KnownRegion): KnownRegion | und
   });
 }
 
-function wentBack(before: KnownRegion, now: KnownRegion): Finding {
+function regressionFinding(before: KnownRegion, now: KnownRegion): Finding {
   return {
     says: phrase('PD replaced {before} with {after}, which is older.', {
       before: describe(before),

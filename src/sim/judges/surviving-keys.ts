@@ -37,7 +37,7 @@ export const newSurvivingKeys = (): SurvivingKeys => ({
 
 export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord): void {
   const { replicas } = keys;
-  const hold = (region: Region | undefined): void => {
+  const trackReplica = (region: Region | undefined): void => {
     if (region === undefined || region.peers.length === 0) return;
     const held = replicas.get(id.node) ?? new Map<RegionId, Region>();
     replicas.set(id.node, held.set(region.id, region));
@@ -45,12 +45,12 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
   if (keys.isCollecting) noteLateRemovals(keys, id.node, event);
   switch (event.type) {
     case 'raftstore/peer-started':
-      return hold(event.region);
+      return trackReplica(event.region);
     case 'raftstore/snapshot-installed':
     case 'raftstore/region-merged':
-      return hold(event.to);
+      return trackReplica(event.to);
     case 'raftstore/region-split':
-      return hold(event.regions.find((part) => part.id === event.region));
+      return trackReplica(event.regions.find((part) => part.id === event.region));
     case 'raftstore/peer-destroyed':
       return void replicas.get(id.node)?.delete(event.region);
     case 'raftstore/store-started':

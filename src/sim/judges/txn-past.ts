@@ -152,11 +152,7 @@ function txnPast(past: TxnsPast, startTs: Ts): TxnPast {
     over: new Map(),
   };
   past.txns.set(startTs, known);
-  if (past.txns.size > TXNS_MAX)
-    for (const oldest of past.txns.keys()) {
-      past.txns.delete(oldest);
-      break;
-    }
+  if (past.txns.size > TXNS_MAX) past.txns.delete(past.txns.keys().next().value!);
   return known;
 }
 
@@ -229,8 +225,7 @@ export function takeRequest(past: TxnsPast, request: TxnRequest): void {
 function noteMadeUp({ issued, madeUp }: TxnsPast, request: TxnRequest): void {
   if (!('version' in request) || request.version === 'max' || request.version <= issued) return;
   madeUp.add(request.version);
-  const [oldest] = madeUp.size > TXNS_MAX ? madeUp : [];
-  if (oldest !== undefined) madeUp.delete(oldest);
+  if (madeUp.size > TXNS_MAX) madeUp.delete(madeUp.values().next().value!);
 }
 
 /** The statuses that a store returns for a transaction that will never commit. */
@@ -266,7 +261,7 @@ function writeWritten(
   const startTs = tsOf(event.startTs);
   const known = keyPast(past, key);
   if (hasRollback) txnPast(past, ts).rollback ??= { key, by };
-  put(known.writes, { ts, startTs, type, isProtected, hasRollback, by, n });
+  insertWrite(known.writes, { ts, startTs, type, isProtected, hasRollback, by, n });
   const txn = txnPast(past, startTs);
   if (type === 'Rollback') {
     txn.rollback ??= { key, by };
@@ -278,7 +273,7 @@ function writeWritten(
 }
 
 /** Inserts the write in `ts` order, replacing one with the same `ts`. It is nearly always the newest. */
-function put(writes: WritePast[], write: WritePast): void {
+function insertWrite(writes: WritePast[], write: WritePast): void {
   let i = writes.length;
   while (i > 0 && (writes[i - 1] as WritePast).ts > write.ts) i -= 1;
   const replaced = writes[i - 1];

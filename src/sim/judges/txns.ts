@@ -4,20 +4,17 @@ import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { printable } from '../../base/printable.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
-import type { RecordId } from '../record-id.ts';
 import type { EventOfType } from '../record.ts';
 import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
-import type { KeyPast, TxnPast } from './txn-past.ts';
+import type { KeyPast, TxnPast, WritePast } from './txn-past.ts';
 
 /** A record in the `write` column family as first applied, with what was known about its key and transaction. */
-export interface AppliedWriteRecord {
+export interface AppliedWriteRecord extends Pick<
+  WritePast,
+  'ts' | 'startTs' | 'type' | 'hasRollback' | 'by'
+> {
   readonly key: Bytes;
-  readonly ts: Ts;
-  readonly startTs: Ts;
-  readonly type: string;
-  readonly hasRollback: boolean;
-  readonly by: RecordId;
   /** The key's earlier lock, write records and reads. */
   readonly on: KeyPast | undefined;
   readonly txn: TxnPast | undefined;
@@ -75,11 +72,11 @@ export const oneOutcome = (): Judge =>
       const rolledBack = rolledBackBy(write);
       const other =
         rolledBack === null
-          ? null
+          ? undefined
           : on?.writes.find(
               (record) => record.startTs === rolledBack && record.type !== 'Rollback',
             );
-      if (other !== undefined && other !== null && rolledBack !== null)
+      if (rolledBack !== null && other !== undefined)
         return {
           says: phrase('{txn} is rolled back on {key}, where it has committed.', {
             txn: txnWords(past, rolledBack),
@@ -157,8 +154,8 @@ export const allOrNothing = (): Judge =>
       const rolledBack = rolledBackBy(write);
       const rolledBackTxn = rolledBack === null ? undefined : past.txns.txns.get(rolledBack);
       const commit = rolledBackTxn?.commit ?? rolledBackTxn?.acknowledged;
-      const isHere = on?.writes.some((record) => record.startTs === rolledBack) ?? false;
-      if (rolledBack !== null && commit !== undefined && commit !== null && !isHere)
+      const hasRecordOnKey = on?.writes.some((record) => record.startTs === rolledBack) ?? false;
+      if (rolledBack !== null && commit && !hasRecordOnKey)
         return {
           says: phrase('{txn} is rolled back on {key}, and has committed.', {
             txn: txnWords(past, rolledBack),
@@ -168,8 +165,7 @@ export const allOrNothing = (): Judge =>
           witnesses: [commit.by],
         };
       const rollback = txn?.rollback;
-      if (write.type === 'Rollback' || rollback === undefined || rollback === null) return null;
-      if (rollback.key === key) return null;
+      if (write.type === 'Rollback' || !rollback || rollback.key === key) return null;
       return {
         says: phrase('{txn} commits on {key}, and was rolled back on {otherKey}.', {
           txn: txnWords(past, startTs),
@@ -189,7 +185,7 @@ export const oneCommitTs = (): Judge =>
     find({ key, ts, startTs, type, txn }, past) {
       if (type === 'Rollback') return null;
       const other = [txn?.commit, txn?.acknowledged].find((record) => record && record.ts !== ts);
-      if (other === undefined || other === null) return null;
+      if (!other) return null;
       return {
         says: phrase('{txn} commits on {key} at {ts}, and elsewhere at {otherTs}.', {
           txn: txnWords(past, startTs),

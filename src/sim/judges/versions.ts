@@ -128,7 +128,7 @@ function wrongVersion(event: EventOfType<'mvcc/key-read'>, past: RaftPast): Find
   // Skip reads below the safe point. Their versions may have been collected, and the client discards the result.
   if (readTs < past.txns.safePoint) return null;
   const visible = lockedVersion(past, known.lock, event) ?? visibleAt(known, readTs);
-  if (visible === null) return fromTheFuture(event, past);
+  if (visible === null) return futureVersion(event, past);
   const startTs = event.startTs === null ? null : tsOf(event.startTs);
   if (startTs === (visible.type === 'Put' ? visible.startTs : null)) return null;
 
@@ -154,7 +154,7 @@ function wrongVersion(event: EventOfType<'mvcc/key-read'>, past: RaftPast): Find
 }
 
 /** Reports a read that returned a version committed after its timestamp. This works even if no older version is tracked. */
-function fromTheFuture(read: EventOfType<'mvcc/key-read'>, past: RaftPast): Finding | null {
+function futureVersion(read: EventOfType<'mvcc/key-read'>, past: RaftPast): Finding | null {
   const { key, readTs } = read;
   if (read.startTs === null) return null;
   const startTs = tsOf(read.startTs);
@@ -206,7 +206,7 @@ interface Acknowledged {
 }
 
 /** Returns the commit timestamp that a store's response reports to an external program, or 0 if it reports no commit. */
-function confirmedIn({ answer }: EventOfType<'client/outside-answered'>): Ts {
+function commitTsIn({ answer }: EventOfType<'client/outside-answered'>): Ts {
   if (answer.type !== 'txn-response' || !answer.result.ok) return 0;
   const { response } = answer.result;
   if (response.type === 'prewrite') return tsOf(response.onePcCommitTs);
@@ -222,7 +222,7 @@ function beginsNow(event: EventOfType<'client/op-started' | 'client/outside-sent
   return request.type === 'move' || (request.type === 'begin' && !('at' in request));
 }
 
-function startIn(
+function startTsIn(
   event: EventOfType<
     'client/txn-begun' | 'client/read-ts-chosen' | 'client/op-ended' | 'client/outside-answered'
   >,
@@ -248,7 +248,7 @@ const staleStatement = (
   witnesses: [by],
 });
 
-/** A transaction sees every commit that was acknowledged before it began, and so does a read-committed statement. */
+/** Checks that a transaction or a read-committed statement sees every commit that was acknowledged before it began. */
 export function seesAcknowledged(): Judge {
   const begins = new Map<string, Acknowledged>();
   const memory = { begins, newest: null as Acknowledged | null };
@@ -284,10 +284,10 @@ export function seesAcknowledged(): Judge {
         return null;
       }
       // The cluster guarantees nothing for a commit at a future timestamp that an external program made up.
-      if (event.type === 'client/outside-answered' && confirmedIn(event) <= issued + 1)
-        acknowledge(confirmedIn(event), id);
+      if (event.type === 'client/outside-answered' && commitTsIn(event) <= issued + 1)
+        acknowledge(commitTsIn(event), id);
       const before = begins.get(begin);
-      const startTs = startIn(event);
+      const startTs = startTsIn(event);
       begins.delete(begin);
       if (before === undefined || startTs === null || before.ts <= startTs) return null;
       if (event.type === 'client/read-ts-chosen') return staleStatement(event, before, past);

@@ -101,7 +101,7 @@ function addOpenRanges({ ranges }: Registers, key: Bytes, register: Register): v
   register.isCleared = false;
   for (const [call, range] of ranges)
     if (isInRange(key, range) && !register.writes.some((write) => write.call === call))
-      add(register, newWrite(call, null, range.begun));
+      addWrite(register, newWrite(call, null, range.begun));
 }
 
 function forgetOldest(registers: Registers): void {
@@ -113,7 +113,8 @@ function forgetOldest(registers: Registers): void {
   }
 }
 
-function add(register: Register, write: Write): void {
+/** Adds a write to the register. If that exceeds the limit, the key is no longer checked. */
+function addWrite(register: Register, write: Write): void {
   if (register.since === Infinity || register.writes.push(write) <= WRITES_MAX) return;
   Object.assign(register, { since: Infinity, writes: [] });
 }
@@ -137,7 +138,7 @@ export function noteCall(registers: Registers, { n, id }: JournalRecord, message
   if (request.type === 'raw-batch-get')
     for (const key of request.keys) registerOf(registers, key, n);
   for (const [key, value] of writesOf(request))
-    add(registerOf(registers, key, n), newWrite(call, abbreviated(value), n));
+    addWrite(registerOf(registers, key, n), newWrite(call, abbreviated(value), n));
   if (request.type !== 'raw-delete-range' || request.space === 'txn') return;
   const range = { from: request.startKey, to: request.endKey, begun: n };
   if (ranges.size < RANGES_MAX) ranges.set(call, range);
@@ -146,12 +147,12 @@ export function noteCall(registers: Registers, { n, id }: JournalRecord, message
   for (const [key, register] of keys) {
     if ((register.isCleared && isRemembered) || !isInRange(key, range)) continue;
     if (register.isCleared) addOpenRanges(registers, key, register);
-    add(register, newWrite(call, null, n));
+    addWrite(register, newWrite(call, null, n));
   }
 }
 
 /** Ends a call, and returns the registers that it may have written. */
-function close(registers: Registers, call: string, { request }: Call): Register[] {
+function endCall(registers: Registers, call: string, { request }: Call): Register[] {
   registers.calls.delete(call);
   registers.ranges.delete(call);
   if (request.type === 'raw-delete-range') {
@@ -168,7 +169,7 @@ function close(registers: Registers, call: string, { request }: Call): Register[
 export function noteFailure(registers: Registers, call: string): void {
   const pending = registers.calls.get(call);
   if (pending === undefined) return;
-  for (const register of close(registers, call, pending))
+  for (const register of endCall(registers, call, pending))
     register.writes = register.writes.filter((write) => write.call !== call);
 }
 
@@ -177,7 +178,7 @@ export function exemptLoss(registers: Registers, loss: DataLoss): void {
   for (const [key, register] of registers.keys) {
     if (!isLostKey(loss, 'raw', key)) continue;
     if (register.isCleared) addOpenRanges(registers, key, register);
-    add(register, newWrite('', undefined, -1, loss.until));
+    addWrite(register, newWrite('', undefined, -1, loss.until));
   }
 }
 
@@ -205,7 +206,7 @@ export function checkAnswer(
     const found = checkRead(register, read, record);
     if (found !== null) return found;
   }
-  for (const register of close(registers, call, pending)) {
+  for (const register of endCall(registers, call, pending)) {
     const write = register.writes.find((each) => each.call === call);
     if (write === undefined) continue;
     write.ended = Math.min(write.ended, record.n);
@@ -273,6 +274,7 @@ function checkRead(register: Register, read: Read, record: JournalRecord): Findi
   return null;
 }
 
+/** Marks the matching writes as overwritten as of this record, and evicts the oldest overwritten ones. */
 function overwrite(
   register: Register,
   isGone: (write: Write) => boolean,

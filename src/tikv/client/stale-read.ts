@@ -20,7 +20,7 @@ export function* staleRead(
 ): Part<ClientResult> {
   const { agoMs, isBound, store } = path;
   if ((yield* recall()).heard.refreshedSince === null) throw failed({ type: 'stale-reads-off' });
-  if (store !== null) yield* lookForReplicas(calls, keys, store);
+  if (store !== null) yield* reloadRegionsMissingReplica(calls, keys, store);
   if (at !== null) return yield* readAt(calls, keys, at);
   const oldest = timestampAt((yield* estimateNow(calls)) - agoMs);
   // Never read below the GC safe point, because a stuck safe-ts may have fallen behind it.
@@ -41,7 +41,11 @@ export function* staleRead(
  * Reloads each cached Region that has no replica on the requested store. The store may have gained one since, and no
  * Region error would tell the client.
  */
-function* lookForReplicas(calls: Calls, keys: readonly Bytes[], store: StoreId): Part<void> {
+function* reloadRegionsMissingReplica(
+  calls: Calls,
+  keys: readonly Bytes[],
+  store: StoreId,
+): Part<void> {
   const seen = new Set<number>();
   for (const key of keys.map(encodeKey)) {
     const { region, cached } = yield* calls.locate(key);

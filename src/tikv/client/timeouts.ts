@@ -14,11 +14,11 @@ import type { StoreRequest } from './wait.ts';
 
 /** Returns a request's timeout. A lock request may queue behind another lock, so its timeout must outlast that wait. */
 export function timeoutOf(request: StoreRequest, settings: Settings, broken: Broken): Micros {
-  const usual = microsOf(settings['client.rpc-timeout']);
+  const rpcTimeout = microsOf(settings['client.rpc-timeout']);
   const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;
   return mayWait && isOn(outwaitLockWait, broken)
-    ? Math.max(usual, 2 * WAIT_FOR_LOCK_TIMEOUT)
-    : usual;
+    ? Math.max(rpcTimeout, 2 * WAIT_FOR_LOCK_TIMEOUT)
+    : rpcTimeout;
 }
 
 /**

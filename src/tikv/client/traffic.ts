@@ -14,7 +14,7 @@ const ONE_KEY = 'ann';
 /** The prefix of the load's sequential keys, chosen so that they sort after the keys that are people's names. */
 const GROWING_PREFIX = 'zz';
 /** How many of the newest keys a read picks from, when the load writes sequential keys. */
-const NEWEST = 20;
+const RECENT_KEYS = 20;
 /** The minimum per-Region limit on requests in flight, no matter how few of the load's keys the Region holds. */
 const UNANSWERED_MIN = 8;
 
@@ -38,7 +38,7 @@ export interface TrafficCounters {
 
 /** Starts the counters above any value that a load could have reached by now, so keys still grow after a client restart. */
 export function firstCounters(now: Micros): TrafficCounters {
-  const first = Math.floor((now * RATE_MAX) / SECOND) + NEWEST;
+  const first = Math.floor((now * RATE_MAX) / SECOND) + RECENT_KEYS;
   return { key: first, value: first, turn: 0 };
 }
 
@@ -61,11 +61,11 @@ export function nextTraffic(
   const { reads, keys, path } = trafficOptions(load);
   const isRead = below(rng, 100) < reads;
   const name = pick(rng, PEOPLE);
-  const age = 1 + below(rng, NEWEST);
+  const age = 1 + below(rng, RECENT_KEYS);
   const growing = growingKey(isRead ? counters.key - age : counters.key);
   const key = { all: name, growing, one: ONE_KEY }[keys];
   const region = client.regionOf(encodeRawKey(key));
-  if (underWayIn(region, client) >= limitOf(region, keys)) return null;
+  if (inFlightCount(region, client) >= limitOf(region, keys)) return null;
   if (!isRead) {
     if (keys === 'growing') counters.key += 1;
     return { type: 'put', key, value: String(counters.value++) };
@@ -76,7 +76,7 @@ export function nextTraffic(
 }
 
 /** Counts a Region's requests in flight. All keys without a cached Region are treated as one Region. */
-const underWayIn = (region: Region | null, { regionOf, unanswered }: TrafficClient): number =>
+const inFlightCount = (region: Region | null, { regionOf, unanswered }: TrafficClient): number =>
   unanswered.filter((key) => (region === null ? regionOf(key) === null : regionHolds(region, key)))
     .length;
 
@@ -86,6 +86,6 @@ const underWayIn = (region: Region | null, { regionOf, unanswered }: TrafficClie
  */
 export function limitOf(region: Region | null, keys: TrafficOptions['keys']): number {
   if (region === null || keys !== 'all') return UNANSWERED_MAX;
-  const held = NAMES.filter((name) => regionHolds(region, name)).length;
-  return UNANSWERED_MIN + Math.floor(((UNANSWERED_MAX - UNANSWERED_MIN) * held) / NAMES.length);
+  const keyCount = NAMES.filter((name) => regionHolds(region, name)).length;
+  return UNANSWERED_MIN + Math.floor(((UNANSWERED_MAX - UNANSWERED_MIN) * keyCount) / NAMES.length);
 }

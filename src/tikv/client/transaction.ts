@@ -67,8 +67,8 @@ export function newTxn(
   begun: Pick<OpenTxn, 'name' | 'startTs' | 'begunAt' | 'visibleAt'>,
   mode: TxnMode = {},
 ): OpenTxn {
-  const nothing = { writes: [], locks: [], primary: null, forUpdateTs: 0, heartbeat: 0 };
-  return { ...begun, mode, ...nothing, snapshot: newSnapshot(begun.startTs) };
+  const empty = { writes: [], locks: [], primary: null, forUpdateTs: 0, heartbeat: 0 };
+  return { ...begun, mode, ...empty, snapshot: newSnapshot(begun.startTs) };
 }
 
 const byKey = (a: { readonly key: Bytes }, b: { readonly key: Bytes }): number =>
@@ -79,7 +79,7 @@ export function withRows<T extends { readonly key: Bytes }>(
   rows: readonly T[],
   added: readonly T[],
 ): T[] {
-  const keys = new Set(added.map(({ key }) => key));
+  const keys = new Set(keysOf(added));
   return [...rows.filter(({ key }) => !keys.has(key)), ...added].toSorted(byKey);
 }
 
@@ -112,17 +112,17 @@ export const keysOf = (rows: readonly { readonly key: Bytes }[]): Bytes[] =>
  */
 export function mutationsOf({ mode, writes, locks }: OpenTxn): readonly KeyMutation[] {
   const isPessimistic = mode.pessimistic === true;
-  const locked = new Set(locks.map(({ key }) => key));
+  const locked = new Set(keysOf(locks));
   const mutations: KeyMutation[] = [];
   for (const { key, value, isInsert } of writes) {
     const hasLock = locked.delete(key);
     const isLocked = hasLock && isPessimistic;
-    const of = { key, value: value ?? '', isLocked };
-    if (value !== null) mutations.push({ ...of, op: isInsert ? 'Insert' : 'Put' });
-    else if (!isInsert) mutations.push({ ...of, op: 'Del' });
+    const fields = { key, value: value ?? '', isLocked };
+    if (value !== null) mutations.push({ ...fields, op: isInsert ? 'Insert' : 'Put' });
+    else if (!isInsert) mutations.push({ ...fields, op: 'Del' });
     // The key was inserted and then deleted. An optimistic transaction must still check that it did not exist.
-    else if (!isPessimistic) mutations.push({ ...of, op: 'CheckNotExists' });
-    else if (hasLock) mutations.push({ ...of, op: 'Lock' });
+    else if (!isPessimistic) mutations.push({ ...fields, op: 'CheckNotExists' });
+    else if (hasLock) mutations.push({ ...fields, op: 'Lock' });
   }
   for (const key of locked) mutations.push({ key, op: 'Lock', value: '', isLocked: isPessimistic });
   return mutations.toSorted(byKey);

@@ -164,6 +164,7 @@ export interface Fork {
   readonly until: 'all' | 'first-failure' | 'first-end' | 'none';
 }
 
+/** A piece of an operation: a generator that yields requests, is resumed with their results, and returns a `T`. */
 export type Part<T> = Generator<Wait | Fork, T, WaitResult>;
 export type OperationBody = Part<ClientOutcome>;
 

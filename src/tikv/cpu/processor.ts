@@ -52,10 +52,7 @@ export interface ProcessorOptions {
   readonly handle: (client: NodeId, call: StoreCall, deadline: Deadline) => void;
 }
 
-const about = ({
-  client,
-  call,
-}: Queued): { region: RegionId; client: NodeId; request: number } => ({
+const eventFieldsOf = ({ client, call }: Queued) => ({
   region: call.context.regionId,
   client,
   request: call.id,
@@ -88,7 +85,7 @@ export class Processor {
     const queued = { client, call, deadline };
     if (queue.length >= settings['cpu.queue-limit']) return this.#refuse(queued, QUEUE_IS_FULL);
     queue.push(queued);
-    sink.emit({ type: 'cpu/queued', ...about(queued), length: queue.length });
+    sink.emit({ type: 'cpu/queued', ...eventFieldsOf(queued), length: queue.length });
     if (queue.length === 1) this.#startFirst();
   }
 
@@ -102,12 +99,12 @@ export class Processor {
     const served = must(queue.shift(), 'the request whose turn it is');
     sink.emit({
       type: 'cpu/served',
-      ...about(served),
+      ...eventFieldsOf(served),
       waited: sink.now - served.deadline.arrivedAt,
       cost,
     });
     handle(served.client, served.call, served.deadline);
-    this.#dropUseless();
+    this.#dropUnservable();
     if (queue.length > 0) this.#startFirst();
   }
 
@@ -115,7 +112,7 @@ export class Processor {
    * Refuses the requests at the front of the queue that are outdated, or would be served too late. A split or an overload
    * affects much of the queue at once, so charging CPU time for each refusal would stall the store.
    */
-  #dropUseless(): void {
+  #dropUnservable(): void {
     const { sink, handle, broken } = this.#options;
     const { queue } = this.#state;
     for (let next = queue[0]; next !== undefined; next = queue[0]) {
@@ -124,7 +121,7 @@ export class Processor {
       queue.shift();
       const waited = sink.now - next.deadline.arrivedAt;
       const why = isOutdated ? {} : ({ isExpired: true } as const);
-      sink.emit({ type: 'cpu/dropped', ...about(next), waited, ...why });
+      sink.emit({ type: 'cpu/dropped', ...eventFieldsOf(next), waited, ...why });
       if (isOutdated) handle(next.client, next.call, next.deadline);
       else this.#refuse(next, DEADLINE_EXCEEDED);
     }
@@ -139,8 +136,8 @@ export class Processor {
     const entries = countWrites(appended);
     if (entries === 0 || store.peer(region)?.isLeader) return;
     const from = Math.max(this.#state.freeAt, sink.now);
-    const room = Math.max(0, sink.now + BACKLOG_MAX - from);
-    const cost = Math.min((entries * this.#requestTime) / 2, room);
+    const backlogLeft = Math.max(0, sink.now + BACKLOG_MAX - from);
+    const cost = Math.min((entries * this.#requestTime) / 2, backlogLeft);
     this.#state.freeAt = from + cost;
     sink.emit({ type: 'cpu/copied', region, entries, cost });
   }
@@ -163,7 +160,7 @@ export class Processor {
   #refuse(queued: Queued, error: RegionError): void {
     const { sink } = this.#options;
     const { type, id, context } = queued.call;
-    sink.emit({ type: 'raftstore/request-refused', ...about(queued), error });
+    sink.emit({ type: 'raftstore/request-refused', ...eventFieldsOf(queued), error });
     sink.send(queued.client, {
       type: type === 'kv-request' ? 'kv-response' : 'txn-response',
       id,

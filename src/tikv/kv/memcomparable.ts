@@ -5,30 +5,31 @@
 import type { Bytes } from '../../base/bytes.ts';
 
 const GROUP = 8;
-const FULL = 255;
+const MARKER = 0xff;
+/** The zero bytes and the marker for each padding length. */
+const PADS = Array.from({ length: GROUP + 1 }, (_, n) => '\0'.repeat(n));
+const MARKERS = Array.from({ length: GROUP + 1 }, (_, pads) => String.fromCharCode(MARKER - pads));
 
 export function encodeBytes(bytes: Bytes): Bytes {
   let out = '';
-  for (let at = 0; at <= bytes.length; at += GROUP) {
+  for (let at = 0; ; at += GROUP) {
     const group = bytes.slice(at, at + GROUP);
-    const padding = GROUP - group.length;
-    out += group + '\0'.repeat(padding) + String.fromCharCode(FULL - padding);
+    const pads = GROUP - group.length;
+    out += group + PADS[pads] + MARKERS[pads];
+    if (pads > 0) return out;
   }
-  return out;
 }
 
-/** Decodes the bytes, or returns null if the input is not a valid encoding. */
+/** Reverses `encodeBytes`. Returns null if `encoded` is not exactly a valid encoding. */
 export function decodeBytes(encoded: Bytes): Bytes | null {
   let out = '';
   for (let at = 0; at + GROUP < encoded.length; at += GROUP + 1) {
-    const padding = FULL - encoded.charCodeAt(at + GROUP);
-    if (padding > GROUP) return null;
-    const group = encoded.slice(at, at + GROUP - padding);
-    out += group;
-    if (padding === 0) continue;
-    const last = at + GROUP + 1 === encoded.length;
-    const zeros = encoded.slice(at + GROUP - padding, at + GROUP);
-    return last && zeros === '\0'.repeat(padding) ? out : null;
+    const pads = MARKER - encoded.charCodeAt(at + GROUP);
+    if (pads > GROUP) return null;
+    out += encoded.slice(at, at + GROUP - pads);
+    if (pads === 0) continue;
+    const padding = encoded.slice(at + GROUP - pads, at + GROUP);
+    return padding === PADS[pads] && encoded.length === at + GROUP + 1 ? out : null;
   }
   return null;
 }

@@ -12,11 +12,11 @@ import { decodeLock } from './lock.ts';
 import { plainTs } from './timestamp.ts';
 import { decodeWrite, isProtected } from './write.ts';
 
-const isOfTxn = (op: KvOp): op is Exclude<KvOp, { type: 'delete-range' }> =>
+const isTxnKeyOp = (op: KvOp): op is Exclude<KvOp, { type: 'delete-range' }> =>
   op.type !== 'delete-range' && op.key >= TXN_RANGE.from && op.key < TXN_RANGE.to;
 
 export const eventsOfBatch = (batch: WriteBatch): readonly MvccEvent[] =>
-  batch.some(isOfTxn) ? batch.filter(isOfTxn).map(eventOf) : NONE;
+  batch.some(isTxnKeyOp) ? batch.filter(isTxnKeyOp).map(eventOf) : NONE;
 
 /**
  * Returns the events that would have produced a disk's contents. Unreadable records are skipped here; they fail later,

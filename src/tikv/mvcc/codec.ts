@@ -2,8 +2,7 @@
 // compact bytes (a zigzag var length, then the bytes). Invariant: decoding returns what was encoded, and any other input
 // is rejected with its column family, key and offset. (TiKV: components/tikv_util/src/codec/{number,bytes}.rs)
 
-import { hexOf, u64Bytes } from '../../base/bytes.ts';
-import type { Bytes } from '../../base/bytes.ts';
+import { hexOf, u64Bytes, type Bytes } from '../../base/bytes.ts';
 import type { Cf } from '../kv/engine.ts';
 import { TS_MAX } from './timestamp.ts';
 

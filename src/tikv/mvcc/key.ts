@@ -2,50 +2,22 @@
 // Invariant: engine keys sort by user key, then from newest to oldest version, and different user keys never share an
 // engine key. (TiKV: components/codec/src/byte.rs, components/txn_types/src/types.rs)
 
-import { detached, u32Bytes } from '../../base/bytes.ts';
-import type { Bytes } from '../../base/bytes.ts';
+import { detached, u32Bytes, type Bytes } from '../../base/bytes.ts';
 import type { Cf } from '../kv/engine.ts';
+import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';
 import { DamagedRecord, u64Of } from './codec.ts';
-import { TS_MAX } from './timestamp.ts';
-import type { Ts } from './timestamp.ts';
+import { TS_MAX, type Ts } from './timestamp.ts';
+
+export { decodeBytes, encodeBytes };
 
 /** Transactional keys have the prefix `x` and raw keys have `r` (API V2). Users see keys without the prefix. */
 export const TXN_PREFIX = 'x';
 export const RAW_PREFIX = 'r';
 
-const GROUP = 8;
-const MARKER = 0xff;
-const PADS = Array.from({ length: GROUP + 1 }, (_, n) => '\0'.repeat(n));
-const MARKERS = Array.from({ length: GROUP + 1 }, (_, pads) => String.fromCharCode(MARKER - pads));
-const OLDEST = '\xff'.repeat(8);
-
-/**
- * Encodes the bytes in groups of eight, the last one padded, each followed by 255 minus its padding length. This
- * preserves order, and no result is a prefix of another.
- */
-export function encodeBytes(bytes: Bytes): Bytes {
-  let out = '';
-  for (let at = 0; ; at += GROUP) {
-    const group = bytes.slice(at, at + GROUP);
-    const pads = GROUP - group.length;
-    out += group + PADS[pads] + MARKERS[pads];
-    if (pads > 0) return out;
-  }
-}
-
-/** Reverses `encodeBytes`. Returns null if `encoded` is not exactly a valid encoding. */
-export function decodeBytes(encoded: Bytes): Bytes | null {
-  let out = '';
-  for (let at = 0; ; at += GROUP + 1) {
-    if (at + GROUP >= encoded.length) return null;
-    const pads = MARKER - encoded.charCodeAt(at + GROUP);
-    if (pads > GROUP) return null;
-    out += encoded.slice(at, at + GROUP - pads);
-    if (pads === 0) continue;
-    const padding = encoded.slice(at + GROUP - pads, at + GROUP);
-    return padding === PADS[pads] && encoded.length === at + GROUP + 1 ? out : null;
-  }
-}
+const TS_LENGTH = 8;
+/** The suffixes of the highest and the lowest timestamp. */
+const NEWEST = '\0'.repeat(TS_LENGTH);
+const OLDEST = '\xff'.repeat(TS_LENGTH);
 
 /** Encodes a transactional user key. The result is the whole key in `lock`, and a key prefix in `write` and `default`. */
 export function encodeKey(key: Bytes): Bytes {
@@ -69,7 +41,7 @@ export function decodeKey(encoded: Bytes, family: Cf): Bytes {
 
 /** Encodes the timestamp's bitwise inverse as eight big-endian bytes, so that later timestamps sort first. */
 export function tsSuffix(ts: Ts): Bytes {
-  if (ts === TS_MAX) return PADS[GROUP] as Bytes;
+  if (ts === TS_MAX) return NEWEST;
   return u32Bytes(~Math.floor(ts / 4_294_967_296)) + u32Bytes(~(ts >>> 0));
 }
 
@@ -79,23 +51,27 @@ export function appendTs(encoded: Bytes, ts: Ts): Bytes {
 
 /** The engine key without its timestamp. */
 export function truncateTs(engineKey: Bytes): Bytes {
-  return engineKey.slice(0, -GROUP);
+  return engineKey.slice(0, -TS_LENGTH);
 }
 
 /** True if `engineKey` is a version of exactly this encoded key. */
 export function isVersionOf(engineKey: Bytes, encoded: Bytes): boolean {
-  return engineKey.length === encoded.length + GROUP && engineKey.startsWith(encoded);
+  return engineKey.length === encoded.length + TS_LENGTH && engineKey.startsWith(encoded);
 }
 
 /** The timestamp at the end of an engine key. */
 export function tsOfKey(engineKey: Bytes, family: Cf): Ts {
   let inverse = '';
-  for (let i = engineKey.length - GROUP; i < engineKey.length; i++) {
+  for (let i = engineKey.length - TS_LENGTH; i < engineKey.length; i++) {
     inverse += String.fromCharCode(~engineKey.charCodeAt(i) & 0xff);
   }
-  const ts = inverse.length === GROUP ? u64Of(inverse) : null;
+  const ts = inverse.length === TS_LENGTH ? u64Of(inverse) : null;
   if (ts === null) {
-    throw new DamagedRecord({ family, key: engineKey }, engineKey.length - GROUP, 'no timestamp');
+    throw new DamagedRecord(
+      { family, key: engineKey },
+      engineKey.length - TS_LENGTH,
+      'no timestamp',
+    );
   }
   return ts;
 }

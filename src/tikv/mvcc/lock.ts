@@ -4,8 +4,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeCompactBytes, encodeU64, encodeVarU64, RecordReader } from './codec.ts';
-import { TS_MAX } from './timestamp.ts';
-import type { Ts } from './timestamp.ts';
+import { TS_MAX, type Ts } from './timestamp.ts';
 
 export type LockType = 'Put' | 'Delete' | 'Lock' | 'Pessimistic';
 
@@ -160,7 +159,7 @@ export function readLastChange(reader: RecordReader): LastChange | null {
   return ts === 0 && versions === 0 ? null : { ts, versions };
 }
 
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Decodes a lock record. `key` is the engine key, used in error messages. */
 export function decodeLock(record: Bytes, key: Bytes): Lock {
@@ -214,10 +213,10 @@ function readField(reader: RecordReader, lock: Mutable<Lock>): void {
   }
 }
 
-function readList<T>(reader: RecordReader, what: string, one: () => T): T[] {
+function readList<T>(reader: RecordReader, what: string, readItem: () => T): T[] {
   const length = reader.varU64(what);
   if (length === TS_MAX) throw reader.refuse(`${what} without end`);
   const list: T[] = [];
-  for (let i = 0; i < length; i++) list.push(one());
+  for (let i = 0; i < length; i++) list.push(readItem());
   return list;
 }

@@ -11,9 +11,7 @@ import type { LockCheckFacts } from './recorded-facts.ts';
 import { lockBlocksRead } from './rules.ts';
 import { TS_MAX, type Ts } from './timestamp.ts';
 
-/**
- * Snapshot isolation (`SI`) respects locks. Read committed (`RC`) ignores them, and returns what is already committed.
- */
+/** Snapshot isolation (`SI`) respects locks. Read committed (`RC`) ignores them and returns what is committed. */
 export type IsolationLevel = 'SI' | 'RC';
 
 export interface ReadOptions {
@@ -21,9 +19,7 @@ export interface ReadOptions {
   readonly isolation: IsolationLevel;
   /** The client knows that these transactions cannot commit at or before `ts`, so the read ignores their locks. */
   readonly bypassLocks: readonly Ts[];
-  /**
-   * The client knows that these transactions committed at or before `ts`, so the read uses the values in their locks.
-   */
+  /** The client knows that these transactions committed at or before `ts`, so the read uses their locks' values. */
   readonly accessLocks: readonly Ts[];
   readonly isReplicaRead: boolean;
   readonly broken: Broken;

@@ -8,13 +8,10 @@ import { decide } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { DamagedRecord } from './codec.ts';
 import { appendTs, encodeKey, isVersionOf, tsOfKey } from './key.ts';
-import { decodeLock } from './lock.ts';
-import type { Lock } from './lock.ts';
+import { decodeLock, type Lock } from './lock.ts';
 import { gcFencePassed, versionVisible } from './rules.ts';
-import { TS_MAX } from './timestamp.ts';
-import type { Ts } from './timestamp.ts';
-import { decodeWrite } from './write.ts';
-import type { Write } from './write.ts';
+import { TS_MAX, type Ts } from './timestamp.ts';
+import { decodeWrite, type Write } from './write.ts';
 
 /** A write record, together with the timestamp under which it is stored. */
 export interface WriteAt {
@@ -105,12 +102,13 @@ export class MvccReader {
     return found === null ? null : this.loadValue(key, found.write);
   }
 
-  /**
-   * Loads the value of a Put. A short value is in the record itself, and a long one is in the default column family.
-   */
-  loadValue(key: Bytes, of: { readonly shortValue: Bytes | null; readonly startTs: Ts }): Bytes {
-    if (of.shortValue !== null) return of.shortValue;
-    const at = appendTs(encodeKey(key), of.startTs);
+  /** Loads the value of a Put. A short value is in the record itself, and a long one in the default column family. */
+  loadValue(
+    key: Bytes,
+    record: { readonly shortValue: Bytes | null; readonly startTs: Ts },
+  ): Bytes {
+    if (record.shortValue !== null) return record.shortValue;
+    const at = appendTs(encodeKey(key), record.startTs);
     const value = this.snapshot.get('default', at);
     if (value === undefined) throw new DamagedRecord({ family: 'default', key: at }, 0, 'no value');
     return value;

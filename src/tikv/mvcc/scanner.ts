@@ -6,16 +6,13 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Cf, KvSnapshot } from '../kv/engine.ts';
 import { afterVersions, decodeKey, truncateTs } from './key.ts';
 import { decodeLock } from './lock.ts';
-import { readKey } from './point-getter.ts';
-import type { ReadOptions, ReadResult } from './point-getter.ts';
+import { readKey, type ReadOptions, type ReadResult } from './point-getter.ts';
 import type { MvccReader } from './reader.ts';
 
 /** After stepping over this many versions of one key, a scan seeks past the rest, because that is cheaper. */
 const SEEK_BOUND = 8;
 
-/**
- * A range of encoded keys without timestamps. It includes `from` and excludes `to`, which is null if there is no end.
- */
+/** A range of encoded keys without timestamps. `to` is exclusive, or null if there is no upper bound. */
 export interface EncodedRange {
   readonly from: Bytes;
   readonly to: Bytes | null;
@@ -87,7 +84,7 @@ export function* scanRange(
   for (;;) {
     const locked = locks.key;
     const written = writes.key === undefined ? undefined : truncateTs(writes.key);
-    const encoded = nearer(locked, written, at.reverse);
+    const encoded = firstInScanOrder(locked, written, at.reverse);
     if (encoded === undefined) return;
     const key = decodeKey(encoded, encoded === locked ? 'lock' : 'write');
     const lock = encoded === locked ? decodeLock(locks.value, encoded) : null;
@@ -98,9 +95,14 @@ export function* scanRange(
   }
 }
 
-function nearer(a: Bytes | undefined, b: Bytes | undefined, reverse: boolean): Bytes | undefined {
+function firstInScanOrder(
+  a: Bytes | undefined,
+  b: Bytes | undefined,
+  reverse: boolean,
+): Bytes | undefined {
   if (a === undefined || b === undefined) return a ?? b;
-  return a < b === reverse ? b : a;
+  if (reverse) return a < b ? b : a;
+  return a < b ? a : b;
 }
 
 /** Yields each user key that has a write record in the range, in ascending order. */

@@ -5,12 +5,10 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Cf, KvOp } from '../kv/engine.ts';
 import { appendTs, encodeKey } from './key.ts';
-import { encodeLock, isPessimisticTxn } from './lock.ts';
-import type { Lock } from './lock.ts';
+import { encodeLock, isPessimisticTxn, type Lock } from './lock.ts';
 import type { MvccReader } from './reader.ts';
 import type { Ts } from './timestamp.ts';
-import { encodeWrite } from './write.ts';
-import type { Write } from './write.ts';
+import { encodeWrite, type Write } from './write.ts';
 
 /** Describes a lock that the batch removes, so that the requests waiting for it can be woken. */
 export interface ReleasedLock {

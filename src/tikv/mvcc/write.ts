@@ -5,7 +5,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeU64, encodeVarU64, RecordReader } from './codec.ts';
 import { encodeLastChange, encodeShortValue, readLastChange, readShortValue } from './lock.ts';
-import type { LastChange, LockType } from './lock.ts';
+import type { LastChange, LockType, Mutable } from './lock.ts';
 import type { Ts } from './timestamp.ts';
 
 export type WriteType = 'Put' | 'Delete' | 'Lock' | 'Rollback';
@@ -68,8 +68,6 @@ export function encodeWrite(write: Write): Bytes {
   if (write.txnSource !== 0) out += `S${encodeVarU64(write.txnSource)}`;
   return out;
 }
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Decodes a write record. `key` is the engine key, used in error messages. */
 export function decodeWrite(record: Bytes, key: Bytes): Write {

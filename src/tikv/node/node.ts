@@ -3,8 +3,9 @@
 // stream. It never waits, because results arrive as later inputs, and it never mutates what it has returned.
 
 import type { Plain } from '../../base/plain.ts';
-import type { DiskImage, DiskQueue, DiskWrite } from '../disk.ts';
+import type { DiskImage, DiskQueue } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
+import type { StepOutput } from '../outbox.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
 import type { NodeMessage } from './message.ts';
@@ -13,33 +14,20 @@ export { DISK_STORES } from '../disk.ts';
 export type { DiskImage, DiskKey, DiskOp, DiskQueue, DiskStore, DiskWrite } from '../disk.ts';
 
 export type NodeInput = Stimulus & {
+  /** The time on the node's own clock. */
+  readonly now: Micros;
   /** The wall-clock time, given to members of a PD group. Their `now` is a monotonic clock, which leases require. */
   readonly wall?: Micros;
 };
 
 type Stimulus =
-  | { readonly type: 'boot'; readonly now: Micros; readonly disk: DiskImage }
-  | { readonly type: 'command'; readonly now: Micros; readonly command: NodeCommand }
-  | {
-      readonly type: 'message';
-      readonly now: Micros;
-      readonly from: NodeId;
-      readonly message: NodeMessage;
-    }
-  | { readonly type: 'timer'; readonly now: Micros; readonly name: string }
-  | {
-      readonly type: 'persisted';
-      readonly now: Micros;
-      readonly queue: DiskQueue;
-      readonly n: number;
-    }
+  | { readonly type: 'boot'; readonly disk: DiskImage }
+  | { readonly type: 'command'; readonly command: NodeCommand }
+  | { readonly type: 'message'; readonly from: NodeId; readonly message: NodeMessage }
+  | { readonly type: 'timer'; readonly name: string }
+  | { readonly type: 'persisted'; readonly queue: DiskQueue; readonly n: number }
   /** A message could not be delivered because there is no connection. This arrives at least one link latency after the send. */
-  | {
-      readonly type: 'send-failed';
-      readonly now: Micros;
-      readonly to: NodeId;
-      readonly message: NodeMessage;
-    };
+  | { readonly type: 'send-failed'; readonly to: NodeId; readonly message: NodeMessage };
 
 /** Sets the named timer, replacing any earlier one. `at` is a future time on the node's clock, or null to cancel the timer. */
 export interface TimerRequest {
@@ -47,11 +35,7 @@ export interface TimerRequest {
   readonly at: Micros | null;
 }
 
-export interface NodeOutput {
-  readonly events: readonly TikvEvent[];
-  readonly messages: readonly { readonly to: NodeId; readonly message: NodeMessage }[];
-  readonly writes: readonly DiskWrite[];
-  readonly timers: readonly TimerRequest[];
+export interface NodeOutput extends StepOutput<NodeMessage, TikvEvent> {
   /** True if a command makes the node lose power in this step. */
   readonly isLast?: true;
   /** The reason the node cannot continue, if it panicked. `isLast` is then set too. */

@@ -48,12 +48,12 @@ export class PdMemberNode implements Node {
     if (input.type === 'boot') this.#member = new Member(this.#options, input.disk);
     const member = must(this.#member, 'a member that has booted');
     member.checkLease();
-    this.#take(member, input);
+    this.#dispatch(member, input);
     member.settle();
     return this.#out.take();
   }
 
-  #take(member: Member, input: NodeInput): void {
+  #dispatch(member: Member, input: NodeInput): void {
     switch (input.type) {
       case 'boot':
         return member.start();

@@ -11,7 +11,7 @@ export interface ReadCount {
 
 const NONE: ReadCount = { keys: 0, bytes: 0 };
 
-const lengthOf = (list: readonly Bytes[]): number =>
+const totalLength = (list: readonly Bytes[]): number =>
   list.reduce((sum, each) => sum + each.length, 0);
 
 /** Counts the keys that a read asks for, whether or not they exist. Returns zero for a scan, and null for a non-read. */
@@ -22,7 +22,7 @@ export function keysNamedBy(request: StoreRequest): ReadCount | null {
       return { keys: 1, bytes: request.key.length };
     case 'batch-get':
     case 'raw-batch-get':
-      return { keys: request.keys.length, bytes: lengthOf(request.keys) };
+      return { keys: request.keys.length, bytes: totalLength(request.keys) };
     case 'scan':
     case 'raw-scan':
     case 'raw-checksum':

@@ -24,7 +24,7 @@ export interface Counted {
   readQueries?: number;
 }
 
-const nothing = (): Counted => ({ writtenBytes: 0, writtenKeys: 0, readBytes: 0, readKeys: 0 });
+const zeroCounts = (): Counted => ({ writtenBytes: 0, writtenKeys: 0, readBytes: 0, readKeys: 0 });
 
 /** A Region that this store leads. */
 interface Watched {
@@ -50,7 +50,7 @@ export class RegionWatch {
   readonly #broken: { readonly rules: Broken };
   readonly #watched: Map<RegionId, Watched>;
   /** The reads in progress. The map stays small, because the store answers every request and limits how many it accepts. */
-  readonly #open: Map<string, OpenRead>;
+  readonly #openReads: Map<string, OpenRead>;
   readonly #peerStats: Map<RegionId, PeerStat>;
 
   constructor(broken: { readonly rules: Broken }, saved?: SavedWatch) {
@@ -58,7 +58,7 @@ export class RegionWatch {
     this.#watched = new Map(
       saved?.watched.map(([id, { term, counted }]) => [id, { term, counted: { ...counted } }]),
     );
-    this.#open = new Map(saved?.open);
+    this.#openReads = new Map(saved?.open);
     this.#peerStats = new Map(saved?.peerStats.map((stat) => [stat.regionId, stat]));
   }
 
@@ -68,8 +68,8 @@ export class RegionWatch {
     if (named === null) return;
     const isReplicaRead = context.read === 'replica' || context.read === 'stale';
     const call = `${client}/${id}`;
-    const copies = (this.#open.get(call)?.copies ?? 0) + 1;
-    this.#open.set(call, { named, isReplicaRead, copies });
+    const copies = (this.#openReads.get(call)?.copies ?? 0) + 1;
+    this.#openReads.set(call, { named, isReplicaRead, copies });
   }
 
   /** Starts or stops counting for a Region, depending on whether this store leads it. */
@@ -79,7 +79,7 @@ export class RegionWatch {
       return;
     }
     if (this.#watched.get(regionId)?.term === peer.term) return;
-    this.#watched.set(regionId, { term: peer.term, counted: nothing() });
+    this.#watched.set(regionId, { term: peer.term, counted: zeroCounts() });
   }
 
   /** Counts the step's output: applied writes on their way to the kv engine, and responses to reads. */
@@ -87,7 +87,7 @@ export class RegionWatch {
     { writes, messages }: Pick<StepOutput<NodeMessage, never>, 'writes' | 'messages'>,
     store: Store,
   ): void {
-    if (this.#watched.size === 0 && this.#open.size === 0) return;
+    if (this.#watched.size === 0 && this.#openReads.size === 0) return;
     for (let i = 0; i < messages.length; i++) {
       const { to, message } = messages[i]!;
       if (message.type !== 'raft') this.#countAnswer(to, message);
@@ -128,13 +128,13 @@ export class RegionWatch {
 
   #countAnswer(client: NodeId, message: NodeMessage): void {
     if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
-    if (this.#open.size === 0) return;
+    if (this.#openReads.size === 0) return;
     const { id, regionId, result } = message;
     const call = `${client}/${id}`;
-    const read = this.#open.get(call);
+    const read = this.#openReads.get(call);
     if (read === undefined) return;
-    if (read.copies === 1) this.#open.delete(call);
-    else this.#open.set(call, { ...read, copies: read.copies - 1 });
+    if (read.copies === 1) this.#openReads.delete(call);
+    else this.#openReads.set(call, { ...read, copies: read.copies - 1 });
     if (!result.ok) return;
     const { rules } = this.#broken;
     const countsAll = isOn(countEveryRead, rules);
@@ -169,15 +169,15 @@ export class RegionWatch {
   /** Returns and resets a Region's counts. */
   take(regionId: RegionId): Counted {
     const watched = this.#watched.get(regionId);
-    if (watched === undefined) return nothing();
-    this.#watched.set(regionId, { term: watched.term, counted: nothing() });
+    if (watched === undefined) return zeroCounts();
+    this.#watched.set(regionId, { term: watched.term, counted: zeroCounts() });
     return watched.counted;
   }
 
   save(): SavedWatch {
     return {
       watched: [...this.#watched],
-      open: [...this.#open],
+      open: [...this.#openReads],
       peerStats: [...this.#peerStats.values()],
     };
   }

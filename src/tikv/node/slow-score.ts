@@ -13,7 +13,7 @@ const INSPECT_INTERVAL: Micros = 100_000;
 /** Inspections per round. With ten, a single late one reaches the 10% at which TiKV doubles the score. (TiKV: 30) */
 const ROUND_TICKS = 10;
 /** How much the score drops after a round without a late inspection. (TiKV: from 100 to 1 in five minutes) */
-const RELIEF = 10;
+const SCORE_DECAY = 10;
 
 type Writes = Record<DiskQueue, number>;
 type Clock = Pick<Sink<never, never>, 'now' | 'timer'>;
@@ -71,7 +71,7 @@ export class SlowScore {
     const isLate = wasLate || this.#durable.raft < awaited.raft || this.#durable.kv < awaited.kv;
     if (ticks + 1 < ROUND_TICKS) this.#inspect(score, ticks + 1, isLate);
     else if (isLate) this.#inspect(Math.min(SLOW_SCORE.evicted, score * 2), 0, false);
-    else this.#inspect(Math.max(SLOW_SCORE.well, score - RELIEF), 0, false);
+    else this.#inspect(Math.max(SLOW_SCORE.well, score - SCORE_DECAY), 0, false);
     return true;
   }
 

@@ -28,7 +28,7 @@ interface Recorder {
 
 export type Recorders = Record<RegionId, Recorder>;
 
-interface Reader {
+interface ReadContext {
   readonly store: Store;
   readonly settings: Settings;
   readonly now: Micros;
@@ -39,7 +39,7 @@ interface Reader {
 export function recordRead(
   recorders: Recorders,
   call: StoreCall,
-  { store, settings, now, rng }: Reader,
+  { store, settings, now, rng }: ReadContext,
 ): void {
   const { regionId, regionEpoch } = call.context;
   const peer = store.peer(regionId);
@@ -71,8 +71,8 @@ export function recordRead(
   }
   // Use reservoir sampling, so that every read in this second is equally likely to be kept.
   for (const range of ranges) {
-    const place = current.reads < SAMPLE_NUM ? current.reads : below(rng, current.reads + 1);
-    if (place < SAMPLE_NUM) current.sample[place] = range;
+    const slot = current.reads < SAMPLE_NUM ? current.reads : below(rng, current.reads + 1);
+    if (slot < SAMPLE_NUM) current.sample[slot] = range;
     current.reads += 1;
   }
 }

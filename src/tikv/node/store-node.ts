@@ -145,8 +145,12 @@ export class StoreNode implements Node {
     this.#progress = { stage: 'down', bootedAt: 0, call: 0, write: 0, nextCall, timeouts: [] };
     const state = saved as unknown as Saved | undefined;
     const onNewLeader = () => void (this.#progress.stage === 'running' && this.#pd.begin());
-    const reach = { sink: this.#out, settings: options.settings, patience: () => PD_CALL_TIMEOUT };
-    this.#pdClient = new PdClient({ onNewLeader, ...reach }, state?.pdClient);
+    const pdClientOptions = {
+      sink: this.#out,
+      settings: options.settings,
+      patience: () => PD_CALL_TIMEOUT,
+    };
+    this.#pdClient = new PdClient({ onNewLeader, ...pdClientOptions }, state?.pdClient);
     this.#slowness = new SlowScore(this.#out, state?.slowness);
     const usage = state?.usage ?? { usage: options.diskUsage, others: [] };
     this.#usage = new DiskUsage(this.#storeId, this.#broken, usage);
@@ -156,6 +160,10 @@ export class StoreNode implements Node {
     Object.assign(options.rng, state.rng);
     this.#out.written = state.written;
     this.#out.now = state.now;
+  }
+
+  get #tickInterval(): Micros {
+    return microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
   }
 
   /** Handles one input, and returns the messages, disk writes, timers and events that it caused. */
@@ -261,8 +269,7 @@ export class StoreNode implements Node {
         if (this.#progress.stage !== 'running') return;
         return this.#pd.administer(command.regionId, command.request);
       case 'set-timer': {
-        const tick = microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
-        const ticks = Math.max(1, Math.round(command.timeout / tick));
+        const ticks = Math.max(1, Math.round(command.timeout / this.#tickInterval));
         if (this.#progress.stage !== 'running') {
           this.#progress.timeouts = [...this.#progress.timeouts, [command.regionId, ticks]];
           return;
@@ -370,8 +377,7 @@ export class StoreNode implements Node {
   }
 
   #newTxnStorage(saved?: Plain): TxnStorage {
-    const tick = microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
-    const pdRetry = PD_RETRY_TICKS * tick;
+    const pdRetry = PD_RETRY_TICKS * this.#tickInterval;
     const nextCall = () => this.#progress.nextCall++;
     const askTimestamp = (id: number) => this.#pdClient.send(id, { type: 'tso', count: 1 });
     const askFirstRegion = (id: number) => this.#pdClient.send(id, { type: 'get-region', key: '' });
@@ -426,7 +432,7 @@ export class StoreNode implements Node {
     const call = this.#callOf(stage);
     if (call === null) return;
     this.#pdClient.send(id, call);
-    this.#askAgain();
+    this.#scheduleRetry();
   }
 
   /** Returns the call to PD for this startup stage, or null if there is none. */
@@ -439,21 +445,21 @@ export class StoreNode implements Node {
     return { type: 'bootstrap', store, region };
   }
 
-  #askLater(): void {
+  #retryWithNewId(): void {
     this.#progress.call = this.#progress.nextCall++;
-    this.#askAgain();
+    this.#scheduleRetry();
   }
 
-  #askAgain(): void {
-    const tick = microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
-    this.#out.timer(RETRY_TIMER, this.#out.now + PD_RETRY_TICKS * tick);
+  #scheduleRetry(): void {
+    this.#out.timer(RETRY_TIMER, this.#out.now + PD_RETRY_TICKS * this.#tickInterval);
   }
 
   #onPdAnswer(answer: PdAnswer): void {
     const { stage } = this.#progress;
     if (answer.type === 'refused') {
       // A store without a replica of the first Region waits until the others have bootstrapped the cluster.
-      if (stage === 'registering' && answer.reason === NOT_BOOTSTRAPPED) return this.#askLater();
+      if (stage === 'registering' && answer.reason === NOT_BOOTSTRAPPED)
+        return this.#retryWithNewId();
       return this.#refuse(answer.reason);
     }
     if (stage === 'asking' && answer.type === 'get-all-stores') {

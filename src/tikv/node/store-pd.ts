@@ -43,7 +43,7 @@ export class StorePd {
   /** The last report to PD for each Region that this store leads. */
   readonly #reported: Map<RegionId, Report>;
   /** The membership changes that are waiting for new peer ids, keyed by the pending call. */
-  readonly #wanting: Map<number, PendingChange>;
+  readonly #pendingChanges: Map<number, PendingChange>;
   /** The Regions whose membership is being checked with PD, keyed by the pending call. */
   readonly #memberChecks: Map<number, RegionId>;
   /** The splits that are waiting for ids, keyed by the pending call. Only each Region's newest split is kept. */
@@ -54,7 +54,7 @@ export class StorePd {
   constructor(options: StorePdOptions, saved?: SavedStorePd) {
     this.#options = options;
     this.#reported = new Map(saved?.reported);
-    this.#wanting = new Map(saved?.wanting);
+    this.#pendingChanges = new Map(saved?.wanting);
     this.#memberChecks = new Map(saved?.memberChecks);
     this.#splits = new Map(saved?.splits);
     this.#beats = saved?.beats ?? [];
@@ -73,23 +73,23 @@ export class StorePd {
     const { store } = this.#options;
     const needed = store.admin.newPeers(regionId, request);
     if (needed === 0) return store.admin.administer(regionId, request, []);
-    this.#wantId({ regionId, request, needed, ids: [] });
+    this.#requestPeerId({ regionId, request, needed, ids: [] });
   }
 
-  #wantId(wanting: PendingChange): void {
-    const [oldest] = this.#wanting.keys();
-    if (this.#wanting.size >= PENDING_CHANGES_MAX && oldest !== undefined)
-      this.#wanting.delete(oldest);
-    this.#wanting.set(this.#ask({ type: 'alloc-id' }), wanting);
+  #requestPeerId(change: PendingChange): void {
+    const [oldest] = this.#pendingChanges.keys();
+    if (this.#pendingChanges.size >= PENDING_CHANGES_MAX && oldest !== undefined)
+      this.#pendingChanges.delete(oldest);
+    this.#pendingChanges.set(this.#ask({ type: 'alloc-id' }), change);
   }
 
   #onId(call: number, id: number): void {
-    const wanting = this.#wanting.get(call);
-    if (wanting === undefined) return;
-    this.#wanting.delete(call);
-    const ids = [...wanting.ids, id];
-    if (ids.length < wanting.needed) return this.#wantId({ ...wanting, ids });
-    this.#options.store.admin.administer(wanting.regionId, wanting.request, ids);
+    const change = this.#pendingChanges.get(call);
+    if (change === undefined) return;
+    this.#pendingChanges.delete(call);
+    const ids = [...change.ids, id];
+    if (ids.length < change.needed) return this.#requestPeerId({ ...change, ids });
+    this.#options.store.admin.administer(change.regionId, change.request, ids);
   }
 
   #sendMemberChecks(): void {
@@ -111,9 +111,9 @@ export class StorePd {
 
   /** Handles an answer from PD. Returns false if the answer may belong to a call that the store made while starting. */
   onAnswer(call: number, answer: PdAnswer): boolean {
-    const place = this.#beats.findIndex((beat) => beat.call === call);
-    const askedAt = this.#beats[place]?.at ?? null;
-    this.#beats = this.#beats.slice(place + 1);
+    const beatIndex = this.#beats.findIndex((beat) => beat.call === call);
+    const askedAt = this.#beats[beatIndex]?.at ?? null;
+    this.#beats = this.#beats.slice(beatIndex + 1);
     // PD has marked this store as a tombstone. No unsafe recovery will use its replicas, so the store no longer has to
     // protect any key range from deletion.
     if (answer.type === 'refused' && answer.isBuried)
@@ -121,14 +121,14 @@ export class StorePd {
     if (answer.type === 'store-heartbeat') {
       this.#onSlowness(answer.slowness);
       this.#options.store.recovery.onStranded(answer.stranded ?? [], askedAt);
-    }
-    if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
-      const { recovery } = this.#options.store;
-      recovery.onOrder(answer.recovery);
-      // During an unsafe recovery, PD may discard what it knows about a Region. The answers to pending membership
-      // checks could then be outdated, so the store abandons those checks.
-      if (recovery.sparesReplicas) this.#memberChecks.clear();
-      return true;
+      if (answer.recovery !== undefined) {
+        const { recovery } = this.#options.store;
+        recovery.onOrder(answer.recovery);
+        // During an unsafe recovery, PD may discard what it knows about a Region. The answers to pending membership
+        // checks could then be outdated, so the store abandons those checks.
+        if (recovery.sparesReplicas) this.#memberChecks.clear();
+        return true;
+      }
     }
     if (answer.type === 'alloc-id') {
       this.#onId(call, answer.id);
@@ -168,10 +168,10 @@ export class StorePd {
    * their Region heartbeats. But a leader sends no heartbeats while it writes a split, merge or membership change, and a
    * slow disk may never finish that write. So once PD has evicted the store, the store transfers those leaders itself.
    */
-  #onSlowness(standing: 'watched' | 'evicted' | undefined): void {
+  #onSlowness(status: 'watched' | 'evicted' | undefined): void {
     const { out, store, storeId, slowness } = this.#options;
-    slowness.want(standing !== undefined);
-    if (standing !== 'evicted') return;
+    slowness.want(status !== undefined);
+    if (status !== 'evicted') return;
     for (const { regionId, peerId, region, settled } of [...store.leaders()]) {
       const voters = region.peers.filter((peer) => peer.role === 'Voter' && peer.id !== peerId);
       if (settled || voters.length === 0) continue;
@@ -192,12 +192,10 @@ export class StorePd {
 
   // ---- orders from PD -------------------------------------------------------------------------------------
 
-  /**
-   * Carries out an order that PD sent in response to a heartbeat. An order for an outdated leader or epoch is refused.
-   */
+  /** Carries out an order that PD sent in response to a heartbeat. It is refused if its leader or epoch is stale. */
   onOrder({ regionId, regionEpoch, targetPeer, order }: PdOrder): void {
     const { out, store } = this.#options;
-    const wanted = wantedOf(order);
+    const wanted = adminRequestOf(order);
     const refused = store.admin.order({
       regionId,
       peerId: targetPeer.id,
@@ -217,14 +215,14 @@ export class StorePd {
 
   /** Sends all heartbeats immediately. Called when the store starts or finds a new PD leader. */
   begin(): void {
-    this.#heartbeatOfStore();
-    this.#heartbeatsOfRegions();
+    this.#sendStoreHeartbeat();
+    this.#sendRegionHeartbeats();
   }
 
   /** Handles the timers for heartbeats and the slow score. Returns false for any other timer. */
   onTimer(name: string): boolean {
-    if (name === STORE_HEARTBEAT_TIMER) this.#heartbeatOfStore();
-    else if (name === REGION_HEARTBEAT_TIMER) this.#heartbeatsOfRegions();
+    if (name === STORE_HEARTBEAT_TIMER) this.#sendStoreHeartbeat();
+    else if (name === REGION_HEARTBEAT_TIMER) this.#sendRegionHeartbeats();
     else return this.#options.slowness.onTimer(name);
     return true;
   }
@@ -241,7 +239,7 @@ export class StorePd {
     return { ...this.#options.store.stats(), ...this.#options.slowness.stats };
   }
 
-  #heartbeatOfStore(): void {
+  #sendStoreHeartbeat(): void {
     const { storeId: store, out, settings } = this.#options;
     const { heldUpBy } = this.#options.store.recovery;
     const peerStats = this.#options.watch.takePeerStats();
@@ -266,7 +264,7 @@ export class StorePd {
       this.#ask({ type: 'store-heartbeat', store: storeId, stats: this.#stats(), report });
   }
 
-  #heartbeatsOfRegions(): void {
+  #sendRegionHeartbeats(): void {
     for (const peer of this.#options.store.leaders()) if (peer.settled) this.#heartbeat(peer);
     this.#setTimer(REGION_HEARTBEAT_TIMER, 'raftstore.pd-heartbeat-tick-interval');
   }
@@ -278,10 +276,7 @@ export class StorePd {
     this.#ask({ type: 'region-heartbeat', ...beatOf(peer, counted) });
   }
 
-  /**
-   * Sends the queued requests to PD, and reports new leaders and changed Regions without waiting for the next
-   * heartbeat.
-   */
+  /** Sends the queued requests to PD, and reports new leaders and changed Regions before the next regular heartbeat. */
   follow(touched: readonly RegionId[]): void {
     this.#sendMemberChecks();
     this.#askSplits();
@@ -307,7 +302,7 @@ export class StorePd {
   save() {
     return {
       reported: [...this.#reported],
-      wanting: [...this.#wanting],
+      wanting: [...this.#pendingChanges],
       memberChecks: [...this.#memberChecks],
       splits: [...this.#splits],
       beats: this.#beats,
@@ -317,7 +312,7 @@ export class StorePd {
 
 type Transfer = Extract<PdOrder['order'], { type: 'TransferLeader' }>;
 
-function wantedOf(order: PdOrder['order']): OrderedAdmin['wanted'] {
+function adminRequestOf(order: PdOrder['order']): OrderedAdmin['wanted'] {
   if (order.type === 'ChangePeerV2') return { type: 'change-peer', changes: order.changes };
   if (order.type === 'TransferLeader') return { type: 'transfer-leader', to: transferees(order) };
   if (order.type === 'Merge') return { type: 'merge', target: order.target };

@@ -2,6 +2,7 @@
 // step's other events, even if the step crashes. A wrong rule can make stores exchange messages forever, so a store
 // that keeps sending appends without committing anything is stopped.
 
+import { errorText } from '../../base/assert.ts';
 import type { Micros, RegionId } from '../ids.ts';
 import { collectAnswers, type RuleAnswer } from '../rules/written-rules.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
@@ -23,16 +24,17 @@ export const ENDLESS_TALK = 'it kept sending appends without committing anything
 
 export function stepOnWrittenRules(node: Node, input: NodeInput, talk: Talk): NodeOutput {
   const answers: RuleAnswer[] = [];
-  const asked = () => answers.map((answer) => ({ type: 'node/rule-asked', ...answer }) as const);
+  const answerEvents = () =>
+    answers.map((answer) => ({ type: 'node/rule-asked', ...answer }) as const);
   let output: NodeOutput;
   try {
     output = collectAnswers(answers, () => node.step(input));
   } catch (error) {
     if (answers.length === 0) throw error;
-    const panic = error instanceof Error ? error.message : String(error);
-    return { events: asked(), messages: [], writes: [], timers: [], isLast: true, panic };
+    const panic = errorText(error);
+    return { events: answerEvents(), messages: [], writes: [], timers: [], isLast: true, panic };
   }
-  if (answers.length > 0) output = { ...output, events: [...asked(), ...output.events] };
+  if (answers.length > 0) output = { ...output, events: [...answerEvents(), ...output.events] };
   return isEndless(talk, input.now, output)
     ? { ...output, isLast: true, panic: ENDLESS_TALK }
     : output;

@@ -24,8 +24,8 @@ export function balanceLeader(view: ClusterView): Proposal | null {
   for (const source of sources) {
     const regions = view.ledBy(source.id).filter((known) => barToBalancing(view, known) === null);
     for (const known of shuffled(view, regions)) {
-      const made = transferOut(view, known, source.id);
-      if (made !== null) return made;
+      const proposal = transferOut(view, known, source.id);
+      if (proposal !== null) return proposal;
     }
   }
   return null;
@@ -103,11 +103,11 @@ export function leaderTargets(
   from: StoreId,
   score: (store: StoreId) => number = (store) => view.leaderScore(store),
 ): StoreId[] {
-  const able = known.region.peers
+  const eligible = known.region.peers
     .filter((peer) => peer.storeId !== from && barToLeading(view, known, from, peer) === null)
     .map(({ storeId }) => storeId);
-  const least = Math.min(...able.map((store) => view.distrust(known, store)));
-  return able
+  const least = Math.min(...eligible.map((store) => view.distrust(known, store)));
+  return eligible
     .filter((store) => view.distrust(known, store) === least)
     .toSorted((a, b) => score(a) - score(b) || a - b);
 }
@@ -120,8 +120,8 @@ export function balanceRegion(view: ClusterView): Proposal | null {
     .toSorted((a, b) => view.regionScore(b.id) - view.regionScore(a.id));
   for (const source of sources)
     for (const known of movable(view, source.id)) {
-      const made = moveOut(view, known, source);
-      if (made !== null) return made;
+      const proposal = moveOut(view, known, source);
+      if (proposal !== null) return proposal;
     }
   return null;
 }
@@ -147,9 +147,10 @@ const lagsOn = ({ region, pending }: KnownRegion, store: StoreId): boolean =>
  */
 function movable(view: ClusterView, store: StoreId): KnownRegion[] {
   const rank = (known: KnownRegion): number => {
-    const on = peerOn(known.region, store);
     if (lagsOn(known, store)) return 0;
-    return on?.role === 'Learner' ? 3 : 1 + Number(known.leader?.id === on?.id);
+    const peer = peerOn(known.region, store);
+    if (peer?.role === 'Learner') return 3;
+    return known.leader?.id === peer?.id ? 2 : 1;
   };
   const fitting = view.regionsOn(store).filter((known) => barToMoving(view, known, store) === null);
   return shuffled(view, fitting).toSorted((a, b) => rank(a) - rank(b));
@@ -170,7 +171,7 @@ function moveOut(view: ClusterView, known: KnownRegion, source: KnownStore): Pro
   if (to === undefined || !holdsTooMuch(view, known, from, to)) return null;
   const fromSize = view.regionScore(from);
   const toSize = view.regionScore(to);
-  const made = propose(
+  const proposal = propose(
     view,
     known,
     { peers: movedPeers(known.region, from, to), leader: null },
@@ -181,7 +182,7 @@ function moveOut(view: ClusterView, known: KnownRegion, source: KnownStore): Pro
       reason: { type: 'size', from, to, fromSize, toSize },
     },
   );
-  return isProposal(made) ? made : null;
+  return isProposal(proposal) ? proposal : null;
 }
 
 /** Returns why a store cannot receive the replica that is now on the store `from`, or null if it can. */
@@ -234,17 +235,17 @@ export function evictLeader(
 ): Proposal | null {
   for (const from of stores) {
     const led = view.ledBy(from).filter((known) => view.isFree(known));
-    const isSick = (known: KnownRegion) => Number(!view.isHealthy(known));
-    for (const known of led.toSorted((a, b) => isSick(a) - isSick(b))) {
+    const healthRank = (known: KnownRegion) => Number(!view.isHealthy(known));
+    for (const known of led.toSorted((a, b) => healthRank(a) - healthRank(b))) {
       const [to, ...others] = leaderTargets(view, known, from);
       if (to === undefined) continue;
-      const made = transferLeader(view, known, [to, ...others], {
+      const proposal = transferLeader(view, known, [to, ...others], {
         desc,
         kind: 'leader',
         priority: 'urgent',
         reason: { type: desc === EVICT_SLOW_STORE ? 'slow-store' : 'evict-leader', store: from },
       });
-      if (made !== null) return made;
+      if (proposal !== null) return proposal;
     }
   }
   return null;
@@ -270,13 +271,13 @@ export function grantLeader(view: ClusterView, stores: readonly StoreId[]): Prop
   for (const store of stores)
     for (const known of view.regionsOn(store)) {
       if (barToGranting(view, known, store) !== null) continue;
-      const made = transferLeader(view, known, [store], {
+      const proposal = transferLeader(view, known, [store], {
         desc: 'grant-leader-scheduler',
         kind: 'leader',
         priority: 'high',
         reason: { type: 'grant-leader', store },
       });
-      if (made !== null) return made;
+      if (proposal !== null) return proposal;
     }
   return null;
 }

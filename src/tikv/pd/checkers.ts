@@ -60,12 +60,12 @@ function splitAt(
  */
 function leaveJoint(view: ClusterView, known: KnownRegion): Proposal | null {
   const { region, leader } = known;
-  const at = (role: string): PeerAt[] =>
+  const peersWithRole = (role: string): PeerAt[] =>
     region.peers
       .filter((peer) => peer.role === role)
       .map(({ storeId, id: peerId }) => ({ storeId, peerId }));
-  const promote = at('IncomingVoter');
-  const demote = at('DemotingVoter');
+  const promote = peersWithRole('IncomingVoter');
+  const demote = peersWithRole('DemotingVoter');
   const leave: OperatorStep = { type: 'ChangePeerV2Leave', promote, demote };
   const steps: OperatorStep[] = [leave];
   if (leader?.role === 'DemotingVoter') {

@@ -75,7 +75,7 @@ export class RaftCluster {
       saved === undefined ? PdConfig.from({ maxReplicas }, sink.now) : new PdConfig(saved.config);
     const stores = () => this.stores;
     const regions = () => this.regions;
-    const places = { stores, regions, config: () => this.#config };
+    const accessors = { stores, regions, config: () => this.#config };
     const isHalted = () => this.recovery.isRunning;
     const onMerge = (step: MergeStep) => noteMerge(this.recovery.versions, step);
     this.recovery = new UnsafeRecovery(
@@ -92,7 +92,7 @@ export class RaftCluster {
       saved?.recovery,
     );
     this.coordinator = new Coordinator(
-      { sink, settings, rng, broken, newPeerId, isHalted, onMerge, ...places },
+      { sink, settings, rng, broken, newPeerId, isHalted, onMerge, ...accessors },
       saved?.coordinator,
     );
   }
@@ -111,19 +111,20 @@ export class RaftCluster {
     const { sink, settings } = this.#parts;
     const stores: KnownStore[] = [];
     const regions: KnownRegion[] = [];
-    for (const [name, row] of rows)
-      if (typeof name === 'string' && name.startsWith('store/'))
-        stores.push(storeFromRow(row, sink.now));
-      else if (typeof name === 'string' && name.startsWith('region/')) {
+    for (const [name, row] of rows) {
+      if (typeof name !== 'string') continue;
+      if (name.startsWith('store/')) stores.push(storeFromRow(row, sink.now));
+      else if (name.startsWith('region/')) {
         const region = row as unknown as Region;
         const led = syncedLeader(rows, region.id);
         regions.push({ region, ...led, pending: [], down: [], flow: newFlow() });
       }
+    }
     this.stores = this.#storeList(stores);
     this.regions = new RegionTree(regions);
     const config = rows.get('config') as unknown as StoredConfig | undefined;
-    const begun = regions[0]?.region.peers.length ?? settings['replication.max-replicas'];
-    const maxReplicas = Math.min(settings['replication.max-replicas'], begun);
+    const initialReplicas = regions[0]?.region.peers.length ?? settings['replication.max-replicas'];
+    const maxReplicas = Math.min(settings['replication.max-replicas'], initialReplicas);
     this.#config = PdConfig.from({ maxReplicas, ...config }, sink.now);
     if (rows.has('bootstrapped')) this.recovery.forgottenIds = Number(rows.get('alloc-id') ?? 0);
     this.coordinator.start(config?.schedulers ?? null);
@@ -157,7 +158,7 @@ export class RaftCluster {
   /** Registers a store. Returns the reason if the store is refused, and null otherwise. */
   putStore(id: StoreId, labels: readonly StoreLabel[]): string | null {
     const known = this.stores.get(id);
-    if (known?.membership === 'Removed') return tombstone(id);
+    if (known?.membership === 'Removed') return tombstoneReason(id);
     this.#onHeardFrom(id, null);
     const store = this.stores.get(id);
     if (store === undefined) return null;
@@ -183,7 +184,7 @@ export class RaftCluster {
   ): string | null {
     const known = this.stores.get(id);
     if (known === undefined) return `store ${id} is not registered`;
-    if (known.membership === 'Removed') return tombstone(id);
+    if (known.membership === 'Removed') return tombstoneReason(id);
     this.#onHeardFrom(id, stats);
     for (const stat of peerStats) this.#countReplicaReads(id, stat);
     if (!equalPlain(known.stats, stats))
@@ -247,7 +248,8 @@ export class RaftCluster {
     // An unsafe recovery turns failed stores into tombstones. A delayed heartbeat from such a store is refused, because
     // it could restore a Region that the recovery has discarded.
     const isTombstone = this.stores.get(leader.storeId)?.membership === 'Removed';
-    if (isTombstone && isOn(ignoreFailedStores, broken.rules)) return tombstone(leader.storeId);
+    if (isTombstone && isOn(ignoreFailedStores, broken.rules))
+      return tombstoneReason(leader.storeId);
     const learned = this.regions.learn({ region, leader, term }, broken.rules);
     if (learned.type === 'stale') {
       const { verdict } = learned;
@@ -278,13 +280,13 @@ export class RaftCluster {
     const known = this.regions.byId(beat.region.id);
     if (known === null) return;
     const { sink, settings, broken } = this.#parts;
-    const at = { now: sink.now, regions: this.regions, settings, broken: broken.rules };
-    const flow = nextFlow(known.flow, beat, at);
-    const said = { pending: beat.pendingPeers, down: beat.downPeers, flow };
-    this.regions.measure(beat.region.id, said);
-    const shown = flowOf(flow, said, at);
-    if (equalPlain(shown, flowOf(known.flow, known, at))) return;
-    sink.emit({ type: 'pd/region-measured', regionId: beat.region.id, flow: shown });
+    const context = { now: sink.now, regions: this.regions, settings, broken: broken.rules };
+    const flow = nextFlow(known.flow, beat, context);
+    const reported = { pending: beat.pendingPeers, down: beat.downPeers, flow };
+    this.regions.measure(beat.region.id, reported);
+    const statistics = flowOf(flow, reported, context);
+    if (equalPlain(statistics, flowOf(known.flow, known, context))) return;
+    sink.emit({ type: 'pd/region-measured', regionId: beat.region.id, flow: statistics });
   }
 
   /** Returns the reason why the Region may not be split now, or null if it may. */
@@ -300,10 +302,10 @@ export class RaftCluster {
 
   setMaxReplicas(count: number): void {
     this.#config.setMaxReplicas(count);
-    this.#configured();
+    this.#onConfigChanged();
   }
 
-  #configured(): void {
+  #onConfigChanged(): void {
     this.#parts.write([this.#configRow()]);
     this.#parts.sink.emit(this.#config.event);
     this.coordinator.hurry();
@@ -325,8 +327,10 @@ export class RaftCluster {
     if (isOperatorCommand(command)) {
       if (this.recovery.isRunning)
         return 'PD starts no operator while an unsafe recovery is running.';
-      const made = this.coordinator.operatorFor(command);
-      return typeof made === 'string' ? sentence(made) : this.coordinator.operators.add(made);
+      const proposal = this.coordinator.operatorFor(command);
+      return typeof proposal === 'string'
+        ? asSentence(proposal)
+        : this.coordinator.operators.add(proposal);
     }
     switch (command.type) {
       case 'remove-operator':
@@ -347,7 +351,7 @@ export class RaftCluster {
       case 'delete-store':
         return this.#deleteStore(command.store);
       case 'cancel-delete-store':
-        return this.#keepStore(command.store);
+        return this.#cancelDeleteStore(command.store);
       case 'label-store': {
         const store = this.stores.get(command.store);
         if (store === undefined) return this.#unknownStore(command.store);
@@ -360,21 +364,23 @@ export class RaftCluster {
       case 'resume-scheduler':
         return this.#changeSchedulers(command);
       default:
-        return this.#change(command);
+        return this.#changeConfig(command);
     }
   }
 
-  #change(command: ConfigCommand): string | null {
-    if (
-      'store' in command &&
-      command.store !== null &&
-      this.stores.get(command.store) === undefined
-    )
-      return this.#unknownStore(command.store);
+  #changeConfig(command: ConfigCommand): string | null {
+    const unknownStore = this.#namedStoreProblem(command);
+    if (unknownStore !== null) return unknownStore;
     const stores = this.stores.all().map(({ id }) => id);
     const problem = this.#config.change(command, stores, this.#parts.sink.now);
-    if (problem === null) this.#configured();
+    if (problem === null) this.#onConfigChanged();
     return problem;
+  }
+
+  /** Returns a refusal if the command names a store that PD does not know, and null otherwise. */
+  #namedStoreProblem(command: ConfigCommand | SchedulerCommand): string | null {
+    if (!('store' in command) || command.store === null) return null;
+    return this.stores.get(command.store) === undefined ? this.#unknownStore(command.store) : null;
   }
 
   #unknownStore(id: StoreId): string {
@@ -407,7 +413,7 @@ export class RaftCluster {
     return null;
   }
 
-  #keepStore(id: StoreId): string | null {
+  #cancelDeleteStore(id: StoreId): string | null {
     const store = this.stores.get(id);
     if (store === undefined) return this.#unknownStore(id);
     if (store.membership !== 'Removing')
@@ -421,14 +427,9 @@ export class RaftCluster {
   }
 
   #changeSchedulers(command: SchedulerCommand): string | null {
-    const { schedulers } = this.coordinator;
-    if (
-      'store' in command &&
-      command.store !== null &&
-      this.stores.get(command.store) === undefined
-    )
-      return this.#unknownStore(command.store);
-    const problem = schedulers.change(command, this.#parts.sink.now);
+    const problem =
+      this.#namedStoreProblem(command) ??
+      this.coordinator.schedulers.change(command, this.#parts.sink.now);
     if (problem !== null) return problem;
     if (command.type === 'add-scheduler' || command.type === 'remove-scheduler')
       this.#parts.write([this.#configRow()]);
@@ -456,10 +457,10 @@ export class RaftCluster {
   }
 }
 
-const tombstone = (id: StoreId): string =>
+const tombstoneReason = (id: StoreId): string =>
   `store ${id} is a tombstone, and its number cannot be used again`;
 
-const sentence = (reason: string): string => {
+const asSentence = (reason: string): string => {
   const text = reason.slice(0, 1).toUpperCase() + reason.slice(1);
   return /[.?]$/.test(text) ? text : `${text}.`;
 };

@@ -27,7 +27,7 @@ const PATROL_BATCH = 16;
 /** How often PD checks for operators whose current step must be sent again. */
 const PUSH_INTERVAL = 250_000;
 /** PD starts scheduling once this percentage of Regions has reported, or after this long. (PD: 90, 5 min) */
-const HEARD_PERCENT = 90;
+const REPORTED_PERCENT = 90;
 const PREPARE_TIME = 8_000_000;
 
 export interface CoordinatorParts {
@@ -191,17 +191,17 @@ export class Coordinator {
     if (this.#parts.isHalted()) return false;
     if (this.#isPrepared) return true;
     const all = this.#parts.regions().all();
-    const heard = all.filter(({ leader }) => leader !== null);
-    const isEnough = (count: number, of: number) => count * 100 >= of * HEARD_PERCENT;
-    const isHeard = (store: KnownStore) => {
-      const isOn = ({ region }: KnownRegion) => peerOn(region, store.id) !== undefined;
-      const known = Math.max(store.stats?.regionCount ?? 0, all.filter(isOn).length);
-      return isEnough(heard.filter(isOn).length, known);
+    const reported = all.filter(({ leader }) => leader !== null);
+    const isEnough = (count: number, total: number) => count * 100 >= total * REPORTED_PERCENT;
+    const hasEnoughReports = (store: KnownStore) => {
+      const isOnStore = ({ region }: KnownRegion) => peerOn(region, store.id) !== undefined;
+      const known = Math.max(store.stats?.regionCount ?? 0, all.filter(isOnStore).length);
+      return isEnough(reported.filter(isOnStore).length, known);
     };
     const enough =
       all.length > 0 &&
-      isEnough(heard.length, all.length) &&
-      this.#parts.stores().all().filter(isMember).every(isHeard);
+      isEnough(reported.length, all.length) &&
+      this.#parts.stores().all().filter(isMember).every(hasEnoughReports);
     this.#isPrepared = enough || this.#parts.sink.now - this.#bootedAt >= PREPARE_TIME;
     return this.#isPrepared;
   }
@@ -214,7 +214,7 @@ export class Coordinator {
       const known = this.#parts.regions().byId(region.id);
       const proposal = known === null ? null : checkRegion(view, known);
       if (proposal === null) continue;
-      this.#add(proposal);
+      this.operators.add(proposal);
       view = null;
     }
     this.#patrolFrom = batch.at(-1)?.region.endKey ?? '';
@@ -223,16 +223,12 @@ export class Coordinator {
   #schedule(): void {
     const { sink } = this.#parts;
     if (this.#prepared()) {
-      const add = (proposal: Proposal) => this.#add(proposal);
+      const add = (proposal: Proposal) => void this.operators.add(proposal);
       const changed = this.#schedulers.run(sink.now, () => this.view(), add);
       if (changed) this.tellSchedulers();
     } else this.#schedulers.hurry(sink.now);
     const at = this.#schedulers.nextAt();
     if (at !== null) sink.timer(SCHEDULE_TIMER, Math.max(at, sink.now + PUSH_INTERVAL));
-  }
-
-  #add(proposal: Proposal): void {
-    this.operators.add(proposal);
   }
 
   save() {

@@ -187,20 +187,18 @@ export class Etcd {
     this.#unsynced = this.#unsynced.filter((each) => each.write > write);
   }
 
-  /**
-   * Writes, sends and applies what Raft has ready. Returns the requests that took effect, or null if nothing was ready.
-   */
+  /** Writes, sends and applies what Raft has ready. Returns the requests that took effect, or null without a Ready. */
   handleReady(): Applied[] | null {
     const node = this.#node;
     if (!node.hasReady()) return null;
     const ready = node.ready();
-    const before = this.#storage.initialState().hardState.term;
+    const termBefore = this.#storage.initialState().hardState.term;
     this.#send(ready.messages);
-    const write = this.#store(ready);
+    const write = this.#persist(ready);
     node.advanceAppendAsync(ready);
     if (write !== null) this.#unsynced.push({ write, since: this.#sink.now, ready: 0, held: [] });
-    this.#hold(ready);
-    if (ready.ss !== undefined || this.term !== before) this.#noteRole();
+    this.#holdUntilDurable(ready);
+    if (ready.ss !== undefined || this.term !== termBefore) this.#onRoleChanged();
     for (const { requestCtx } of ready.readStates) {
       const [term, at = 0] = requestCtx.split('/').map(Number);
       if (term === this.term) this.confirm(at);
@@ -214,11 +212,12 @@ export class Etcd {
     return applied;
   }
 
+  /** Records that a majority still followed this member at time `at`. */
   confirm(at: Micros): void {
     this.confirmedAt = Math.max(this.confirmedAt ?? at, at);
   }
 
-  #noteRole(): void {
+  #onRoleChanged(): void {
     const { role, term } = this.#node.raft;
     this.confirmedAt = null;
     if (this.isLeader) this.electedAt = this.#sink.now;
@@ -229,7 +228,7 @@ export class Etcd {
    * Writes a Ready to disk. Returns the write's sequence number if it needs a sync, and null otherwise. All writes
    * share one queue, so they reach the disk in order.
    */
-  #store({ snapshot, entries, hs, mustSync }: Ready): number | null {
+  #persist({ snapshot, entries, hs, mustSync }: Ready): number | null {
     const storage = this.#storage;
     const ops = [
       ...(snapshot === undefined ? [] : storage.install(snapshot)),
@@ -242,7 +241,7 @@ export class Etcd {
   }
 
   /** Holds back votes and acknowledgments until all earlier writes are durable. */
-  #hold({ number, persistedMessages }: Ready): void {
+  #holdUntilDurable({ number, persistedMessages }: Ready): void {
     const last = this.#unsynced.at(-1);
     if (last === undefined) {
       this.#node.onPersistReady(number);

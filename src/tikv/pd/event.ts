@@ -12,9 +12,7 @@ import type { RecoveryStage, StorePlan } from './recovery-plan.ts';
 import type { FlowKind, FlowLoad } from './hot-cache.ts';
 import type { StoreLimit } from './store-limit.ts';
 
-/**
- * PD's estimates of a Region's size and load, based on its heartbeats. Sizes are in bytes, and rates are per second.
- */
+/** PD's estimates of a Region's size and load, based on its heartbeats. Sizes are in bytes and rates per second. */
 export interface RegionFlow {
   readonly approximateSize: number;
   readonly approximateKeys: number;

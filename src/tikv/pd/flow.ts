@@ -26,15 +26,11 @@ import { hotPeerCache } from './rules.ts';
 /** Rates are averaged over this many intervals. The real PD takes the median instead. (rollingWindowsSize) */
 export const ROLLING_INTERVALS = 5;
 
-interface Counts {
-  readonly writtenBytes: number;
-  readonly writtenKeys: number;
-  readonly readBytes: number;
-  readonly readKeys: number;
-  readonly readQueries: number;
-}
+type Counts = Required<
+  Pick<RegionHeartbeat, 'writtenBytes' | 'writtenKeys' | 'readBytes' | 'readKeys' | 'readQueries'>
+>;
 
-const NOTHING: Counts = {
+const ZERO_COUNTS: Counts = {
   writtenBytes: 0,
   writtenKeys: 0,
   readBytes: 0,
@@ -60,7 +56,7 @@ interface Interval extends Reported {
   readonly length: Micros;
 }
 
-const NO_REPORTS: Reported = { counts: NOTHING, replicas: [] };
+const NO_REPORTS: Reported = { counts: ZERO_COUNTS, replicas: [] };
 
 export interface Flow {
   readonly size: number;
@@ -88,7 +84,7 @@ export const newFlow = (): Flow => ({
   recent: [],
   term: 0,
   version: 0,
-  rates: NOTHING,
+  rates: ZERO_COUNTS,
   replicaReads: [],
   heat: { write: COLD, read: COLD },
 });
@@ -106,7 +102,7 @@ interface Regions {
   on(store: StoreId): readonly { readonly flow: Flow }[];
 }
 
-interface Place {
+interface FlowContext {
   readonly now: Micros;
   readonly regions: Regions;
   readonly settings: Settings;
@@ -114,7 +110,7 @@ interface Place {
 }
 
 /** A size of 0 means that the leader does not know it yet. An empty Region reports 1. (PD: RegionInfo Inherit) */
-function measured(
+function nextSize(
   { size, keys }: Flow,
   { approximateSize, approximateKeys }: RegionHeartbeat,
 ): Pick<Flow, 'size' | 'keys'> {
@@ -126,7 +122,10 @@ function measured(
 export const withReplicaReads = (flow: Flow, store: StoreId, stat: PeerStat): Flow => {
   const { counts, replicas } = flow.current;
   const other = replicas.find((each) => each.store === store);
-  const sum = { regionId: stat.regionId, ...readsOf(plus(plus(NOTHING, stat), other?.stat ?? {})) };
+  const sum = {
+    regionId: stat.regionId,
+    ...readsOf(plus(plus(ZERO_COUNTS, stat), other?.stat ?? {})),
+  };
   const current = {
     counts: plus(counts, stat),
     replicas: [...replicas.filter((each) => each !== other), { store, stat: sum }],
@@ -141,33 +140,35 @@ const readsOf = ({ readBytes, readKeys, readQueries }: Counts): Omit<PeerStat, '
 });
 
 /** Updates a Region's flow from its leader's heartbeat. Rates and hotness change only at the end of a measuring interval. */
-export function nextFlow(flow: Flow, beat: RegionHeartbeat, at: Place): Flow {
+export function nextFlow(flow: Flow, beat: RegionHeartbeat, context: FlowContext): Flow {
   const { term } = beat;
   const { version } = beat.region.epoch;
-  const next = { ...flow, ...measured(flow, beat), term, version };
-  const restarted = { ...next, since: at.now, current: NO_REPORTS };
+  const next = { ...flow, ...nextSize(flow, beat), term, version };
+  const restarted = { ...next, since: context.now, current: NO_REPORTS };
   if (flow.since === 0) return restarted;
-  const hasCache = isOn(hotPeerCache, at.broken);
+  const hasCache = isOn(hotPeerCache, context.broken);
   // Restart the interval after a split or merge, because earlier counts cover other keys. Also restart it after a leader
   // change, because the old leader's last counts are lost.
   if (hasCache && version !== flow.version) return { ...restarted, recent: [] };
   if (hasCache && term !== flow.term) return restarted;
   const current = { ...flow.current, counts: plus(flow.current.counts, beat) };
-  const interval = { ...current, length: at.now - flow.since };
+  const interval = { ...current, length: context.now - flow.since };
   if (interval.length < SECOND) return { ...next, current };
-  const judged = hasCache ? rolling(flow, interval, beat, at) : byAverage(flow, interval, at);
-  return { ...restarted, ...judged };
+  const rated = hasCache
+    ? rollingRates(flow, interval, beat, context)
+    : averagedRates(flow, interval, context);
+  return { ...restarted, ...rated };
 }
 
-function rolling(
+function rollingRates(
   flow: Flow,
   interval: Interval,
   { region, leader }: RegionHeartbeat,
-  { regions, settings }: Place,
+  { regions, settings }: FlowContext,
 ): Pick<Flow, 'recent' | 'rates' | 'replicaReads' | 'heat'> {
   const recent = [...flow.recent.slice(1 - ROLLING_INTERVALS), interval];
   const length = recent.reduce((sum, each) => sum + each.length, 0);
-  const total = recent.reduce((sum, { counts }) => plus(sum, counts), NOTHING);
+  const total = recent.reduce((sum, { counts }) => plus(sum, counts), ZERO_COUNTS);
   const heatOf = (kind: FlowKind): Heat => {
     const load = loadOf(ratesOf(interval.counts, interval.length), kind);
     const mayBeFull = load.bytes > 0 && regions.size >= TOP_N;
@@ -179,9 +180,12 @@ function rolling(
   const replicaReads = replicaReadsOf(recent, length, region);
   // Round each replica's query rate before summing. Otherwise rounding would credit the leader with queries that it never
   // served.
-  const ofReplicas = recent.flatMap(({ replicas }) => replicas);
-  const led = ofReplicas.reduce((left, { stat }) => left - stat.readQueries, total.readQueries);
-  const rates = ratesOf({ ...total, readQueries: led }, length);
+  const replicaStats = recent.flatMap(({ replicas }) => replicas);
+  const leaderQueries = replicaStats.reduce(
+    (left, { stat }) => left - stat.readQueries,
+    total.readQueries,
+  );
+  const rates = ratesOf({ ...total, readQueries: leaderQueries }, length);
   const readQueries = replicaReads.reduce((sum, { queries }) => sum + queries, rates.readQueries);
   return {
     recent,
@@ -219,7 +223,7 @@ function replicaReadsOf(
   for (const { store, stat } of recent.flatMap(({ replicas }) => replicas)) {
     const { storeId } =
       peerOn(region, store) ?? region.peers.reduce((a, b) => (b.id > a.id ? b : a));
-    byStore.set(storeId, plus(byStore.get(storeId) ?? NOTHING, stat));
+    byStore.set(storeId, plus(byStore.get(storeId) ?? ZERO_COUNTS, stat));
   }
   return [...byStore]
     .toSorted(([a], [b]) => a - b)
@@ -227,10 +231,10 @@ function replicaReadsOf(
 }
 
 /** Without the rule `pd/hot-peer-cache`, each interval's rate is averaged with the previous rate. */
-function byAverage(
+function averagedRates(
   flow: Flow,
   { counts, length }: Interval,
-  { regions }: Place,
+  { regions }: FlowContext,
 ): Pick<Flow, 'rates' | 'replicaReads' | 'heat'> {
   const rate = (name: keyof Counts): number =>
     Math.floor((flow.rates[name] + Math.floor((counts[name] * SECOND) / length)) / 2);
@@ -257,7 +261,7 @@ export function flowOf(
     readonly pending: RegionHeartbeat['pendingPeers'];
     readonly down: RegionHeartbeat['downPeers'];
   },
-  { settings, broken }: Pick<Place, 'settings' | 'broken'>,
+  { settings, broken }: Pick<FlowContext, 'settings' | 'broken'>,
 ): RegionFlow {
   const hotFor = FLOW_KINDS.filter((kind) => isHot(heat[kind], settings));
   return {
@@ -277,21 +281,21 @@ export function flowOf(
 }
 
 /** Rebuilds the parts of a `Flow` that checkers and schedulers need from the statistics in the journal. */
-export function flowFrom(shown: RegionFlow): Flow {
+export function flowFrom(recorded: RegionFlow): Flow {
   const heatOf = (kind: FlowKind): Heat =>
-    isHotFor(shown, kind) ? { degree: Infinity, antiCount: 1 } : COLD;
+    isHotFor(recorded, kind) ? { degree: Infinity, antiCount: 1 } : COLD;
   return {
     ...newFlow(),
-    size: shown.approximateSize,
-    keys: shown.approximateKeys,
+    size: recorded.approximateSize,
+    keys: recorded.approximateKeys,
     rates: {
-      writtenBytes: shown.writtenBytesRate,
-      writtenKeys: shown.writtenKeysRate,
-      readBytes: shown.readBytesRate,
-      readKeys: shown.readKeysRate,
-      readQueries: shown.readQueryRate ?? 0,
+      writtenBytes: recorded.writtenBytesRate,
+      writtenKeys: recorded.writtenKeysRate,
+      readBytes: recorded.readBytesRate,
+      readKeys: recorded.readKeysRate,
+      readQueries: recorded.readQueryRate ?? 0,
     },
-    replicaReads: shown.replicaReads ?? [],
+    replicaReads: recorded.replicaReads ?? [],
     heat: { write: heatOf('write'), read: heatOf('read') },
   };
 }

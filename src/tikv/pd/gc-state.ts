@@ -87,8 +87,9 @@ export class GcState {
    */
   #behindReaders(target: number, now: Micros): number {
     if (now - this.#startedAt < READER_GOOD_FOR) return 0;
-    const alive = [...this.#readers.values()].filter(([, at]) => now - at < READER_GOOD_FOR);
-    const oldestReader = alive.length === 0 ? null : Math.min(...alive.map(([startTs]) => startTs));
+    const active = [...this.#readers.values()].filter(([, at]) => now - at < READER_GOOD_FOR);
+    const oldestReader =
+      active.length === 0 ? null : Math.min(...active.map(([startTs]) => startTs));
     // The user may have switched this rule off or rewritten it. The client took that into account when it set
     // `behindReaders`, so PD uses the original rule here.
     const isBehind = safePointBehindReaders.holds({ safePoint: target, oldestReader });

@@ -17,27 +17,16 @@ import type { Scatterer } from './scatter.ts';
 import { isUp, stateName } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-export type OperatorCommand = Extract<
-  PdCommand,
-  {
-    type:
-      | 'transfer-leader'
-      | 'add-peer'
-      | 'add-learner'
-      | 'remove-peer'
-      | 'transfer-peer'
-      | 'transfer-region'
-      | 'split-region'
-      | 'merge-region'
-      | 'scatter-region';
-  }
+export type OperatorCommand = Exclude<
+  Extract<PdCommand, { region: unknown }>,
+  { type: 'remove-operator' }
 >;
 
 export const isOperatorCommand = (command: PdCommand): command is OperatorCommand =>
   'region' in command && command.type !== 'remove-operator';
 
 const ASKED = { type: 'asked' } as const;
-const named = (store: StoreId): string => `S${store}`;
+const storeName = (store: StoreId): string => `S${store}`;
 
 /** Builds the operator for a user's command, or returns the reason why that is not possible. */
 export function operatorFor(
@@ -67,39 +56,39 @@ export function operatorFor(
   }
 }
 
-const what = (desc: string) =>
+const adminOperator = (desc: string) =>
   ({ desc, kind: 'admin', priority: 'urgent', reason: ASKED }) as const;
 
 /** Builds a refusal such as `Region 7 has no replica on S4. It has them on S1, S2 and S3.` */
 function noPeer({ region }: KnownRegion, store: StoreId): string {
-  const on = region.peers.map(({ storeId }) => named(storeId)).join(', ');
-  return `Region ${region.id} has no replica on ${named(store)}. It has them on ${on}.`;
+  const stores = region.peers.map(({ storeId }) => storeName(storeId)).join(', ');
+  return `Region ${region.id} has no replica on ${storeName(store)}. It has them on ${stores}.`;
 }
 
 function storeProblem(view: ClusterView, store: StoreId): string | null {
   const known = view.stores.get(store);
-  if (known === undefined) return `PD knows no store ${named(store)}.`;
+  if (known === undefined) return `PD knows no store ${storeName(store)}.`;
   return isUp(known)
     ? null
-    : `${named(store)} is ${stateName(known)}, so it takes no more replicas.`;
+    : `${storeName(store)} is ${stateName(known)}, so it takes no more replicas.`;
 }
 
 function transferFor(view: ClusterView, known: KnownRegion, store: StoreId): Proposal | string {
   const peer = peerOn(known.region, store);
   if (peer === undefined) return noPeer(known, store);
   if (peer.role === 'Learner')
-    return `The replica on ${named(store)} is a learner: it cannot lead.`;
+    return `The replica on ${storeName(store)} is a learner: it cannot lead.`;
   if (known.leader?.storeId === store)
-    return `${named(store)} is already the leader of Region ${known.region.id}.`;
+    return `${storeName(store)} is already the leader of Region ${known.region.id}.`;
   const problem = storeProblem(view, store) ?? leadProblem(view, known, peer);
   if (problem !== null) return problem;
   const request = { peers: presentPeers(known.region), leader: store };
-  return propose(view, known, request, what('admin-transfer-leader'));
+  return propose(view, known, request, adminOperator('admin-transfer-leader'));
 }
 
 /** Returns the reason why the replica cannot become the leader now. (PD: operator/builder.go SetLeader, allowLeader) */
 function leadProblem(view: ClusterView, known: KnownRegion, { id, storeId }: Peer): string | null {
-  const name = named(storeId);
+  const name = storeName(storeId);
   if (known.down.some(({ peer }) => peer.id === id))
     return `The replica on ${name} does not answer the leader.`;
   if (known.pending.some((peer) => peer.id === id))
@@ -120,19 +109,19 @@ function addFor(
 ): Proposal | string {
   const present = peerOn(known.region, store);
   if (present !== undefined && !(type === 'add-peer' && present.role === 'Learner'))
-    return `Region ${known.region.id} already has a replica on ${named(store)}.`;
+    return `Region ${known.region.id} already has a replica on ${storeName(store)}.`;
   const problem = storeProblem(view, store);
   if (problem !== null) return problem;
   const role = type === 'add-peer' ? 'Voter' : 'Learner';
   const others = presentPeers(known.region).filter(({ storeId }) => storeId !== store);
   const peers = [...others, { storeId: store, role } as const];
-  return propose(view, known, { peers, leader: null }, what(`admin-${type}`));
+  return propose(view, known, { peers, leader: null }, adminOperator(`admin-${type}`));
 }
 
 function removeFor(view: ClusterView, known: KnownRegion, store: StoreId): Proposal | string {
   if (peerOn(known.region, store) === undefined) return noPeer(known, store);
   const peers = presentPeers(known.region).filter(({ storeId }) => storeId !== store);
-  return propose(view, known, { peers, leader: null }, what('admin-remove-peer'));
+  return propose(view, known, { peers, leader: null }, adminOperator('admin-remove-peer'));
 }
 
 function moveFor(
@@ -142,11 +131,11 @@ function moveFor(
 ): Proposal | string {
   if (peerOn(known.region, from) === undefined) return noPeer(known, from);
   if (peerOn(known.region, to) !== undefined)
-    return `Region ${known.region.id} already has a replica on ${named(to)}.`;
+    return `Region ${known.region.id} already has a replica on ${storeName(to)}.`;
   const problem = storeProblem(view, to);
   if (problem !== null) return problem;
   const request = { peers: movedPeers(known.region, from, to), leader: null };
-  return propose(view, known, request, what('admin-move-peer'));
+  return propose(view, known, request, adminOperator('admin-move-peer'));
 }
 
 /**
@@ -168,12 +157,12 @@ function placeFor(
   }));
   if (new Set(peers.map(({ storeId }) => storeId)).size < peers.length)
     return 'Name each store once.';
-  const as = (wanted: RuleRole) => targets.filter(({ role }) => role === wanted);
-  if (as('leader').length > 1) return 'A Region has one leader.';
-  const present = as('voter').find(({ store }) => store === known.leader?.storeId);
-  const leader = as('leader')[0] ?? present ?? as('voter')[0];
+  const withRole = (wanted: RuleRole) => targets.filter(({ role }) => role === wanted);
+  if (withRole('leader').length > 1) return 'A Region has one leader.';
+  const present = withRole('voter').find(({ store }) => store === known.leader?.storeId);
+  const leader = withRole('leader')[0] ?? present ?? withRole('voter')[0];
   if (leader === undefined) return 'One of the replicas must be a leader or a voter.';
-  return propose(view, known, { peers, leader: leader.store }, what('admin-move-region'));
+  return propose(view, known, { peers, leader: leader.store }, adminOperator('admin-move-region'));
 }
 
 function splitFor(
@@ -183,28 +172,26 @@ function splitFor(
   const encode = command.space === 'raw' ? encodeRawKey : encodeKey;
   const keys = command.keys.map(encode);
   const [first] = keys;
-  const known =
-    command.region !== null
-      ? view.regions.byId(command.region)
-      : first === undefined
-        ? null
-        : view.regions.byKey(first);
+  let known: KnownRegion | null = null;
+  if (command.region !== null) known = view.regions.byId(command.region);
+  else if (first !== undefined) known = view.regions.byKey(first);
   if (known === null)
     return command.region === null
       ? 'Name a Region or a key to split at.'
       : `PD knows no Region ${command.region}.`;
   const { region, leader } = known;
   if (leader === null) return `PD knows no leader of Region ${region.id}.`;
-  const at = keys.findIndex(
+  const outside = keys.findIndex(
     (key) => key <= region.startKey || (region.endKey !== '' && key >= region.endKey),
   );
-  if (at >= 0) {
-    const key = textOf(command.keys[at] ?? '');
-    return keys[at] === region.startKey
+  if (outside >= 0) {
+    const key = textOf(command.keys[outside] ?? '');
+    return keys[outside] === region.startKey
       ? `Region ${region.id} already begins at ${key}.`
       : `Region ${region.id} does not hold ${key}: region key ${key} says which one does.`;
   }
-  const policy = keys.length > 0 ? 'usekey' : command.policy === 'usekey' ? 'scan' : command.policy;
+  const keylessPolicy = command.policy === 'usekey' ? 'scan' : command.policy;
+  const policy = keys.length > 0 ? 'usekey' : keylessPolicy;
   return {
     regionId: region.id,
     desc: 'admin-split-region',

@@ -56,6 +56,7 @@ export class HotLoads {
     return resource === 'read' && this.isWeighed ? 'queries' : 'bytes';
   }
 
+  /** Returns a store's total load for this resource. */
   of(resource: Resource, store: StoreId): number {
     const key = `${resource}/${store}`;
     let total = this.#totals.get(key);
@@ -72,18 +73,18 @@ export class HotLoads {
     if (resource === 'write-peer') return movesReplica ? rates.writtenBytes : 0;
     if (resource === 'write-leader') return movesLeader ? rates.writtenBytes : 0;
     const dimension = this.dimension(resource);
-    const led = leaderReads(loadOf(rates, 'read'), replicaReads)[dimension];
+    const leaderLoad = leaderReads(loadOf(rates, 'read'), replicaReads)[dimension];
     const served = replicaReads.find(({ store }) => store === from)?.[dimension] ?? 0;
-    return (movesLeader ? led : 0) + (movesReplica ? served : 0);
+    return (movesLeader ? leaderLoad : 0) + (movesReplica ? served : 0);
   }
 
   /** Returns whether the target's load after the move would still be clearly below the source's current load. */
   pays(resource: Resource, move: Move, to: StoreId): boolean {
     const rate = this.moved(resource, move);
-    const stays = this.of(resource, move.from) - rate;
-    if (!this.isWeighed) return stays > this.of(resource, to);
-    if (rate <= MIN_HOT_RATIO * stays) return false;
-    return this.#isClearlyMore(resource, move, to, [stays, this.of(resource, to)]);
+    const remaining = this.of(resource, move.from) - rate;
+    if (!this.isWeighed) return remaining > this.of(resource, to);
+    if (rate <= MIN_HOT_RATIO * remaining) return false;
+    return this.#isClearlyMore(resource, move, to, [remaining, this.of(resource, to)]);
   }
 
   /** Whether the source would stay at least as loaded as the target is now, for each resource in which the Region is hot. */
@@ -100,8 +101,8 @@ export class HotLoads {
     const rate = this.moved(resource, move);
     if (!this.isWeighed || rate === 0 || !this.#view.isHot(move.known, kindOf(resource)))
       return false;
-    const stays = this.of(resource, move.from) - rate;
-    return this.#isClearlyMore(resource, move, to, [this.of(resource, to), stays]);
+    const remaining = this.of(resource, move.from) - rate;
+    return this.#isClearlyMore(resource, move, to, [this.of(resource, to), remaining]);
   }
 
   /** Whether `more` exceeds `less` by more than the tolerance and random noise. Both exclude the load being moved. */
@@ -149,7 +150,9 @@ export class HotLoads {
     }
     const shares = new Map<StoreId, number>();
     for (const from of new Set([...stores, ...known.region.peers.map(({ storeId }) => storeId)])) {
-      const store = stores.has(from) ? from : resource === 'read' ? added : undefined;
+      // A removed replica's reads move to the added replica. Its writes are already counted for the added one.
+      const heir = resource === 'read' ? added : undefined;
+      const store = stores.has(from) ? from : heir;
       const move = { known, from, movesLeader: from === leader, movesReplica: true };
       if (store !== undefined)
         shares.set(store, (shares.get(store) ?? 0) + this.moved(resource, move));
@@ -158,11 +161,11 @@ export class HotLoads {
   }
 }
 
-const computed = new WeakMap<ClusterView, HotLoads>();
+const loadsByView = new WeakMap<ClusterView, HotLoads>();
 
 /** Returns the store loads for a cluster view. Views are immutable, so the result is cached and shared by all schedulers. */
 export function hotLoadsOf(view: ClusterView): HotLoads {
-  const loads = computed.get(view) ?? new HotLoads(view);
-  computed.set(view, loads);
+  const loads = loadsByView.get(view) ?? new HotLoads(view);
+  loadsByView.set(view, loads);
   return loads;
 }

@@ -40,8 +40,8 @@ export function balanceHotRegion(view: ClusterView): Proposal | null {
   const loads = hotLoadsOf(view);
   for (const remedy of loads.isWeighed ? REMEDIES : REMEDIES.slice(0, -1))
     for (const source of sourcesOf(view, loads, remedy.resource)) {
-      const made = relieve(view, loads, source, remedy);
-      if (made !== null) return made;
+      const proposal = relieve(view, loads, source, remedy);
+      if (proposal !== null) return proposal;
     }
   return null;
 }
@@ -104,12 +104,12 @@ function relieve(
       toRate: Math.round(load(to)),
       ...(loads.dimension(resource) === 'queries' && ({ dimension: 'queries' } as const)),
     } as const;
-    const what = { desc, kind: 'hot-region', reason } as const;
+    const details = { desc, kind: 'hot-region', reason } as const;
     const request = { peers: movedPeers(known.region, from, to), leader: movesLeader ? to : null };
-    const made = movesReplica
-      ? propose(view, known, request, what)
-      : transferLeader(view, known, [to], what);
-    if (isProposal(made)) return made;
+    const proposal = movesReplica
+      ? propose(view, known, request, details)
+      : transferLeader(view, known, [to], details);
+    if (isProposal(proposal)) return proposal;
   }
   return null;
 }

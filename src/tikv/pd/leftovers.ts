@@ -10,11 +10,14 @@ import type { KnownRegion, RegionTree } from './regions.ts';
 import { isUnheard, type StepPlace } from './stuck-step.ts';
 
 type Question = Extract<PdCall, { type: 'check-leftover' }>;
-type Place = StepPlace & { readonly regions: RegionTree };
+type LeftoverContext = StepPlace & { readonly regions: RegionTree };
 
 /** Returns the Regions that supersede the replica, or an empty list if it has to stay. */
-export function successorsOf({ store, region, others }: Question, place: Place): RegionId[] {
-  const { regions } = place;
+export function successorsOf(
+  { store, region, others }: Question,
+  context: LeftoverContext,
+): RegionId[] {
+  const { regions } = context;
   if (regions.byId(region.id) !== null) return [];
   // A lagging replica may still have a CommitMerge to apply, which needs the source Region's replica on the same store.
   const lags = (local: Region): boolean => {
@@ -25,7 +28,7 @@ export function successorsOf({ store, region, others }: Question, place: Place):
   if (others.some(lags)) return [];
   const found = regions.scan(region.startKey, region.endKey, Infinity);
   const isSuccessor = (known: KnownRegion): boolean =>
-    known.region.epoch.version > region.epoch.version && isAlive(known, place);
+    known.region.epoch.version > region.epoch.version && isAlive(known, context);
   const successors = found.map((known) => known.region);
   return found.every(isSuccessor) && partsOutside(region, successors).length === 0
     ? successors.map(({ id }) => id)
@@ -33,11 +36,11 @@ export function successorsOf({ store, region, others }: Question, place: Place):
 }
 
 /** Whether a Region has a live leader and majority. If not, a recovery may need the old replica of its keys. */
-function isAlive(known: KnownRegion, place: Place): boolean {
+function isAlive(known: KnownRegion, context: LeftoverContext): boolean {
   const { region, leader } = known;
   const silent = region.peers
     .map(({ storeId }) => storeId)
-    .filter((id) => place.stores.get(id)?.liveness !== 'Connected');
+    .filter((id) => context.stores.get(id)?.liveness !== 'Connected');
   if (leader === null || silent.includes(leader.storeId)) return false;
-  return canElect(region, silent) && !isUnheard(known, place);
+  return canElect(region, silent) && !isUnheard(known, context);
 }

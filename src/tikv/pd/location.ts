@@ -14,9 +14,9 @@ const valueOf = ({ labels }: KnownStore, key: string): string =>
 /** Returns the distance between two stores, or 0 if they share a location. A missing label matches any value. */
 function distance(a: KnownStore, b: KnownStore, labels: readonly string[]): number {
   const level = labels.findIndex((key) => {
-    const mine = valueOf(a, key);
-    const its = valueOf(b, key);
-    return mine !== '' && its !== '' && mine !== its;
+    const valueA = valueOf(a, key);
+    const valueB = valueOf(b, key);
+    return valueA !== '' && valueB !== '' && valueA !== valueB;
   });
   return level < 0 ? 0 : LEVEL ** (labels.length - level - 1);
 }

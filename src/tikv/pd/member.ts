@@ -209,7 +209,7 @@ export class Member {
       this.#stepDown('lost-raft');
     else if (leadership !== null && etcd.key.revision !== leadership.revision)
       this.#stepDown('key-deleted');
-    if (this.#leadership === null) return this.#seekKey();
+    if (this.#leadership === null) return this.#acquireLeaderKey();
     const proposal = this.#leadership.takeProposal();
     if (proposal !== null) etcd.propose(proposal);
   }
@@ -218,7 +218,7 @@ export class Member {
    * Tries to acquire the leader key. The member waits for the old leader's lease to end, deletes the old key, and then
    * campaigns. Each call takes one of these steps.
    */
-  #seekKey(): void {
+  #acquireLeaderKey(): void {
     const { id, sink, settings, broken } = this.#options;
     const etcd = this.#etcd;
     const { leader, revision } = etcd.key;
@@ -260,12 +260,12 @@ export class Member {
     this.#etcd.transferTo(to);
   }
 
-  #propose(what: string, request: EtcdRequest): void {
+  #propose(name: string, request: EtcdRequest): void {
     const { sink, settings } = this.#options;
     const state = this.#state;
-    const asked = `${what}/${this.#etcd.term}`;
-    if (state.asked === asked && sink.now - state.askedAt < electionTimeout(settings)) return;
-    Object.assign(state, { asked, askedAt: sink.now });
+    const proposalId = `${name}/${this.#etcd.term}`;
+    if (state.asked === proposalId && sink.now - state.askedAt < electionTimeout(settings)) return;
+    Object.assign(state, { asked: proposalId, askedAt: sink.now });
     this.#etcd.propose(request);
   }
 

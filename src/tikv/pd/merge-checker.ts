@@ -31,8 +31,8 @@ export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | nu
     .toSorted((a, b) => a.flow.size - b.flow.size);
   if (target === undefined || isTooLarge(view, known, target)) return null;
   const reason = { type: 'small', keys, size } as const;
-  const made = mergeProposal(view, known, target, { desc: 'merge-region', reason });
-  return isProposal(made) ? made : null;
+  const proposal = mergeProposal(view, known, target, { desc: 'merge-region', reason });
+  return isProposal(proposal) ? proposal : null;
 }
 
 /** Returns the adjacent Regions. The right neighbor comes first, so it wins a tie. */
@@ -46,8 +46,8 @@ export function neighborsOf({ regions }: ClusterView, { region }: KnownRegion): 
 function mayMerge(view: ClusterView, known: KnownRegion): boolean {
   const interval = microsOf(view.settings['schedule.split-merge-interval']);
   if (view.now - view.splitAt(known.region.id) < interval || known.flow.size === 0) return false;
-  const isCalm = view.isHealthy(known) && !view.isHot(known) && !view.isPinned(known);
-  return isCalm && view.isReplicated(known);
+  const isEligible = view.isHealthy(known) && !view.isHot(known) && !view.isPinned(known);
+  return isEligible && view.isReplicated(known);
 }
 
 /**
@@ -66,15 +66,15 @@ function mayJoin(view: ClusterView, { region }: KnownRegion, { region: other }: 
 
 /** A merge also counts as too large if the result would split at once, leaving a part small enough to merge again. */
 function isTooLarge({ settings }: ClusterView, { flow }: KnownRegion, target: KnownRegion) {
-  const leavesSmallPart = (sum: number, of: 'size' | 'keys') => {
-    const rest = sum % settings[`coprocessor.region-split-${of}`];
-    const isSmall = rest !== 0 && rest <= settings[`schedule.max-merge-region-${of}`];
-    return isSmall && sum >= settings[`coprocessor.region-max-${of}`];
+  const leavesSmallPart = (sum: number, dimension: 'size' | 'keys') => {
+    const rest = sum % settings[`coprocessor.region-split-${dimension}`];
+    const isSmall = rest !== 0 && rest <= settings[`schedule.max-merge-region-${dimension}`];
+    return isSmall && sum >= settings[`coprocessor.region-max-${dimension}`];
   };
   return (['size', 'keys'] as const).some(
-    (of) =>
-      target.flow[of] > TARGET_FACTOR * settings[`coprocessor.region-max-${of}`] ||
-      leavesSmallPart(flow[of] + target.flow[of], of),
+    (dimension) =>
+      target.flow[dimension] > TARGET_FACTOR * settings[`coprocessor.region-max-${dimension}`] ||
+      leavesSmallPart(flow[dimension] + target.flow[dimension], dimension),
   );
 }
 
@@ -83,9 +83,11 @@ export function mergeFor(view: ClusterView, source: KnownRegion, id: RegionId): 
   const target = view.regions.byId(id);
   if (target === null) return `PD knows no Region ${id}.`;
   if (!areAdjacent(source.region, target.region)) {
-    const beside = neighborsOf(view, source).map(({ region }) => `Region ${region.id}`);
+    const neighbors = neighborsOf(view, source).map(({ region }) => `Region ${region.id}`);
     const remedy =
-      beside.length === 0 ? 'It has no neighbor.' : `Choose ${beside.toReversed().join(' or ')}.`;
+      neighbors.length === 0
+        ? 'It has no neighbor.'
+        : `Choose ${neighbors.toReversed().join(' or ')}.`;
     return `Region ${source.region.id} can merge only into a Region next to it. ${remedy}`;
   }
   for (const known of [source, target]) {
@@ -108,9 +110,9 @@ function mergeProposal(
 ): Proposal | string {
   const from = source.region;
   const to = target.region;
-  const isAsked = reason.type === 'asked';
-  const priority = isAsked ? 'urgent' : 'medium';
-  const kinds = isAsked ? (['admin', 'merge'] as const) : (['merge'] as const);
+  const isAdmin = reason.type === 'asked';
+  const priority = isAdmin ? 'urgent' : 'medium';
+  const kinds = isAdmin ? (['admin', 'merge'] as const) : (['merge'] as const);
   const merge: OperatorStep = { type: 'MergeRegion', from, to, isPassive: false };
   if (source.leader === null) return `PD knows no leader of Region ${from.id}.`;
   if (areOnSameStores(from, to))

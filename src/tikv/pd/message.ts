@@ -195,8 +195,7 @@ export type PdAnswer =
   | ({ readonly type: 'get-members' } & KnownLeader)
   /** This member is not PD's leader, so the caller should resend the call to the leader. */
   | ({ readonly type: 'not-leader' } & KnownLeader)
-  /** A definite refusal. */
-  /** `isBuried` is set in response to a heartbeat from a store that is not part of the cluster. (STORE_TOMBSTONE) */
+  /** A definite refusal. `isBuried` is set for a heartbeat from a store outside the cluster. (STORE_TOMBSTONE) */
   | { readonly type: 'refused'; readonly reason: FixedText; readonly isBuried?: true };
 
 /** The reason that PD gives for refusing stores until the first Region exists. */

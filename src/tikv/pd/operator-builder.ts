@@ -40,7 +40,7 @@ export type Built =
   | { readonly ok: true; readonly steps: readonly OperatorStep[]; readonly kinds: OperatorKind[] }
   | { readonly ok: false; readonly reason: string };
 
-const no = (reason: string): Built => ({ ok: false, reason });
+const failure = (reason: string): Built => ({ ok: false, reason });
 
 interface Changes {
   readonly added: (TargetPeer & { readonly peerId: PeerId })[];
@@ -50,22 +50,22 @@ interface Changes {
 }
 
 /** Builds the steps that lead to the target layout, or returns the reason why that is not possible. */
-export function buildSteps(known: KnownRegion, layout: TargetLayout, place: BuildPlace): Built {
+export function buildSteps(known: KnownRegion, layout: TargetLayout, context: BuildPlace): Built {
   const { region, leader } = known;
-  if (isJoint(region)) return no(`Region ${region.id} is in a joint configuration`);
-  if (leader === null) return no(`PD knows no leader of Region ${region.id}`);
-  if (!layout.peers.some(({ role }) => role === 'Voter')) return no('no voter would be left');
-  const changes = changesOf(known, layout, place);
-  if (changes === null) return no('PD has no id for a new peer at this moment');
-  const target = chooseLeader(known, layout, place);
-  if (target === null) return no('no other store could lead');
+  if (isJoint(region)) return failure(`Region ${region.id} is in a joint configuration`);
+  if (leader === null) return failure(`PD knows no leader of Region ${region.id}`);
+  if (!layout.peers.some(({ role }) => role === 'Voter')) return failure('no voter would be left');
+  const changes = changesOf(known, layout, context);
+  if (changes === null) return failure('PD has no id for a new peer at this moment');
+  const target = chooseLeader(known, layout, context);
+  if (target === null) return failure('no other store could lead');
   const moves = changes.added.length + changes.removed.length + changes.promoted.length;
   const isSingle = moves <= 1 && changes.demoted.length === 0;
   const transfer = transferSteps(leader, target, layout);
   const steps = isSingle
     ? singleSteps(changes, transfer)
     : jointSteps(known, changes, { target, transfer });
-  if (steps.length === 0) return no(`Region ${region.id} already has these replicas`);
+  if (steps.length === 0) return failure(`Region ${region.id} already has these replicas`);
   const kinds: OperatorKind[] = [];
   if (steps.some((step) => step.type === 'TransferLeader')) kinds.push('leader');
   if (steps.some((step) => step.type !== 'TransferLeader')) kinds.push('region');
@@ -75,20 +75,20 @@ export function buildSteps(known: KnownRegion, layout: TargetLayout, place: Buil
 function changesOf(
   { region }: KnownRegion,
   layout: TargetLayout,
-  place: BuildPlace,
+  context: BuildPlace,
 ): Changes | null {
   const changes: Changes = { added: [], removed: [], promoted: [], demoted: [] };
   for (const wanted of layout.peers) {
     const peer = region.peers.find(({ storeId }) => storeId === wanted.storeId);
     if (peer === undefined) {
-      const peerId = place.newPeerId();
+      const peerId = context.newPeerId();
       if (peerId === null) return null;
       changes.added.push({ ...wanted, peerId });
       continue;
     }
-    const at = { storeId: peer.storeId, peerId: peer.id };
-    if (wanted.role === 'Voter' && peer.role === 'Learner') changes.promoted.push(at);
-    if (wanted.role === 'Learner' && peer.role === 'Voter') changes.demoted.push(at);
+    const peerAt = { storeId: peer.storeId, peerId: peer.id };
+    if (wanted.role === 'Voter' && peer.role === 'Learner') changes.promoted.push(peerAt);
+    if (wanted.role === 'Learner' && peer.role === 'Voter') changes.demoted.push(peerAt);
   }
   const kept = new Set(layout.peers.map(({ storeId }) => storeId));
   changes.removed.push(...region.peers.filter(({ storeId }) => !kept.has(storeId)));
@@ -99,25 +99,29 @@ function changesOf(
  * Prefers the current leader if it stays, then existing voters, then new ones. Among those, the store with the fewest
  * leaders comes first. (setTargetLeaderIfNotExist)
  */
-function chooseLeader(known: KnownRegion, layout: TargetLayout, place: BuildPlace): StoreId | null {
+function chooseLeader(
+  known: KnownRegion,
+  layout: TargetLayout,
+  context: BuildPlace,
+): StoreId | null {
   if (layout.leader !== null) return layout.leader;
   const voters = layout.peers.filter(({ role }) => role === 'Voter').map(({ storeId }) => storeId);
-  const present = known.leader?.storeId ?? 0;
+  const currentLeader = known.leader?.storeId ?? 0;
   const silent = new Set(
     [...known.down.map(({ peer }) => peer), ...known.pending].map((p) => p.storeId),
   );
   const isVoter = (store: StoreId) =>
     known.region.peers.some(({ storeId, role }) => storeId === store && role === 'Voter');
   const [best] = voters
-    .filter((store) => store === present || place.mayLead(store))
+    .filter((store) => store === currentLeader || context.mayLead(store))
     .toSorted(
       (a, b) =>
-        Number(!place.stays(a)) - Number(!place.stays(b)) ||
-        Number(a !== present) - Number(b !== present) ||
-        place.distrust(a) - place.distrust(b) ||
+        Number(!context.stays(a)) - Number(!context.stays(b)) ||
+        Number(a !== currentLeader) - Number(b !== currentLeader) ||
+        context.distrust(a) - context.distrust(b) ||
         Number(silent.has(a)) - Number(silent.has(b)) ||
         Number(!isVoter(a)) - Number(!isVoter(b)) ||
-        place.leaderScore(a) - place.leaderScore(b) ||
+        context.leaderScore(a) - context.leaderScore(b) ||
         a - b,
     );
   return best ?? null;
@@ -173,12 +177,13 @@ function jointSteps(
   const votesNow = known.region.peers.some(
     ({ storeId, role }) => storeId === target && role === 'Voter',
   );
-  const changing: OperatorStep[] = votesNow
-    ? [...transfer, enter, ...leave]
-    : stays
-      ? [enter, ...leave, ...transfer]
-      : [enter, ...transfer, ...leave];
-  const change = promote.length + demote.length === 0 ? [...transfer] : changing;
+  // Transfer the leadership first if its target can already vote. Otherwise wait until the target is promoted, but
+  // leave the joint configuration only after a demoted leader has handed over.
+  let change: OperatorStep[];
+  if (promote.length + demote.length === 0) change = [...transfer];
+  else if (votesNow) change = [...transfer, enter, ...leave];
+  else if (stays) change = [enter, ...leave, ...transfer];
+  else change = [enter, ...transfer, ...leave];
   const remove = changes.removed.map(({ storeId: fromStore, id: peerId }): OperatorStep => ({
     type: 'RemovePeer',
     fromStore,

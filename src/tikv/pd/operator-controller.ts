@@ -3,8 +3,7 @@
 // urgent operator replaces it. (PD: pkg/schedule/operator/operator_controller.go)
 
 import type { Settings } from '../config.ts';
-import type { Micros, RegionId } from '../ids.ts';
-import { storeNode } from '../ids.ts';
+import { storeNode, type Micros, type RegionId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import { isOn } from '../rules/decide.ts';
 import type { PdEvent } from './event.ts';
@@ -117,7 +116,7 @@ export class OperatorController {
   /** Returns a refusal if the Region already has an operator that is at least as urgent, and null otherwise. */
   #blocker(proposal: Proposal): string | null {
     const old = this.#operators.get(proposal.regionId);
-    const level = (of: Pick<OperatorPlan, 'priority'>) => PRIORITIES.indexOf(of.priority);
+    const level = (plan: Pick<OperatorPlan, 'priority'>) => PRIORITIES.indexOf(plan.priority);
     return old !== undefined && level(proposal) <= level(old)
       ? `Region ${proposal.regionId} already has an operator: ${old.desc}. Wait for it, or: operator remove ${proposal.regionId}`
       : null;
@@ -128,8 +127,8 @@ export class OperatorController {
     const known = regions().byId(proposal.regionId);
     if (known === null) return `PD knows no Region ${proposal.regionId}.`;
     const old = this.#operators.get(proposal.regionId);
-    const full = this.#blocker(proposal) ?? this.#exceeded(proposal, known);
-    if (full !== null) return full;
+    const refusal = this.#blocker(proposal) ?? this.#chargeStoreLimits(proposal, known);
+    if (refusal !== null) return refusal;
     const plan: OperatorPlan = {
       ...proposal,
       id: this.#next++,
@@ -150,7 +149,7 @@ export class OperatorController {
    * Charges the operator to the rate limits of its stores, or returns a refusal if one of them has reached its limit.
    * Urgent operators are never refused. (PD: ExceedStoreLimit)
    */
-  #exceeded({ steps, priority }: Proposal, { flow }: KnownRegion): string | null {
+  #chargeStoreLimits({ steps, priority }: Proposal, { flow }: KnownRegion): string | null {
     const { now } = this.#parts.sink;
     const limits = this.#parts.limits();
     const isSmall = flow.size < SMALL_REGION;
@@ -176,9 +175,9 @@ export class OperatorController {
     const { sink } = this.#parts;
     const step = operator.steps[operator.step];
     if (step === undefined) return this.#end(operator, 'SUCCESS', null);
-    const patience = timeoutOf(operator);
-    if (sink.now - operator.startedAt > patience)
-      return this.#end(operator, 'TIMEOUT', `it took longer than ${patience / 1_000_000} s`);
+    const timeout = timeoutOf(operator);
+    if (sink.now - operator.startedAt > timeout)
+      return this.#end(operator, 'TIMEOUT', `it took longer than ${timeout / 1_000_000} s`);
     if (from === 'heartbeat') {
       const { length } = this.#waits.get(operator.regionId) ?? NO_WAIT;
       this.#waits.set(operator.regionId, { length, heardAt: length });
@@ -240,7 +239,7 @@ export class OperatorController {
       if (!this.#operators.has(operator.regionId)) continue;
       const known = regions().byId(operator.regionId);
       if (known === null) this.#end(operator, 'CANCELED', 'the Region is gone');
-      else if (this.#wantsProgress && this.#givesUp(operator, known, passed)) continue;
+      else if (this.#wantsProgress && this.#cancelIfStalled(operator, known, passed)) continue;
       else if (sink.now - (this.#sent.get(operator.regionId) ?? 0) >= PUSH_AFTER)
         this.dispatch(known, 'push');
     }
@@ -250,13 +249,13 @@ export class OperatorController {
    * Adds `passed` to the time spent on the current step. If the step has now taken too long, this cancels the operator
    * and returns true.
    */
-  #givesUp(operator: Operator, known: KnownRegion, passed: Micros): boolean {
+  #cancelIfStalled(operator: Operator, known: KnownRegion, passed: Micros): boolean {
     const { regionId, desc } = operator;
     const { settings, sink } = this.#parts;
-    const place = { now: sink.now, settings, stores: this.#parts.stores() };
+    const context = { now: sink.now, settings, stores: this.#parts.stores() };
     const step = operator.steps[operator.step];
     if (step?.type === 'MergeRegion' && step.isPassive) return false;
-    if (step === undefined || isCopying(step, known, place)) {
+    if (step === undefined || isCopying(step, known, context)) {
       this.#waits.delete(regionId);
       return false;
     }
@@ -264,10 +263,10 @@ export class OperatorController {
     const length = before + passed;
     this.#waits.set(regionId, { length, heardAt });
     const patience = stallTimeoutOf(settings);
-    const allowed = patience + generatingTime(step, known, place);
+    const allowed = patience + generatingTime(step, known, context);
     if (length <= allowed) return false;
     const isReported = 2 * heardAt >= length;
-    const why = stuckReason(step, known, { stores: place.stores, isReported });
+    const why = stuckReason(step, known, { stores: context.stores, isReported });
     const stuck = { desc, store: isReported ? targetOfStep(step) : null };
     const setback = nextStall(this.#setbacks.get(regionId), stuck, { now: sink.now, patience });
     this.#setbacks.set(regionId, setback);
@@ -314,9 +313,7 @@ export class OperatorController {
   }
 }
 
-/**
- * Returns a reason to cancel the operator if something else has changed the Region's members. (PD: checkStaleOperator)
- */
+/** Returns a reason to cancel the operator if something else changed the Region's members. (PD: checkStaleOperator) */
 function staleness(operator: Operator, { region }: KnownRegion): string | null {
   const changes = region.epoch.confVer - operator.regionEpoch.confVer;
   return changes > confVerChanged(operator, region)

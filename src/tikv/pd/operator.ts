@@ -40,6 +40,15 @@ function stepTimeout(step: OperatorStep): Micros {
 const peerAt = (region: Region, { storeId, peerId }: PeerAt): Peer | undefined =>
   region.peers.find((peer) => peer.storeId === storeId && peer.id === peerId);
 
+/** Finds the peer that a step adds, promotes or removes. */
+function peerOfStep(
+  region: Region,
+  step: Extract<OperatorStep, { peerId: number }>,
+): Peer | undefined {
+  const storeId = step.type === 'RemovePeer' ? step.fromStore : step.toStore;
+  return peerAt(region, { storeId, peerId: step.peerId });
+}
+
 export const isJoint = (region: Region): boolean =>
   region.peers.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
 
@@ -49,19 +58,16 @@ export function stepFinished(step: OperatorStep, operator: Operator, known: Know
   switch (step.type) {
     case 'TransferLeader':
       return leader !== null && targetsOf(step).includes(leader.storeId);
-    case 'AddLearner': {
-      const { toStore: storeId, peerId } = step;
-      const added = peerAt(region, { storeId, peerId });
-      return added !== undefined && !pending.some(({ id }) => id === peerId);
-    }
-    case 'PromoteLearner': {
-      const { toStore: storeId, peerId } = step;
-      return peerAt(region, { storeId, peerId })?.role === 'Voter';
-    }
+    case 'AddLearner':
+      return (
+        peerOfStep(region, step) !== undefined && !pending.some(({ id }) => id === step.peerId)
+      );
+    case 'PromoteLearner':
+      return peerOfStep(region, step)?.role === 'Voter';
     case 'RemovePeer':
-      return peerAt(region, { storeId: step.fromStore, peerId: step.peerId }) === undefined;
+      return peerOfStep(region, step) === undefined;
     case 'ChangePeerV2Enter':
-      return step.promote.every((at) => isVoting(peerAt(region, at))) && demoted(region, step);
+      return hasEntered(region, step);
     case 'ChangePeerV2Leave':
       return !isJoint(region) && demoted(region, step);
     case 'SplitRegion':
@@ -76,10 +82,10 @@ const isVoting = (peer: Peer | undefined): boolean =>
 
 /** True once none of the peers to be demoted has the role `Voter` or `IncomingVoter`. */
 const demoted = (region: Region, { demote }: Joint): boolean =>
-  demote.every((at) => {
-    const role = peerAt(region, at)?.role;
-    return role !== 'Voter' && role !== 'IncomingVoter';
-  });
+  demote.every((at) => !isVoting(peerAt(region, at)));
+
+const hasEntered = (region: Region, step: Joint): boolean =>
+  step.promote.every((at) => isVoting(peerAt(region, at))) && demoted(region, step);
 
 /** Returns how much the steps so far, including the current one, may have raised `confVer`. */
 export function confVerChanged(operator: Operator, region: Region): number {
@@ -95,15 +101,13 @@ function changedBy(step: OperatorStep, region: Region): number {
     case 'MergeRegion':
       return Number(!step.isPassive && region.epoch.version > step.from.epoch.version);
     case 'AddLearner':
-      return Number(peerAt(region, { storeId: step.toStore, peerId: step.peerId }) !== undefined);
+      return Number(peerOfStep(region, step) !== undefined);
     case 'PromoteLearner':
-      return Number(isVoting(peerAt(region, { storeId: step.toStore, peerId: step.peerId })));
+      return Number(isVoting(peerOfStep(region, step)));
     case 'RemovePeer':
-      return Number(peerAt(region, { storeId: step.fromStore, peerId: step.peerId }) === undefined);
-    case 'ChangePeerV2Enter': {
-      const entered = step.promote.every((at) => isVoting(peerAt(region, at)));
-      return entered && demoted(region, step) ? step.promote.length + step.demote.length : 0;
-    }
+      return Number(peerOfStep(region, step) === undefined);
+    case 'ChangePeerV2Enter':
+      return hasEntered(region, step) ? step.promote.length + step.demote.length : 0;
     case 'ChangePeerV2Leave':
       return isJoint(region) ? 0 : step.promote.length + step.demote.length;
   }
@@ -129,7 +133,7 @@ export function stepProblem(
       return isUp(step.toStore) ? null : `${name(step.toStore)} is not up`;
     }
     case 'PromoteLearner':
-      return peerAt(region, { storeId: step.toStore, peerId: step.peerId }) === undefined
+      return peerOfStep(region, step) === undefined
         ? `the learner on ${name(step.toStore)} is gone`
         : null;
     case 'RemovePeer':
@@ -246,10 +250,10 @@ export class Influence {
 
   constructor(
     operators: Iterable<Operator>,
-    look: (region: RegionId) => { readonly region: Region; readonly size: number } | null,
+    lookUpRegion: (region: RegionId) => { readonly region: Region; readonly size: number } | null,
   ) {
     for (const operator of operators) {
-      const known = look(operator.regionId);
+      const known = lookUpRegion(operator.regionId);
       if (known === null) continue;
       const { region, size } = known;
       for (const step of operator.steps.slice(operator.step)) {

@@ -58,7 +58,7 @@ export class PdClient {
     const [oldest] = this.#open.size >= OPEN_MAX ? this.#open.keys() : [];
     if (oldest !== undefined) this.#open.delete(oldest);
     this.#open.set(id, { call, at: this.#open.get(id)?.at ?? sink.now, state: 'sent' });
-    if (!this.#isWatching) this.#watch();
+    if (!this.#isWatching) this.#setRetryTimer();
   }
 
   /** Handles a response from PD. Returns true if it only says who leads PD, and so must not be passed on to the caller. */
@@ -70,9 +70,9 @@ export class PdClient {
     }
     if (answer.type === 'not-leader') this.onUnreachable(from, id);
     if (answer.leader !== null && answer.revision > this.#revision)
-      this.#turnTo(answer.leader, answer.revision);
+      this.#switchLeader(answer.leader, answer.revision);
     else if (answer.type === 'get-members' && answer.leader === from && from === this.#leader)
-      this.#confirmed();
+      this.#onLeaderConfirmed();
     return true;
   }
 
@@ -84,22 +84,22 @@ export class PdClient {
     return this.#isGroup;
   }
 
-  #turnTo(leader: NodeId, revision: number): void {
+  #switchLeader(leader: NodeId, revision: number): void {
     this.#leader = leader;
     this.#revision = revision;
     this.#forgetOld();
-    for (const [id, open] of Array.from(this.#open)) this.#repeat(id, open);
+    for (const [id, open] of Array.from(this.#open)) this.#resend(id, open);
     this.#options.onNewLeader?.();
   }
 
-  #confirmed(): void {
+  #onLeaderConfirmed(): void {
     for (const [id, open] of Array.from(this.#open))
-      if (open.state === 'refused') this.#repeat(id, open);
+      if (open.state === 'refused') this.#resend(id, open);
       else this.#open.set(id, { ...open, state: 'checked' });
   }
 
   /** Resends a call. Heartbeats and routine calls are dropped instead, because the next one has newer data. */
-  #repeat(id: number, { call }: OpenCall): void {
+  #resend(id: number, { call }: OpenCall): void {
     if (call.type === 'store-heartbeat' || isRoutineCall(id)) this.#open.delete(id);
     else this.send(id, call);
   }
@@ -115,7 +115,7 @@ export class PdClient {
       for (const member of pdNodes(settings['pd.members']))
         sink.send(member, { type: 'pd-request', id: MEMBERS_CALL, call: { type: 'get-members' } });
     this.#isWatching = false;
-    if (this.#open.size > 0) this.#watch();
+    if (this.#open.size > 0) this.#setRetryTimer();
     return true;
   }
 
@@ -124,7 +124,7 @@ export class PdClient {
     for (const [id, { at }] of this.#open) if (sink.now - at >= patience()) this.#open.delete(id);
   }
 
-  #watch(): void {
+  #setRetryTimer(): void {
     const { sink } = this.#options;
     this.#isWatching = true;
     sink.timer(TIMER, sink.now + this.#interval());
@@ -133,8 +133,8 @@ export class PdClient {
   /** Returns the retry interval, which is longer than the PD group needs to commit a call and answer it. */
   #interval(): Micros {
     const { settings } = this.#options;
-    const way = settings['network.latency'] + settings['network.jitter'];
-    return microsOf(Math.max(300, 5 * way));
+    const oneWayMs = settings['network.latency'] + settings['network.jitter'];
+    return microsOf(Math.max(300, 5 * oneWayMs));
   }
 
   save() {

@@ -82,17 +82,18 @@ export class PdConfig {
         const others = pinned.filter(({ id }) => id !== command.id);
         if (command.type === 'unpin-regions' && others.length === pinned.length)
           return `No Regions are labeled as ${command.id}.`;
-        const own = command.type === 'pin-regions' ? [{ id: command.id, ...rangeOf(command) }] : [];
-        this.placement = withPinned(placement, [...others, ...own]);
+        const added =
+          command.type === 'pin-regions' ? [{ id: command.id, ...rangeOf(command) }] : [];
+        this.placement = withPinned(placement, [...others, ...added]);
         return null;
       }
-      case 'store-limit':
+      case 'store-limit': {
+        const types =
+          command.limit === null ? (['add-peer', 'remove-peer'] as const) : [command.limit];
         for (const store of command.store === null ? stores : [command.store])
-          for (const type of command.limit === null
-            ? (['add-peer', 'remove-peer'] as const)
-            : [command.limit])
-            this.limits.set({ store, type, rate: command.rate }, now);
+          for (const type of types) this.limits.set({ store, type, rate: command.rate }, now);
         return null;
+      }
     }
   }
 

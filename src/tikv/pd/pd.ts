@@ -64,8 +64,8 @@ interface CallResult {
   readonly write: number;
 }
 
-const now = (answer: PdAnswer | null): CallResult => ({ answer, write: 0 });
-const refused = (reason: string): CallResult => now({ type: 'refused', reason });
+const answerNow = (answer: PdAnswer | null): CallResult => ({ answer, write: 0 });
+const refused = (reason: string): CallResult => answerNow({ type: 'refused', reason });
 
 export interface PdOptions {
   readonly settings: Settings;
@@ -111,8 +111,8 @@ export class PlacementDriver {
     this.#lastWrite = state?.lastWrite ?? 0;
     this.#waiting = [...(state?.waiting ?? [])];
     this.#waitingTso = [...(state?.waitingTso ?? [])];
-    const noteIds = (bound: number) => void this.#write([putOp('meta', 'alloc-id', bound)]);
-    this.#ids = new IdAllocator(noteIds, state?.ids);
+    const saveIdBound = (bound: number) => void this.#write([putOp('meta', 'alloc-id', bound)]);
+    this.#ids = new IdAllocator(saveIdBound, state?.ids);
     const write = (ops: readonly DiskOp[]) => void this.#write(ops);
     const newPeerId = () => this.#ids.takeNoted();
     const parts = { sink, settings, rng, broken, newPeerId, write };
@@ -123,9 +123,7 @@ export class PlacementDriver {
 
   // ---- timestamps and routes ------------------------------------------------------------------------------
 
-  /**
-   * Handles a call from a client or a store. If the answer depends on a write, it is held until that write is durable.
-   */
+  /** Handles a call from a client or a store. An answer that depends on a write waits until the write is durable. */
   onRequest(from: NodeId, request: PdRequest): void {
     const { id, call } = request;
     this.#detectOutage();
@@ -159,25 +157,25 @@ export class PlacementDriver {
   #execute(from: NodeId, call: Exclude<PdCall, { type: 'tso' }>): CallResult {
     switch (call.type) {
       case 'get-region':
-        return now(this.#answerRegion(from, call));
+        return answerNow(this.#answerRegion(from, call));
       case 'get-region-by-id':
         return this.#cluster.recovery.mayNeedReplica(from, call.regionId)
           ? refused('an unsafe recovery may need this replica')
-          : now(this.#answerRegion(from, call));
+          : answerNow(this.#answerRegion(from, call));
       case 'bootstrap':
         return this.#bootstrap(call.store, call.region);
       case 'is-bootstrapped':
-        return now({ type: call.type, bootstrapped: this.#bootstrapped });
+        return answerNow({ type: call.type, bootstrapped: this.#bootstrapped });
       case 'get-members':
-        return now({ type: call.type, leader: PD_NODE, revision: 1 });
+        return answerNow({ type: call.type, leader: PD_NODE, revision: 1 });
       case 'put-store':
         return this.#putStore(call);
       case 'get-all-stores':
-        return now({ type: call.type, stores: this.#cluster.stores.all().map(infoOf) });
+        return answerNow({ type: call.type, stores: this.#cluster.stores.all().map(infoOf) });
       case 'check-leftover':
-        return now(this.#checkLeftover(call));
+        return answerNow(this.#checkLeftover(call));
       case 'scan-regions':
-        return now(this.#scanRegions(call));
+        return answerNow(this.#scanRegions(call));
       case 'alloc-id': {
         const [id = 0] = this.#ids.take(1);
         return { answer: { type: call.type, id }, write: this.#lastWrite };
@@ -187,23 +185,23 @@ export class PlacementDriver {
       case 'report-batch-split': {
         const regions = call.regions.map(({ id }) => id);
         this.#sink.emit({ type: 'pd/split-reported', regions });
-        return now({ type: call.type });
+        return answerNow({ type: call.type });
       }
       case 'store-heartbeat':
         return this.#storeHeartbeat(call);
       // An accepted heartbeat gets no response. If PD wants to change the Region, it sends a separate order.
       case 'region-heartbeat': {
         const reason = this.#cluster.onRegionHeartbeat(call);
-        return reason === null ? now(null) : refused(reason);
+        return reason === null ? answerNow(null) : refused(reason);
       }
       case 'get-gc-state':
-        return now(this.#gc.answer);
+        return answerNow(this.#gc.answer);
       case 'advance-txn-safe-point':
       case 'advance-gc-safe-point':
         return this.#advanceSafePoint(call);
       case 'report-min-start-ts':
         this.#gc.report(from, call, this.#sink.now);
-        return now(this.#gc.answer);
+        return answerNow(this.#gc.answer);
     }
   }
 
@@ -232,23 +230,16 @@ export class PlacementDriver {
 
   // ---- other calls ----------------------------------------------------------------------------------------
 
-  #storeHeartbeat({
-    type,
-    store,
-    stats,
-    report,
-    peerStats,
-    heldUpBy,
-    minResolvedTs,
-  }: PdCall & { type: 'store-heartbeat' }): CallResult {
+  #storeHeartbeat(call: PdCall & { type: 'store-heartbeat' }): CallResult {
+    const { type, store, stats, report, peerStats, heldUpBy, minResolvedTs } = call;
     const reason = this.#cluster.onStoreHeartbeat(store, stats, peerStats);
     if (reason !== null)
       return isOn(removalLease, this.#broken.rules)
-        ? now({ type: 'refused', reason, isBuried: true })
+        ? answerNow({ type: 'refused', reason, isBuried: true })
         : refused(reason);
     if (minResolvedTs !== undefined) {
-      const news = this.#resolved.report(store, minResolvedTs, this.#cluster.regions.all());
-      if (news !== null) this.#sink.emit(news);
+      const event = this.#resolved.report(store, minResolvedTs, this.#cluster.regions.all());
+      if (event !== null) this.#sink.emit(event);
     }
     const { schedulers } = this.#cluster.coordinator;
     const slowness = schedulers.isFor('evict-slow-store-scheduler', store) ? 'evicted' : 'watched';
@@ -262,7 +253,7 @@ export class PlacementDriver {
     // PD sends a recovery plan only after it has durably marked the failed stores as tombstones. Otherwise a store
     // could act on the plan, and a power loss could then make PD accept the failed stores again.
     return recovery === null
-      ? now(answer)
+      ? answerNow(answer)
       : { answer: { ...answer, recovery }, write: this.#lastWrite };
   }
 
@@ -291,8 +282,8 @@ export class PlacementDriver {
    */
   #checkLeftover(call: PdCall & { type: 'check-leftover' }): PdAnswer {
     const { regions, stores, recovery } = this.#cluster;
-    const place = { regions, stores, now: this.#sink.now, settings: this.#settings };
-    const successors = recovery.isRunning ? [] : successorsOf(call, place);
+    const context = { regions, stores, now: this.#sink.now, settings: this.#settings };
+    const successors = recovery.isRunning ? [] : successorsOf(call, context);
     return { type: call.type, region: call.region, successors };
   }
 

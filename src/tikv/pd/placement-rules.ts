@@ -72,20 +72,20 @@ export function rulesOf(
   maxReplicas: number,
 ): readonly PlacementRule[] {
   if (boundsInside(groups, region).length > 0) return [];
-  const own = groups.filter((group) => overlap(group, region)).flatMap(({ rules }) => rules);
-  if (own.some(({ role }) => role !== 'learner')) return own;
-  return [{ role: 'voter', count: maxReplicas, constraints: [] }, ...own];
+  const custom = groups.filter((group) => overlap(group, region)).flatMap(({ rules }) => rules);
+  if (custom.some(({ role }) => role !== 'learner')) return custom;
+  return [{ role: 'voter', count: maxReplicas, constraints: [] }, ...custom];
 }
 
 /** Returns the reason why these groups conflict, or null if they do not. (checkApplyRules) */
 export function groupsProblem(groups: readonly RuleGroup[]): string | null {
   for (const startKey of ['', ...groups.map((group) => group.startKey)]) {
     const point = { startKey, endKey: `${startKey}\0` };
-    const there = groups.filter((group) => overlap(group, point));
-    const rules = there.flatMap((group) => group.rules);
+    const covering = groups.filter((group) => overlap(group, point));
+    const rules = covering.flatMap((group) => group.rules);
     const count = (...roles: RuleRole[]) =>
       rules.reduce((sum, rule) => sum + (roles.includes(rule.role) ? rule.count : 0), 0);
-    const names = there.map(({ id }) => id).join(' and ');
+    const names = covering.map(({ id }) => id).join(' and ');
     if (count('leader') > 1) return `A Region has one leader, and ${names} want more`;
     if (count('follower') > 0 && count('leader', 'voter') === 0)
       return `${names} lets no replica lead. Add leader=1 or voter=1`;

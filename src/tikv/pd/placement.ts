@@ -16,15 +16,15 @@ export function barToPeers(view: ClusterView, store: KnownStore): Bar | null {
   if (store.stats === null) return 'unmeasured';
   if (!hasSpace(store)) return 'full';
   if (!view.limits.has(store.id, 'add-peer', false, view.now)) return 'limit';
-  if (copiesMuch(view, store)) return 'copying';
-  const most = view.settings['schedule.max-pending-peer-count'];
-  return view.pendingOn(store.id) > most ? 'backlog' : null;
+  if (hasTooManySnapshots(view, store)) return 'copying';
+  const maxPending = view.settings['schedule.max-pending-peer-count'];
+  return view.pendingOn(store.id) > maxPending ? 'backlog' : null;
 }
 
 export const takesPeers = (view: ClusterView, store: KnownStore): boolean =>
   barToPeers(view, store) === null;
 
-function copiesMuch({ settings }: ClusterView, { stats }: KnownStore): boolean {
+function hasTooManySnapshots({ settings }: ClusterView, { stats }: KnownStore): boolean {
   const { sendingSnapCount = 0, receivingSnapCount = 0 } = stats ?? {};
   return Math.max(sendingSnapCount, receivingSnapCount) > settings['schedule.max-snapshot-count'];
 }
@@ -35,7 +35,7 @@ function copiesMuch({ settings }: ClusterView, { stats }: KnownStore): boolean {
  */
 export function barToGivingPeers(view: ClusterView, store: KnownStore): Bar | null {
   if (!view.limits.has(store.id, 'remove-peer', false, view.now)) return 'limit';
-  return copiesMuch(view, store) ? 'copying' : null;
+  return hasTooManySnapshots(view, store) ? 'copying' : null;
 }
 
 /**
@@ -63,7 +63,7 @@ export function rulesLetLead(view: ClusterView, known: KnownRegion, id: StoreId)
   return rules.some(({ constraints }) => meetsLabels(labels, constraints));
 }
 
-interface Wanted {
+interface Requirements {
   readonly rule: PlacementRule;
   /** The minimum distance from the other replicas. */
   readonly atLeast?: number;
@@ -77,7 +77,7 @@ export function barsToAdding(
   view: ClusterView,
   { region }: KnownRegion,
   others: readonly KnownStore[],
-  { rule, atLeast = 0 }: Wanted,
+  { rule, atLeast = 0 }: Requirements,
 ): { readonly store: KnownStore; readonly bar: Bar | null }[] {
   const { locationLabels, isolationLevel } = view.placement;
   const lastingBar = (store: KnownStore): Bar | null => {
@@ -87,12 +87,16 @@ export function barsToAdding(
     if (!isMember(store) || store.liveness === 'Down') return 'absent';
     return hasSpace(store) ? null : 'full';
   };
-  const far = (store: KnownStore) => distinctScore(locationLabels, others, store);
+  const distanceOf = (store: KnownStore) => distinctScore(locationLabels, others, store);
   const all = view.stores.all();
-  const farthest = Math.max(atLeast, ...all.filter((each) => lastingBar(each) === null).map(far));
+  const farthest = Math.max(
+    atLeast,
+    ...all.filter((each) => lastingBar(each) === null).map(distanceOf),
+  );
   return all.map((store) => ({
     store,
-    bar: lastingBar(store) ?? (far(store) < farthest ? 'second-best' : barToPeers(view, store)),
+    bar:
+      lastingBar(store) ?? (distanceOf(store) < farthest ? 'second-best' : barToPeers(view, store)),
   }));
 }
 
@@ -101,7 +105,7 @@ export function storeToAdd(
   view: ClusterView,
   known: KnownRegion,
   others: readonly KnownStore[],
-  wanted: Wanted,
+  wanted: Requirements,
 ): KnownStore | null {
   const [best] = barsToAdding(view, known, others, wanted)
     .filter(({ bar }) => bar === null)
@@ -117,11 +121,15 @@ export function storeToAdd(
 
 /** Chooses the most expendable replica, which is close to the others and on a heavily loaded store. */
 export function storeToRemove(view: ClusterView, all: readonly KnownStore[]): KnownStore | null {
-  const far = (store: KnownStore) => distinctScore(view.placement.locationLabels, all, store);
+  const distanceOf = (store: KnownStore) =>
+    distinctScore(view.placement.locationLabels, all, store);
   const [worst] = all
     .filter(isMember)
     .toSorted(
-      (a, b) => far(a) - far(b) || view.regionScore(b.id) - view.regionScore(a.id) || b.id - a.id,
+      (a, b) =>
+        distanceOf(a) - distanceOf(b) ||
+        view.regionScore(b.id) - view.regionScore(a.id) ||
+        b.id - a.id,
     );
   return worst ?? null;
 }

@@ -12,7 +12,7 @@ import type { ClusterView } from './view.ts';
 
 export type Proposal = Omit<OperatorPlan, 'id' | 'regionEpoch'>;
 
-interface Reasoned {
+interface ProposalDetails {
   readonly desc: string;
   /** The limit that the operator counts against. Its other kinds are derived from what it moves. */
   readonly kind: OperatorKind;
@@ -25,7 +25,7 @@ export function propose(
   view: ClusterView,
   known: KnownRegion,
   layout: TargetLayout,
-  what: Reasoned,
+  details: ProposalDetails,
 ): Proposal | string {
   const { newPeerId } = view;
   const built = buildSteps(known, layout, {
@@ -39,7 +39,7 @@ export function propose(
     leaderScore: (store) => view.leaderScore(store),
   });
   if (!built.ok) return built.reason;
-  const { desc, kind, reason, priority = 'medium' } = what;
+  const { desc, kind, reason, priority = 'medium' } = details;
   const kinds = [...new Set([kind, ...built.kinds])];
   return { regionId: known.region.id, desc, kinds, priority, reason, steps: built.steps };
 }
@@ -49,12 +49,12 @@ export function transferLeader(
   view: ClusterView,
   known: KnownRegion,
   to: readonly [StoreId, ...StoreId[]],
-  what: Reasoned,
+  details: ProposalDetails,
 ): Proposal | null {
   const leaders = to.length > 1 ? { leaders: to } : {};
   const layout = { peers: presentPeers(known.region), leader: to[0], ...leaders };
-  const made = propose(view, known, layout, what);
-  return isProposal(made) ? made : null;
+  const proposal = propose(view, known, layout, details);
+  return isProposal(proposal) ? proposal : null;
 }
 
 /** Returns the Region's current replicas as target peers. */
@@ -72,5 +72,5 @@ export function movedPeers(region: Region, from: StoreId, to: StoreId): TargetPe
   return [...others, { storeId: to, role }];
 }
 
-export const isProposal = (made: Proposal | string | null): made is Proposal =>
-  made !== null && typeof made !== 'string';
+export const isProposal = (result: Proposal | string | null): result is Proposal =>
+  result !== null && typeof result !== 'string';

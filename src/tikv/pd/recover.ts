@@ -17,8 +17,8 @@ const MS_AHEAD = 3_600_000;
 export function recoveredPd(stores: readonly DiskImage[]): DiskImage {
   const regions = stores.flatMap(regionStatesOn).map(({ region }) => region);
   const ids = regions.flatMap(({ id, peers }) => [id, ...peers.map((peer) => peer.id)]);
-  const given = stores.flatMap(eventsOfDisk).map(timestampOf);
-  const latest = given.reduce((a, b) => Math.max(a, b), 0);
+  const timestamps = stores.flatMap(eventsOfDisk).map(timestampOf);
+  const latest = timestamps.reduce((a, b) => Math.max(a, b), 0);
   return {
     meta: [
       ['alloc-id', Math.max(LAST_FIXED_ID, ...ids) + IDS_AHEAD],
@@ -30,6 +30,6 @@ export function recoveredPd(stores: readonly DiskImage[]): DiskImage {
 
 /** Returns the latest timestamp in the event, or 0 if it has none. */
 function timestampOf(event: MvccEvent): number {
-  const ts = 'commitTs' in event ? event.commitTs : 'startTs' in event ? event.startTs : null;
-  return typeof ts === 'number' ? ts : 0;
+  if ('commitTs' in event) return typeof event.commitTs === 'number' ? event.commitTs : 0;
+  return 'startTs' in event && typeof event.startTs === 'number' ? event.startTs : 0;
 }

@@ -80,11 +80,11 @@ export function nextStage(planning: Planning): Planned | string {
   const forcing =
     (chosen: readonly Survivor[]) =>
     (store: StoreId): RecoveryPlan => {
-      const own = chosen.filter((one) => one.store === store);
-      const removed = own
+      const onStore = chosen.filter((one) => one.store === store);
+      const removed = onStore
         .map((one) => [one.region.id, absentFor(one, planning)] as const)
         .filter(([, gone]) => gone.length > 0);
-      const terms = own.flatMap((one) => {
+      const terms = onStore.flatMap((one) => {
         const term = termAbove(one, planning);
         return term === null ? [] : [[one.region.id, term] as const];
       });

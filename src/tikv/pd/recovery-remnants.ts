@@ -26,9 +26,7 @@ const intersection = (a: Bounds, b: Bounds): Bounds => ({
   endKey: b.endKey === '' || (a.endKey !== '' && a.endKey < b.endKey) ? a.endKey : b.endKey,
 });
 
-/**
- * Key ranges that no up-to-date Region covers, together with the outdated replica that has the newest data for them.
- */
+/** Key ranges that no up-to-date Region covers, and the outdated replica that has the newest data for them. */
 export interface Remnant {
   readonly holder: Survivor;
   readonly ranges: readonly Bounds[];
