@@ -16,6 +16,7 @@ export interface PictureOptions {
   readonly region: RegionId | null;
   readonly detail?: CardDetail;
   readonly topic?: PictureTopic | undefined;
+  /** Which nodes to show besides the stores. */
   readonly cast?: VisibleNodes;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
@@ -38,7 +39,7 @@ export interface PictureOptions {
   /** Whether the clients' card has traffic controls. Otherwise it only describes the load. */
   readonly canSteer?: boolean;
   readonly hasMessages?: boolean;
-  /** While time is stopped, only these messages are drawn. */
+  /** While time is stopped, only the messages that pass this filter are drawn. */
   readonly isMeant?: (flight: Flight) => boolean;
   /** If false, a newly written value is not highlighted in green. */
   readonly marksNews?: boolean;

@@ -1,4 +1,4 @@
-// The tools that act on the cluster picture. Get them from `useTools`, so that the first screen and embeds do not wait.
+// The tools that act on the cluster picture. Get them from `useTools`, which loads them after the first screen.
 
 export { dropOf } from '../../actions/drops.ts';
 export { clickEntity, applyTool } from '../../actions/apply-tool.ts';

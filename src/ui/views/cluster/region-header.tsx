@@ -15,6 +15,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { resolveView } from '../../../projections/pictures/views/names.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { showRegion, showWholeCluster } from '../../actions/table/one-region-actions.ts';
+import { Crumb } from '../controls/picture-switch.tsx';
 import { useTouch } from '../controls/use-touch.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
@@ -48,7 +49,7 @@ function replicasWords(world: World, region: RegionId): string {
   return t('{count, plural, one {# replica} other {# replicas}}', { count });
 }
 
-function headOf(world: World, _now: Micros, region: RegionId) {
+function headerModel(world: World, _now: Micros, region: RegionId) {
   const state = world.regions[region];
   const about =
     state &&
@@ -60,22 +61,15 @@ function headOf(world: World, _now: Micros, region: RegionId) {
 }
 
 export function RegionHeader(): ReactNode {
-  const { region, about, hasOthers } = useModel(headOf);
+  const { region, about, hasOthers } = useModel(headerModel);
   const { chooseRegion } = useTouch();
   const isSelected = useIsRegionSelected(region);
-  const isBench = useRoute(isOnBench);
+  const isWorkbench = useRoute(isOnBench);
   const isAboutCluster = useScene((state) => resolveView(pictureShown(state)).isWhole === true);
   const title = (
     <>
-      {(hasOthers || isBench || isAboutCluster) && (
-        <>
-          <button type="button" className="cluster-crumb" onClick={showWholeCluster}>
-            {t('Cluster')}
-          </button>
-          <span className="crumb-arrow" aria-hidden="true">
-            ›
-          </span>
-        </>
+      {(hasOthers || isWorkbench || isAboutCluster) && (
+        <Crumb onClick={showWholeCluster}>{t('Cluster')}</Crumb>
       )}
       <button
         type="button"

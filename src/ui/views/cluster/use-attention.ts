@@ -38,7 +38,7 @@ export function useAttention(requested: readonly Bytes[] = NONE, topic?: Picture
   const highlight = useScene((scene) => (isDetached ? NONE : highlightShown(scene)));
   return useModel(
     (world) => {
-      const named = (pattern: RegExp): string[] =>
+      const highlighted = (pattern: RegExp): string[] =>
         highlight.flatMap((it) => pattern.exec(it)?.[1] ?? []);
       const txn = selection?.type === 'transaction' ? txnOf(world, selection.startTs) : null;
       const message = selection?.type === 'message' ? flightById(world, selection.id) : null;
@@ -48,13 +48,13 @@ export function useAttention(requested: readonly Bytes[] = NONE, topic?: Picture
         ...requested,
         ...(topic?.keys?.(world) ?? []),
         ...(txn?.keys ?? []).map(({ key }) => boundOf('txn', key)),
-        ...named(/^(?:key|lock):(.+)$/).flatMap((key) =>
+        ...highlighted(/^(?:key|lock):(.+)$/).flatMap((key) =>
           spaces.map((it) => boundOf(it, bytesOf(key))),
         ),
       ];
-      const taught = named(/^region:r(\d+)$/).map(Number);
-      const regions = [message?.region ?? null, region, ...taught];
-      return { keys, regions: regions.filter((id) => id !== null), isTaught: taught.length > 0 };
+      const inLesson = highlighted(/^region:r(\d+)$/).map(Number);
+      const regions = [message?.region ?? null, region, ...inLesson];
+      return { keys, regions: regions.filter((id) => id !== null), isTaught: inLesson.length > 0 };
     },
     [selection, region, highlight, requested, topic],
   );

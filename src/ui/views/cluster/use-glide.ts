@@ -22,20 +22,19 @@ import { idOf } from './layout/layout.ts';
 
 interface Motion {
   readonly to: Layout;
+  /** When this changes, as on a window resize, the picture jumps to the new layout instead of gliding. */
   readonly setting: string;
   readonly placement: PicturePlacement;
   readonly glide: Glide | null;
   readonly startedAt: number | null;
+  /** The glide's progress, from 0 to 1. */
   readonly part: number;
   /** The ids of the cards that are new in this layout. */
   readonly arrived: readonly string[];
 }
 
-export interface GlideFrame {
+export interface GlideFrame extends Pick<Motion, 'glide' | 'part'> {
   readonly layout: Layout;
-  readonly glide: Glide | null;
-  /** The glide's progress, from 0 to 1. */
-  readonly part: number;
   /** With reduced motion, the cards that have just appeared. */
   readonly outlined: readonly string[];
 }
@@ -43,7 +42,7 @@ export interface GlideFrame {
 const FIXED: PicturePlacement = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
-/** Animates toward `to`, or jumps if `setting` changed (as on a window resize), since nothing happened in the cluster. */
+/** Returns the current frame of the animation toward the layout `to`. */
 export function useGlide(
   to: Layout,
   setting: string,
@@ -64,7 +63,7 @@ export function useGlide(
     setMotion(motion);
   }
   useFrame((_now, wallMs) => {
-    if (motion.glide !== null) setMotion((before) => advanced(before, wallMs));
+    if (motion.glide !== null) setMotion((before) => advance(before, wallMs));
   });
   useLayoutEffect(() => {
     if (motion.glide !== null) keepSmooth();
@@ -92,7 +91,7 @@ function toward(motion: Motion, to: Layout, placement: PicturePlacement): Motion
   };
 }
 
-function advanced(motion: Motion, wallMs: number): Motion {
+function advance(motion: Motion, wallMs: number): Motion {
   // Advance on the first frame too, or the animation would never progress while the layout changes on every frame.
   const startedAt = motion.startedAt ?? wallMs - 16;
   const part = (wallMs - startedAt) / GLIDE_MS;

@@ -39,23 +39,23 @@ export function useLessonOptions(): Partial<PictureOptions> {
   const isPresented = useRoute((route) => route.present === true) && !state.scene?.challenge;
   const chosen = usePresentation((presentation) => presentation.chosen);
   const hasTools = useRoute((route) => route.tools === true) && !isPresented;
-  const hasMany = useManyRegions();
+  const hasManyRegions = useManyRegions();
   return useMemo(() => {
     if (state.scene === null || hasTools) return {};
     const picture = pictureShown(state);
     const { isPlain = false, hasSides } = resolveView(picture);
     // Assume that a lesson is about Raft if it has one Region and does not specify a picture.
-    const isAboutRaft = picture === null && !hasMany;
+    const isAboutRaft = picture === null && !hasManyRegions;
     // Hide PD in bank lessons, where a transfer's steps need the width, and in early lessons that have not introduced it.
     const hidesPd =
       !state.scene.script.some(({ highlight }) => highlight.includes('pd')) &&
-      (picture === 'bank' || (!hasMany && (isPlain || comesBefore(state.scene.id, 'pd'))));
+      (picture === 'bank' || (!hasManyRegions && (isPlain || comesBefore(state.scene.id, 'pd'))));
     // In a presentation, the question counts as open only after the presenter has moved past its introduction.
     const asking = state.asking && (!isPresented || isQuestionShown(state));
     const marked = markedOf(state, isPresented ? chosen : null);
     const tags = tagsOf({ ...state, asking }, marked, isPresented);
-    const arrows = isPlain ? refusalOf(live, state) : NONE;
-    // If the user switches pictures around a question, hide the notes. Only the step's picture was checked for spoilers.
+    const arrows = isPlain ? refusedVoteArrows(live, state) : NONE;
+    // If the user switches pictures around a question, hide the notes, which could give away the answer.
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
     return {
       isBare,
@@ -63,37 +63,37 @@ export function useLessonOptions(): Partial<PictureOptions> {
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
       hasLogMarks: isAboutRaft || hasSides === true || state.scene.script.some(pointsAtLog),
-      hidesRegion: !hasMany && comesBefore(state.scene.id, 'region'),
+      hidesRegion: !hasManyRegions && comesBefore(state.scene.id, 'region'),
       hidesDoom: hasQuestionAhead(state),
       tags,
       arrows,
       hasMessages: arrows.length === 0 && !isBare,
-      isMeant: (flight) => isAboutRaft || isRelevant(state, flight, hasMany),
+      isMeant: (flight) => isAboutRaft || isRelevant(state, flight, hasManyRegions),
       // Highlight new values only where they matter. With many Regions, for example, the writes are merely setup.
       marksNews:
         !isPlain &&
         !(isAboutRaft && state.scene.challenge) &&
         !isSwitched(state) &&
-        (!hasMany || state.scene.cluster.accounts.length > 0),
+        (!hasManyRegions || state.scene.cluster.accounts.length > 0),
       onNode(node) {
         const isAnswer = asking && !state.predicted && node in tags;
         if (isAnswer) (isPresented ? chooseOption : submitAnswer)(node);
         return isAnswer;
       },
     };
-  }, [live, state, isPresented, chosen, hasTools, hasMany]);
+  }, [live, state, isPresented, chosen, hasTools, hasManyRegions]);
 }
 
 const pointsAtLog = ({ highlight }: SceneStep): boolean =>
   highlight.some((ref) => /^(log|entry):/.test(ref));
 
 /** Whether to draw a message while the lesson is paused. Replies and routine messages would distract from the highlight. */
-function isRelevant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
+function isRelevant(state: SceneState, flight: Flight, hasManyRegions: boolean): boolean {
   const { kind, heldAt } = flight;
   const marks = highlightShown(state);
   if (state.scene?.challenge || heldAt !== null) return true;
   if (marks.length === 0 || marks.includes(`message:${kind}`)) return true;
-  if (isRoutine(flight) || kind === 'append') return !hasMany;
+  if (isRoutine(flight) || kind === 'append') return !hasManyRegions;
   return !kind.endsWith('answer') && kind !== 'pd';
 }
 
@@ -123,7 +123,7 @@ function tagsOf(
 }
 
 /** Arrows that show a rejected vote again, while the user reads why a store was the right answer to a question. */
-function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow[] {
+function refusedVoteArrows({ source, session }: Live, state: SceneState): readonly Arrow[] {
   const { steps, world, asking, phase, touched } = state;
   const isAnswered = (steps.at(-1)?.answer ?? '') in source.live.nodes && world === null;
   if (!isAnswered || asking || phase !== 'standing' || touched) return NONE;

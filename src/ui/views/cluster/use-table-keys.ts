@@ -1,4 +1,4 @@
-// Moves focus through the table with the arrow keys. A collapsed row expands when it gets focus.
+// Moves focus through the table of replicas with the arrow keys. A collapsed row expands when it gets focus.
 // Untranslated file: its strings are selectors and key names.
 
 import { least } from 'd3';
@@ -8,7 +8,7 @@ import type { RangeRow } from '../../../projections/pictures/cluster/rows.ts';
 import { hasModifier } from '../../navigation/keys.ts';
 import { clamp } from './layout/layout.ts';
 
-const STOPS = '.store-head, .row-name button, .replica-card, .key-tile';
+const FOCUSABLE = '.store-head, .row-name button, .replica-card, .key-tile';
 const ROW_STEPS: Readonly<Record<string, number>> = {
   ArrowUp: -1,
   ArrowDown: 1,
@@ -23,8 +23,8 @@ interface TableKeys {
   readonly leave: () => void;
 }
 
-const stopsIn = (row: Element | null | undefined): HTMLElement[] => [
-  ...(row?.querySelectorAll<HTMLElement>(STOPS) ?? []),
+const focusableIn = (row: Element | null | undefined): HTMLElement[] => [
+  ...(row?.querySelectorAll<HTMLElement>(FOCUSABLE) ?? []),
 ];
 
 const leftOf = (element: Element): number => element.getBoundingClientRect().left;
@@ -39,19 +39,19 @@ export function useTableKeys(
   useLayoutEffect(() => {
     if (cursor === null) return;
     const row = picture.current?.querySelector(`[aria-rowindex='${cursor.index}']`);
-    least(stopsIn(row), (stop) => Math.abs(leftOf(stop) - cursor.x))?.focus();
+    least(focusableIn(row), (stop) => Math.abs(leftOf(stop) - cursor.x))?.focus();
   }, [cursor, picture]);
   const onKeyDown = (event: KeyboardEvent): void => {
     const { target, key, shiftKey } = event;
     if (!(target instanceof Element) || hasModifier(event.nativeEvent)) return;
     const row = target.closest('[role=row]');
-    const stops = stopsIn(row);
-    const at = stops.findIndex((stop) => stop === target);
-    const sideways = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: stops.length - 1 }[key];
+    const cells = focusableIn(row);
+    const at = cells.findIndex((stop) => stop === target);
+    const sideways = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: cells.length - 1 }[key];
     const step = ROW_STEPS[key];
     if ((key === 'Enter' || key === ' ') && target.matches('.replica-card, g'))
       target.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey }));
-    else if (at >= 0 && sideways !== undefined) stops[sideways]?.focus();
+    else if (at >= 0 && sideways !== undefined) cells[sideways]?.focus();
     else if (at >= 0 && step !== undefined) {
       const index = clamp(1, Number(row?.getAttribute('aria-rowindex')) + step, rows.length + 1);
       setCursor({ row: rows[index - 2]?.startKey ?? null, index, x: leftOf(target) });

@@ -39,11 +39,11 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const isBeforePd = useScene(({ scene }) => scene !== null && comesBefore(scene.id, 'pd'));
   const original = topicOf(demo ?? (hasTools ? null : picture));
   const requested = isBeforePd && original === SIZES ? SIZES_WITHOUT_MAPS : original;
-  const hasMany = useManyRegions();
-  const isOpened = useViewer(({ view }) => view === 'ring');
+  const hasManyRegions = useManyRegions();
+  const isRegionOpen = useViewer(({ view }) => view === 'ring');
   // Drop a topic that hides keys once the user opens a Region, because they opened it to see its keys.
   const topic =
-    isOpened && (hasMany || requested?.name === 'load') && requested?.hasNoTiles
+    isRegionOpen && (hasManyRegions || requested?.name === 'load') && requested?.hasNoTiles
       ? undefined
       : requested;
   const marksMajority = !useIsAnswerPending() && topic?.name === 'zones';
@@ -58,7 +58,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
     const hasPd =
       topic.name === 'zones' ||
       marks.includes('pd') ||
-      (hasMany && topic.hasNoTiles && !isTight && !isBeforePd);
+      (hasManyRegions && topic.hasNoTiles && !isTight && !isBeforePd);
     const cast: VisibleNodes = hasPd ? 'all' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly CardModel[]): Tags =>
@@ -77,7 +77,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
         (topic.name === 'answers' &&
           message.type === 'raft' &&
           message.message.entries.length > 0) ||
-        (topic.name === 'stores' && !hasMany && kind.includes('vote')) ||
+        (topic.name === 'stores' && !hasManyRegions && kind.includes('vote')) ||
         (topic.name === 'locks' &&
           message.type === 'txn-request' &&
           message.request.type === 'prewrite'),
@@ -91,5 +91,5 @@ export function useTopicOptions(): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, trial, marks, majority, hasMany, isTight, isBeforePd]);
+  }, [source, topic, trial, marks, majority, hasManyRegions, isTight, isBeforePd]);
 }

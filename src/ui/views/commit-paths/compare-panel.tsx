@@ -7,7 +7,7 @@ import { useCompare } from '../../state/selection/compare-store.ts';
 import { protocolWords } from './compare-words.ts';
 
 /** These are TiDB's defaults. (tikv-client.async-commit.keys-limit, total-key-size-limit) */
-const choices = (): (readonly [way: string, keys: string])[] => [
+const choices = (): (readonly [protocol: string, keys: string])[] => [
   [t('One-phase'), t('all keys in one Region')],
   [t('Async'), t('up to 256 keys, 4 KiB together')],
   [t('Two-phase'), t('everything else')],
@@ -24,10 +24,10 @@ export function ComparePanel() {
         <ActionButton action={again} />
       </div>
       <dl className="compare-counting">
-        {comparison.ways.map((way) => {
-          const [when, because] = protocolWords(way).counts;
+        {comparison.ways.map((run) => {
+          const [when, because] = protocolWords(run).counts;
           return (
-            <div key={way.path}>
+            <div key={run.path}>
               <dt>{when}</dt>
               <dd>{because}</dd>
             </div>
@@ -37,9 +37,9 @@ export function ComparePanel() {
       <table className="compare-choice">
         <caption className="small-heading">{t('Which one does TiKV use?')}</caption>
         <tbody>
-          {choices().map(([way, keys]) => (
-            <tr key={way}>
-              <th scope="row">{way}</th>
+          {choices().map(([protocol, keys]) => (
+            <tr key={protocol}>
+              <th scope="row">{protocol}</th>
               <td>{keys}</td>
             </tr>
           ))}

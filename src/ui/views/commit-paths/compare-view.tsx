@@ -33,16 +33,16 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
         className="compare"
         aria-label={t('The same transfer, committed in three ways')}
       >
-        {ways.map((way) => (
-          <article key={way.path} className="compare-way">
-            <Counts way={way} />
+        {ways.map((run) => (
+          <article key={run.path} className="compare-way">
+            <Counts run={run} />
             <Waterfall
-              label={PROTOCOL_NAMES[way.path]()}
-              spans={way.trace.spans}
-              domain={[way.trace.from, way.trace.from + longest]}
-              marks={marksOf(way)}
+              label={PROTOCOL_NAMES[run.path]()}
+              spans={run.trace.spans}
+              domain={[run.trace.from, run.trace.from + longest]}
+              marks={marksOf(run)}
             />
-            <Recovery way={way} />
+            <Recovery run={run} />
           </article>
         ))}
       </section>
@@ -64,7 +64,7 @@ const marksOf = ({ trace, committedAt, reader }: ProtocolRun): WaterfallMark[] =
 function CompareHeader({ comparison, phone }: { comparison: Comparison; phone: boolean }) {
   const { ways, transfer, latency } = comparison;
   const { session } = useLive();
-  const trips = [...new Set(ways.map((way) => `${roundTrips(way)}`))];
+  const trips = [...new Set(ways.map((run) => `${roundTrips(run)}`))];
   useHeadline({
     what: t('The same transfer takes {trips} round trips.', { trips: listed(trips, 'or') }),
     then: t('It depends on when the transfer counts.'),
@@ -86,13 +86,13 @@ function CompareHeader({ comparison, phone }: { comparison: Comparison; phone: b
 
 const b = (content: ReactNode): ReactNode => <b>{content}</b>;
 
-function Counts({ way }: { way: ProtocolRun }) {
-  const trips = roundTrips(way);
-  const { trace, reader } = way;
+function Counts({ run }: { run: ProtocolRun }) {
+  const trips = roundTrips(run);
+  const { trace, reader } = run;
   return (
     <div className="compare-counts">
       <h3>
-        {PROTOCOL_NAMES[way.path]()}{' '}
+        {PROTOCOL_NAMES[run.path]()}{' '}
         {reader === null && <span>{duration(trace.to - trace.from)}</span>}
       </h3>
       <p className="compare-trips">
@@ -113,14 +113,14 @@ function Counts({ way }: { way: ProtocolRun }) {
   );
 }
 
-function Recovery({ way }: { way: ProtocolRun }) {
-  const { asked, head, text, why } = protocolWords(way);
-  const read = readerWords(way);
+function Recovery({ run }: { run: ProtocolRun }) {
+  const { asked, head, text, why } = protocolWords(run);
+  const read = readerWords(run);
   return (
     <div className="compare-recovery">
       <p>{read === null ? t('If c1 dies, a reader looks at') : t('c1 died. A reader looked at')}</p>
       <p>
-        {way.keys.map(shown).map((key) => (
+        {run.keys.map(shown).map((key) => (
           <code key={key} data-asked={asked.includes(key) || undefined}>
             {key}
           </code>

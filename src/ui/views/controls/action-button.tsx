@@ -1,4 +1,4 @@
-// A button for one entry of the action table. With the `bare` look, it shows only the action's icon.
+// A button that runs an action from `actions/table`. If its `look` is `bare`, it shows only the action's icon.
 
 import type { ComponentProps } from 'react';
 import type { Action } from '../../actions/table/action.ts';

@@ -1,4 +1,4 @@
-// A switch between a view's alternative pictures, shown in the row above the picture.
+// The navigation controls above a picture: a switch between a view's alternative pictures, and a breadcrumb link.
 
 import type { Action } from '../../actions/table/action.ts';
 import { Hint } from '../../components/hint.tsx';
@@ -23,3 +23,14 @@ export function PictureSwitch({ name, choices }: Props) {
     </div>
   );
 }
+
+export const Crumb = ({ onClick, children }: { onClick: () => void; children: string }) => (
+  <>
+    <button type="button" className="cluster-crumb" onClick={onClick}>
+      {children}
+    </button>
+    <span className="crumb-arrow" aria-hidden="true">
+      ›
+    </span>
+  </>
+);

@@ -1,4 +1,4 @@
-// Handles a click or tap (touch) on an entity in a picture, which either applies the active tool or selects the entity.
+// Handles a click or tap on a node or Region in a picture, which either applies the active tool to it or selects it.
 
 import { useMemo } from 'react';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

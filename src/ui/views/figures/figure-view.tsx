@@ -72,7 +72,7 @@ export function useFigureOptions(name: FigureName): FigureOptions {
 
 /** Publishes the colors of the figure's marks, so that the lesson's text can highlight its words to match. */
 function useHues(figure: FigureDef, facts: unknown): void {
-  const marks = Object.entries(figure.marks).map(([word, { hue }]) => [`mark:${word}`, hue]);
+  const marks = Object.entries(figure.marks).map(([mark, { hue }]) => [`mark:${mark}`, hue]);
   const hues = JSON.stringify({ ...Object.fromEntries(marks), ...figure.hues?.(facts) });
   useLayoutEffect(() => {
     useMarks.setState({ hues: JSON.parse(hues) as Record<string, Hue> });
@@ -95,8 +95,8 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
   const handles = figureOf(pictureShown(state)) === name ? figureHandlesOf(state) : [];
   useEffect(prepareHandles, [handles.length, state.steps]);
   const prepare = ({ target }: SyntheticEvent): void => {
-    const held = (target as Element).closest('[data-handle]')?.getAttribute('data-handle');
-    expectHandle(held ?? handles[0]?.name ?? '');
+    const handleName = (target as Element).closest('[data-handle]')?.getAttribute('data-handle');
+    expectHandle(handleName ?? handles[0]?.name ?? '');
   };
   const tracks = handles.filter(({ place }) => place === null);
   const narrow = width < WIDE;
@@ -139,8 +139,8 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
         </ul>
       </ScrollArea>
       <div>
-        {tracks.map((held) => (
-          <Track key={held.name} held={held} width={room.width} narrow={narrow} />
+        {tracks.map((handle) => (
+          <Track key={handle.name} held={handle} width={room.width} narrow={narrow} />
         ))}
       </div>
       <figcaption aria-live={handles.length > 0 ? 'polite' : 'off'}>

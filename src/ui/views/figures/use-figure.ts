@@ -13,15 +13,19 @@ import { useIsPast, useLive, useStageModel, type Live } from '../../state/cluste
 import { tryShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import type { HandleRef } from './kit/drawing.ts';
 
-/** Follows a session's journal, and reads each record only once. */
-function recordsOf({ session, source }: Live): (world: World) => readonly JournalRecord[] {
+/** Creates a function that returns the records that figures need, up to a given world. It reads each record once. */
+function journalReader({ session, source }: Live): (world: World) => readonly JournalRecord[] {
   let history = -1;
   let nextRecord = 0;
   let records: JournalRecord[] = [];
   return (world) => {
     const kept = session.kept();
     const first = kept[0]?.n ?? 0;
-    if (history !== source.history) [history, nextRecord, records] = [source.history, 0, []];
+    if (history !== source.history) {
+      history = source.history;
+      nextRecord = 0;
+      records = [];
+    }
     for (const record of kept.slice(Math.max(0, nextRecord - first)))
       if (isDrawnFrom(record)) records.push(record);
     nextRecord = first + kept.length;
@@ -38,7 +42,7 @@ export function useTriedRun(): FigureRun | undefined {
 
 export function useFacts(figure: FigureDef, options: FigureOptions): unknown {
   const live = useLive();
-  const records = useMemo(() => recordsOf(live), [live]);
+  const records = useMemo(() => journalReader(live), [live]);
   const liveFacts = useStageModel(
     (world, now) => figure.facts({ world, records: records(world), now }, options),
     [figure, records, options],

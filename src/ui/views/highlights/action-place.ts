@@ -15,16 +15,18 @@ import {
   type Segment,
 } from '../../drawing/geometry.ts';
 import { beside, either, inside, Placer, type Positions } from '../../drawing/placer.ts';
+import { boundingBox } from '../cluster/layout/glide.ts';
 import { selectorOf } from './mark-places.ts';
 
 const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
 const LINES = '.wire > path:first-child, .cluster-tear, .figure-arrow > line';
 const SHAPES = '[data-names]:not(g), .store-card, .figure-tile, .key-tile, button';
-/** `GAP` is the space between the action button and its target, and `REACH` is the maximum distance, in pixels. */
+/** The space between the action button and its target, in pixels. */
 const GAP = 8;
+/** How far above or below its target the button may be placed. */
 const REACH = 60;
 /** Curves are approximated by straight segments of at most this length. */
-const PIECE = 16;
+const SEGMENT_LENGTH = 16;
 
 export function boxOf(element: Element | Range): Box {
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -58,13 +60,10 @@ const boxesOf = (ref: string, stage: Element): Box[] =>
 export function targetBox(ref: string, stage: Element): Box | null {
   const [first, ...others] = boxesOf(ref, stage);
   if (first === undefined) return null;
-  return others.reduce((all, box) => {
-    if (!overlaps(grown(all, GAP), box)) return all;
-    const x = Math.min(all.x, box.x);
-    const y = Math.min(all.y, box.y);
-    const width = Math.max(all.x + all.width, box.x + box.width) - x;
-    return { x, y, width, height: Math.max(all.y + all.height, box.y + box.height) - y };
-  }, first);
+  return others.reduce(
+    (all, box) => (overlaps(grown(all, GAP), box) ? boundingBox([all, box]) : all),
+    first,
+  );
 }
 
 /**
@@ -107,7 +106,7 @@ const linesIn = (stage: Element): Segment[] =>
   [...stage.querySelectorAll<SVGGeometryElement>(LINES)].flatMap((path) => {
     const length = path.getTotalLength();
     const matrix = path.getScreenCTM() ?? undefined;
-    const points = range(0, length + PIECE, PIECE).map((at) =>
+    const points = range(0, length + SEGMENT_LENGTH, SEGMENT_LENGTH).map((at) =>
       path.getPointAtLength(at).matrixTransform(matrix),
     );
     return pairs(points, (from, to) => ({ from, to }));

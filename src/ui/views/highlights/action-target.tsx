@@ -40,7 +40,7 @@ export function ActionTarget({ isAlone }: { readonly isAlone: boolean }): ReactN
   return <Target {...action} isAlone={isAlone} />;
 }
 
-interface Places {
+interface Positions {
   readonly ring: Box | null;
   readonly button: Point | null;
 }
@@ -48,11 +48,11 @@ interface Places {
 /** Set `isAlone` if the screen has no other button for the action, so that this one is shown even without its target. */
 function Target({ label, step, on, isAlone }: ShownAction & { readonly isAlone: boolean }) {
   const ref = useRef<HTMLDivElement>(null);
-  const [{ ring, button }, setPlaces] = useState<Places>({ ring: null, button: null });
+  const [{ ring, button }, setPositions] = useState<Positions>({ ring: null, button: null });
   useLayoutEffect(() => {
     const measure = (): void => {
-      const found = placesOf(on, ref.current, isAlone);
-      setPlaces((before) => (equalPlain(before, found) ? before : found));
+      const found = positionsOf(on, ref.current, isAlone);
+      setPositions((before) => (equalPlain(before, found) ? before : found));
     };
     measure();
     return poll(POLL_MS, measure);
@@ -76,8 +76,8 @@ function Target({ label, step, on, isAlone }: ShownAction & { readonly isAlone: 
   );
 }
 
-/** Positions are relative to the layer's corner. */
-function placesOf(on: string | null, layer: HTMLElement | null, isAlone: boolean): Places {
+/** Measures where the ring and the button go, relative to the corner of `layer`. */
+function positionsOf(on: string | null, layer: HTMLElement | null, isAlone: boolean): Positions {
   const stage = layer?.closest('.stage');
   const button = layer?.querySelector('button');
   const entity = on !== null && stage ? targetBox(on, stage) : null;
@@ -108,7 +108,7 @@ function perform(): void {
 }
 
 /** Whether a click on the target has another use: on the workbench, with a tool or an open question, or on a handle. */
-function isTaken(on: string): boolean {
+function hasOtherUse(on: string): boolean {
   const state = useScene.getState();
   const { tools, present } = routeNow();
   const name = on.split(':').at(-1);
@@ -125,8 +125,8 @@ function listenToTarget(on: string, stage: Element): () => void {
   let from: Point | null = null;
   const onClick = (event: MouseEvent): void => {
     const isDrag = event.detail > 0 && from !== null && !isStill(from, event);
-    if (isDrag || isTaken(on) || usePresentation.getState().black || !isClickOn(on, stage, event))
-      return;
+    if (isDrag || hasOtherUse(on) || usePresentation.getState().black) return;
+    if (!isClickOn(on, stage, event)) return;
     event.stopPropagation();
     perform();
   };

@@ -6,7 +6,7 @@ import { highlightOnHover, useMarks } from '../../state/selection/marks-store.ts
 import { lengthInLetters } from '../../../language/text-width.ts';
 
 /** A chip of up to this many characters stays on one line. */
-const SHORT = 18;
+const MAX_UNWRAPPED = 18;
 
 /** A phrase that refers to no entity is rendered as plain text. */
 export function Chip({ stretch: { text, ref } }: { readonly stretch: SceneTextSpan }) {
@@ -16,7 +16,7 @@ export function Chip({ stretch: { text, ref } }: { readonly stretch: SceneTextSp
     <mark
       className="mark-chip"
       data-ref={ref}
-      data-short={lengthInLetters(text) <= SHORT || undefined}
+      data-short={lengthInLetters(text) <= MAX_UNWRAPPED || undefined}
       data-tone={hues[ref] ?? 'ink'}
       data-lit={lit === ref || undefined}
       {...highlightOnHover(ref)}

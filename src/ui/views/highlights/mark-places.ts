@@ -3,8 +3,8 @@
 // selector.
 // Untranslated file: these are selectors.
 
-/** The selectors for the Keys pictures. Other pictures name their entities in `data-names`, and figures draw their own marks. */
-const PATTERNS: readonly (readonly [form: RegExp, place?: (name: string) => string])[] = [
+/** The known forms of names. Most pictures use `data-names`, but the Keys pictures need the extra selectors. */
+const PATTERNS: readonly (readonly [form: RegExp, extraSelector?: (name: string) => string])[] = [
   [/^(?:store:(?=s)|client:(?=c)|(?=pd))([a-z]+\d+)$/, (id) => `.named-thing[data-node='${id}']`],
   [/^pd$/, () => ".named-thing[data-node^='pd']"],
   [/^key:([\w./-]+)$/, (key) => `.keys .key-tile[data-key='${key}']`],
@@ -14,8 +14,9 @@ const PATTERNS: readonly (readonly [form: RegExp, place?: (name: string) => stri
 
 /** Returns a selector for every element on a stage that represents this entity, or null if the name has no known form. */
 export function selectorOf(ref: string): string | null {
-  const [pattern, place] = PATTERNS.find(([each]) => each.test(ref)) ?? [];
+  const [pattern, extraSelector] = PATTERNS.find(([each]) => each.test(ref)) ?? [];
   if (pattern === undefined) return null;
-  const extra = place === undefined ? '' : `, ${place(pattern.exec(ref)?.[1] ?? '')}`;
+  const extra =
+    extraSelector === undefined ? '' : `, ${extraSelector(pattern.exec(ref)?.[1] ?? '')}`;
   return `.stage :is([data-names~='${ref}']${extra})`;
 }

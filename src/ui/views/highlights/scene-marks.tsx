@@ -16,9 +16,9 @@ const ActionTarget = lazily(() => import('./action-target.tsx'), 'ActionTarget')
 const MARKED = `outline: 3px solid var(--mark, var(--ink)); outline-offset: var(--mark-offset, 1px); --wire: 5px;`;
 const LIT = `${MARKED} box-shadow: 0 0 7px 6px var(--replication); --wire: 8px;`;
 
-function styleOf(ref: string, look: string): string {
+function cssRule(ref: string, declarations: string): string {
   const selector = selectorOf(ref);
-  return selector === null ? '' : `${selector} { ${look} }`;
+  return selector === null ? '' : `${selector} { ${declarations} }`;
 }
 
 /** Returns the name of the innermost entity that contains this element and is also highlighted in the text (as a chip). */
@@ -33,8 +33,9 @@ function chipFor(target: Element): string | null {
     if (chip !== undefined) return chip.ref;
   }
   // Check for a store separately, because its header and cards are drawn over its frame but are not its DOM children.
-  const [on] = targetOf(target.closest('[data-cell], [data-node]')) ?? [];
-  return chips.find(({ ref }) => on?.type === 'node' && ref === `store:${on.node}`)?.ref ?? null;
+  const [hovered] = targetOf(target.closest('[data-cell], [data-node]')) ?? [];
+  if (hovered?.type !== 'node') return null;
+  return chips.find(({ ref }) => ref === `store:${hovered.node}`)?.ref ?? null;
 }
 
 /** Tracks the pointer over pictures other than figures. Chips and figures handle their own hover. */
@@ -42,9 +43,9 @@ function followPointer(): () => void {
   let lastLit: string | null = null;
   const onOver = ({ target }: PointerEvent): void => {
     if (!(target instanceof Element)) return;
-    const lightsItself = target.closest('.mark-chip, .figure-thing') !== null;
-    const lit = lightsItself || target.closest('.stage') === null ? null : chipFor(target);
-    if (lit !== lastLit && !lightsItself) useMarks.setState({ lit });
+    const handlesOwnHover = target.closest('.mark-chip, .figure-thing') !== null;
+    const lit = handlesOwnHover || target.closest('.stage') === null ? null : chipFor(target);
+    if (lit !== lastLit && !handlesOwnHover) useMarks.setState({ lit });
     lastLit = lit;
   };
   addEventListener('pointerover', onOver);
@@ -72,9 +73,9 @@ function Highlights() {
   const highlight = useScene(highlightShown);
   const lit = useMarks((marks) => marks.lit);
   // Use the stronger, glowing style in a demo, whose caption has no highlighted words to draw the eye.
-  const look = useScene(({ pointed }) => (pointed.length > 0 ? LIT : MARKED));
+  const style = useScene(({ pointed }) => (pointed.length > 0 ? LIT : MARKED));
   useEffect(() => (highlight.length > 0 ? followPointer() : undefined), [highlight]);
   if (highlight.length === 0) return null;
-  const rules = [...highlight.map((ref) => styleOf(ref, look)), styleOf(lit ?? '', LIT)];
+  const rules = [...highlight.map((ref) => cssRule(ref, style)), cssRule(lit ?? '', LIT)];
   return <style data-highlight={highlight.join(' ')}>{`@layer fits { ${rules.join(' ')} }`}</style>;
 }

@@ -23,6 +23,7 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { useLive, useModel, useStageModel } from '../../state/cluster/live.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+import { Crumb } from '../controls/picture-switch.tsx';
 import { OnDisk } from './on-disk.tsx';
 import { useReplica, useReplicaDisk } from './use-replica.ts';
 
@@ -32,34 +33,23 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
   const inside = useModel((world) => disk && insideOf(world, disk), [disk]);
   const { store, region } = query;
   const title = t('Inside {name}', { name: nodeName(store) });
-  const crumbs = [
-    [t('Cluster'), showWholeCluster],
-    [t('Region {region}', { region }), () => showRegion(region)],
-  ] as const;
-  const path = crumbs.flatMap(([words, open]) => [
-    <button key={words} type="button" className="cluster-crumb" onClick={open}>
-      {words}
-    </button>,
-    <span key={`${words}›`} className="crumb-arrow" aria-hidden="true">
-      ›
-    </span>,
-  ]);
+  const isNarrow = width < 620;
+  const isAmple = height > 720 && width > 900;
   return (
     <section
       className="inside"
       aria-label={title}
       data-view="inside"
-      data-narrow={width < 620 || undefined}
-      data-room={
-        height < 560 || width < 620 ? 'tight' : height > 720 && width > 900 ? 'ample' : 'usual'
-      }
+      data-narrow={isNarrow || undefined}
+      data-room={height < 560 || isNarrow ? 'tight' : isAmple ? 'ample' : 'usual'}
       style={{ width: width * scale, height: height * scale }}
     >
       {!isInLesson && (
         <PictureHead
           title={
             <span className="region-title">
-              {path}
+              <Crumb onClick={showWholeCluster}>{t('Cluster')}</Crumb>
+              <Crumb onClick={() => showRegion(region)}>{t('Region {region}', { region })}</Crumb>
               {title}
             </span>
           }
@@ -92,7 +82,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
 
 type RegionChoice = [id: string, name: string, role: string];
 
-/** The open Region stays in the list even after its replica has moved away. */
+/** Lists the store's Regions. The open Region stays in the list even after its replica has moved away. */
 function regionChoices(world: World, store: NodeId, open: RegionId): RegionChoice[] {
   const choices = heldRegions(world, store).map(({ region, keys, standing }): RegionChoice => [
     `${region}`,
@@ -115,7 +105,7 @@ function InsideHeader({ inside, choose, isInLesson }: HeaderProps): ReactNode {
   const regions = useModel((world) => regionChoices(world, store, region), [store, region]);
   const hasChoice = !isInLesson && regions.length > 1;
   const live = useLive();
-  const hasPower = useRoute(isOnBench) && nothing === null;
+  const hasPowerButton = useRoute(isOnBench) && nothing === null;
   const name = nodeName(store);
   return (
     <div className="store-card-head inside-head">
@@ -133,7 +123,7 @@ function InsideHeader({ inside, choose, isInLesson }: HeaderProps): ReactNode {
       {!hasChoice && keys !== null && (
         <RegionName keys={keys} region={region} data-names={`region:r${region}`} />
       )}
-      {hasPower && (
+      {hasPowerButton && (
         <Button
           look="small"
           icon={isDown ? 'restart' : 'kill'}

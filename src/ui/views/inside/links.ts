@@ -25,8 +25,8 @@ export function drawLinks(root: HTMLElement | null): void {
   const strip = boxIn(root, log);
   const cell = boxIn(root, linked);
   const labelBox = boxIn(root, label);
-  const from = Math.min(strip.right, Math.max(strip.left, cell.left + cell.width / 2));
-  const level = labelBox.top + labelBox.height / 2;
+  const startX = Math.min(strip.right, Math.max(strip.left, cell.left + cell.width / 2));
+  const labelY = labelBox.top + labelBox.height / 2;
   const ends = [...root.querySelectorAll('.inside-rows [data-linked]')].flatMap((tile) => {
     const row = boxIn(root, tile);
     const list = boxIn(root, tile.closest('.inside-rows') ?? tile);
@@ -34,10 +34,10 @@ export function drawLinks(root: HTMLElement | null): void {
     return middle < list.top || middle > list.bottom ? [] : [{ x: row.left, y: middle }];
   });
   const lines = ends.map(
-    ({ x, y }) => `M${from} ${level}H${x - GUTTER}V${y}H${x - 2}m-5 -5l5 5l-5 5`,
+    ({ x, y }) => `M${startX} ${labelY}H${x - GUTTER}V${y}H${x - 2}m-5 -5l5 5l-5 5`,
   );
-  path.setAttribute('d', `M${from} ${cell.bottom}V${level}${lines.join('')}`);
-  const middle = (from + (ends[0]?.x ?? from)) / 2;
+  path.setAttribute('d', `M${startX} ${cell.bottom}V${labelY}${lines.join('')}`);
+  const middle = (startX + (ends[0]?.x ?? startX)) / 2;
   label.style.left = `${Math.max(0, Math.min(root.offsetWidth - labelBox.width, middle - labelBox.width / 2))}px`;
 }
 
@@ -70,5 +70,5 @@ export function revealRow(root: HTMLElement | null, name: string | undefined): v
   view.scrollTop += overflow(row.top - top - PADLOCK, row.bottom - bottom + PADLOCK);
 }
 
-/** How far to scroll to bring an element into view. If the element is too large to fit, its start is shown. */
+/** How far to scroll to reveal an element, given its edges' offsets from its container's. Its start takes priority. */
 const overflow = (start: number, end: number): number => Math.min(start, Math.max(0, end));

@@ -38,13 +38,13 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
   );
   const pick = (entity: Picked): void => setPicked(entity === picked ? null : entity);
   const open = rows.find(({ id }) => id === picked);
-  const namedEntry = useScene((state) =>
+  const highlightedEntry = useScene((state) =>
     highlightShown(state).find((ref) => ref.startsWith('entry:')),
   );
   // With nothing selected, draw lines from the entry that a lesson names, or else from the newest that wrote a row.
   const selected = log.find(({ index }) => index === picked);
-  const defaultIndex = namedEntry
-    ? Number(namedEntry.split(':')[1])
+  const defaultIndex = highlightedEntry
+    ? Number(highlightedEntry.split(':')[1])
     : Math.max(...rows.map(({ entry }) => entry ?? 0));
   const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : defaultIndex));
   const linked = rows.filter((row) => row.entry === entry?.index);
@@ -56,10 +56,10 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
     ),
   }));
   const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
-  const labels = useId();
+  const idPrefix = useId();
   const root = useRef<HTMLDivElement>(null);
   const revealed = useRef('');
-  const namedRow = useScene((state) =>
+  const highlightedRow = useScene((state) =>
     highlightShown(state).find((ref) => /^(?:key|lock):/.test(ref)),
   );
   useLayoutEffect(() => {
@@ -70,8 +70,8 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
     drawLinks(root.current);
   });
   useLayoutEffect(() => {
-    if (typeof picked !== 'number') revealRow(root.current, namedRow);
-  }, [picked, namedRow]);
+    if (typeof picked !== 'number') revealRow(root.current, highlightedRow);
+  }, [picked, highlightedRow]);
   return (
     <div className="inside-disk" ref={root} onScrollCapture={() => drawLinks(root.current)}>
       <h3>
@@ -137,29 +137,29 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
         <h3>
           {t('Sorted map')} <span>{t('three column families')}</span>
         </h3>
-        {drawn.map(({ cf, about, rows: own, unlisted }) => (
+        {drawn.map(({ cf, about, rows: familyRows, unlisted }) => (
           <div
             key={cf}
             className="inside-family"
             role="group"
-            aria-labelledby={`${labels}${cf}`}
+            aria-labelledby={`${idPrefix}${cf}`}
             data-cf={cf}
           >
             <h4>
-              <code id={`${labels}${cf}`}>{cf}</code> <span>{about}</span>
+              <code id={`${idPrefix}${cf}`}>{cf}</code> <span>{about}</span>
             </h4>
             <div className="inside-rows" onKeyDown={focusByArrows('button')}>
-              {own.map((row, i) => (
+              {familyRows.map((row, i) => (
                 <Row
                   key={row.id}
                   row={row}
-                  open={own.find((each) => each === open)}
+                  open={familyRows.find((each) => each === open)}
                   isLinked={linked.includes(row)}
                   isFirst={i === 0}
                   pick={pick}
                 />
               ))}
-              <p>{unlistedWords(own.length, unlisted)}</p>
+              <p>{unlistedWords(familyRows.length, unlisted)}</p>
             </div>
           </div>
         ))}

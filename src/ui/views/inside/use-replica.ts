@@ -35,10 +35,10 @@ export function useReplica(): ReplicaChoice {
   const around = isInLesson ? undefined : request?.key;
   const query = useModel(
     (world, _now, focus): ReplicaQuery => {
-      const [, store = request?.store, named] = /^(s\d+)-r(\d+)$/.exec(address ?? '') ?? [];
-      const home = store === undefined && around ? regionAt(mapRegions(world), around) : null;
+      const [, store = request?.store, urlRegion] = /^(s\d+)-r(\d+)$/.exec(address ?? '') ?? [];
+      const keyRegion = store === undefined && around ? regionAt(mapRegions(world), around) : null;
       const step = replicaHighlighted(world, highlight.split(' '), focus);
-      const region = isInLesson ? step.region : Number(named ?? home ?? focus);
+      const region = isInLesson ? step.region : Number(urlRegion ?? keyRegion ?? focus);
       const stepStore = (switched.highlight === highlight && switched.store) || step.store;
       return {
         store: (isInLesson ? stepStore : store) ?? storeToOpen(world, region),
@@ -63,7 +63,7 @@ export function useReplica(): ReplicaChoice {
   return { query, choose, isInLesson };
 }
 
-/** Bounds the pause between disk reads. It is twice the last read's duration, so as not to overload the worker. */
+/** The limits on the pause between disk reads. It is twice the last read's duration, to spare the worker. */
 const PAUSE_MS = { least: 30, most: 1000 };
 
 /** Returns null until the first result. Each new result replaces the last, so the picture never goes blank. */
@@ -74,13 +74,14 @@ export function useReplicaDisk(query: ReplicaQuery): ReplicaDisk | null {
   useEffect(() => {
     let isBusy = false;
     let isStopped = false;
-    let last = '';
+    let lastMoment = '';
     const load = async (): Promise<void> => {
       const { history, world } = source;
       const cut = { at: Math.max(world.at, Math.floor(source.shownAt())), records: world.records };
       const moment = [history, cut.at, cut.records].join();
-      if (isBusy || isStopped || moment === last) return;
-      [isBusy, last] = [true, moment];
+      if (isBusy || isStopped || moment === lastMoment) return;
+      isBusy = true;
+      lastMoment = moment;
       const started = wallClock.now();
       const found = await session.inside(query, cut);
       if (!isStopped && found !== null && history === source.history)

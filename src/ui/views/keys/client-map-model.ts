@@ -90,33 +90,31 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
       ? ({ space, key: last.key, row, op: operation.op } as const)
       : null;
   const regions = map.map(({ entries, ...region }, i): ActualRegion => {
-    const place = i === sought?.row ? entries.findIndex(({ key }) => key === sought.key) : 0;
+    const soughtIndex = i === sought?.row ? entries.findIndex(({ key }) => key === sought.key) : 0;
     // The count of omitted keys takes up one key's slot.
     const slots = keysShown(map.length) - Number(entries.length > keysShown(map.length));
-    const start = Math.max(0, place + 1 - slots);
+    const start = Math.max(0, soughtIndex + 1 - slots);
     const keys = entries.slice(start, start + slots);
     const { id, from, leader } = region;
     const version = described[i]?.epoch.version ?? 0;
     const more = entries.length - keys.length;
-    const name = rangeName(region);
     const range = intervalNotation(region);
-    return { id, from, name, range, version, leader, keys, more };
+    return { id, from, name: rangeName(region), range, version, leader, keys, more };
   });
   const rowOf = new Map(regions.map(({ id }, i) => [id, i]));
   const entryOf = ({ region, leader }: ClientCacheEntry): CacheEntry => {
     const index = rowOf.get(region.id) ?? -1;
-    const real = regions[index];
-    const { version } = region.epoch;
-    if (real?.version === version) {
+    const actual = regions[index];
+    const cached = { ...describeRange(world, region), version: region.epoch.version, leader };
+    if (actual?.version === cached.version) {
       // Untranslated: This state is translated where it is shown.
-      const state = leader === real.leader ? 'same' : 'wrong leader';
-      return { ...named(world, region), version, leader, state, rows: [index, index] };
+      const state = leader === actual.leader ? 'same' : 'wrong leader';
+      return { ...cached, state, rows: [index, index] };
     }
     const overlaps = (each: Region) => regionsOverlap(each, region);
     const rows = [described.findIndex(overlaps), described.findLastIndex(overlaps)] as const;
     // Untranslated: This state is translated where it is shown.
-    const state = 'out of date';
-    return { ...named(world, region), version, leader, state, rows };
+    return { ...cached, state: 'out of date', rows };
   };
   return {
     client,
@@ -132,7 +130,7 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
   };
 }
 
-const named = (world: World, region: Region) => ({
+const describeRange = (world: World, region: Region) => ({
   id: region.id,
   name: rangeName(endsOf(world, region)),
   range: intervalNotation(endsOf(world, region)),
@@ -179,8 +177,8 @@ function lookupWords(world: World, client: NodeId): string {
     : t('{client} last asked PD at {time} s', { client, time: clock(askedAt) });
 }
 
-function requestOf({ request }: Operation, tried: CallAttempt): string {
-  const key = keyWord(tried.key) + (request.type === 'put' ? ` = ${shown(request.value)}` : '');
+function requestOf({ request }: Operation, attempt: CallAttempt): string {
+  const key = keyWord(attempt.key) + (request.type === 'put' ? ` = ${shown(request.value)}` : '');
   const verbs: Readonly<Record<string, string>> = {
     get: t('Read {key}', { key }),
     put: t('Write {key}', { key }),
@@ -189,8 +187,8 @@ function requestOf({ request }: Operation, tried: CallAttempt): string {
     'delete-range': t('Delete from {key}', { key }),
     cas: t('Compare and swap {key}', { key }),
   };
-  const generic = `${capital(tried.type.replaceAll('-', ' '))} ${key}`;
-  return verbs[tried.type.replace(/^(raw-)?(batch-)?/, '')] ?? generic;
+  const generic = `${capital(attempt.type.replaceAll('-', ' '))} ${key}`;
+  return verbs[attempt.type.replace(/^(raw-)?(batch-)?/, '')] ?? generic;
 }
 
 export const keyWord = (key: Bytes): string => (key === '' ? t('(start)') : shown(key));
@@ -203,8 +201,8 @@ function callsOf(
   hasEpoch: boolean,
 ): RoutedCall[] {
   const tries = retriesOf(operation.tries ?? []);
-  const calls = tries.slice(-2).flatMap((tried): RoutedCall[] => {
-    const { region, version, store, call } = tried;
+  const calls = tries.slice(-2).flatMap((attempt): RoutedCall[] => {
+    const { region, version, store, call } = attempt;
     const row = rowOf.get(region) ?? null;
     const isHeld = world.flights.some(
       ({ from, heldAt, message }) =>
@@ -214,8 +212,13 @@ function callsOf(
       '{held, select, true {held on its way } other {}}to {store}: Region {region}{hasEpoch, select, true {, epoch {version}} other {}}',
       { held: String(isHeld), store: nodeName(store), region, version, hasEpoch },
     );
-    const request: RoutedCall = { kind: 'request', head: requestOf(operation, tried), detail, row };
-    const failure = failureOf(world, tried);
+    const request: RoutedCall = {
+      kind: 'request',
+      head: requestOf(operation, attempt),
+      detail,
+      row,
+    };
+    const failure = failureOf(world, attempt);
     return failure === null ? [request] : [request, { kind: 'failure', row, ...failure }];
   });
   const { outcome } = operation;
@@ -239,24 +242,18 @@ function failureOf(
 ): Pick<RoutedCall, 'head' | 'detail' | 'regions'> | null {
   if (failure === undefined) return null;
   const name = nodeName(store);
-  switch (failure.type) {
-    case 'unreachable':
-    case 'timed-out':
-      return { head: t('{name} does not answer', { name }), detail: '' };
-    case 'EpochNotMatch': {
-      const all = failure.currentRegions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
-      const more = all.length - REGIONS_SHOWN;
-      const regions = all.slice(0, REGIONS_SHOWN).map((region) => named(world, region));
-      return {
-        head: t('{name} rejects it: wrong epoch', { name }),
-        detail: more > 0 ? t('and {count} more', { count: more }) : '',
-        regions,
-      };
-    }
-    default:
-      return {
-        head: t('{name} rejects it', { name }),
-        detail: capital(regionErrorWords(failure, state)),
-      };
-  }
+  if (failure.type === 'unreachable' || failure.type === 'timed-out')
+    return { head: t('{name} does not answer', { name }), detail: '' };
+  if (failure.type !== 'EpochNotMatch')
+    return {
+      head: t('{name} rejects it', { name }),
+      detail: capital(regionErrorWords(failure, state)),
+    };
+  const all = failure.currentRegions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
+  const more = all.length - REGIONS_SHOWN;
+  return {
+    head: t('{name} rejects it: wrong epoch', { name }),
+    detail: more > 0 ? t('and {count} more', { count: more }) : '',
+    regions: all.slice(0, REGIONS_SHOWN).map((region) => describeRange(world, region)),
+  };
 }

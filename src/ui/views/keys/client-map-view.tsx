@@ -9,7 +9,6 @@ import {
 } from 'react';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { t } from '../../../language/translate.ts';
-
 import type { MapKey } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -71,8 +70,8 @@ function measuresOf({ width, height, tools }: PictureProps, { regions, calls }: 
   const wide = width >= 800;
   const low = height < 680;
   const free = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
-  // Whether the grid fits at this font size, allowing for the calls between the two maps. They need some width, and a
-  // rejected call and its retry make two rows taller.
+  // Whether the grid fits at this font size. The calls between the two maps need extra width, and a rejected call
+  // and its retry each need a taller row.
   const fits = (size: number): boolean => size * 54 <= width && size * (7.4 * count + 4) <= free;
   const fontSize = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
   // A narrow screen lists the calls below the grid. If there is not enough height for both, only the row of the
@@ -117,14 +116,14 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const { wide, low, isBrief, fontSize, pitch, minHeight } = measuresOf(props, model);
   const verdict = clientMapVerdict(model);
   useHeadline({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
-  const home = sought?.row ?? 0;
+  const soughtRow = sought?.row ?? 0;
   // An outcome goes in the same row as the call that it answers.
-  const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? home);
+  const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? soughtRow);
   const scroll = useScrollWindow(
     props.height,
     sought && [
-      home * pitch,
-      (Math.max(home, ...callRows) + (wide ? 2.5 : isBrief ? 1.7 : 1.1)) * pitch,
+      soughtRow * pitch,
+      (Math.max(soughtRow, ...callRows) + (wide ? 2.5 : isBrief ? 1.7 : 1.1)) * pitch,
     ],
     `${client} ${sought?.op} ${calls.length} ${props.height}`,
   );
@@ -158,7 +157,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
             <li
               key={from}
               style={rowsOf(from, to)}
-              data-aside={home < from || home > to || undefined}
+              data-aside={soughtRow < from || soughtRow > to || undefined}
             >
               {entries.length === 0 && <p className="routes-unknown">{t('not known yet')}</p>}
               {entries.map((entry) => (
@@ -171,7 +170,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
           {regions.map(
             (region, row) =>
               shows(row) && (
-                <li key={region.id} style={rowsOf(row)} data-aside={row !== home || undefined}>
+                <li key={region.id} style={rowsOf(row)} data-aside={row !== soughtRow || undefined}>
                   <ActualRegionBox
                     region={region}
                     row={row}
@@ -238,18 +237,18 @@ const Directory = ({ model }: { model: ClientMap }): ReactNode => (
 );
 
 /** Shows what a map records about a Region besides its key range: the leader and the epoch. */
-function Route({ region, isTrue }: { region: RegionDescription; isTrue?: boolean }): ReactNode {
+function Route({ region, isActual }: { region: RegionDescription; isActual?: boolean }): ReactNode {
   const { id, leader, version } = region;
   const hasEpoch = !useIsAhead('mark:epoch');
   return (
     <div className="routes-route">
       {leader === null ? (
-        <p>{isTrue ? <Leads id={id} /> : t('no leader')}</p>
+        <p>{isActual ? <Leads id={id} /> : t('no leader')}</p>
       ) : (
         <StoreCard look="leader" name={nodeName(leader)} words={t('leader')} />
       )}
       {hasEpoch && (
-        <b data-names={isTrue ? 'mark:epoch' : undefined}>{t('epoch {version}', { version })}</b>
+        <b data-names={isActual ? 'mark:epoch' : undefined}>{t('epoch {version}', { version })}</b>
       )}
     </div>
   );
@@ -260,7 +259,7 @@ function CachedRegionBox({ entry, model }: { entry: CacheEntry; model: ClientMap
   const { rows, state, id, name } = entry;
   // Untranslated: this is a state.
   const isOutOfDate = state === 'out of date';
-  const holds = sought !== null && rows[0] <= sought.row && sought.row <= rows[1];
+  const coversSought = sought !== null && rows[0] <= sought.row && sought.row <= rows[1];
   const border = rows[0] < rows[1] ? regions[rows[0] + 1]?.from : null;
   return (
     <NamedRegion
@@ -278,7 +277,7 @@ function CachedRegionBox({ entry, model }: { entry: CacheEntry; model: ClientMap
         <strong>
           {state === 'same' ? t('up to date') : isOutOfDate ? t('out of date') : t('wrong leader')}
         </strong>
-        {holds && isOutOfDate
+        {coversSought && isOutOfDate
           ? sentence('{client} thinks <code>{key}</code> is in here', {
               client,
               key: keyWord(sought.key),
@@ -299,11 +298,11 @@ interface ActualRegionProps {
 function ActualRegionBox({ region, row, model, onPick }: ActualRegionProps): ReactNode {
   const { sought, cache } = model;
   const { id, name, from, keys, more } = region;
-  const isCut = from !== null && cache.some(({ rows }) => rows[0] < row && row <= rows[1]);
+  const isUnknownSplit = from !== null && cache.some(({ rows }) => rows[0] < row && row <= rows[1]);
   return (
     <NamedRegion className="routes-region" region={id} keys={name} tools={onPick !== null}>
-      <Route region={region} isTrue />
-      {isCut && <mark className="ellipsis">{t('split at {from}', { from })}</mark>}
+      <Route region={region} isActual />
+      {isUnknownSplit && <mark className="ellipsis">{t('split at {from}', { from })}</mark>}
       <div className="routes-keys">
         {keys.map(({ space, key, value, locked }) => (
           <KeyTile

@@ -11,7 +11,7 @@ import { rowsOnDiskModel } from './rows-on-disk-model.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
 import { TextBoxes, TextLines, type TextBox } from '../../drawing/text-boxes.tsx';
 
-const boxed =
+const asTextBoxes =
   (boxesOf: (world: World) => TextBox[]) =>
   ({ question }: TextProps): ReactNode => <TextBoxes boxes={boxesOf(question.world)} />;
 
@@ -25,7 +25,7 @@ const regionLine = ({ id, range, version, leader }: RegionDescription): string =
         leader: nodeName(leader),
       });
 
-export const ClientMapText = boxed((world) => {
+export const ClientMapText = asTextBoxes((world) => {
   const { client, cache, regions } = clientMapOf(world, 'c1');
   return [
     [
@@ -37,7 +37,7 @@ export const ClientMapText = boxed((world) => {
   ];
 });
 
-export const MapText = boxed((world) =>
+export const MapText = asTextBoxes((world) =>
   orderedMap(world).regions.map((region): TextBox => [
     t('Region {id}', { id: region.id }),
     intervalNotation(region),

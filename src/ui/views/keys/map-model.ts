@@ -70,7 +70,7 @@ export interface MapSpacing {
   readonly least: number;
 }
 
-/** Raw keys come first, and `raw` sorts before `txn`. */
+/** Orders keys by key space and then by bytes. Raw keys come first, because `raw` sorts before `txn`. */
 const isBefore = (a: MapKey, b: MapKey): boolean =>
   a.space === b.space ? a.key < b.key : a.space < b.space;
 
@@ -80,13 +80,13 @@ export const isSameKey = (a: MapKey, b: MapKey): boolean => a.space === b.space 
 export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: MapSpacing): MapLayout {
   const { pitch, pad, gap, least } = spacing;
   const bound = sought === null ? null : boundOf(sought.space, sought.key);
-  const home = map.regions.findLast(({ start }) => bound !== null && start <= bound);
+  const soughtRegion = map.regions.findLast(({ start }) => bound !== null && start <= bound);
   const rows: MapRow[] = [];
   const bands: MapBand[] = [];
   let top = 0;
   for (const region of map.regions) {
     const entries: (MapEntry | null)[] = [...region.entries];
-    if (region === home && sought !== null) {
+    if (region === soughtRegion && sought !== null) {
       const index = countWhile(region.entries, (entry) => isBefore(entry, sought));
       const existing = region.entries[index];
       if (existing === undefined || !isSameKey(existing, sought)) entries.splice(index, 0, null);

@@ -12,6 +12,7 @@ import { rangeName } from '../../../projections/topics/cluster/region-map.ts';
 import { capital, counted, shown } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
+import { clamp } from '../cluster/layout/layout.ts';
 import {
   layOutMap,
   newestScan,
@@ -52,17 +53,15 @@ function measuresOf({ width, height, projected, tools }: PictureProps, map: Orde
   const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
   // The width that the rows leave for the Regions and, in a wide picture, the stores.
   const rest = { wide: 404, medium: 230, narrow: 146 }[size];
-  const rowWidth = Math.max(96, Math.min(narrow ? 200 : 300, width - left - rest));
+  const rowWidth = clamp(96, width - left - rest, narrow ? 200 : 300);
   const head = narrow ? 0 : height >= 700 ? 124 : tools && height >= 520 ? 96 : 76;
   const [pad, gap] = narrow || height < (tools ? 520 : 700) ? [2, 4] : [4, 10];
   const lines = map.keys + 1;
   const free = height - head - 20 - map.regions.length * (2 * pad + gap);
   const fitting = Math.floor(free / lines);
-  const most = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
-  const pitch =
-    fitting < 20
-      ? 32
-      : Math.max(projected ? 20 : narrow && !tools ? 24 : 26, Math.min(most, fitting));
+  const maxPitch = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
+  const minPitch = narrow && !tools ? 24 : 26;
+  const pitch = fitting < 20 ? 32 : clamp(projected ? 20 : minPitch, fitting, maxPitch);
   // On the workbench, place a short map slightly above center.
   const top =
     tools && !narrow ? Math.max(0, Math.floor((free - Math.max(lines, 3) * pitch) / 3)) : 0;
@@ -90,15 +89,17 @@ export function MapView(props: PictureProps) {
     [map, cursor, pitch, pad, gap, least],
   );
   const walk = useMemo(() => cursor && walkOf(layout, cursor), [layout, cursor]);
-  const tip = (cursor?.found === undefined ? walk?.visited.at(-1) : undefined) ?? walk?.start;
-  const stepsAhead = tip === walk?.start ? (walk?.visited.length ?? 0) : 0;
+  const focus = (cursor?.found === undefined ? walk?.visited.at(-1) : undefined) ?? walk?.start;
+  const stepsAhead = focus === walk?.start ? (walk?.visited.length ?? 0) : 0;
   const scroll = useScrollWindow(
     props.height,
-    tip === undefined ? null : [tip.y - pitch, tip.y + (Math.min(stepsAhead, 4) + 2.5) * pitch],
+    focus === undefined
+      ? null
+      : [focus.y - pitch, focus.y + (Math.min(stepsAhead, 4) + 2.5) * pitch],
     `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
   );
   const visited = new Set(walk?.visited);
-  const asked = new Set(walk === null ? [] : regionsAsked(map, walk).map(({ id }) => id));
+  const scannedRegions = new Set(walk === null ? [] : regionsAsked(map, walk).map(({ id }) => id));
   useHeadline({
     what: t('The cluster stores one sorted map.'),
     then:
@@ -122,7 +123,7 @@ export function MapView(props: PictureProps) {
               band={band}
               dims={dims}
               tools={props.tools}
-              isAsked={asked.has(band.region.id)}
+              isAsked={scannedRegions.has(band.region.id)}
             />
           ))}
         <ul aria-label={t('Keys, in order')}>
@@ -221,7 +222,7 @@ interface BandProps {
 
 function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandProps): ReactNode {
   const { id, from, to, stores, leader } = region;
-  // Hide the range's name and end markers until the lesson's first question is answered; they give away its bounds.
+  // Hide the range's name and end markers until the lesson's first question is answered, as they reveal its bounds.
   const mayExplain = useScene(
     ({ scene, steps }) =>
       scene === null ||
@@ -230,7 +231,7 @@ function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandP
   );
   const isWhole = from === null && to === null;
   const isWide = dims.size === 'wide';
-  const asked = isAsked ? 'mark:asked' : undefined;
+  const scanMark = isAsked ? 'mark:asked' : undefined;
   return (
     <NamedRegion
       className="keys-band"
@@ -243,7 +244,7 @@ function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandP
       }
       detail={
         !isWide && (
-          <span className="ellipsis" data-names={asked}>
+          <span className="ellipsis" data-names={scanMark}>
             <Leads id={id} />
           </span>
         )
@@ -276,7 +277,7 @@ function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandP
                 store={store}
                 region={id}
                 tools={tools}
-                names={store === leader ? asked : undefined}
+                names={store === leader ? scanMark : undefined}
               />
             ))}
           </div>
@@ -287,6 +288,12 @@ function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandP
       )}
     </NamedRegion>
   );
+}
+
+function tileState({ entry }: MapRow, isFound: boolean) {
+  if (entry === null) return 'absent';
+  if (isFound) return 'committed';
+  return entry.locked ? 'locked' : 'applied';
 }
 
 interface RowProps {
@@ -312,9 +319,7 @@ function KeyRow({ row, tagged, isFound, isSelectable, onPick }: RowProps): React
         className="keys-row"
         name={key === '' ? t('(start)') : printable(key.slice(0, 64))}
         value={entry === null ? t('not stored') : shown(entry.value)}
-        state={
-          entry === null ? 'absent' : isFound ? 'committed' : entry.locked ? 'locked' : 'applied'
-        }
+        state={tileState(row, isFound)}
         lock={entry?.locked === true ? {} : undefined}
         isButton={isSelectable}
         {...(isSelectable && { 'aria-pressed': isChosen, tabIndex: isFound ? 0 : -1 })}
@@ -338,10 +343,8 @@ function KeyRow({ row, tagged, isFound, isSelectable, onPick }: RowProps): React
   );
 }
 
-// Untranslated: this is an iterator method name.
-const SEEK = 'Seek';
-// Untranslated: this is an iterator method name.
-const NEXT = 'Next';
+// Untranslated: these are the names of an iterator's methods.
+const METHODS = { seek: 'Seek', next: 'Next' };
 
 interface IteratorProps {
   readonly walk: IteratorWalk;
@@ -367,7 +370,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
         </div>
       )}
       <Handle
-        held={{ values: layout.rows, value: start, label: () => SEEK, move: seek }}
+        held={{ values: layout.rows, value: start, label: () => METHODS.seek, move: seek }}
         spot={({ y }) => ({ x: dims.margin, y: y + dims.rowHeight / 2 })}
         narrow={dims.size !== 'wide'}
         within={dims.left - 16}
@@ -411,7 +414,7 @@ function Steps({ walk, dims, scroll, seek }: IteratorProps & { scroll: ScrollWin
       <SeekArrows dims={dims} sought={start.y} steps={[...arcs, ...ahead]} />
       {steps.map(({ from, to, isFirst }) => (
         <p key={to.y} className="keys-step" style={{ top: labelAt(from, to) }} aria-hidden="true">
-          <strong>{isFirst ? t('lands on {key}', { key: shown(to.key) }) : NEXT}</strong>
+          <strong>{isFirst ? t('lands on {key}', { key: shown(to.key) }) : METHODS.next}</strong>
           {from.region !== to.region && (
             <small>
               {dims.size === 'wide' && dims.pitch >= 38

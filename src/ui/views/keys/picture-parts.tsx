@@ -46,7 +46,7 @@ export interface ScrollWindow {
   readonly shows: (from: number, to: number) => boolean;
 }
 
-/** Tracks a list's scroll position. Whenever `reason` changes, it scrolls just enough to show `target`. */
+/** Tracks a list's scroll position. Whenever `trigger` changes, it scrolls just enough to show the `target` y range. */
 export function useScrollWindow(
   height: number,
   target: [number, number] | null,
@@ -74,7 +74,7 @@ interface ListProps extends ComponentProps<'div'> {
   readonly name: string;
 }
 
-/** The remaining props go to the scrolled content. */
+/** A scrollable list. Props other than `scroll` and `name` are passed to its content. */
 export function ScrollingList({ scroll: { ref, onScroll }, name, ...rest }: ListProps): ReactNode {
   return (
     <ScrollArea className="keys-list" aria-label={name} ref={ref} onScroll={onScroll}>

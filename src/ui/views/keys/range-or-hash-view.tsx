@@ -10,7 +10,6 @@ import {
   type ReactNode,
 } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import {
   placementOf,
@@ -23,6 +22,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { PlacementTrial } from '../../../scenes/range-or-hash.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { useReducedMotion } from '../../components/use-size.ts';
+import { clamp } from '../cluster/layout/layout.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { ScrollArea } from '../../drawing/picture-frame.tsx';
@@ -66,26 +66,22 @@ export function RangeOrHashView({ width, height, question, step, projected }: Pi
     all.length === 1 ? t('all keys') : t('hash {hash}', { hash }),
   );
   const narrow = width < 600;
-  const deepest = Math.max(
+  const maxKeys = Math.max(
     ...[live, byHash].flatMap((side) => side?.regions.map(({ keys }) => keys.length) ?? []),
     3,
   );
-  const most = Math.max(1, ...live.regions.map(({ written }) => written.length));
+  const maxWrites = Math.max(1, ...live.regions.map(({ written }) => written.length));
   // Keys and bars shrink until both clusters fit. Anything that is still too tall scrolls.
   const free = narrow ? height / 2 - 92 : height - 400;
-  const keyPitch = Math.max(
-    projected ? 17 : 20,
-    Math.min(40, (narrow ? free : Math.max(free * 0.55, 130)) / deepest),
-  );
-  const barPitch = Math.max(
-    3,
-    Math.min(13, (narrow ? free - 20 : free - keyPitch * deepest + 20) / most),
-  );
+  const keysHeight = narrow ? free : Math.max(free * 0.55, 130);
+  const keyPitch = clamp(projected ? 17 : 20, keysHeight / maxKeys, 40);
+  const barsHeight = narrow ? free - 20 : free - keyPitch * maxKeys + 20;
+  const barPitch = clamp(3, barsHeight / maxWrites, 13);
   const style = {
     '--key-pitch': `${keyPitch}px`,
     '--bar-pitch': `${barPitch}px`,
-    '--deepest': deepest,
-    '--most': most,
+    '--deepest': maxKeys,
+    '--most': maxWrites,
   } as CSSProperties;
   const summary = t(
     'Each cluster holds {keys, plural, one {# key} other {# keys}} in {regions, plural, one {# Region} other {# Regions}}.',
@@ -143,7 +139,7 @@ function Side(props: SideProps) {
   const hasWrites = (placement?.written.length ?? 0) > 0;
   const showsScan = !narrow || !hasWrites || prefersScan;
   const title = by === 'range' ? t('By range') : t('By hash');
-  const asked = regions.filter((region) => region.asked).length;
+  const scannedCount = regions.filter((region) => region.asked).length;
   const field = (end: 'from' | 'to', name: string): ReactNode =>
     scan && (
       <KeyField
@@ -191,7 +187,10 @@ function Side(props: SideProps) {
             {placement.scan !== null &&
               sentence(
                 'The scan asks <strong>{isAll, select, true {all } other {}}{count, plural, one {# Region} other {# Regions}}</strong>',
-                { count: asked, isAll: String(asked === regions.length && asked > 1) },
+                {
+                  count: scannedCount,
+                  isAll: String(scannedCount === regions.length && scannedCount > 1),
+                },
               )}
           </p>
         </>
@@ -205,13 +204,13 @@ function Side(props: SideProps) {
 
 /** Draws an arrow from the scan to each Region that served it. */
 function Requests({ placement: { regions } }: { placement: KeyPlacement }) {
-  const asked = regions.flatMap((region, i) =>
+  const arrowXs = regions.flatMap((region, i) =>
     region.asked ? (100 * (i + 0.5)) / regions.length : [],
   );
   return (
     <svg className="keys-requests" aria-hidden="true">
-      {asked.map((x) => {
-        const from = Math.abs(x - 50) < 15 && asked.length === 1 ? x : 50 + (x - 50) / 4;
+      {arrowXs.map((x) => {
+        const from = Math.abs(x - 50) < 15 && arrowXs.length === 1 ? x : 50 + (x - 50) / 4;
         return (
           <g key={x}>
             <svg viewBox="0 0 100 10" preserveAspectRatio="none">
@@ -305,16 +304,16 @@ function Writes({ placement, labels }: { placement: KeyPlacement; labels: readon
           : t('Now write {count, plural, one {# key} other {# keys}}', { count: written.length })}
       </p>
       <ul className="keys-regions">
-        {regions.map(({ id, written: own }, i) => (
+        {regions.map(({ id, written: keys }, i) => (
           <li
             key={id}
             className="keys-pile"
-            data-names={own.length === written.length ? 'mark:busiest' : undefined}
+            data-names={keys.length === written.length ? 'mark:busiest' : undefined}
           >
             <div>
-              <b data-none={own.length === 0 || undefined}>{own.length}</b>
-              {own.map((key, n) => (
-                <i key={`${n} ${key}`} style={{ animationDelay: `${(own.length - n) * 30}ms` }} />
+              <b data-none={keys.length === 0 || undefined}>{keys.length}</b>
+              {keys.map((key, n) => (
+                <i key={`${n} ${key}`} style={{ animationDelay: `${(keys.length - n) * 30}ms` }} />
               ))}
             </div>
             <p className="ellipsis">{labels[i]}</p>

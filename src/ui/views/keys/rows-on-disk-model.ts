@@ -136,10 +136,10 @@ export interface SeekResult {
 
 export function seekResultOf(world: World, { key, at }: VersionRead): SeekResult {
   const ts = timestampNear(world.transactions, at);
-  const read = shown(key);
+  const keyText = shown(key);
   if (ts < world.pd.safePoint) {
     const sentence = t('A read of {key} at {at} is rejected: it is older than the safe point.', {
-      key: read,
+      key: keyText,
       at,
     });
     return { outcome: 'rejected', label: t('Rejected: older than the safe point.'), sentence };
@@ -147,20 +147,23 @@ export function seekResultOf(world: World, { key, at }: VersionRead): SeekResult
   const versions = versionsNow(world).find((each) => each.key === key);
   const result = versions && readAt(versions, ts, { broken: world.broken }).result;
   if (result?.type === 'locked') {
-    const sentence = t('A read of {key} at {at} must resolve the lock first.', { key: read, at });
+    const sentence = t('A read of {key} at {at} must resolve the lock first.', {
+      key: keyText,
+      at,
+    });
     return { outcome: 'locked', label: t('must resolve the lock first'), sentence };
   }
   const seen = versions?.writes.filter(({ commitTs }) => Number(commitTs) <= ts) ?? [];
   const write = seen.find(isVersion);
   if (write === undefined && (versions?.dropped ?? 0) > 0) {
     const sentence = t('A read of {key} at {at} needs a version that is not shown.', {
-      key: read,
+      key: keyText,
       at,
     });
     return { outcome: 'nothing', label: t('older than the rows shown'), sentence };
   }
   if (write === undefined) {
-    const sentence = t('A read of {key} at {at} finds no version.', { key: read, at });
+    const sentence = t('A read of {key} at {at} finds no version.', { key: keyText, at });
     return { outcome: 'nothing', label: t('finds no version'), sentence };
   }
   const name = `${shown(key)} @${tsWord(world, write.commitTs)}`;
@@ -169,13 +172,13 @@ export function seekResultOf(world: World, { key, at }: VersionRead): SeekResult
   if (result?.type !== 'found') {
     const sentence = t(
       'A read of {key} at {at} {lands, select, true {lands on} other {walks on to}} {name}, a delete, and finds nothing.',
-      { key: read, at, lands, name },
+      { key: keyText, at, lands, name },
     );
     return { outcome: 'nothing', label, sentence, row: rowId('deleted', write.commitTs, key) };
   }
   const sentence = t(
     'A read of {key} at {at} {lands, select, true {lands on} other {walks on to}} {name} and returns {value}.',
-    { key: read, at, lands, name, value: shown(result.value) },
+    { key: keyText, at, lands, name, value: shown(result.value) },
   );
   return { outcome: 'found', label, sentence, row: rowId('value', result.commitTs, key) };
 }
@@ -235,7 +238,7 @@ export function stayWords(row: VersionRow, safePoint: number | null): string | n
     : t('reads at {safePoint} to {last} need it', { safePoint, last });
 }
 
-/** The number of timestamps that fit on the axis. If there are more, it covers only the versions of the key being read. */
+/** If the versions span more timestamps than this, the axis covers only those of the key being read. */
 const SPAN_MAX = 40;
 
 /** The first and last positions on the axis. */
@@ -246,8 +249,8 @@ export function axisRangeOf(
   const firstOf = (some: readonly VersionRow[]) =>
     Math.floor(some.reduce((least, { from }) => Math.min(least, from), newest));
   const bars = rows.filter(hasBar);
-  const own = bars.filter((row) => row.key === key);
-  const first = firstOf(newest - firstOf(bars) > SPAN_MAX && own.length > 0 ? own : bars);
+  const keyBars = bars.filter((row) => row.key === key);
+  const first = firstOf(newest - firstOf(bars) > SPAN_MAX && keyBars.length > 0 ? keyBars : bars);
   return [Math.max(1, first - 1), Math.max(newest + 1, first + 8)];
 }
 

@@ -6,13 +6,12 @@ import { useEffect, useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { freeNames, kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
-
 import { shortKey } from '../../../projections/pictures/cluster/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-
 import { Handle, type HandlePlacement } from '../../drawing/handle.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
+import { clamp } from '../cluster/layout/layout.ts';
 import { EmptyPicture } from '../controls/empty-picture.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useIsAhead } from '../../state/lesson/scene-store.ts';
@@ -69,7 +68,7 @@ type Measures = ReturnType<typeof measuresOf>;
 function measuresOf(
   { width, height, projected }: PictureProps,
   rows: number,
-  span: [number, number],
+  [from, to]: [number, number],
 ) {
   const size = width >= 820 ? 'wide' : width >= 620 ? 'medium' : 'narrow';
   const narrow = size === 'narrow';
@@ -78,12 +77,9 @@ function measuresOf(
   const rowWidth = { wide: 208, medium: 160, narrow: Math.min(200, width - left - 100) }[size];
   const head = narrow ? 64 : height >= 700 ? 140 : 108;
   const fitting = Math.floor((height - head - (narrow ? 44 : 72)) / (rows + 1.5));
-  const pitch =
-    fitting < 14
-      ? 36
-      : Math.max(projected ? 22 : narrow ? 26 : 28, Math.min(narrow ? 44 : 84, fitting));
+  const minPitch = narrow ? 26 : 28;
+  const pitch = fitting < 14 ? 36 : clamp(projected ? 22 : minPitch, fitting, narrow ? 44 : 84);
   const rowHeight = Math.min(60, pitch - (pitch > 40 ? 10 : 4));
-  const [from, to] = span;
   // A narrow picture omits the bars that show each version's lifetime, so its time axis spans the whole width.
   const start = narrow ? margin : left + rowWidth + 24;
   const step = (width - margin - start - 16) / (to - from + 0.6);
@@ -137,7 +133,7 @@ export function RowsOnDiskView(props: PictureProps) {
       values: range(Math.min(from, position), Math.max(to, position) + 1),
       value: position,
       label: (value) => t('Read at {at}', { at: value }),
-      move: (requested) => choose({ ...reading, at: Math.max(from, Math.min(to, requested)) }),
+      move: (requested) => choose({ ...reading, at: clamp(from, requested, to) }),
     },
     spot: (value) => ({ x: clampedX(axis, value), y: dims.head - 46 }),
   };
@@ -226,7 +222,8 @@ export function RowsOnDiskView(props: PictureProps) {
           <div className="keys-line" style={{ top }} aria-hidden="true">
             <ReadLabel
               axis={axis}
-              label={{ at: position, word: isRejected ? t('rejected') : t('locked') }}
+              at={position}
+              text={isRejected ? t('rejected') : t('locked')}
               tone={isRejected ? 'fault' : 'lock'}
             />
           </div>
@@ -249,10 +246,7 @@ export function RowsOnDiskView(props: PictureProps) {
 }
 
 /** Moves the read line to the position that a menu or the console requested. */
-function useRequestedRead(
-  shownKey: VersionRead['key'] | null,
-  choose: (reading: VersionRead) => void,
-): void {
+function useRequestedRead(shownKey: string | null, choose: (reading: VersionRead) => void): void {
   const { source } = useLive();
   const requested = useViewer((viewer) => viewer.read);
   useEffect(() => {
@@ -297,7 +291,7 @@ function VersionItem(props: ItemProps): ReactNode {
   const state = versionState(row, readAt !== null);
   const stays = stayWords(row, safePoint);
   const bar = bars && hasBar(row);
-  const label = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
+  const hasLabel = readAt !== null && row.kind === 'value';
   const end = barEnd(axis, row.to);
   // Keep the note clear of the value's label, the safe point's line and the read line.
   const free = Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
@@ -327,8 +321,8 @@ function VersionItem(props: ItemProps): ReactNode {
             className="keys-leader-line"
             style={{ left: axis.left - 18, width: Math.max(0, axis.x(row.from) - axis.left + 14) }}
           />
-          <VersionBar axis={axis} span={row} state={state} value={label ? '' : row.value} />
-          {label !== null && <ReadLabel axis={axis} label={label} tone="commit" />}
+          <VersionBar axis={axis} span={row} state={state} value={hasLabel ? '' : row.value} />
+          {hasLabel && <ReadLabel axis={axis} at={readAt} text={row.value} tone="commit" />}
         </div>
       )}
       {(stays !== null || row.removed) && (
@@ -358,13 +352,13 @@ function SeekMarks({ rows, tops, place, landing, dims }: MarksProps) {
   if (sought === undefined) return null;
   const topOf = (i = 0): number => tops[i] ?? 0;
   const landed = rows.findIndex(({ id }) => id === landing.row);
-  const placesOf = (test: (row: VersionRow, i: number) => boolean) =>
+  const indexesOf = (test: (row: VersionRow, i: number) => boolean) =>
     rows.flatMap((row, i) => (row.key === sought.key && test(row, i) ? [i] : []));
   const isRejected = landing.outcome === 'rejected';
-  const skipped = placesOf(
+  const skipped = indexesOf(
     (row, i) => !isRejected && i < place && row.kind !== 'lock' && !row.removed,
   );
-  const removed = placesOf(
+  const removed = indexesOf(
     (row, i) => !isRejected && dims.size !== 'narrow' && row.removed && i > place + 1,
   );
   const bracket = (places: readonly number[], words: string) =>

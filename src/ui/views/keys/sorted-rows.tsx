@@ -16,7 +16,8 @@ export interface RowMeasures {
 
 export function rowFontSize({ size, rowHeight }: Pick<RowMeasures, 'size' | 'rowHeight'>): number {
   if (size === 'narrow' || rowHeight < 28) return 14;
-  return size === 'medium' || rowHeight < 34 ? 15 : rowHeight < 52 ? 17 : 20;
+  if (size === 'medium' || rowHeight < 34) return 15;
+  return rowHeight < 52 ? 17 : 20;
 }
 
 interface FrameProps {
@@ -54,12 +55,12 @@ export function RowsFrame({ dims, gap, children }: FrameProps): ReactNode {
  */
 export function useSeek<T>(
   { question, step }: PictureProps,
-  client: (T & { readonly op: number }) | null,
+  clientSeek: (T & { readonly op: number }) | null,
   first: T | null,
 ): [T | null, (seek: T) => void] {
-  const [chosen, choose] = useChoice<T>(`${step} ${client?.op}`);
-  const isHidden = question === 'open' || (question === 'ahead' && client === null);
-  return [isHidden ? null : (chosen ?? client ?? first), choose];
+  const [chosen, choose] = useChoice<T>(`${step} ${clientSeek?.op}`);
+  const isHidden = question === 'open' || (question === 'ahead' && clientSeek === null);
+  return [isHidden ? null : (chosen ?? clientSeek ?? first), choose];
 }
 
 interface ArrowsProps {
@@ -71,7 +72,7 @@ interface ArrowsProps {
 }
 
 export function SeekArrows({ dims, sought, steps }: ArrowsProps): ReactNode {
-  const out = dims.size === 'narrow' ? -26 : -44;
+  const bulge = dims.size === 'narrow' ? -26 : -44;
   const arrow = (line: string, y: number, tone: string): ReactNode => (
     <g key={line} className="keys-arrow" data-tone={tone}>
       <path d={line} />
@@ -83,7 +84,7 @@ export function SeekArrows({ dims, sought, steps }: ArrowsProps): ReactNode {
       {sought !== null && arrow(`M${60 + dims.margin - dims.left} ${sought}H-8`, sought, 'ink')}
       {steps.map(({ from, to, isAhead }) =>
         arrow(
-          `M0 ${from + 6}C${out} ${from + 6} ${out} ${to - 3} -8 ${to - 3}`,
+          `M0 ${from + 6}C${bulge} ${from + 6} ${bulge} ${to - 3} -8 ${to - 3}`,
           to - 3,
           isAhead ? 'plain' : 'commit',
         ),

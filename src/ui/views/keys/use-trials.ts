@@ -16,7 +16,7 @@ const DEBOUNCE_MS = 120;
 /** The results of the most recently finished trials, in order. */
 export function useTrials(trials: readonly PlacementTrial[]): readonly TrialOutcome[] {
   const thread = useRef<ReturnType<typeof startReplays> | null>(null);
-  const [ended, setEnded] = useState<readonly TrialOutcome[]>([]);
+  const [outcomes, setOutcomes] = useState<readonly TrialOutcome[]>([]);
   useEffect(
     () => () => {
       void thread.current?.then(({ end }) => end());
@@ -31,7 +31,7 @@ export function useTrials(trials: readonly PlacementTrial[]): readonly TrialOutc
       const { call } = await thread.current;
       const results: TrialOutcome[] = [];
       for (const trial of trials) if (isCurrent) results.push(await call.runTrial(trial));
-      if (isCurrent) setEnded(results);
+      if (isCurrent) setOutcomes(results);
     };
     const cancel = postpone(
       DEBOUNCE_MS,
@@ -42,5 +42,5 @@ export function useTrials(trials: readonly PlacementTrial[]): readonly TrialOutc
       cancel();
     };
   }, [trials]);
-  return ended;
+  return outcomes;
 }

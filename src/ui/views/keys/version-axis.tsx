@@ -81,36 +81,29 @@ export function SafePointLabel({ axis, safePoint }: SafeProps<TimeAxis | null>):
   );
 }
 
-/** What the read finds in a row, which is shown on the read line. */
-interface ReadLabelData {
-  readonly at: number;
-  readonly word: string;
-}
-
 /** Measures a value's text. `KeyTile` draws values 15% larger than the base font. */
-const valueWidth = ({ fontSize }: TimeAxis, word: string): number =>
-  textWidth(word, fontSize * 1.15, true);
-
-const readLabelWidth = (axis: TimeAxis, { word }: ReadLabelData): number =>
-  Math.min(112, Math.max(42, valueWidth(axis, word) + 16));
+const valueWidth = ({ fontSize }: TimeAxis, text: string): number =>
+  textWidth(text, fontSize * 1.15, true);
 
 interface ReadLabelProps {
   readonly axis: TimeAxis;
-  readonly label: ReadLabelData;
+  readonly at: number;
+  readonly text: string;
   readonly tone: 'commit' | 'lock' | 'fault';
 }
 
-export function ReadLabel({ axis, label, tone }: ReadLabelProps): ReactNode {
-  if (!isVisible(axis, label.at)) return null;
+/** A label on the read line that shows what the read finds in a row. */
+export function ReadLabel({ axis, at, text, tone }: ReadLabelProps): ReactNode {
+  if (!isVisible(axis, at)) return null;
   const style = {
-    left: axis.x(label.at),
-    width: readLabelWidth(axis, label),
+    left: axis.x(at),
+    width: Math.min(112, Math.max(42, valueWidth(axis, text) + 16)),
     height: axis.bar,
     fontSize: axis.fontSize * 1.15,
   };
   return (
     <b className="keys-plate ellipsis" data-tone={tone} style={style}>
-      {label.word}
+      {text}
     </b>
   );
 }
@@ -123,7 +116,7 @@ export function versionState({ kind, removed }: VersionRow, isFound: boolean): K
 
 interface BarProps {
   readonly axis: TimeAxis;
-  readonly span: { readonly from: number; readonly to: number | null };
+  readonly span: Pick<VersionRow, 'from' | 'to'>;
   readonly state: KeyState;
   readonly value: string;
 }

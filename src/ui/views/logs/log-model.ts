@@ -43,14 +43,14 @@ export function logRows(world: World, region: RegionId, from: number, count: num
     const progress = leader?.progress.find((line) => line.store === store);
     const known = progress && leader && leader.store !== store ? { stale, leader, progress } : null;
     const under = alive ? liveWords(replica, known) : diskWords(world, replica, hasDisk);
-    const more = alive ? [factsOf(replica), noteOf(replica, known)] : [t('its memory is gone')];
+    const details = alive ? [factsOf(replica), noteOf(replica, known)] : [t('its memory is gone')];
     return {
       store,
       name: nodeName(store),
       look: replicaStatus(replica, alive),
       word: shortRoleLabel(detailedStatusOf(world, replica)),
       under,
-      facts: [under, ...more].filter(Boolean).join('\n'),
+      facts: [under, ...details].filter(Boolean).join('\n'),
       cells: Array.from({ length: count }, (_, i) => cellOf(world, replica, from + i, hasDisk)),
     };
   });

@@ -20,13 +20,13 @@ interface Props {
 }
 
 /** The height of a two-line row. */
-const ROW = 42;
+const ROW_HEIGHT = 42;
 
 /** Returns the widths of cards and cells. In a short but wide panel, rows use a single line (flat) and need more width. */
 function widthsIn({ width, height }: Size, rows: number) {
   const scale = typeScale();
   const isNarrow = width < 470 * scale;
-  const isFlat = !isNarrow && height < (rows + 0.7) * ROW * scale;
+  const isFlat = !isNarrow && height < (rows + 0.7) * ROW_HEIGHT * scale;
   const [card, cell] = isFlat ? [230, 132] : [128, isNarrow ? 72 : 114];
   return { isFlat, card: card * scale, cell: cell * scale };
 }
@@ -112,7 +112,7 @@ export function LogView({ size, without }: Props): ReactNode {
   );
 }
 
-/** Keeps the scrollbar and the window in sync. */
+/** Syncs the scrollbar with the window. `step` is a cell's width, and `older` counts the entries left of the window. */
 function useScrollByEntries(step: number, older: number, scrollTo: (older: number) => void) {
   const ref = useRef<HTMLDivElement>(null);
   const scrolled = (): number => Math.round((ref.current?.scrollLeft ?? 0) / step);

@@ -17,13 +17,13 @@ export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;
 export function quorumModel(world: World, region: RegionId, entry: number) {
   const leader = leaderOf(world, region);
   if (leader === null) return null;
-  const sets = majoritiesOf(leader.members).map((majority) => setOf(world, leader, majority));
-  const least = Math.min(...sets.map((set) => set.decided));
+  const sets = majoritiesOf(leader.members).map((majority) => voterSetOf(world, leader, majority));
+  const jointIndex = Math.min(...sets.map((set) => set.decided));
   return {
     /** One set of voters or, in a joint configuration, the old and new sets. */
     sets,
     /** In a joint configuration, describes the index that both majorities have reached. */
-    both: sets.length > 1 ? bothWords(leader, least) : null,
+    both: sets.length > 1 ? bothWords(leader, jointIndex) : null,
     head:
       entry <= leader.commit
         ? t('Entry {entry, number} is committed.', { entry })
@@ -48,11 +48,11 @@ const bothWords = (leader: Replica, index: number): string =>
 function commitWords({ log, commit, term }: Replica, index: number): string | null {
   if (index < commit) return null;
   if (index === commit) return t('The log is committed up to there.');
-  const of = entryAt(log, index)?.term ?? term;
-  return of === term
+  const entryTerm = entryAt(log, index)?.term ?? term;
+  return entryTerm === term
     ? t('The leader can commit up to there.')
     : t('That entry is from term {of}, so the commit index stays at {commit, number}.', {
-        of,
+        of: entryTerm,
         commit,
       });
 }
@@ -63,7 +63,7 @@ const matchedBy = (leader: Replica, peer: number): number =>
     ? leader.persistedIndex
     : (leader.progress.find((line) => line.peer === peer)?.matched ?? 0);
 
-function setOf(world: World, leader: Replica, { side, voters, needed }: Majority) {
+function voterSetOf(world: World, leader: Replica, { side, voters, needed }: Majority) {
   const replicas = replicasOf(world, leader.region);
   const sorted = voters
     // Untranslated: a peer with no known store is shown by its id instead.

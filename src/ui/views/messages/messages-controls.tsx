@@ -18,7 +18,7 @@ import { select, showStatus } from '../../state/selection/viewer-store.ts';
 import { ALL, setFocus, setRange, setMessagesOptions } from './messages-options.ts';
 
 /** How many recent operations the menu lists, and likewise how many transactions. */
-const NEWEST = 20;
+const MAX_LISTED = 20;
 
 export function focusWords(world: World, focus: DiagramFocus): string {
   if (focus.type === 'all') return t('Everything');
@@ -30,20 +30,20 @@ export function focusWords(world: World, focus: DiagramFocus): string {
 type Choices = (readonly [group: string, choices: (readonly [value: string, words: string])[]])[];
 
 function choicesOf(world: World): Choices {
-  const choice = (focus: DiagramFocus, words = (name: string): string => name) =>
-    [JSON.stringify(focus), words(focusWords(world, focus))] as const;
+  const choice = (focus: DiagramFocus, describe = (name: string): string => name) =>
+    [JSON.stringify(focus), describe(focusWords(world, focus))] as const;
   const operations = Object.values(world.clients)
     .flatMap(({ open, ended }) => [...ended, ...open])
     .filter(({ op }) => !isLoadOp(op))
     .toSorted((a, b) => b.op - a.op)
-    .slice(0, NEWEST)
+    .slice(0, MAX_LISTED)
     .map(({ op, request }) =>
       choice({ type: 'operation', op }, (name) =>
         t('{name}: {request}', { name, request: requestWords(request) }),
       ),
     );
   const transactions = world.transactions.list
-    .slice(-NEWEST)
+    .slice(-MAX_LISTED)
     .toReversed()
     .map(({ startTs, client }) =>
       choice({ type: 'transaction', startTs }, (name) =>
@@ -94,8 +94,9 @@ interface RangeProps {
 export function RangeControls({ span, follows, onZoom }: RangeProps) {
   const live = useLive();
   const shift = (direction: number): void => {
-    const by = Math.min((direction * (span.to - span.from)) / 2, live.source.liveAt() - span.to);
-    setRange(live, { from: span.from + by, to: span.to + by });
+    const step = (direction * (span.to - span.from)) / 2;
+    const offset = Math.min(step, live.source.liveAt() - span.to);
+    setRange(live, { from: span.from + offset, to: span.to + offset });
   };
   const toggleFollowing = (): void => {
     if (follows) return setRange(live, span);
@@ -162,6 +163,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
   );
 }
 
+/** Carries out the requests that actions, such as keyboard shortcuts, leave in the store. */
 function useRequests(handlers: Readonly<Record<MessagesRequest, () => void>>): void {
   const request = useMessagesView((state) => state.request);
   useEffect(() => {

@@ -41,7 +41,7 @@ const PITCH = { least: 38, most: 132 };
 /** A lost message stops this far short of its receiver's lane. */
 const SHORT_OF_LANE = 11;
 
-/** With many lanes, the layout is taller than `height` and scrolls. */
+/** Lays out the diagram. With many lanes, it is taller than `height` and scrolls. */
 export function layOutMessages(
   { items, span }: Excerpt,
   lanes: readonly NodeId[],
@@ -119,9 +119,9 @@ const IMPORTANT: readonly string[] = ['fault', 'leader', 'commit', 'timer', 'cli
 
 /** Items with a lower rank are labeled first. */
 function rankOf(item: DiagramItem): number {
-  const what = item.type === 'mark' ? item.shape : item.kind;
-  if (IMPORTANT.includes(what)) return 1;
-  return what.startsWith('read-index') ? 4 : item.type === 'message' ? 2 : 3;
+  const kind = item.type === 'mark' ? item.shape : item.kind;
+  if (IMPORTANT.includes(kind)) return 1;
+  return kind.startsWith('read-index') ? 4 : item.type === 'message' ? 2 : 3;
 }
 
 /** A broadcast needs only one label, and a read's confirmations need none. */

@@ -37,14 +37,14 @@ const DEFAULTS = { focus: ALL, range: null, isHeld: false } as const;
 const useStore = create<MessagesOptions>(() => ({ ...DEFAULTS, history: 0, capacity: 36 }));
 
 /** Unfreezes the view once nothing is selected. The subject of an open “Why?” panel counts as selected. */
-function release(): void {
+function unfreeze(): void {
   const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
   if (about === null && useStore.getState().isHeld)
     useStore.setState({ range: null, isHeld: false });
 }
 
-useViewer.subscribe(release);
-useWhy.subscribe(release);
+useViewer.subscribe(unfreeze);
+useWhy.subscribe(unfreeze);
 
 const optionsIn = ({ source }: Live, options: MessagesOptions): MessagesOptions =>
   options.history === source.history

@@ -65,10 +65,10 @@ export function MessagesPicture(props: PictureProps) {
     const at = selected === null ? -1 : figures.indexOf(selected);
     const before = at < 0 ? -1 : Math.max(0, at - 1);
     const after = Math.min(figures.length - 1, at + 1);
-    const places = { ArrowLeft: before, ArrowUp: before, ArrowRight: after, ArrowDown: after };
-    const place = ({ ...places, Home: 0, End: -1 } as Record<string, number>)[event.key];
+    const targets = { ArrowLeft: before, ArrowUp: before, ArrowRight: after, ArrowDown: after };
+    const target = ({ ...targets, Home: 0, End: -1 } as Record<string, number>)[event.key];
     const zoom = ZOOMS[event.key];
-    if (place !== undefined) onSelect(figures.at(place) ?? null);
+    if (target !== undefined) onSelect(figures.at(target) ?? null);
     else if (zoom === undefined) return;
     else props.onZoom(zoom);
     event.preventDefault();

@@ -19,6 +19,7 @@ import { heartbeatsAction } from '../../actions/table/picture-actions.ts';
 import { ActionButton } from '../controls/action-button.tsx';
 import { NodeName } from '../controls/entity-buttons.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
+import type { ViewProps } from '../../drawing/view-props.ts';
 import { useHeadline, type ViewWords } from '../../state/selection/view-words.ts';
 import { useSize } from '../../components/use-size.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
@@ -52,13 +53,11 @@ const legend = () =>
     ['fault', t('lost or failed')],
   ] as const;
 
-interface Props {
-  readonly width: number;
-  readonly height: number;
-  readonly scale: number;
-}
-
-export function MessagesView({ width, height, scale }: Props) {
+export function MessagesView({
+  width,
+  height,
+  scale,
+}: Pick<ViewProps, 'width' | 'height' | 'scale'>) {
   const live = useLive();
   const { source } = live;
   useSyncExternalStore(source.subscribe, () => source.version + source.liveVersion);

@@ -13,6 +13,7 @@ import type { ScheduleCrash, CrashResult } from '../../../schedules/runs/crashes
 import { openByArrow } from './square-keys.ts';
 import type { ScheduleRun } from './use-schedule-run.ts';
 
+/** The style of a square, by how much of the transaction is left after the crash. */
 const LEFT_TONES: Readonly<Record<CrashResult['left'], string>> = {
   all: 'right',
   nothing: 'failed',

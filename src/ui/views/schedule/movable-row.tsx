@@ -48,8 +48,18 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...rowProps }: Prop
     if (button !== 0 || target.closest('.step-fold')) return;
     // Let touches scroll the table unless they start on the grip. Scrolling makes the browser cancel the press.
     if (pointerType !== 'touch') event.preventDefault();
-    drag.press(event, shown, id, () => setOpen(true));
+    drag.press(event, { shown, id, onClick: () => setOpen(true) });
   };
+  const moveItem = (direction: -1 | 1, icon: 'up' | 'down', shortcut: string, label: string) => (
+    <MenuItem
+      icon={icon}
+      aside={shortcut}
+      disabled={!movedOnePlace(shown, id, direction)}
+      onSelect={() => move(direction)}
+    >
+      {label}
+    </MenuItem>
+  );
   const isCommit = step.does === 'commit';
   const menu = (
     <Menu
@@ -69,22 +79,8 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...rowProps }: Prop
         </button>
       }
     >
-      <MenuItem
-        icon="up"
-        aside="↑"
-        disabled={!movedOnePlace(shown, id, -1)}
-        onSelect={() => move(-1)}
-      >
-        {t('Move up')}
-      </MenuItem>
-      <MenuItem
-        icon="down"
-        aside="↓"
-        disabled={!movedOnePlace(shown, id, 1)}
-        onSelect={() => move(1)}
-      >
-        {t('Move down')}
-      </MenuItem>
+      {moveItem(-1, 'up', '↑', t('Move up'))}
+      {moveItem(1, 'down', '↓', t('Move down'))}
       {isEnding(step) ? (
         <MenuItem
           icon={isCommit ? 'undo' : 'check'}

@@ -48,7 +48,7 @@ export const OutcomeLegend = (): ReactNode => (
 export function OrderRows({ isWide, ...props }: Props): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const phone = useScreenKind().phone && !isWide;
-  const { list, error, offered } = props.orders;
+  const { list, offered } = props.orders;
   const available = (size?.width ?? Infinity) - (phone ? 0 : BESIDE_SQUARES);
   const isBar = list.orders.length * SQUARE_MIN > available;
   return (
@@ -61,7 +61,7 @@ export function OrderRows({ isWide, ...props }: Props): ReactNode {
       onKeyDown={openByArrow}
     >
       {offered.map((mode) => (
-        <OrderRow key={mode} {...props} mode={mode} isBar={isBar} isStopped={error !== null} />
+        <OrderRow key={mode} {...props} mode={mode} isBar={isBar} />
       ))}
     </div>
   );
@@ -70,11 +70,10 @@ export function OrderRows({ isWide, ...props }: Props): ReactNode {
 interface RowProps extends Props {
   readonly mode: Mode;
   readonly isBar: boolean;
-  readonly isStopped: boolean;
 }
 
-function OrderRow({ plan, orders, onOpen, mode, isBar, isStopped }: RowProps): ReactNode {
-  const { list, rows, modes, ask } = orders;
+function OrderRow({ plan, orders, onOpen, mode, isBar }: RowProps): ReactNode {
+  const { list, rows, modes, ask, error } = orders;
   const row = rows[mode] ?? [];
   const counts = countOutcomes(row);
   const done = OUTCOMES.reduce((sum, outcome) => sum + counts[outcome], 0);
@@ -145,7 +144,7 @@ function OrderRow({ plan, orders, onOpen, mode, isBar, isStopped }: RowProps): R
             {costs.length > 0 &&
               ` · ${series(costs.map((cost) => cost.replaceAll(' ', '\u00a0')))}`}
           </>
-        ) : modes.includes(mode) || isStopped ? (
+        ) : modes.includes(mode) || error !== null ? (
           t('{done, number} of {planned, number} done', { done, planned: list.orders.length })
         ) : (
           <Button look="text" aria-description={title} onClick={() => ask(mode)}>

@@ -54,7 +54,7 @@ const NO_ROWS: ScheduleTable = {
 };
 
 /** The height of the header row, and of the footer row. */
-const BAR = 42;
+const BAR_HEIGHT = 42;
 /** The table's minimum scale outside a presentation. Rather than shrink further, it scrolls or becomes a list. */
 const SCALE_MIN = 0.8;
 const SLIDE_SCALE_MAX = 1.3;
@@ -76,15 +76,17 @@ function scaleFor(
 ): number | null {
   const widthFit = width / (stepsLayout(table, 0).width + SCROLLBAR);
   const tallest = Math.max(...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0).height));
-  const footer = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR : 0;
-  const heightFit = height / (tallest + BAR + footer);
+  const footer = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR_HEIGHT : 0;
+  const heightFit = height / (tallest + BAR_HEIGHT + footer);
   // Scale up only as long as the columns still have room for full labels.
   const labelFit = width / (width / widthFit + table.clients.length * COLUMN_SLACK);
   if (fits !== undefined)
     return Math.min(SLIDE_SCALE_MAX, widthFit, Math.max(1, labelFit), heightFit);
-  const least = SCALE_MIN * typeScale();
-  const most = typeScale();
-  return widthFit < least * SCALE_MIN ? null : Math.min(most, widthFit, Math.max(least, heightFit));
+  const minScale = SCALE_MIN * typeScale();
+  const maxScale = typeScale();
+  return widthFit < minScale * SCALE_MIN
+    ? null
+    : Math.min(maxScale, widthFit, Math.max(minScale, heightFit));
 }
 
 const hasFault = (table: ScheduleTable | undefined): boolean =>
@@ -99,9 +101,9 @@ export function ScheduleTableView(props: Props): ReactNode {
   const fittedScale =
     size?.width && !phone ? scaleFor(parts.table as ScheduleTable, size, props) : null;
   // Freeze the scale during a drag, so that the rows stay under the pointer.
-  const [atRest, setAtRest] = useState(fittedScale);
-  if (drag.dragged === null && atRest !== fittedScale) setAtRest(fittedScale);
-  const scale = drag.dragged === null ? fittedScale : atRest;
+  const [frozenScale, setFrozenScale] = useState(fittedScale);
+  if (drag.dragged === null && frozenScale !== fittedScale) setFrozenScale(fittedScale);
+  const scale = drag.dragged === null ? fittedScale : frozenScale;
   const scrolls = scale !== null && drag.dragged === null;
   const { table, canAdd } = props;
   const takesTurns = props.turns !== undefined;
@@ -162,14 +164,14 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   const isInColumn = txns.includes(adding?.txn ?? -1);
   return {
     table: { ...table, clients },
-    row: (look, place) => {
-      const id = ids[table.stepAt[place] ?? -1];
+    row: (rowProps, index) => {
+      const id = ids[table.stepAt[index] ?? -1];
       return id === undefined || onEdit === undefined ? (
-        <StepRow key={keyOfRow(look.row)} {...look} onFold={onFold} />
+        <StepRow key={keyOfRow(rowProps.row)} {...rowProps} onFold={onFold} />
       ) : (
         <MovableRow
           key={id}
-          {...look}
+          {...rowProps}
           id={id}
           shown={shown}
           drag={drag}

@@ -86,18 +86,18 @@ function TurnsPicture({ spec, plan }: PictureProps): ReactNode {
   const { phone } = useScreenKind();
   const button = (
     icon: IconName,
-    words: string,
+    label: string,
     onClick: () => void,
-    isNext = false,
+    isPrimary = false,
   ): ReactNode => (
     <Button
-      look={isNext ? 'primary small' : 'small'}
+      look={isPrimary ? 'primary small' : 'small'}
       icon={icon}
-      hint={phone ? words : undefined}
+      hint={phone ? label : undefined}
       disabled={given === ''}
       onClick={onClick}
     >
-      {phone ? undefined : words}
+      {phone ? undefined : label}
     </Button>
   );
   return (
@@ -146,8 +146,8 @@ function RunsPicture(props: PictureProps): ReactNode {
   const { what, then } = wordsOf(shown);
   const isSecret = useScene(isQuestionOpen);
   const error = hasCrashes ? crashes.error : orders.error;
-  // Whether this is the step's original run, which the lesson's text already explains, so the caption does not.
-  const isOwnRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
+  // The lesson's text already explains the step's original run, so the caption leaves out its explanation.
+  const isOriginalRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
   const outcome = shown?.answer?.outcome;
   const commits =
     (outcome === 'right' || outcome === 'waited') &&
@@ -164,7 +164,7 @@ function RunsPicture(props: PictureProps): ReactNode {
       ) : (
         <Caption
           what={isSecret ? '' : what}
-          then={isSecret || isOwnRun ? null : then}
+          then={isSecret || isOriginalRun ? null : then}
           isWrong={outcome === 'wrong'}
         />
       )}

@@ -18,8 +18,8 @@ export function openByArrow(event: KeyboardEvent<HTMLElement>): void {
     .filter((buttons) => buttons.length > 0);
   const row = rows.findIndex((buttons) => buttons.some((button) => button === event.target));
   const column = rows[row]?.findIndex((button) => button === event.target) ?? 0;
-  const beside = rows[row + down] ?? [];
-  const next = beside[Math.min(column + right, beside.length - 1)];
+  const targetRow = rows[row + down] ?? [];
+  const next = targetRow[Math.min(column + right, targetRow.length - 1)];
   event.preventDefault();
   next?.focus();
   if (next?.classList.contains('square')) next.click();

@@ -12,12 +12,12 @@ export interface NewestResult<Args, Answer> {
   readonly error: string | null;
 }
 
-/** `ask` and `work` must have stable identities across renders. */
+/** `request` and `work` must have stable identities across renders. */
 export function useNewest<Args, Answer>(
   request: Args | null,
   work: (request: Args) => Promise<Answer>,
 ): NewestResult<Args, Answer> | null {
-  const [result, setAnswered] = useState<NewestResult<Args, Answer> | null>(null);
+  const [result, setResult] = useState<NewestResult<Args, Answer> | null>(null);
   const queue = useRef<Promise<void>>(null);
   useEffect(() => {
     if (request === null) return undefined;
@@ -25,9 +25,9 @@ export function useNewest<Args, Answer>(
     const end = beginWork('schedule');
     const run = async (): Promise<void> => {
       try {
-        if (isCurrent) setAnswered({ ask: request, answer: await work(request), error: null });
+        if (isCurrent) setResult({ ask: request, answer: await work(request), error: null });
       } catch (error) {
-        setAnswered({ ask: request, answer: null, error: errorText(error) });
+        setResult({ ask: request, answer: null, error: errorText(error) });
       }
       end();
     };

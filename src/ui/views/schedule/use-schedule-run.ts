@@ -67,7 +67,6 @@ export function useScheduleRun(
   const shown = useNewest(hasSteps(plan) ? args : null, draw);
   // Wait for the picture first, so that fast typing does not start a search on every keystroke.
   const isDrawn = needsSquares && shown?.ask.plan === plan;
-  const pick = (crash: ScheduleCrash | undefined): void => change({ plan, crash });
   return {
     plan,
     shown,
@@ -78,7 +77,7 @@ export function useScheduleRun(
       isShown: showsCrashes,
       txn,
       picked: args.crash,
-      pick,
+      pick: (crash) => change({ plan, crash }),
     },
   };
 }

@@ -13,6 +13,7 @@ import { CLICK_THRESHOLD, useDrag } from '../../components/use-drag.ts';
 const EDGE = 44;
 const SCROLL_BY = 12;
 
+/** Reorders a schedule's steps to match the table's rows. */
 export function asShown(schedule: Schedule, { stepAt }: ScheduleTable): Schedule {
   const steps = stepAt.flatMap((index) => schedule.steps[index ?? -1] ?? []);
   return steps.length === schedule.steps.length ? { ...schedule, steps } : schedule;
@@ -28,18 +29,13 @@ export function movedOnePlace(shown: Schedule, id: string, direction: -1 | 1): S
 export interface StepDrag {
   /** The id of the step that is being dragged. */
   readonly dragged: string | null;
-  /** `onClick` is called if the pointer is released where it was pressed. */
-  readonly press: (
-    event: PressEvent<HTMLElement>,
-    shown: Schedule,
-    id: string,
-    onClick: () => void,
-  ) => void;
+  readonly press: (event: PressEvent<HTMLElement>, step: PressedStep) => void;
 }
 
 interface PressedStep {
   readonly shown: Schedule;
   readonly id: string;
+  /** Called if the pointer is released where it was pressed. */
   readonly onClick: () => void;
 }
 
@@ -90,8 +86,8 @@ export function useStepDrag(): StepDrag {
     },
     onEnd: () => setDragged(null),
   });
-  const press: StepDrag['press'] = (event, shown, id, onClick) => {
-    pressed.current = { shown, id, onClick };
+  const press: StepDrag['press'] = (event, step) => {
+    pressed.current = step;
     onPointerDown(event);
   };
   return { dragged, press };

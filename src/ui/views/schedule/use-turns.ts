@@ -9,7 +9,7 @@ import type { TurnChoice } from './turn-buttons.tsx';
 import { useNewest, type NewestResult } from './use-newest.ts';
 
 export interface Turns {
-  /** The choices so far. */
+  /** The choices so far, with one digit per turn for the index of the transaction that ran. */
   readonly given: string;
   /** The latest computed picture. Just after a choice, it still shows the previous state. */
   readonly shown: NewestResult<TurnRequest, TurnPicture> | null;
@@ -32,8 +32,9 @@ export function useTurns(plan: RunPlan, first = ''): Turns {
   const programs = shown?.answer?.programs;
   const give = (who: number): void => {
     // Count the clicks that the picture does not show yet, so that fast clicking cannot run past the end of a program.
-    const ahead = given.slice(shown?.ask.given.length).split(`${who}`).length - 1;
-    if (ahead < (programs?.[who]?.steps.length ?? 0)) choose({ plan, given: `${given}${who}` });
+    const pendingTurns = given.slice(shown?.ask.given.length).split(`${who}`).length - 1;
+    if (pendingTurns < (programs?.[who]?.steps.length ?? 0))
+      choose({ plan, given: `${given}${who}` });
   };
   return {
     given,

@@ -33,8 +33,8 @@ export function useLiveParts(
   const newest = table.rows.findLast(({ type, step }) => step !== undefined && type !== 'planned');
   return {
     table,
-    row: (look) => (
-      <LiveRow key={keyOfRow(look.row)} {...look} {...options} isNewest={look.row === newest} />
+    row: (props) => (
+      <LiveRow key={keyOfRow(props.row)} {...props} {...options} isNewest={props.row === newest} />
     ),
     clientHead: (client, style) => (
       <ClientHead
@@ -63,13 +63,13 @@ export function useLiveParts(
 
 type LiveRowProps = StepRowProps & LiveOptions & { readonly isNewest: boolean };
 
-function LiveRow({ canAct, ...look }: LiveRowProps): ReactNode {
+function LiveRow({ canAct, ...rowProps }: LiveRowProps): ReactNode {
   const live = useLive();
-  const { op, undo } = look.row;
+  const { op, undo } = rowProps.row;
   const onWhy =
     canAct && op !== undefined ? () => askWhy(live, { type: 'operation', op }) : undefined;
   return (
-    <StepRow {...look} onWhy={onWhy}>
+    <StepRow {...rowProps} onWhy={onWhy}>
       {canAct && undo !== undefined && canUndo(live, [undo.command]) && (
         <Button
           look="text"

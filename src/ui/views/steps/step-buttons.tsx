@@ -76,12 +76,12 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
 }
 
 /** Ignores the second click of a double click, which would issue the step again. */
-const once =
+const ignoringRepeat =
   (run: () => Promise<void>) =>
   ({ detail }: MouseEvent): void =>
     void (detail < 2 && run());
 
-const MORE = [
+const MORE_STEPS = [
   ['lock', 'lock'],
   ['delete', 'trash'],
   ['insert', 'add'],
@@ -96,7 +96,7 @@ function Ready({ column }: { readonly column: StepColumn }): ReactNode {
     return (
       <>
         <p>{t('It was refused a lock, so it cannot commit.')}</p>
-        <Button look="primary small" icon="undo" onClick={once(rollBack)}>
+        <Button look="primary small" icon="undo" onClick={ignoringRepeat(rollBack)}>
           {t('Roll back')}
         </Button>
       </>
@@ -111,12 +111,12 @@ function Ready({ column }: { readonly column: StepColumn }): ReactNode {
       {help === null ? (
         <Commit column={column} />
       ) : (
-        <Button look="primary small" onClick={once(() => takeHelp(live, help))}>
+        <Button look="primary small" onClick={ignoringRepeat(() => takeHelp(live, help))}>
           {t('Finish the write')}
         </Button>
       )}
       <Menu side="top" align="end" opener={<Button look="small">{t('More')}</Button>}>
-        {MORE.map(([does, icon]) => (
+        {MORE_STEPS.map(([does, icon]) => (
           <MenuItem key={does} icon={icon} onSelect={() => setDraft({ client, does })}>
             {STEP_VERBS[does]()}
           </MenuItem>
@@ -137,7 +137,7 @@ function Commit({ column: { client, isOpen, mode } }: { readonly column: StepCol
   const look = isOpen ? 'primary small' : 'small';
   return (
     <span className="step-commit">
-      <Button look={look} disabled={!isOpen} onClick={once(() => commit(false))}>
+      <Button look={look} disabled={!isOpen} onClick={ignoringRepeat(() => commit(false))}>
         {t('Commit')}
       </Button>
       <Menu
@@ -172,7 +172,7 @@ function Waiting({ column }: { readonly column: StepColumn }): ReactNode {
         <Button look="primary small" icon="step" onClick={() => void resume(false)}>
           {t('Next step')}
         </Button>
-        <Button look="small" onClick={once(() => resume(true))}>
+        <Button look="small" onClick={ignoringRepeat(() => resume(true))}>
           {t('Finish the commit')}
         </Button>
       </>
@@ -181,7 +181,7 @@ function Waiting({ column }: { readonly column: StepColumn }): ReactNode {
     <>
       <p>{reason}</p>
       {help !== null && (
-        <Button look="small" onClick={once(() => takeHelp(live, help))}>
+        <Button look="small" onClick={ignoringRepeat(() => takeHelp(live, help))}>
           {help.label}
         </Button>
       )}

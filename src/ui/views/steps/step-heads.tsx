@@ -29,6 +29,9 @@ interface HeadProps {
   readonly style?: CSSProperties | undefined;
 }
 
+const powerLabel = (type: 'kill' | 'restart', name: string): string =>
+  type === 'kill' ? t('Kill {name}', { name }) : t('Restart {name}', { name });
+
 interface ClientHeadProps extends HeadProps {
   readonly client: NodeId;
   /** Whether the table shows none of the client's steps, in which case the header names no transaction. */
@@ -40,7 +43,8 @@ export function ClientHead({ client, canAct, style, isEmpty = false }: ClientHea
   const column = useColumn(client);
   const { mode, state, isRunning, help } = column;
   const name = isEmpty ? null : column.name;
-  const type = isRunning ? 'kill' : state === 'down' && help !== null ? 'restart' : null;
+  const canRestart = state === 'down' && help !== null;
+  const type = isRunning ? 'kill' : 'restart';
   return (
     <div className="step-head" style={style} data-client={client}>
       {name !== null && <b className="step-name">{name}</b>}
@@ -51,21 +55,19 @@ export function ClientHead({ client, canAct, style, isEmpty = false }: ClientHea
       ) : (
         <span>{name === null ? client : `${client} · ${MODE_WORDS[mode]()[0]}`}</span>
       )}
-      {canAct && type !== null && (
+      {canAct && (isRunning || canRestart) && (
         <Button
           look="text"
           onClick={({ detail }) => detail < 2 && void issueAndSettle(live, { type, node: client })}
         >
-          {type === 'kill'
-            ? t('Kill {name}', { name: client })
-            : t('Restart {name}', { name: client })}
+          {powerLabel(type, client)}
         </Button>
       )}
     </div>
   );
 }
 
-const PATHS = {
+const COMMIT_PATHS = {
   asyncCommit: () => [t('async commit'), t('It is committed as soon as every key is locked.')],
   onePc: () => [t('one-phase commit'), t('One request commits it, if its keys share a Region.')],
 } as const;
@@ -78,7 +80,7 @@ export function ModeMenu({ column }: { readonly column: StepColumn }): ReactNode
   const words = [
     client,
     MODE_WORDS[isOpen ? mode : next]()[0],
-    ...paths.flatMap((path) => (options[path] && !isOpen ? PATHS[path]()[0] : [])),
+    ...paths.flatMap((path) => (options[path] && !isOpen ? COMMIT_PATHS[path]()[0] : [])),
   ];
   const item = (
     role: string,
@@ -121,7 +123,7 @@ export function ModeMenu({ column }: { readonly column: StepColumn }): ReactNode
       <MenuLine />
       {paths.map((path) => {
         const { [path]: isOn = false, ...rest } = options;
-        return item('menuitemcheckbox', isOn, PATHS[path](), () =>
+        return item('menuitemcheckbox', isOn, COMMIT_PATHS[path](), () =>
           setTxnOptions(client, isOn ? rest : { ...options, [path]: true }),
         );
       })}
@@ -165,19 +167,16 @@ function KeyItems({ stack: { key, leader } }: { readonly stack: KeyStack }): Rea
   const live = useLive();
   const pd = useModel(pdLeader);
   const down = useModel(downNodes);
-  const item = (type: 'kill' | 'restart', node: NodeId, aside?: string): ReactNode => {
-    const name = nameIn(live.source.world, node);
-    return (
-      <MenuItem
-        key={node}
-        icon={type}
-        aside={aside}
-        onSelect={() => void issueAndSettle(live, { type, node })}
-      >
-        {type === 'kill' ? t('Kill {name}', { name }) : t('Restart {name}', { name })}
-      </MenuItem>
-    );
-  };
+  const item = (type: 'kill' | 'restart', node: NodeId, aside?: string): ReactNode => (
+    <MenuItem
+      key={node}
+      icon={type}
+      aside={aside}
+      onSelect={() => void issueAndSettle(live, { type, node })}
+    >
+      {powerLabel(type, nameIn(live.source.world, node))}
+    </MenuItem>
+  );
   return (
     <>
       {leader !== null && item('kill', leader, t('leads {key}', { key: shown(key) }))}

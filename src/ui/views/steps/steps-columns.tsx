@@ -1,6 +1,6 @@
 // The table of steps on a wide screen: a column for each client, with the keys' versions and locks between them.
 
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { textOf } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
@@ -20,10 +20,7 @@ import {
 import type { TableParts } from './table-parts.ts';
 
 /** All header cells share one grid area, so the tallest sets its height. The same goes for the footer cells. */
-const cell = ({ left, width }: ColumnSpan): { marginLeft: number; width: number } => ({
-  marginLeft: left,
-  width,
-});
+const cell = ({ left, width }: ColumnSpan): CSSProperties => ({ marginLeft: left, width });
 
 export function StepsColumns({ width, ...parts }: TableParts & { width: number }): ReactNode {
   const { table, clientHead, keyHead, older, keyPrompt, footer } = parts;
@@ -41,9 +38,9 @@ export function StepsColumns({ width, ...parts }: TableParts & { width: number }
   return (
     <div className="steps-sheet" style={{ minWidth: layout.width }}>
       <header className="steps-heads">
-        {clients.map((client, place) => [
+        {clients.map((client, index) => [
           clientHead(client, cell(layout.client(client))),
-          place === 0 && stacks.map((stack) => keyHead(stack, cell(layout.key(stack.key)))),
+          index === 0 && stacks.map((stack) => keyHead(stack, cell(layout.key(stack.key)))),
         ])}
       </header>
       {older}
@@ -52,7 +49,7 @@ export function StepsColumns({ width, ...parts }: TableParts & { width: number }
           <Stack key={stack.key} stack={stack} layout={layout} keyPrompt={keyPrompt} />
         ))}
         <ol aria-label={t('Steps')}>
-          {rows.map((row, place) => {
+          {rows.map((row, index) => {
             const span = row.client === null ? null : layout.client(row.client);
             const indent = row.isPart ? INDENT : 0;
             const box = {
@@ -60,10 +57,10 @@ export function StepsColumns({ width, ...parts }: TableParts & { width: number }
                 ? across
                 : { left: span.left + indent, width: span.width - indent }),
               ...(row.type === 'start'
-                ? { top: top(place + 1) - START_HEIGHT }
-                : { top: top(place), height: top(place + 1) - top(place) - ROW_GAP }),
+                ? { top: top(index + 1) - START_HEIGHT }
+                : { top: top(index), height: top(index + 1) - top(index) - ROW_GAP }),
             };
-            return parts.row({ row, style: box }, place);
+            return parts.row({ row, style: box }, index);
           })}
         </ol>
         <svg className="steps-lines" aria-hidden="true">
@@ -98,7 +95,7 @@ const TONES: Readonly<Record<StepLine['type'], string>> = {
 };
 
 function Arrow({ line: { type, path, dot, tip } }: { readonly line: StepLine }): ReactNode {
-  const back = tip && tip.x - tip.way * 8;
+  const back = tip && tip.x - tip.direction * 8;
   return (
     <g data-tone={TONES[type]} data-type={type}>
       <path d={path} />

@@ -56,8 +56,8 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, available: nu
   const rest = available - fixed - count * keyWidth;
   const clientWidth = clampRounded(CLIENT_MIN, (rest - 64) / clients.length, 320);
   const sideGap = clampRounded(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);
-  const whole = fixed + count * keyWidth + clients.length * clientWidth + 2 * sideGap;
-  const start = MARGIN + Math.max(0, Math.floor((available - whole) / 2));
+  const totalWidth = fixed + count * keyWidth + clients.length * clientWidth + 2 * sideGap;
+  const start = MARGIN + Math.max(0, Math.floor((available - totalWidth) / 2));
   const middle = {
     left: start + clientWidth + sideGap,
     width: Math.max(0, count * (keyWidth + KEY_GAP) - KEY_GAP),
@@ -69,7 +69,7 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, available: nu
     (tops.at(-1) ?? 0) +
     (stacks.some(({ locks }) => locks.some(({ to }) => to === null)) ? TAIL : 0);
   return {
-    width: whole,
+    width: totalWidth,
     height,
     middle,
     client: (client) => {
@@ -93,25 +93,26 @@ export interface StepLine {
   readonly type: KeyLink['type'] | 'bracket' | 'circle';
   readonly path: string;
   readonly dot?: Point;
-  /** The arrowhead, which points right if `way` is 1. */
-  readonly tip?: Point & { readonly way: number };
+  /** The arrowhead. */
+  readonly tip?: DirectedPoint;
+}
+
+interface DirectedPoint extends Point {
+  /** 1 for right, or -1 for left. */
+  readonly direction: number;
 }
 
 /** The point where lines attach to a row, and the direction from there to the keys. */
-function anchorOf(
-  layout: StepsLayout,
-  { client, isPart }: StepsRow,
-  index: number,
-): Point & { way: number } {
+function anchorOf(layout: StepsLayout, { client, isPart }: StepsRow, index: number): DirectedPoint {
   const { left, width } = layout.client(client ?? '');
   const y = layout.top(index) + 15;
   return left < layout.middle.left
-    ? { x: left + width, y, way: 1 }
-    : { x: left + (isPart ? INDENT : 0), y, way: -1 };
+    ? { x: left + width, y, direction: 1 }
+    : { x: left + (isPart ? INDENT : 0), y, direction: -1 };
 }
 
-const edgeOf = ({ left, width }: ColumnSpan, way: number): number =>
-  way > 0 ? left : left + width;
+const edgeOf = ({ left, width }: ColumnSpan, direction: number): number =>
+  direction > 0 ? left : left + width;
 
 export function stepLinesOf(table: StepsTable, layout: StepsLayout): StepLine[] {
   return table.rows.flatMap((row, index) => [
@@ -134,19 +135,19 @@ function lineOf(
   const { versions, locks = [] } = stacks.find((stack) => stack.key === key) ?? {};
   if (row === undefined || versions === undefined) return [];
   const anchor = anchorOf(layout, row, index);
-  const { way } = anchor;
-  const edge = edgeOf(layout.key(key), way);
+  const { direction } = anchor;
+  const edge = edgeOf(layout.key(key), direction);
   // A line that crosses another key of the same row passes below that key's text.
-  const isBehind = row.links.some((other) => (way > 0 ? other.key < key : other.key > key));
+  const isBehind = row.links.some((other) => (direction > 0 ? other.key < key : other.key > key));
   const isLocking = row.links.some((other) => other.type === 'lock');
   if (type !== 'read' && type !== 'ask' && type !== 'met') {
     const y = anchor.y + (isBehind ? 11 : 0);
     const dot = { x: anchor.x, y };
-    return [{ type, path: `M${anchor.x} ${y}H${edge}`, dot, tip: { x: edge, y, way } }];
+    return [{ type, path: `M${anchor.x} ${y}H${edge}`, dot, tip: { x: edge, y, direction } }];
   }
   const y = anchor.y + (isLocking ? 10 : 0);
-  const tip = { x: anchor.x, y, way: -way };
-  const x = edge + way * 16;
+  const tip = { x: anchor.x, y, direction: -direction };
+  const x = edge + direction * 16;
   const read = versions.findIndex((version) => version.commitTs === commitTs);
   // Find how far down the version that was read stays visible: until the next version or a lock covers it.
   const end = Math.min(versions[read + 1]?.from ?? Infinity, index + 1);
@@ -162,8 +163,8 @@ function lineOf(
     return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
   // Start the arrow at the version's last visible point, and run it down beside the later versions.
   const from = Math.max(layout.top(seenTo) - 14, layout.top(top) + 27);
-  const beside = edge - (way * KEY_GAP) / 2;
-  const path = `M${x} ${from}H${beside + way * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - way * 12} ${y}H${tip.x}`;
+  const beside = edge - (direction * KEY_GAP) / 2;
+  const path = `M${x} ${from}H${beside + direction * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - direction * 12} ${y}H${tip.x}`;
   return [{ type, path, dot: { x, y: from }, tip }];
 }
 
@@ -197,10 +198,15 @@ function cycleOf(
   if (waits.length < circle.length) return [];
   return waits.map((wait, i) => {
     const next = waits[(i + 1) % waits.length] ?? wait;
-    const x = edgeOf(layout.key(wait.key), wait.way);
+    const x = edgeOf(layout.key(wait.key), wait.direction);
     const y = next.y + Math.sign(wait.y - next.y) * 9;
-    const bend = next.x + next.way * 40;
+    const bend = next.x + next.direction * 40;
     const path = `M${x} ${wait.y}C${bend} ${wait.y} ${bend} ${y} ${next.x} ${y}`;
-    return { id: `${id}/circle/${i}`, type: 'circle', path, tip: { x: next.x, y, way: -next.way } };
+    return {
+      id: `${id}/circle/${i}`,
+      type: 'circle',
+      path,
+      tip: { x: next.x, y, direction: -next.direction },
+    };
   });
 }

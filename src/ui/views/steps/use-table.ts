@@ -30,7 +30,7 @@ const showsNewestOnly = (state: SceneState): boolean =>
   !state.touched &&
   shownParts(state.scene, stepShown(state)).includes('newest');
 
-/** `ask` must have a stable identity across renders. */
+/** `options` must have a stable identity across renders. */
 export function useTable(options: StepsTableOptions): StepsTable {
   const scene = useScene();
   return useStageModel(

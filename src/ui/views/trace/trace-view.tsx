@@ -17,10 +17,11 @@ import { useLive } from '../../state/cluster/live.ts';
 import { isQuestionOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+import { Crumb } from '../controls/picture-switch.tsx';
 import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { selectStep, useStep, useTrace } from './use-trace.ts';
 
-const ROW = 34;
+const ROW_HEIGHT = 34;
 /** Assume at least this many rows, so that the trace of a single call starts expanded even on a phone. */
 const ROWS_MIN = 8;
 /** Scales the view down on a projector, relative to other diagrams, so that span names and bars fit side by side. */
@@ -31,21 +32,18 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
   const scene = useScene();
   const hasPanel = useRoute(isOnBench) && isPresented !== true;
   const title = found?.trace.title ?? t('Trace');
+  const projectorStyle = {
+    width: width / PROJECTOR_SCALE,
+    height: height / PROJECTOR_SCALE,
+    scale: `${scale * PROJECTOR_SCALE}`,
+  };
   return (
     <div
       className="trace"
       data-view="trace"
       data-wall={isPresented}
       // On a projector the view is scaled as a whole. On the page it scales with `--px`.
-      style={
-        isPresented
-          ? {
-              width: width / PROJECTOR_SCALE,
-              height: height / PROJECTOR_SCALE,
-              scale: `${scale * PROJECTOR_SCALE}`,
-            }
-          : undefined
-      }
+      style={isPresented ? projectorStyle : undefined}
     >
       <PictureHead title={hasPanel ? <Crumbs title={title} /> : title} />
       {isPresented === true && <h2 className="picture-title">{title}</h2>}
@@ -57,7 +55,7 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
             key={key}
             traceKey={key}
             trace={found.trace}
-            maxRows={Math.max(ROWS_MIN, height / ROW)}
+            maxRows={Math.max(ROWS_MIN, height / ROW_HEIGHT)}
           />
           {!hasPanel && !isQuestionOpen(scene) && <TraceBar trace={found.trace} />}
           <PictureVerdict
@@ -82,12 +80,7 @@ export function absenceWords(subject: TraceSubject | null): string {
 
 const Crumbs = ({ title }: { readonly title: string }) => (
   <span className="region-title trace-title">
-    <button type="button" className="cluster-crumb" onClick={closeTrace}>
-      {t('Cluster')}
-    </button>
-    <span className="crumb-arrow" aria-hidden="true">
-      ›
-    </span>
+    <Crumb onClick={closeTrace}>{t('Cluster')}</Crumb>
     <span className="ellipsis">{title}</span>
   </span>
 );

@@ -36,7 +36,7 @@ const hasOpenEnd = (spans: readonly TraceSpan[]): boolean =>
   spans.some(({ isOpen, children }) => isOpen || hasOpenEnd(children));
 
 /** The most recently computed trace, cached because both the view and the side panel need it. */
-let last: {
+let cached: {
   readonly measured: TraceResult;
   readonly language: unknown;
   readonly version: number;
@@ -45,27 +45,27 @@ let last: {
 
 /** `isStale` means that the trace has changed during the current cooldown. */
 let cooldown: { isStale: boolean } | null = null;
-const useRemeasured = create<number>()(() => 0);
+const useRefreshCount = create<number>()(() => 0);
 
 function startCooldown(ms: number): void {
   cooldown = { isStale: false };
   postpone(ms, () => {
     const isStale = cooldown?.isStale;
     cooldown = null;
-    if (isStale) useRemeasured.setState((count) => count + 1);
+    if (isStale) useRefreshCount.setState((count) => count + 1);
   });
 }
 
-function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): TraceResult {
+function computeTrace(live: Live, subject: TraceSubject | null, isPlaying: boolean): TraceResult {
   const { history, liveVersion: version } = live.source;
   const key = JSON.stringify([history, subject]);
   const language = languageNow();
   const began = wallClock.now();
-  if (last?.measured.key === key && last.language === language) {
-    if (last.isFinal || last.version === version) return last.measured;
+  if (cached?.measured.key === key && cached.language === language) {
+    if (cached.isFinal || cached.version === version) return cached.measured;
     if (isPlaying && cooldown !== null) {
       cooldown.isStale = true;
-      return last.measured;
+      return cached.measured;
     }
   }
   const found =
@@ -78,8 +78,8 @@ function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): 
     live.source.liveAt() > trace.to + AFTERMATH;
   if (isPlaying && cooldown === null)
     startCooldown((COOLDOWN_FACTOR - 1) * (wallClock.now() - began));
-  last = { measured: { key, subject, found }, language, version, isFinal };
-  return last.measured;
+  cached = { measured: { key, subject, found }, language, version, isFinal };
+  return cached.measured;
 }
 
 /** Returns what the lesson highlights: the running step's highlight, or else that of the last completed step. */
@@ -92,10 +92,10 @@ export function useTrace(): TraceResult {
   const requested = useRoute(tracedIn);
   const highlight = useScene(highlightOf);
   const { playing } = useSessionState();
-  const remeasured = useRemeasured();
+  const refreshCount = useRefreshCount();
   return useLiveModel(
-    (world) => measure(live, requested ?? newestSubject(world, highlight), playing),
-    [live, requested, highlight, playing, remeasured],
+    (world) => computeTrace(live, requested ?? newestSubject(world, highlight), playing),
+    [live, requested, highlight, playing, refreshCount],
   );
 }
 

@@ -27,11 +27,12 @@ export function moveLines({
   });
   return [...snapshots, ...moves].flatMap(({ region, from, to, words }, i): PictureLine | [] => {
     const lane = routes.between(from, to, region);
-    const look = { tone: 'replication', mark: 'message', isDashed: false } as const;
-    return lane === null ? [] : { id: `move/${i}`, lane, words, ...look };
+    if (lane === null) return [];
+    return { id: `move/${i}`, lane, words, tone: 'replication', mark: 'message', isDashed: false };
   });
 }
 
+/** Draws the outlines where a moving replica was or will be. */
 export function MoveEnds({
   overview,
   rows,
@@ -40,7 +41,8 @@ export function MoveEnds({
   const { inset, height } = plan.card;
   return rows.flatMap(({ region, startKey }) => {
     const move = overview.moves?.findLast((it) => it.region === region);
-    return (move && plan.shape === 'columns' ? [move.from, move.to] : []).map((store) => {
+    if (!move || plan.shape !== 'columns') return [];
+    return [move.from, move.to].map((store) => {
       if (cards.some((it) => it.store === store && it.parts.some(({ row }) => row === startKey)))
         return null;
       const { x, width } = boxIn(boxes, store);
@@ -48,7 +50,7 @@ export function MoveEnds({
       const box = { x: x + inset, y, width: width - 2 * inset, height };
       return (
         <p key={store + startKey} className="move-end" style={styleOf(box)}>
-          {store === move?.to ? t('will move here') : t('was here')}
+          {store === move.to ? t('will move here') : t('was here')}
         </p>
       );
     });

@@ -35,7 +35,7 @@ interface Props extends DrawnCluster {
 export function ReplicaTable(props: Props): ReactNode {
   const { overview, rows, layout, look, remarks, outlined } = props;
   const { RateCard: Cell = ReplicaCard, RateRowName: Name = RowName } = props.traffic ?? {};
-  const isWhole = overview.scope === 'cluster';
+  const isWholeCluster = overview.scope === 'cluster';
   const { plan, boxes, cards } = layout;
   const heads = useStoreHeaders(props, props.costs);
   const store = useSelectedNode();
@@ -59,7 +59,7 @@ export function ReplicaTable(props: Props): ReactNode {
         places={tileIds(card).map((id) => inside(boxIn(boxes, id)))}
         indent={header ? header.box.width - plan.card.inset - space.padding : 0}
         column={plan.stores.indexOf(card.store) + 2}
-        isSelected={isWhole && card.store === store && card.region === region}
+        isSelected={isWholeCluster && card.store === store && card.region === region}
         isOutlined={outlined.includes(idOf.card(card))}
       />
     );
@@ -83,10 +83,12 @@ export function ReplicaTable(props: Props): ReactNode {
           <Name
             row={row}
             remark={
-              (plan.detail === 'plain' || plan.tear) && !isWhole ? undefined : remarks[row.region]
+              (plan.detail === 'plain' || plan.tear) && !isWholeCluster
+                ? undefined
+                : remarks[row.region]
             }
             box={nameBox(layout, row)}
-            isNamed={isWhole && !props.hidesRegion}
+            isNamed={isWholeCluster && !props.hidesRegion}
           />
           {cardsOf(row).map(cell)}
         </div>

@@ -33,10 +33,10 @@ function moreWords({ more: count, isComplete }: OpenRow): string | null {
   return count === 0 ? null : t('{count, plural, one {# more key} other {# more keys}}', { count });
 }
 
-type SizeProps = NonNullable<OpenRow['size']> & { isLow: boolean };
+type KeyCountProps = NonNullable<OpenRow['size']> & { isLow: boolean };
 
 /** The meter extends past the limit, because a Region keeps growing until its leader checks its size. */
-function Size({ count, limit, isLow }: SizeProps): ReactNode {
+function KeyCount({ count, limit, isLow }: KeyCountProps): ReactNode {
   const scale = Math.max(limit * 1.5, count);
   const tone = count >= limit ? 'lock' : 'commit';
   return (
@@ -48,13 +48,13 @@ function Size({ count, limit, isLow }: SizeProps): ReactNode {
   );
 }
 
-/** A detached picture or an embed cannot open a Region, because it has no way to go back. */
+/** Whether opening a Region is disabled, as it is in a detached picture or an embed, which have no way to go back. */
 export const useIsFixed = (): boolean => useDetached() !== null || isEmbedScreen();
 
 export const useIsRegionSelected = (region: RegionId): boolean =>
   useViewer(({ selection }) => selection?.type === 'region' && selection.region === region);
 
-/** Opens the Region, whose cards are larger. Inside a Region it opens the Keys view, if there are tabs for getting back. */
+/** A link that opens the Region, where more keys fit. With a null `region`, it opens the Keys tab if tabs are shown. */
 function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
   const { phone } = useScreenKind();
   const hasTabs = useRoute(isOnBench) && !phone;
@@ -77,6 +77,7 @@ export function RowName({ row, remark: rawRemark, box, isNamed }: RowNameProps):
   const names = rowNames(row);
   const name = fitting(names, 15, isInline ? 130 : box.width - 14);
   const more = moreWords(row);
+  const hasRoomForMore = size ? box.height >= 170 : isInline || box.height >= 92 || !remark;
   const hint = t('{keys}: open this Region', { keys: names[0] ?? '' });
   const opener = (
     <button
@@ -116,12 +117,12 @@ export function RowName({ row, remark: rawRemark, box, isNamed }: RowNameProps):
         <Meter share={remark.share} tone={remark.tone} />
       )}
       {size && (
-        <Size
+        <KeyCount
           {...size}
           isLow={isInline ? remark !== undefined : box.height < (remark ? 132 : 114)}
         />
       )}
-      {more !== null && (size ? box.height >= 170 : isInline || box.height >= 92 || !remark) && (
+      {more !== null && hasRoomForMore && (
         <MoreKeys words={more} region={isNamed ? region : null} />
       )}
     </div>

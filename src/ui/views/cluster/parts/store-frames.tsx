@@ -74,16 +74,16 @@ export function useStoreHeaders(
   const isCounted = overview.rows.length > FEW_ROWS || isUneven;
   return plan.stores.map((node) => {
     const header = overview.heads.find((it) => it.node === node);
-    const { remark: own = null, replicas = 0, work } = header ?? {};
+    const { remark: storeRemark = null, replicas = 0, work } = header ?? {};
     const store = boxIn(boxes, node);
-    const has = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
-    const led = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
-    const leads = t('{count, plural, one {# leader} other {# leaders}}', {
-      count: new Set(led.map(({ region }) => region)).size,
+    const total = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
+    const ledRows = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
+    const leaderCount = t('{count, plural, one {# leader} other {# leaders}}', {
+      count: new Set(ledRows.map(({ region }) => region)).size,
     });
     const wordings = [
-      ...(led.length > 0 ? [series([has, leads])] : []),
-      has,
+      ...(ledRows.length > 0 ? [series([total, leaderCount])] : []),
+      total,
       t('has {replicas}', { replicas }),
     ];
     const count: Remark = {
@@ -92,15 +92,13 @@ export function useStoreHeaders(
       tone: 'plain',
     };
     // In a challenge, hide the “lying disk” fault, because finding it may be the task.
-    const isSecret = isChallenge && own?.kind === 'lying';
+    const isSecret = isChallenge && storeRemark?.kind === 'lying';
     // A store's own fault is more informative than a note that losing it would cost nothing.
-    const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
-    const usual = work
-      ? (work.find(({ words }) => textWidth(words, 13) <= store.width - 12) ?? null)
-      : isCounted
-        ? count
-        : null;
-    const remark = cost ?? (isSecret ? null : own) ?? usual;
+    const cost =
+      storeRemark !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
+    const workRemark = work?.find(({ words }) => textWidth(words, 13) <= store.width - 12);
+    const fallback = work || !isCounted ? workRemark : count;
+    const remark = cost ?? (isSecret ? null : storeRemark) ?? fallback ?? null;
     const step = shown?.node === node && !shown.exchange ? shown.number : null;
     if (plan.shape === 'columns')
       return { node, remark, step, box: { ...store, height: plan.storeHead } };
@@ -123,14 +121,21 @@ export function StoreHeaders(
   const selected = useSelectedNode();
   const { heads, rows } = overview;
   const isCounted = rows.length > FEW_ROWS;
-  const most = 1.2 * (max(heads, ({ replicas }) => replicas) || 1);
-  const usual = mean(heads, ({ status, replicas }) => (status === 'up' ? replicas : null)) ?? 0;
+  const scale = 1.2 * (max(heads, ({ replicas }) => replicas) || 1);
+  const average = mean(heads, ({ status, replicas }) => (status === 'up' ? replicas : null)) ?? 0;
   const isOnCard = plan.shape === 'ring';
   return props.heads.map(({ node, remark, step, box }, i) => {
-    const { remark: own = null, replicas = 0, status } = heads.find((it) => it.node === node) ?? {};
+    const header = heads.find((it) => it.node === node);
+    const { remark: storeRemark, replicas = 0, status } = header ?? {};
     // In a single Region's picture, a screen reader announces a store and its replica together.
     const card = overview.scope === 'cluster' ? undefined : cards.find((it) => it.store === node);
     const role = card && status === 'up' ? [card.role, ...card.notes] : [];
+    const meter =
+      storeRemark?.share === undefined ? (
+        isCounted && <Meter share={replicas / scale} usual={average / scale} tone="replication" />
+      ) : (
+        <Meter share={storeRemark.share} tone={storeRemark.tone} />
+      );
     return (
       <div key={node} role="columnheader" aria-colindex={i + 2}>
         <button
@@ -149,11 +154,7 @@ export function StoreHeaders(
           <strong>{nodeName(node)}</strong>
           {step !== null && <span className="why-number">{step}</span>}
           {remark && <RemarkWords remark={remark} />}
-          {overview.traffic ? null : own?.share === undefined ? (
-            isCounted && <Meter share={replicas / most} usual={usual / most} tone="replication" />
-          ) : (
-            <Meter share={own.share} tone={own.tone} />
-          )}
+          {!overview.traffic && meter}
         </button>
       </div>
     );

@@ -130,8 +130,8 @@ function axisOf(closed: readonly ClosedRow[], gutter: number): (ClosedRow & { wo
       return { ...each, words, box: { ...box, ...place, width, height: AXIS_LINE } };
     }
     if (gutter === 0) return [];
-    const rows = Math.ceil(12 / box.height) - 1;
-    if (box.y < nextY || closed[i + rows]?.index !== index + rows) return [];
+    const rowsCovered = Math.ceil(12 / box.height) - 1;
+    if (box.y < nextY || closed[i + rowsCovered]?.index !== index + rowsCovered) return [];
     nextY = box.y + (box.height >= 14 ? 0 : box.height >= 8 ? 20 : 44);
     const y = box.y + Math.max(-2, (box.height - AXIS_LINE) / 2);
     return { ...each, box: { ...box, y, width: gutter - 14, height: AXIS_LINE } };
@@ -167,8 +167,9 @@ function paint(
   };
   const texts: [color: string, words: string, x: number, y: number][] = [];
   for (const store of stores) {
-    const x = boxIn(layout.boxes, store).x + card.inset;
-    const width = boxIn(layout.boxes, store).width - 2 * card.inset;
+    const column = boxIn(layout.boxes, store);
+    const x = column.x + card.inset;
+    const width = column.width - 2 * card.inset;
     const locked = new Set(overview.locked[store]);
     for (const { row, index, box } of closed) {
       const status = overview.stripes[store]?.[index];

@@ -1,4 +1,4 @@
-// Draws heartbeats as small ticks while time runs. They are Web Animations, so they move even while the frame loop is idle.
+// Draws heartbeats as small moving ticks. They use Web Animations, so they move even while the frame loop is idle.
 
 import { range } from 'd3';
 import { useRef, useState, type ReactNode } from 'react';

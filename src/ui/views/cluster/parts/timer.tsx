@@ -21,11 +21,11 @@ interface Props {
   readonly room: number;
 }
 
-function wordings({ kind, left }: TimeLeft, mayBeBare: boolean): string[] {
+function wordings({ kind, left }: TimeLeft, canOmitLabel: boolean): string[] {
   const time = t('{seconds}\u00a0s', { seconds: (Math.ceil(left / 100_000) / 10).toFixed(1) });
-  const last = mayBeBare ? [time, ''] : [''];
-  if (kind === 'lease') return [t('lease {time}', { time }), ...last];
-  return [t('asks for votes in {time}', { time }), t('asks in {time}', { time }), ...last];
+  const fallbacks = canOmitLabel ? [time, ''] : [''];
+  if (kind === 'lease') return [t('lease {time}', { time }), ...fallbacks];
+  return [t('asks for votes in {time}', { time }), t('asks in {time}', { time }), ...fallbacks];
 }
 
 /** The timer is updated outside React, because every heartbeat resets it. */
@@ -34,7 +34,7 @@ export function Timer({ card, isAlways, room }: Props): ReactNode {
   const source = useShown();
   const bar = useRef<HTMLElement>(null);
   const label = useRef<HTMLElement>(null);
-  const drawn = useRef(0);
+  const drawnShare = useRef(0);
   useMotion((now) => {
     if (bar.current === null || label.current === null) return;
     const replica = source.world.replicas[store]?.[region];
@@ -45,9 +45,9 @@ export function Timer({ card, isAlways, room }: Props): ReactNode {
     const words = hasWords ? fitting(wordings(time, notes.length === 0), 14, room) : '';
     setText(label.current, words);
     const { share = 0, kind = '' } = time ?? {};
-    if (share === drawn.current) return;
+    if (share === drawnShare.current) return;
     keepSmooth();
-    drawn.current = share;
+    drawnShare.current = share;
     bar.current.style.scale = `${share} 1`;
     bar.current.dataset['mark'] = kind;
   });

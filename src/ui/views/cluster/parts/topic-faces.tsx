@@ -23,7 +23,7 @@ interface Props {
   readonly box: Box;
 }
 
-/** A small tile with only the key's name. A long name keeps its start, or its end if it is numbered, since that differs. */
+/** A small tile with only the key's name. A long name is cut to its start, or to its end if it ends in a number. */
 export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   const name = printable(key) || shown(key);
   const letters = Math.floor((box.width - 6) / codeWidth('a', 14));

@@ -23,7 +23,7 @@ import { styleOf } from './place.ts';
 export const ZoneTools = createContext<typeof Menus | null>(null);
 
 /** The padding between a frame and its contents. */
-const RIM = 4;
+const PADDING = 4;
 
 export function Zones(drawn: DrawnCluster): ReactNode {
   const { groups, zoneLinks = [], hasDelaysOnArcs } = drawn.overview;
@@ -35,7 +35,7 @@ export function Zones(drawn: DrawnCluster): ReactNode {
     const links = hasDelaysOnArcs ? [] : zoneLinks.filter(({ from }) => from === i);
     return (
       <Fragment key={`${zone} ${first}`}>
-        <div className="zone-frame" style={styleOf(grown(frame, RIM))} />
+        <div className="zone-frame" style={styleOf(grown(frame, PADDING))} />
         <Label
           a={zone}
           b={zone}
@@ -63,12 +63,12 @@ function ZoneConnector(props: DrawnCluster & ZoneLink & { readonly top: number }
   const shape = to > from + 1 ? 'bridge' : gap < GAP.wide ? 'upright' : 'level';
   const box =
     shape === 'bridge'
-      ? { x: x - BRIDGE, y: left.y - BRIDGE, width: gap + 2 * BRIDGE, height: BRIDGE - RIM }
+      ? { x: x - BRIDGE, y: left.y - BRIDGE, width: gap + 2 * BRIDGE, height: BRIDGE - PADDING }
       : {
-          x: x + RIM,
+          x: x + PADDING,
           y: top - LABEL_HEIGHT,
-          width: gap - 2 * RIM,
-          height: LABEL_HEIGHT + layout.plan.storeHead - RIM,
+          width: gap - 2 * PADDING,
+          height: LABEL_HEIGHT + layout.plan.storeHead - PADDING,
         };
   const a = overview.groups[from]?.zone;
   const b = overview.groups[to]?.zone;
@@ -100,18 +100,18 @@ interface LabelProps extends HTMLAttributes<HTMLElement> {
 }
 
 /** A zone's name or a link's delay. In a lesson it is clickable only if the step or challenge allows cutting the link. */
-function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
+function Label({ a, b, isCut = false, ...attributes }: LabelProps): ReactNode {
   const tools = useContext(ZoneTools);
   const isDetached = useDetached() !== null;
   const hasTools = useRoute(isOnBench);
   const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
   const refs = [`zones:${a}-${b}`, `zones:${b}-${a}`];
   const handle = useScene(tryShown)?.handles.find(({ on }) => refs.includes(on ?? ''));
-  const button = { ...look, 'aria-label': look.title };
+  const button = { ...attributes, 'aria-label': attributes.title };
   if (handle !== undefined && !hasTools)
     return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;
   if (!a || b === undefined || !tools || isDetached || !(hasTools || mayCut))
-    return <p {...look} />;
+    return <p {...attributes} />;
   const opener = <button type="button" {...button} />;
   return <tools.ZoneMenu opener={opener} a={a} b={b} onlyCuts={!hasTools} />;
 }

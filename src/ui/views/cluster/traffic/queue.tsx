@@ -25,7 +25,7 @@ const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
 const LINE_HEIGHT = 14;
 /** Below this spacing, squares are filled, because an outlined one would look like a faint dot. */
-const OUTLINED = 10;
+const MIN_OUTLINED_PITCH = 10;
 /** How far a count beside its pile may extend past its queue. The last store's count extends into the margin. */
 const OVERHANG = 14;
 
@@ -54,7 +54,7 @@ interface QueueLayout {
   readonly place: CSSProperties;
 }
 
-/** Lays out the pile and its counts (queued, and waiting for a key). If they do not fit beside it, the larger goes above. */
+/** Lays out the pile and its two counts. If they do not fit beside the pile, only the larger is shown, above it. */
 function queueLayoutOf({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): QueueLayout {
   const count = queued + keyWaits.count;
   const middle = box.width / 2;
@@ -79,8 +79,8 @@ function queueLayoutOf({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props)
   }
   const keyLabel = keyLabelIn(box.width);
   const isWrapped = keyLabel !== null && textWidth(keyLabel, size, true) > box.width;
-  const taken = (isLaneTaken ? COUNT_HEIGHT : 0) + (isWrapped ? LINE_HEIGHT - 4 : 0);
-  const pile = pileOf(count, box.width - 4, Math.max(4, box.height - taken));
+  const reservedHeight = (isLaneTaken ? COUNT_HEIGHT : 0) + (isWrapped ? LINE_HEIGHT - 4 : 0);
+  const pile = pileOf(count, box.width - 4, Math.max(4, box.height - reservedHeight));
   const place = { left: middle, bottom: pile.height + 2, translate: '-50%', maxWidth: box.width };
   return {
     pile,
@@ -123,7 +123,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
           <path
             className="key-squares"
             data-mark="key-wait"
-            data-small={pile.pitch < OUTLINED || undefined}
+            data-small={pile.pitch < MIN_OUTLINED_PITCH || undefined}
             strokeWidth={pile.pitch * 0.1}
             d={points
               .slice(0, keyWaits.count)

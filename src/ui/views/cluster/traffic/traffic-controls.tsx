@@ -118,40 +118,40 @@ interface RateProps {
 }
 
 function Rate({ rate, change, children }: RateProps): ReactNode {
-  const [held, setHeld] = useState<number | null>(null);
+  const [draft, setDraft] = useState<number | null>(null);
   // Keep the latest value in a ref, because the pointer can be released before its last move has rendered.
   const newest = useRef<number | null>(null);
   const cancelDebounce = useRef<Cancel>(undefined);
   useEffect(() => () => cancelDebounce.current?.(), []);
-  const hold = (value: number | null): void => {
+  const updateDraft = (value: number | null): void => {
     cancelDebounce.current?.();
     newest.current = value;
-    setHeld(value);
+    setDraft(value);
   };
-  const release = (): void => {
+  const commit = (): void => {
     if (newest.current !== null && newest.current !== rate) change({ rate: newest.current });
-    hold(null);
+    updateDraft(null);
   };
   const debounce = (): void => {
     cancelDebounce.current?.();
-    cancelDebounce.current = postpone(KEYS_DEBOUNCE_MS, release);
+    cancelDebounce.current = postpone(KEYS_DEBOUNCE_MS, commit);
   };
-  const text = t('{rate} a second', { rate: held ?? rate });
+  const text = t('{rate} a second', { rate: draft ?? rate });
   return (
     <div className="traffic-rate">
       <Slider
         className="slider"
         name={t('Requests a second')}
         says={text}
-        value={Math.max(RATE_STEP, held ?? rate)}
+        value={Math.max(RATE_STEP, draft ?? rate)}
         min={RATE_STEP}
         max={RATE_MAX}
         step={RATE_STEP}
-        onChoose={hold}
-        onPointerUp={release}
-        onPointerCancel={() => hold(null)}
+        onChoose={updateDraft}
+        onPointerUp={commit}
+        onPointerCancel={() => updateDraft(null)}
         onKeyUp={debounce}
-        onBlur={release}
+        onBlur={commit}
       />
       <span aria-hidden="true">{text}</span>
       {children}

@@ -36,12 +36,13 @@ export const PILE = 52;
 export function controlLines(width: number, load: Load | null): number {
   // With a mix of reads and writes, the two buttons also show percentages, which takes more width.
   const available = width - ((load?.reads ?? 0) % 100 > 0 ? 70 : 0);
-  return load?.kind !== 'traffic' || available < 590 ? 0 : available < 960 ? 2 : 1;
+  if (load?.kind !== 'traffic' || available < 590) return 0;
+  return available < 960 ? 2 : 1;
 }
 
 export const queueId = (store: NodeId): string => `queue/${store}`;
 
-/** PD and the clients other than the sender. A phone shows them only when they have something to report. */
+/** Returns PD and the clients that send no load. A phone shows them only when they have something to report. */
 function othersOf({ clients, pd, faults }: Overview, { width, canSteer }: LayoutSpace): NodeId[] {
   const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
   const all = [...clients, ...members];
@@ -72,15 +73,13 @@ function planActors(overview: Overview, size: LayoutSpace): ActorsPlan {
   const y = others.length > 0 || size.hasCorner ? line + 11 : 4;
   const sender = overview.traffic?.sender;
   if (!sender) return { boxes, bottom: y };
-  const height =
-    size.canSteer && controlLines(width, sender.load) === 2
-      ? 80
-      : narrow && size.canSteer
-        ? 56
-        : 46;
+  let height = 46;
+  if (size.canSteer && controlLines(width, sender.load) === 2) height = 80;
+  else if (size.canSteer && narrow) height = 56;
   return { boxes: [...boxes, [sender.client, { x, y, width, height }]], bottom: y + height };
 }
 
+/** Computes the measurements that do not depend on which rows are expanded. */
 function frameOf(overview: Overview, size: LayoutSpace) {
   const { groupedBy, faults, rows, traffic } = overview;
   const narrow = isNarrow(size.width);
@@ -99,10 +98,9 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   const above = actors.bottom + lane + spread.caption;
   const free = size.height - above - storeHead - footer - spaces * CAPTION;
-  const name = spread.gutter === 0 ? LABEL_HEIGHT + 2 : 0;
-  const queue = hasCosts
-    ? clamp(narrow && lane >= PILL_LANE ? 32 : 24, free - rows.length * (ROW.usual + name), PILE)
-    : 0;
+  const nameHeight = spread.gutter === 0 ? LABEL_HEIGHT + 2 : 0;
+  const minQueue = narrow && lane >= PILL_LANE ? 32 : 24;
+  const queue = hasCosts ? clamp(minQueue, free - rows.length * (ROW.usual + nameHeight), PILE) : 0;
   return {
     ...spread,
     actors,
@@ -111,17 +109,17 @@ function frameOf(overview: Overview, size: LayoutSpace) {
     storeHead,
     footer,
     laneY: actors.bottom + lane / 2,
-    name,
+    nameHeight,
     free: free - queue,
   };
 }
 
 /** How many rows to expand: all if they fit, and otherwise only the `chosen` ones, so that rows never move unprompted. */
 export function rowsThatFit(overview: Overview, size: LayoutSpace, chosen: number): number {
-  const { free, name } = frameOf(overview, size);
+  const { free, nameHeight } = frameOf(overview, size);
   const count = overview.rows.length;
-  if (count === 1 || count * (ROW.lowest + name) <= free) return count;
-  return Math.min(chosen, Math.max(1, Math.floor(free / 2 / (ROW.usual + name))));
+  if (count === 1 || count * (ROW.lowest + nameHeight) <= free) return count;
+  return Math.min(chosen, Math.max(1, Math.floor(free / 2 / (ROW.usual + nameHeight))));
 }
 
 export function planTraffic(
@@ -131,15 +129,15 @@ export function planTraffic(
   open: readonly Bytes[],
 ): PicturePlan {
   const frame = frameOf(overview, size);
-  const { column, free, name, queue, caption } = frame;
+  const { column, free, nameHeight, queue, caption } = frame;
   const closed = rows.length - open.length;
-  const share = closed > 0 ? ROW.usual : Math.floor(free / Math.max(1, open.length)) - name;
+  const share = closed > 0 ? ROW.usual : Math.floor(free / Math.max(1, open.length)) - nameHeight;
   const row = clamp(ROW.lowest, share, ROW.highest);
   const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
-  const spare = Math.max(Math.min(40, 5 * closed), free - open.length * (row + name));
+  const spare = Math.max(Math.min(40, 5 * closed), free - open.length * (row + nameHeight));
   const stripe = Math.min(TOUCH_TARGET, spare / Math.max(1, closed));
   const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (startKey) =>
-    open.includes(startKey) ? row + name : stripe,
+    open.includes(startKey) ? row + nameHeight : stripe,
   );
   const height = Math.max(size.height, Math.floor(bottom + frame.footer));
   for (const store of stores)
@@ -165,7 +163,7 @@ export function planTraffic(
     caption: caption + queue,
     gutter: frame.gutter,
     card: { width: column - 2 * inset, height: row - gap, inset },
-    cardTop: (_store, startKey) => boxIn(boxes, idOf.row(startKey)).y + name,
+    cardTop: (_store, startKey) => boxIn(boxes, idOf.row(startKey)).y + nameHeight,
   };
 }
 

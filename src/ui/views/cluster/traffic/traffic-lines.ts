@@ -10,7 +10,7 @@ import { PILL_LANE } from './traffic-layout.ts';
 
 export const trafficLines: typeof pictureLinesOf = (usual, ...rest) => {
   const drawn = { ...usual, routes: trafficRoutes(usual) };
-  return [...feedLines(drawn), ...pictureLinesOf(drawn, ...rest)];
+  return [...senderLinks(drawn), ...pictureLinesOf(drawn, ...rest)];
 };
 
 /** Returns the routes for static lines under traffic. Messages keep the usual routes, which avoid the rate labels. */
@@ -48,8 +48,8 @@ function trafficRoutes({ overview, rows, layout, routes: usual }: DrawnCluster):
   };
 }
 
-/** A link is solid while it carries requests. A faulty link shows its fault instead. */
-function feedLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
+/** The links from the client that sends the load to the stores. Idle ones are dashed, and faulty ones are left out. */
+function senderLinks({ overview, layout, routes }: DrawnCluster): PictureLine[] {
   const { traffic, faults, groups, groupedBy } = overview;
   const from = traffic?.sender?.client;
   if (from === undefined) return [];

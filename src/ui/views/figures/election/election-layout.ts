@@ -63,7 +63,7 @@ export interface ElectionLayout {
   readonly stacks: Box;
 }
 
-/** Checks whether the panel is wide enough to list a lone candidate's missing votes beside its stack instead of below it. */
+/** Whether there is room to list a lone candidate's missing votes beside its stack of ballots instead of below it. */
 export const hasListBeside = (
   { facts, room }: ElectionProps,
   { candidacies }: VoteRound,
@@ -122,13 +122,13 @@ function endOf(
   deadlines: readonly Deadline[],
 ) {
   const after = facts.hasPreVote ? AFTER_QUIET_RETURN : AFTER_RETURN;
-  const furthest = grips.flatMap(({ held, at }) =>
+  const handleEnds = grips.flatMap(({ held, at }) =>
     held.values.map((value) => at(value) + (held.place === 'heal' ? after : 0)),
   );
   const last = Math.max(
     facts.to,
     facts.from + MIN_SPAN,
-    ...furthest,
+    ...handleEnds,
     ...deadlines.map(({ at }) => at),
   );
   return axisEnd(facts.from, last + (last - facts.from) * 0.03);
@@ -160,8 +160,8 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
   // With handles, always reserve space for ballots, so that the lanes stay put if a drag removes the only round.
   const mayHaveBallots = props.handles.length > 0 && !facts.show.includes('no-ballots');
   const hasStacks = facts.opened.length > 0 || mayHaveBallots;
-  const at = (part: number) => {
-    const between = (least: number, most: number): number => least + (most - least) * part;
+  const heightsAt = (fraction: number) => {
+    const between = (low: number, high: number): number => low + (high - low) * fraction;
     const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 88 : 120);
     const gap = between(narrow ? 4 : 8, hasStacks ? 32 : 40);
     const head = between(narrow ? 16 : 20, 32);
@@ -175,11 +175,11 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
     const total = head + lanes + AXIS + (hasStacks ? funnel + stacks : 0);
     return { lane, gap, head, client, funnel, stacks, total };
   };
-  const least = at(0).total;
-  const most = at(1).total;
-  const title = room.height - least < 70 ? 0 : narrow ? 26 : 36;
-  const part = Math.max(0, Math.min(1, (room.height - title - 2 - least) / (most - least)));
-  return { ...at(part), title };
+  const minTotal = heightsAt(0).total;
+  const maxTotal = heightsAt(1).total;
+  const title = room.height - minTotal < 70 ? 0 : narrow ? 26 : 36;
+  const fit = (room.height - title - 2 - minTotal) / (maxTotal - minTotal);
+  return { ...heightsAt(Math.max(0, Math.min(1, fit))), title };
 }
 
 export function layOutElection(props: ElectionProps): ElectionLayout {

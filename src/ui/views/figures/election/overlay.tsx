@@ -23,7 +23,7 @@ function between(from: PlacedLane, to: PlacedLane, [x1, x2]: readonly [number, n
   return { from: { x: x1, y: from.y + edge }, to: { x: x2, y: to.y - edge } };
 }
 
-function requestsOf(
+function voteRequestArrows(
   { facts }: ElectionProps,
   layout: ElectionLayout,
 ): (Segment & { isDashed: boolean })[] {
@@ -41,7 +41,7 @@ function requestsOf(
   });
 }
 
-function heartbeatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
+function heartbeatArrows({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
   if (!facts.show.includes('heartbeats')) return [];
   const { x } = layout.lanes;
   const leaderAt = (at: number) =>
@@ -103,8 +103,8 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
     const y = laneOf(layout, store)?.y ?? 0;
     return { store, length, from: { x: x(from), y }, to: { x: x(at), y } };
   });
-  const requests = requestsOf(props, layout);
-  const beats = heartbeatsOf(props, layout);
+  const requests = voteRequestArrows(props, layout);
+  const beats = heartbeatArrows(props, layout);
   const boxes = [
     ...clocks.map((at) => around(at, radius)),
     ...remainders.map(({ to }) => around(to, radius)),

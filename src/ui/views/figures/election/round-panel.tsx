@@ -1,5 +1,5 @@
-// Draws the Election figure's expanded rounds. Each is a band across the lanes that widens into a panel, with a stack of
-// ballots for each candidate.
+// Draws the rounds of voting in the Election figure. Each round is a band across the lanes that widens into a panel,
+// with a stack of ballots for each candidate.
 
 import { range } from 'd3';
 import type { ReactNode } from 'react';
@@ -63,7 +63,7 @@ function Stack(props: StackProps): ReactNode {
   const granted = votes.filter(isGranted);
   const height = Math.min(0.84 * slot, foot.width / 2);
   const largest = Math.max(small, Math.min(24, height / 2));
-  const piled = (k: number): Box => ({
+  const stackedBox = (k: number): Box => ({
     ...foot,
     height,
     y: foot.y - (k + 1) * slot - (k < needed ? 0 : line),
@@ -86,9 +86,9 @@ function Stack(props: StackProps): ReactNode {
   const size = Math.min(20, foot.height - 8);
   return (
     <>
-      {granted.map((vote, k) => ballot(vote, piled(k)))}
+      {granted.map((vote, k) => ballot(vote, stackedBox(k)))}
       {range(granted.length, needed).map((k) => (
-        <Ballot key={k} {...piled(k)} width={height} state="missing" size={small} />
+        <Ballot key={k} {...stackedBox(k)} width={height} state="missing" size={small} />
       ))}
       <Line from={foot} to={{ ...foot, x: foot.x + foot.width }} kind="strong" />
       <Label
@@ -105,7 +105,7 @@ function Stack(props: StackProps): ReactNode {
   );
 }
 
-/** The line that a stack must reach, with its label at the end. */
+/** Draws the labeled line that a stack of ballots must reach to win. */
 function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): ReactNode {
   const isHighlighted = isMarked('mark:majority') && round === facts.opened.at(-1);
   const wordings = majorityWords(round.needed ?? 0);
@@ -193,11 +193,11 @@ function Panel(props: PanelProps): ReactNode {
 /** Draws the rounds below the lanes. A lone panel is only as wide as its stacks need, and stays near its band. */
 export function Rounds(props: Props): ReactNode {
   const { facts, room, narrow, isSecret, layout } = props;
-  const { stacks: all, lanes } = layout;
+  const { stacks: area, lanes } = layout;
   const small = minFontSize(narrow);
   const [gap, overhang] = narrow ? [8, 6] : [24, 14];
-  const share = (all.width + gap) / facts.opened.length - gap;
-  let freeTo = room.width;
+  const share = (area.width + gap) / facts.opened.length - gap;
+  let captionLimit = room.width;
   // Place the newest round first, because its caption has priority.
   return facts.opened.toReversed().map((round, age) => {
     const left = lanes.x(round.from) - overhang;
@@ -205,15 +205,15 @@ export function Rounds(props: Props): ReactNode {
     const hasList = hasListBeside(props, round) && rowsOf(facts, round, isSecret).below > 0;
     const idealWidth = (round.candidacies.length + (hasList ? 1 : 0.4)) * WIDEST_COLUMN;
     const width = facts.opened.length > 1 ? share : Math.min(share, idealWidth);
-    const start = all.x + (facts.opened.length - 1 - age) * (share + gap);
+    const start = area.x + (facts.opened.length - 1 - age) * (share + gap);
     const x = Math.max(start, Math.min((left + right - width) / 2, start + share - width));
-    const box = { ...all, x, width };
+    const box = { ...area, x, width };
     const neck = Math.min(lanes.bottom + 26, box.y);
     const caption = roundCaption(round, facts);
     const half = textWidth(caption, small, true) / 2;
     const middle = Math.min((left + right) / 2, room.width - half);
-    const hasCaption = middle + half <= freeTo;
-    freeTo = middle - half - 8;
+    const hasCaption = middle + half <= captionLimit;
+    captionLimit = middle - half - 8;
     return (
       <g key={age}>
         <g className="election-round" data-newest={age === 0 || undefined}>

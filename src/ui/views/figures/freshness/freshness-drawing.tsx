@@ -79,11 +79,11 @@ const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row
     const end = Math.max(lockedFrom ?? now, versions.at(-1)?.from ?? 0);
     const moment = row === keys.length - 1 && !isSecret ? (read?.moment ?? -1) : -1;
     const bars = versions.map(({ from, value }, i): LaneBar => {
-      const word = value === null ? t('deleted') : shown(value);
+      const text = value === null ? t('deleted') : shown(value);
       const to = versions[i + 1]?.from ?? end;
       const isRead = from <= moment && moment < to;
       const isOld = isRead && i < versions.length - 1;
-      const labels = isOld ? [t('old version: {value}', { value: word }), word] : [word];
+      const labels = isOld ? [t('old version: {value}', { value: text }), text] : [text];
       return { key: `${i}`, from, to, hue: isRead ? 'ink' : 'cloth', look: 'soft', labels };
     });
     const ref = `lock:${name}`;
@@ -104,25 +104,25 @@ const fallbackStores = ({ facts: { read }, isSecret }: Pick<Props, 'facts' | 'is
 const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
   facts.replicas.map(({ store, isUp, leads, safeUntil }) => {
     const key = `store:${store}`;
-    const isAsked = store === facts.read?.asked || isMarked(key);
-    const hasWords = !isSecret && facts.isOn && isUp && (isAsked || facts.read === null);
+    const isReadTarget = store === facts.read?.asked || isMarked(key);
+    const hasLabels = !isSecret && facts.isOn && isUp && (isReadTarget || facts.read === null);
     const safe: LaneBar = {
       key: 'safe',
       from: -Infinity,
       to: safeUntil === null || (isSecret && !facts.marksSafe) ? -Infinity : safeUntil,
       hue: 'commit',
       look: 'soft',
-      labels: hasWords
+      labels: hasLabels
         ? [t('answers alone, up to its safe timestamp'), t('answers alone'), t('safe')]
         : [],
       refs: ['mark:safe'],
-      isMarked: isAsked && isMarked('mark:safe'),
+      isMarked: isReadTarget && isMarked('mark:safe'),
     };
-    const refuses = hasWords && !leads ? [t('not ready: ask the leader'), t('not ready')] : [];
+    const refusals = hasLabels && !leads ? [t('not ready: ask the leader'), t('not ready')] : [];
     const labels =
       leads && fallbackStores({ facts, isSecret }).includes(store)
         ? [t('checks for a lock, and answers'), t('checks locks')]
-        : refuses;
+        : refusals;
     const rest = { key: 'rest', from: safe.to, to: facts.now, labels };
     const status = !isUp ? t('down') : leads ? t('leader') : null;
     const look = !isUp ? 'down' : leads ? 'leader' : 'follower';

@@ -5,9 +5,10 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { HandlePlacement, HandleState } from '../../../drawing/handle.tsx';
 
+/** A value that the user can change by dragging part of a figure. */
 export interface HandleRef extends HandleState<HandleValue> {
   readonly name: string;
-  /** The two parts of the handle's `on` field. For `timer:s1`, `place` is `timer` and `of` is `s1`. */
+  /** What the handle is attached to. If the lesson says `on: timer:s1`, then `place` is `timer` and `of` is `s1`. */
   readonly place: string | null;
   readonly of: string | null;
   /** The time at which a run changed by this handle diverges from the lesson's original run. */

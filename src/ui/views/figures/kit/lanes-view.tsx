@@ -68,7 +68,7 @@ interface AxisProps {
 
 /** The height that an axis with one line of labels needs below its line. */
 export const AXIS = 28;
-const TICKS_APART = 170;
+const TICK_SPACING = 170;
 
 export function TimeAxis(props: AxisProps): ReactNode {
   const { layout, y, zero = 0, named = [], until = Infinity, avoid } = props;
@@ -80,9 +80,9 @@ export function TimeAxis(props: AxisProps): ReactNode {
     const right = x(to);
     const isCut = i % 2 === 1;
     // A short section between two compressed intervals has no room for ticks.
-    const isBare = zero === null || isCut || right - left < TICKS_APART;
-    const count = Math.max(3, (right - left) / TICKS_APART);
-    const times = isBare ? [] : ticks(from - zero, to - zero, count);
+    const hasNoTicks = zero === null || isCut || right - left < TICK_SPACING;
+    const count = Math.max(3, (right - left) / TICK_SPACING);
+    const times = hasNoTicks ? [] : ticks(from - zero, to - zero, count);
     const marks = times.map((time) => ({
       at: time + (zero ?? 0),
       text: time === 0 ? '0' : duration(time),

@@ -35,7 +35,7 @@ interface NameCardProps extends NameCardData {
 }
 
 /** `StoreCard` draws the name this much larger than the status. */
-const NAME = 1.35;
+const NAME_SCALE = 1.35;
 
 export function NameCard(props: NameCardProps): ReactNode {
   const { name, status, look, refs, box, narrow, isMarked } = props;
@@ -50,16 +50,16 @@ export function NameCard(props: NameCardProps): ReactNode {
     );
   }
   const inner = box.width - 2 * Math.min(0.8 * small, box.width / 10) - 2;
-  const nameWidth = textWidth(name, NAME * small, true);
+  const nameWidth = textWidth(name, NAME_SCALE * small, true);
   // The status goes beside or below the name, and is omitted if it fits in neither place.
-  const before = box.height >= 3 * small ? 0 : nameWidth + small / 2;
+  const statusOffset = box.height >= 3 * small ? 0 : nameWidth + small / 2;
   const words =
-    status !== null && before + textWidth(status, small, look === 'leader') <= inner
+    status !== null && statusOffset + textWidth(status, small, look === 'leader') <= inner
       ? status
       : null;
   // If there is no status, shrink a long name before truncating it.
   const size =
-    words === null ? Math.max(small / NAME, small * Math.min(1, inner / nameWidth)) : small;
+    words === null ? Math.max(small / NAME_SCALE, small * Math.min(1, inner / nameWidth)) : small;
   return (
     <HtmlBox refs={refs} box={box} size={size} isMarked={isMarked}>
       <StoreCard look={look} name={name} words={words} data-stacked={isTall || undefined} />

@@ -12,7 +12,7 @@ interface TextStyle {
   /** The text's color, which is muted by default. Every color except the neutral `cloth` also makes it bold. */
   readonly hue?: Hue;
   readonly refs?: readonly string[];
-  /** Whether the lesson highlights this note. Such notes are placed first, and are shortened before their font shrinks. */
+  /** A note that the lesson highlights is placed first, and shortened before its font shrinks. */
   readonly isMarked?: boolean;
   readonly isCentered?: boolean;
   /** Whether the text sits on a solid tile of the same hue. */

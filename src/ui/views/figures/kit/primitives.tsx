@@ -54,7 +54,7 @@ function useMarkable(refs: readonly string[]) {
   return { 'data-ref': refs.join(' '), 'data-lit': isLit || undefined, ...highlightOnHover(ref) };
 }
 
-/** An entity that a lesson's text can refer to. It is highlighted along with the words that refer to it. */
+/** Wraps a part of a figure that a lesson's text can refer to. Hovering over the part or the text highlights both. */
 export const Markable = ({ refs, children }: { refs: readonly string[]; children: ReactNode }) => (
   <g className="figure-thing" {...useMarkable(refs)}>
     {children}

@@ -81,12 +81,8 @@ export function WordBox(props: WordBoxProps): ReactNode {
   );
 }
 
-type OffDisk = readonly [
-  state: CellContent['state'],
-  tone: Hue,
-  why: readonly string[],
-  mark?: string,
-];
+/** How to draw an entry that is not on a replica's disk. */
+type OffDisk = readonly [state: CellContent['state'], tone: Hue, note: string[], ref?: string];
 
 const OFF_DISK = {
   memory: (): OffDisk => ['memory', 'replication', [t('in memory'), t('memory')], 'mark:memory'],
@@ -108,9 +104,9 @@ function contentOf({ facts }: LogsContext, { store }: LogsRow, cell: LogsCell): 
     return { state: 'disk', tone: termHue(facts, term), main, note, refs };
   }
   const { index, term, content } = cell.entry;
-  const what = contentLabel(cell.entry);
-  const when = t('term {term}', { term });
-  const [main, note] = facts.stressesTerms ? [when, what] : [what, when];
+  const contentText = contentLabel(cell.entry);
+  const termText = t('term {term}', { term });
+  const [main, note] = facts.stressesTerms ? [termText, contentText] : [contentText, termText];
   const key = content.type === 'put' ? [`key:${content.key}`] : [];
   const refs = [`entry:${store}/${index}`, `entry:${index}`, `term:${term}`, ...key];
   if (cell.kind !== 'disk') {
@@ -123,11 +119,9 @@ function contentOf({ facts }: LogsContext, { store }: LogsRow, cell: LogsCell): 
   // If no disk count is shown below the column, the entry itself says where it is stored.
   if (progress === undefined)
     return { ...face, note: [facts.showsCounts ? note : STATE_WORDS.disk()] };
-  const word =
-    STATE_WORDS[
-      index <= progress.applied ? 'applied' : index <= progress.commit ? 'committed' : 'disk'
-    ]();
-  return { ...face, note: [`${note} · ${word}`, word] };
+  const unappliedState = index <= progress.commit ? 'committed' : 'disk';
+  const status = STATE_WORDS[index <= progress.applied ? 'applied' : unappliedState]();
+  return { ...face, note: [`${note} · ${status}`, status] };
 }
 
 function compactedContent({ store, first, isFromSnapshot }: LogsRow): CellContent {
@@ -153,6 +147,7 @@ const incomingSnapshotContent = ({ facts }: LogsContext): CellContent => ({
 interface RowCellsProps {
   readonly context: LogsContext;
   readonly row: LogsRow;
+  /** The row's index. */
   readonly at: number;
   /** The column whose empty cells are reserved for the handle and its drop targets. */
   readonly reserved: number | null;
@@ -164,7 +159,7 @@ export function RowCells({ context, row, at, reserved }: RowCellsProps) {
   const compacted = cells.findLastIndex((cell) => cell?.kind === 'compacted');
   const free = cells.findLastIndex((cell) => cell !== null) + 1;
   const tile = (face: CellContent, left: number, right: number, id: string) => {
-    // Outline a cell only if the highlight is specific to it, and not for a whole term, log or column (which is enlarged).
+    // Outline a cell only if the lesson highlights that very cell, rather than its whole term, log or column.
     const specific = face.refs.filter((ref) => !/^(?:entry:\d|term:|log:)/.test(ref));
     return (
       <WordBox

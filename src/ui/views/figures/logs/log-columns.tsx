@@ -45,6 +45,7 @@ export function CommitBand({ context, children }: { context: LogsContext; childr
 
 interface ColumnProps {
   readonly context: LogsContext;
+  /** The column's index. */
   readonly at: number;
   readonly outcome: EntryOutcome;
 }
@@ -144,14 +145,14 @@ export function ColumnFrames({ context }: { readonly context: LogsContext }) {
     // Outline the majority only for the entry under discussion. If all committed entries had one, none would stand out.
     const isPartial = outcome?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
-    const isInQuestion =
+    const isDiscussed =
       marked[at] === true ? isPartial || isMarked('mark:majority') : isPartial && isSubject;
     return (
       <g key={from}>
         <Markable refs={[`entry:${from}`]}>
           <CenteredLabel x={centreOf(box).x} y={layout.heading} {...name} />
         </Markable>
-        {outcome?.hasMajority === true && isInQuestion && (
+        {outcome?.hasMajority === true && isDiscussed && (
           <Majority context={context} at={at} outcome={outcome} />
         )}
         {facts.showsCounts && outcome !== null && (

@@ -93,8 +93,8 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[])
       rows.some(({ store }) => isMarked(`entry:${store}/${from}`)) ||
       (isAboutSubject && from === subject?.entry.index),
   );
-  const held = handles.find(({ place }) => place === 'copy');
-  const copy = held === undefined ? null : copyPlanOf(facts, columns, held);
+  const copyHandle = handles.find(({ place }) => place === 'copy');
+  const copy = copyHandle === undefined ? null : copyPlanOf(facts, columns, copyHandle);
   const side = sideOf(props, copy);
   const needs = {
     space: props.room,

@@ -40,7 +40,7 @@ export function copyPlanOf(
   return { held, column, source, targets, home };
 }
 
-function homeOf({ layout }: LogsContext, { column, source, home }: CopyHandlePlan): Point {
+function restingPoint({ layout }: LogsContext, { column, source, home }: CopyHandlePlan): Point {
   const box = boxOver(layout, [column, home ?? source]);
   return centreOf(home === null ? { ...box, ...layout.side } : box);
 }
@@ -51,7 +51,7 @@ export function DropTargets({ context, copy }: { context: LogsContext; copy: Cop
   const [first] = copy.targets;
   if (first === undefined) return null;
   const source = boxOver(layout, [copy.column, copy.source]);
-  const home = homeOf(context, copy);
+  const home = restingPoint(context, copy);
   const isBetween = copy.home === copy.source + 1;
   // End the arrow at the handle if reaching the target would cross a row that already has the entry.
   const end = first === copy.source + 2 ? boxOver(layout, [copy.column, first]).y : home.y;
@@ -95,7 +95,7 @@ export function copyHandles(context: LogsContext, copy: CopyHandlePlan | null): 
     handleSize(held.label(value), narrow).width <= available + gap ? held.label(value) : t('Copy');
   const spot = (value: HandleValue): Point => centreOf(boxOf(value));
   const name = held.label(values[0] ?? '');
-  return [{ held: { ...held, values, label }, spot, home: homeOf(context, copy), name }];
+  return [{ held: { ...held, values, label }, spot, home: restingPoint(context, copy), name }];
 }
 
 export function powerHandles(

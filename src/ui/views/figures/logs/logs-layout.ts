@@ -21,15 +21,8 @@ export interface LogsNeeds {
   readonly hasFoot: boolean;
 }
 
-interface Span {
-  readonly x: number;
-  readonly width: number;
-}
-
-interface Band {
-  readonly y: number;
-  readonly height: number;
-}
+type Span = Pick<Box, 'x' | 'width'>;
+type Band = Pick<Box, 'y' | 'height'>;
 
 export interface LogsLayout extends Size {
   readonly narrow: boolean;
@@ -68,6 +61,7 @@ const PHONE = 480;
 const MARKED_SCALE = 1.3;
 
 function horizontalLayout({ space, narrow, marked, side }: LogsNeeds) {
+  // The index into the lists of phone, narrow and wide sizes.
   const tier = narrow ? Number(space.width >= PHONE) : 2;
   const gap = [8, 12, 22][tier] ?? 0;
   const edge = narrow ? 4 : 6;
@@ -91,13 +85,13 @@ function horizontalLayout({ space, narrow, marked, side }: LogsNeeds) {
 }
 
 function verticalLayout({ space, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
-  const isLow = narrow || space.height < (hasRead ? 420 : 300) + 44 * rows;
-  const title = isLow ? 0 : 40;
-  const [tab, heading] = isLow ? [20, narrow ? 26 : 32] : [28, 36];
-  const tag = !hasFoot ? 0 : isLow ? (narrow ? 18 : 22) : 27;
+  const isCompact = narrow || space.height < (hasRead ? 420 : 300) + 44 * rows;
+  const title = isCompact ? 0 : 40;
+  const [tab, heading] = isCompact ? [20, narrow ? 26 : 32] : [28, 36];
+  const tag = !hasFoot ? 0 : isCompact ? (narrow ? 18 : 22) : 27;
   const foot = !hasFoot ? 0 : narrow ? 28 : 54;
   const [low, high] = hasRead ? [116, 150] : hasClient ? [50, 70] : [0, 0];
-  const client = isLow ? low : high;
+  const client = isCompact ? low : high;
   const fixed = title + tab + heading + tag + foot + client + (hasClient ? 8 : 4);
   const pitch = Math.max(
     36,
@@ -111,7 +105,7 @@ function verticalLayout({ space, narrow, rows, hasClient, hasRead, hasFoot }: Lo
   return {
     height,
     rowGap,
-    title: isLow ? null : y + 14,
+    title: isCompact ? null : y + 14,
     tab: { y: y + title, height: tab },
     heading: y + title + tab + heading / 2,
     rows: range(rows).map((row) => ({ y: top + pitch * row, height: pitch - rowGap })),

@@ -46,26 +46,19 @@ function outcomeWords(
   ];
 }
 
-function Votes({
-  context,
-  forecast,
-  box,
-}: {
-  context: LogsContext;
-  forecast: VoteForecast;
-  box: Box;
-}) {
+function Votes(props: { context: LogsContext; forecast: VoteForecast; box: Box }) {
+  const { context, forecast, box } = props;
   const { facts, layout, isMarked } = context;
   const { narrow } = layout;
-  const least = minFontSize(narrow);
+  const small = minFontSize(narrow);
   const { pad, xOf, width, line } = ballotsOf(context);
   const isRival = rivalsIn(facts).includes(forecast.store);
-  const hasWords = box.height >= least + 22;
-  const height = Math.min(narrow ? 16 : 36, box.height - (hasWords ? least + 12 : 6));
+  const hasWords = box.height >= small + 22;
+  const height = Math.min(narrow ? 16 : 36, box.height - (hasWords ? small + 12 : 6));
   const hasNames = !narrow && width >= 26 && height >= 26;
-  const y = box.y + (box.height - height - (hasWords ? least + 7 : 0)) / 2;
+  const y = box.y + (box.height - height - (hasWords ? small + 7 : 0)) / 2;
   const wordings = outcomeWords(context, forecast).slice(Number(narrow));
-  const words = fitted(wordings, [least, least + (isRival ? 3 : 0)], box.width - pad - 3);
+  const words = fitted(wordings, [small, small + (isRival ? 3 : 0)], box.width - pad - 3);
   return (
     <Markable refs={isRival ? ['mark:rival', 'mark:votes'] : ['mark:votes']}>
       {isRival && (
@@ -82,7 +75,7 @@ function Votes({
         const name = hasNames && voter !== undefined ? nodeName(voter) : undefined;
         const state = voter === undefined ? 'missing' : 'given';
         return (
-          <Ballot key={i} x={xOf(i)} y={y} width={width} height={height} state={state} size={least}>
+          <Ballot key={i} x={xOf(i)} y={y} width={width} height={height} state={state} size={small}>
             {name}
           </Ballot>
         );
@@ -91,7 +84,7 @@ function Votes({
       {hasWords && (
         <Label
           x={box.x + pad}
-          y={y + height + least / 2 + 7}
+          y={y + height + small / 2 + 7}
           {...words}
           weight={isRival ? 600 : 400}
           hue={isRival ? 'fault' : 'cloth'}

@@ -36,13 +36,8 @@ export const CommitPoints = ({ context: { layout, columns }, read }: Props): Rea
   });
 
 /** Draws the value in each store's data and, if there is room, the client that is reading it. */
-export function DataColumn({
-  context,
-  data,
-}: {
-  context: LogsContext;
-  data: StoreData;
-}): ReactNode {
+export function DataColumn(props: { context: LogsContext; data: StoreData }): ReactNode {
+  const { context, data } = props;
   const { read } = context.facts;
   const { layout, isMarked } = context;
   const { side, narrow, heading } = layout;
@@ -56,7 +51,7 @@ export function DataColumn({
         const row = layout.rows[at];
         if (row === undefined) return null;
         const box = grown({ x, width, ...row }, 0, Math.min(0, (84 - row.height) / 2));
-        const isAsked = read !== null && store === read.attempt?.store;
+        const isReadTarget = read !== null && store === read.attempt?.store;
         const y = box.y + box.height / 2;
         return (
           <g key={store}>
@@ -86,7 +81,7 @@ export function DataColumn({
                 />
               )}
             </HtmlBox>
-            {isAsked && !narrow && <Reader context={context} read={read} data={box} />}
+            {isReadTarget && !narrow && <Reader context={context} read={read} data={box} />}
           </g>
         );
       })}

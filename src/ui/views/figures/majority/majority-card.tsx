@@ -75,7 +75,7 @@ function Switch({ card, held }: { card: Card; held: HandleRef }): ReactNode {
   const action = actionOf(card, held);
   if (!held.values.includes(action)) return null;
   const { icon, name } = ACTIONS[action];
-  // Ignore a repeated click, which would send the command twice because the card updates only after the cluster responds.
+  // Ignore a second click before the cluster responds and the card updates, or the command would be sent twice.
   const press = (): void => void (held.value === action || held.move(action));
   return (
     <button type="button" aria-label={name(nodeName(card.store))} onClick={press}>

@@ -102,16 +102,17 @@ const Cuts = ({ facts: { cards } }: Props): ReactNode =>
       ),
   );
 
-function Actor(props: Props & { name: string; of: string; remark: CardRemark | null }): ReactNode {
-  const { name, of, remark, isMarked } = props;
+/** A card that says what PD or the client is doing. */
+function Actor(props: Props & { name: string; id: string; remark: CardRemark | null }): ReactNode {
+  const { name, id, remark, isMarked } = props;
   const words = remark && <b data-tone={remark.hue}>{remark.text}</b>;
   return (
     <HtmlMarkable
-      refs={[of]}
+      refs={[id]}
       className="majority-actor"
       style={{ width: `${textWidth(remark?.text ?? '', 1.1, true) + 4.5}em` }}
       aria-hidden="true"
-      data-marked={isMarked(of) || undefined}
+      data-marked={isMarked(id) || undefined}
     >
       <StoreCard look="follower" name={name} words={words} />
     </HtmlMarkable>
@@ -162,12 +163,12 @@ function MajorityDrawing(props: Props): ReactNode {
       </div>
       {!isSecret && !hasStacks && outlines.length < 2 && <ExchangeLines {...props} />}
       {hasLists && outlines.map((list) => <VoterList key={list.mark} {...props} list={list} />)}
-      {shows(facts, 'pd') && <Actor {...props} name={t('PD')} of="pd" remark={moveRemark(facts)} />}
+      {shows(facts, 'pd') && <Actor {...props} name={t('PD')} id="pd" remark={moveRemark(facts)} />}
       {shows(facts, 'client') && (
         <Actor
           {...props}
           name={nodeName(client)}
-          of={`client:${client}`}
+          id={`client:${client}`}
           remark={request && requestRemark(request)}
         />
       )}

@@ -24,9 +24,9 @@ export function Stacks(props: Props): ReactNode {
   const sizes = stackSizes({ ...facts, stores: Math.max(facts.stores, held?.values.length ?? 0) });
   const namesWidth = narrow ? 76 : 190;
   const column = Math.min(180, (room.width - namesWidth) / sizes.length);
-  const now = facts.count?.voters.length ?? 0;
+  const voterCount = facts.count?.voters.length ?? 0;
   // An even number of replicas tolerates no more failures than the odd number below it.
-  const even = now + (now % 2);
+  const even = voterCount + (voterCount % 2);
   const style = {
     height: stacksHeight(props),
     gridTemplateColumns: `${namesWidth}px`,
@@ -78,7 +78,7 @@ export function Stacks(props: Props): ReactNode {
             className="majority-stop"
             style={{ gridColumn: each + 1 }}
             aria-hidden="true"
-            data-now={each === now || undefined}
+            data-now={each === voterCount || undefined}
             data-free={held?.values.includes(each) || undefined}
             onClick={() => held?.values.includes(each) && held.move(each)}
           >
@@ -93,8 +93,8 @@ export function Stacks(props: Props): ReactNode {
 
 /** The dragged value until the cluster responds, and then the actual number of voters. */
 function thumbValue({ targets, count }: MajorityFacts, { value }: HandleRef): HandleValue {
-  const now = count?.voters.length ?? 0;
-  return value === null || targets.includes(Number(value)) ? now : value;
+  const voterCount = count?.voters.length ?? 0;
+  return value === null || targets.includes(Number(value)) ? voterCount : value;
 }
 
 const TRACK = 44;

@@ -27,7 +27,7 @@ export function remarksOf({ subject, show, from }: MergeFacts, box: PlacedBox): 
   return [t('serves the keys of both Regions'), t('serves all these keys')];
 }
 
-/** The stores, and whether each has completed a step. */
+/** A checklist of the stores, which shows whether each has merged, or has asked to roll the merge back. */
 export interface Tally {
   readonly stores: readonly { readonly store: string; readonly isDone: boolean }[];
   readonly captions: readonly string[];

@@ -125,7 +125,7 @@ function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box 
   const fit = Math.floor(Math.min(height / 2, width / (name.length + 1)));
   const size = Math.max(minFontSize(narrow), Math.min(row.key === null ? 16 : 26, fit));
   return (
-    <HtmlBox refs={refs} box={row.box} size={size} isMarked={refs.some((ref) => isMarked(ref))}>
+    <HtmlBox refs={refs} box={row.box} size={size} isMarked={refs.some(isMarked)}>
       <KeyTile name={name} state={row.count === 0 ? 'absent' : 'applied'} />
     </HtmlBox>
   );
@@ -144,7 +144,7 @@ function Stores({ tally, narrow, isMarked }: MergeProps & { tally: PlacedTally }
           refs={refs}
           box={box}
           narrow={narrow}
-          isMarked={!narrow && refs.some((ref) => isMarked(ref))}
+          isMarked={!narrow && refs.some(isMarked)}
         />
         <Badge
           x={box.x + box.width - 4}

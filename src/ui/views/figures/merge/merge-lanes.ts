@@ -12,11 +12,11 @@ function labelsOf({ request, outcome, attempts }: MergeOp): string[] {
     const key = shown(request.key);
     const value = shown(request.value);
     const isRetried = attempts.some(({ answer }) => answer !== 'accepted');
+    const label = t('Writes {key} = {value}', { key, value });
+    if (!isRetried) return [label];
     return [
-      ...(isRetried
-        ? [t('Writes {key} = {value}, and tries again after each rejection', { key, value })]
-        : []),
-      t('Writes {key} = {value}', { key, value }),
+      t('Writes {key} = {value}, and tries again after each rejection', { key, value }),
+      label,
     ];
   }
   if (request.type !== 'get') return [capital(requestWords(request))];
@@ -59,7 +59,7 @@ export function clientLanes(
 ): FigureLane[] {
   return [...new Set(operations.map(({ client }) => client))].toSorted().map((client) => {
     const ref = `client:${client}`;
-    const own = operations.filter((operation) => operation.client === client);
+    const clientOps = operations.filter((operation) => operation.client === client);
     return {
       key: client,
       named: { name: client, status: t('client'), look: 'follower', refs: [ref] },
@@ -68,8 +68,8 @@ export function clientLanes(
       gap,
       // Keep labels beside the bars, because the space below them is for the request arrows.
       sides: ['right', 'left'],
-      bars: own.flatMap((operation) =>
-        barsOf(operation, now, isMarked(ref) && operation === own.at(-1)),
+      bars: clientOps.flatMap((operation) =>
+        barsOf(operation, now, isMarked(ref) && operation === clientOps.at(-1)),
       ),
     };
   });

@@ -136,7 +136,7 @@ export function layOutMerge(props: MergeProps): MergeLayout {
     const width = Math.max(2, (each.to === null ? x(Infinity) : x(each.to) - 4) - x(each.from));
     const refs = refsOf(facts, each);
     const box = { x: x(each.from), y, width, height: last.y + last.height + pad - y };
-    return { ...each, box, refs, isMarked: refs.some((ref) => isMarked(ref)) };
+    return { ...each, box, refs, isMarked: refs.some(isMarked) };
   });
   const axisY = bottom + (narrow ? 9 : 18);
   const handles = props.handles.map((held): PlacedHandle => {

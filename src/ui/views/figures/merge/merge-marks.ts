@@ -133,8 +133,8 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand
   return clients.lanes.flatMap(({ key, card, gap: height }) => {
     const y = card.y + card.height;
     const gap = { x: area.x, y, width: area.width, height };
-    const own = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
-    return own.flatMap((attempt): AttemptStroke[] => {
+    const attempts = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
+    return attempts.flatMap((attempt): AttemptStroke[] => {
       // Skip attempts from before the axis starts. Also hide a stale read during a question, because its arrow would
       // either give away the cause or point at the wrong Region.
       if (attempt.at < facts.from || (isSecret && attempt === facts.breach)) return [];
@@ -162,8 +162,8 @@ function mismatchOf(
   { facts: { subject }, narrow }: MergeProps,
   layout: MergeLayout,
 ): MergeMarks['mismatch'] {
-  const at = subject?.kind === 'merge' ? subject.doubts[0]?.at : undefined;
-  if (subject?.kind !== 'merge' || at === undefined) return null;
+  if (subject?.kind !== 'merge' || subject.doubts[0] === undefined) return null;
+  const { at } = subject.doubts[0];
   const source = layout.boxes.find(({ region }) => region === subject.source)?.box;
   const found = boxAt(layout, subject.target, at);
   if (source === undefined || found === undefined) return null;
@@ -197,7 +197,6 @@ export function mergeMarksOf(props: MergeProps, layout: MergeLayout): MergeMarks
   const { facts, narrow } = props;
   const lease = leaseBand(props, layout);
   const locks = lockBands(props, layout);
-  const join = joinOf(props, layout);
   const endings = facts.errands.flatMap((operation): OutcomeBadge[] => {
     const lane = layout.clients.lanes.find(({ key }) => key === operation.client);
     if (operation.to === null || lane === undefined) return [];
@@ -208,7 +207,7 @@ export function mergeMarksOf(props: MergeProps, layout: MergeLayout): MergeMarks
     attempts: attemptStrokes(props, layout, lease),
     endings,
     mismatch: mismatchOf(props, layout),
-    join,
+    join: joinOf(props, layout),
     locks,
     lease,
     keys: keyTiles(props, layout, [...locks, ...(lease === null ? [] : [lease])]),

@@ -199,7 +199,7 @@ function answerNotes(
     const key = `${answer} ${gap.y} ${hue}`;
     if (key === previous) return [];
     previous = key;
-    const isBig = refs.some((ref) => isMarked(ref));
+    const isBig = refs.some(isMarked);
     const texts = isBig ? [t('rejected: {reason}', { reason: answer }), answer] : [answer];
     const y = Math.min(to.y, gap.y + gap.height - 14);
     const spots = inside(gap, { x: to.x + (attempt.answer === 'accepted' ? 1 : -1), y }, 24);

@@ -1,4 +1,4 @@
-// Builds the contents of the Race figure's lanes for one round: the bars, and their frames and captions.
+// Builds the bars, frames and captions in the Race figure's lanes for one round of competing transactions.
 
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -26,9 +26,7 @@ import { uncovered, type LaneBar, type LaneInterval } from '../kit/lanes-layout.
 type IsMarked = (ref: string) => boolean;
 
 /** A label below an interval of a client's lane. */
-export interface Caption {
-  readonly from: Micros;
-  readonly to: Micros;
+export interface Caption extends LaneInterval {
   readonly hue: Hue;
   /** Alternative labels, from longest to shortest. */
   readonly labels: readonly string[];
@@ -40,9 +38,10 @@ export interface Caption {
 /** A round, with the minimum length at which to draw an unfinished stage so that its label fits. */
 export type DrawnRound = RaceRound & { readonly minLength: Micros };
 
-type Timed = Pick<AttemptStage, 'from' | 'to'>;
-
-const spanOf = ({ from, to }: Timed, round: DrawnRound): LaneInterval => ({
+const spanOf = (
+  { from, to }: Pick<AttemptStage, 'from' | 'to'>,
+  round: DrawnRound,
+): LaneInterval => ({
   from,
   to: to ?? Math.max(round.to + round.minLength / 4, from + round.minLength),
 });

@@ -1,6 +1,6 @@
-// Lays out the Race figure. Its rounds share the height and a single time scale.
+// Lays out the Race figure. Each round of competing transactions gets its own lanes, and all use the same time scale.
 
-import { greatest, pairs } from 'd3';
+import { greatest, pairs, sum } from 'd3';
 import { textOf } from '../../../../base/bytes.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -93,7 +93,7 @@ function rowsOf(round: DrawnRound, { facts }: Props): Row[] {
   return [...clients.slice(0, 1), ...round.keys.map((key) => ({ key })), ...clients.slice(1)];
 }
 
-/** Which gap goes below a row. The last lane reserves space for captions, so the axis stays put when the first appears. */
+/** Chooses the gap below a row. Space for captions is reserved in advance, so that the first does not move the axis. */
 function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
   if ('key' in row) return 'keyGap';
   const hasCaptions = rows.some((each) => 'captions' in each && each.captions.length > 0);
@@ -107,13 +107,14 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
     .map((round) => ({ ...round, minLength: Math.floor(span * FUTURE_SHARE) }))
     .map((round) => ({ round, rows: rowsOf(round, props) }));
   const needed = (heights: Heights): number =>
-    plans
-      .flatMap(({ rows }) => [
+    sum(
+      plans.flatMap(({ rows }) => [
         heights.title + heights.axis,
         ...rows.map((row) => heights['key' in row ? 'key' : 'client'] + heights[gapOf(row, rows)]),
-      ])
-      .reduce((sum, height) => sum + height, 0);
-  const [least = 0, most = 1] = [0, 1].map((share) => needed(heightsAt(share, narrow)));
+      ]),
+    );
+  const least = needed(heightsAt(0, narrow));
+  const most = needed(heightsAt(1, narrow));
   const share = Math.max(0, Math.min(narrow ? 0.6 : 1, (room.height - least) / (most - least)));
   const heights = heightsAt(share, narrow);
   let top = Math.max(0, Math.floor((room.height - needed(heights)) / 2.5));
@@ -265,7 +266,7 @@ function placeArrow(
   };
 }
 
-const LOSSES_APART = 22;
+const MIN_LOSS_SPACING = 22;
 
 function layOutRound(
   { round, rows }: { round: DrawnRound; rows: readonly Row[] },
@@ -291,7 +292,8 @@ function layOutRound(
     if (row === undefined || 'key' in row) return [];
     const y = lane.card.y - 1;
     for (const x of row.client.losses.map(({ at }) => lanes.x(at)))
-      if (!losses.some((each) => each.y === y && x - each.x < LOSSES_APART)) losses.push({ x, y });
+      if (!losses.some((each) => each.y === y && x - each.x < MIN_LOSS_SPACING))
+        losses.push({ x, y });
     return row.captions.map((each) => placeCaption(each, lane, lanes, isMarked(each.ref)));
   });
   const frames = captions.filter(({ isFramed }) => isFramed);

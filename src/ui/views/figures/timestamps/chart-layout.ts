@@ -54,6 +54,7 @@ export interface StampChart {
   readonly stairs: readonly Point[];
   /** The relevant bound: the one that a new leader found, or else the newest. */
   readonly level: (Segment & { readonly bound: SavedBound }) | null;
+  /** The marks for a new PD leader's takeover. */
   readonly start: TakeoverMarks | null;
   /** The arrow from the level of the highest timestamp (the `guide` line) down to a timestamp that went backward. */
   readonly fall: (Segment & { readonly guide: Segment }) | null;
@@ -94,7 +95,7 @@ function dotsOf(props: StampChartProps, y: Scale, level: StampChart['level']): S
   });
 }
 
-function startOf({ facts, oracle, x, top }: StampChartProps, y: Scale): TakeoverMarks | null {
+function takeoverOf({ facts, oracle, x, top }: StampChartProps, y: Scale): TakeoverMarks | null {
   const { takeover, aheadMs } = oracle;
   if (!facts.showsClock || takeover === null) return null;
   const { at, clockMs, clockFrom, startMs } = takeover;
@@ -102,13 +103,13 @@ function startOf({ facts, oracle, x, top }: StampChartProps, y: Scale): Takeover
   const rate =
     at === clockFrom.at ? 0.001 : (clockMs - clockFrom.ms) / (at - clockFrom.at) || 0.001;
   const reading = (when: number): Point => ({ x: x(when), y: y(clockMs + (when - at) * rate) });
-  const reaches = (ms: number): number => at + (ms - clockMs) / rate;
-  const from = Math.max(clockFrom.at, first, reaches(y.domain()[0] ?? 0));
+  const timeAt = (ms: number): number => at + (ms - clockMs) / rate;
+  const from = Math.max(clockFrom.at, first, timeAt(y.domain()[0] ?? 0));
   const ring = reading(at);
   const ceiling = y(startMs + aheadMs);
   return {
     takeover,
-    clock: { from: reading(from), to: reading(Math.min(last, reaches(y.invert(top + HEADROOM)))) },
+    clock: { from: reading(from), to: reading(Math.min(last, timeAt(y.invert(top + HEADROOM)))) },
     ring,
     jump: startMs > clockMs ? { from: ring, to: { x: ring.x, y: y(startMs) - 22 } } : null,
     allowed: { x: ring.x, y: ceiling, width: x(last) - ring.x, height: y(startMs) - ceiling },
@@ -148,7 +149,7 @@ export function layOutChart(props: StampChartProps): StampChart {
   const values = bounds.map(({ ms }) => ms);
   const y = scaleOf(props, values);
   const [left = 0, right = 0] = x.range();
-  const start = startOf(props, y);
+  const start = takeoverOf(props, y);
   const bound = start?.takeover.found ?? bounds.at(-1);
   const level = bound && {
     bound,

@@ -25,7 +25,7 @@ import type {
 } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
 import { around, sidesOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
-import { beside, either, inside } from '../../../drawing/placer.ts';
+import { beside, either, inside, type LabelSide } from '../../../drawing/placer.ts';
 import type { IconName } from '../../../components/icon.tsx';
 import { minFontSize, type DrawingProps } from '../kit/drawing.ts';
 import {
@@ -101,7 +101,7 @@ function refsOf({ node, role }: LaneNode): string[] {
 }
 
 /** Checks whether a lesson's highlight refers to this span: the newest of its kind, preferring one on a highlighted store. */
-function isNamed({ facts, isMarked }: LanesProps, span: LaneSpan): boolean {
+function isMarkTarget({ facts, isMarked }: LanesProps, span: LaneSpan): boolean {
   const same = facts.spans.filter(({ kind }) => kind === span.kind);
   const highlighted = same.filter(({ node }) => isMarked(`store:${node}`));
   if (highlighted.length === 0) return span === same.at(-1);
@@ -111,7 +111,7 @@ function isNamed({ facts, isMarked }: LanesProps, span: LaneSpan): boolean {
 function spanBar(props: LanesProps, span: LaneSpan): LaneBar {
   const { kind, from, to } = span;
   const [hue, look] = SPANS[kind];
-  const refs = isNamed(props, span) ? [`mark:${kind}`] : [];
+  const refs = isMarkTarget(props, span) ? [`mark:${kind}`] : [];
   const isMarked = refs.some(props.isMarked);
   // Once a successor is waiting, “its lease runs on” may no longer be true, so use only the short wording.
   const labels = spanWords(span).slice(span === awaitedLease(props)?.lease ? -1 : 0);
@@ -123,7 +123,7 @@ const SHORT_WAIT: Micros = 250_000;
 
 function operationBars(props: LanesProps, client: string): LaneBar[] {
   const { operations } = props.facts;
-  const own = operations
+  const drawn = operations
     .filter((operation) => operation.client === client)
     .filter(
       ({ kind, from, to }, i, all) =>
@@ -132,9 +132,9 @@ function operationBars(props: LanesProps, client: string): LaneBar[] {
   // Concurrent operations with the same result share a bar.
   const isDuplicate = (a: LaneOperation, b: LaneOperation | undefined): boolean =>
     b !== undefined && b.from < a.to && laneOpWords(a)[0] === laneOpWords(b)[0];
-  return own.flatMap((operation, i): LaneBar[] => {
-    const before = own[i - 1];
-    const next = own[i + 1];
+  return drawn.flatMap((operation, i): LaneBar[] => {
+    const before = drawn[i - 1];
+    const next = drawn[i + 1];
     if (isDuplicate(operation, next)) return [];
     const from =
       before !== undefined && isDuplicate(before, operation) ? before.from : operation.from;
@@ -266,12 +266,12 @@ function overlapOf({ facts }: LanesProps, { lanes, x }: LanesLayout): Box | null
 function badgeNote({ isMarked }: LanesProps, badge: PlacedBadge): NoteRequest {
   const { instant, hue, refs, radius, y } = badge;
   const box = around(badge, radius);
+  const sides: LabelSide[] =
+    instant.kind === 'restart' ? ['left', 'below', 'right'] : ['right', 'below', 'left'];
   const spots =
     instant.kind === 'cut'
       ? beside({ ...box, y, height: 0 }, 'above-right', 'above-left')
-      : instant.kind === 'restart'
-        ? beside(box, 'left', 'below', 'right')
-        : beside(box, 'right', 'below', 'left');
+      : beside(box, ...sides);
   return { texts: instantWords(instant), hue, refs, isMarked: refs.some(isMarked), spots };
 }
 

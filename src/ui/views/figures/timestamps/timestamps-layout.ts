@@ -18,7 +18,7 @@ const MIN_PITCH = 27;
 const MIN_CHART = 130;
 const MIN_SPAN: Micros = 2_000_000;
 /** The axis extends this far past a handle's last value, so that it does not grow during a drag. */
-const AFTERMATH: Micros = 1_200_000;
+const AFTER_HANDLE: Micros = 1_200_000;
 
 function laneNodesOf({ facts, handles, isMarked }: Props): LaneNode[] {
   const { servers, clients, spans, oracle } = facts;
@@ -36,7 +36,7 @@ function endOf({ facts, narrow, isMarked }: Props, moment: HandleRef | undefined
   const { from, now, spans, oracle } = facts;
   // Leave room for a highlighted read's label on its right. On the left, it would make the read look earlier.
   const tail = oracle !== null && !narrow && isMarked('mark:read') ? 0.38 : 0.05;
-  const handleEnds = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
+  const handleEnds = moment?.values.map((value) => instantOf(moment, value) + AFTER_HANDLE) ?? [];
   const last = Math.max(from + MIN_SPAN, now + (now - from) * tail, ...spans.map(({ to }) => to));
   return axisEnd(from, Math.max(last, ...handleEnds));
 }
