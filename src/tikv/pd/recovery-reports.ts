@@ -42,18 +42,18 @@ export function bestSurvivor(
     const votes = role === 'Voter' || role === 'IncomingVoter';
     return [one.lastTerm, Math.max(one.lastIndex, one.applied), one.lastIndex, Number(votes)];
   };
-  const ahead = (a: Survivor, b: Survivor): number => {
-    const theirs = rank(b);
+  const byBestLog = (a: Survivor, b: Survivor): number => {
+    const otherRank = rank(b);
     return (
       rank(a)
-        .map((value, i) => (theirs[i] ?? 0) - value)
+        .map((value, i) => (otherRank[i] ?? 0) - value)
         .find((gap) => gap !== 0) ?? a.store - b.store
     );
   };
   return survivors
     .filter((one) => one.region.id === region.id)
     .filter((one) => isListed(one, region) || !isOn(cancelOwnRemoval, broken))
-    .toSorted(ahead)[0];
+    .toSorted(byBestLog)[0];
 }
 
 export interface Tombstone {
@@ -164,13 +164,13 @@ export function absentFor({ region, ahead, store }: Survivor, reports: Reports):
     );
   const replaced = isOn(countComingVoters, reports.broken ?? []) ? awaited.filter(isReplaced) : [];
   const ended = [region, ahead ?? region].flatMap((each) => endedPeers(each, reports.tombstones));
-  const gone = replaced.concat(ended).map(({ storeId }) => storeId);
-  return [...new Set(withoutReplica(region.id, awaited, reports).concat(gone))];
+  const unavailable = replaced.concat(ended).map(({ storeId }) => storeId);
+  return [...new Set(withoutReplica(region.id, awaited, reports).concat(unavailable))];
 }
 
 /**
  * Returns the highest term among the Region's survivors, or null if the chosen one already has it. Terms can differ
- * widely without pre-vote, because every failed campaign raises a voter's term and learners never hear of it.
+ * widely without pre-vote, because every failed campaign raises a voter's term, and learners get no vote requests.
  */
 export function termAbove(chosen: Survivor, { survivors, broken = [] }: Reports): number | null {
   const terms = survivors

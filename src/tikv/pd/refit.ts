@@ -45,6 +45,7 @@ export function refit(view: ClusterView, known: KnownRegion): TargetPeer[] | nul
         ? takesPeers(view, store)
         : isUp(store) && !down.some(({ peer }) => peer.storeId === store.id),
     );
+  // Keeping a replica as it is costs 0, changing its role costs 1, and adding a new one costs 2.
   const cost = (rule: PlacementRule, store: StoreId): number => {
     const role = peerOn(region, store)?.role;
     return role === undefined ? 2 : Number(role !== roleFor(rule));
@@ -68,15 +69,15 @@ export function refit(view: ClusterView, known: KnownRegion): TargetPeer[] | nul
         others && [...chosen.map(({ id }) => ({ storeId: id, role: roleFor(rule) })), ...others]
       );
     }
-    const left =
+    const candidates =
       choices ??
       free
         .filter(({ labels }) => meetsLabels(labels, rule.constraints))
         .toSorted((a, b) => cost(rule, a.id) - cost(rule, b.id) || a.id - b.id);
-    for (const [i, store] of left.entries()) {
+    for (const [i, store] of candidates.entries()) {
       if (sharesPlace(locationLabels, isolationLevel, chosen, store)) continue;
-      const all = place(rules, free, [...chosen, store], left.slice(i + 1));
-      if (all !== null) return all;
+      const plan = place(rules, free, [...chosen, store], candidates.slice(i + 1));
+      if (plan !== null) return plan;
     }
     return null;
   }

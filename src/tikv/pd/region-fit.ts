@@ -46,25 +46,29 @@ export function fitRegion(
   const health = ({ id }: Peer): number =>
     down.some(({ peer }) => peer.id === id) ? 2 : Number(pending.some((peer) => peer.id === id));
   const peers = region.peers.toSorted((a, b) => health(a) - health(b) || a.id - b.id);
-  const at = { leader: known.leader?.id ?? 0, ...place };
-  let fits = bestFits(rules, peers, at);
+  const context = { leader: known.leader?.id ?? 0, ...place };
+  let fits = bestFits(rules, peers, context);
   // Search again if a rule is short of replicas. An earlier rule may have taken one that a later rule needs, when it
   // could have used an orphan (a replica that no rule uses). PD would then add a replica, only to remove it again the
   // next time it improves isolation.
   if (prefersComplete && !fits.every(isFull)) {
-    const complete = bestFits(rules, peers, { ...at, onlyFull: true });
+    const complete = bestFits(rules, peers, { ...context, onlyFull: true });
     if (complete.length === rules.length && complete.every(isMet)) fits = complete;
   }
   const chosen = new Set(fits.flatMap((fit) => fit.peers));
   return { rules: fits, orphans: peers.filter((peer) => !chosen.has(peer)) };
 }
 
-type Place = FitPlace & { readonly leader: number; readonly onlyFull?: true };
+type FitContext = FitPlace & { readonly leader: number; readonly onlyFull?: true };
 
 const isFull = ({ rule, peers }: RuleFit): boolean => peers.length === rule.count;
 
 /** Finds the best assignment of replicas to rules. Earlier rules choose first, and later rules break ties. */
-function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place: Place): RuleFit[] {
+function bestFits(
+  rules: readonly PlacementRule[],
+  free: readonly Peer[],
+  place: FitContext,
+): RuleFit[] {
   const [rule, ...others] = rules;
   if (rule === undefined) return [];
   const candidates = free.filter(({ storeId }) => {
@@ -72,13 +76,13 @@ function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place:
     return store !== undefined && meetsLabels(store.labels, rule.constraints);
   });
   let best: RuleFit[] = [];
-  for (const peers of choices(candidates, Math.min(rule.count, candidates.length))) {
+  for (const peers of combinations(candidates, Math.min(rule.count, candidates.length))) {
     const fit = fitOf(rule, peers, place);
     const [first] = best;
     if (place.onlyFull && !isFull(fit)) break;
     if (first !== undefined && compareFits(fit, first) < 0) continue;
-    const left = free.filter((peer) => !peers.includes(peer));
-    const all = [fit, ...bestFits(others, left, place)];
+    const remaining = free.filter((peer) => !peers.includes(peer));
+    const all = [fit, ...bestFits(others, remaining, place)];
     if (all.length < rules.length) continue;
     if (best.length === 0 || compareAll(all, best) > 0) best = all;
   }
@@ -86,15 +90,15 @@ function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place:
 }
 
 /** Returns all combinations of `count` peers, starting with those made of the earliest peers. */
-function choices(peers: readonly Peer[], count: number): Peer[][] {
+function combinations(peers: readonly Peer[], count: number): Peer[][] {
   if (count === 0) return [[]];
   if (count >= peers.length) return count === peers.length ? [[...peers]] : [];
   return peers.flatMap((last, at) =>
-    choices(peers.slice(0, at), count - 1).map((before) => [...before, last]),
+    combinations(peers.slice(0, at), count - 1).map((before) => [...before, last]),
   );
 }
 
-function fitOf(rule: PlacementRule, peers: readonly Peer[], place: Place): RuleFit {
+function fitOf(rule: PlacementRule, peers: readonly Peer[], place: FitContext): RuleFit {
   const stores = peers.flatMap(({ storeId }) => place.store(storeId) ?? []);
   return {
     rule,
@@ -136,18 +140,19 @@ export function neighborsOf(
   without: StoreId,
   storeOf: FitPlace['store'],
 ): KnownStore[] {
-  const alike = rules.filter(({ rule }) => rule.role === role);
+  const sameRole = rules.filter(({ rule }) => rule.role === role);
   return [...rules.flatMap(({ peers }) => peers), ...orphans].flatMap(({ storeId }) => {
     const store = storeId === without ? undefined : storeOf(storeId);
-    const counts =
-      store !== undefined && alike.some(({ rule }) => meetsLabels(store.labels, rule.constraints));
-    return counts ? store : [];
+    const qualifies =
+      store !== undefined &&
+      sameRole.some(({ rule }) => meetsLabels(store.labels, rule.constraints));
+    return qualifies ? store : [];
   });
 }
 
 /**
- * Returns why moving the replica or leadership from `from` to `to` would fit the placement rules less well, or null. The
- * real PD considers only one rule's replicas here, so its balancer can undo its checker's work. (RegionFit Replace)
+ * Returns why moving the replica or leadership from `from` to `to` would make the fit worse, or null if it would not.
+ * The real PD considers only one rule's replicas here, so its balancer can undo its checker's work. (RegionFit Replace)
  */
 export function barToReplacing(
   fit: RegionFit,
@@ -155,13 +160,13 @@ export function barToReplacing(
   to: KnownStore,
   { store, locationLabels }: FitPlace,
 ): Bar | null {
-  const own = fitOn(fit, from);
+  const sourceFit = fitOn(fit, from);
   const source = store(from);
-  if (own === undefined || source === undefined) return 'misplaced';
-  const other = fitOn(fit, to.id);
-  if (own === other || own.rule.role === other?.rule.role) return null;
-  if (!meetsLabels(to.labels, own.rule.constraints)) return 'labels';
-  const others = neighborsOf(fit, own.rule, from, store);
+  if (sourceFit === undefined || source === undefined) return 'misplaced';
+  const targetFit = fitOn(fit, to.id);
+  if (sourceFit === targetFit || sourceFit.rule.role === targetFit?.rule.role) return null;
+  if (!meetsLabels(to.labels, sourceFit.rule.constraints)) return 'labels';
+  const others = neighborsOf(fit, sourceFit.rule, from, store);
   const distance = (at: KnownStore) => distinctScore(locationLabels, others, at);
   return distance(to) < distance(source) ? 'nearer' : null;
 }

@@ -57,7 +57,7 @@ export class RegionTree {
 
   constructor(regions: readonly KnownRegion[]) {
     this.#regions = new Map(regions.map((known) => [known.region.id, known]));
-    for (const { flow } of regions) this.#count(flow, 1);
+    for (const { flow } of regions) this.#updateTotals(flow, 1);
     this.#byKey = SortedMap.of(regions.map(({ region }) => [region.startKey, region.id] as const));
   }
 
@@ -83,17 +83,17 @@ export class RegionTree {
     if (known !== undefined) this.#remove(known.region);
     const { pending = [], down = [], flow = newFlow() } = known ?? {};
     this.#regions.set(region.id, { region, leader, term, pending, down, flow });
-    this.#count(flow, 1);
+    this.#updateTotals(flow, 1);
     this.#byKey.set(region.startKey, region.id);
     const save = replaced.length > 0 || !equalPlain(known?.region, region);
     return { type: 'new', save, replaced };
   }
 
   /** Updates the totals and drops the cached order. It must be called whenever an entry is added or removed. */
-  #count({ rates }: Flow, times: 1 | -1): void {
+  #updateTotals({ rates }: Flow, sign: 1 | -1): void {
     this.#sorted = null;
-    this.#totalRates.write += times * rates.writtenBytes;
-    this.#totalRates.read += times * rates.readBytes;
+    this.#totalRates.write += sign * rates.writtenBytes;
+    this.#totalRates.read += sign * rates.readBytes;
   }
 
   /** The total bytes per second written to and read from all Regions. */
@@ -108,7 +108,7 @@ export class RegionTree {
 
   #remove(region: Region): void {
     const known = this.#regions.get(region.id);
-    if (known !== undefined) this.#count(known.flow, -1);
+    if (known !== undefined) this.#updateTotals(known.flow, -1);
     this.#regions.delete(region.id);
     if (this.#byKey.get(region.startKey) === region.id) this.#byKey.delete(region.startKey);
   }
@@ -129,8 +129,8 @@ export class RegionTree {
   measure(regionId: RegionId, reported: Pick<KnownRegion, 'pending' | 'down' | 'flow'>): void {
     const known = this.#regions.get(regionId);
     if (known === undefined) return;
-    this.#count(known.flow, -1);
-    this.#count(reported.flow, 1);
+    this.#updateTotals(known.flow, -1);
+    this.#updateTotals(reported.flow, 1);
     const { region, leader, term } = known;
     const { pending, down, flow } = reported;
     this.#regions.set(regionId, { region, leader, term, pending, down, flow });
@@ -195,14 +195,14 @@ export class RegionTree {
  */
 function checkHeartbeat(
   beat: RegionBeat,
-  same: KnownRegion | undefined,
+  sameRegion: KnownRegion | undefined,
   overlapping: readonly KnownRegion[],
   broken: Broken,
 ): Verdict {
   const { term } = beat;
   const { id: region, epoch } = beat.region;
   const { version, confVer } = epoch;
-  const known = overlapping.find((other) => other.region.epoch.version > version) ?? same;
+  const known = overlapping.find((other) => other.region.epoch.version > version) ?? sameRegion;
   const knownFacts =
     known === undefined
       ? { knownRegion: null, knownTerm: null, knownVersion: null, knownConfVer: null }

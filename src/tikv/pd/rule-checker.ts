@@ -52,7 +52,7 @@ export function otherRepair(view: ClusterView, known: KnownRegion): Proposal | n
   return null;
 }
 
-/** A replica is dead if its leader no longer hears from it and PD has declared its store down. */
+/** A replica is dead if it has stopped responding to its leader, and PD has declared its store down. */
 export function isDead(view: ClusterView, { down }: KnownRegion, { id, storeId }: Peer): boolean {
   const store = view.stores.get(storeId);
   const isDown = down.some(({ peer }) => peer.id === id);
@@ -68,6 +68,9 @@ export function barToLeadingByRule(view: ClusterView, known: KnownRegion, peer: 
 
 /** The result of planning a repair. If the repair is impossible, this is null or a string with the reason. */
 type Repair = Proposal | string | null;
+
+/** Why a replica must be replaced. `label` becomes part of the operator's name. */
+type Cause = readonly [label: string, reason: OperatorReason];
 
 class RuleChecker {
   readonly #view: ClusterView;
@@ -87,7 +90,7 @@ class RuleChecker {
   #isHealthy = (peer: Peer): boolean =>
     !this.#isSilent(peer) && !this.#isDown(peer) && !this.#isPending(peer);
 
-  // ---- replicas that no rule wants ---------------------------------------------------------------------------
+  // ---- orphans -----------------------------------------------------------------------------------------------
 
   /**
    * Removes an orphan once all required replicas are present and healthy. Until then, a healthy orphan may replace a
@@ -98,26 +101,24 @@ class RuleChecker {
     const [first] = orphans;
     if (first === undefined || !this.#view.settings['schedule.enable-remove-extra-replica'])
       return null;
-    const unhealthy = rules.every(isMet)
-      ? rules.flatMap(({ peers }) => peers).find((peer) => !this.#isHealthy(peer))
-      : null;
+    const areRulesMet = rules.every(isMet);
+    const unhealthy = rules.flatMap(({ peers }) => peers).find((peer) => !this.#isHealthy(peer));
     // Remove an unhealthy orphan before a healthy one. While an unhealthy voter counts toward the quorum, TiKV may
     // refuse to remove any other voter.
-    if (unhealthy === undefined)
-      return this.#remove(
-        orphans.find((peer) => !this.#isHealthy(peer)) ?? first,
-        'remove-orphan-peer',
-      );
-    if (unhealthy !== null && this.#isSilent(unhealthy))
+    if (areRulesMet && unhealthy === undefined) {
+      const orphan = orphans.find((peer) => !this.#isHealthy(peer)) ?? first;
+      return this.#remove(orphan, 'remove-orphan-peer');
+    }
+    if (areRulesMet && unhealthy !== undefined && this.#isSilent(unhealthy))
       for (const peer of orphans.filter(this.#isHealthy)) {
-        const repair = this.#takePlace(unhealthy, peer, ['down', this.#silence(unhealthy)]);
+        const why: Cause = ['down', this.#storeDownReason(unhealthy)];
+        const repair = this.#swapIfAllowed(unhealthy, peer, why);
         if (isProposal(repair)) return repair;
       }
     if (orphans.length < 2) return null;
     const lagging = orphans.find((peer) => this.#isDown(peer) || this.#isPending(peer));
     if (lagging !== undefined) return this.#remove(lagging, 'remove-unhealthy-orphan-peer');
-    const wanted = rules.reduce((sum, { rule }) => sum + rule.count, 0);
-    if (this.#known.region.peers.length <= wanted) return null;
+    if (this.#known.region.peers.length <= this.#wantedCount) return null;
     const silent = orphans.find((peer) => this.#isSilent(peer));
     return this.#remove(silent ?? (orphans[1] as Peer), 'remove-orphan-peer');
   }
@@ -127,27 +128,28 @@ class RuleChecker {
     return this.#propose(peers, desc, reason);
   }
 
+  /** The number of replicas that the rules ask for in total. */
+  get #wantedCount(): number {
+    return this.#fit.rules.reduce((sum, { rule }) => sum + rule.count, 0);
+  }
+
   #tooMany(): OperatorReason {
-    const want = this.#fit.rules.reduce((sum, { rule }) => sum + rule.count, 0);
-    return { type: 'too-many', have: this.#known.region.peers.length, want };
+    return { type: 'too-many', have: this.#known.region.peers.length, want: this.#wantedCount };
   }
 
-  #takePlace(unhealthy: Peer, orphan: Peer, why: readonly [string, OperatorReason]): Repair {
+  #swapIfAllowed(unhealthy: Peer, orphan: Peer, why: Cause): Repair {
     const store = this.#storeOf(orphan);
-    if (
-      store === undefined ||
-      this.#view.barToReplacing(this.#known, unhealthy.storeId, store) !== null
-    )
-      return null;
-    return this.#swap(unhealthy, orphan, why);
+    if (store === undefined) return null;
+    const bar = this.#view.barToReplacing(this.#known, unhealthy.storeId, store);
+    return bar === null ? this.#swap(unhealthy, orphan, why) : null;
   }
 
-  #swap(unhealthy: Peer, orphan: Peer, [word, reason]: readonly [string, OperatorReason]): Repair {
+  #swap(unhealthy: Peer, orphan: Peer, [label, reason]: Cause): Repair {
     const role = unhealthy.role === 'Learner' ? ('Learner' as const) : ('Voter' as const);
     const peers = presentPeers(this.#known.region)
       .filter(({ storeId }) => storeId !== unhealthy.storeId)
       .map((peer) => (peer.storeId === orphan.storeId ? { ...peer, role } : peer));
-    return this.#propose(peers, `replace-${word}-peer-with-orphan-peer`, reason);
+    return this.#propose(peers, `replace-${label}-peer-with-orphan-peer`, reason);
   }
 
   // ---- when the most urgent repair is impossible -------------------------------------------------------------
@@ -178,7 +180,7 @@ class RuleChecker {
       const why = this.#whyReplaced(peer);
       if (why === null) continue;
       const spares = this.#fit.orphans.filter(isFit);
-      for (const orphan of spares) yield this.#takePlace(peer, orphan, why);
+      for (const orphan of spares) yield this.#swapIfAllowed(peer, orphan, why);
       yield this.#replace(fit, peer, why);
       // If no free store can take a new replica, use one of the Region's surplus replicas as the replacement. That may
       // leave the replicas less widely spread, but it is better than keeping one on a dead or deleted store.
@@ -208,8 +210,9 @@ class RuleChecker {
     if (!this.#view.settings['schedule.enable-remove-extra-replica']) return;
     for (const peer of orphans) {
       const [, reason] = this.#whyReplaced(peer) ?? [];
-      const isMissed = !this.#isSilent(peer) && (peer.role !== 'Learner' || !rules.every(isMet));
-      if (reason !== undefined && !isMissed)
+      const isStillNeeded =
+        !this.#isSilent(peer) && (peer.role !== 'Learner' || !rules.every(isMet));
+      if (reason !== undefined && !isStillNeeded)
         yield this.#remove(peer, 'remove-unhealthy-orphan-peer', reason);
     }
   }
@@ -231,19 +234,19 @@ class RuleChecker {
     return null;
   }
 
-  /** Returns a word for the operator's name and the reason why the replica must be replaced, or null if it may stay. */
-  #whyReplaced(peer: Peer): readonly [string, OperatorReason] | null {
+  /** Returns why the replica must be replaced, or null if it may stay. */
+  #whyReplaced(peer: Peer): Cause | null {
     const { settings } = this.#view;
     const store = this.#storeOf(peer);
     if (store === undefined) return null;
     if (isDead(this.#view, this.#known, peer) && settings['schedule.enable-remove-down-replica'])
-      return ['down', this.#silence(peer)];
+      return ['down', this.#storeDownReason(peer)];
     return !isMember(store) && settings['schedule.enable-replace-offline-replica']
       ? ['offline', { type: 'store-offline', store: store.id }]
       : null;
   }
 
-  #silence({ storeId: store }: Peer): OperatorReason {
+  #storeDownReason({ storeId: store }: Peer): OperatorReason {
     const known = this.#view.stores.get(store);
     const silence = known === undefined ? 0 : this.#view.stores.silence(known, this.#view.now);
     return { type: 'store-down', store, silentMs: Math.floor(silence / 1000) };
@@ -254,21 +257,20 @@ class RuleChecker {
 
   #tooFew(): OperatorReason {
     const have = this.#known.region.peers.length - this.#fit.orphans.length;
-    const want = this.#fit.rules.reduce((sum, { rule }) => sum + rule.count, 0);
-    return { type: 'too-few', have, want };
+    return { type: 'too-few', have, want: this.#wantedCount };
   }
 
   #add(fit: RuleFit): Repair {
     const { region } = this.#known;
     const reason = this.#tooFew();
     const store = storeToAdd(this.#view, this.#known, this.#storesOf(fit), fit);
-    if (store === null) return this.#makeRoom(fit, reason);
+    if (store === null) return this.#freeStoreFor(fit, reason);
     const peer = { storeId: store.id, role: roleFor(fit.rule) };
     return this.#propose([...presentPeers(region), peer], 'add-rule-peer', reason);
   }
 
   /** Frees a store for this rule by moving away a replica that belongs to another rule and can go elsewhere. */
-  #makeRoom({ rule }: RuleFit, reason: OperatorReason): Repair {
+  #freeStoreFor({ rule }: RuleFit, reason: OperatorReason): Repair {
     for (const other of this.#fit.rules)
       for (const peer of other.rule === rule || !isMet(other) ? [] : other.peers) {
         const store = this.#storeOf(peer);
@@ -279,14 +281,14 @@ class RuleChecker {
     return null;
   }
 
-  #replace(fit: RuleFit, peer: Peer, [word, reason]: readonly [string, OperatorReason]): Repair {
+  #replace(fit: RuleFit, peer: Peer, [label, reason]: Cause): Repair {
     const { region, leader } = this.#known;
     const store = storeToAdd(this.#view, this.#known, this.#storesOf(fit, peer.storeId), fit);
     if (store === null) return null;
     const others = presentPeers(region).filter(({ storeId }) => storeId !== peer.storeId);
     const leads = leader?.id === peer.id ? 'leader-' : '';
     const peers = [...others, { storeId: store.id, role: roleFor(fit.rule) }];
-    return this.#propose(peers, `replace-rule-${word}-${leads}peer`, reason);
+    return this.#propose(peers, `replace-rule-${label}-${leads}peer`, reason);
   }
 
   /**
@@ -298,7 +300,7 @@ class RuleChecker {
     const known = this.#known;
     if (!isOn(refitReplicas, view.broken)) return null;
     for (const fit of this.#fit.rules) {
-      const reason = this.#lack(fit);
+      const reason = this.#whyStoreNeeded(fit);
       if (reason !== null && !hasFreeStore(view, known, fit.rule)) return this.#refit(reason);
     }
     return null;
@@ -325,7 +327,7 @@ class RuleChecker {
   }
 
   /** Returns why the rule needs another store, or null if it needs none. */
-  #lack({ peers, rule }: RuleFit): OperatorReason | null {
+  #whyStoreNeeded({ peers, rule }: RuleFit): OperatorReason | null {
     const { settings } = this.#view;
     if (peers.length < rule.count)
       return settings['schedule.enable-make-up-replica'] ? this.#tooFew() : null;
@@ -382,8 +384,8 @@ class RuleChecker {
     if (target === null) return null;
     const toScore = distinctScore(labels, others, target);
     const reason = { type: 'location', from: old.id, to: target.id, fromScore, toScore } as const;
-    const left = presentPeers(this.#known.region).filter(({ storeId }) => storeId !== old.id);
-    const peers = [...left, { storeId: target.id, role: roleFor(fit.rule) }];
+    const remaining = presentPeers(this.#known.region).filter(({ storeId }) => storeId !== old.id);
+    const peers = [...remaining, { storeId: target.id, role: roleFor(fit.rule) }];
     return this.#propose(peers, 'move-to-better-location', reason);
   }
 

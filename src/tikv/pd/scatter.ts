@@ -10,7 +10,7 @@ import { isUp } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 /** The counts are reset after this long without use. (PD: 3 min) */
-const MEMORY = 60_000_000;
+const RESET_AFTER = 60_000_000;
 
 type Counts = readonly (readonly [StoreId, number])[];
 
@@ -42,7 +42,7 @@ export class Scatterer {
     if (leader === null) return `PD knows no leader of Region ${region.id}.`;
     if (view.isHot(known))
       return `Region ${region.id} is hot: balance-hot-region-scheduler moves it.`;
-    if (view.now - this.#usedAt > MEMORY) {
+    if (view.now - this.#usedAt > RESET_AFTER) {
       this.#peers.clear();
       this.#leaders.clear();
     }
@@ -51,19 +51,19 @@ export class Scatterer {
     const to = this.#leaderAmong(view, known, peers);
     const reason = { type: 'asked' } as const;
     const what = { desc: 'scatter-region', kind: 'admin', priority: 'high', reason } as const;
-    const made = propose(view, known, { peers, leader: to }, what);
-    const isMoved = typeof made !== 'string';
+    const proposal = propose(view, known, { peers, leader: to }, what);
+    const isMoved = typeof proposal !== 'string';
     for (const { storeId } of isMoved ? peers : region.peers)
       this.#peers.set(storeId, this.#peersOn(storeId) + 1);
-    const leads = isMoved && to !== null ? to : leader.storeId;
-    this.#leaders.set(leads, this.#leadersOn(leads) + 1);
-    return isMoved ? made : `Region ${region.id} is already where scattering would put it.`;
+    const leaderStore = isMoved && to !== null ? to : leader.storeId;
+    this.#leaders.set(leaderStore, this.#leadersOn(leaderStore) + 1);
+    return isMoved ? proposal : `Region ${region.id} is already where scattering would put it.`;
   }
 
-  /** Assigns each replica to the store that has received the fewest, or keeps it in place if its own store is just as good. */
+  /** Moves each replica to the store that has received the fewest replicas, unless its current store is as good. */
   #placePeers(view: ClusterView, known: KnownRegion): TargetPeer[] {
     const present = presentPeers(known.region);
-    const held = new Set(present.map(({ storeId }) => storeId));
+    const occupied = new Set(present.map(({ storeId }) => storeId));
     const taken = new Set<StoreId>();
     const placed: TargetPeer[] = [];
     for (const { storeId: from, role } of present)
@@ -72,7 +72,7 @@ export class Scatterer {
         placed.push({ storeId: to, role });
         taken.add(to);
         // If the chosen store already holds another replica, that replica stays there and the loop picks again.
-        if (!held.has(to)) taken.add(from);
+        if (!occupied.has(to)) taken.add(from);
       }
     return placed;
   }

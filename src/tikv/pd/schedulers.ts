@@ -58,11 +58,11 @@ export class Schedulers {
   #list: Scheduler[];
 
   constructor(saved?: SavedSchedulers) {
-    this.#list = [...(saved ?? DEFAULTS.map((name) => fresh({ name, stores: [] }, 0)))];
+    this.#list = [...(saved ?? DEFAULTS.map((name) => newScheduler({ name, stores: [] }, 0)))];
   }
 
   static from(stored: readonly StoredScheduler[], now: Micros): Schedulers {
-    return new Schedulers(stored.map((each) => fresh(each, now)));
+    return new Schedulers(stored.map((each) => newScheduler(each, now)));
   }
 
   infos(): SchedulerInfo[] {
@@ -96,10 +96,12 @@ export class Schedulers {
     const { name, pausedUntil, interval, nextAt } = before;
     const after = { name, pausedUntil, interval, nextAt, ...nextEviction(before, all, now) };
     this.#list = this.#list.map((each) => (each === before ? after : each));
-    const [was] = before.stores;
-    const [is] = after.stores;
-    const store = is ?? was;
-    return store === undefined || was === is ? null : { store, evicted: is !== undefined };
+    const [oldStore] = before.stores;
+    const [newStore] = after.stores;
+    const store = newStore ?? oldStore;
+    return store === undefined || oldStore === newStore
+      ? null
+      : { store, evicted: newStore !== undefined };
   }
 
   /** Applies the command, or returns the reason why it cannot. */
@@ -144,7 +146,7 @@ export class Schedulers {
 
   #set(stored: StoredScheduler, now: Micros): void {
     const others = this.#list.filter(({ name }) => name !== stored.name);
-    this.#list = [...others, fresh(stored, now)].toSorted(
+    this.#list = [...others, newScheduler(stored, now)].toSorted(
       (a, b) => SCHEDULER_NAMES.indexOf(a.name) - SCHEDULER_NAMES.indexOf(b.name),
     );
   }
@@ -198,7 +200,7 @@ export class Schedulers {
   }
 }
 
-const fresh = ({ name, stores }: StoredScheduler, now: Micros): Scheduler => ({
+const newScheduler = ({ name, stores }: StoredScheduler, now: Micros): Scheduler => ({
   name,
   stores,
   pausedUntil: null,

@@ -13,7 +13,7 @@ export const EVICT_SLOW_STORE = 'evict-slow-store-scheduler';
 export const SLOW_SCORE = { well: 1, slow: 80, evicted: 100 } as const;
 
 /** How long an evicted store has to be healthy before it may lead again. (PD: recovery-duration) */
-const RECOVERY: Micros = 15_000_000;
+const RECOVERY_DURATION: Micros = 15_000_000;
 
 export interface Eviction {
   /** The evicted store, if there is one. */
@@ -35,5 +35,5 @@ export function nextEviction(before: Eviction, all: readonly KnownStore[], now: 
   if (evicted.membership === 'Removed') return { stores: [] };
   if (scoreOf(evicted) > SLOW_SCORE.well) return { stores: before.stores };
   const { stores, wellSince = now } = before;
-  return now - wellSince >= RECOVERY ? { stores: [] } : { stores, wellSince };
+  return now - wellSince >= RECOVERY_DURATION ? { stores: [] } : { stores, wellSince };
 }

@@ -1,5 +1,5 @@
-// Tracks the Regions whose operator PD canceled because it was stuck. For a while, PD plans differently for them, retries
-// less and less often, and does not let them hold up other Regions. (The real PD has no equivalent.)
+// Tracks the Regions whose operator PD canceled because it was stuck. For a while, PD avoids the stores that caused the
+// problem, retries less and less often, and does not let these Regions hold up others. (The real PD has no equivalent.)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 

@@ -4,8 +4,7 @@
 import { newList } from '../../base/lists.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { Plain } from '../../base/plain.ts';
-import type { Micros, StoreId } from '../ids.ts';
-import { storeNode } from '../ids.ts';
+import { storeNode, type Micros, type StoreId } from '../ids.ts';
 import type { StoreInfo, StoreLabel, StoreState, StoreStats } from './message.ts';
 import { storeDown } from './rules.ts';
 
@@ -17,10 +16,7 @@ export interface KnownStore {
   readonly id: StoreId;
   readonly membership: Membership;
   readonly liveness: Liveness;
-  /**
-   * When PD last heard from the store, by its own clock. Until the first heartbeat, this is the time at which PD
-   * started.
-   */
+  /** The time of the store's last heartbeat, on PD's clock. Until the first one, this is when PD started. */
   readonly heardAt: Micros;
   /** The store's latest statistics, or null if it has sent none since PD started. */
   readonly stats: StoreStats | null;

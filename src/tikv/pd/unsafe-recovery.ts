@@ -85,10 +85,10 @@ export class UnsafeRecovery {
    * was removed.
    */
   mayNeedReplica(node: NodeId, regionId: RegionId): boolean {
-    const asker = parseNodeId(node);
-    if (asker?.kind !== 'store' || !isOn(keepLastCopy, this.#parts.broken.rules)) return false;
+    const sender = parseNodeId(node);
+    if (sender?.kind !== 'store' || !isOn(keepLastCopy, this.#parts.broken.rules)) return false;
     const known = this.#parts.regions().find(({ region }) => region.id === regionId);
-    if (known === undefined || peerOn(known.region, asker.number)?.role === 'Voter') return false;
+    if (known === undefined || peerOn(known.region, sender.number)?.role === 'Voter') return false;
     return this.isRunning || !canElect(known.region, this.#silentStores());
   }
 
@@ -147,10 +147,10 @@ export class UnsafeRecovery {
     for (const store of members) if (failed.includes(store.id)) this.#parts.makeTombstone(store);
     this.#parts.sink.timer(RECOVERY_TIMER, this.#parts.sink.now + timeout);
     // Stores that were already tombstones count as failed too.
-    const gone = known.filter((store) => !alive.includes(store)).map(({ id }) => id);
+    const allFailed = known.filter((store) => !alive.includes(store)).map(({ id }) => id);
     this.#enter(
       { stage: 'CollectReport', plans: alive.map(({ id }) => ({ store: id })) },
-      gone,
+      allFailed,
       null,
     );
     return null;
@@ -225,12 +225,14 @@ export class UnsafeRecovery {
       );
     // Even if most of a Region's voters are on running stores, it is possible that none has reached the epoch that PD
     // knows. Each of those stores may have an older replica, or no replica at all.
-    const isUnheld = ({ region: { id, epoch } }: KnownRegion): boolean =>
+    const isAheadOfSurvivors = ({ region: { id, epoch } }: KnownRegion): boolean =>
       isOn(forgetUnheldRegions, this.#parts.broken.rules) &&
       !survivors.some(({ region }) => region.id === id && !epochStale(region.epoch, epoch));
     const lost = this.#parts
       .regions()
-      .filter((known) => (canElect(known.region, failed) ? isUnheld(known) : !isKnown(known)));
+      .filter((known) =>
+        canElect(known.region, failed) ? isAheadOfSurvivors(known) : !isKnown(known),
+      );
     if (lost.length > 0) this.#parts.forget(lost.map(({ region }) => region.id));
     for (const { region } of lost) noteVersion(this.versions, region);
   }

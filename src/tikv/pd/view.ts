@@ -37,6 +37,7 @@ export interface ViewParts {
   readonly isSlow: (store: StoreId) => boolean;
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
+  /** The Regions that recently had a stuck operator. */
   readonly setbacks: StallRecords;
   readonly splitAt: (region: RegionId) => Micros;
   /** The rules that are switched off. */
@@ -45,7 +46,7 @@ export interface ViewParts {
 
 export type LimitedKind = Exclude<OperatorKind, 'admin' | 'split'>;
 
-interface OnStore {
+interface StoreTotals {
   leaders: number;
   bytes: number;
   pending: number;
@@ -73,9 +74,9 @@ export class ClusterView {
   /** Returns when the Region was last split, or when PD started if PD has not seen it split. */
   readonly splitAt: (region: RegionId) => Micros;
   readonly all: readonly KnownRegion[];
-  readonly #setbacks: StallRecords;
+  readonly #stalls: StallRecords;
   readonly #influence: Influence;
-  readonly #byStore = new Map<StoreId, OnStore>();
+  readonly #byStore = new Map<StoreId, StoreTotals>();
   #isCounted = false;
   #isMostlyHot: boolean | undefined;
   readonly #fits = new Map<RegionId, RegionFit>();
@@ -95,7 +96,7 @@ export class ClusterView {
     this.limits = parts.limits;
     this.splitAt = parts.splitAt;
     this.broken = parts.broken;
-    this.#setbacks = parts.setbacks;
+    this.#stalls = parts.setbacks;
     this.all = parts.regions.all();
     this.#influence = new Influence(parts.operators.values(), (id) => {
       const known = parts.regions.byId(id);
@@ -103,28 +104,28 @@ export class ClusterView {
     });
   }
 
-  #count(known: KnownRegion): void {
+  #addToTotals(known: KnownRegion): void {
     const { region, leader, pending } = known;
     for (const { storeId, id } of region.peers) {
-      const on = this.#on(storeId);
-      on.regions.push(known);
-      on.bytes += this.sizeOf(known);
-      if (pending.some((peer) => peer.id === id)) on.pending += 1;
+      const totals = this.#totalsOf(storeId);
+      totals.regions.push(known);
+      totals.bytes += this.sizeOf(known);
+      if (pending.some((peer) => peer.id === id)) totals.pending += 1;
       if (leader?.id !== id) continue;
-      on.leaders += 1;
-      on.led.push(known);
+      totals.leaders += 1;
+      totals.led.push(known);
     }
   }
 
   /** Returns a store's totals. They are computed on first use, because most rounds never need them. */
-  #on(store: StoreId): OnStore {
+  #totalsOf(store: StoreId): StoreTotals {
     if (!this.#isCounted) {
       this.#isCounted = true;
-      for (const known of this.all) this.#count(known);
+      for (const known of this.all) this.#addToTotals(known);
     }
     const found = this.#byStore.get(store);
     if (found !== undefined) return found;
-    const fresh: OnStore = { leaders: 0, bytes: 0, pending: 0, regions: [], led: [] };
+    const fresh: StoreTotals = { leaders: 0, bytes: 0, pending: 0, regions: [], led: [] };
     this.#byStore.set(store, fresh);
     return fresh;
   }
@@ -141,13 +142,13 @@ export class ClusterView {
       : Math.floor(sum / this.all.length);
   }
 
-  regionsOn = (store: StoreId): readonly KnownRegion[] => this.#on(store).regions;
-  ledBy = (store: StoreId): readonly KnownRegion[] => this.#on(store).led;
-  pendingOn = (store: StoreId): number => this.#on(store).pending;
+  regionsOn = (store: StoreId): readonly KnownRegion[] => this.#totalsOf(store).regions;
+  ledBy = (store: StoreId): readonly KnownRegion[] => this.#totalsOf(store).led;
+  pendingOn = (store: StoreId): number => this.#totalsOf(store).pending;
 
   /** Returns the number of leaders that the store will have once all running operators have finished. */
   leaderScore(store: StoreId): number {
-    return this.#on(store).leaders + this.#influence.leaders(store);
+    return this.#totalsOf(store).leaders + this.#influence.leaders(store);
   }
 
   /**
@@ -155,7 +156,7 @@ export class ClusterView {
    * free space.
    */
   regionScore(store: StoreId): number {
-    return this.#on(store).bytes + this.#influence.bytes(store);
+    return this.#totalsOf(store).bytes + this.#influence.bytes(store);
   }
 
   /** Whether a label disables scheduling for the Region, so that PD only repairs it. (PD: ScheduleDisabled) */
@@ -189,7 +190,7 @@ export class ClusterView {
   hasSlot(kind: LimitedKind): boolean {
     let count = 0;
     for (const { kinds, regionId } of this.operators.values())
-      if (kinds[0] === kind && !this.#setbacks.has(regionId)) count += 1;
+      if (kinds[0] === kind && !this.#stalls.has(regionId)) count += 1;
     return count < this.settings[`schedule.${kind}-schedule-limit`];
   }
 
@@ -198,7 +199,7 @@ export class ClusterView {
    * Region's operators got stuck on the store, and is highest for the store on which one got stuck most recently.
    */
   distrust({ region }: KnownRegion, store: StoreId): number {
-    return (this.#setbacks.get(region.id)?.stores.indexOf(store) ?? -1) + 1;
+    return (this.#stalls.get(region.id)?.stores.indexOf(store) ?? -1) + 1;
   }
 
   /**
@@ -214,8 +215,8 @@ export class ClusterView {
    * is none.
    */
   pausedOn({ region }: KnownRegion): string | null {
-    const setback = this.#setbacks.get(region.id);
-    return setback !== undefined && setback.pausedUntil > this.now ? setback.desc : null;
+    const stall = this.#stalls.get(region.id);
+    return stall !== undefined && stall.pausedUntil > this.now ? stall.desc : null;
   }
 
   /**
@@ -225,7 +226,7 @@ export class ClusterView {
   isFree(known: KnownRegion): boolean {
     const { region, leader } = known;
     if (leader === null || isJoint(region) || this.operators.has(region.id)) return false;
-    if (!this.#setbacks.has(region.id)) return true;
+    if (!this.#stalls.has(region.id)) return true;
     return this.pausedOn(known) === null && !this.isOutOfReach(known);
   }
 

@@ -28,8 +28,8 @@ export function maybeCommit(raft: Raft): boolean {
 }
 
 /**
- * Returns the highest index that enough voters have on disk, or `floor` if that is higher. It tries only each peer's last
- * acknowledged index, because the number of copies changes only at those indexes.
+ * Returns the highest index that enough voters have on disk, or `floor` if that is higher. Only each peer's last
+ * acknowledged index needs checking, because the number of copies changes only at those indexes.
  */
 function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number {
   const { tracker } = raft;

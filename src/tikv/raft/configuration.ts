@@ -1,10 +1,11 @@
-// From one membership to the next, or a refusal.                       (TiKV: raft-rs confchange/changer.rs, restore.rs)
+// Computes the membership that results from a change, or refuses an invalid change. There are two kinds of change:
 //
-//   simple:   at most one voter comes or goes
-//   joint:    (incoming)            -- enter -->  (incoming')(outgoing = incoming)  -- leave -->  (incoming')
+//   simple:   adds or removes at most one voter
+//   joint:    (incoming)  -- enter -->  (new incoming, outgoing = old incoming)  -- leave -->  (new incoming)
 //
-// While joint, a voter of the outgoing half that is to become a learner waits in learnersNext.
-// Invariants: voters and learners are disjoint; learnersNext is part of outgoing; every list ascends.
+// In a joint configuration, an outgoing voter that will become a learner waits in `learnersNext`.
+// Invariants: voters and learners are disjoint, `learnersNext` is a subset of `outgoing`, and every list is sorted.
+// (TiKV: raft-rs confchange/changer.rs, restore.rs)
 
 import { assert } from '../../base/assert.ts';
 import { ascending } from '../../base/sorted.ts';
@@ -48,7 +49,7 @@ export function membershipOf(state: ConfState): Membership {
     learnersNext: ascending(state.learnersNext),
     autoLeave: state.autoLeave,
   };
-  return sound(to);
+  return validated(to);
 }
 
 export function confStateOf(m: Membership): ConfState {
@@ -96,7 +97,7 @@ export function leaveJoint(from: Membership): Change {
     learnersNext: [],
     autoLeave: false,
   };
-  return { to: sound(to), fresh: [] };
+  return { to: validated(to), fresh: [] };
 }
 
 function votersChanged(from: Membership, to: Draft): number {
@@ -170,11 +171,11 @@ class Draft {
       learnersNext: ascending(this.#learnersNext),
       autoLeave,
     };
-    return { to: sound(to), fresh: ascending(this.#fresh) };
+    return { to: validated(to), fresh: ascending(this.#fresh) };
   }
 }
 
-function sound(m: Membership): Membership {
+function validated(m: Membership): Membership {
   for (const id of m.learners)
     assert(!m.incoming.includes(id) && !m.outgoing.includes(id), `${id} is both learner and voter`);
   for (const id of m.learnersNext) {

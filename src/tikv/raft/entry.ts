@@ -79,17 +79,17 @@ const SLOTS = 256;
  * Callers share the results.
  */
 export function onceForEntry<T, E extends { readonly index: number } = Entry>(
-  work: (entry: E) => T,
+  compute: (entry: E) => T,
 ): (entry: E) => T {
   const entries = Array.from({ length: SLOTS }, (): E | null => null);
-  const answers = Array.from({ length: SLOTS }, (): T | null => null);
+  const results = Array.from({ length: SLOTS }, (): T | null => null);
   return (entry) => {
     const slot = entry.index % SLOTS;
     if (entries[slot] !== entry) {
-      answers[slot] = work(entry);
+      results[slot] = compute(entry);
       entries[slot] = entry;
     }
-    return answers[slot] as T;
+    return results[slot] as T;
   };
 }
 

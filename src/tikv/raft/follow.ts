@@ -126,9 +126,9 @@ export function handleHeartbeat(raft: Raft, message: Message): void {
   if (message.context !== undefined) answer.context = message.context;
   answer.commit = raft.log.committed;
   if (isOn(answerHeartbeatAtOnce, raft.broken)) return send(raft, answer);
-  const held = raft.heldAnswer;
+  const delayed = raft.heldAnswer;
   raft.heldAnswer = answer;
-  if (held !== null && held.to === message.from) send(raft, { ...held });
+  if (delayed !== null && delayed.to === message.from) send(raft, { ...delayed });
 }
 
 /** Asks the leader for a snapshot. The request has no message type of its own, so it is sent as a rejected append. */
@@ -158,10 +158,10 @@ export function handleSnapshot(raft: Raft, message: Message): void {
   send(raft, answer);
 }
 
-type Ignored = 'older' | 'not-member' | 'not-follower' | 'log-has-it';
+type IgnoreReason = 'older' | 'not-member' | 'not-follower' | 'log-has-it';
 
 /** Replaces the log and the membership with the snapshot's. Returns null on success, or the reason for ignoring it. */
-export function restore(raft: Raft, snapshot: RaftSnapshot): Ignored | null {
+export function restore(raft: Raft, snapshot: RaftSnapshot): IgnoreReason | null {
   const { log } = raft;
   const { index, term, confState } = snapshot.metadata;
   if (!holds(snapshotNewer, { index, committed: log.committed }, raft.broken)) return 'older';
@@ -174,8 +174,8 @@ export function restore(raft: Raft, snapshot: RaftSnapshot): Ignored | null {
   if (!holds(snapshotMember, { member }, raft.broken)) return 'not-member';
   // If the log already has the snapshot's last entry, restoring it would discard later entries that this peer has
   // acknowledged. The peer then only advances its commit index, unless it requested the snapshot.
-  const asked = raft.pendingRequestSnapshot;
-  if ((asked === 0 || index < asked) && log.matches(index, term)) {
+  const requestedIndex = raft.pendingRequestSnapshot;
+  if ((requestedIndex === 0 || index < requestedIndex) && log.matches(index, term)) {
     commitTo(raft, index, 'snapshot');
     return 'log-has-it';
   }

@@ -1,4 +1,4 @@
-// Leadership without a quorum, for unsafe recovery. The host decides whose votes and logs are enough.
+// Lets a peer lead without a quorum during unsafe recovery. The host decides whose votes and logs are enough.
 // (TiKV: fsm/peer.rs on_enter_force_leader, peer.rs maybe_force_forward_commit_index)
 
 import { campaign, win } from './campaign.ts';
@@ -28,12 +28,12 @@ export function leadByForce(raft: Raft): void {
 
 /**
  * Commits the entries that this peer and all of `others` have on disk, but only if the last such entry is from the
- * current term and its index is at least `least`.
+ * current term and its index is at least `minIndex`.
  */
-export function commitByForce(raft: Raft, others: readonly number[], least: number): void {
+export function commitByForce(raft: Raft, others: readonly number[], minIndex: number): void {
   const { log, tracker } = raft;
   const index = Math.min(log.persisted, ...others.map((id) => tracker.indexOf(id)));
-  if (index < least || index <= log.committed || log.term(index) !== raft.term) return;
+  if (index < minIndex || index <= log.committed || log.term(index) !== raft.term) return;
   commitTo(raft, index, 'force');
   bcastAppend(raft);
 }

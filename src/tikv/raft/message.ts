@@ -101,32 +101,20 @@ export function newMessage(msgType: MessageType, to: number): Draft<Message> {
 export const redraft = (message: Message): Draft<Message> => ({ ...message });
 
 /** A local message is one that a node sends to itself. It is never accepted from the network. */
-export function isLocalMessage(type: MessageType): boolean {
-  switch (type) {
-    case 'MsgHup':
-    case 'MsgBeat':
-    case 'MsgUnreachable':
-    case 'MsgSnapStatus':
-    case 'MsgCheckQuorum':
-      return true;
-    default:
-      return false;
-  }
-}
+export const isLocalMessage = (type: MessageType): boolean =>
+  type === 'MsgHup' ||
+  type === 'MsgBeat' ||
+  type === 'MsgUnreachable' ||
+  type === 'MsgSnapStatus' ||
+  type === 'MsgCheckQuorum';
 
 /** A response is accepted only from a known peer. */
-export function isResponse(type: MessageType): boolean {
-  switch (type) {
-    case 'MsgAppendResponse':
-    case 'MsgRequestVoteResponse':
-    case 'MsgHeartbeatResponse':
-    case 'MsgUnreachable':
-    case 'MsgRequestPreVoteResponse':
-      return true;
-    default:
-      return false;
-  }
-}
+export const isResponse = (type: MessageType): boolean =>
+  type === 'MsgAppendResponse' ||
+  type === 'MsgRequestVoteResponse' ||
+  type === 'MsgHeartbeatResponse' ||
+  type === 'MsgUnreachable' ||
+  type === 'MsgRequestPreVoteResponse';
 
 /** Returns true for appends, heartbeats and their responses. */
 export const isReplication = (type: MessageType): boolean =>

@@ -1,19 +1,19 @@
-// What a leader knows of one peer, and how fast it may send to it.              (TiKV: raft-rs tracker/progress.rs)
+// Tracks how much of the log a follower has, and how fast the leader may send it more. There are three states:
 //
-//              rejected, unreachable            Probe      one append, then wait for an answer
-//   Replicate ----------------------> Probe     Replicate  a window of appends, next runs ahead of the answers
-//      ^  <----------------------------- |      Snapshot   nothing until the snapshot has arrived or failed
-//      |            accepted             | compacted
-//      |                              Snapshot --> Probe when finished, failed, or caught up
+//   Probe      The leader sends one append and waits for the response. Once an append is accepted, it enters Replicate.
+//   Replicate  The leader keeps a window of appends in flight. It returns to Probe if the follower rejects an append or
+//              is unreachable.
+//   Snapshot   The leader has sent a snapshot, usually because it has compacted entries that the follower needs. It
+//              sends no appends, and returns to Probe when the snapshot arrives or fails, or the follower catches up.
 //
-// Invariant: matched < nextIdx.
+// Invariant: matched < nextIdx. (TiKV: raft-rs tracker/progress.rs)
 
 import { assert } from '../../base/assert.ts';
 import { Inflights } from './inflights.ts';
 
 export type ProgressState = 'Probe' | 'Replicate' | 'Snapshot';
 
-/** What the journal last said about this peer, so that only changes are reported. */
+/** The progress that was last recorded in the journal, so that only changes are reported. */
 export interface ShownProgress {
   matched: number;
   nextIdx: number;

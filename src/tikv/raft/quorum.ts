@@ -1,6 +1,7 @@
 // Computes what a majority of the voters has agreed on. A joint configuration has two sets of voters, and needs a
 // majority of each. An empty set never blocks a decision. (TiKV: raft-rs quorum/majority.rs, joint.rs)
 
+import type { Membership } from './configuration.ts';
 import { voteMajority } from './election-rules.ts';
 
 export type VoteResult = 'Won' | 'Lost' | 'Pending';
@@ -86,10 +87,7 @@ function majorityVote(
   return winsWith(granted + missing) ? 'Pending' : 'Lost';
 }
 
-export interface Halves {
-  readonly incoming: readonly number[];
-  readonly outgoing: readonly number[];
-}
+export type Halves = Pick<Membership, 'incoming' | 'outgoing'>;
 
 export function jointVote(
   { incoming, outgoing }: Halves,

@@ -1,11 +1,12 @@
-// The log as one peer sees it: what the store holds, and the tail that the store has not got yet. (raft-rs raft_log.rs)
+// A peer's log, made up of the entries in storage and the newer, unstable ones. (TiKV: raft-rs raft_log.rs)
 //
 //   firstIndex ........ applied ........ committed ........ lastIndex
 //   [------------- store -------------)[------- unstable ----------]
-//              persisted is below unstable.offset: the store may hold entries before its disk does
 //
-// Invariants: applied <= committed, applied <= persisted + limit, persisted < unstable.offset (or the snapshot's index).
-// After a restart of a leader that applied ahead of its disk, `committed` has to catch up with `applied` first.
+// `persisted` can trail the end of storage, because storage accepts entries before they reach the disk.
+// Invariants: applied <= committed, applied <= persisted + maxApplyUnpersisted, and persisted < unstable.offset (or the
+// snapshot's index). If a leader restarts after applying entries that were not on its disk yet, `committed` starts out
+// below `applied` and has to catch up.
 
 import { assert, AssertionFailed } from '../../base/assert.ts';
 import { isConfChange, limitSize, NO_ENTRIES, NO_LIMIT, type Entry } from './entry.ts';
@@ -75,11 +76,9 @@ export class RaftLog {
    * and terms never decrease along a log, so the skipped entries cannot match it.
    */
   findConflictByTerm(index: number, term: number): { index: number; term: number } {
-    let at = index;
-    while (at > 0) {
-      const here = this.term(at);
-      if (here <= term) return { index: at, term: here };
-      at--;
+    for (let at = index; at > 0; at--) {
+      const entryTerm = this.term(at);
+      if (entryTerm <= term) return { index: at, term: entryTerm };
     }
     return { index: 0, term: 0 };
   }

@@ -8,12 +8,11 @@ import { isOn } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
 import { preVoteFirst, randomizeTimeout } from './election-rules.ts';
 import type { RaftEvent } from './event.ts';
-import type { Config, ReadOnlyOption, ResolvedConfig } from './config.ts';
-import { settingsOf } from './config.ts';
+import { settingsOf, type Config, type ReadOnlyOption, type ResolvedConfig } from './config.ts';
 import { membershipOf } from './configuration.ts';
 import type { HardState, Message, ReadState, SoftState, StateRole } from './message.ts';
 import { RaftLog } from './raft-log.ts';
-import { ReadOnly } from './read-only.ts';
+import { readContext, ReadOnly } from './read-only.ts';
 import { probeFromLogEnd } from './replication-rules.ts';
 import type { Storage } from './storage.ts';
 import { Tracker } from './tracker.ts';
@@ -175,16 +174,20 @@ function reset(raft: Raft, term: number): void {
 
 function dropPendingReads(raft: Raft): void {
   if (raft.readOnly.size === 0) return;
-  for (const { request, ctx } of raft.readOnly.clear()) {
-    if (!raft.trace) continue;
-    raft.tell({
-      type: 'raft/read-index-dropped',
-      region: raft.region,
-      from: request.from || raft.id,
-      ctx,
-      reason: 'role-changed',
-    });
-  }
+  for (const { request } of raft.readOnly.clear()) reportDroppedRead(raft, request, 'role-changed');
+}
+
+type ReasonOf<Type> = Extract<RaftEvent, { type: Type; reason: string }>['reason'];
+
+export function reportDroppedRead(
+  raft: Raft,
+  request: Message,
+  reason: ReasonOf<'raft/read-index-dropped'>,
+): void {
+  if (!raft.trace) return;
+  const from = request.from || raft.id;
+  const ctx = readContext(request);
+  raft.tell({ type: 'raft/read-index-dropped', region: raft.region, from, ctx, reason });
 }
 
 export function becomeFollower(raft: Raft, term: number, leader: number): void {
@@ -237,10 +240,15 @@ export function becomeLeader(raft: Raft): void {
     raft.tell({ type: 'raft/became-leader', region: raft.region, term: raft.term, lastIndex });
 }
 
-export function abortTransfer(
+export function ignoreTransfer(
   raft: Raft,
-  reason: 'superseded' | 'timed-out' | 'removed' | 'role-changed',
+  to: number,
+  reason: ReasonOf<'raft/transfer-ignored'>,
 ): void {
+  if (raft.trace) raft.tell({ type: 'raft/transfer-ignored', region: raft.region, to, reason });
+}
+
+export function abortTransfer(raft: Raft, reason: ReasonOf<'raft/transfer-aborted'>): void {
   const to = raft.leadTransferee;
   if (to === 0) return;
   raft.leadTransferee = 0;

@@ -77,7 +77,7 @@ export class RawNode {
 
   /** Advances the clock by one tick. Returns true if a timer fired, in which case there is probably a Ready. */
   tick(): boolean {
-    this.#mustBeClosed();
+    this.#assertNoOpenReady();
     return tick(this.raft);
   }
 
@@ -93,13 +93,13 @@ export class RawNode {
     if (isLocalMessage(msgType)) throw new RaftError('StepLocalMsg', msgType);
     if (isResponse(msgType) && this.raft.tracker.get(message.from) === undefined)
       throw new RaftError('StepPeerNotFound', `${msgType} of ${message.from}`);
-    this.#mustBeClosed();
+    this.#assertNoOpenReady();
     step(this.raft, message);
   }
 
   /** Sends heartbeats immediately if this peer is the leader. */
   ping(): void {
-    this.#mustBeClosed();
+    this.#assertNoOpenReady();
     if (this.raft.role === 'Leader') bcastHeartbeat(this.raft);
   }
 
@@ -140,23 +140,11 @@ export class RawNode {
    * possible now.
    */
   requestSnapshot(): void {
-    this.#mustBeClosed();
+    this.#assertNoOpenReady();
     const { raft } = this;
-    const { log } = raft;
-    const index = log.lastIndex();
-    const refusal =
-      raft.role === 'Leader'
-        ? 'a leader has nobody to ask'
-        : raft.leaderId === 0
-          ? 'there is no leader'
-          : log.unstable.snapshot !== null
-            ? 'a snapshot is here already'
-            : raft.pendingRequestSnapshot !== 0
-              ? 'it was asked for already'
-              : log.term(index) !== raft.term
-                ? 'the log ends in an earlier term'
-                : null;
+    const refusal = snapshotRefusal(raft);
     if (refusal !== null) throw new RaftError('RequestSnapshotDropped', refusal);
+    const index = raft.log.lastIndex();
     raft.pendingRequestSnapshot = index;
     if (raft.trace) raft.tell({ type: 'raft/snapshot-requested', region: raft.region, index });
     sendRequestSnapshot(raft);
@@ -177,14 +165,14 @@ export class RawNode {
   }
 
   #stepLocal(type: MessageType, from: number, entries: readonly Entry[] = NO_ENTRIES): void {
-    this.#mustBeClosed();
+    this.#assertNoOpenReady();
     const message = newMessage(type, this.id);
     message.from = from;
     message.entries = entries;
     step(this.raft, message);
   }
 
-  #mustBeClosed(): void {
+  #assertNoOpenReady(): void {
     assert(!this.#open, 'a Ready is out: advance first');
   }
 
@@ -197,7 +185,7 @@ export class RawNode {
    * ready.ts.
    */
   ready(): Ready {
-    this.#mustBeClosed();
+    this.#assertNoOpenReady();
     this.#open = true;
     const reported = this.#reported;
     const { raft } = this;
@@ -213,10 +201,11 @@ export class RawNode {
       entries: entries.length,
       snapshot: snapshot !== null,
     };
-    const isSame = raft.role === reported.ss.raftState && raft.leaderId === reported.ss.leaderId;
+    const isSoftStateSame =
+      raft.role === reported.ss.raftState && raft.leaderId === reported.ss.leaderId;
     return {
       number: record.number,
-      ss: isSame ? undefined : softState(raft),
+      ss: isSoftStateSame ? undefined : softState(raft),
       hs: hs === reported.hs ? undefined : hs,
       snapshot: snapshot ?? undefined,
       readStates: readStates.length > 0 ? readStates : NONE,
@@ -396,6 +385,16 @@ export class RawNode {
       commitSince: this.#reported.commitSince,
     };
   }
+}
+
+/** Returns why the peer cannot request a snapshot now, or null if it can. */
+function snapshotRefusal(raft: Raft): string | null {
+  const { role, leaderId, term, log, pendingRequestSnapshot } = raft;
+  if (role === 'Leader') return 'a leader has nobody to ask';
+  if (leaderId === 0) return 'there is no leader';
+  if (log.unstable.snapshot !== null) return 'a snapshot is here already';
+  if (pendingRequestSnapshot !== 0) return 'it was asked for already';
+  return log.lastTerm() === term ? null : 'the log ends in an earlier term';
 }
 
 const hasTermOrVote = ({ promise }: ReadyRecord): boolean => promise;

@@ -6,7 +6,7 @@ import { decide, holds, isOn } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { newMessage, type Message } from './message.ts';
 import { isMajority } from './quorum.ts';
-import type { Raft } from './raft.ts';
+import { reportDroppedRead, type Raft } from './raft.ts';
 import { readContext } from './read-only.ts';
 import { readIndexOwnTerm, readIndexQuorum, readsByPeer } from './read-rules.ts';
 import { bcastHeartbeatWith } from './replicate.ts';
@@ -18,21 +18,10 @@ import { couldAnswerRead, isWritten, mayAnswerRead } from './written.ts';
  * or relies on its lease.
  */
 export function readIndexAsLeader(raft: Raft, request: Message): void {
-  const { log } = raft;
-  const { committed } = log;
+  if (!knowsCommitIndex(raft)) return reportDroppedRead(raft, request, 'own-term');
+  const { committed } = raft.log;
   const ctx = readContext(request);
   const from = request.from || raft.id;
-  if (!knowsCommitIndex(raft)) {
-    if (raft.trace)
-      raft.tell({
-        type: 'raft/read-index-dropped',
-        region: raft.region,
-        from,
-        ctx,
-        reason: 'own-term',
-      });
-    return;
-  }
   if (raft.trace)
     raft.tell({
       type: 'raft/read-index-requested',
@@ -41,10 +30,7 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
       ctx,
       index: committed,
     });
-  const alone = raft.tracker.isAlone(raft.id);
-  // A lease can be trusted only if the quorum check makes an isolated leader step down.
-  const byLease = raft.readOnlyOption === 'LeaseBased' && raft.checkQuorum;
-  const by = alone ? 'alone' : byLease ? 'lease' : 'acks';
+  const by = confirmationMethod(raft);
   const { incoming } = raft.tracker.members;
   const facts = {
     by,
@@ -54,11 +40,17 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
     awaitsOldVoters: raft.tracker.isJoint(),
   } as const;
   const verdict = decide(readIndexQuorum, facts, raft.broken);
-  const isAsked = isWritten(raft, 'read') && by !== 'lease';
-  const confirmed = isAsked ? mayAnswerRead(raft, new Set([raft.id]), verdict) : verdict;
+  const usesWrittenRule = isWritten(raft, 'read') && by !== 'lease';
+  const confirmed = usesWrittenRule ? mayAnswerRead(raft, new Set([raft.id]), verdict) : verdict;
   if (confirmed.holds) return answer(raft, { request, index: committed }, confirmed);
   const asker = isOn(readsByPeer, raft.broken) ? from : 0;
   bcastHeartbeatWith(raft, raft.readOnly.add(request, committed, raft.id, asker));
+}
+
+function confirmationMethod(raft: Raft): 'alone' | 'lease' | 'acks' {
+  if (raft.tracker.isAlone(raft.id)) return 'alone';
+  // A lease can be trusted only if the quorum check makes an isolated leader step down.
+  return raft.readOnlyOption === 'LeaseBased' && raft.checkQuorum ? 'lease' : 'acks';
 }
 
 /** Returns true if the leader may assume that its commit index covers every write acknowledged so far. */
@@ -88,14 +80,14 @@ export function confirmReads(raft: Raft, from: number, token: Bytes): void {
     awaitsOldVoters: !isMajority(outgoing, hasConfirmed),
   } as const;
   const verdict = decide(readIndexQuorum, facts, raft.broken);
-  const isAsked = isWritten(raft, 'read');
-  const confirmed = isAsked ? mayAnswerRead(raft, acks, verdict) : verdict;
+  const usesWrittenRule = isWritten(raft, 'read');
+  const confirmed = usesWrittenRule ? mayAnswerRead(raft, acks, verdict) : verdict;
   if (!confirmed.holds) return;
   for (const read of raft.readOnly.advance(token)) {
     // A student's rule can admit a read before the leader's first commit in its term, when the commit index may be
     // outdated. Such a read uses the current commit index, which the rule has just approved, instead of the one recorded
     // when the read arrived.
-    const isEarly = isAsked && read.index <= raft.inheritedIndex;
+    const isEarly = usesWrittenRule && read.index <= raft.inheritedIndex;
     answer(raft, isEarly ? { ...read, index: raft.log.committed } : read, confirmed);
   }
 }

@@ -61,9 +61,8 @@ function joinWaitingAppend(raft: Raft, peer: Progress, entries: readonly Entry[]
   if (waiting === undefined) return false;
   const [head] = entries;
   if (head !== undefined) {
-    const last = waiting.entries.at(-1);
-    if (last !== undefined && last.index + 1 !== head.index) return false;
-    if (last === undefined && waiting.index + 1 !== head.index) return false;
+    const end = waiting.entries.at(-1)?.index ?? waiting.index;
+    if (end + 1 !== head.index) return false;
     peer.sent(peer.nextIdx - 1 + entries.length);
   }
   const joined: Message = {

@@ -55,11 +55,13 @@ export function statusOf(raft: Raft): Status {
     pendingConfIndex: raft.pendingConfIndex,
     uncommittedSize: raft.uncommittedSize,
     confState: tracker.confState(),
-    progress: new Map(peers.map((peer) => [peer.id, flat(peer, tracker.isLearner(peer.id))])),
+    progress: new Map(
+      peers.map((peer) => [peer.id, progressInfoOf(peer, tracker.isLearner(peer.id))]),
+    ),
   };
 }
 
-function flat(peer: PeerProgress, learner: boolean): ProgressInfo {
+function progressInfoOf(peer: PeerProgress, learner: boolean): ProgressInfo {
   return {
     matched: peer.matched,
     nextIdx: peer.nextIdx,

@@ -4,8 +4,7 @@ import { poll } from './campaign.ts';
 import { handleAppend, handleHeartbeat, handleSnapshot } from './follow.ts';
 import type { Message } from './message.ts';
 import { dropProposal } from './propose.ts';
-import { becomeFollower, type Raft } from './raft.ts';
-import { readContext } from './read-only.ts';
+import { becomeFollower, reportDroppedRead, type Raft } from './raft.ts';
 import { maybeCommitByVote } from './vote.ts';
 
 export function stepCandidate(raft: Raft, message: Message): void {
@@ -27,16 +26,7 @@ export function stepCandidate(raft: Raft, message: Message): void {
     case 'MsgRequestVoteResponse':
       return raft.role === 'Candidate' ? takeVote(raft, message) : undefined;
     case 'MsgReadIndex':
-      if (raft.trace) {
-        raft.tell({
-          type: 'raft/read-index-dropped',
-          region: raft.region,
-          from: message.from || raft.id,
-          ctx: readContext(message),
-          reason: 'not-leader',
-        });
-      }
-      return;
+      return reportDroppedRead(raft, message, 'not-leader');
     default:
       return;
   }

@@ -5,20 +5,20 @@ import { maybeCommitAt } from './commit-rule.ts';
 import { handleAppend, handleHeartbeat, handleSnapshot } from './follow.ts';
 import { redraft, type Message } from './message.ts';
 import { dropProposal } from './propose.ts';
-import { restartElectionTimer, type Raft } from './raft.ts';
+import { ignoreTransfer, reportDroppedRead, restartElectionTimer, type Raft } from './raft.ts';
 import { readContext } from './read-only.ts';
 import { send } from './send.ts';
 
 export function stepFollower(raft: Raft, message: Message): void {
   switch (message.msgType) {
     case 'MsgAppend':
-      hearLeader(raft, message);
+      noteLeaderContact(raft, message);
       return handleAppend(raft, message);
     case 'MsgHeartbeat':
-      hearLeader(raft, message);
+      noteLeaderContact(raft, message);
       return handleHeartbeat(raft, message);
     case 'MsgSnapshot':
-      hearLeader(raft, message);
+      noteLeaderContact(raft, message);
       return handleSnapshot(raft, message);
     case 'MsgPropose':
       if (raft.leaderId === 0) return dropProposal(raft, 'no-leader');
@@ -26,29 +26,13 @@ export function stepFollower(raft: Raft, message: Message): void {
       return forward(raft, message);
     case 'MsgTransferLeader':
       if (raft.leaderId !== 0) return forward(raft, message);
-      if (raft.trace)
-        raft.tell({
-          type: 'raft/transfer-ignored',
-          region: raft.region,
-          to: message.from,
-          reason: 'no-leader',
-        });
-      return;
+      return ignoreTransfer(raft, message.from, 'no-leader');
     case 'MsgTimeoutNow':
       // The leader has asked this peer to take over, so it skips the pre-vote.
       return hup(raft, true);
     case 'MsgReadIndex':
       if (raft.leaderId !== 0) return forward(raft, message);
-      if (raft.trace) {
-        raft.tell({
-          type: 'raft/read-index-dropped',
-          region: raft.region,
-          from: message.from || raft.id,
-          ctx: readContext(message),
-          reason: 'no-leader',
-        });
-      }
-      return;
+      return reportDroppedRead(raft, message, 'no-leader');
     case 'MsgReadIndexResp':
       return takeReadIndex(raft, message);
     default:
@@ -56,7 +40,7 @@ export function stepFollower(raft: Raft, message: Message): void {
   }
 }
 
-function hearLeader(raft: Raft, message: Message): void {
+function noteLeaderContact(raft: Raft, message: Message): void {
   restartElectionTimer(raft);
   raft.leaderId = message.from;
 }

@@ -7,7 +7,13 @@ import { checkQuorum, transferCaughtUp } from './election-rules.ts';
 import { newMessage, type Message } from './message.ts';
 import type { Progress } from './progress.ts';
 import { proposeAsLeader } from './propose.ts';
-import { abortTransfer, becomeFollower, restartElectionTimer, type Raft } from './raft.ts';
+import {
+  abortTransfer,
+  becomeFollower,
+  ignoreTransfer,
+  restartElectionTimer,
+  type Raft,
+} from './raft.ts';
 import { confirmReads, readIndexAsLeader } from './reads.ts';
 import { bcastAppend, bcastHeartbeat, sendAppend, sendAppendAggressively } from './replicate.ts';
 import { send } from './send.ts';
@@ -72,7 +78,7 @@ function handleAppendResponse(raft: Raft, message: Message, peer: Progress): voi
     sendAppend(raft, peer);
   }
   sendAppendAggressively(raft, peer);
-  if (raft.leadTransferee === peer.id) handOver(raft, peer);
+  if (raft.leadTransferee === peer.id) transferIfCaughtUp(raft, peer);
 }
 
 /** Retries a rejected append from an earlier index, to find the last entry that both logs share. */
@@ -144,16 +150,8 @@ function transferLeader(raft: Raft, to: number): void {
   else sendAppend(raft, peer);
 }
 
-function ignoreTransfer(
-  raft: Raft,
-  to: number,
-  reason: 'unknown' | 'learner' | 'already-leader' | 'already-running',
-): void {
-  if (raft.trace) raft.tell({ type: 'raft/transfer-ignored', region: raft.region, to, reason });
-}
-
 /** Tells the target of a leadership transfer to start its election, once it has the whole log. */
-function handOver(raft: Raft, peer: Progress): void {
+function transferIfCaughtUp(raft: Raft, peer: Progress): void {
   const lastIndex = raft.log.lastIndex();
   if (holds(transferCaughtUp, { matched: peer.matched, lastIndex }, raft.broken))
     sendTimeoutNow(raft, peer.id);

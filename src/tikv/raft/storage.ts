@@ -1,5 +1,5 @@
-// The interface through which a peer reads what its host has stored, and an implementation for tests. Raft never
-// writes; a Ready tells the host what to write. (TiKV: raft-rs storage.rs)
+// The interface through which a peer reads what its host has stored, and an in-memory implementation. Raft never
+// writes to storage. A Ready tells the host what to write. (TiKV: raft-rs storage.rs)
 
 import { assert } from '../../base/assert.ts';
 import { limitSize, NO_LIMIT, type Entry } from './entry.ts';
@@ -38,17 +38,7 @@ export interface Storage {
  * An in-memory `Storage`, which is the reference implementation. Its snapshots are taken at the applied index, with that
  * entry's term and the most recently set conf state.
  */
-export interface MemStorage extends Storage {
-  append(entries: readonly Entry[]): void;
-  setHardState(hardState: HardState): void;
-  setConfState(confState: ConfState): void;
-  setApplied(index: number): void;
-  applySnapshot(snapshot: RaftSnapshot): void;
-  /** Drops the entries below `index`. The term at index − 1 stays available. */
-  compact(index: number): void;
-}
-
-class MemoryStorage implements MemStorage {
+export class MemStorage implements Storage {
   #hardState: HardState = NO_HARD_STATE;
   #confState: ConfState = EMPTY_CONF_STATE;
   #applied = 0;
@@ -127,6 +117,7 @@ class MemoryStorage implements MemStorage {
     this.#hardState = { term: Math.max(now, term), vote: now < term ? 0 : vote, commit: index };
   }
 
+  /** Drops the entries below `index`. The term at index − 1 stays available. */
   compact(index: number): void {
     const first = this.firstIndex();
     if (index <= first) return;
@@ -139,7 +130,7 @@ class MemoryStorage implements MemStorage {
 
 /** Creates a storage that is empty, starts with a conf state, or has just applied a snapshot. */
 export function newMemStorage(init?: ConfState | RaftSnapshot): MemStorage {
-  const store = new MemoryStorage();
+  const store = new MemStorage();
   if (init !== undefined && 'metadata' in init) store.applySnapshot(init);
   else if (init !== undefined) store.setConfState(init);
   return store;

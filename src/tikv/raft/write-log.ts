@@ -9,10 +9,10 @@ import type { Raft } from './raft.ts';
 export function writeEntries(raft: Raft, entries: readonly Entry[]): void {
   const head = entries[0];
   if (head === undefined) return;
-  const cuts = head.index <= raft.log.lastIndex();
+  const truncates = head.index <= raft.log.lastIndex();
   raft.log.append(entries);
   if (!raft.trace) return;
-  if (cuts) raft.tell({ type: 'raft/truncated', region: raft.region, from: head.index });
+  if (truncates) raft.tell({ type: 'raft/truncated', region: raft.region, from: head.index });
   raft.tell({
     type: 'raft/appended',
     region: raft.region,

@@ -24,8 +24,8 @@ const ruleOf = (raft: Raft, rule: string): FlatRule => must(writtenOf(raft).get(
 export function overrideTermCheck(raft: Raft, { term }: Message): boolean | null {
   const tikvSays = term >= raft.term;
   if (!tikvSays && raft.role !== 'Follower') return null;
-  const said = ask(writtenOf(raft), 'accept', { senderTerm: term, myTerm: raft.term }, tikvSays);
-  return said === tikvSays ? null : said;
+  const answer = ask(writtenOf(raft), 'accept', { senderTerm: term, myTerm: raft.term }, tikvSays);
+  return answer === tikvSays ? null : answer;
 }
 
 /** Stops the store with a clear message if the `fit` rule accepted entries that start beyond the end of the log. */
@@ -50,7 +50,7 @@ export function appendOrKeep(raft: Raft, { index, entries }: Message): void {
 }
 
 /** Asks the student's rule. In a joint configuration, it must say yes for both the old and the new voters. */
-function askBothHalves(
+function askForBothVoterSets(
   raft: Raft,
   rule: 'commit' | 'read',
   count: (voters: readonly number[]) => number,
@@ -83,7 +83,7 @@ export function entryToCommit(
     // The search runs backward, so the rule has already rejected entry `index + 1`. If this entry is on the same peers
     // and has the same term, the rule would reject it too.
     if (!ends.has(index) && entryTerm === log.term(index + 1)) continue;
-    const { holds, facts } = askBothHalves(
+    const { holds, facts } = askForBothVoterSets(
       raft,
       'commit',
       (voters) => holdersOf(voters, tracker, index),
@@ -100,7 +100,7 @@ export function entryToCommit(
 
 export function mayAnswerRead(raft: Raft, acks: ReadonlySet<number>, verdict: Verdict): Verdict {
   const committedTerm = raft.log.term(raft.log.committed);
-  const { holds, facts } = askBothHalves(
+  const { holds, facts } = askForBothVoterSets(
     raft,
     'read',
     (voters) => voters.filter((id) => acks.has(id)).length,

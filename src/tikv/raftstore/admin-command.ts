@@ -105,8 +105,8 @@ export function encodeAdmin(command: AdminCommand): Bytes {
     ({ type, peer }) => varint(TYPES.indexOf(type)) + encodePeer(peer),
   );
   const { floor } = command;
-  const lift = floor === undefined ? '' : varint(floor.confVer) + varint(floor.version);
-  return varint(CHANGE_PEER) + varint(changes.length) + changes.join('') + lift;
+  const encodedFloor = floor === undefined ? '' : varint(floor.confVer) + varint(floor.version);
+  return varint(CHANGE_PEER) + varint(changes.length) + changes.join('') + encodedFloor;
 }
 
 function encodeSplit({ splitKey, newRegionId, newPeerIds }: SplitRequest): Bytes {

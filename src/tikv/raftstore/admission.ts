@@ -75,13 +75,13 @@ function withSiblings(region: Region, version: number, store: AdmittingStore): R
   let missing = newest - version;
   if (missing <= 0) return found;
   const others = [...store.peers.values()].map((peer) => peer.region).filter(isKnown);
-  const beside = store.rightDerive
+  const siblings = store.rightDerive
     ? others
         .filter(({ startKey }) => startKey < region.startKey)
         .toSorted(byStart)
         .toReversed()
     : others.filter(({ startKey }) => startKey > region.startKey).toSorted(byStart);
-  for (const each of beside.slice(0, SIBLINGS_MAX)) {
+  for (const each of siblings.slice(0, SIBLINGS_MAX)) {
     found.push(each);
     missing -= 1;
     // This neighbor may itself have been split again, in which case there are more Regions to find.

@@ -13,7 +13,7 @@ export type MergeExec = { readonly write: number; readonly commit: number } & (
   | { readonly type: 'merge-rolled-back' }
 );
 
-interface Place {
+interface ApplyContext {
   readonly engines: Engines;
   readonly regionId: RegionId;
   /** The apply state after this entry. */
@@ -22,7 +22,7 @@ interface Place {
 
 /** Applies a merge command. Returns null, and does nothing, if the Region's epoch has changed since the proposal. */
 export function applyMerge(
-  { engines, regionId, state }: Place,
+  { engines, regionId, state }: ApplyContext,
   epoch: RegionEpoch,
   command: MergeCommand,
 ): MergeExec | null {

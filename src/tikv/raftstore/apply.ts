@@ -98,17 +98,21 @@ export const countsAsKey = (cf: Cf, key: Bytes): boolean =>
 
 const DONE: ApplyResult = { error: null };
 
+const epochNotMatch = (region: Region): ApplyResult => ({
+  error: { type: 'EpochNotMatch', currentRegions: [region] },
+});
+
 /** Computes a Region's statistics by scanning all of its data. */
 export function measure(kv: KvSnapshot, region: Region): DataStats {
   const stats = { keys: 0, versions: 0, bytes: 0, digest: 0 };
   for (const cf of CFS)
     for (const [key, value] of kv.range(cf, region.startKey, region.endKey || null))
-      count(stats, { cf, key }, undefined, value);
+      updateStats(stats, { cf, key }, undefined, value);
   return stats;
 }
 
 /** Caches each key's hash. Every write needs it, because it is the starting point for the key-value pair's fingerprint. */
-const HEADS = CFS.map((cf) => memoizeByText((key) => hashOfHead(3, [cf, key])));
+const KEY_HASHES = CFS.map((cf) => memoizeByText((key) => hashOfHead(3, [cf, key])));
 
 function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number {
   if (value === undefined) return 0;
@@ -118,18 +122,18 @@ function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number
 }
 
 /** Updates the statistics when a key changes from `old` to `value`. Undefined means that the key is absent. */
-function count(
+function updateStats(
   stats: DataStats,
   { cf, key }: { cf: Cf; key: Bytes },
   old?: Bytes,
   value?: Bytes,
 ): void {
-  const head = HEADS[CFS.indexOf(cf)]!(key);
-  const more = Number(value !== undefined) - Number(old !== undefined);
-  stats.keys += more;
-  if (more !== 0 && countsAsKey(cf, key)) stats.versions += more;
-  stats.bytes += more * key.length + (value?.length ?? 0) - (old?.length ?? 0);
-  stats.digest = (stats.digest + fingerprint(head, value) - fingerprint(head, old)) >>> 0;
+  const keyHash = KEY_HASHES[CFS.indexOf(cf)]!(key);
+  const addedKeys = Number(value !== undefined) - Number(old !== undefined);
+  stats.keys += addedKeys;
+  if (addedKeys !== 0 && countsAsKey(cf, key)) stats.versions += addedKeys;
+  stats.bytes += addedKeys * key.length + (value?.length ?? 0) - (old?.length ?? 0);
+  stats.digest = (stats.digest + fingerprint(keyHash, value) - fingerprint(keyHash, old)) >>> 0;
 }
 
 export class Applier {
@@ -137,7 +141,7 @@ export class Applier {
   readonly #engines: Engines;
   readonly #regionId: RegionId;
   readonly #storeId: StoreId;
-  readonly #stats: DataStats;
+  readonly #stats: DataStats = { keys: 0, versions: 0, bytes: 0, digest: 0 };
   readonly #observer: ApplyObserver;
   readonly #broken: { readonly rules: readonly string[] };
   readonly #peerWithoutData: (regionId: RegionId) => PeerId | null;
@@ -167,16 +171,15 @@ export class Applier {
     this.#observer = options.observer;
     this.#broken = options.broken;
     this.#peerWithoutData = options.peerWithoutData;
-    this.#stats = { keys: 0, versions: 0, bytes: 0, digest: 0 };
     this.measure();
   }
 
   /** Recomputes the statistics from scratch. This is needed at startup and after a snapshot, split or merge. */
   measure(): void {
-    const kept = this.#engines.regionState(this.#regionId);
+    const stored = this.#engines.regionState(this.#regionId);
     Object.assign(this.#stats, { keys: 0, versions: 0, bytes: 0, digest: 0 });
-    if (kept !== null && kept.state !== 'Tombstone')
-      Object.assign(this.#stats, measure(this.#engines.kv, kept.region));
+    if (stored !== null && stored.state !== 'Tombstone')
+      Object.assign(this.#stats, measure(this.#engines.kv, stored.region));
   }
 
   get stats(): Readonly<DataStats> {
@@ -249,7 +252,7 @@ export class Applier {
     const region = this.#engines.region(this.#regionId);
     const currentVersion = region.epoch.version;
     const verdict = decide(epochCurrent, { version, currentVersion }, this.#broken.rules);
-    if (!verdict.holds) return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
+    if (!verdict.holds) return epochNotMatch(region);
     // If the write got this far only because the epoch rule is switched off, skip the range check too. That check would
     // reject the write, and the user would never see what the rule prevents.
     const key = wasOverruled(verdict) ? null : firstKeyOutside(region, ops);
@@ -264,11 +267,11 @@ export class Applier {
     if (op.type === 'delete-range') {
       const { cf, from, to } = op;
       for (const [key, old] of this.#engines.kv.range(cf, from, to))
-        count(this.#stats, { cf, key }, old);
+        updateStats(this.#stats, { cf, key }, old);
       return this.#engines.stage(op);
     }
     const old = this.#engines.kv.get(op.cf, op.key);
-    count(this.#stats, op, old, op.type === 'put' ? op.value : undefined);
+    updateStats(this.#stats, op, old, op.type === 'put' ? op.value : undefined);
     this.#engines.stage(op);
   }
 
@@ -336,12 +339,11 @@ export class Applier {
     const regionId = this.#regionId;
     const region = this.#engines.region(regionId);
     const facts = { confVer: epoch.confVer, currentConfVer: region.epoch.confVer };
-    const counts =
-      holds(confVerCurrent, facts, this.#broken.rules) &&
-      !isCanceled(this.#engines.log(regionId), this.#state.appliedIndex);
-    const changed = counts ? regionAfter(region, changes) : '';
-    if (typeof changed === 'string')
-      return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
+    if (!holds(confVerCurrent, facts, this.#broken.rules)) return epochNotMatch(region);
+    if (isCanceled(this.#engines.log(regionId), this.#state.appliedIndex))
+      return epochNotMatch(region);
+    const changed = regionAfter(region, changes);
+    if (typeof changed === 'string') return epochNotMatch(region);
     const next =
       floor === undefined ? changed : { ...changed, epoch: highestEpoch(changed.epoch, floor) };
     // A peer that applies its own removal writes its tombstone right away, so that a power loss cannot bring it back.
@@ -366,12 +368,10 @@ export class Applier {
   ): ApplyResult {
     const regionId = this.#regionId;
     const region = this.#engines.region(regionId);
-    const regions = sameEpoch(epoch, region.epoch)
-      ? regionsAfterSplit(region, requests, rightDerive)
-      : '';
-    if (typeof regions === 'string')
-      return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
-    const skipped = regions.filter((each) => this.#hasOther(each)).map(({ id }) => id);
+    if (!sameEpoch(epoch, region.epoch)) return epochNotMatch(region);
+    const regions = regionsAfterSplit(region, requests, rightDerive);
+    if (typeof regions === 'string') return epochNotMatch(region);
+    const skipped = regions.filter((each) => this.#isSkippedBySplit(each)).map(({ id }) => id);
     const write = this.#engines.writeKv(
       {
         regionState: [regionId, { state: 'Normal', region: partOf(regions, regionId) }],
@@ -390,8 +390,7 @@ export class Applier {
     const engines = this.#engines;
     const regionId = this.#regionId;
     const exec = applyMerge({ engines, regionId, state: this.#state }, epoch, command);
-    if (exec === null)
-      return { error: { type: 'EpochNotMatch', currentRegions: [engines.region(regionId)] } };
+    if (exec === null) return epochNotMatch(engines.region(regionId));
     if (exec.type === 'region-merged') this.measure();
     return { error: null, exec };
   }
@@ -400,7 +399,7 @@ export class Applier {
    * Returns whether a split must skip this new Region, because the store already has a record of the Region or holds an
    * uninitialized peer for it with a different peer id.
    */
-  #hasOther({ id, peers }: Region): boolean {
+  #isSkippedBySplit({ id, peers }: Region): boolean {
     if (id === this.#regionId) return false;
     if (this.#engines.regionState(id) !== null) return true;
     const waiting = this.#peerWithoutData(id);

@@ -2,7 +2,7 @@
 // each initial store, up to `replication.max-replicas`, and each of those stores writes the same Region. (TiKV:
 // components/raftstore/src/store/bootstrap.rs, peer_storage.rs)
 
-import type { RegionId, StoreId } from '../ids.ts';
+import type { RegionId } from '../ids.ts';
 import type { RaftApplyState, RaftLocalState } from './engines.ts';
 import type { Region } from './region.ts';
 
@@ -19,8 +19,7 @@ const FIRST_PEERS = 100;
 export const LAST_FIXED_ID = 1000;
 
 export function firstRegion(stores: number): Region {
-  const storeIds: StoreId[] = [];
-  for (let id = 1; id <= stores; id++) storeIds.push(id);
+  const storeIds = Array.from({ length: stores }, (_, i) => i + 1);
   return {
     id: FIRST_REGION,
     startKey: '',

@@ -4,7 +4,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
-const byte = (value: number) => String.fromCharCode(value);
+export const byte = (value: number): Bytes => String.fromCharCode(value);
 
 /** Encodes an integer from 0 to 2^53 − 1. */
 export function varint(value: number): Bytes {

@@ -35,34 +35,34 @@ export function changesOf(
 ): readonly PeerChange[] | string {
   const changes: PeerChange[] = [];
   let used = 0;
-  for (const want of wanted) {
-    const known = peerOn(region, want.store);
-    const problem = wantProblem(want, known);
+  for (const request of wanted) {
+    const known = peerOn(region, request.store);
+    const problem = requestProblem(request, known);
     if (problem !== null) return problem;
     if (known === undefined) {
       const id = ids[used++];
       if (id === undefined) return 'the Region has changed in the meantime';
-      const role: PeerRole = want.do === 'add-learner' ? 'Learner' : 'Voter';
-      const type = want.do === 'add-learner' ? 'AddLearnerNode' : 'AddNode';
-      changes.push({ type, peer: { id, storeId: want.store, role } });
-    } else if (want.do === 'promote' || want.do === 'join')
+      const role: PeerRole = request.do === 'add-learner' ? 'Learner' : 'Voter';
+      const type = request.do === 'add-learner' ? 'AddLearnerNode' : 'AddNode';
+      changes.push({ type, peer: { id, storeId: request.store, role } });
+    } else if (request.do === 'promote' || request.do === 'join')
       changes.push({ type: 'AddNode', peer: { ...known, role: 'Voter' } });
-    else if (want.do === 'demote')
+    else if (request.do === 'demote')
       changes.push({ type: 'AddLearnerNode', peer: { ...known, role: 'Learner' } });
     else changes.push({ type: 'RemoveNode', peer: known });
   }
   return changes;
 }
 
-function wantProblem(want: RequestedChange, known: Peer | undefined): string | null {
-  const store = `S${want.store}`;
-  switch (want.do) {
+function requestProblem(request: RequestedChange, known: Peer | undefined): string | null {
+  const store = `S${request.store}`;
+  switch (request.do) {
     case 'join':
       return known === undefined || known.role === 'Learner' ? null : `${store} is already a voter`;
     case 'add-peer':
     case 'add-learner':
       if (known === undefined) return null;
-      return known.role === 'Learner' && want.do === 'add-peer'
+      return known.role === 'Learner' && request.do === 'add-peer'
         ? `${store} already has a learner of the Region: promote it`
         : `${store} already has a replica of the Region`;
     case 'promote':
@@ -75,16 +75,16 @@ function wantProblem(want: RequestedChange, known: Peer | undefined): string | n
 }
 
 /** Returns why the leader must not propose these changes, or null if it may. TiKV makes the same checks. */
-export function changeProblem(of: {
+export function changeProblem(proposal: {
   readonly region: Region;
   readonly leader: StoreId;
   readonly changes: readonly PeerChange[];
   readonly tracker: Tracker;
   readonly firstIndex: number;
-  /** Returns whether the leader has not heard from this peer for a long time. */
+  /** Returns whether this peer has not responded to the leader for a long time. */
   readonly isSilent: (peer: Peer) => boolean;
 }): string | null {
-  const { region, leader, changes, tracker, firstIndex, isSilent } = of;
+  const { region, leader, changes, tracker, firstIndex, isSilent } = proposal;
   const joint = isJoint(region);
   const me = peerOn(region, leader);
   if (changes.length === 0) {
@@ -182,12 +182,13 @@ export function regionAfter(region: Region, changes: readonly PeerChange[]): Reg
   if (changes.length === 0) return afterLeaving(region);
   const joint = changes.length > 1;
   if (isJoint(region)) return 'the Region is in a joint configuration';
+  const addedVoter = joint ? 'IncomingVoter' : 'Voter';
   let peers: readonly Peer[] = region.peers;
   for (const { type, peer } of changes) {
     const known = peers.find(({ storeId }) => storeId === peer.storeId);
     if (known === undefined) {
       if (type === 'RemoveNode') return `S${peer.storeId} has no peer`;
-      peers = [...peers, { ...peer, role: roleOf(type === 'AddNode', joint) }];
+      peers = [...peers, { ...peer, role: type === 'AddNode' ? addedVoter : 'Learner' }];
       continue;
     }
     if (known.id !== peer.id) return `S${peer.storeId} has another peer`;
@@ -198,25 +199,23 @@ export function regionAfter(region: Region, changes: readonly PeerChange[]): Reg
     }
     const votes = known.role !== 'Learner';
     if (votes === (type === 'AddNode')) return `S${peer.storeId} already has that role`;
-    const role = type === 'AddNode' ? roleOf(true, joint) : joint ? 'DemotingVoter' : 'Learner';
+    const demoted = joint ? 'DemotingVoter' : 'Learner';
+    const role = type === 'AddNode' ? addedVoter : demoted;
     peers = peers.map((each) => (each === known ? { ...known, role } : each));
   }
   const confVer = region.epoch.confVer + changes.length;
   return { ...region, peers, epoch: { ...region.epoch, confVer } };
 }
 
-const roleOf = (votes: boolean, joint: boolean): PeerRole =>
-  votes ? (joint ? 'IncomingVoter' : 'Voter') : 'Learner';
-
 /** Leaves the joint configuration. Each peer whose role changes raises `confVer` by one. */
 function afterLeaving(region: Region): Region | string {
   if (!isJoint(region)) return 'the Region is not in a joint configuration';
-  let flips = 0;
+  let changedRoles = 0;
   const peers = region.peers.map((peer): Peer => {
     if (peer.role !== 'IncomingVoter' && peer.role !== 'DemotingVoter') return peer;
-    flips += 1;
+    changedRoles += 1;
     return { ...peer, role: peer.role === 'IncomingVoter' ? 'Voter' : 'Learner' };
   });
-  const confVer = region.epoch.confVer + flips;
+  const confVer = region.epoch.confVer + changedRoles;
   return { ...region, peers, epoch: { ...region.epoch, confVer } };
 }

@@ -63,11 +63,11 @@ export class CmdEpochChecker {
   /** Returns the index of a pending entry that will change one of the needed counters, or null if there is none. */
   conflict(needs: EpochHalves, term: number): number | null {
     if (term !== this.#term) return null;
-    const inTheWay = this.#proposed.findLast(({ type }) => {
+    const conflicting = this.#proposed.findLast(({ type }) => {
       const changes = epochChanges(type);
       return (needs.version && changes.version) || (needs.confVer && changes.confVer);
     });
-    return inTheWay?.index ?? null;
+    return conflicting?.index ?? null;
   }
 
   /** Remembers a newly proposed admin command if it will change the epoch. */
@@ -106,9 +106,9 @@ export class CmdEpochChecker {
   /** If the term has changed, forgets all pending commands and returns the writes that were waiting for them. */
   leave(term: number): number[] {
     if (term === this.#term || this.#proposed.length === 0) return [];
-    const left = this.#proposed.flatMap(({ tags }) => tags);
+    const waiting = this.#proposed.flatMap(({ tags }) => tags);
     this.#proposed = [];
-    return left;
+    return waiting;
   }
 
   save(): SavedChecker {

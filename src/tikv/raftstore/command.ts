@@ -7,7 +7,7 @@ import { CFS, type Cf, type KvOp, type WriteBatch } from '../kv/engine.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
 import { onceForEntry, type Entry } from '../raft/entry.ts';
 import { adminWords, decodeAdmin, encodeAdmin, type AdminCommand } from './admin-command.ts';
-import { ByteReader, sized, varint } from './byte-codec.ts';
+import { byte, ByteReader, sized, varint } from './byte-codec.ts';
 import type { EntryContent } from './event.ts';
 import { keyOfBound } from './key-space.ts';
 import { decodeRawKey, decodeRawValue } from './raw-codec.ts';
@@ -23,8 +23,6 @@ export interface RaftCommand {
 const KINDS = ['put', 'delete', 'delete-range'] as const;
 const TO_THE_END = 0;
 const BOUNDED = 1;
-
-const byte = (value: number) => String.fromCharCode(value);
 
 export function encodeCommand(command: RaftCommand): Bytes {
   const { epoch, ops } = command;
@@ -46,13 +44,9 @@ export function decodeCommand(data: Bytes): RaftCommand {
   const epoch = { confVer: reader.varint(), version: reader.varint() };
   const ops: KvOp[] = [];
   for (let count = reader.varint(); count > 0; count--) ops.push(decodeOp(reader));
-  if (ops.length === 0 && !reader.done) {
-    const admin = decodeAdmin(reader);
-    assert(reader.done, 'a log entry goes on after its command');
-    return { epoch, ops, admin };
-  }
+  const admin = ops.length === 0 && !reader.done ? decodeAdmin(reader) : undefined;
   assert(reader.done, 'a log entry goes on after its command');
-  return { epoch, ops };
+  return admin === undefined ? { epoch, ops } : { epoch, ops, admin };
 }
 
 function decodeOp(reader: ByteReader): KvOp {
@@ -83,11 +77,10 @@ export function contentOf(
   return describe(ops) ?? rawContent(ops);
 }
 
+type DeletedRange = Extract<EntryContent, { type: 'delete-range' }>;
+
 /** Returns the range of user keys that a batch deletes, or null if the batch does something else. */
-export function deletedRange([op]: WriteBatch): Extract<
-  EntryContent,
-  { type: 'delete-range' }
-> | null {
+export function deletedRange([op]: WriteBatch): DeletedRange | null {
   if (op?.type !== 'delete-range') return null;
   const { space, key } = must(keyOfBound(op.from), 'the first key of a deleted range');
   return { type: 'delete-range', space, from: key, to: keyOfBound(op.to ?? '')?.key ?? '' };

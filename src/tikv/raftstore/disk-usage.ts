@@ -24,7 +24,7 @@ interface Saved {
 type DiskFull = Extract<RegionError, { type: 'DiskFull' }>;
 
 /** The parts of a leader that the disk checks use. */
-interface Leading {
+interface LeaderPeer {
   readonly region: Region;
   readonly raw: RawNode;
   readonly down: readonly { readonly peer: Peer }[];
@@ -34,9 +34,13 @@ interface Leading {
   handleReady(): void;
 }
 
-type Group = Pick<Leading, 'region' | 'raw' | 'down' | 'unanswering' | 'force'>;
+type Group = Pick<LeaderPeer, 'region' | 'raw' | 'down' | 'unanswering' | 'force'>;
 
-const ROOM: Readonly<Record<DiskFullness, number>> = { Normal: 2, AlmostFull: 1, AlreadyFull: 0 };
+const FREE_SPACE_RANK: Readonly<Record<DiskFullness, number>> = {
+  Normal: 2,
+  AlmostFull: 1,
+  AlreadyFull: 0,
+};
 
 export class DiskUsage {
   readonly #storeId: StoreId;
@@ -75,25 +79,30 @@ export class DiskUsage {
     // A forced leader sends entries to learners too, because an entry in its log may promote one of them to a voter.
     const isForcedLeader = group.force !== null;
     if (holds(forceFeedsSurvivors, { isForcedLeader }, this.#broken.rules)) return true;
-    return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
+    return (
+      this.#lacksQuorumWithSpace(group) &&
+      this.#potentialQuorum(group).some((p) => p.storeId === store)
+    );
   }
 
   /**
    * Returns the error for a proposal, or null if there is enough space for it. A leader whose own disk is too full also
    * tries to transfer its leadership.
    */
-  refuses(peer: Leading, opt: DiskFullOpt): DiskFull | null {
+  refuses(peer: LeaderPeer, opt: DiskFullOpt): DiskFull | null {
     const allowed = opt === 'AllowedOnAlmostFull' ? 'AlmostFull' : 'Normal';
-    const isShort = this.#isShort(peer);
-    if (ROOM[this.usage] < ROOM[allowed]) {
-      const to = isShort ? null : this.#successor(peer);
+    const lacksQuorum = this.#lacksQuorumWithSpace(peer);
+    if (FREE_SPACE_RANK[this.usage] < FREE_SPACE_RANK[allowed]) {
+      const to = lacksQuorum ? null : this.#successor(peer);
       if (to !== null && peer.admin.transferLeader(to) === null) peer.handleReady();
       return { type: 'DiskFull', storeIds: [this.#storeId] };
     }
     if (this.#others.size === 0) return null;
-    const quorum = isShort ? this.#potentialQuorum(peer) : [];
-    const isSafe = quorum.every(({ storeId }) => ROOM[this.#others.get(storeId) ?? 'Normal'] > 0);
-    if (isSafe && (!isShort || opt === 'AllowedOnAlmostFull')) return null;
+    const quorum = lacksQuorum ? this.#potentialQuorum(peer) : [];
+    const isSafe = quorum.every(
+      ({ storeId }) => FREE_SPACE_RANK[this.#others.get(storeId) ?? 'Normal'] > 0,
+    );
+    if (isSafe && (!lacksQuorum || opt === 'AllowedOnAlmostFull')) return null;
     const storeIds = peer.region.peers
       .map(({ storeId }) => storeId)
       .filter((store) => this.#others.has(store));
@@ -104,7 +113,7 @@ export class DiskUsage {
    * Returns the peers among which the leader looks for a majority with free space. Normally these are the peers that
    * respond. If too few respond to form a majority, all peers count, so that an outage is not reported as a full disk.
    */
-  #counted(group: Group): readonly Peer[] {
+  #countedPeers(group: Group): readonly Peer[] {
     const { peers } = group.region;
     if (!isOn(roomAmongAnswering, this.#broken.rules)) return peers;
     const { unanswering } = group;
@@ -113,21 +122,21 @@ export class DiskUsage {
   }
 
   /** Returns whether the peers with free space fall short of a majority. The leader always counts as having space. */
-  #isShort(group: Group): boolean {
+  #lacksQuorumWithSpace(group: Group): boolean {
     if (this.#others.size === 0) return false;
-    const roomy = this.#counted(group).filter(({ storeId }) => !this.#others.has(storeId));
-    return !isQuorum(group, roomy);
+    const withSpace = this.#countedPeers(group).filter(({ storeId }) => !this.#others.has(storeId));
+    return !isQuorum(group, withSpace);
   }
 
   /** Picks just enough peers for a majority, preferring those with the most free space and then the longest log. */
   #potentialQuorum(group: Group): Peer[] {
-    const room = ({ storeId }: Peer) => ROOM[this.#others.get(storeId) ?? 'Normal'];
+    const space = ({ storeId }: Peer) => FREE_SPACE_RANK[this.#others.get(storeId) ?? 'Normal'];
     const next = ({ id }: Peer) => group.raw.raft.tracker.get(id)?.nextIdx ?? 0;
-    const asked = this.#counted(group)
+    const candidates = this.#countedPeers(group)
       .filter((peer) => !isDown(group, peer))
-      .toSorted((a, b) => room(b) - room(a) || next(b) - next(a));
+      .toSorted((a, b) => space(b) - space(a) || next(b) - next(a));
     const quorum: Peer[] = [];
-    for (const peer of asked) {
+    for (const peer of candidates) {
       quorum.push(peer);
       if (isQuorum(group, quorum)) break;
     }
@@ -136,7 +145,7 @@ export class DiskUsage {
 
   /** Finds a responsive voter with free space that could take over as the leader. */
   #successor(group: Group): StoreId | null {
-    const found = this.#counted(group).find(
+    const found = this.#countedPeers(group).find(
       (peer) =>
         peer.role !== 'Learner' && this.of(peer.storeId) === 'Normal' && !isDown(group, peer),
     );

@@ -111,13 +111,13 @@ const STATES = ['raft_state', 'snap_raft_state', 'apply_state', 'region_state'] 
 
 export class Engines {
   readonly #sink: Sink<never, never>;
-  readonly #kv: KvEngine;
+  readonly kv: KvEngine;
   readonly #meta = new Map<MetaName, Plain>();
   readonly #regions = new Map<RegionId, RegionRows>();
   #staged: readonly DiskOp[] = NONE;
   /**
-   * This list has no record of its own, but is included in every Region state that the store writes. So the write that
-   * demotes the failed stores' peers also makes the list durable.
+   * This list is not stored separately. Every Region state that the store writes includes it, so the write that demotes
+   * the failed stores' peers also makes the list durable.
    */
   #failedStores: readonly StoreId[] = NONE;
 
@@ -126,7 +126,7 @@ export class Engines {
     this.#sink = sink;
     const rows = (store: DiskStore) => (disk[store] ?? []) as [DiskKey, never][];
     const data = (store: DiskStore) => SortedMap.of(rows(store) as [Bytes, Bytes][]);
-    this.#kv = new KvEngine({
+    this.kv = new KvEngine({
       default: data('cf_default'),
       lock: data('cf_lock'),
       write: data('cf_write'),
@@ -154,10 +154,6 @@ export class Engines {
   giveUp(stores: readonly StoreId[]): void {
     if (stores.length === 0) return;
     this.#failedStores = [...new Set(this.#failedStores.concat(stores))].toSorted((a, b) => a - b);
-  }
-
-  get kv(): KvEngine {
-    return this.#kv;
   }
 
   get ident(): StoreIdent | null {
@@ -208,7 +204,7 @@ export class Engines {
 
   /** Changes the data in memory and adds the change to the next disk write, which must follow in the same step. */
   stage(op: KvOp): void {
-    this.#kv.change(op);
+    this.kv.change(op);
     this.#staged = pushed(this.#staged, dataOp(op));
   }
 
@@ -228,8 +224,7 @@ export class Engines {
   writeKv(write: KvWrite, sync: boolean): number {
     const ops = this.#staged.slice();
     this.#staged = NONE;
-    if (write.applyState !== undefined)
-      ops.push(this.#setApplyState(write.applyState[0], write.applyState[1]));
+    if (write.applyState !== undefined) ops.push(this.#setApplyState(...write.applyState));
     if (write.snapRaftState !== undefined) {
       const [regionId, state] = write.snapRaftState;
       this.#rows(regionId).snap_raft_state = state;
@@ -261,12 +256,9 @@ export class Engines {
   }
 
   #setMeta(name: MetaName, value: object | null): DiskOp {
-    if (value === null) {
-      this.#meta.delete(name);
-      return { type: 'delete', store: 'meta', key: name };
-    }
-    this.#meta.set(name, value as Plain);
-    return putOp('meta', name, value);
+    if (value === null) this.#meta.delete(name);
+    else this.#meta.set(name, value as Plain);
+    return rowOp('meta', name, value);
   }
 
   /**
@@ -333,7 +325,7 @@ export class Engines {
         log.map((entry) => [[regionId, entry.index], entry as unknown as Plain] as const),
       ),
       ...Object.fromEntries(STATES.map((store) => [store, byRegion(store)])),
-      ...Object.fromEntries(CFS.map((cf) => [`cf_${cf}`, this.#kv.entries(cf)])),
+      ...Object.fromEntries(CFS.map((cf) => [`cf_${cf}`, this.kv.entries(cf)])),
     };
   }
 }
@@ -368,8 +360,8 @@ function dataOp(op: KvOp): DiskOp {
   return { type: 'delete-range', store, from: op.from, to: op.to };
 }
 
-/** Returns the operation that writes a Region's record, or deletes it if `row` is null. */
-const rowOp = (store: DiskStore, key: RegionId, row: object | null): DiskOp =>
+/** Returns the operation that writes a record, or deletes it if `row` is null. */
+const rowOp = (store: DiskStore, key: DiskKey, row: object | null): DiskOp =>
   row === null ? { type: 'delete', store, key } : putOp(store, key, row);
 
 const cutOp = (regionId: RegionId, from: number, to: number): DiskOp => ({

@@ -3,7 +3,7 @@
 // majority. It serves no requests in the meantime. (TiKV: fsm/peer.rs on_enter_pre_force_leader, check_force_leader,
 // on_unsafe_recovery_demote_failed_voters)
 
-import { microsOf, type Settings } from '../config.ts';
+import { microsOf } from '../config.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { campaignByForce, commitByForce, leadByForce, restoreByForce } from '../raft/force.ts';
 import { becomeFollower, hasPendingConf } from '../raft/raft.ts';
@@ -13,10 +13,9 @@ import type { PeerChange } from './admin-command.ts';
 import { cancellationOf, changesIn, removes } from './canceled-removal.ts';
 import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
-import type { Engines } from './engines.ts';
 import { forceNeedsSurvivors, recoverThroughLog } from './forced-leader-rules.ts';
 import { spanning } from './merge.ts';
-import type { PeerSink } from './peer-context.ts';
+import type { PeerOptions } from './peer-context.ts';
 import { confStateOf, isJoint } from './peer-storage.ts';
 import type { PeerFsm } from './peer.ts';
 import { cancelOwnRemoval, countComingVoters, forceFromApplied } from './recovery-rules.ts';
@@ -30,25 +29,18 @@ import {
 import { peerById, type Peer, type Region } from './region.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
-/**
- * A forced leader steps down if it gets no plan from PD for this long. (TiKV: peer-stale-state-check-interval, 5 min)
- */
+/** A forced leader steps down after this long without a plan from PD. (TiKV: peer-stale-state-check-interval, 5 min) */
 const FORCE_LIMIT: Micros = 30_000_000;
 
 /**
  * The longest time that a healthy disk is expected to stay busy. If a forced leader's own disk takes longer, the leader
  * does not report other stores as holding up the recovery.
  */
-const USUAL_WRITE: Micros = 300_000;
+const HEALTHY_WRITE_TIME: Micros = 300_000;
 
-export interface ForceParts {
-  readonly sink: PeerSink;
-  readonly engines: Engines;
-  readonly settings: Settings;
-  readonly broken: { readonly rules: readonly string[] };
-}
+export type ForceParts = Pick<PeerOptions, 'sink' | 'engines' | 'settings' | 'broken'>;
 
-type Why = Extract<RecoveryEvent, { type: 'raftstore/force-ended' }>['why'];
+type EndReason = Extract<RecoveryEvent, { type: 'raftstore/force-ended' }>['why'];
 
 /** Moves forced leadership forward as far as possible. The peer first has to win its election, and then commits entries. */
 export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void {
@@ -59,7 +51,7 @@ export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void
   if (!force.isLeading) return;
   if (raft.role !== 'Leader') return endForce(peer, 'deposed', parts);
   peer.wake('request');
-  commitByForce(raft, needed(peer, force, parts), force.cancellation);
+  commitByForce(raft, requiredPeers(peer, force, parts), force.cancellation);
   peer.handleReady();
 }
 
@@ -79,7 +71,11 @@ function survivorsOf(
  * voters. While the leader is canceling its own removal, it also waits for the surviving learners, because a learner
  * without the canceling entry would apply the removal.
  */
-function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: ForceParts): number[] {
+function requiredPeers(
+  peer: PeerFsm,
+  { failed, cancellation }: Force,
+  { broken }: ForceParts,
+): number[] {
   if (cancellation <= peer.raw.raft.log.committed) return survivorsOf(peer, failed, broken.rules);
   return peer.region.peers
     .filter(({ id, storeId }) => id !== peer.peerId && !failed.includes(storeId))
@@ -91,11 +87,11 @@ function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: Forc
  * own disk is slow, because the delay may then be its own fault.
  */
 export function awaitedBy(peer: PeerFsm, force: Force, parts: ForceParts): StoreId[] {
-  if (force.asked === null || parts.sink.now - force.idleAt > USUAL_WRITE) return [];
+  if (force.asked === null || parts.sink.now - force.idleAt > HEALTHY_WRITE_TIME) return [];
   const { log, tracker } = peer.raw.raft;
   const lacks = (id: number): boolean =>
     force.isLeading ? tracker.indexOf(id) < log.lastIndex() : !tracker.votes.has(id);
-  return needed(peer, force, parts)
+  return requiredPeers(peer, force, parts)
     .filter(lacks)
     .flatMap((id) => peerById(peer.region, id)?.storeId ?? []);
 }
@@ -130,10 +126,10 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
   const { raft } = peer.raw;
   if (!lacksMajority(peer, force.failed, parts)) return endForce(peer, 'refused', parts);
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
-  const patience = settings['raftstore.raft-election-timeout-ticks'] * tick;
+  const electionTimeout = settings['raftstore.raft-election-timeout-ticks'] * tick;
   // A survivor ignores vote requests while it still trusts its old leader, so the peer campaigns again after each
   // election timeout.
-  if (force.asked === null || sink.now - force.asked.at >= patience) {
+  if (force.asked === null || sink.now - force.asked.at >= electionTimeout) {
     // A voter does not campaign while it still follows a leader. That leader may be another survivor, or it may be on a
     // failed store and still hold a lease.
     if (raft.leaderId !== 0 && raft.promotable && raft.leaderId !== raft.id)
@@ -200,12 +196,12 @@ const sourcesInLog = (peer: PeerFsm): Region[] =>
  * Ends forced leadership. If the peer was leading, it steps down and starts a normal election. (TiKV:
  * on_exit_force_leader)
  */
-export function endForce(peer: PeerFsm, why: Why, { sink }: ForceParts): void {
+export function endForce(peer: PeerFsm, why: EndReason, { sink }: ForceParts): void {
   const { raft } = peer.raw;
-  const led = peer.force?.isLeading === true;
+  const wasLeading = peer.force?.isLeading === true;
   peer.force = null;
   sink.emit({ type: 'raftstore/force-ended', region: peer.regionId, why });
-  if (!led) return;
+  if (!wasLeading) return;
   raft.checkQuorum = raft.settings.checkQuorum;
   if (raft.role !== 'Leader') return;
   becomeFollower(raft, raft.term, 0);

@@ -1,5 +1,5 @@
-// Hibernation of idle Regions. The leader asks its peers, and once all that are not down have agreed, they stop
-// ticking. Any activity in the Region wakes them. A follower that hears nothing for two stale-state checks wakes by
+// Lets idle Regions hibernate. The leader asks its peers, and once all that are not down have agreed, they stop
+// ticking. Any activity in the Region wakes them. A follower that gets no message for two stale-state checks wakes by
 // itself, because its leader may be gone.
 // (TiKV: hibernate_state.rs; fsm/peer.rs on_raft_base_tick, all_agree_to_hibernate, reset_raft_tick)
 
@@ -23,7 +23,7 @@ export interface SleepingPeer {
   readonly isLeader: boolean;
   readonly applied: number;
   /** The number of unanswered reads and writes. */
-  readonly asked: number;
+  readonly pendingRequests: number;
   /** The peers that have been silent for a long time. Hibernation does not wait for them. */
   readonly down: readonly { readonly peer: Peer }[];
   /** True if nothing is in progress outside Raft: no snapshot, Region change or disk write. */
@@ -37,14 +37,14 @@ export class Hibernation {
   /** On a leader, the peers that have agreed to hibernate. On a follower, its own id once it has agreed. */
   #agreed: readonly PeerId[];
   /** True if the leader has asked its peers to hibernate since the last activity. */
-  #asked: boolean;
+  #hasRequested: boolean;
 
   constructor(peer: SleepingPeer, settings: Settings, saved?: SavedHibernation) {
     this.#peer = peer;
     this.#settings = settings;
     this.#state = saved?.state ?? 'Ordered';
     this.#agreed = saved?.agreed ?? [];
-    this.#asked = saved?.asked ?? false;
+    this.#hasRequested = saved?.asked ?? false;
   }
 
   get asleep(): boolean {
@@ -56,7 +56,7 @@ export class Hibernation {
     const slept = this.asleep;
     this.#state = 'Ordered';
     this.#agreed = NONE;
-    this.#asked = false;
+    this.#hasRequested = false;
     return slept;
   }
 
@@ -68,8 +68,9 @@ export class Hibernation {
 
   #leaderTicked(): 'ask' | 'sleep' | null {
     if (!this.#upToDate()) return null;
-    if (this.#asked && this.#isQuorum((id) => this.#agreed.includes(id))) return this.#sleep();
-    this.#asked = true;
+    if (this.#hasRequested && this.#isQuorum((id) => this.#agreed.includes(id)))
+      return this.#sleep();
+    this.#hasRequested = true;
     return 'ask';
   }
 
@@ -77,9 +78,9 @@ export class Hibernation {
   #isQuorum(holds: (id: PeerId) => boolean): boolean {
     const { raw, peerId, down } = this.#peer;
     const { tracker } = raw.raft;
-    const isDue = (id: PeerId) => id === peerId || holds(id);
+    const counts = (id: PeerId) => id === peerId || holds(id);
     const isDown = (id: PeerId) => down.some(({ peer }) => peer.id === id);
-    return tracker.hasQuorum(isDue) && tracker.peers.every(({ id }) => isDue(id) || isDown(id));
+    return tracker.hasQuorum(counts) && tracker.peers.every(({ id }) => counts(id) || isDown(id));
   }
 
   /**
@@ -87,10 +88,10 @@ export class Hibernation {
    * every peer that is not down.
    */
   #upToDate(): boolean {
-    const { raw, applied, asked, calm } = this.#peer;
+    const { raw, applied, pendingRequests, calm } = this.#peer;
     const { raft } = raw;
     const election = this.#settings['raftstore.raft-election-timeout-ticks'];
-    if (raft.electionElapsed + 1 < election || !calm || asked > 0) return false;
+    if (raft.electionElapsed + 1 < election || !calm || pendingRequests > 0) return false;
     const last = raft.log.lastIndex();
     if (applied < last || raft.leadTransferee !== 0) return false;
     return this.#isQuorum((id) => raft.tracker.mustGet(id).matched === last);
@@ -99,8 +100,8 @@ export class Hibernation {
   /** A follower hibernates once it has agreed to do so and its leader has gone quiet. */
   #followerTicked(): 'sleep' | null {
     const { raw, peerId } = this.#peer;
-    const quiet = this.#settings['raftstore.raft-heartbeat-ticks'] + 1;
-    if (!this.#agreed.includes(peerId) || raw.raft.electionElapsed <= quiet) return null;
+    const quietTicks = this.#settings['raftstore.raft-heartbeat-ticks'] + 1;
+    if (!this.#agreed.includes(peerId) || raw.raft.electionElapsed <= quietTicks) return null;
     return this.#sleep();
   }
 
@@ -120,7 +121,7 @@ export class Hibernation {
   }
 
   onResponse(from: PeerId): void {
-    if (this.#peer.isLeader && this.#asked && !this.#agreed.includes(from))
+    if (this.#peer.isLeader && this.#hasRequested && !this.#agreed.includes(from))
       this.#agreed = [...this.#agreed, from];
   }
 
@@ -151,6 +152,6 @@ export class Hibernation {
   }
 
   save() {
-    return { state: this.#state, agreed: this.#agreed, asked: this.#asked };
+    return { state: this.#state, agreed: this.#agreed, asked: this.#hasRequested };
   }
 }

@@ -20,33 +20,33 @@ const overlap = (a: Span, b: Span): boolean => a.first <= b.last && b.first <= a
 
 export class Latches {
   /** The latches in order of arrival. A command waits only for earlier ones, so there can be no deadlock. */
-  readonly #line: RawLatch[];
+  readonly #queue: RawLatch[];
 
-  constructor(line: readonly RawLatch[] = []) {
-    this.#line = line.map((latch) => ({ ...latch }));
+  constructor(queue: readonly RawLatch[] = []) {
+    this.#queue = queue.map((latch) => ({ ...latch }));
   }
 
   /** Queues a command for the latches on its keys. Returns true if it acquires them immediately. */
   acquire(span: Span, command: number): boolean {
-    const isHeld = !this.#line.some((other) => overlap(other, span));
-    this.#line.push({ first: span.first, last: span.last, command, isHeld });
+    const isHeld = !this.#queue.some((other) => overlap(other, span));
+    this.#queue.push({ first: span.first, last: span.last, command, isHeld });
     return isHeld;
   }
 
   /** Releases a command's latches, and returns the waiting commands that acquire theirs as a result. */
   release(command: number): number[] {
-    const line = this.#line;
-    const place = line.findIndex((latch) => latch.command === command);
-    assert(place >= 0, `command ${command} releases a latch that it does not hold`);
-    line.splice(place, 1);
-    const woken = line.filter(
-      (latch) => !latch.isHeld && line.find((other) => overlap(other, latch)) === latch,
+    const queue = this.#queue;
+    const index = queue.findIndex((latch) => latch.command === command);
+    assert(index >= 0, `command ${command} releases a latch that it does not hold`);
+    queue.splice(index, 1);
+    const woken = queue.filter(
+      (latch) => !latch.isHeld && queue.find((other) => overlap(other, latch)) === latch,
     );
     for (const latch of woken) latch.isHeld = true;
     return woken.map((latch) => latch.command);
   }
 
   save(): RawLatch[] {
-    return this.#line.map((latch) => ({ ...latch }));
+    return this.#queue.map((latch) => ({ ...latch }));
   }
 }

@@ -25,9 +25,8 @@ export class Lease {
   }
 
   /**
-   * Renews the lease after a majority has confirmed a message sent at `sentAt`. Returns false if nothing changes. A lease
-   * never gets shorter, and a suspect one becomes valid again only if the renewal lasts at least as long as the
-   * suspicion.
+   * Renews the lease after a majority has confirmed a message sent at `sentAt`. Returns false if nothing changes. A
+   * lease never gets shorter, so a suspect lease becomes valid again only if the new end is not before the current one.
    */
   renew(sentAt: Micros, length: Micros): boolean {
     const until = sentAt + length;

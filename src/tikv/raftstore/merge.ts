@@ -49,8 +49,8 @@ export const covers = (outer: Bounds, inner: Bounds): boolean =>
 export function spanning(region: Region, other: Region): Region {
   const startKey = other.startKey < region.startKey ? other.startKey : region.startKey;
   const isEndless = region.endKey === '' || other.endKey === '';
-  const endKey = isEndless ? '' : other.endKey > region.endKey ? other.endKey : region.endKey;
-  return { ...region, startKey, endKey };
+  const laterEnd = other.endKey > region.endKey ? other.endKey : region.endKey;
+  return { ...region, startKey, endKey: isEndless ? '' : laterEnd };
 }
 
 /**

@@ -22,14 +22,12 @@ import { encodeCommand } from './command.ts';
 import type { Engines } from './engines.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { PeerHeartbeats } from './peer-heartbeats.ts';
-import type { PeerSink, SplitAsk } from './peer-context.ts';
+import type { LogPosition, PeerOptions, PeerSink, SplitAsk } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import type { Force } from './recovery.ts';
 import { peerOn, sameEpoch, type Peer, type Region, type RegionEpoch } from './region.ts';
 import { checkSplit, halfKey, splitLimits } from './split-check.ts';
 import { validSplitKeys, type NewRegionIds } from './split.ts';
-
-type Place = { readonly index: number; readonly term: number } | null;
 
 /** The parts of a peer that admin commands use. */
 export interface AdministeredPeer {
@@ -55,8 +53,8 @@ export interface AdministeredPeer {
   readonly heartbeats: PeerHeartbeats;
   readonly force: Force | null;
   readonly merge: { readonly isFrozen: boolean };
-  propose(data: Bytes, tag: number): Place;
-  proposeChange(changes: readonly PeerChange[], context: Bytes): Place;
+  propose(data: Bytes, tag: number): LogPosition | null;
+  proposeChange(changes: readonly PeerChange[], context: Bytes): LogPosition | null;
   markUrgent(index: number): void;
   handleReady(): void;
   queueMessage(message: Message): void;
@@ -70,13 +68,7 @@ type Saved = ReturnType<PeerAdmin['save']>;
  */
 const SPLIT_SKIPS_MAX = 3;
 
-interface AdminOptions {
-  readonly disk: DiskUsage;
-  readonly sink: PeerSink;
-  readonly settings: Settings;
-  readonly engines: Engines;
-  readonly splitAsks: SplitAsk[];
-}
+type AdminOptions = Pick<PeerOptions, 'disk' | 'sink' | 'settings' | 'engines' | 'splitAsks'>;
 
 export class PeerAdmin {
   readonly #peer: AdministeredPeer;
@@ -90,13 +82,13 @@ export class PeerAdmin {
   /** The number of split checks in a row that were postponed because of a snapshot. */
   #skippedSplits: number;
 
-  constructor(peer: AdministeredPeer, of: AdminOptions, saved?: Saved) {
+  constructor(peer: AdministeredPeer, options: AdminOptions, saved?: Saved) {
     this.#peer = peer;
-    this.#sink = of.sink;
-    this.#settings = of.settings;
-    this.#engines = of.engines;
-    this.#splitAsks = of.splitAsks;
-    this.#disk = of.disk;
+    this.#sink = options.sink;
+    this.#settings = options.settings;
+    this.#engines = options.engines;
+    this.#splitAsks = options.splitAsks;
+    this.#disk = options.disk;
     this.#skippedTicks = saved?.skippedTicks ?? 0;
     this.#skippedSplits = saved?.skippedSplits ?? 0;
   }
@@ -126,8 +118,12 @@ export class PeerAdmin {
       index = Math.max(first + Math.floor((last - first) / 2), replicated);
     } else {
       if (replicated < first || last - first < 3) return null;
-      const few = replicated - first < this.#settings['raftstore.raft-log-gc-threshold'];
-      if (few && this.#skippedTicks < this.#settings['raftstore.raft-log-reserve-max-ticks']) {
+      const isBelowThreshold =
+        replicated - first < this.#settings['raftstore.raft-log-gc-threshold'];
+      if (
+        isBelowThreshold &&
+        this.#skippedTicks < this.#settings['raftstore.raft-log-reserve-max-ticks']
+      ) {
         this.#skippedTicks += 1;
         return null;
       }
@@ -139,9 +135,9 @@ export class PeerAdmin {
   /** Returns the highest index that every peer is known to have. */
   #replicatedIndex(): number {
     const { raft } = this.#peer.raw;
-    let least = raft.log.lastIndex();
-    for (const { matched } of raft.tracker.peers) least = Math.min(least, matched);
-    return least;
+    let lowest = raft.log.lastIndex();
+    for (const { matched } of raft.tracker.peers) lowest = Math.min(lowest, matched);
+    return lowest;
   }
 
   #isLarge(): boolean {
@@ -168,8 +164,7 @@ export class PeerAdmin {
 
   #proposeCompaction(compactIndex: number): string | null {
     const compactTerm = this.#peer.storage.term(compactIndex);
-    const admin: AdminCommand = { type: 'compact-log', compactIndex, compactTerm };
-    return this.propose(admin);
+    return this.propose({ type: 'compact-log', compactIndex, compactTerm });
   }
 
   /** Proposes an admin command. Returns null on success, or the reason for refusing it. */
@@ -236,23 +231,22 @@ export class PeerAdmin {
     const firstIndex = peer.storage.firstIndex();
     const { tracker } = raft;
     const isSilent = (other: Peer) =>
-      other.id !== peer.peerId && peer.heartbeats.silence(other, this.#sink.now) > this.#patience();
+      other.id !== peer.peerId &&
+      peer.heartbeats.silence(other, this.#sink.now) > this.#maxSilence();
     const problem = changeProblem({ region, leader, changes, tracker, firstIndex, isSilent });
     if (problem !== null) return problem;
     return this.propose({ type: 'change-peer', changes });
   }
 
   /** Returns how long a peer may be silent before it counts as lost: twice the longest election timeout. */
-  #patience(): Micros {
+  #maxSilence(): Micros {
     const ticks = this.#settings['raftstore.raft-election-timeout-ticks'];
     return microsOf(4 * ticks * this.#settings['raftstore.raft-base-tick-interval']);
   }
 
   // ---- splits ------------------------------------------------------------------------------------------------
 
-  /**
-   * Starts a split if the Region has too many bytes or too many keys. (TiKV: fsm/peer.rs on_split_region_check_tick)
-   */
+  /** Starts a split if the Region has too many bytes or keys. (TiKV: fsm/peer.rs on_split_region_check_tick) */
   checkSplit(): void {
     const { isLeader, installing, isSplitting, region, storage, stats } = this.#peer;
     const limits = splitLimits(this.#settings);
@@ -313,10 +307,10 @@ export class PeerAdmin {
   }
 
   /** Proposes the split once PD has allocated the ids, unless the Region has changed in the meantime. */
-  split({ region: asked, keys }: SplitAsk, ids: readonly NewRegionIds[]): string | null {
+  split({ region: requested, keys }: SplitAsk, ids: readonly NewRegionIds[]): string | null {
     const { region, appliedOwnTerm } = this.#peer;
     if (!appliedOwnTerm) return 'the leader has applied no entry of its own term yet';
-    if (!sameEpoch(asked.epoch, region.epoch)) return 'the Region has changed in the meantime';
+    if (!sameEpoch(requested.epoch, region.epoch)) return 'the Region has changed in the meantime';
     const rightDerive = this.#settings['raftstore.right-derive-when-split'];
     const requests = ids.map(({ regionId, peerIds }, i) => ({
       splitKey: keys[i] as Bytes,
@@ -337,10 +331,10 @@ export class PeerAdmin {
     if (target === undefined) return `S${to} has no replica of the Region`;
     if (target.id === peer.peerId) return `S${to} is already the leader`;
     if (target.role === 'Learner') return `S${to} has a learner, which cannot lead`;
-    const asked = newMessage('MsgTransferLeader', target.id);
-    asked.from = peer.peerId;
-    asked.term = peer.term;
-    peer.queueMessage(asked);
+    const request = newMessage('MsgTransferLeader', target.id);
+    request.from = peer.peerId;
+    request.term = peer.term;
+    peer.queueMessage(request);
     return null;
   }
 
@@ -363,7 +357,7 @@ export class PeerAdmin {
       maxLag: this.#settings['raftstore.leader-transfer-max-log-lag'],
     };
     if (transferReady.holds(facts)) peer.raw.transferLeader(message.from);
-    else this.#refuseTransfer(transferWords(facts));
+    else this.#refuseTransfer(transferRefusal(facts));
     peer.handleReady();
   }
 
@@ -377,16 +371,16 @@ export class PeerAdmin {
     });
   }
 
-  #answerTransfer(asked: Message): void {
+  #answerTransfer(request: Message): void {
     const peer = this.#peer;
     const { leader } = peer;
-    if (peer.installing || asked.from !== leader?.id) return;
+    if (peer.installing || request.from !== leader?.id) return;
     // A store that is low on space accepts the leadership only if the current leader is low on space too.
     if (this.#disk.usage !== 'Normal' && this.#disk.of(leader.storeId) === 'Normal')
       return this.#refuseTransfer(
         `its own disk has no room, and the disk of S${leader.storeId} has`,
       );
-    const answer = newMessage('MsgTransferLeader', asked.from);
+    const answer = newMessage('MsgTransferLeader', request.from);
     answer.from = peer.peerId;
     answer.term = peer.term;
     answer.index = peer.applied;
@@ -398,7 +392,13 @@ export class PeerAdmin {
   }
 }
 
-function transferWords({ voter, snapshots, pendingConf, index, lastIndex }: TransferFacts): string {
+function transferRefusal({
+  voter,
+  snapshots,
+  pendingConf,
+  index,
+  lastIndex,
+}: TransferFacts): string {
   if (!voter) return 'it does not vote';
   if (snapshots !== 0) return 'a snapshot is under way';
   if (pendingConf > index)

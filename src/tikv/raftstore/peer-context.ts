@@ -26,6 +26,9 @@ export type PeerSink = Sink<RaftMessage | SnapshotMessage, RaftstoreEvent> & {
   emitAll(events: readonly RaftEvent[]): void;
 };
 
+/** Identifies an entry in the Raft log. */
+export type LogPosition = Pick<Entry, 'index' | 'term'>;
+
 /** The outcome of a read or write. The caller chooses `tag`, and uses it to match the result to its request. */
 export type PeerResult =
   /** The write was committed and applied. */
@@ -116,7 +119,7 @@ export interface SplitAsk {
   readonly keys: readonly Bytes[];
 }
 
-/** A Region has been split on this store. */
+/** A split that this store has applied and written to disk. */
 export interface RegionSplit {
   readonly parent: RegionId;
   /** The resulting Regions, in key order. */
@@ -165,12 +168,4 @@ export interface PendingRegionChange {
 }
 
 /** The reason why a peer is destroyed. */
-export type DestroyReason =
-  | 'removed'
-  | 'replaced'
-  | 'told'
-  | 'forgotten'
-  | 'outdated'
-  | 'merged'
-  | 'leftover'
-  | 'unused';
+export type DestroyReason = Extract<RaftstoreEvent, { type: 'raftstore/peer-destroyed' }>['reason'];

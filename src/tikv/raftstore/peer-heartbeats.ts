@@ -7,48 +7,48 @@ import type { Peer, Region } from './region.ts';
 type Saved = ReturnType<PeerHeartbeats['save']>;
 
 export class PeerHeartbeats {
-  readonly #heard: Map<PeerId, Micros>;
+  readonly #lastMessageAt: Map<PeerId, Micros>;
   /** The leader's tick count. It stops during hibernation, so that hibernating followers do not count as silent. */
   #ticks: number;
   /**
    * The tick of each peer's last response. Only responses count, because even a peer that receives nothing sends vote
    * requests.
    */
-  readonly #answered: Map<PeerId, number>;
+  readonly #lastResponseTick: Map<PeerId, number>;
 
   constructor(saved?: Saved) {
-    this.#heard = new Map(saved?.heard);
+    this.#lastMessageAt = new Map(saved?.heard);
     this.#ticks = saved?.ticks ?? 0;
-    this.#answered = new Map(saved?.answered);
+    this.#lastResponseTick = new Map(saved?.answered);
   }
 
   /** Updates the tracked peers after an election win or a membership change. A new member counts as having just responded. */
   follow({ peers }: Region, now: Micros): void {
-    for (const id of this.#heard.keys()) {
+    for (const id of this.#lastMessageAt.keys()) {
       if (peers.some((peer) => peer.id === id)) continue;
-      this.#heard.delete(id);
-      this.#answered.delete(id);
+      this.#lastMessageAt.delete(id);
+      this.#lastResponseTick.delete(id);
     }
     for (const { id } of peers) {
-      if (this.#heard.has(id)) continue;
-      this.#heard.set(id, now);
-      this.#answered.set(id, this.#ticks);
+      if (this.#lastMessageAt.has(id)) continue;
+      this.#lastMessageAt.set(id, now);
+      this.#lastResponseTick.set(id, this.#ticks);
     }
   }
 
   /** Called when the peer stops being the leader. */
   forget(): void {
-    this.#heard.clear();
-    this.#answered.clear();
+    this.#lastMessageAt.clear();
+    this.#lastResponseTick.clear();
   }
 
-  heard(from: PeerId, now: Micros): void {
-    if (this.#heard.has(from)) this.#heard.set(from, now);
+  noteMessage(from: PeerId, now: Micros): void {
+    if (this.#lastMessageAt.has(from)) this.#lastMessageAt.set(from, now);
   }
 
   /** Returns how long this peer has been silent. */
   silence({ id }: Peer, now: Micros): Micros {
-    return now - (this.#heard.get(id) ?? now);
+    return now - (this.#lastMessageAt.get(id) ?? now);
   }
 
   tick(count = 1): void {
@@ -60,14 +60,18 @@ export class PeerHeartbeats {
    * as an answer.
    */
   answered(from: PeerId): void {
-    if (this.#answered.has(from)) this.#answered.set(from, this.#ticks);
+    if (this.#lastResponseTick.has(from)) this.#lastResponseTick.set(from, this.#ticks);
   }
 
   ticksWithoutAnswer({ id }: Peer): number {
-    return this.#ticks - (this.#answered.get(id) ?? this.#ticks);
+    return this.#ticks - (this.#lastResponseTick.get(id) ?? this.#ticks);
   }
 
   save() {
-    return { heard: [...this.#heard], ticks: this.#ticks, answered: [...this.#answered] };
+    return {
+      heard: [...this.#lastMessageAt],
+      ticks: this.#ticks,
+      answered: [...this.#lastResponseTick],
+    };
   }
 }

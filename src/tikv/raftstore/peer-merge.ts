@@ -184,7 +184,7 @@ export class PeerMerge {
   wantRollback({ commit, target }: MergeState): void {
     const { peerId, isLeader, leader, me, region, regionId } = this.#peer;
     const { sink } = this.#options;
-    if (this.#count(peerId))
+    if (this.#noteRollbackRequest(peerId))
       sink.emit({ type: 'raftstore/merge-doubted', region: regionId, target: target.id });
     if (isLeader) return this.#rollBack(commit);
     if (leader === null) return;
@@ -201,12 +201,12 @@ export class PeerMerge {
 
   onWantRollback({ fromPeer, message }: RaftMessage): void {
     if (!this.#peer.isLeader || this.state?.commit !== message.index) return;
-    this.#count(fromPeer.id);
+    this.#noteRollbackRequest(fromPeer.id);
     this.#rollBack(message.index);
   }
 
   /** Records a peer's request for a rollback. Returns false if that peer had already asked. */
-  #count(id: PeerId): boolean {
+  #noteRollbackRequest(id: PeerId): boolean {
     if (this.#wantRollback.includes(id)) return false;
     this.#wantRollback = [...this.#wantRollback, id];
     return true;

@@ -4,17 +4,15 @@
 
 import { NONE } from '../../base/lists.ts';
 import { u32Bytes, u64Bytes, type Bytes } from '../../base/bytes.ts';
-import { microsOf, type Settings } from '../config.ts';
-import type { Micros, RegionId, StoreId } from '../ids.ts';
+import { microsOf } from '../config.ts';
+import type { Micros, RegionId } from '../ids.ts';
 import { newMessage, type Message, type ReadState } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import { readsEarly } from '../raft/reads.ts';
 import { holds } from '../rules/decide.ts';
-import type { ApplyObserver } from './apply.ts';
-import type { DiskUsage } from './disk-usage.ts';
 import { Lease } from './lease.ts';
 import type { RegionError } from './message.ts';
-import type { PeerResult, PeerSink } from './peer-context.ts';
+import type { PeerOptions } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import { lockCheckIn, ReadIndexQueue, roundOf, type PendingRead } from './read-queue.ts';
 import { leaseValid, readOwnTerm } from './read-rules.ts';
@@ -40,16 +38,10 @@ export interface ReadingPeer {
   broadcastExtra(extra: 'wake-up'): void;
 }
 
-export interface ReadsOptions {
-  readonly sink: PeerSink;
-  readonly settings: Settings;
-  readonly broken: { readonly rules: readonly string[] };
-  readonly storeId: StoreId;
-  readonly incarnation: number;
-  readonly results: PeerResult[];
-  readonly disk: DiskUsage;
-  readonly observer: Pick<ApplyObserver, 'checkLocks'>;
-}
+export type ReadsOptions = Pick<
+  PeerOptions,
+  'sink' | 'settings' | 'broken' | 'storeId' | 'incarnation' | 'results' | 'disk' | 'observer'
+>;
 
 type Saved = ReturnType<PeerReads['save']>;
 
@@ -63,7 +55,7 @@ export class PeerReads {
   /** The number of ticks that unanswered replica reads have waited since the last retry. */
   #ticks: number;
   /** The last time that this replica sent a wake-up message to find its leader. */
-  #calledAt: Micros | null;
+  #wakeUpSentAt: Micros | null;
 
   constructor(peer: ReadingPeer, options: ReadsOptions, state?: Saved) {
     this.#peer = peer;
@@ -72,11 +64,11 @@ export class PeerReads {
     this.#lease = new Lease(state?.lease ?? null);
     this.#rounds = state?.rounds ?? 0;
     this.#ticks = state?.ticks ?? 0;
-    this.#calledAt = state?.calledAt ?? null;
+    this.#wakeUpSentAt = state?.calledAt ?? null;
   }
 
   /** The number of reads that a client is waiting for. Reads that only renew the lease are not counted. */
-  get asked(): number {
+  get clientReads(): number {
     return this.#queue.save().filter(({ tag }) => tag !== 0).length;
   }
 
@@ -127,18 +119,16 @@ export class PeerReads {
     // Refuse the read on a store that is low on space. It may receive no more entries, so the read could wait forever.
     if (disk.usage !== 'Normal') return { type: 'DiskFull', storeIds: [storeId] };
     if (raw.raft.leaderId !== 0) return null;
-    this.#callLeader();
+    this.#wakeLeader();
     return { type: 'NotLeader', regionId, leader: null };
   }
 
-  /**
-   * Wakes up the other peers, at most once per tick, in case the leader is hibernating. (TiKV: bcast_wake_up_message)
-   */
-  #callLeader(): void {
+  /** Wakes the other peers, at most once per tick, in case the leader is hibernating. (TiKV: bcast_wake_up_message) */
+  #wakeLeader(): void {
     const { sink, settings } = this.#options;
     const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
-    if (this.#calledAt !== null && sink.now < this.#calledAt + tick) return;
-    this.#calledAt = sink.now;
+    if (this.#wakeUpSentAt !== null && sink.now < this.#wakeUpSentAt + tick) return;
+    this.#wakeUpSentAt = sink.now;
     this.#peer.broadcastExtra('wake-up');
   }
 
@@ -175,7 +165,10 @@ export class PeerReads {
   /** Retries unanswered replica reads, because the request may have been lost or there may have been no leader. */
   tick(): void {
     const waiting = this.size === 0 ? NONE : this.#queue.unanswered();
-    if (waiting.length === 0) return void (this.#ticks = 0);
+    if (waiting.length === 0) {
+      this.#ticks = 0;
+      return;
+    }
     this.#ticks += 1;
     if (this.#ticks < this.#options.settings['raftstore.raft-read-index-retry-interval-ticks'])
       return;
@@ -187,10 +180,10 @@ export class PeerReads {
 
   confirm(states: readonly ReadState[]): void {
     if (states.length === 0) return;
-    const askedAt = this.#queue.confirm(states);
-    if (askedAt === null || !this.#peer.isLeader) return;
+    const startedAt = this.#queue.confirm(states);
+    if (startedAt === null || !this.#peer.isLeader) return;
     // A read cannot renew a suspect lease, because another store may be about to take over.
-    if (this.#lease.inspect(this.#options.sink.now) !== 'suspect') this.renewLease(askedAt);
+    if (this.#lease.inspect(this.#options.sink.now) !== 'suspect') this.renewLease(startedAt);
   }
 
   /**
@@ -259,32 +252,32 @@ export class PeerReads {
    * Checks the leader's in-memory locks for a follower's read. The result goes into the request's context, which Raft
    * returns to the follower with the read index.
    */
-  withLocksChecked(asked: Message): Message {
+  withLocksChecked(request: Message): Message {
     const { raw, regionId } = this.#peer;
     const { checkLocks } = this.#options.observer;
-    const [entry] = asked.entries;
+    const [entry] = request.entries;
     if (entry === undefined || checkLocks === undefined || raw.raft.leaderId !== raw.id)
-      return asked;
+      return request;
     const check = lockCheckIn(entry.data);
-    if (check === '') return asked;
+    if (check === '') return request;
     const data = roundOf(entry.data) + checkLocks(regionId, check);
-    return { ...asked, entries: [{ ...entry, data }] };
+    return { ...request, entries: [{ ...entry, data }] };
   }
 
   /**
    * Answers a follower's request for a read index directly, if the leader's lease allows it. Otherwise it returns null,
    * and the request must go through Raft. (TiKV: peer.rs step)
    */
-  answerFromLease(asked: Message): Message | null {
+  answerFromLease(request: Message): Message | null {
     const { isLeader, storage, term, raw } = this.#peer;
     if (!isLeader || this.#lease.inspect(this.#options.sink.now) !== 'valid') return null;
     const { commit } = storage.hardState;
     if (storage.term(commit) !== term) return null;
-    const answer = newMessage('MsgReadIndexResp', asked.from);
+    const answer = newMessage('MsgReadIndexResp', request.from);
     answer.from = raw.id;
     answer.term = term;
     answer.index = commit;
-    answer.entries = asked.entries;
+    answer.entries = request.entries;
     return answer;
   }
 
@@ -349,7 +342,7 @@ export class PeerReads {
       rounds: this.#rounds,
       lease: this.#lease.bound,
       ticks: this.#ticks,
-      calledAt: this.#calledAt,
+      calledAt: this.#wakeUpSentAt,
     };
   }
 }

@@ -1,6 +1,6 @@
 // Holds a replica's storage, Raft node and pending requests, and sends its messages and events. The subclass in peer.ts
 // decides the order in which the work is done. (TiKV: raftstore/src/store/peer.rs)
-/* oxlint-disable max-lines -- all that a replica holds is created and saved in one place */
+/* oxlint-disable max-lines -- all of a replica's state is created and saved in one place */
 
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
@@ -26,6 +26,7 @@ import {
   type PendingRegionChange,
   type Compacted,
   type DestroyReason,
+  type LogPosition,
   type PeerOptions,
   type Unpersisted,
 } from './peer-context.ts';
@@ -44,7 +45,9 @@ import { StaleCheck } from './stale-state.ts';
 type Saved = ReturnType<PeerState['save']>;
 
 /** An event without its `region` field, which the peer fills in. */
-type OfRegion<Event> = Event extends { readonly region: RegionId } ? Omit<Event, 'region'> : never;
+type WithoutRegion<Event> = Event extends { readonly region: RegionId }
+  ? Omit<Event, 'region'>
+  : never;
 
 export abstract class PeerState {
   readonly regionId: RegionId;
@@ -105,11 +108,11 @@ export abstract class PeerState {
         : loadRawNode(config, this.storage, state.raft);
     if (state !== undefined) this.soft = state.soft;
     const { inherited } = options;
-    const first =
+    const inheritedWrites =
       inherited === undefined
         ? []
         : [{ number: 0, write: inherited, event: null, envelopes: [], messages: [] }];
-    for (const ready of state?.unpersisted ?? first)
+    for (const ready of state?.unpersisted ?? inheritedWrites)
       this.unpersisted.push({ ...ready, messages: [...ready.messages] });
     this.proposals = new ProposalQueue(state?.proposals);
     this.reads = new PeerReads(this, options, state?.reads);
@@ -134,7 +137,7 @@ export abstract class PeerState {
   abstract handleReady(): void;
 
   /** Adds the Region's id to an event, and emits it. */
-  protected emit(event: OfRegion<RaftstoreEvent>): void {
+  protected emit(event: WithoutRegion<RaftstoreEvent>): void {
     this.options.sink.emit(Object.assign(event, { region: this.regionId }));
   }
 
@@ -178,11 +181,12 @@ export abstract class PeerState {
   get claimed(): Region {
     const { snapshot } = this.raw.raft.log.unstable;
     const { region, initialized } = this.storage;
-    const held =
-      this.changing?.exec.type === 'region-merged' ? region : (this.changing?.before ?? region);
-    if (snapshot === null) return held;
-    const coming = decodeSnapshotData(snapshot.data).region;
-    return !initialized ? coming : covers(held, coming) ? held : spanning(held, coming);
+    const isMerging = this.changing?.exec.type === 'region-merged';
+    const current = isMerging ? region : (this.changing?.before ?? region);
+    if (snapshot === null) return current;
+    const incoming = decodeSnapshotData(snapshot.data).region;
+    if (!initialized) return incoming;
+    return covers(current, incoming) ? current : spanning(current, incoming);
   }
 
   get me(): Peer {
@@ -236,10 +240,12 @@ export abstract class PeerState {
   /** The peers that need a snapshot, because this leader has compacted entries that they are not known to have. */
   get behind(): readonly Peer[] {
     if (!this.isLeader) return NONE;
-    const given = this.storage.applyState.truncatedState.index;
+    const truncatedIndex = this.storage.applyState.truncatedState.index;
     const { peers } = this.raw.raft.tracker;
-    if (peers.every(({ matched }) => matched >= given)) return NONE;
-    const ids = new Set(peers.filter(({ matched }) => matched < given).map(({ id }) => id));
+    if (peers.every(({ matched }) => matched >= truncatedIndex)) return NONE;
+    const ids = new Set(
+      peers.filter(({ matched }) => matched < truncatedIndex).map(({ id }) => id),
+    );
     return this.region.peers.filter(({ id }) => id !== this.me.id && ids.has(id));
   }
 
@@ -272,8 +278,8 @@ export abstract class PeerState {
   }
 
   /** The number of reads and writes that are waiting for a result. */
-  get asked(): number {
-    return this.proposals.size + this.reads.asked;
+  get pendingRequests(): number {
+    return this.proposals.size + this.reads.clientReads;
   }
 
   /** The latest log write that is not durable yet, or undefined if there is none. */
@@ -284,11 +290,11 @@ export abstract class PeerState {
   /** The peers that have been silent for at least `max-peer-down-duration`, and for how long. (TiKV: collect_down_peers) */
   get down(): readonly { readonly peer: Peer; readonly silence: Micros }[] {
     const { sink, settings } = this.options;
-    const patience = microsOf(settings['raftstore.max-peer-down-duration']);
+    const maxSilence = microsOf(settings['raftstore.max-peer-down-duration']);
     return this.region.peers
       .filter(({ id }) => id !== this.peerId)
       .map((peer) => ({ peer, silence: this.heartbeats.silence(peer, sink.now) }))
-      .filter(({ silence }) => silence >= patience);
+      .filter(({ silence }) => silence >= maxSilence);
   }
 
   /**
@@ -296,8 +302,8 @@ export abstract class PeerState {
    * log write has been stuck for that long.
    */
   get unanswering(): readonly Peer[] {
-    const patience = this.options.settings['raftstore.raft-election-timeout-ticks'];
-    return this.region.peers.filter((peer) => this.heartbeats.ticksWithoutAnswer(peer) >= patience);
+    const maxTicks = this.options.settings['raftstore.raft-election-timeout-ticks'];
+    return this.region.peers.filter((peer) => this.heartbeats.ticksWithoutAnswer(peer) >= maxTicks);
   }
 
   /**
@@ -420,7 +426,7 @@ export abstract class PeerState {
    * Appends a command to the leader's log, and remembers it under `tag` until it is applied. Returns the entry's
    * position, or null if Raft dropped the proposal.
    */
-  propose(data: Bytes, tag: number): { readonly index: number; readonly term: number } | null {
+  propose(data: Bytes, tag: number): LogPosition | null {
     this.wake('request');
     if (!this.#takesProposals) return null;
     try {
@@ -446,10 +452,7 @@ export abstract class PeerState {
   }
 
   /** Appends a membership change to the log. Returns the entry's position, or null if Raft rejected the change. */
-  proposeChange(
-    changes: readonly PeerChange[],
-    context: Bytes,
-  ): { readonly index: number; readonly term: number } | null {
+  proposeChange(changes: readonly PeerChange[], context: Bytes): LogPosition | null {
     if (!this.#takesProposals) return null;
     const before = this.raw.raft.pendingConfIndex;
     try {
@@ -533,10 +536,10 @@ export abstract class PeerState {
       // Entries for a full store are dropped. Raft treats them as lost, and retries after the next heartbeat response.
       if (this.isLeader && !disk.takesEntries(toPeer.storeId, this) && message.entries.length > 0)
         continue;
-      if (msgType === 'MsgSnapshot')
+      if (msgType === 'MsgSnapshot') {
         this.merge.sentSnapshot = message.snapshot?.metadata.index ?? 0;
-      if (msgType === 'MsgSnapshot') snapshots.send(envelope);
-      else sink.send(storeNode(toPeer.storeId), envelope);
+        snapshots.send(envelope);
+      } else sink.send(storeNode(toPeer.storeId), envelope);
     }
   }
 

@@ -48,10 +48,10 @@ export class PeerStorage implements Storage {
   }
 
   get region(): Region {
-    const kept = this.#rows.region_state;
-    return kept === null || kept.state === 'Tombstone'
+    const stored = this.#rows.region_state;
+    return stored === null || stored.state === 'Tombstone'
       ? unknownRegion(this.#regionId)
-      : kept.region;
+      : stored.region;
   }
 
   /** This is false for a peer that was created by a Raft message and has not received a snapshot yet. */
@@ -151,7 +151,7 @@ export class PeerStorage implements Storage {
   }
 
   /** Returns whether it is time to ask the receiver to reserve a snapshot slot. The leader asks at most once per `interval`. */
-  askForRoom(now: Micros, interval: Micros): boolean {
+  beginPrecheck(now: Micros, interval: Micros): boolean {
     const state = this.#snapshot;
     if (state.type !== 'wanted') return false;
     if (state.askedAt !== null && now < state.askedAt + interval) return false;
@@ -220,8 +220,8 @@ export function recoverSnapshot(engines: Engines, regionId: RegionId): number {
   if (engines.regionState(regionId)?.state !== 'Applying') return 0;
   const snap = engines.snapRaftState(regionId);
   if (snap === null) return 0;
-  const kept = engines.raftState(regionId);
-  if (kept !== null && kept.hardState.commit >= snap.hardState.commit) return 0;
+  const stored = engines.raftState(regionId);
+  if (stored !== null && stored.hardState.commit >= snap.hardState.commit) return 0;
   const { hardState, lastIndex } = snap;
   return engines.writeRaft(
     { regionId, entries: [], state: { hardState, lastIndex }, clear: true },
@@ -234,11 +234,11 @@ export function recoverSnapshot(engines: Engines, regionId: RegionId): number {
  * function moves such a state to the initial log position of a new Region. It keeps a later term and its vote, so that
  * the peer cannot vote twice in that term.
  */
-function afterVoting(kept: RaftLocalState): RaftLocalState {
-  if (kept.lastIndex > 0) return kept;
+function afterVoting(stored: RaftLocalState): RaftLocalState {
+  if (stored.lastIndex > 0) return stored;
   const { commit, term } = INITIAL_RAFT_STATE.hardState;
-  const vote = kept.hardState.term > term ? kept.hardState.vote : 0;
-  const hardState = { term: Math.max(term, kept.hardState.term), vote, commit };
+  const vote = stored.hardState.term > term ? stored.hardState.vote : 0;
+  const hardState = { term: Math.max(term, stored.hardState.term), vote, commit };
   return { hardState, lastIndex: INITIAL_RAFT_STATE.lastIndex };
 }
 
@@ -249,9 +249,9 @@ function afterVoting(kept: RaftLocalState): RaftLocalState {
  */
 function recoveredState(engines: Engines, regionId: RegionId): RaftLocalState {
   const apply = engines.applyState(regionId);
-  const kept = engines.raftState(regionId);
-  if (apply === null) return kept ?? UNINITIALIZED_RAFT_STATE;
-  const state = kept === null ? INITIAL_RAFT_STATE : afterVoting(kept);
+  const stored = engines.raftState(regionId);
+  if (apply === null) return stored ?? UNINITIALIZED_RAFT_STATE;
+  const state = stored === null ? INITIAL_RAFT_STATE : afterVoting(stored);
   const last = engines.log(regionId).at(-1)?.index ?? apply.truncatedState.index;
   assert(
     state.lastIndex === Math.max(last, apply.truncatedState.index),

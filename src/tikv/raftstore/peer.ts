@@ -1,7 +1,7 @@
 // One replica of a Region. It feeds messages and ticks to Raft, and then sends, persists and applies what Raft returns,
 // in the order described in engine.md#ready. A leader sends entries while it is still writing them, but a follower
 // replies only after its write is durable. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
-/* oxlint-disable max-lines -- the order of a Ready is safety, and has to be read in one place */
+/* oxlint-disable max-lines -- safety depends on the order of a Ready's steps, so they are kept in one place */
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NONE, pushed } from '../../base/lists.ts';
@@ -92,7 +92,7 @@ export class PeerFsm extends PeerState {
       // Collecting events also scans every follower's progress, so it is skipped if Raft has recorded nothing.
       if (this.raw.raft.events.length > 0) this.emitRaftEvents();
     }
-    this.#askForRoom();
+    this.#precheckSnapshot();
   }
 
   /**
@@ -101,10 +101,10 @@ export class PeerFsm extends PeerState {
    */
   #persist(ready: Ready): readonly Entry[] {
     const { entries, hs, mustSync } = ready;
-    const kept = this.storage.hardState;
+    const stored = this.storage.hardState;
     const writes = entries.length > 0 || hs !== undefined;
     const write = writes ? this.storage.write(entries, hs, mustSync) : 0;
-    if (hs !== undefined && (hs.term !== kept.term || hs.vote !== kept.vote))
+    if (hs !== undefined && (hs.term !== stored.term || hs.vote !== stored.vote))
       this.emit({ type: 'raftstore/hard-state-written', write, term: hs.term, vote: hs.vote });
     const before = this.unpersisted.at(-1);
     if (mustSync && write > 0) {
@@ -167,11 +167,11 @@ export class PeerFsm extends PeerState {
     const { message, fromPeer } = envelope;
     this.options.disk.hear(envelope);
     if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
-    if (this.isLeader) this.heartbeats.heard(fromPeer.id, this.options.sink.now);
-    this.stale.addressed(envelope.regionEpoch.confVer);
+    if (this.isLeader) this.heartbeats.noteMessage(fromPeer.id, this.options.sink.now);
+    this.stale.noteMessage(envelope.regionEpoch.confVer);
     if (envelope.extra !== undefined) return this.#onExtraMessage(envelope);
     const { msgType } = message;
-    if (isOfALeader(msgType)) this.stale.heard();
+    if (isOfALeader(msgType)) this.stale.noteLeaderContact();
     else if (msgType === 'MsgAppendResponse' || msgType === 'MsgHeartbeatResponse')
       this.heartbeats.answered(fromPeer.id);
     if (this.hibernation.onMessage(msgType, message.context === undefined))
@@ -180,11 +180,11 @@ export class PeerFsm extends PeerState {
     // on_raft_message)
     if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
     if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
-    const asked = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
-    const atOnce = asked === null ? null : this.reads.answerFromLease(asked);
-    if (atOnce !== null) return this.queueMessage(atOnce);
+    const readRequest = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
+    const leaseAnswer = readRequest === null ? null : this.reads.answerFromLease(readRequest);
+    if (leaseAnswer !== null) return this.queueMessage(leaseAnswer);
     try {
-      this.raw.step(asked ?? message);
+      this.raw.step(readRequest ?? message);
     } catch (error) {
       // A message that Raft rejects is simply dropped. Any other exception is a bug in Loom.
       if (!(error instanceof RaftError)) throw error;
@@ -305,7 +305,7 @@ export class PeerFsm extends PeerState {
     if (snapshot !== null) return this.#mayInstall(snapshot) ? this.handleReady() : undefined;
     this.raw.tick();
     if (this.isLeader) this.#tickAsLeader();
-    else this.stale.silent(this.options.sink.now);
+    else this.stale.noteSilence(this.options.sink.now);
     this.reads.tick();
     if (this.applier.computed?.isNew === true) this.#verifyHash(this.applier.computed);
     this.handleReady();
@@ -315,7 +315,7 @@ export class PeerFsm extends PeerState {
   }
 
   #tickAsLeader(): void {
-    this.stale.heard();
+    this.stale.noteLeaderContact();
     this.heartbeats.tick();
     if (this.unpersisted.length === 0) this.heartbeats.answered(this.peerId);
   }
@@ -348,22 +348,31 @@ export class PeerFsm extends PeerState {
 
   #onExtraMessage(envelope: RaftMessage): void {
     const { extra, fromPeer } = envelope;
-    if (extra === 'hibernate-request') {
-      if (this.hibernation.onRequest(fromPeer.id)) this.sendExtra(fromPeer, 'hibernate-response');
-    } else if (extra === 'hibernate-response') this.hibernation.onResponse(fromPeer.id);
-    else if (extra === 'check-stale-peer-response') this.learnFromTombstone(envelope);
-    else if (extra === 'want-rollback-merge') this.merge.onWantRollback(envelope);
-    else if (extra === 'snapshot-precheck') {
-      const passed = this.options.snapshots.reserve(this.regionId);
-      this.sendExtra(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
-    } else if (extra === 'snapshot-precheck-passed') this.#generate(fromPeer.id);
-    else if (extra === 'snapshot-precheck-refused') return;
-    // The sender has not heard from a leader. Waking up restarts the heartbeats, or leads to an election.
-    else if (extra === 'check-stale-peer') this.wake('message');
-    else {
-      this.wake('message');
-      this.raw.ping();
-      this.handleReady();
+    switch (extra) {
+      case 'hibernate-request':
+        if (this.hibernation.onRequest(fromPeer.id)) this.sendExtra(fromPeer, 'hibernate-response');
+        return;
+      case 'hibernate-response':
+        return this.hibernation.onResponse(fromPeer.id);
+      case 'check-stale-peer':
+        // The sender has no leader. Waking up restarts the heartbeats, or leads to an election.
+        return this.wake('message');
+      case 'check-stale-peer-response':
+        return this.learnFromTombstone(envelope);
+      case 'want-rollback-merge':
+        return this.merge.onWantRollback(envelope);
+      case 'snapshot-precheck': {
+        const passed = this.options.snapshots.reserve(this.regionId);
+        return this.sendExtra(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
+      }
+      case 'snapshot-precheck-passed':
+        return this.#generate(fromPeer.id);
+      case 'snapshot-precheck-refused':
+        return;
+      default:
+        this.wake('message');
+        this.raw.ping();
+        this.handleReady();
     }
   }
 
@@ -412,10 +421,10 @@ export class PeerFsm extends PeerState {
   persistedKv(write: number): void {
     if (this.compacted.length > 0) this.#dropCompacted(write);
     if (this.changing !== null && this.changing.exec.write <= write) this.#endChange();
-    const at = this.installation;
-    if (at === null || at.write > write) return;
-    if (at.stage === 'kv') this.#clearLog(at);
-    else if (at.stage === 'data') this.#endInstall(at);
+    const installation = this.installation;
+    if (installation === null || installation.write > write) return;
+    if (installation.stage === 'kv') this.#clearLog(installation);
+    else if (installation.stage === 'data') this.#endInstall(installation);
   }
 
   #dropCompacted(write: number): void {
@@ -434,38 +443,40 @@ export class PeerFsm extends PeerState {
 
   #install(ready: Ready, { data }: RaftSnapshot): void {
     const { region } = decodeSnapshotData(data);
-    const at = this.options.merges.replaceSources(this.region, region, (tombstones) =>
+    const installation = this.options.merges.replaceSources(this.region, region, (tombstones) =>
       beginInstall(this.place(), ready, tombstones),
     );
     this.readProgress.setInstalling(true);
-    if (at.before === null || !covers(at.before, region)) this.readProgress.grow(at.index, 0);
+    if (installation.before === null || !covers(installation.before, region))
+      this.readProgress.grow(installation.index, 0);
     this.merge.held = null;
     this.emitEntries(ready.entries);
     this.compacted = [];
-    this.reportUndetermined(this.proposals.takeUpTo(at.index), 'snapshot-installed');
+    this.reportUndetermined(this.proposals.takeUpTo(installation.index), 'snapshot-installed');
     this.storage.snapshotMade(null);
     this.raw.advanceAppendAsync(ready);
-    this.#installStep(at);
+    this.#installStep(installation);
     this.reads.dropUnlessLeader();
   }
 
-  #clearLog(at: Installing): void {
-    const next = clearLog(this.place(), at);
+  #clearLog(installation: Installing): void {
+    const next = clearLog(this.place(), installation);
     const { term, vote } = this.storage.hardState;
     const { write } = next;
-    if (at.before !== null) this.emit({ type: 'raftstore/hard-state-written', write, term, vote });
+    if (installation.before !== null)
+      this.emit({ type: 'raftstore/hard-state-written', write, term, vote });
     this.#installStep(next);
   }
 
-  #installStep(at: Installing): void {
-    this.installation = at;
-    const { stage, index, write } = at;
+  #installStep(installation: Installing): void {
+    this.installation = installation;
+    const { stage, index, write } = installation;
     this.emit({ type: 'raftstore/snapshot-installing', stage, index, write });
   }
 
   /** Finishes the installation once the data is durable. Only now may the peer acknowledge the snapshot. */
-  #endInstall(at: Installing): void {
-    const { number, index, term, messages, before } = at;
+  #endInstall(installation: Installing): void {
+    const { number, index, term, messages, before } = installation;
     this.installation = null;
     this.applier.measure();
     if (before === null) this.emitStart();
@@ -486,14 +497,14 @@ export class PeerFsm extends PeerState {
    * If Raft wants to send a snapshot, asks the receiver to reserve a slot for it. The leader builds the snapshot only
    * after that, so it wastes no work on a busy receiver. (TiKV: handle_gen_snap_task)
    */
-  #askForRoom(): void {
+  #precheckSnapshot(): void {
     const { wantedBy } = this.storage;
     if (wantedBy === null) return;
     const to = this.peer(wantedBy);
     if (!this.isLeader || to === undefined) return this.storage.snapshotMade(null);
     const { sink, settings } = this.options;
     const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
-    if (this.storage.askForRoom(sink.now, PRECHECK_TICKS * tick))
+    if (this.storage.beginPrecheck(sink.now, PRECHECK_TICKS * tick))
       this.sendExtra(to, 'snapshot-precheck');
   }
 
@@ -535,16 +546,16 @@ export class PeerFsm extends PeerState {
   // ---- changes of role, members and range -----------------------------------------------------------------
 
   #changeRole(soft: SoftState): void {
-    const led = this.isLeader;
+    const wasLeader = this.isLeader;
     this.soft = soft;
     this.refuse(this.epochChecker.leave(this.term), { type: 'StaleCommand' });
-    if (led === this.isLeader) return;
+    if (wasLeader === this.isLeader) return;
     this.touch();
-    // Committing a new leader's first entry also commits the entries of earlier terms. The leader announces that commit
-    // immediately, so that the followers can apply them.
-    if (this.isLeader) this.markUrgent(this.raw.raft.log.lastIndex());
     const { now } = this.options.sink;
     if (this.isLeader) {
+      // Committing a new leader's first entry also commits the entries of earlier terms. The leader announces that
+      // commit immediately, so that the followers can apply them.
+      this.markUrgent(this.raw.raft.log.lastIndex());
       this.heartbeats.follow(this.region, now);
       // The lease starts now, but cannot be used until the leader has applied an entry of its own term.
       this.reads.renewLease(now);

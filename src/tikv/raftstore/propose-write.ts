@@ -7,6 +7,7 @@ import { NEEDS_OF_WRITES } from './cmd-epoch-checker.ts';
 import { encodeCommand } from './command.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
 import type { RegionError, RequestContext } from './message.ts';
+import type { LogPosition } from './peer-context.ts';
 import type { PeerFsm } from './peer.ts';
 
 export type ProposeResult =
@@ -14,7 +15,7 @@ export type ProposeResult =
    * `place` is the entry's position in the log. It is null if a pending split or merge is about to change the epoch.
    * The write is then not proposed, and is rejected once that command is applied.
    */
-  | { readonly ok: true; readonly place: { readonly index: number; readonly term: number } | null }
+  | { readonly ok: true; readonly place: LogPosition | null }
   | { readonly ok: false; readonly error: RegionError };
 
 /** A write to propose. Its result will carry the same `tag`. */

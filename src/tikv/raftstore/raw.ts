@@ -68,8 +68,8 @@ export class RawCommands {
     const command: Command = { client, call: id, context, request, deadline };
     const admission = this.#store.admit(context);
     if (!admission.ok) return this.#answer(command, admission);
-    const most = 2 * this.#store.pendingCommandsMax;
-    if (this.#commands.size >= most) return this.#answer(command, refused(busy(most)));
+    const limit = 2 * this.#store.pendingCommandsMax;
+    if (this.#commands.size >= limit) return this.#answer(command, refused(busy(limit)));
     const tag = this.#store.nextTag();
     this.#commands.set(tag, command);
     if (isRawRead(request) || this.#latches.acquire(spanOf(writesOf(request)), tag))

@@ -71,13 +71,9 @@ export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
 }
 
 /** Returns a number that increases whenever the peer's term or epoch changes, so that one comparison detects both. */
-export const changeCountOf = ({
-  term,
-  region: { epoch },
-}: {
-  term: number;
-  region: Region;
-}): number => term + epoch.confVer + epoch.version;
+export function changeCountOf({ term, region }: { term: number; region: Region }): number {
+  return term + region.epoch.confVer + region.epoch.version;
+}
 
 /** Returns the parts of `region` that none of the other ranges cover, in key order. */
 export function partsOutside<Range extends Bounds>(
@@ -88,10 +84,10 @@ export function partsOutside<Range extends Bounds>(
     (parts, other) =>
       parts.flatMap((part) => {
         if (!regionsOverlap(part, other)) return [part];
-        const goesOn = other.endKey !== '' && (part.endKey === '' || other.endKey < part.endKey);
+        const hasTail = other.endKey !== '' && (part.endKey === '' || other.endKey < part.endKey);
         return [
           ...(part.startKey < other.startKey ? [{ ...part, endKey: other.startKey }] : []),
-          ...(goesOn ? [{ ...part, startKey: other.endKey }] : []),
+          ...(hasTail ? [{ ...part, startKey: other.endKey }] : []),
         ];
       }),
     [region],

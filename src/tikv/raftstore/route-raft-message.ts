@@ -63,8 +63,8 @@ export function routeToPeer(
   if (envelope.isTombstone === true) {
     const { mergeTarget: target } = envelope;
     if (target !== undefined) {
-      const holds = toPeer.id === peer && !isMergeUndone(regionEpoch, region.epoch, broken);
-      return holds ? { type: 'merged', target } : DROP;
+      const isValid = toPeer.id === peer && !isMergeUndone(regionEpoch, region.epoch, broken);
+      return isValid ? { type: 'merged', target } : DROP;
     }
     const newer = epochStale(region.epoch, regionEpoch);
     return newer && toPeer.id === peer ? { type: 'destroy', why: 'told' } : DROP;
@@ -82,22 +82,22 @@ export function routeToPeer(
 }
 
 /**
- * Decides what to do with a message for a Region that has no peer on this store. `kept` is the state that an earlier
+ * Decides what to do with a message for a Region that has no peer on this store. `stored` is the state that an earlier
  * peer left on disk, if there was one.
  */
 export function routeWithoutPeer(
   envelope: RaftMessage,
-  kept: RegionLocalState | null,
+  stored: RegionLocalState | null,
   here: { readonly storeId: StoreId; readonly regions: readonly Region[] },
   broken: readonly string[] = [],
 ): MessageRoute {
   const { regionEpoch, fromPeer, toPeer, message } = envelope;
   if (envelope.isTombstone === true) return DROP;
-  const notYet = isFirst(message) ? PARK : DROP;
-  if (kept !== null) {
-    const { region } = kept;
-    if (kept.state !== 'Tombstone') return notYet;
-    const target = isMergeUndone(region.epoch, regionEpoch, broken) ? undefined : kept.mergedInto;
+  const notYet = isFirstMessage(message) ? PARK : DROP;
+  if (stored !== null) {
+    const { region } = stored;
+    if (stored.state !== 'Tombstone') return notYet;
+    const target = isMergeUndone(region.epoch, regionEpoch, broken) ? undefined : stored.mergedInto;
     if (target !== undefined && peerById(region, fromPeer.id) !== undefined)
       return asksWhetherMember(envelope) ? { type: 'tell-merged', target } : DROP;
     if (epochStale(regionEpoch, region.epoch)) {
@@ -106,8 +106,8 @@ export function routeWithoutPeer(
     }
     // A peer that was destroyed before it applied its removal is still listed in its tombstone, and must not be
     // recreated.
-    const mine = peerOn(region, here.storeId);
-    if (mine !== undefined && toPeer.id <= mine.id) return DROP;
+    const localPeer = peerOn(region, here.storeId);
+    if (localPeer !== undefined && toPeer.id <= localPeer.id) return DROP;
   }
   const { startKey = '', endKey = '' } = envelope;
   const range = { ...unknownRegion(envelope.regionId), startKey, endKey };
@@ -131,7 +131,7 @@ function asksWhetherMember({ extra, message: { msgType } }: RaftMessage): boolea
  * Returns whether the message belongs to a new Region's first election, or carries its leader's first entry. (TiKV:
  * util.rs is_first_message)
  */
-function isFirst({ msgType, term, entries }: RaftMessage['message']): boolean {
+function isFirstMessage({ msgType, term, entries }: RaftMessage['message']): boolean {
   if (msgType === 'MsgRequestVote' || msgType === 'MsgRequestPreVote')
     return term === RAFT_INIT_LOG_TERM + 1;
   const [entry] = entries;

@@ -16,14 +16,14 @@ import { regionHolds, type Region } from './region.ts';
  * its epoch stale.
  */
 function opsIn(entries: readonly Entry[], { epoch: first }: Region): KvOp[] {
-  let least = first.version;
+  let minVersion = first.version;
   return entries
     .filter(({ data }) => data !== '')
     .flatMap((entry) => {
       const { epoch, ops, admin } = commandOf(entry);
-      if (epoch.version < least) return [];
+      if (epoch.version < minVersion) return [];
       if (admin !== undefined && (admin.type === 'batch-split' || isMergeCommand(admin)))
-        least = epoch.version + 1;
+        minVersion = epoch.version + 1;
       return ops;
     });
 }

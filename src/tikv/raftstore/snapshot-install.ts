@@ -1,10 +1,12 @@
-// How a snapshot that has arrived gets into a store: the kv engine says that it is under way, the raft engine drops the
-// old log, and only then the data are exchanged. A power loss at any of these points is found at the next start and gone
-// on from. Nothing is acknowledged before the data are there. (TiKV: peer_storage.rs apply_snapshot, worker/region.rs)
+// Installs a snapshot that a peer has received. This takes three synced writes, and each starts only after the previous
+// one is durable:
 //
-//   kv:   Applying, apply state, raft state to come, the data   synced
-//   raft: log cleared, raft state                               synced, once the first is durable
-//   kv:   old data out, new data in, Normal                     synced, once the second is durable
+//   1. The kv engine records the state `Applying`, the new apply state and Raft state, and the snapshot's contents.
+//   2. The raft engine clears the old log and stores the new Raft state.
+//   3. The kv engine replaces the old data with the snapshot's, and records the state `Normal`.
+//
+// If the power fails in between, the store resumes the installation when it restarts. The peer acknowledges the
+// snapshot only after the last write. (TiKV: peer_storage.rs apply_snapshot, worker/region.rs)
 
 import { must } from '../../base/assert.ts';
 import type { RegionId } from '../ids.ts';
@@ -30,7 +32,7 @@ export interface Installing {
   readonly before: Region | null;
 }
 
-interface Place {
+interface InstallContext {
   readonly engines: Engines;
   readonly storage: PeerStorage;
   readonly regionId: RegionId;
@@ -38,7 +40,7 @@ interface Place {
 
 /** Starts the installation with its first write, to the kv engine. From here on, the snapshot replaces the in-memory log. */
 export function beginInstall(
-  { engines, storage, regionId }: Place,
+  { engines, storage, regionId }: InstallContext,
   ready: Ready,
   tombstones: readonly RegionLocalState[] = [],
 ): Installing {
@@ -71,31 +73,40 @@ export function beginInstall(
 }
 
 /** Resumes an installation that a power loss interrupted. The raft engine has already been brought up to date. */
-export function resumeInstall({ engines, storage, regionId }: Place, write: number): Installing {
+export function resumeInstall(
+  { engines, storage, regionId }: InstallContext,
+  write: number,
+): Installing {
   const { appliedIndex: index, commitTerm: term } = storage.applyState;
   const before = must(engines.regionState(regionId), 'the Region that was being installed').region;
   return { stage: 'raft', write, number: 0, index, term, messages: [], before };
 }
 
 /** Performs the installation's second write, which clears the log. */
-export function clearLog({ engines, storage, regionId }: Place, at: Installing): Installing {
+export function clearLog(
+  { engines, storage, regionId }: InstallContext,
+  installation: Installing,
+): Installing {
   const write = engines.writeRaft(
     { regionId, entries: [...engines.log(regionId)], state: storage.raftState, clear: true },
     true,
   );
-  return { ...at, stage: 'raft', write };
+  return { ...installation, stage: 'raft', write };
 }
 
 /** Performs the installation's third write, which replaces the data. */
-export function exchangeData({ engines, regionId }: Place, at: Installing): Installing {
+export function exchangeData(
+  { engines, regionId }: InstallContext,
+  installation: Installing,
+): Installing {
   const snap = must(engines.snapRaftState(regionId), 'the snapshot that is being installed');
   const { region, pairs } = decodeSnapshotData(snap.data);
-  for (const range of at.before === null ? [region] : [at.before, region])
+  for (const range of installation.before === null ? [region] : [installation.before, region])
     stageClear(engines, range);
   for (const [cf, key, value] of pairs) engines.stage({ type: 'put', cf, key, value });
   const write = engines.writeKv(
     { regionState: [regionId, { state: 'Normal', region }], snapRaftState: [regionId, null] },
     true,
   );
-  return { ...at, stage: 'data', write };
+  return { ...installation, stage: 'data', write };
 }

@@ -6,7 +6,7 @@
 import { drain } from '../../base/lists.ts';
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { microsOf, type Settings } from '../config.ts';
+import { microsOf } from '../config.ts';
 import {
   SECOND,
   storeNode,
@@ -15,8 +15,8 @@ import {
   type RegionId,
   type StoreId,
 } from '../ids.ts';
-import type { RaftMessage, SnapshotAnswer, SnapshotChunk, SnapshotMessage } from './message.ts';
-import type { PeerSink } from './peer-context.ts';
+import type { RaftMessage, SnapshotChunk, SnapshotMessage } from './message.ts';
+import type { PeerOptions } from './peer-context.ts';
 
 const SEND_TIMER = 'send-snapshot-chunk';
 const TIMEOUT_TIMER = 'snapshot-patience';
@@ -31,6 +31,7 @@ interface Sending {
   readonly to: StoreId;
   readonly head: RaftMessage;
   readonly data: Bytes;
+  /** The number of data chunks. */
   readonly of: number;
   readonly chunkLen: number;
   /** The next chunk to send. It exceeds `of` once all have been sent. */
@@ -44,6 +45,7 @@ interface Receiving {
   readonly stream: number;
   readonly head: RaftMessage;
   readonly of: number;
+  /** How long to wait for each chunk. */
   readonly patience: Micros;
   next: number;
   data: Bytes;
@@ -62,14 +64,10 @@ export type SavedStreams = ReturnType<SnapshotStreams['save']>;
 /** How many ticks a slot stays reserved for a snapshot that has not arrived. (RECV_SNAP_CONCURRENCY_LIMITER_TTL_SECS) */
 const RESERVED_TICKS = 60;
 
-interface Place {
-  readonly sink: PeerSink;
-  readonly settings: Settings;
-  readonly incarnation: number;
-}
+type StreamOptions = Pick<PeerOptions, 'sink' | 'settings' | 'incarnation'>;
 
 export class SnapshotStreams {
-  readonly #place: Place;
+  readonly #options: StreamOptions;
   #streams = 0;
   /** The outgoing streams, in the round-robin order in which they send chunks. */
   #sending: Sending[] = [];
@@ -78,8 +76,8 @@ export class SnapshotStreams {
   /** The Regions that have reserved a slot here, and when each reservation expires. */
   readonly #reserved: Map<RegionId, Micros>;
 
-  constructor(place: Place, saved?: SavedStreams) {
-    this.#place = place;
+  constructor(options: StreamOptions, saved?: SavedStreams) {
+    this.#options = options;
     this.#reserved = new Map(saved?.reserved);
     if (saved === undefined) return;
     this.#streams = saved.streams;
@@ -101,7 +99,7 @@ export class SnapshotStreams {
 
   /** Starts streaming a snapshot that Raft has produced for a peer. */
   send(envelope: RaftMessage): void {
-    const { sink, settings, incarnation } = this.#place;
+    const { sink, settings, incarnation } = this.#options;
     const snapshot = must(envelope.message.snapshot, 'the snapshot that is sent');
     const { data, metadata } = snapshot;
     const { regionId } = envelope;
@@ -134,7 +132,7 @@ export class SnapshotStreams {
   }
 
   #sendChunk(sending: Sending): void {
-    const { sink } = this.#place;
+    const { sink } = this.#options;
     const { stream, to, head, data, of, chunkLen, next: chunk } = sending;
     const from = (chunk - 1) * chunkLen;
     sink.send(storeNode(to), {
@@ -150,23 +148,20 @@ export class SnapshotStreams {
     sending.next += 1;
     if (sending.next <= of) return;
     sending.deadline = sink.now + STREAM_TIMEOUT;
-    this.#wait();
+    this.#scheduleTimeout();
   }
 
   /** Schedules the next chunk, after a delay that simulates its transfer time. */
   #sendLater(): void {
-    const { sink } = this.#place;
+    const { sink } = this.#options;
     const sending = this.#sending.find(({ deadline }) => deadline === null);
-    sink.timer(
-      SEND_TIMER,
-      sending === undefined
-        ? null
-        : sink.now + this.#timeOf(Math.min(sending.chunkLen, sending.data.length)),
-    );
+    if (sending === undefined) return sink.timer(SEND_TIMER, null);
+    const bytes = Math.min(sending.chunkLen, sending.data.length);
+    sink.timer(SEND_TIMER, sink.now + this.#transferTime(bytes));
   }
 
-  #timeOf(bytes: number): Micros {
-    const rate = this.#place.settings['server.snap-io-max-bytes-per-sec'];
+  #transferTime(bytes: number): Micros {
+    const rate = this.#options.settings['server.snap-io-max-bytes-per-sec'];
     return Math.max(1, Math.ceil((bytes * SECOND) / rate));
   }
 
@@ -178,26 +173,18 @@ export class SnapshotStreams {
     this.#sendLater();
   }
 
-  #onAnswer({ stream, ok, why }: SnapshotAnswer): void {
-    this.#endSending(stream, ok, why);
-  }
-
   #endSending(stream: number, ok: boolean, why: string | null): void {
     const sending = this.#sending.find((each) => each.stream === stream);
     if (sending === undefined) return;
-    const { sink } = this.#place;
     const { to, head } = sending;
     const { regionId } = head;
     this.#sending = this.#sending.filter((each) => each !== sending);
     this.#reports.push({ regionId, to, ok });
-    if (why === null) return;
-    sink.emit({
-      type: 'raftstore/snapshot-broken',
-      region: regionId,
-      side: 'sender',
-      stream,
-      why,
-    });
+    if (why !== null) this.#emitBroken(regionId, 'sender', stream, why);
+  }
+
+  #emitBroken(region: RegionId, side: 'sender' | 'receiver', stream: number, why: string): void {
+    this.#options.sink.emit({ type: 'raftstore/snapshot-broken', region, side, stream, why });
   }
 
   // ---- the receiver ------------------------------------------------------------------------------------------
@@ -210,13 +197,13 @@ export class SnapshotStreams {
     if (message.type === 'snapshot-chunk' && from !== null) return this.#onChunk(from, message);
     if (message.type === 'snapshot-chunk')
       this.#endSending(message.stream, false, 'the connection broke');
-    else if (from !== null) this.#onAnswer(message);
+    else if (from !== null) this.#endSending(message.stream, message.ok, message.why);
     return null;
   }
 
   /** Reserves a slot, which a leader requests before it builds a snapshot. (snap.rs SnapRecvConcurrencyLimiter) */
   reserve(regionId: RegionId): boolean {
-    const { sink, settings } = this.#place;
+    const { sink, settings } = this.#options;
     const isComing = (id: RegionId) => this.#receiving.some(({ head }) => head.regionId === id);
     for (const [id, until] of this.#reserved)
       if (until <= sink.now && !isComing(id)) this.#reserved.delete(id);
@@ -231,33 +218,36 @@ export class SnapshotStreams {
     const { stream, chunk, head } = message;
     const known = this.#receiving.find((each) => each.from === from && each.stream === stream);
     if (known === undefined) {
-      if (head === null) this.#answer(from, message, 'the first chunk is missing');
-      else return this.#begin(from, message, head);
-    } else if (chunk === known.next) return this.#takeChunk(known, message);
-    // A copy, by hand, of what has come already says nothing.
-    else if (chunk > known.next) this.#break(known, `chunk ${known.next} is missing`);
+      if (head !== null) return this.#begin(from, message, head);
+      this.#answer(from, message, 'the first chunk is missing');
+      return null;
+    }
+    if (chunk === known.next) return this.#takeChunk(known, message);
+    // A chunk with a lower number is a duplicate, and is ignored.
+    if (chunk > known.next) this.#abortReceiving(known, `chunk ${known.next} is missing`);
     return null;
   }
 
   #begin(from: NodeId, message: SnapshotChunk, head: RaftMessage): RaftMessage | null {
-    const { settings } = this.#place;
+    const { settings } = this.#options;
     const { stream, regionId, of, bytes } = message;
     for (const older of this.#receiving.filter((each) => each.head.regionId === regionId))
-      this.#break(older, 'a newer one began');
+      this.#abortReceiving(older, 'a newer one began');
     if (this.#receiving.length >= settings['server.concurrent-recv-snap-limit']) {
       this.#answer(from, message, 'too many snapshots are arriving');
       return null;
     }
     const turns = settings['server.concurrent-send-snap-limit'];
     const patience =
-      STREAM_TIMEOUT + turns * this.#timeOf(Math.min(settings['server.snap-chunk-len'], bytes));
+      STREAM_TIMEOUT +
+      turns * this.#transferTime(Math.min(settings['server.snap-chunk-len'], bytes));
     const receiving = { from, stream, head, of, patience, next: 0, data: '', deadline: 0 };
     this.#receiving.push(receiving);
     return this.#takeChunk(receiving, message);
   }
 
   #takeChunk(receiving: Receiving, { stream, chunk, of, data }: SnapshotChunk): RaftMessage | null {
-    const { sink } = this.#place;
+    const { sink } = this.#options;
     const { from, head } = receiving;
     const snapshot = must(head.message.snapshot, 'the snapshot of the head');
     receiving.next += 1;
@@ -268,7 +258,7 @@ export class SnapshotStreams {
     sink.emit({ type: 'raftstore/snapshot-receiving', region, stream, index, chunk, chunks: of });
     const complete = chunk === of;
     if (complete) this.#receiving = this.#receiving.filter((each) => each !== receiving);
-    this.#wait();
+    this.#scheduleTimeout();
     if (!complete) return null;
     this.#reserved.delete(region);
     this.#answer(from, { stream, regionId: region }, null);
@@ -277,25 +267,18 @@ export class SnapshotStreams {
   }
 
   /** Aborts an incoming stream and discards its data. */
-  #break(receiving: Receiving, why: string): void {
-    const { sink } = this.#place;
+  #abortReceiving(receiving: Receiving, why: string): void {
     const { from, stream, head } = receiving;
     const { regionId } = head;
     this.#receiving = this.#receiving.filter((each) => each !== receiving);
-    sink.emit({
-      type: 'raftstore/snapshot-broken',
-      region: regionId,
-      side: 'receiver',
-      stream,
-      why,
-    });
+    this.#emitBroken(regionId, 'receiver', stream, why);
     this.#answer(from, { stream, regionId }, why);
   }
 
-  #answer(to: NodeId, of: Pick<SnapshotChunk, 'stream' | 'regionId'>, why: string | null): void {
-    const { stream, regionId } = of;
+  #answer(to: NodeId, chunk: Pick<SnapshotChunk, 'stream' | 'regionId'>, why: string | null): void {
+    const { stream, regionId } = chunk;
     const ok = why === null;
-    this.#place.sink.send(to, { type: 'snapshot-answer', regionId, stream, ok, why });
+    this.#options.sink.send(to, { type: 'snapshot-answer', regionId, stream, ok, why });
   }
 
   // ---- time --------------------------------------------------------------------------------------------------
@@ -303,27 +286,27 @@ export class SnapshotStreams {
   /** Handles a stream's timer. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name === SEND_TIMER) this.#onSendTimer();
-    else if (name === TIMEOUT_TIMER) this.#onPatience();
+    else if (name === TIMEOUT_TIMER) this.#onTimeout();
     else return false;
     return true;
   }
 
-  #wait(): void {
+  #scheduleTimeout(): void {
     const deadlines = [...this.#sending, ...this.#receiving].flatMap(
       ({ deadline }) => deadline ?? [],
     );
-    this.#place.sink.timer(TIMEOUT_TIMER, deadlines.length === 0 ? null : Math.min(...deadlines));
+    this.#options.sink.timer(TIMEOUT_TIMER, deadlines.length === 0 ? null : Math.min(...deadlines));
   }
 
-  #onPatience(): void {
-    const { now } = this.#place.sink;
+  #onTimeout(): void {
+    const { now } = this.#options.sink;
     const late = ({ deadline }: { readonly deadline: Micros | null }) =>
       deadline !== null && deadline <= now;
     for (const { stream } of this.#sending.filter(late))
       this.#endSending(stream, false, 'no answer arrived');
     for (const receiving of this.#receiving.filter(late))
-      this.#break(receiving, 'the next chunk did not arrive in time');
-    this.#wait();
+      this.#abortReceiving(receiving, 'the next chunk did not arrive in time');
+    this.#scheduleTimeout();
   }
 
   save() {

@@ -74,9 +74,12 @@ function keysBy(
 export function checkSplit(
   kv: KvSnapshot,
   region: Region,
-  of: { readonly limits: SplitLimits; readonly size: number; readonly count: number },
+  {
+    limits,
+    size,
+    count,
+  }: { readonly limits: SplitLimits; readonly size: number; readonly count: number },
 ): { readonly why: 'size' | 'keys'; readonly keys: readonly Bytes[] } | null {
-  const { limits, size, count } = of;
   const { batch } = limits;
   if (size >= limits.maxSize) {
     const bounds = { split: limits.splitSize, max: limits.maxSize, batch };

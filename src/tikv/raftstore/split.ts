@@ -20,16 +20,17 @@ export interface NewRegionIds {
   readonly peerIds: readonly PeerId[];
 }
 
-const GROUP = 8;
-const FULL = 255;
+/** A memcomparable key is made of groups of 8 bytes, each followed by a marker. Only the last group is not full. */
+const GROUP_SIZE = 8;
+const FULL_GROUP_MARKER = 255;
 
 /**
  * Strips the timestamp, which leaves the memcomparable key that all versions share. (keys.rs origin_key,
  * split_observer.rs strip_timestamp_if_exists)
  */
 export function withoutTimestamp(engineKey: Bytes): Bytes {
-  for (let end = GROUP + 1; end <= engineKey.length; end += GROUP + 1)
-    if (engineKey.charCodeAt(end - 1) !== FULL) return engineKey.slice(0, end);
+  for (let end = GROUP_SIZE + 1; end <= engineKey.length; end += GROUP_SIZE + 1)
+    if (engineKey.charCodeAt(end - 1) !== FULL_GROUP_MARKER) return engineKey.slice(0, end);
   return engineKey;
 }
 
@@ -67,7 +68,7 @@ export function regionsAfterSplit(
     peers,
   });
   const offset = rightDerive ? 0 : 1;
-  const made = requests.map(({ newRegionId, newPeerIds }, i): Region => {
+  const created = requests.map(({ newRegionId, newPeerIds }, i): Region => {
     const peers = region.peers.map(({ storeId, role }, j) => ({
       id: newPeerIds[j] as PeerId,
       storeId,
@@ -76,5 +77,5 @@ export function regionsAfterSplit(
     return part(i + offset, newRegionId, peers);
   });
   const derived = part(rightDerive ? requests.length : 0, region.id, region.peers);
-  return rightDerive ? [...made, derived] : [derived, ...made];
+  return rightDerive ? [...created, derived] : [derived, ...created];
 }

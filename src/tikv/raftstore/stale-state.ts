@@ -1,6 +1,6 @@
-// Tracks how long a peer has been without a leader, and whom it should then ask whether it is still a member. It asks the
-// members that it knows, or newer ones that a removed peer has told it about. (TiKV: peer.rs check_stale_state,
-// bcast_check_stale_peer_message)
+// Tracks how long a peer has been without a leader. After a long time, the peer may have been removed without knowing
+// it, so it asks the Region's other members. It uses the newest member list that it has, which can come from a removed
+// peer. (TiKV: peer.rs check_stale_state, bcast_check_stale_peer_message)
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
@@ -37,7 +37,7 @@ export class StaleCheck {
     return this.#silentSince;
   }
 
-  addressed(confVer: number): void {
+  noteMessage(confVer: number): void {
     if (this.#memberIn === 0) this.#memberIn = confVer;
   }
 
@@ -46,14 +46,14 @@ export class StaleCheck {
     return epoch.confVer < this.#memberIn;
   }
 
-  /** Records that the peer has heard from a leader, or is the leader. */
-  heard(): void {
+  /** Records that the peer has received a message from a leader, or is the leader. */
+  noteLeaderContact(): void {
     this.#silentSince = null;
     this.hasAskedPd = false;
   }
 
   /** Records that time has passed without a message from a leader. */
-  silent(now: Micros): void {
+  noteSilence(now: Micros): void {
     this.#silentSince ??= now;
   }
 

@@ -52,16 +52,16 @@ export class StoreAdmin {
 
   /** Carries out a user's request, or records why it was refused. New peers take their ids from `ids`. */
   administer(regionId: RegionId, request: AdminRequest, ids: readonly PeerId[]): void {
-    this.#tell(regionId, request.type, this.#problem(regionId, request, ids));
+    this.#finishRequest(regionId, request.type, this.#tryRequest(regionId, request, ids));
   }
 
-  #tell(region: RegionId, command: string, reason: string | null): void {
+  #finishRequest(region: RegionId, command: string, reason: string | null): void {
     if (reason !== null)
       this.#sink.emit({ type: 'raftstore/admin-refused', region, command, reason });
     this.#sweep();
   }
 
-  #problem(regionId: RegionId, request: AdminRequest, ids: readonly PeerId[]): string | null {
+  #tryRequest(regionId: RegionId, request: AdminRequest, ids: readonly PeerId[]): string | null {
     const peer = this.#peers.get(regionId);
     if (peer === undefined) return `the store has no replica of Region ${regionId}`;
     if (peer.installing) return 'a snapshot is being installed';
@@ -83,7 +83,7 @@ export class StoreAdmin {
     const peer = this.#peers.get(id);
     const reason =
       peer?.isLeader === true ? peer.admin.split(ask, ids) : 'it is not the leader of the Region';
-    this.#tell(id, 'batch-split', reason);
+    this.#finishRequest(id, 'batch-split', reason);
   }
 
   /** Carries out an order from PD. Returns null on success, or the reason for refusing it. */
@@ -93,7 +93,7 @@ export class StoreAdmin {
     if (peer.peerId !== order.peerId) return 'the order is for another peer';
     if (!peer.isLeader) return 'it is not the leader of the Region';
     peer.wake('request');
-    const reason = orderProblem(peer, order, this.#merges);
+    const reason = tryOrder(peer, order, this.#merges);
     this.#sweep();
     return reason;
   }
@@ -103,12 +103,12 @@ export class StoreAdmin {
  * Returns the store that has replicated the most entries. The first one wins a tie. (TiKV: peer.rs
  * propose_transfer_leader)
  */
-function furthest({ region, raw }: PeerFsm, stores: readonly StoreId[]): StoreId {
+function mostUpToDate({ region, raw }: PeerFsm, stores: readonly StoreId[]): StoreId {
   const matched = (store: StoreId) => raw.raft.tracker.indexOf(peerOn(region, store)?.id ?? 0);
   return stores.reduce((best, store) => (matched(store) > matched(best) ? store : best));
 }
 
-function orderProblem(
+function tryOrder(
   peer: PeerFsm,
   { epoch, wanted }: OrderedAdmin,
   merges: StoreMerges,
@@ -116,7 +116,7 @@ function orderProblem(
   if (peer.installing) return 'a snapshot is being installed';
   if (wanted.type === 'change-peer') return peer.admin.changePeersAt(wanted.changes, epoch);
   if (wanted.type === 'transfer-leader')
-    return peer.admin.transferLeader(furthest(peer, wanted.to));
+    return peer.admin.transferLeader(mostUpToDate(peer, wanted.to));
   if (epochStale(epoch, peer.region.epoch)) return 'the Region has changed in the meantime';
   return wanted.type === 'merge'
     ? merges.prepare(peer, wanted.target)

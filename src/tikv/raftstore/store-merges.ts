@@ -5,14 +5,14 @@
 // on_merge_result)
 
 import { drain, newList } from '../../base/lists.ts';
-import { microsOf, type Settings } from '../config.ts';
-import type { RegionId, StoreId } from '../ids.ts';
+import { microsOf } from '../config.ts';
+import type { RegionId } from '../ids.ts';
 import { holds } from '../rules/decide.ts';
 import { commandOf } from './command.ts';
-import type { Engines, RegionLocalState } from './engines.ts';
+import type { RegionLocalState } from './engines.ts';
 import { mergeCatchesUp, mergeSyncsMaxTs, mergeTargetUnchanged } from './merge-rules.ts';
 import type { CommitMerge, MergeState } from './merge.ts';
-import type { MergeCoordinator, PeerSink } from './peer-context.ts';
+import type { MergeCoordinator, PeerOptions } from './peer-context.ts';
 import type { PeerFsm } from './peer.ts';
 import { peerOn, regionsOverlap, sameEpoch, type Region } from './region.ts';
 import type { Tombstones } from './tombstones.ts';
@@ -22,13 +22,7 @@ const CHECK_TIMER = 'merge-check';
 
 type Saved = ReturnType<StoreMerges['save']>;
 
-interface Parts {
-  readonly sink: PeerSink;
-  readonly engines: Engines;
-  readonly storeId: StoreId;
-  readonly settings: Settings;
-  readonly broken: { readonly rules: readonly string[] };
-}
+type Parts = Pick<PeerOptions, 'sink' | 'engines' | 'storeId' | 'settings' | 'broken'>;
 
 interface MergingStore {
   readonly peers: Map<RegionId, PeerFsm>;
@@ -113,17 +107,15 @@ export class StoreMerges implements MergeCoordinator {
     if (!target.isLeader) return target.wakeRegion();
     if (!target.appliedOwnTerm) return;
     const command = source.merge.commitCommand(state);
-    if (command === 'compacted') this.#handOver(target);
+    if (command === 'compacted') this.#transferTargetLeader(target);
     else if (command !== 'behind') target.admin.propose(command);
   }
 
-  /**
-   * Transfers the target's leadership to the next voter, because this store lacks entries that CommitMerge must carry.
-   */
-  #handOver({ region, admin }: PeerFsm): void {
+  /** Transfers the target's leadership to the next voter, because this store lacks entries that CommitMerge needs. */
+  #transferTargetLeader({ region, admin }: PeerFsm): void {
     const voters = region.peers.filter(({ role }) => role === 'Voter');
-    const mine = voters.findIndex(({ storeId }) => storeId === this.#parts.storeId);
-    const next = voters[(mine + 1) % voters.length];
+    const position = voters.findIndex(({ storeId }) => storeId === this.#parts.storeId);
+    const next = voters[(position + 1) % voters.length];
     if (next !== undefined) admin.transferLeader(next.storeId);
   }
 
@@ -166,12 +158,12 @@ export class StoreMerges implements MergeCoordinator {
     const target = peers.get(expected.id);
     if (target !== undefined && target.merge.held !== null) this.#resume(target);
     if (!peers.has(source.regionId) || !source.settled || source.installing) return;
-    const mayCome = ({ claimed, regionId }: PeerFsm) =>
+    const isOrMayCreateTarget = ({ claimed, regionId }: PeerFsm) =>
       regionId !== source.regionId &&
       claimed.peers.length > 0 &&
       (regionId === expected.id ||
         (regionsOverlap(claimed, expected) && claimed.epoch.version < expected.epoch.version));
-    if (!this.#hasMovedOn(expected) && [...peers.values()].some(mayCome)) return;
+    if (!this.#hasMovedOn(expected) && [...peers.values()].some(isOrMayCreateTarget)) return;
     this.#destroy(source);
   }
 
@@ -189,14 +181,14 @@ export class StoreMerges implements MergeCoordinator {
 
   // ---- the target ------------------------------------------------------------------------------------------
 
-  #awaited({ merge }: PeerFsm): CommitMerge | null {
+  #pendingCommitMerge({ merge }: PeerFsm): CommitMerge | null {
     const entry = merge.held?.[0];
     const admin = entry === undefined ? undefined : commandOf(entry).admin;
     return admin?.type === 'commit-merge' ? admin : null;
   }
 
   #advanceTarget(target: PeerFsm): void {
-    const command = this.#awaited(target);
+    const command = this.#pendingCommitMerge(target);
     if (command === null) return;
     const source = this.#store.peers.get(command.source.id);
     // The source peer can be missing if it was destroyed while the target had no data, and the target then received a
@@ -208,7 +200,7 @@ export class StoreMerges implements MergeCoordinator {
   }
 
   #resume(target: PeerFsm): void {
-    const command = this.#awaited(target);
+    const command = this.#pendingCommitMerge(target);
     if (command !== null && this.isReady(command)) target.applyHeld();
   }
 

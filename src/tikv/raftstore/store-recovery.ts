@@ -46,7 +46,7 @@ import { stageClear } from './stale-data.ts';
  */
 const QUIET_AFTER: Micros = 5_000_000;
 /** If a plan is still unfinished after this long, the store tells PD which stores it is waiting for. */
-const USUAL_WAIT: Micros = 500_000;
+const REPORT_HOLDUP_AFTER: Micros = 500_000;
 
 export interface RecoveringStore {
   readonly peers: ReadonlyMap<RegionId, PeerFsm>;
@@ -164,8 +164,8 @@ export class StoreRecovery {
   get heldUpBy(): StoreId[] {
     const { order, orderedAt } = this.#state;
     const { sink, broken } = this.#parts;
-    if (order === null || sink.now < orderedAt + USUAL_WAIT || !isOn(nameHoldup, broken.rules))
-      return [];
+    const isOverdue = order !== null && sink.now >= orderedAt + REPORT_HOLDUP_AFTER;
+    if (!isOverdue || !isOn(nameHoldup, broken.rules)) return [];
     const stores = this.#forced().flatMap((peer) =>
       peer.force === null ? [] : awaitedBy(peer, peer.force, this.#parts),
     );
@@ -175,8 +175,8 @@ export class StoreRecovery {
   /** Starts carrying out a plan from PD. It replaces any plan that is still unfinished. */
   onOrder(order: RecoveryOrder): void {
     const state = this.#state;
-    const { now } = this.#parts.sink;
-    const { engines, broken } = this.#parts;
+    const { sink, engines, broken } = this.#parts;
+    const { now } = sink;
     if (state.order?.step !== order.step) state.orderedAt = now;
     state.order = order;
     state.activeAt = now;
@@ -222,9 +222,9 @@ export class StoreRecovery {
   #create(region: Region): void {
     const { engines } = this.#parts;
     const { id } = region;
-    const holds = ({ claimed }: PeerFsm) =>
+    const overlaps = ({ claimed }: PeerFsm) =>
       claimed.peers.length > 0 && regionsOverlap(claimed, region);
-    if (engines.regionState(id) !== null || [...this.#store.peers.values()].some(holds)) return;
+    if (engines.regionState(id) !== null || [...this.#store.peers.values()].some(overlaps)) return;
     stageClear(engines, region);
     const write = engines.writeKv(
       { children: [{ region, applyState: INITIAL_APPLY_STATE }] },
@@ -289,22 +289,20 @@ export class StoreRecovery {
         for (const peer of this.#forced()) endForce(peer, 'done', this.#parts);
       state.targets = replicas.map((peer) => [peer.regionId, peer.raw.raft.log.committed]);
     }
-    const isThere = ([id, index]: readonly [RegionId, number]): boolean => {
+    const hasApplied = ([id, index]: readonly [RegionId, number]): boolean => {
       const peer = this.#store.peers.get(id);
       return (
         peer === undefined ||
         (!peer.installing && (peer.applied >= index || peer.merge.held !== null))
       );
     };
-    if (!state.targets.every(isThere)) return null;
+    if (!state.targets.every(hasApplied)) return null;
     state.order = state.targets = null;
     const peers = replicas
       .filter(({ storage }) => storage.initialized)
       .map((peer) => reportOfPeer(peer, this.#parts));
     const { engines, broken } = this.#parts;
-    const tombstones = engines
-      .regionIds()
-      .filter((id) => !this.#store.peers.has(id) && engines.regionState(id) !== null);
+    const tombstones = engines.regionIds().filter((id) => !this.#store.peers.has(id));
     const buried = isOn(outrankTombstones, broken.rules)
       ? engines
           .regionIds()
@@ -321,22 +319,12 @@ export class StoreRecovery {
   }
 
   /** Does as much of the plan as possible, and returns true when nothing is left to do. */
-  #carryOut({
-    force,
-    demote = [],
-    amends = [],
-    salvage = [],
-    bury = [],
-    failed,
-  }: RecoveryOrder): boolean {
+  #carryOut(order: RecoveryOrder): boolean {
+    const { force, demote = [], amends = [], salvage = [], bury = [], failed } = order;
     if (!salvage.every((each) => this.#salvage(each))) return false;
-    if (
-      force !== undefined &&
-      !isOn(recoverThroughLog, this.#parts.broken.rules) &&
-      !this.#edit(failed)
-    )
-      return false;
-    const left = this.#forced().filter((peer) => {
+    const editsMembers = force !== undefined && !isOn(recoverThroughLog, this.#parts.broken.rules);
+    if (editsMembers && !this.#editMembers(failed)) return false;
+    const unfinished = this.#forced().filter((peer) => {
       if (peer.force === null) return false;
       if (force !== undefined) return !hasCaughtUp(peer) || !peer.force.isLeading;
       const amendment = amends.find(({ region }) => region === peer.regionId);
@@ -347,14 +335,14 @@ export class StoreRecovery {
       );
     });
     const areDestroyed = bury.every((id) => !this.#store.peers.has(id));
-    return left.length === 0 && areDestroyed && this.#state.coming.length === 0;
+    return unfinished.length === 0 && areDestroyed && this.#state.coming.length === 0;
   }
 
   /**
    * Removes the failed stores from each Region's members without a log entry, and returns true when all are done. This
    * is unsafe because the epoch stays the same, so an entry in the log can still undo the change.
    */
-  #edit(failed: RecoveryOrder['failed']): boolean {
+  #editMembers(failed: RecoveryOrder['failed']): boolean {
     const lost = [...this.#store.peers.values()].filter(
       (peer) =>
         peer.storage.initialized && !canElect(peer.region, failed) && peer.me.role === 'Voter',

@@ -1,12 +1,12 @@
 // A store's Raft layer. It owns one peer for each Region on the store, and passes requests, messages, ticks and disk
 // notifications to them. Raw commands and transactions reach Raft through `asyncWrite` and `asyncSnapshot`. (TiKV:
 // raftstore/src/store/fsm/store.rs, fsm/peer.rs; the Engine interface: src/server/raftkv)
-/* oxlint-disable max-lines -- every input of a store passes here, and ends in the same sweep */
+/* oxlint-disable max-lines -- all of a store's inputs are handled here, and share the same follow-up work */
 
 import { drain, newList, NONE } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import { between, type Rng } from '../../base/rng.ts';
-import { microsOf, type Settings } from '../config.ts';
+import { microsOf } from '../config.ts';
 import {
   storeNode,
   type Micros,
@@ -19,14 +19,12 @@ import { CFS, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import { isReplication } from '../raft/message.ts';
 import { decide, holds } from '../rules/decide.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
-import type { ApplyObserver } from './apply.ts';
 import { isUnused, mayBeLeftover } from './leftovers.ts';
 import { snapshotAcceptable } from './lifecycle-rules.ts';
 import { voteAfterStart } from './read-rules.ts';
 import { isForgotten } from './safe-removal.ts';
 import { Tombstones } from './tombstones.ts';
-import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
-import type { Engines } from './engines.ts';
+import type { DiskFullOpt } from './disk-usage.ts';
 import type { RaftMessage, RegionError, RequestContext, SnapshotMessage } from './message.ts';
 import { idleTicksOf, skipTicksOf } from './idle-ticks.ts';
 import { PeerFsm } from './peer.ts';
@@ -34,8 +32,8 @@ import {
   READY_TIMER,
   SNAPSHOT_TIMER,
   type DestroyReason,
+  type PeerOptions,
   type PeerResult,
-  type PeerSink,
   type RegionSplit,
   type SplitAsk,
 } from './peer-context.ts';
@@ -73,18 +71,13 @@ const INTERVALS = {
   [STALE_TIMER]: 'raftstore.peer-stale-state-check-interval',
 } as const;
 
-export interface StoreOptions {
-  readonly sink: PeerSink;
-  readonly engines: Engines;
-  readonly storeId: StoreId;
-  readonly incarnation: number;
-  readonly settings: Settings;
+export interface StoreOptions extends Pick<
+  PeerOptions,
+  'sink' | 'engines' | 'storeId' | 'incarnation' | 'settings' | 'observer' | 'disk'
+> {
   readonly rng: Rng;
-  readonly observer: ApplyObserver;
   /** The rules that are currently switched off or replaced. */
   readonly broken: { rules: readonly string[] };
-  /** Tracks which stores are low on disk space. */
-  readonly disk: DiskUsage;
 }
 
 type Saved = ReturnType<Store['save']>;
@@ -126,13 +119,10 @@ export class Store {
       { engines, peers: this.#peers, create, onRaftMessage },
       state?.splits,
     );
-    const destroy = (peer: PeerFsm) => {
-      if (!peer.postponeDestroy('outdated')) this.#destroy(peer, 'outdated');
-    };
     const recovering = {
       peers: this.#peers,
       startPeer: create,
-      destroy,
+      destroy: (peer: PeerFsm) => this.#destroyOrPostpone(peer, 'outdated'),
       sweep: () => this.#sweep(),
     };
     this.recovery = new StoreRecovery(options, recovering, state?.recovery);
@@ -167,17 +157,14 @@ export class Store {
     return admit(context, here, isStaleRead);
   }
 
-  /**
-   * Proposes a write. A result with its tag follows once the write is applied or rejected. (TiKV: raftkv async_write)
-   */
+  /** Proposes a write. A result with its tag follows once it is applied or rejected. (TiKV: raftkv async_write) */
   asyncWrite(
     context: RequestContext,
     ops: WriteBatch,
-    how: { readonly tag: number; readonly diskFullOpt: DiskFullOpt },
+    { tag, diskFullOpt }: { readonly tag: number; readonly diskFullOpt: DiskFullOpt },
   ): ProposeResult {
     const admission = this.admit(context);
     if (!admission.ok) return admission;
-    const { tag, diskFullOpt } = how;
     return proposeWrite(admission.peer, { context, ops, tag, diskFullOpt }, this.#options);
   }
 
@@ -374,21 +361,13 @@ export class Store {
   #divert(envelope: RaftMessage, route: MessageRoute, peer: PeerFsm | undefined): void {
     const { regionId, toPeer } = envelope;
     if ((route.type === 'destroy' || route.type === 'merged') && this.recovery.keeps(peer)) return;
-    const known = this.region(regionId) ?? undefined;
-    if (route.type === 'tell-gone')
-      this.#replyToStalePeer(envelope, known && goneMessage(envelope, known));
-    else if (route.type === 'tell-members')
-      this.#replyToStalePeer(envelope, known && membersMessage(envelope, known));
-    else if (route.type === 'tell-merged')
-      this.#replyToStalePeer(
-        envelope,
-        known && { ...goneMessage(envelope, known), mergeTarget: route.target },
-      );
+    if (route.type === 'tell-gone' || route.type === 'tell-members' || route.type === 'tell-merged')
+      this.#replyToStalePeer(envelope, route);
     else if (route.type === 'merged' && peer !== undefined)
       this.merges.onMerged(peer, route.target);
-    else if (route.type === 'destroy' && peer !== undefined) {
-      if (!peer.postponeDestroy(route.why)) this.#destroy(peer, route.why);
-    } else if (route.type === 'park') this.#splitPeers.park(envelope);
+    else if (route.type === 'destroy' && peer !== undefined)
+      this.#destroyOrPostpone(peer, route.why);
+    else if (route.type === 'park') this.#splitPeers.park(envelope);
     else if (route.type === 'create') {
       const created = new PeerFsm({
         created: { peer: toPeer, verdict: route.verdict },
@@ -421,17 +400,21 @@ export class Store {
     return holds(snapshotAcceptable, onlyOverlaps, this.#options.broken.rules);
   }
 
-  #replyToStalePeer(
-    { fromPeer, regionId, startKey, endKey }: RaftMessage,
-    answer: RaftMessage | undefined,
-  ): void {
+  #replyToStalePeer(envelope: RaftMessage, route: MessageRoute): void {
+    const { fromPeer, regionId, startKey, endKey } = envelope;
+    const known = this.region(regionId);
+    if (known === null) return;
     // The reply could make the sender destroy its replica, and the sender may not know about a recovery yet. So this
     // store stays silent if a recovery may need those keys. It checks the range in the message if there is one, because
     // the sender's replica may cover more keys than this store knows of.
     const isRangeNamed = startKey !== undefined && endKey !== undefined;
-    const range = isRangeNamed ? { startKey, endKey } : this.region(regionId);
-    if (answer === undefined || this.recovery.spares(range)) return;
-    this.#options.sink.send(storeNode(fromPeer.storeId), answer);
+    if (this.recovery.spares(isRangeNamed ? { startKey, endKey } : known)) return;
+    let reply =
+      route.type === 'tell-members'
+        ? membersMessage(envelope, known)
+        : goneMessage(envelope, known);
+    if (route.type === 'tell-merged') reply = { ...reply, mergeTarget: route.target };
+    this.#options.sink.send(storeNode(fromPeer.storeId), reply);
   }
 
   /** Does the work that peers have queued, such as starting new peers after a split or destroying removed ones. */
@@ -465,13 +448,8 @@ export class Store {
 
   /** Whether there are results, changed peers or questions for PD to collect. After most steps there are none. */
   get hasNews(): boolean {
-    return (
-      this.#results.length +
-        this.#touched.length +
-        this.#splitAsks.length +
-        this.#memberChecks.length >
-      0
-    );
+    const hasQuestions = this.#splitAsks.length > 0 || this.#memberChecks.length > 0;
+    return this.#results.length > 0 || this.#touched.length > 0 || hasQuestions;
   }
 
   /** Removes and returns the splits that need ids from PD. */
@@ -497,6 +475,11 @@ export class Store {
     this.#tombstones.add(regionId, me, this.#options.broken.rules);
   }
 
+  /** Destroys the peer now, or as soon as the snapshot or Region change that it is writing is durable. */
+  #destroyOrPostpone(peer: PeerFsm, reason: DestroyReason): void {
+    if (!peer.postponeDestroy(reason)) this.#destroy(peer, reason);
+  }
+
   /** Finds the peers that have had no leader for so long that they may have been removed without knowing it. */
   #findStalePeers(): void {
     for (const peer of this.#peers.values())
@@ -517,7 +500,7 @@ export class Store {
     const { rules } = this.#options.broken;
     if (peer === undefined) return;
     if (described !== null && isForgotten(peer, described, rules)) {
-      if (!peer.postponeDestroy('forgotten')) this.#destroy(peer, 'forgotten');
+      this.#destroyOrPostpone(peer, 'forgotten');
     } else if (isUnused(peer, described, rules)) {
       // PD's view may just be out of date, so the store writes no tombstone. A later message can create the peer again.
       peer.destroy('unused');

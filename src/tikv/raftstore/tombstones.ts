@@ -29,8 +29,8 @@ export class Tombstones {
 
   /** Writes a tombstone for the peer and deletes its data. */
   add(regionId: RegionId, me: Peer, broken: readonly string[]): void {
-    const kept = this.#engines.regionState(regionId);
-    const region = kept?.region ?? unknownRegion(regionId);
+    const stored = this.#engines.regionState(regionId);
+    const region = stored?.region ?? unknownRegion(regionId);
     const initialized = this.#engines.applyState(regionId) !== null;
     if (!holds(tombstoneKeepsId, { initialized }, broken))
       return this.#write(initialized ? region : unknownRegion(regionId), initialized);
@@ -75,9 +75,9 @@ export class Tombstones {
    * newer, uninitialized peer.
    */
   #clearRaftState(regionId: RegionId): void {
-    const kept = this.#engines.raftState(regionId);
-    if (kept?.lastIndex === 0) return;
-    if (kept === null && this.#engines.log(regionId).length === 0) return;
+    const stored = this.#engines.raftState(regionId);
+    if (stored?.lastIndex === 0) return;
+    if (stored === null && this.#engines.log(regionId).length === 0) return;
     this.#engines.writeRaft({ regionId, entries: [], state: null, clear: true }, true);
   }
 

@@ -38,6 +38,7 @@ interface AdvanceOptions {
   readonly askTimestamp: () => void;
 }
 
+/** A Region that this store leads, and the stores that have confirmed its leadership in the current round. */
 interface Claim {
   readonly info: LeaderInfo;
   readonly confirmedBy: StoreId[];
@@ -63,7 +64,10 @@ export class AdvanceTsWorker {
   /** Begins a round and schedules the next, unless resolved-ts is off. */
   tick(): void {
     const { sink, settings, store, askTimestamp } = this.#options;
-    if (!settings['resolved-ts.enable']) return void (this.#round = null);
+    if (!settings['resolved-ts.enable']) {
+      this.#round = null;
+      return;
+    }
     sink.timer(ADVANCE_TIMER, sink.now + microsOf(settings['resolved-ts.advance-ts-interval']));
     if (store.leaders().length > 0) askTimestamp();
     else this.#endRound();
@@ -89,12 +93,12 @@ export class AdvanceTsWorker {
     this.#settle(this.#round);
   }
 
-  #askFollowers(led: readonly PeerFsm[], ts: number): void {
+  #askFollowers(peers: readonly PeerFsm[], ts: number): void {
     const { sink, storeId } = this.#options;
-    const stores = new Set(led.flatMap(({ region }) => region.peers.map((peer) => peer.storeId)));
+    const stores = new Set(peers.flatMap(({ region }) => region.peers.map((peer) => peer.storeId)));
     stores.delete(storeId);
     for (const to of stores) {
-      const leaders = led.filter(({ region }) => peerOn(region, to)).map(infoOf);
+      const leaders = peers.filter(({ region }) => peerOn(region, to)).map(infoOf);
       sink.send(storeNode(to), { type: 'check-leader', ts, leaders });
     }
   }

@@ -84,7 +84,7 @@ function askLearner<Facts>(
   if (written === null || expression === undefined) return verdict;
   const question = exercise.question(facts);
   if (question === null) return verdict;
-  const said = ask(written, exercise.name, question.facts, question.tikvSays ?? verdict.holds);
-  if (said && question.ignoresYes === true) return verdict;
-  return decidedBy(verdict, expression, question.facts, said);
+  const answer = ask(written, exercise.name, question.facts, question.tikvSays ?? verdict.holds);
+  if (answer && question.ignoresYes === true) return verdict;
+  return decidedBy(verdict, expression, question.facts, answer);
 }

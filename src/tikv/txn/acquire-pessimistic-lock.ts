@@ -3,11 +3,10 @@
 // src/storage/txn/commands/acquire_pessimistic_lock.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';
-import { plainOf } from './error.ts';
 import type { TxnError } from './error.ts';
 import { lockKey } from './lock-key.ts';
 import type { AcquirePessimisticLockRequest } from './request.ts';
-import type { PessimisticLockResult, TxnResponse } from './response.ts';
+import type { PessimisticLockResult } from './response.ts';
 import type { CommandOutput, Work } from './work.ts';
 
 export function acquirePessimisticLock(
@@ -45,30 +44,15 @@ export function acquirePessimisticLock(
   };
 }
 
+/** Refuses the request, or tells the scheduler to queue it if it ran into a lock and is willing to wait. */
 function reject(
   work: Work,
   request: AcquirePessimisticLockRequest,
   error: TxnError,
 ): CommandOutput {
-  work.txn.clear();
-  return {
-    response: waitOrRefuse(request, error),
-    events: [
-      {
-        type: 'txn/lock-rejected',
-        startTs: plainTs(request.startTs),
-        keys: request.keys.map(({ key }) => key),
-        errors: [plainOf(error)],
-        verdicts: work.verdicts,
-      },
-    ],
-  };
-}
-
-function waitOrRefuse(request: AcquirePessimisticLockRequest, error: TxnError): TxnResponse {
-  if (error.kind !== 'KeyIsLocked' || request.waitTimeoutMs === null) {
-    return { type: 'refused', request: request.type, errors: [error] };
-  }
+  const keys = request.keys.map(({ key }) => key);
+  const output = work.reject(request, 'txn/lock-rejected', keys, [error]);
+  if (error.kind !== 'KeyIsLocked' || request.waitTimeoutMs === null) return output;
   const { kind: _, ...lock } = error;
-  return { type: 'wait', request, lock };
+  return { response: { type: 'wait', request, lock }, events: output.events };
 }

@@ -55,20 +55,17 @@ function txnContentOf(ops: WriteBatch): TxnContent | null {
   if (committed.length > 0) return commitContent(committed);
   if (writes.length > 0) return content('rollback', keysOf(writes), writes[0]?.startTs ?? 0);
   if (locks.length > 0) return lockContent(locks);
-  return content(
-    events.every(({ type }) => type === 'mvcc/lock-removed') ? 'unlock' : 'collect',
-    keysOf(events),
-    0,
-  );
+  const onlyUnlocks = events.every(({ type }) => type === 'mvcc/lock-removed');
+  return content(onlyUnlocks ? 'unlock' : 'collect', keysOf(events), 0);
 }
 
 function content(
-  does: TxnContent['does'],
+  action: TxnContent['does'],
   keys: readonly Bytes[],
   startTs: PlainTs,
   commitTs: PlainTs | null = null,
 ): TxnContent {
-  return { type: 'txn', does, keys, startTs, commitTs };
+  return { type: 'txn', does: action, keys, startTs, commitTs };
 }
 
 const keysOf = (events: readonly { readonly key: Bytes }[]): Bytes[] => [

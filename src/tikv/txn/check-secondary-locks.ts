@@ -3,11 +3,9 @@
 // (TiKV: src/storage/txn/commands/check_secondary_locks.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { lockInfoOf } from '../mvcc/lock.ts';
-import type { Lock, LockInfo } from '../mvcc/lock.ts';
+import { lockInfoOf, type Lock, type LockInfo } from '../mvcc/lock.ts';
 import type { OverlappedWrite } from '../mvcc/reader.ts';
-import { plainTs } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { plainTs, type Ts } from '../mvcc/timestamp.ts';
 import type { CheckSecondaryLocksRequest } from './request.ts';
 import { makeRollback, needsRollbackRecord, overlappedWriteOf } from './rollback-lock.ts';
 import type { CommandOutput, Work } from './work.ts';

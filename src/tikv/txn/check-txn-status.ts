@@ -3,12 +3,9 @@
 // that outcome also depends on the secondary keys.
 // (TiKV: src/storage/txn/{commands,actions}/check_txn_status.rs)
 
-import { lockInfoOf } from '../mvcc/lock.ts';
-import type { Lock } from '../mvcc/lock.ts';
-import { nextTs, plainTs, TS_MAX, tsOf } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
-import { granted, plainOf, refused } from './error.ts';
-import type { Refusable } from './error.ts';
+import { lockInfoOf, type Lock } from '../mvcc/lock.ts';
+import { nextTs, plainTs, TS_MAX, tsOf, type Ts } from '../mvcc/timestamp.ts';
+import { granted, refused, type Refusable } from './error.ts';
 import type { CheckTxnStatusRequest } from './request.ts';
 import type { TxnResponse, TxnStatus, TxnStatusAction } from './response.ts';
 import { missingLock, outcomeOf, rollbackLock } from './rollback-lock.ts';
@@ -31,21 +28,8 @@ export function checkTxnStatus(work: Work, request: CheckTxnStatusRequest): Comm
     lock !== null && lock.startTs === request.lockTs
       ? checkLockExists(work, request, { lock, callerStartTs, currentTs })
       : checkLockMissing(work, request, lock);
-  if (!found.ok) {
-    work.txn.clear();
-    return {
-      response: { type: 'refused', request: request.type, errors: [found.error] },
-      events: [
-        {
-          type: 'txn/status-check-rejected',
-          startTs: plainTs(request.lockTs),
-          keys: [request.primary],
-          errors: [plainOf(found.error)],
-          verdicts: work.verdicts,
-        },
-      ],
-    };
-  }
+  if (!found.ok)
+    return work.reject(request, 'txn/status-check-rejected', [request.primary], [found.error]);
   const response = responseOf(request, found.value);
   return {
     response,
@@ -163,12 +147,12 @@ function responseOf(
   found: Found,
 ): Extract<TxnResponse, { type: 'check-txn-status' }> {
   const minCommitTsPushed = found.minCommitTsPushed ?? false;
-  const quiet = minCommitTsPushed ? 'MinCommitTSPushed' : 'NoAction';
+  const defaultAction = minCommitTsPushed ? 'MinCommitTSPushed' : 'NoAction';
   const lock = found.lock ?? null;
   return {
     type: 'check-txn-status',
     status: found.status,
-    action: ACTIONS[found.status] ?? quiet,
+    action: ACTIONS[found.status] ?? defaultAction,
     lockTtl: lock?.ttl ?? 0,
     commitTs: found.commitTs ?? 0,
     minCommitTs: lock?.minCommitTs ?? 0,

@@ -3,18 +3,18 @@
 
 import { plainTs } from '../mvcc/timestamp.ts';
 import { commitKey } from './commit-key.ts';
-import { plainOf } from './error.ts';
-import type { TxnError } from './error.ts';
 import type { CommitRequest } from './request.ts';
 import type { CommandOutput, Work } from './work.ts';
 
 export function commit(work: Work, request: CommitRequest): CommandOutput {
   const { startTs, commitTs, keys } = request;
-  if (commitTs <= startTs)
-    return reject(work, request, { kind: 'InvalidTxnTso', startTs, commitTs });
+  if (commitTs <= startTs) {
+    const error = { kind: 'InvalidTxnTso', startTs, commitTs } as const;
+    return work.reject(request, 'txn/commit-rejected', keys, [error]);
+  }
   for (const key of keys) {
     const done = commitKey(work, key, commitTs);
-    if (!done.ok) return reject(work, request, done.error);
+    if (!done.ok) return work.reject(request, 'txn/commit-rejected', keys, [done.error]);
   }
   return {
     response: { type: 'commit', commitTs },
@@ -24,22 +24,6 @@ export function commit(work: Work, request: CommitRequest): CommandOutput {
         startTs: plainTs(startTs),
         commitTs: plainTs(commitTs),
         keys,
-        verdicts: work.verdicts,
-      },
-    ],
-  };
-}
-
-function reject(work: Work, request: CommitRequest, error: TxnError): CommandOutput {
-  work.txn.clear();
-  return {
-    response: { type: 'refused', request: 'commit', errors: [error] },
-    events: [
-      {
-        type: 'txn/commit-rejected',
-        startTs: plainTs(request.startTs),
-        keys: request.keys,
-        errors: [plainOf(error)],
         verdicts: work.verdicts,
       },
     ],

@@ -3,11 +3,9 @@
 // components/concurrency_manager/src/{lib,lock_table}.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { decodeLock, encodeLock } from '../mvcc/lock.ts';
-import type { Lock } from '../mvcc/lock.ts';
+import { decodeLock, encodeLock, type Lock } from '../mvcc/lock.ts';
 import type { KeyLock } from '../mvcc/txn.ts';
-import { TS_MAX } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { TS_MAX, type Ts } from '../mvcc/timestamp.ts';
 
 export interface ConcurrencyManager {
   /** The highest timestamp that any read on this store may have used. */

@@ -64,7 +64,7 @@ export class DeadlockDetection {
     this.#waiting = [...(saved?.waiting ?? [])];
   }
 
-  /** Records whether this store now leads the first Region. `leadsFirst` is true if it leads `regionId` and that is the first. */
+  /** Updates this store's role. `leadsFirst` is true if `regionId` is the first Region and this store leads it. */
   onLeadership(regionId: RegionId, leadsFirst: boolean): void {
     if (leadsFirst === (regionId === this.#firstRegion)) return;
     this.#firstRegion = leadsFirst ? regionId : null;
@@ -79,24 +79,24 @@ export class DeadlockDetection {
   /** Tells the deadlock detector that a transaction on this store has started or stopped waiting. */
   detect(request: DetectRequest): void {
     if (this.#isLeader) {
-      const deadlock = this.#find(request);
+      const deadlock = this.#runDetector(request);
       if (deadlock !== null) this.#options.refuse(request.token, deadlock);
-    } else if (this.#leader === null) this.#askFor(request);
+    } else if (this.#leader === null) this.#queueUntilLeaderKnown(request);
     else this.#options.sink.send(this.#leader, { type: 'deadlock-request', request });
   }
 
-  #askFor(request: DetectRequest): void {
+  #queueUntilLeaderKnown(request: DetectRequest): void {
     this.#waiting = [...this.#waiting, request].slice(-WAITING_MAX);
     if (this.#call !== 0 && request.type !== 'detect') return;
     this.#call = this.#options.nextCall();
     this.#options.askFirstRegion(this.#call);
   }
 
-  #find(request: DetectRequest): Deadlock | null {
+  #runDetector(request: DetectRequest): Deadlock | null {
     const { type, waiter, holder, key } = request;
-    if (type === 'detect')
-      return detect(this.#detector, { waiter, holder, key }, this.#options.sink.now);
-    cleanUpWaitFor(this.#detector, { waiter, holder, key });
+    const wait = { waiter, holder, key };
+    if (type === 'detect') return detect(this.#detector, wait, this.#options.sink.now);
+    cleanUpWaitFor(this.#detector, wait);
     return null;
   }
 
@@ -112,7 +112,7 @@ export class DeadlockDetection {
 
   onRequest(from: NodeId, { request }: DeadlockRequest): void {
     const { token } = request;
-    const deadlock = this.#isLeader ? this.#find(request) : null;
+    const deadlock = this.#isLeader ? this.#runDetector(request) : null;
     if (this.#isLeader && deadlock === null) return;
     this.#options.sink.send(from, { type: 'deadlock-response', token, deadlock });
   }

@@ -7,13 +7,20 @@ import type { Deadlock, WaitForEntry } from './error.ts';
 import { keyHash } from './latch.ts';
 import { deadlock } from './rules.ts';
 
-/** Records that `waiter` waits for the lock that `holder` has on `key`. `at` is when the wait was last reported. */
-export interface WaitEdge {
+/** The transaction `waiter` waits for the lock that `holder` has on `key`. */
+interface Wait {
   readonly waiter: Ts;
   readonly holder: Ts;
   readonly key: Bytes;
+}
+
+export interface WaitEdge extends Wait {
+  /** When the wait was last reported. */
   at: number;
 }
+
+const isSameWait = (a: Wait, b: Wait): boolean =>
+  a.waiter === b.waiter && a.holder === b.holder && a.key === b.key;
 
 export interface DeadlockDetector {
   readonly edges: WaitEdge[];
@@ -26,33 +33,19 @@ export function newDeadlockDetector(ttl: number): DeadlockDetector {
 }
 
 /** Adds the wait to the graph, or returns a deadlock error if it would close a cycle. */
-export function detect(
-  detector: DeadlockDetector,
-  wait: { readonly waiter: Ts; readonly holder: Ts; readonly key: Bytes },
-  now: number,
-): Deadlock | null {
+export function detect(detector: DeadlockDetector, wait: Wait, now: number): Deadlock | null {
   forget(detector, ({ at }) => at + detector.ttl <= now);
   const path = findCycle(detector, wait.holder, wait.waiter);
   if (path !== null) return deadlockOf(wait, path);
-  const known = detector.edges.find(
-    ({ waiter, holder, key }) =>
-      waiter === wait.waiter && holder === wait.holder && key === wait.key,
-  );
+  const known = detector.edges.find((edge) => isSameWait(edge, wait));
   if (known === undefined) detector.edges.push({ ...wait, at: now });
   else known.at = now;
   return null;
 }
 
 /** Removes a wait that has ended. */
-export function cleanUpWaitFor(
-  detector: DeadlockDetector,
-  wait: { readonly waiter: Ts; readonly holder: Ts; readonly key: Bytes },
-): void {
-  forget(
-    detector,
-    ({ waiter, holder, key }) =>
-      waiter === wait.waiter && holder === wait.holder && key === wait.key,
-  );
+export function cleanUpWaitFor(detector: DeadlockDetector, wait: Wait): void {
+  forget(detector, (edge) => isSameWait(edge, wait));
 }
 
 /** Removes all waits of a transaction that has ended. */
@@ -88,10 +81,7 @@ function pathTo(reachedBy: ReadonlyMap<Ts, WaitEdge | null>, to: Ts): WaitEdge[]
   return path;
 }
 
-function deadlockOf(
-  wait: { readonly waiter: Ts; readonly holder: Ts; readonly key: Bytes },
-  path: readonly WaitEdge[],
-): Deadlock {
+function deadlockOf(wait: Wait, path: readonly WaitEdge[]): Deadlock {
   const waitChain = [...path, wait].map(entryOf);
   const closing = path.at(-1);
   return {
@@ -104,15 +94,6 @@ function deadlockOf(
   };
 }
 
-function entryOf(edge: {
-  readonly waiter: Ts;
-  readonly holder: Ts;
-  readonly key: Bytes;
-}): WaitForEntry {
-  return {
-    txn: edge.waiter,
-    waitForTxn: edge.holder,
-    keyHash: keyHash(edge.key),
-    key: edge.key,
-  };
+function entryOf({ waiter, holder, key }: Wait): WaitForEntry {
+  return { txn: waiter, waitForTxn: holder, keyHash: keyHash(key), key };
 }

@@ -5,8 +5,7 @@
 import { assert } from '../../base/assert.ts';
 import type { KvSnapshot } from '../kv/engine.ts';
 import { DamagedRecord } from '../mvcc/codec.ts';
-import { plainTs } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { plainTs, type Ts } from '../mvcc/timestamp.ts';
 import { acquirePessimisticLock } from './acquire-pessimistic-lock.ts';
 import { checkSecondaryLocks } from './check-secondary-locks.ts';
 import { checkTxnStatus } from './check-txn-status.ts';
@@ -21,8 +20,7 @@ import { resolveLock, resolveLockLite } from './resolve-lock.ts';
 import { cleanup, rollback } from './rollback.ts';
 import { scan, scanLock } from './scan.ts';
 import { txnHeartBeat } from './txn-heart-beat.ts';
-import { Work } from './work.ts';
-import type { CommandResult, CommandOutput, TxnContext } from './work.ts';
+import { Work, type CommandResult, type CommandOutput, type TxnContext } from './work.ts';
 
 export function executeCommand(
   snapshot: KvSnapshot,
@@ -30,7 +28,7 @@ export function executeCommand(
   context: TxnContext,
 ): CommandResult {
   const work = new Work(snapshot, context, startTsOf(request));
-  let done: CommandOutput & { readonly batch?: CommandResult['batch'] };
+  let done: CommandOutput;
   try {
     done = dispatch(work, request);
   } catch (error) {
@@ -47,7 +45,7 @@ export function executeCommand(
     maxTs,
     memoryLocks: txn.memoryLocks,
     pessimisticLocks: txn.pessimisticLocks,
-    batch: done.batch ?? txn.batch,
+    batch: txn.batch,
     released: txn.released,
     response: done.response,
     events: [...raised, ...done.events],

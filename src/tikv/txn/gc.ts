@@ -6,8 +6,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import type { WriteAt } from '../mvcc/reader.ts';
 import { scanKeys } from '../mvcc/scanner.ts';
-import { plainTs } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { plainTs, type Ts } from '../mvcc/timestamp.ts';
 import { clip } from './locks-in-range.ts';
 import type { GcRequest } from './request.ts';
 import { gcRemovesVersion } from './rules.ts';
@@ -21,17 +20,17 @@ const KEYS_MAX = 512;
 export function gc(work: Work, request: GcRequest): CommandOutput {
   const { safePoint } = request;
   const total = { found: 0, deleted: 0 };
-  let looked = 0;
+  let examined = 0;
   let stoppedAt: Bytes | null = null;
-  for (const key of keysToLookAt(work, request)) {
-    if (looked++ === KEYS_MAX || work.txn.size >= SIZE_MAX) {
+  for (const key of keysToCollect(work, request)) {
+    if (examined++ === KEYS_MAX || work.txn.size >= SIZE_MAX) {
       stoppedAt = key;
       break;
     }
-    const one = collectKey(work, key, safePoint);
-    total.found += one.found;
-    total.deleted += one.deleted;
-    if (!one.completed) {
+    const result = collectKey(work, key, safePoint);
+    total.found += result.found;
+    total.deleted += result.deleted;
+    if (!result.completed) {
       stoppedAt = key;
       break;
     }
@@ -39,11 +38,11 @@ export function gc(work: Work, request: GcRequest): CommandOutput {
   return {
     response: { type: 'gc', ...total },
     events: [{ type: 'txn/versions-collected', safePoint: plainTs(safePoint), ...total }],
-    ...(stoppedAt !== null && { next: rest(request, stoppedAt) }),
+    ...(stoppedAt !== null && { next: followUpRequest(request, stoppedAt) }),
   };
 }
 
-function* keysToLookAt(work: Work, request: GcRequest): Generator<Bytes> {
+function* keysToCollect(work: Work, request: GcRequest): Generator<Bytes> {
   if (request.keys !== null) {
     yield* request.keys;
     return;
@@ -53,7 +52,7 @@ function* keysToLookAt(work: Work, request: GcRequest): Generator<Bytes> {
   yield* scanKeys(work.reader.snapshot, { from, to: range.to });
 }
 
-function rest(request: GcRequest, stoppedAt: Bytes): GcRequest {
+function followUpRequest(request: GcRequest, stoppedAt: Bytes): GcRequest {
   if (request.keys === null) return { ...request, scanKey: stoppedAt };
   return { ...request, keys: request.keys.slice(request.keys.indexOf(stoppedAt)) };
 }

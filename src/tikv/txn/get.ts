@@ -9,9 +9,8 @@ import { lockCheckFacts, readKey } from '../mvcc/point-getter.ts';
 import type { ReadOptions, ReadResult } from '../mvcc/point-getter.ts';
 import { lockBlocksRead } from '../mvcc/rules.ts';
 import { plainTs, tsOf } from '../mvcc/timestamp.ts';
-import { plainOf } from './error.ts';
-import type { TxnError } from './error.ts';
-import type { BatchGetRequest, GetRequest, ScanRequest } from './request.ts';
+import { plainOf, type TxnError } from './error.ts';
+import type { BatchGetRequest, GetRequest, ScanLockRequest, ScanRequest } from './request.ts';
 import type { KvPair } from './response.ts';
 import type { CommandOutput, Work } from './work.ts';
 
@@ -77,7 +76,7 @@ export function memoryLockRefusal(
 
 export function rejectRead(
   work: Work,
-  request: GetRequest | BatchGetRequest | ScanRequest,
+  request: GetRequest | BatchGetRequest | ScanRequest | ScanLockRequest,
   { keys, error }: { readonly keys: readonly Bytes[]; readonly error: TxnError },
 ): CommandOutput {
   return {
@@ -85,7 +84,7 @@ export function rejectRead(
     events: [
       {
         type: 'txn/read-rejected',
-        startTs: request.version,
+        startTs: request.type === 'scan-lock' ? request.maxTs : request.version,
         keys,
         errors: [plainOf(error)],
         verdicts: work.verdicts,

@@ -38,9 +38,9 @@ export function newLatch(latches: SlotLatches, keys: readonly Bytes[]): Latch {
 /** Takes free slots in order, and queues at the first busy one. Returns true once the command holds all its slots. */
 export function acquire(latches: SlotLatches, latch: Latch, id: number): boolean {
   while (latch.owned < latch.slots.length) {
-    const line = lineOf(latches, latch.slots[latch.owned] as number);
-    if (!line.includes(id)) line.push(id);
-    if (line[0] !== id) return false;
+    const queue = queueOf(latches, latch.slots[latch.owned] as number);
+    if (!queue.includes(id)) queue.push(id);
+    if (queue[0] !== id) return false;
     latch.owned++;
   }
   return true;
@@ -49,22 +49,22 @@ export function acquire(latches: SlotLatches, latch: Latch, id: number): boolean
 /** Returns the command that holds the slot that `latch` is waiting for, or null if it is not waiting. */
 export function holderAhead(latches: SlotLatches, latch: Latch): number | null {
   const slot = latch.slots[latch.owned];
-  return slot === undefined ? null : (lineOf(latches, slot)[0] ?? null);
+  return slot === undefined ? null : (queueOf(latches, slot)[0] ?? null);
 }
 
 /** Releases all of the command's slots. Returns the commands that are now first in line, without duplicates. */
 export function release(latches: SlotLatches, latch: Latch, id: number): number[] {
   const woken = new Set<number>();
   for (const slot of latch.slots.slice(0, latch.owned)) {
-    const line = lineOf(latches, slot);
-    assert(line[0] === id, `command ${id} gives back a latch that it does not hold`);
-    line.shift();
-    if (line[0] !== undefined) woken.add(line[0]);
+    const queue = queueOf(latches, slot);
+    assert(queue[0] === id, `command ${id} gives back a latch that it does not hold`);
+    queue.shift();
+    if (queue[0] !== undefined) woken.add(queue[0]);
   }
   latch.owned = 0;
   return [...woken];
 }
 
-function lineOf(latches: SlotLatches, slot: number): number[] {
+function queueOf(latches: SlotLatches, slot: number): number[] {
   return (latches.lines[slot] ??= []);
 }

@@ -3,14 +3,11 @@
 // (TiKV: src/storage/txn/actions/acquire_pessimistic_lock.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { lockInfoOf, newLock } from '../mvcc/lock.ts';
-import type { Lock } from '../mvcc/lock.ts';
+import { lockInfoOf, newLock, type Lock } from '../mvcc/lock.ts';
 import { checkGcFence, type WriteAt } from '../mvcc/reader.ts';
-import { prevTs, TS_MAX } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { prevTs, TS_MAX, type Ts } from '../mvcc/timestamp.ts';
 import { existenceRefused } from './check-data-constraint.ts';
-import { granted, refused } from './error.ts';
-import type { Refusable, TxnError } from './error.ts';
+import { granted, refused, type Refusable, type TxnError } from './error.ts';
 import type { AcquirePessimisticLockRequest } from './request.ts';
 import type { PessimisticLockResult } from './response.ts';
 import { lockBlocksWrite } from './rules.ts';
@@ -80,11 +77,13 @@ function lockFreeKey(work: Work, at: LockKey): Refusable<PessimisticLockResult> 
   const { request, key } = at;
   const { startTs, forUpdateTs } = request;
   const newest = work.reader.seekWrite(key, TS_MAX);
-  let isForced = false;
+  // The newer version that a force-lock request ignores, if there is one.
+  let ignored: WriteAt | null = null;
   let read: Read = NOTHING;
   if (newest !== null) {
     const isNewer = isWriteConflict(work, key, newest, forUpdateTs);
-    isForced = isNewer && request.wakeUpMode === 'ForceLock';
+    const isForced = isNewer && request.wakeUpMode === 'ForceLock';
+    if (isForced) ignored = newest;
     if (isNewer && !isForced) return refused(conflict(request, key, newest));
     if (wasRolledBack(work, at, newest)) {
       return refused({ kind: 'PessimisticLockRolledBack', startTs, key });
@@ -98,12 +97,13 @@ function lockFreeKey(work: Work, at: LockKey): Refusable<PessimisticLockResult> 
     read = readNewest(work, key, { newest, wanted });
   }
   if (request.lockOnlyIfExists && !read.exists) {
-    if (isForced && newest !== null) return refused(conflict(request, key, newest));
+    if (ignored !== null) return refused(conflict(request, key, ignored));
   } else {
-    const lockTs = isForced && newest !== null ? newest.commitTs : forUpdateTs;
-    putLock(work, at, { forUpdateTs: lockTs, isLockedWithConflict: isForced, lastChange: null });
+    const lockTs = ignored?.commitTs ?? forUpdateTs;
+    const isLockedWithConflict = ignored !== null;
+    putLock(work, at, { forUpdateTs: lockTs, isLockedWithConflict, lastChange: null });
   }
-  return granted(resultOf(request, isForced && newest !== null ? newest.commitTs : 0, read));
+  return granted(resultOf(request, ignored?.commitTs ?? 0, read));
 }
 
 /** Returns whether this transaction was rolled back on the key, even if newer records have been written since. */

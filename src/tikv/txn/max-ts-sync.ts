@@ -17,59 +17,51 @@ interface Leadership {
 
 export type SavedMaxTsSync = readonly (readonly [RegionId, Leadership])[];
 
-export class MaxTsSync {
-  readonly #sink: Sink<never, never>;
-  readonly #askTimestamp: (call: number) => void;
-  readonly #nextCall: () => number;
-  readonly #retry: Micros;
-  readonly #concurrency: ConcurrencyManager;
-  readonly #led: Map<RegionId, Leadership>;
+interface MaxTsSyncOptions {
+  readonly sink: Sink<never, never>;
+  readonly askTimestamp: (call: number) => void;
+  readonly nextCall: () => number;
+  readonly pdRetry: Micros;
+  readonly concurrency: ConcurrencyManager;
+}
 
-  constructor(
-    options: {
-      readonly sink: Sink<never, never>;
-      readonly askTimestamp: (call: number) => void;
-      readonly nextCall: () => number;
-      readonly pdRetry: Micros;
-      readonly concurrency: ConcurrencyManager;
-    },
-    saved: SavedMaxTsSync = [],
-  ) {
-    this.#sink = options.sink;
-    this.#askTimestamp = options.askTimestamp;
-    this.#nextCall = options.nextCall;
-    this.#retry = options.pdRetry;
-    this.#concurrency = options.concurrency;
-    this.#led = new Map(saved.map(([regionId, led]) => [regionId, { ...led }]));
+export class MaxTsSync {
+  readonly #options: MaxTsSyncOptions;
+  readonly #leaderships: Map<RegionId, Leadership>;
+
+  constructor(options: MaxTsSyncOptions, saved: SavedMaxTsSync = []) {
+    this.#options = options;
+    this.#leaderships = new Map(saved.map(([regionId, led]) => [regionId, { ...led }]));
   }
 
   isSynced(regionId: RegionId, term: number): boolean {
-    const led = this.#led.get(regionId);
+    const led = this.#leaderships.get(regionId);
     return led?.term === term && led.call === 0;
   }
 
   /** Records the term in which this store leads a Region, or null if it does not. Becoming the leader triggers a call to PD. */
   onLeadership(regionId: RegionId, term: number | null): 'lost' | 'won' | 'same' {
-    if (term === null) return this.#led.delete(regionId) ? 'lost' : 'same';
-    if (this.#led.get(regionId)?.term === term) return 'same';
-    this.#led.set(regionId, { term, call: this.#nextCall() });
+    if (term === null) return this.#leaderships.delete(regionId) ? 'lost' : 'same';
+    if (this.#leaderships.get(regionId)?.term === term) return 'same';
+    this.#leaderships.set(regionId, { term, call: this.#options.nextCall() });
     this.#ask();
     return 'won';
   }
 
   /** Gets a fresh timestamp from PD for a Region that this store leads, as if it had just become the leader. */
   syncAgain(regionId: RegionId): void {
-    const led = this.#led.get(regionId);
+    const led = this.#leaderships.get(regionId);
     if (led === undefined) return;
-    led.call = this.#nextCall();
+    led.call = this.#options.nextCall();
     this.#ask();
   }
 
   /** Sends the pending timestamp requests to PD. A retry reuses the call id, so an answer to any attempt is accepted. */
   #ask(): void {
-    const open = [...this.#led.values()].filter(({ call }) => call !== 0);
-    for (const { call } of open) this.#askTimestamp(call);
-    this.#sink.timer(TIMER, open.length === 0 ? null : this.#sink.now + this.#retry);
+    const open = [...this.#leaderships.values()].filter(({ call }) => call !== 0);
+    const { sink, askTimestamp, pdRetry } = this.#options;
+    for (const { call } of open) askTimestamp(call);
+    sink.timer(TIMER, open.length === 0 ? null : sink.now + pdRetry);
   }
 
   /** Handles the retry timer. Returns false for any other timer. */
@@ -81,12 +73,13 @@ export class MaxTsSync {
 
   onTimestamp(call: number, timestamp: number): RegionTxnEvent[] {
     const events: RegionTxnEvent[] = [];
-    for (const [region, led] of this.#led) {
+    for (const [region, led] of this.#leaderships) {
       if (led.call !== call) continue;
       led.call = 0;
-      const from = this.#concurrency.maxTs;
+      const { concurrency } = this.#options;
+      const from = concurrency.maxTs;
       const to = raisedMaxTs(from, timestamp);
-      this.#concurrency.maxTs = to;
+      concurrency.maxTs = to;
       // Keep this field order. Otherwise V8 would give the event the same hidden class as `raft/appended`, and box that
       // event's `from` as it does a timestamp.
       if (to > from) events.push({ type: 'txn/max-ts-raised', from, to, region });
@@ -95,6 +88,6 @@ export class MaxTsSync {
   }
 
   save(): SavedMaxTsSync {
-    return [...this.#led].map(([regionId, led]) => [regionId, { ...led }]);
+    return [...this.#leaderships].map(([regionId, led]) => [regionId, { ...led }]);
   }
 }

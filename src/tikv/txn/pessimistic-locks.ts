@@ -1,12 +1,11 @@
-// Holds a Region's pessimistic locks that exist only in its leader's memory. If the leader is lost, so are they, and
-// prewrite then amends them. Invariants: a lock is in memory or on disk, never both, and a lock that a proposed batch
-// removes is never proposed again. (TiKV: components/raftstore/src/store/txn_ext.rs)
+// Holds a Region's pessimistic locks that exist only in its leader's memory. These locks are lost with the leader, and
+// a prewrite then checks whether it can continue without them. Invariants: a lock is in memory or on disk, never both,
+// and a lock that a proposed batch removes is never proposed again. (TiKV: components/raftstore/src/store/txn_ext.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvOp, WriteBatch } from '../kv/engine.ts';
 import { decodeKey, encodeKey } from '../mvcc/key.ts';
-import { decodeLock, encodeLock } from '../mvcc/lock.ts';
-import type { Lock } from '../mvcc/lock.ts';
+import { decodeLock, encodeLock, type Lock } from '../mvcc/lock.ts';
 import type { KeyLock } from '../mvcc/txn.ts';
 
 /** A table accepts new locks only while it is `Normal`. */
@@ -26,15 +25,18 @@ export function newPessimisticLocks(limit: number): PessimisticLocks {
 }
 
 /** Moves the locks of the matching keys into a new table. */
-export function splitOff(table: PessimisticLocks, isOf: (key: Bytes) => boolean): PessimisticLocks {
-  const off = newPessimisticLocks(table.limit);
+export function splitOff(
+  table: PessimisticLocks,
+  matches: (key: Bytes) => boolean,
+): PessimisticLocks {
+  const split = newPessimisticLocks(table.limit);
   for (const [key, lock] of [...table.locks]) {
-    if (!isOf(key)) continue;
-    off.locks.set(key, lock);
+    if (!matches(key)) continue;
+    split.locks.set(key, lock);
     table.locks.delete(key);
-    if (table.leaving.delete(key)) off.leaving.add(key);
+    if (table.leaving.delete(key)) split.leaving.add(key);
   }
-  return off;
+  return split;
 }
 
 /** Converts locks to puts for a write batch. */

@@ -7,8 +7,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { lockInfoOf, newLock, SHORT_VALUE_MAX_LEN } from '../mvcc/lock.ts';
 import type { Lock, LockType } from '../mvcc/lock.ts';
 import type { WriteAt } from '../mvcc/reader.ts';
-import { nextTs, TS_MAX } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { nextTs, TS_MAX, type Ts } from '../mvcc/timestamp.ts';
 import { writtenIn } from '../rules/written-rules.ts';
 import { existenceRefused } from './check-data-constraint.ts';
 import { granted, refused } from './error.ts';
@@ -158,25 +157,25 @@ function writeLock(work: Work, at: PrewriteKey, status: LockStatus): Refusable<T
   const { txn } = work;
   const { key, value } = mutation;
   const type = LOCK_TYPE[mutation.op as Exclude<MutationOp, 'CheckNotExists'>];
-  const held = status.type === 'pessimistic' ? status.lock : null;
+  const pessimisticLock = status.type === 'pessimistic' ? status.lock : null;
   const isShort = type === 'Put' && value.length <= SHORT_VALUE_MAX_LEN;
   if (type === 'Put' && !isShort) txn.putValue(key, request.startTs, value);
   const lock = newLock({
     type,
     primary: request.primary,
     startTs: request.startTs,
-    ttl: Math.max(request.lockTtl, held?.ttl ?? 0),
+    ttl: Math.max(request.lockTtl, pessimisticLock?.ttl ?? 0),
     shortValue: isShort ? value : null,
-    forUpdateTs: Math.max(request.forUpdateTs, held?.forUpdateTs ?? 0),
+    forUpdateTs: Math.max(request.forUpdateTs, pessimisticLock?.forUpdateTs ?? 0),
     txnSize: request.txnSize,
-    minCommitTs: Math.max(request.minCommitTs, held?.minCommitTs ?? 0),
+    minCommitTs: Math.max(request.minCommitTs, pessimisticLock?.minCommitTs ?? 0),
   });
   const minCommitTs = minCommitTsOf(work, at, lock);
   if (at.commitKind === 'two-phase') {
     txn.putLock(key, { ...lock, minCommitTs });
     return granted(0);
   }
-  return writeCommittingLock(work, at, { lock, minCommitTs, wasLocked: held !== null });
+  return writeCommittingLock(work, at, { lock, minCommitTs, wasLocked: pessimisticLock !== null });
 }
 
 /** Returns the earliest timestamp at which the lock may be committed. */

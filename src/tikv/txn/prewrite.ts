@@ -3,11 +3,9 @@
 // so clients can safely retry. (TiKV: src/storage/txn/commands/prewrite.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { plainTs } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { plainTs, type Ts } from '../mvcc/timestamp.ts';
 import { newWrite, WRITE_TYPE_OF } from '../mvcc/write.ts';
 import type { LockType } from '../mvcc/lock.ts';
-import { plainOf } from './error.ts';
 import type { TxnError } from './error.ts';
 import { prewriteKey } from './prewrite-key.ts';
 import type { PrewriteRequest } from './request.ts';
@@ -27,15 +25,14 @@ interface Progress {
  * so that the client can resolve them in one round.
  */
 export function prewrite(work: Work, request: PrewriteRequest): CommandOutput {
-  const { tryOnePc, useAsyncCommit } = request;
-  const commitKind = tryOnePc ? 'one-phase' : useAsyncCommit ? 'async' : 'two-phase';
+  const commitKind = commitKindOf(request);
   const { isMaxTsSynced } = work.context;
   if (!work.decide(maxTsSynced, { isMaxTsSynced, commitKind }, { isJournaled: false })) {
     return reject(work, request, [{ kind: 'MaxTimestampNotSynced', startTs: request.startTs }]);
   }
   const progress: Progress = {
     commitKind,
-    secondaries: useAsyncCommit ? request.secondaries : null,
+    secondaries: request.useAsyncCommit ? request.secondaries : null,
     minCommitTs: 0,
     locked: [],
     assertion: null,
@@ -50,6 +47,11 @@ export function prewrite(work: Work, request: PrewriteRequest): CommandOutput {
   if (progress.assertion !== null) return reject(work, request, [progress.assertion]);
   if (progress.locked.length > 0) return reject(work, request, progress.locked);
   return accept(work, request, progress);
+}
+
+function commitKindOf({ tryOnePc, useAsyncCommit }: PrewriteRequest): CommitKind {
+  if (tryOnePc) return 'one-phase';
+  return useAsyncCommit ? 'async' : 'two-phase';
 }
 
 /** A command stops early if a key is refused, or if the transaction turns out to be committed already. */
@@ -68,8 +70,8 @@ function prewriteOne(
 ): End | null {
   const { request, mutation, progress } = at;
   const { key } = mutation;
-  const listsAll = progress.secondaries !== null && key === request.primary;
-  const secondaries = listsAll ? progress.secondaries : progress.secondaries && [];
+  // In an async commit, only the primary lock lists the secondary keys. The other locks get an empty list.
+  const secondaries = progress.secondaries && (key === request.primary ? progress.secondaries : []);
   const { commitKind } = progress;
   const result = prewriteKey(work, { request, mutation, commitKind, secondaries });
   if (result.ok) {
@@ -147,17 +149,6 @@ function accept(work: Work, request: PrewriteRequest, progress: Progress): Comma
 }
 
 function reject(work: Work, request: PrewriteRequest, errors: readonly TxnError[]): CommandOutput {
-  work.txn.clear();
-  return {
-    response: { type: 'refused', request: 'prewrite', errors },
-    events: [
-      {
-        type: 'txn/prewrite-rejected',
-        startTs: plainTs(request.startTs),
-        keys: request.mutations.map(({ key }) => key),
-        errors: plainOf(errors),
-        verdicts: work.verdicts,
-      },
-    ],
-  };
+  const keys = request.mutations.map(({ key }) => key);
+  return work.reject(request, 'txn/prewrite-rejected', keys, errors);
 }

@@ -45,24 +45,24 @@ function rangeOf(request: TxnRequest): Pick<LockCheck, 'from' | 'to'> | null {
 }
 
 /** Runs the lock check on the leader. It raises max_ts first, so that any later prewrite commits after the read. */
-export function answerLockCheck(leader: ConcurrencyManager, asked: Bytes, broken: Broken): Bytes {
-  const check = JSON.parse(asked) as LockCheck;
+export function answerLockCheck(leader: ConcurrencyManager, request: Bytes, broken: Broken): Bytes {
+  const check = JSON.parse(request) as LockCheck;
   const ts = tsOf(check.version);
   leader.maxTs = raisedMaxTs(leader.maxTs, ts);
-  const inTheWay = [...leader.lockTable].filter(
+  const blocking = [...leader.lockTable].filter(
     ([key, lock]) =>
       key >= check.from &&
       (check.to === null || key < check.to) &&
       holds(lockBlocksRead, lockCheckFacts(key, lock, { ts, isReplicaRead: true }), broken),
   );
-  const { locks } = saveConcurrencyManager({ maxTs: 0, lockTable: new Map(inTheWay) });
+  const { locks } = saveConcurrencyManager({ maxTs: 0, lockTable: new Map(blocking) });
   return JSON.stringify({ ...check, locks } satisfies LockCheck);
 }
 
 /** Combines the follower's in-memory locks with those that the leader returned, so that the read checks both. */
-export function withLeaderLocks(own: ConcurrencyManager, answer: Bytes): ConcurrencyManager {
+export function withLeaderLocks(follower: ConcurrencyManager, answer: Bytes): ConcurrencyManager {
   const { locks = [] } = JSON.parse(answer) as LockCheck;
-  if (locks.length === 0) return own;
+  if (locks.length === 0) return follower;
   const { lockTable } = loadConcurrencyManager({ maxTs: 0, locks });
-  return { maxTs: own.maxTs, lockTable: new Map([...own.lockTable, ...lockTable]) };
+  return { maxTs: follower.maxTs, lockTable: new Map([...follower.lockTable, ...lockTable]) };
 }

@@ -4,11 +4,9 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
-import { plainTs } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { plainTs, type Ts } from '../mvcc/timestamp.ts';
 import { commitKey } from './commit-key.ts';
-import { granted, plainOf, refused } from './error.ts';
-import type { Refusable, TxnError } from './error.ts';
+import { granted, refused, type Refusable } from './error.ts';
 import { locksInRange } from './locks-in-range.ts';
 import type { FoundLock, ResolveLockLiteRequest, ResolveLockRequest } from './request.ts';
 import { cleanupKey } from './rollback-lock.ts';
@@ -20,11 +18,11 @@ const BATCH_SIZE = 256;
 /** Alternates between finding a batch of locks and resolving it, for one transaction at a time. */
 export function resolveLock(work: Work, request: ResolveLockRequest): CommandOutput {
   return request.keys === null
-    ? lookForLocks(work, request)
+    ? scanLocks(work, request)
     : resolveFound(work, request, request.keys);
 }
 
-function lookForLocks(work: Work, request: ResolveLockRequest): CommandOutput {
+function scanLocks(work: Work, request: ResolveLockRequest): CommandOutput {
   const { range } = work.context;
   const from = request.scanKey === null ? range.from : encodeKey(request.scanKey);
   const keys: FoundLock[] = [];
@@ -49,7 +47,7 @@ function resolveFound(
   const commitTs = request.txns[0]?.commitTs ?? 0;
   const keys = locks.map(({ key }) => key);
   const done = resolveKeys(work, locks, commitTs);
-  if (!done.ok) return reject(work, request, { keys, error: done.error });
+  if (!done.ok) return work.reject(request, 'txn/resolve-rejected', keys, [done.error]);
   const next = request.scanKey === null ? nextTxn(request) : { ...request, keys: null };
   return { ...accept(work, request.type, { keys, commitTs }), ...(next !== null && { next }) };
 }
@@ -63,7 +61,7 @@ export function resolveLockLite(work: Work, request: ResolveLockLiteRequest): Co
   const { keys, commitTs } = request;
   const locks = keys.map((key) => ({ key, isPessimistic: false }));
   const done = resolveKeys(work, locks, commitTs);
-  if (!done.ok) return reject(work, request, { keys, error: done.error });
+  if (!done.ok) return work.reject(request, 'txn/resolve-rejected', keys, [done.error]);
   return accept(work, request.type, { keys, commitTs });
 }
 
@@ -96,26 +94,6 @@ function accept(
         startTs: plainTs(work.txn.startTs),
         commitTs: plainTs(commitTs),
         keys,
-        verdicts: work.verdicts,
-      },
-    ],
-  };
-}
-
-function reject(
-  work: Work,
-  request: ResolveLockRequest | ResolveLockLiteRequest,
-  { keys, error }: { readonly keys: readonly Bytes[]; readonly error: TxnError },
-): CommandOutput {
-  work.txn.clear();
-  return {
-    response: { type: 'refused', request: request.type, errors: [error] },
-    events: [
-      {
-        type: 'txn/resolve-rejected',
-        startTs: plainTs(work.txn.startTs),
-        keys,
-        errors: [plainOf(error)],
         verdicts: work.verdicts,
       },
     ],

@@ -4,14 +4,11 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { lockInfoOf } from '../mvcc/lock.ts';
-import type { Lock } from '../mvcc/lock.ts';
+import { lockInfoOf, type Lock } from '../mvcc/lock.ts';
 import type { OverlappedWrite, TxnCommitRecord } from '../mvcc/reader.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
-import { newRollback } from '../mvcc/write.ts';
-import type { Write } from '../mvcc/write.ts';
-import { granted, refused } from './error.ts';
-import type { Refusable } from './error.ts';
+import { newRollback, type Write } from '../mvcc/write.ts';
+import { granted, refused, type Refusable } from './error.ts';
 import { lockExpired, rollbackLeavesMark, rollbackProtected } from './rules.ts';
 import type { Work } from './work.ts';
 

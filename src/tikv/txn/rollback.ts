@@ -4,8 +4,6 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { plainTs, tsOf } from '../mvcc/timestamp.ts';
-import { plainOf } from './error.ts';
-import type { TxnError } from './error.ts';
 import type { CleanupRequest, RollbackRequest } from './request.ts';
 import { cleanupKey } from './rollback-lock.ts';
 import type { CommandOutput, Work } from './work.ts';
@@ -13,7 +11,7 @@ import type { CommandOutput, Work } from './work.ts';
 export function rollback(work: Work, request: RollbackRequest): CommandOutput {
   for (const key of request.keys) {
     const done = cleanupKey(work, key, { currentTs: 0, protect: false });
-    if (!done.ok) return reject(work, request.type, { keys: request.keys, error: done.error });
+    if (!done.ok) return work.reject(request, 'txn/rollback-rejected', request.keys, [done.error]);
   }
   return accept(work, request.type, request.keys);
 }
@@ -23,7 +21,7 @@ export function cleanup(work: Work, request: CleanupRequest): CommandOutput {
   // Raise max_ts so that no later commit can use this timestamp and overwrite the protected rollback written here.
   work.raiseMaxTs(request.startTs);
   const done = cleanupKey(work, key, { currentTs: tsOf(currentTs), protect: true });
-  if (!done.ok) return reject(work, request.type, { keys: [key], error: done.error });
+  if (!done.ok) return work.reject(request, 'txn/rollback-rejected', [key], [done.error]);
   return accept(work, request.type, [key]);
 }
 
@@ -32,25 +30,5 @@ function accept(work: Work, type: 'rollback' | 'cleanup', keys: readonly Bytes[]
   return {
     response: { type },
     events: [{ type: 'txn/rolled-back', startTs, keys, verdicts: work.verdicts }],
-  };
-}
-
-function reject(
-  work: Work,
-  request: 'rollback' | 'cleanup',
-  { keys, error }: { readonly keys: readonly Bytes[]; readonly error: TxnError },
-): CommandOutput {
-  work.txn.clear();
-  return {
-    response: { type: 'refused', request, errors: [error] },
-    events: [
-      {
-        type: 'txn/rollback-rejected',
-        startTs: plainTs(work.txn.startTs),
-        keys,
-        errors: [plainOf(error)],
-        verdicts: work.verdicts,
-      },
-    ],
   };
 }

@@ -3,11 +3,9 @@
 
 import type { MvccEvent } from '../mvcc/event.ts';
 import { encodeKey } from '../mvcc/key.ts';
-import { lockInfoOf } from '../mvcc/lock.ts';
-import type { LockInfo } from '../mvcc/lock.ts';
+import { lockInfoOf, type LockInfo } from '../mvcc/lock.ts';
 import { scanRange } from '../mvcc/scanner.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
-import { plainOf } from './error.ts';
 import type { TxnError } from './error.ts';
 import { eventOfRead, memoryLockRefusal, pairOf, readOptions, rejectRead } from './get.ts';
 import { clip, locksInRange } from './locks-in-range.ts';
@@ -19,16 +17,16 @@ export function scan(work: Work, request: ScanRequest): CommandOutput {
   const options = readOptions(work, request);
   work.raiseMaxTs(options.ts);
   const { reverse } = request;
-  const [lower, upper] = reverse
-    ? [request.endKey ?? '', request.startKey === '' ? null : request.startKey]
-    : [request.startKey, request.endKey];
+  // A reverse scan swaps the roles of the two bounds, and an empty `startKey` then means no upper bound.
+  const lower = reverse ? (request.endKey ?? '') : request.startKey;
+  const upper = reverse ? request.startKey || null : request.endKey;
   const range = clip(work.context.range, lower, upper);
-  const memory = [...work.context.concurrency.lockTable.keys()].filter((key) => {
+  const memoryLockedKeys = [...work.context.concurrency.lockTable.keys()].filter((key) => {
     const encoded = encodeKey(key);
     return encoded >= range.from && encoded < range.to;
   });
-  const error = memoryLockRefusal(work, memory, options);
-  if (error !== null) return rejectRead(work, request, { keys: memory, error });
+  const error = memoryLockRefusal(work, memoryLockedKeys, options);
+  if (error !== null) return rejectRead(work, request, { keys: memoryLockedKeys, error });
   const pairs: KvPair[] = [];
   const events: MvccEvent[] = [];
   if (request.limit > 0) {
@@ -52,18 +50,7 @@ export function scanLock(work: Work, request: ScanLockRequest): CommandOutput {
     const encoded = encodeKey(key);
     if (lock.startTs > maxTs || encoded < range.from || encoded >= range.to) continue;
     const error: TxnError = { kind: 'KeyIsLocked', ...lockInfoOf(key, lock) };
-    return {
-      response: { type: 'refused', request: request.type, errors: [error] },
-      events: [
-        {
-          type: 'txn/read-rejected',
-          startTs: request.maxTs,
-          keys: [key],
-          errors: [plainOf(error)],
-          verdicts: work.verdicts,
-        },
-      ],
-    };
+    return rejectRead(work, request, { keys: [key], error });
   }
   const locks: LockInfo[] = [];
   for (const { key, lock } of locksInRange(work, range)) {

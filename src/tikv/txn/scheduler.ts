@@ -8,13 +8,10 @@ import { clonePlain } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
 import type { MvccEvent } from '../mvcc/event.ts';
-import { plainTs } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
+import { plainTs, type Ts } from '../mvcc/timestamp.ts';
 import type { ReleasedLock } from '../mvcc/txn.ts';
-import { publishLocks, withdrawLocks } from './concurrency.ts';
-import type { ConcurrencyManager } from './concurrency.ts';
-import type { Deadlock } from './error.ts';
-import { plainOf } from './error.ts';
+import { publishLocks, withdrawLocks, type ConcurrencyManager } from './concurrency.ts';
+import { plainOf, type Deadlock, type TxnError } from './error.ts';
 import type { TxnEvent } from './event.ts';
 import { executeCommand } from './execute-command.ts';
 import { acquire, holderAhead, newLatch, newLatches, release } from './latch.ts';
@@ -38,8 +35,7 @@ import {
   unmarkLeaving,
 } from './pessimistic-locks.ts';
 import type { PessimisticLocks } from './pessimistic-locks.ts';
-import { isReadOnly, keysOf } from './request.ts';
-import type { TxnRequest } from './request.ts';
+import { isReadOnly, keysOf, type TxnRequest } from './request.ts';
 import type { TxnResponse, WaitResponse } from './response.ts';
 import type { CommandResult, TxnContext } from './work.ts';
 
@@ -269,9 +265,9 @@ function startWaiting(
   step: SchedulerStep,
 ): void {
   const { request, lock } = at.wait;
-  const asked = (request.waitTimeoutMs ?? 0) * 1000;
+  const requested = (request.waitTimeoutMs ?? 0) * 1000;
   const bound = scheduler.config.waitForLockTimeout;
-  const timeout = asked === 0 ? bound : Math.min(asked, bound);
+  const timeout = requested === 0 ? bound : Math.min(requested, bound);
   const waiter = enqueue(scheduler.waits, {
     key: lock.key,
     startTs: request.startTs,
@@ -296,9 +292,7 @@ function detectionOf(type: DetectRequest['type'], waiter: Waiter): DetectRequest
   return { type, token, waiter: startTs, holder: lock.lockVersion, key };
 }
 
-/**
- * When a key's lock gets a new owner, tells the deadlock detector that the remaining waiters now wait for that owner.
- */
+/** When a key's lock gets a new owner, tells the deadlock detector that the other waiters now wait for that owner. */
 function followNewOwner(scheduler: Scheduler, task: Task, step: SchedulerStep): void {
   if (task.request.type !== 'acquire-pessimistic-lock') return;
   const { startTs, keys, primary } = task.request;
@@ -321,12 +315,20 @@ function endWait(waiter: Waiter, reason: EndOfWait, step: SchedulerStep): void {
   step.detect.push(detectionOf('clean-up-wait-for', waiter));
 }
 
+function refuseWaiter(
+  waiter: Waiter,
+  reason: EndOfWait,
+  error: TxnError,
+  step: SchedulerStep,
+): void {
+  endWait(waiter, reason, step);
+  const response = { type: 'refused', request: waiter.request.type, errors: [error] } as const;
+  step.answers.push({ cookie: waiter.cookie, response });
+}
+
 function handleWoken(scheduler: Scheduler, woken: Woken, step: SchedulerStep): void {
-  for (const { waiter, conflict } of woken.answered) {
-    endWait(waiter, 'released', step);
-    const response = { type: 'refused', request: waiter.request.type, errors: [conflict] } as const;
-    step.answers.push({ cookie: waiter.cookie, response });
-  }
+  for (const { waiter, conflict } of woken.answered)
+    refuseWaiter(waiter, 'released', conflict, step);
   for (const waiter of woken.resumed) {
     endWait(waiter, 'resumed', step);
     begin(scheduler, { request: waiter.request, cookie: waiter.cookie }, step);
@@ -338,10 +340,7 @@ export function passTime(scheduler: Scheduler, now: number): SchedulerStep {
   const step = newStep();
   handleWoken(scheduler, wakeDelayed(scheduler.waits, now), step);
   for (const waiter of takeTimedOut(scheduler.waits, now)) {
-    endWait(waiter, 'timeout', step);
-    const errors = [{ kind: 'KeyIsLocked', ...waiter.lock } as const];
-    const response = { type: 'refused', request: waiter.request.type, errors } as const;
-    step.answers.push({ cookie: waiter.cookie, response });
+    refuseWaiter(waiter, 'timeout', { kind: 'KeyIsLocked', ...waiter.lock }, step);
   }
   return step;
 }
@@ -361,9 +360,7 @@ export function refuseWait(scheduler: Scheduler, token: number, deadlock: Deadlo
       key,
       waitChain: deadlock.waitChain,
     });
-    endWait(waiter, 'deadlock', step);
-    const response = { type: 'refused', request: waiter.request.type, errors: [deadlock] } as const;
-    step.answers.push({ cookie: waiter.cookie, response });
+    refuseWaiter(waiter, 'deadlock', deadlock, step);
   }
   return step;
 }

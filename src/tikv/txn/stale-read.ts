@@ -3,7 +3,7 @@
 // get_range_safe_ts)
 
 import { tsOf, type PlainTs } from '../mvcc/timestamp.ts';
-import { boundOf, upperBoundOf } from '../raftstore/key-space.ts';
+import { boundsOf } from '../raftstore/key-space.ts';
 import type { RequestContext } from '../raftstore/message.ts';
 import type { Admission } from '../raftstore/admission.ts';
 import { regionsOverlap } from '../raftstore/region.ts';
@@ -40,7 +40,7 @@ export function lowestSafeTs(all: readonly number[]): number {
 }
 
 export function storeSafeTs(store: Store, { startKey, endKey }: StoreSafeTsRequest): number {
-  const range = { startKey: boundOf('txn', startKey), endKey: upperBoundOf('txn', endKey) };
+  const range = boundsOf('txn', { from: startKey, to: endKey });
   const replicas = store.replicas().filter(({ region }) => regionsOverlap(region, range));
   return lowestSafeTs(replicas.map(({ readProgress }) => readProgress.safeTs));
 }

@@ -8,6 +8,7 @@ import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Micros, NodeId, RegionId } from '../ids.ts';
+import type { WriteBatch } from '../kv/engine.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import type { Sink } from '../outbox.ts';
@@ -50,7 +51,7 @@ import {
   type SavedPessimisticLocks,
 } from './pessimistic-locks.ts';
 import { answerLockCheck, lockCheckOf, withLeaderLocks } from './replica-read.ts';
-import { keysOf } from './request.ts';
+import { keysOf, type TxnRequest } from './request.ts';
 import {
   cancelWaits,
   commandOf,
@@ -70,7 +71,6 @@ import {
   type StoreMemory,
 } from './scheduler.ts';
 import { admitStaleRead, storeSafeTs } from './stale-read.ts';
-import type { TxnRequest } from './request.ts';
 
 const WAIT_TIMER = 'txn-lock-wait';
 
@@ -84,7 +84,7 @@ const SCHEDULER: Omit<SchedulerConfig, 'pendingWritesMax'> = {
   wakeUpDelay: 20_000,
 };
 /** The limit on a store's open requests, as a multiple of `pendingCommandsMax`. Reads and lock waiters count too. */
-const HELD_PER_WRITE = 8;
+const OPEN_REQUESTS_FACTOR = 8;
 
 export type TxnSink = Sink<
   TxnKvResponse | DeadlockRequest | DeadlockResponse,
@@ -106,6 +106,7 @@ export interface TxnStorageOptions {
   readonly pdRetry: Micros;
 }
 
+/** The client call that a command belongs to. */
 interface Owner {
   readonly client: NodeId;
   readonly call: number;
@@ -140,10 +141,11 @@ export class TxnStorage {
   readonly #store: Store;
   readonly #broken: TxnStorageOptions['broken'];
   readonly #scheduler: Scheduler;
-  readonly #concurrency: ConcurrencyManager;
+  readonly concurrency: ConcurrencyManager;
   readonly #memoryLocks: Map<RegionId, PessimisticLocks>;
   readonly #maxTs: MaxTsSync;
-  readonly #deadlocks: DeadlockDetection;
+  /** Sends this store's lock waits to the deadlock detector, or acts as the detector itself. */
+  readonly deadlocks: DeadlockDetection;
   readonly #gcWorker: GcWorker;
   readonly #owners: Map<number, Owner>;
   readonly #pending: Map<number, Pending>;
@@ -159,15 +161,15 @@ export class TxnStorage {
     this.#pending = new Map(state?.pending);
     const config = { pendingWritesMax: options.store.pendingCommandsMax, ...SCHEDULER };
     this.#scheduler = state === undefined ? newScheduler(config) : loadScheduler(state.scheduler);
-    this.#concurrency =
+    this.concurrency =
       state === undefined ? newConcurrencyManager() : loadConcurrencyManager(state.concurrency);
     this.#memoryLocks = new Map(
       state?.memoryLocks.map(([id, table]) => [id, loadPessimisticLocks(table)]),
     );
-    this.#maxTs = new MaxTsSync({ concurrency: this.#concurrency, ...options }, state?.maxTs);
+    this.#maxTs = new MaxTsSync({ concurrency: this.concurrency, ...options }, state?.maxTs);
     const ttl = SCHEDULER.waitForLockTimeout;
     const refuse = (token: number, deadlock: Deadlock) => this.#refuseWait(token, deadlock);
-    this.#deadlocks = new DeadlockDetection({ ttl, refuse, ...options }, state?.deadlocks);
+    this.deadlocks = new DeadlockDetection({ ttl, refuse, ...options }, state?.deadlocks);
     this.#gcWorker = new GcWorker(options.sink, options.store, state?.gcTasks);
   }
 
@@ -193,7 +195,7 @@ export class TxnStorage {
     if (!admission.ok) return this.#send(owner, admission);
     const cookie = this.#next++;
     this.#owners.set(cookie, owner);
-    const isFull = this.#owners.size > HELD_PER_WRITE * this.#store.pendingCommandsMax;
+    const isFull = this.#owners.size > OPEN_REQUESTS_FACTOR * this.#store.pendingCommandsMax;
     const step = isFull ? null : submit(this.#scheduler, request, cookie);
     if (step === null) return this.#answer(cookie, refused(BUSY));
     this.#carryOut(step, context.regionId);
@@ -206,10 +208,6 @@ export class TxnStorage {
   #admitStale(context: RequestContext, request: TxnRequest): Admission | null {
     if (context.read !== 'stale' || !('version' in request)) return null;
     return admitStaleRead(this.#store, context, request.version, this.#broken);
-  }
-
-  get concurrency(): ConcurrencyManager {
-    return this.#concurrency;
   }
 
   /** Returns whether a transactional command is waiting for the raftstore result with this tag. */
@@ -240,13 +238,11 @@ export class TxnStorage {
     return true;
   }
 
-  /**
-   * Handles a change of leadership. `term` is the term in which this store leads the Region, or null if it does not.
-   */
+  /** Handles a leadership change. `term` is the term in which this store leads the Region, or null if it does not. */
   onLeadership(regionId: RegionId, term: number | null): void {
     const change = this.#maxTs.onLeadership(regionId, term);
     const isFirst = this.#store.region(regionId)?.startKey === '';
-    this.#deadlocks.onLeadership(regionId, term !== null && isFirst);
+    this.deadlocks.onLeadership(regionId, term !== null && isFirst);
     if (change === 'lost') this.#stepDown(regionId);
     else if (change === 'won' && !this.#inherits(regionId, term))
       this.#memoryLocks.set(regionId, newPessimisticLocks(0));
@@ -280,11 +276,6 @@ export class TxnStorage {
     this.#maxTs.syncAgain(regionId);
   }
 
-  /** The component that sends this store's lock waits to the deadlock detector, or acts as the detector itself. */
-  get deadlocks(): DeadlockDetection {
-    return this.#deadlocks;
-  }
-
   #refuseWait(token: number, deadlock: Deadlock): void {
     const { lockKey } = deadlock;
     const regions = this.#store.leaders().map(({ region }) => region);
@@ -299,9 +290,9 @@ export class TxnStorage {
 
   /** Checks the leader's in-memory locks for a follower that wants to serve a transactional read. */
   checkLocks(region: RegionId, check: Bytes): Bytes {
-    const from = this.#concurrency.maxTs;
-    const answer = answerLockCheck(this.#concurrency, check, this.#broken.rules);
-    const to = this.#concurrency.maxTs;
+    const from = this.concurrency.maxTs;
+    const answer = answerLockCheck(this.concurrency, check, this.#broken.rules);
+    const to = this.concurrency.maxTs;
     if (to > from) this.#sink.emit({ type: 'txn/max-ts-raised', from, to, region });
     return answer;
   }
@@ -318,7 +309,7 @@ export class TxnStorage {
     for (const { cookie, response } of step.answers)
       this.#answer(cookie, { ok: true, response: plainOf(response) as TxnAnswer });
     for (const task of step.run) this.#requestSnapshot(task);
-    for (const request of step.detect) this.#deadlocks.detect(request);
+    for (const request of step.detect) this.deadlocks.detect(request);
     this.#setTimer();
   }
 
@@ -355,35 +346,35 @@ export class TxnStorage {
     const { regionId } = context;
     const region = must(this.#store.region(regionId), 'the Region of a confirmed read');
     const { request } = commandOf(this.#scheduler, task);
-    const outside = keysAskedFor(request).find((key) => !admitsKey(region, encodeKey(key)));
+    const outside = requestedKeys(request).find((key) => !admitsKey(region, encodeKey(key)));
     if (outside !== undefined)
       return this.#giveUp(pending, { type: 'KeyNotInRegion', key: outside, region });
     const { readIndex, path } = read;
     const served = { region: regionId, path, readIndex, client };
     this.#sink.emit({ type: 'raftstore/read-served', ...served, request: call });
     const snapshot = this.#store.data;
-    let own = this.#concurrency;
+    let local = this.concurrency;
     // A stale read need not raise the store's max_ts, because no new commit can fall at or below the safe-ts. The
     // command gets a copy with max_ts already raised, so it neither changes the real value nor reports a change.
     if (path === 'stale' && 'version' in request)
-      own = { ...own, maxTs: raisedMaxTs(own.maxTs, tsOf(request.version)) };
-    const concurrency = read.lockCheck ? withLeaderLocks(own, read.lockCheck) : own;
-    const { pessimisticLocks, context: setting } = this.#memory(region, read.term);
-    const memory = { concurrency, pessimisticLocks, context: setting, snapshot };
+      local = { ...local, maxTs: raisedMaxTs(local.maxTs, tsOf(request.version)) };
+    const concurrency = read.lockCheck ? withLeaderLocks(local, read.lockCheck) : local;
+    const { pessimisticLocks, context: txnContext } = this.#memory(region, read.term);
+    const memory = { concurrency, pessimisticLocks, context: txnContext, snapshot };
     const step = runCommand(this.#scheduler, task, memory);
     const writes = step.propose.find(({ id }) => id === task);
     const events = step.events.map((event) => ({ region: regionId, ...event }));
-    const isHeld = (event: RegionTxnEvent) =>
+    const isDeferred = (event: RegionTxnEvent) =>
       writes !== undefined && EMITTED_ON_APPLY.has(event.type);
-    for (const event of events) if (!isHeld(event)) this.#sink.emit(event);
+    for (const event of events) if (!isDeferred(event)) this.#sink.emit(event);
     if (writes !== undefined)
-      this.#write({ ...pending, events: events.filter(isHeld) }, writes.batch, read.term);
+      this.#write({ ...pending, events: events.filter(isDeferred) }, writes.batch, read.term);
     this.#followUp(step);
   }
 
   #memory(region: Region, term: number): Omit<StoreMemory, 'snapshot'> {
     return {
-      concurrency: this.#concurrency,
+      concurrency: this.concurrency,
       pessimisticLocks: this.#memoryLocks.get(region.id) ?? newPessimisticLocks(0),
       context: {
         range: { from: region.startKey, to: region.endKey === '' ? null : region.endKey },
@@ -398,7 +389,7 @@ export class TxnStorage {
    * Proposes the batch, but only in the term in which the command read its snapshot. Latches are local to this store,
    * so another leader could have changed the keys in between.
    */
-  #write(pending: Pending, batch: Parameters<Store['asyncWrite']>[1], readTerm: number): void {
+  #write(pending: Pending, batch: WriteBatch, readTerm: number): void {
     const { client, call, context } = this.#owner(pending.cookie);
     const admission = this.#store.admit(context);
     if (!admission.ok) return this.#writeFailed(pending, admission.error);
@@ -407,7 +398,7 @@ export class TxnStorage {
     const tag = this.#store.nextTag();
     this.#pending.set(tag, pending);
     const { type } = commandOf(this.#scheduler, pending.task).request;
-    const diskFullOpt = NEEDS_ROOM.has(type) ? 'NotAllowedOnFull' : 'AllowedOnAlmostFull';
+    const diskFullOpt = TAKES_NEW_LOCKS.has(type) ? 'NotAllowedOnFull' : 'AllowedOnAlmostFull';
     const proposed = this.#store.asyncWrite(context, batch, { tag, diskFullOpt });
     if (!proposed.ok) {
       this.#pending.delete(tag);
@@ -492,10 +483,10 @@ export class TxnStorage {
       owners: [...this.#owners],
       pending: [...this.#pending],
       scheduler: saveScheduler(this.#scheduler),
-      concurrency: saveConcurrencyManager(this.#concurrency),
+      concurrency: saveConcurrencyManager(this.concurrency),
       memoryLocks: [...this.#memoryLocks].map(([id, table]) => [id, savePessimisticLocks(table)]),
       maxTs: this.#maxTs.save(),
-      deadlocks: this.#deadlocks.save(),
+      deadlocks: this.deadlocks.save(),
       gcTasks: this.#gcWorker.save(),
     };
     return clonePlain(saved) as unknown as Plain;
@@ -512,7 +503,7 @@ const BUSY: RegionError = {
  * These requests take new locks, so a nearly full disk refuses them. Other requests are still allowed, so that running
  * transactions can finish.
  */
-const NEEDS_ROOM: ReadonlySet<TxnRequest['type']> = new Set([
+const TAKES_NEW_LOCKS: ReadonlySet<TxnRequest['type']> = new Set([
   'prewrite',
   'acquire-pessimistic-lock',
 ] as const);
@@ -534,7 +525,7 @@ const EMITTED_ON_APPLY: ReadonlySet<string> = new Set<RegionTxnEvent['type']>([
 ]);
 
 /** Returns the keys that must belong to the Region. A scan has none, because it stops at the Region's boundary. */
-function keysAskedFor(request: TxnRequest): readonly string[] {
+function requestedKeys(request: TxnRequest): readonly string[] {
   if (request.type === 'get' || request.type === 'mvcc-get-by-key') return [request.key];
   return request.type === 'batch-get' ? request.keys : keysOf(request);
 }

@@ -8,13 +8,12 @@ import type { MvccEvent } from '../mvcc/event.ts';
 import type { Lock } from '../mvcc/lock.ts';
 import { MvccReader } from '../mvcc/reader.ts';
 import type { EncodedRange } from '../mvcc/scanner.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
-import { MvccTxn } from '../mvcc/txn.ts';
-import type { KeyLock, ReleasedLock } from '../mvcc/txn.ts';
+import { plainTs, type Ts } from '../mvcc/timestamp.ts';
+import { MvccTxn, type KeyLock, type ReleasedLock } from '../mvcc/txn.ts';
 import { decide } from '../rules/decide.ts';
 import type { Broken, Rule, Verdict } from '../rules/rule.ts';
-import { raisedMaxTs } from './concurrency.ts';
-import type { ConcurrencyManager } from './concurrency.ts';
+import { raisedMaxTs, type ConcurrencyManager } from './concurrency.ts';
+import { plainOf, type TxnError } from './error.ts';
 import type { TxnEvent } from './event.ts';
 import type { TxnRequest } from './request.ts';
 import type { TxnResponse } from './response.ts';
@@ -60,6 +59,8 @@ export interface CommandOutput {
   readonly next?: TxnRequest;
 }
 
+type RejectionType = Extract<TxnEvent['type'], `${string}-rejected`>;
+
 export class Work {
   readonly context: TxnContext;
   readonly reader: MvccReader;
@@ -91,5 +92,20 @@ export class Work {
     const verdict = decide(rule, facts, this.broken);
     if (isJournaled) this.verdicts.push(verdict);
     return verdict.holds;
+  }
+
+  /** Discards the command's changes, and returns a refusal along with an event of the given type. */
+  reject(
+    request: TxnRequest,
+    type: RejectionType,
+    keys: readonly Bytes[],
+    errors: readonly TxnError[],
+  ): CommandOutput {
+    this.txn.clear();
+    const startTs = plainTs(this.txn.startTs);
+    return {
+      response: { type: 'refused', request: request.type, errors },
+      events: [{ type, startTs, keys, errors: plainOf(errors), verdicts: this.verdicts }],
+    };
   }
 }
