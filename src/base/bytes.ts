@@ -19,6 +19,7 @@ export function bytesOf(text: string): Bytes {
 }
 
 const byte = (value: number) => String.fromCharCode(value);
+/** A UTF-8 continuation byte that holds the value's low six bits. */
 const tail = (value: number) => byte(0x80 | (value & 0x3f));
 
 /** Decodes UTF-8, writing invalid bytes as `\xNN`. For text shown to people, use `printable`. */
@@ -27,30 +28,39 @@ export function textOf(bytes: Bytes): string {
   let i = 0;
   while (i < bytes.length) {
     const first = bytes.charCodeAt(i);
-    const more = first < 0x80 ? 0 : first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : first >= 0xc2 ? 1 : -1;
-    const point = more < 0 ? -1 : decode(bytes, i, first, more);
+    const extraBytes = continuationCount(first);
+    const point = extraBytes < 0 ? -1 : decode(bytes, i, first, extraBytes);
     if (point < 0) {
       out += `\\x${first.toString(16).padStart(2, '0')}`;
       i += 1;
     } else {
       out += String.fromCodePoint(point);
-      i += 1 + more;
+      i += 1 + extraBytes;
     }
   }
   return out;
 }
 
+/** The number of UTF-8 continuation bytes that follow this first byte, or -1 if it cannot start a character. */
+function continuationCount(first: number): number {
+  if (first < 0x80) return 0;
+  if (first >= 0xf0) return 3;
+  if (first >= 0xe0) return 2;
+  return first >= 0xc2 ? 1 : -1;
+}
+
+/** The smallest code point that needs 0, 1, 2 or 3 continuation bytes. A longer encoding than needed is invalid. */
 const SMALLEST = [0, 0x80, 0x800, 0x10000];
 
-function decode(bytes: Bytes, at: number, first: number, more: number): number {
-  let point = more === 0 ? first : first & (0x3f >> more);
-  for (let k = 1; k <= more; k++) {
+function decode(bytes: Bytes, at: number, first: number, extraBytes: number): number {
+  let point = extraBytes === 0 ? first : first & (0x3f >> extraBytes);
+  for (let k = 1; k <= extraBytes; k++) {
     const unit = bytes.charCodeAt(at + k);
     if (Number.isNaN(unit) || (unit & 0xc0) !== 0x80) return -1;
     point = (point << 6) | (unit & 0x3f);
   }
   const surrogate = point >= 0xd800 && point < 0xe000;
-  return point < (SMALLEST[more] as number) || point > 0x10ffff || surrogate ? -1 : point;
+  return point < (SMALLEST[extraBytes] as number) || point > 0x10ffff || surrogate ? -1 : point;
 }
 
 /** True if every code unit is a byte. */

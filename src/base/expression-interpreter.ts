@@ -3,21 +3,24 @@
 // is simply not met.
 
 import { assertNever } from './assert.ts';
+import { compareBytes } from './bytes.ts';
 import {
   BadArgument,
+  catchProblem,
+  ExpressionError,
   type ArgumentNode,
   type ArrowExpression,
   type BinaryOperator,
   type CallArgument,
   type Expression,
-  type ExpressionProblem,
+  type ExpressionFailure,
   type MethodName,
   type PredicateArg,
   type Value,
   type Vocabulary,
   isPredicate,
 } from './expression.ts';
-import type { Mistake, ValueKind, ExpectedArgument } from './expression-mistake.ts';
+import type { ValueKind, ExpectedArgument } from './expression-mistake.ts';
 
 /** The step limit for one evaluation. Visiting a node costs one step. */
 export const BUDGET = 10_000;
@@ -25,8 +28,8 @@ export const BUDGET = 10_000;
  * The step limit for testing one value with a closed predicate (one that depends only on its parameter). Each value is
  * tested only once, so these steps are charged at a discount.
  */
-const BUDGET_ALONE = 200;
-const COST_ALONE = 1 / 1000;
+const CLOSED_BUDGET = 200;
+const CLOSED_STEP_COST = 1 / 1000;
 /** The number of list items or characters that one step can process. */
 const PER_STEP = 100;
 /** The maximum length of a string that an expression can build, which stops repeated doubling. */
@@ -40,35 +43,21 @@ const JOINED: Readonly<Partial<Record<ValueKind, string>>> = {
   record: 'a record',
 };
 
-export type EvaluateResult =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly problem: ExpressionProblem };
+export type EvaluateResult = { readonly ok: true; readonly value: Value } | ExpressionFailure;
 
 export function evaluate(
   expression: Expression,
   vocabulary: Vocabulary,
   budget: number = BUDGET,
 ): EvaluateResult {
-  try {
-    return { ok: true, value: new Evaluator(vocabulary, budget).value(expression) };
-  } catch (thrown) {
-    if (thrown instanceof EvaluationError) return { ok: false, problem: thrown.problem };
-    throw thrown;
-  }
+  return catchProblem(() => ({
+    ok: true,
+    value: new Evaluator(vocabulary, budget).value(expression),
+  }));
 }
 
 /** Follows JavaScript: null, false, 0 and the empty string are falsy. */
 export const isTrue = (value: Value): boolean => Boolean(value);
-
-/** Thrown to abort an evaluation. It is always caught within this file. */
-class EvaluationError extends Error {
-  readonly problem: ExpressionProblem;
-
-  constructor(at: Expression | ArrowExpression, mistake: Mistake) {
-    super(mistake.type);
-    this.problem = { from: at.from, to: at.to, mistake };
-  }
-}
 
 /** An arrow function's parameter, linked to the parameters of the enclosing arrow functions. */
 interface Parameter {
@@ -92,7 +81,7 @@ class Evaluator {
   #charge(at: Expression | ArrowExpression, steps: number): void {
     this.#stepsLeft -= steps;
     if (this.#stepsLeft < 0)
-      throw new EvaluationError(at, { type: 'too-many-steps', limit: this.#budget });
+      throw new ExpressionError(at, { type: 'too-many-steps', limit: this.#budget });
   }
 
   #chargeFor(at: Expression, value: Value): Value {
@@ -136,7 +125,7 @@ class Evaluator {
     if (node.operator === '!') return !isTrue(operand);
     if (operand === null) return null;
     if (typeof operand !== 'number')
-      throw new EvaluationError(node, { type: 'cannot-negate', operand: kindOf(operand) });
+      throw new ExpressionError(node, { type: 'cannot-negate', operand: kindOf(operand) });
     return -operand;
   }
 
@@ -148,14 +137,14 @@ class Evaluator {
     const right = this.value(node.right);
     if (node.operator === '==') return left === right;
     if (node.operator === '!=') return left !== right;
-    if (left === null || right === null) return isOrder(node.operator) ? false : null;
+    if (left === null || right === null) return isComparison(node.operator) ? false : null;
     if (typeof left === 'number' && typeof right === 'number')
-      return compute(node.operator, left, right);
-    if (typeof left === 'string' && typeof right === 'string' && isOrder(node.operator))
-      return compute(node.operator, left < right ? -1 : left > right ? 1 : 0, 0);
+      return NUMERIC_OPERATORS[node.operator](left, right);
+    if (typeof left === 'string' && typeof right === 'string' && isComparison(node.operator))
+      return NUMERIC_OPERATORS[node.operator](compareBytes(left, right), 0);
     if (node.operator === '+' && isText(left) && isText(right))
       return this.#text(node, `${left}${right}`);
-    throw new EvaluationError(node, {
+    throw new ExpressionError(node, {
       type: 'bad-operands',
       operator: node.operator,
       left: kindOf(left),
@@ -164,16 +153,16 @@ class Evaluator {
   }
 
   #call(node: Expression & { type: 'call' }): Value {
-    const known = this.#vocabulary.functions[node.name];
-    if (known === undefined)
-      throw new EvaluationError(node, { type: 'unknown-function', name: node.name });
+    const definition = this.#vocabulary.functions[node.name];
+    if (definition === undefined)
+      throw new ExpressionError(node, { type: 'unknown-function', name: node.name });
     const args = node.args.map((argument) => this.#argument(argument));
     for (const given of args) if (Array.isArray(given)) this.#chargeFor(node, given);
     try {
-      return this.#chargeFor(node, known.call(args));
+      return this.#chargeFor(node, definition.call(args));
     } catch (thrown) {
       if (thrown instanceof BadArgument)
-        throw new EvaluationError(node, { type: 'refused-arguments', sentence: thrown.message });
+        throw new ExpressionError(node, { type: 'refused-arguments', sentence: thrown.message });
       throw thrown;
     }
   }
@@ -193,51 +182,55 @@ class Evaluator {
       return result;
     };
     const testAlone = (value: Value): Value => {
-      const alone = new Evaluator(this.#vocabulary, BUDGET_ALONE);
+      const alone = new Evaluator(this.#vocabulary, CLOSED_BUDGET);
       alone.#parameter = { name: arrow.parameter, value, outer: null };
       const result = alone.value(arrow.body);
-      this.#charge(arrow, (BUDGET_ALONE - alone.#stepsLeft) * COST_ALONE);
+      this.#charge(arrow, (CLOSED_BUDGET - alone.#stepsLeft) * CLOSED_STEP_COST);
       return result;
     };
     return { closed: arrow.closed, site: arrow, test, testAlone };
   }
 
   #method(node: Expression & { type: 'method' }): Value {
-    const of = this.#chargeFor(node, this.value(node.of));
-    if (of === null) return null;
+    const target = this.#chargeFor(node, this.value(node.of));
+    if (target === null) return null;
     const args = node.args.map((argument) => this.#argument(argument));
     const [first] = args;
-    if (typeof of === 'string') return this.#textMethod(node, of, first);
-    if (!isList(of))
-      throw new EvaluationError(node, { type: 'not-a-list', method: node.name, found: kindOf(of) });
-    if (isPredicate(first)) return this.#listWithPredicate(node, of, first);
+    if (typeof target === 'string') return this.#textMethod(node, target, first);
+    if (!isList(target))
+      throw new ExpressionError(node, {
+        type: 'not-a-list',
+        method: node.name,
+        found: kindOf(target),
+      });
+    if (isPredicate(first)) return this.#listWithPredicate(node, target, first);
     const plain: Value = first ?? null;
     switch (node.name) {
       case 'includes':
-        return of.includes(plain);
+        return target.includes(plain);
       case 'at':
         return typeof plain === 'number'
-          ? (of.at(plain) ?? null)
+          ? (target.at(plain) ?? null)
           : this.#wrongArgument(node, 'number');
       case 'slice':
-        return this.#slice(node, of, args);
+        return this.#slice(node, target, args);
       case 'join':
-        return this.#join(node, of, typeof plain === 'string' ? plain : ',');
+        return this.#join(node, target, typeof plain === 'string' ? plain : ',');
       case 'sort':
-        return sorted(of, (item) => item);
+        return sorted(target, (item) => item);
       default:
         return this.#wrongArgument(node, 'predicate');
     }
   }
 
-  #join(node: Expression, of: readonly Value[], between: string): string {
-    const parts = of.map((item) => JOINED[kindOf(item)] ?? `${item as string | number}`);
+  #join(node: Expression, list: readonly Value[], separator: string): string {
+    const parts = list.map((item) => JOINED[kindOf(item)] ?? `${item as string | number}`);
     // Check the length first, because the JavaScript engine throws if a string exceeds its maximum length.
     this.#checkLength(
       node,
-      parts.reduce((sum, part) => sum + part.length + between.length, 0),
+      parts.reduce((sum, part) => sum + part.length + separator.length, 0),
     );
-    return this.#text(node, parts.join(between));
+    return this.#text(node, parts.join(separator));
   }
 
   #text(node: Expression, text: string): string {
@@ -247,35 +240,35 @@ class Evaluator {
   }
 
   #checkLength(node: Expression, length: number): void {
-    if (length > LONGEST_TEXT) throw new EvaluationError(node, { type: 'text-too-long' });
+    if (length > LONGEST_TEXT) throw new ExpressionError(node, { type: 'text-too-long' });
   }
 
-  #slice(node: Expression, of: readonly Value[], args: readonly CallArgument[]): Value {
+  #slice(node: Expression, list: readonly Value[], args: readonly CallArgument[]): Value {
     const [from, to = null] = args as readonly Value[];
     if (typeof from !== 'number' || (to !== null && typeof to !== 'number'))
       return this.#wrongArgument(node, 'numbers');
-    return to === null ? of.slice(from) : of.slice(from, to);
+    return to === null ? list.slice(from) : list.slice(from, to);
   }
 
   #listWithPredicate(
     node: Expression & { type: 'method' },
-    of: readonly Value[],
+    list: readonly Value[],
     predicate: PredicateArg,
   ): Value {
     const holds = (item: Value) => isTrue(predicate.test(item));
     switch (node.name satisfies MethodName) {
       case 'every':
-        return of.every(holds);
+        return list.every(holds);
       case 'some':
-        return of.some(holds);
+        return list.some(holds);
       case 'filter':
-        return of.filter(holds);
+        return list.filter(holds);
       case 'map':
-        return of.map((item) => predicate.test(item));
+        return list.map((item) => predicate.test(item));
       case 'find':
-        return of.find(holds) ?? null;
+        return list.find(holds) ?? null;
       case 'sort':
-        return sorted(of, (item) => predicate.test(item));
+        return sorted(list, (item) => predicate.test(item));
       default:
         return this.#wrongArgument(node, 'value');
     }
@@ -283,58 +276,47 @@ class Evaluator {
 
   #textMethod(
     node: Expression & { type: 'method' },
-    of: string,
+    text: string,
     first: CallArgument | undefined,
   ): Value {
-    if (node.name === 'includes' && typeof first === 'string') return of.includes(first);
-    if (node.name === 'at' && typeof first === 'number') return of.at(first) ?? null;
-    throw new EvaluationError(node, { type: 'not-a-list', method: node.name, found: 'text' });
+    if (node.name === 'includes' && typeof first === 'string') return text.includes(first);
+    if (node.name === 'at' && typeof first === 'number') return text.at(first) ?? null;
+    throw new ExpressionError(node, { type: 'not-a-list', method: node.name, found: 'text' });
   }
 
   #wrongArgument(node: Expression, wanted: ExpectedArgument): never {
-    throw new EvaluationError(node, { type: 'wrong-argument', wanted });
+    throw new ExpressionError(node, { type: 'wrong-argument', wanted });
   }
 }
 
-function memberOf(of: Value, field: string): Value {
-  if (of === null) return null;
-  if (typeof of === 'string' || isList(of)) {
-    if (field === 'length') return of.length;
-    return isList(of) && /^\d+$/.test(field) ? (of[Number(field)] ?? null) : null;
+function memberOf(target: Value, field: string): Value {
+  if (target === null) return null;
+  if (typeof target === 'string' || isList(target)) {
+    if (field === 'length') return target.length;
+    return isList(target) && /^\d+$/.test(field) ? (target[Number(field)] ?? null) : null;
   }
-  return typeof of === 'object' && Object.hasOwn(of, field) ? (of[field] ?? null) : null;
+  return typeof target === 'object' && Object.hasOwn(target, field)
+    ? (target[field] ?? null)
+    : null;
 }
 
 const isList = (value: Value): value is readonly Value[] => Array.isArray(value);
 const isText = (value: Value): value is string | number =>
   typeof value === 'string' || typeof value === 'number';
-const isOrder = (operator: BinaryOperator) =>
+const isComparison = (operator: BinaryOperator) =>
   operator === '<' || operator === '<=' || operator === '>' || operator === '>=';
 
-function compute(operator: BinaryOperator, left: number, right: number): Value {
-  switch (operator) {
-    case '<':
-      return left < right;
-    case '<=':
-      return left <= right;
-    case '>':
-      return left > right;
-    case '>=':
-      return left >= right;
-    case '+':
-      return left + right;
-    case '-':
-      return left - right;
-    case '*':
-      return left * right;
-    case '/':
-      return right === 0 ? null : left / right;
-    case '%':
-      return right === 0 ? null : left % right;
-    default:
-      return null;
-  }
-}
+const NUMERIC_OPERATORS = {
+  '<': (left, right) => left < right,
+  '<=': (left, right) => left <= right,
+  '>': (left, right) => left > right,
+  '>=': (left, right) => left >= right,
+  '+': (left, right) => left + right,
+  '-': (left, right) => left - right,
+  '*': (left, right) => left * right,
+  '/': (left, right) => (right === 0 ? null : left / right),
+  '%': (left, right) => (right === 0 ? null : left % right),
+} satisfies Record<string, (left: number, right: number) => Value>;
 
 /** A stable sort by a number or string key. Items with any other key go last. */
 function sorted(list: readonly Value[], key: (item: Value) => Value): Value[] {
@@ -354,14 +336,7 @@ function sorted(list: readonly Value[], key: (item: Value) => Value): Value[] {
 function kindOf(value: Value): ValueKind {
   if (value === null) return 'nothing';
   if (Array.isArray(value)) return 'list';
-  switch (typeof value) {
-    case 'string':
-      return 'text';
-    case 'number':
-      return 'number';
-    case 'boolean':
-      return 'boolean';
-    default:
-      return 'record';
-  }
+  if (typeof value === 'string') return 'text';
+  if (typeof value === 'number') return 'number';
+  return typeof value === 'boolean' ? 'boolean' : 'record';
 }

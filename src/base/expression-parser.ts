@@ -3,14 +3,15 @@
 
 import { closestWord } from './closest-word.ts';
 import {
+  catchProblem,
+  ExpressionError,
   METHODS,
   type ArgumentNode,
   type ArrowExpression,
   type BinaryOperator,
   type Expression,
-  type ExpressionProblem,
+  type ExpressionFailure,
   type MethodName,
-  type SourceSpan,
   type Vocabulary,
 } from './expression.ts';
 import type { MissingPunctuation, Mistake } from './expression-mistake.ts';
@@ -19,7 +20,7 @@ import { memoizeByText } from './memoize.ts';
 
 export type ParseResult =
   | { readonly ok: true; readonly expression: Expression }
-  | { readonly ok: false; readonly problem: ExpressionProblem };
+  | ExpressionFailure;
 
 export const MAX_EXPRESSION_LENGTH = 4000;
 const MAX_DEPTH = 100;
@@ -35,22 +36,8 @@ export function parseExpression(text: string, vocabulary: Vocabulary): ParseResu
   }
   const tokens = tokensOf(text);
   if (!tokens.ok) return tokens;
-  try {
-    return { ok: true, expression: new Parser(tokens.tokens, vocabulary).whole() };
-  } catch (thrown) {
-    if (thrown instanceof ExpressionError) return { ok: false, problem: thrown.problem };
-    throw thrown;
-  }
-}
-
-/** Thrown to abort parsing or type checking. The function that started the traversal catches it. */
-export class ExpressionError extends Error {
-  readonly problem: ExpressionProblem;
-
-  constructor({ from, to }: SourceSpan, mistake: Mistake) {
-    super(mistake.type);
-    this.problem = { from, to, mistake };
-  }
+  const parser = new Parser(tokens.tokens, vocabulary);
+  return catchProblem(() => ({ ok: true, expression: parser.parse() }));
 }
 
 /** Binary operators by precedence, lowest first. */
@@ -87,7 +74,7 @@ class Parser {
     this.#vocabulary = vocabulary;
   }
 
-  whole(): Expression {
+  parse(): Expression {
     if (this.#peek().type === 'end') throw new ExpressionError(this.#peek(), { type: 'empty' });
     const expression = this.#expression();
     const rest = this.#peek();
@@ -158,12 +145,12 @@ class Parser {
   }
 
   #postfix(): Expression {
-    let of = this.#primary();
+    let target = this.#primary();
     for (;;) {
-      if (this.#isSign('.')) of = this.#member(of);
-      else if (this.#isSign('[')) of = this.#bracket(of);
+      if (this.#isSign('.')) target = this.#member(target);
+      else if (this.#isSign('[')) target = this.#bracket(target);
       else if (this.#isSign('(')) throw new ExpressionError(this.#peek(), { type: 'not-callable' });
-      else return of;
+      else return target;
     }
   }
 
@@ -292,16 +279,15 @@ class Parser {
 
   /** Whether the word that was just read is the first argument of a call. */
   #isArgument(): boolean {
-    const [called, opens] = this.#tokens.slice(Math.max(0, this.#next - 3), this.#next - 1);
-    return called?.type === 'word' && opens?.type === 'sign' && opens.text === '(';
+    const [callee, bracket] = this.#tokens.slice(Math.max(0, this.#next - 3), this.#next - 1);
+    return callee?.type === 'word' && bracket?.type === 'sign' && bracket.text === '(';
   }
 
   #unknownName(name: string): Mistake {
     const { names, functions } = this.#vocabulary;
     if (Object.hasOwn(names, name)) return { type: 'value-called', name };
-    const named = functions[name];
-    if (Object.hasOwn(functions, name) && named !== undefined)
-      return { type: 'function-not-called', name, usage: named.usage };
+    if (Object.hasOwn(functions, name))
+      return { type: 'function-not-called', name, usage: functions[name]!.usage };
     const sign = wrongSign(name);
     if (sign !== null) return sign;
     const known = [...Object.keys(names), ...Object.keys(functions)];

@@ -1,6 +1,6 @@
 // The tokenizer for expressions: names, numbers, strings and operators, each with its position.
 
-import type { ExpressionProblem, SourceSpan } from './expression.ts';
+import type { ExpressionFailure, ExpressionProblem, SourceSpan } from './expression.ts';
 import { toHalfWidth } from './full-width.ts';
 
 export type ExpressionToken = SourceSpan &
@@ -14,7 +14,7 @@ export type ExpressionToken = SourceSpan &
 
 export type TokenizeResult =
   | { readonly ok: true; readonly tokens: readonly ExpressionToken[] }
-  | { readonly ok: false; readonly problem: ExpressionProblem };
+  | ExpressionFailure;
 
 /** Longest first. `===` and `!==` are read as `==` and `!=`, which are strict here. */
 const SIGNS = [

@@ -23,6 +23,30 @@ export interface ExpressionProblem extends SourceSpan {
   readonly mistake: Mistake;
 }
 
+export interface ExpressionFailure {
+  readonly ok: false;
+  readonly problem: ExpressionProblem;
+}
+
+/** Thrown to abort parsing, type checking or evaluation. `catchProblem` turns it into a result. */
+export class ExpressionError extends Error {
+  readonly problem: ExpressionProblem;
+
+  constructor({ from, to }: SourceSpan, mistake: Mistake) {
+    super(mistake.type);
+    this.problem = { from, to, mistake };
+  }
+}
+
+export function catchProblem<Result>(run: () => Result): Result | ExpressionFailure {
+  try {
+    return run();
+  } catch (thrown) {
+    if (thrown instanceof ExpressionError) return { ok: false, problem: thrown.problem };
+    throw thrown;
+  }
+}
+
 export type UnaryOperator = '!' | '-';
 export type BinaryOperator =
   | '=='

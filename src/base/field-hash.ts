@@ -7,6 +7,7 @@ export type FieldHash = number;
 
 const { imul } = Math;
 
+// Type tags, so that values of different types hash differently.
 const INTEGER = 4;
 const TEXT = 5;
 const LIST = 6;

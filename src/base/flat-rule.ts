@@ -5,9 +5,16 @@ import { assert } from './assert.ts';
 import { closestWord } from './closest-word.ts';
 import { evaluate, isTrue } from './expression-interpreter.ts';
 import type { BooleanContext, Mistake, RuleType } from './expression-mistake.ts';
-import { ExpressionError, parseExpression } from './expression-parser.ts';
+import { parseExpression } from './expression-parser.ts';
 import { readTokens } from './expression-tokens.ts';
-import type { Expression, ExpressionProblem, Value, Vocabulary } from './expression.ts';
+import { catchProblem, ExpressionError } from './expression.ts';
+import type {
+  Expression,
+  ExpressionFailure,
+  ExpressionProblem,
+  Value,
+  Vocabulary,
+} from './expression.ts';
 import { toHalfWidth } from './full-width.ts';
 
 export type FactValue = number | boolean | string | null;
@@ -21,9 +28,7 @@ export interface FlatRule {
   readonly expression: Expression;
 }
 
-export type CompileResult =
-  | { readonly ok: true; readonly rule: FlatRule }
-  | { readonly ok: false; readonly problem: ExpressionProblem };
+export type CompileResult = { readonly ok: true; readonly rule: FlatRule } | ExpressionFailure;
 
 export const LONGEST_RULE = 500;
 
@@ -37,16 +42,13 @@ export function compileRule(text: string, types: FactTypes): CompileResult {
   if (stray !== null) return { ok: false, problem: stray };
   const parsed = parseExpression(text, vocabularyOf(types));
   if (!parsed.ok) return parsed;
-  try {
+  return catchProblem(() => {
     const { expression } = parsed;
     const type = typeOf(expression, types);
     if (type !== 'boolean')
       throw new ExpressionError(expression, { type: 'not-an-answer', place: 'rule', found: type });
     return { ok: true, rule: { text, expression } };
-  } catch (thrown) {
-    if (thrown instanceof ExpressionError) return { ok: false, problem: thrown.problem };
-    throw thrown;
-  }
+  });
 }
 
 /** Parses a rule that `compileRule` has already accepted, so every name in it can be assumed to be a valid input. */
@@ -91,6 +93,7 @@ function vocabularyOf(facts: Facts): Vocabulary {
 const RESERVED = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is', 'includes']);
 const NOT_FLAT: Mistake = { type: 'not-flat' };
 
+/** Finds the first token that a flat rule cannot contain, so that the error message can be specific to rules. */
 function strayToken(text: string, names: readonly string[]): ExpressionProblem | null {
   const read = readTokens(text);
   if (!read.ok) {

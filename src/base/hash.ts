@@ -127,7 +127,6 @@ export function hashDigits(hash: Hash): string {
   return hex(hash.a >> 16) + hex(hash.a) + hex(hash.b >> 16) + hex(hash.b);
 }
 
-/** The fingerprint of one value. */
 export function digestOf(value: unknown): string {
   const hash = newHash();
   hashPlain(hash, value);

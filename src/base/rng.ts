@@ -47,7 +47,6 @@ export class RngStreams {
   }
 }
 
-/** The next 32 bits. */
 function nextWord(rng: Rng): number {
   const { a, b, c, d } = rng;
   const sum = (a + b + d) | 0;

@@ -149,12 +149,12 @@ export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster F
   --names         the roster’s columns with the names, as for loom grade
   --headings      yes or no: whether the roster’s first row has headings`;
 
-const ASSIGN_OPTIONS = {
-  page: { type: 'string' },
+const ROSTER_OPTIONS = {
   roster: { type: 'string' },
   names: { type: 'string' },
   headings: { type: 'string' },
 } as const;
+const ASSIGN_OPTIONS = { page: { type: 'string' }, ...ROSTER_OPTIONS } as const;
 
 export async function printLink(args: readonly string[]): Promise<void> {
   const help = { usage: ASSIGN_USAGE, which: 'The assignment is missing.' };
@@ -212,9 +212,7 @@ export async function gradeClass(
 
 const GRADE_OPTIONS = {
   out: { type: 'string' },
-  roster: { type: 'string' },
-  names: { type: 'string' },
-  headings: { type: 'string' },
+  ...ROSTER_OPTIONS,
   return: { type: 'string' },
   into: { type: 'string' },
   'out-of': { type: 'string' },
@@ -237,19 +235,19 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const [name = '', path = '', extra] = loose.positionals;
   const { give = [], ...values } = loose.values;
   const isList = !isAssignment(name) && values.roster === undefined;
-  const isWrong = Object.entries(values).some(
+  const hasBadFlag = Object.entries(values).some(
     ([flag, value]) =>
       !Object.hasOwn(GRADE_OPTIONS, flag) ||
       (flag === 'replace' ? value !== true : typeof value !== 'string'),
   );
-  if (path === '' || extra !== undefined || isWrong || give.includes(true))
+  if (path === '' || extra !== undefined || hasBadFlag || give.includes(true))
     throw new ExitError(2, isList ? LIST_USAGE : GRADEBOOK_USAGE);
   const flags = values as GradeFlags;
   const { out, return: returnFile } = flags;
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
   checkOutputs(flags, isList);
   const roster = rosterIn(flags.roster, flags.names, flags.headings);
-  const fill =
+  const fillReturnFile =
     returnFile === undefined
       ? null
       : prepareReturn(roster.table, assignmentTitle(assignment), flags);
@@ -263,8 +261,8 @@ export async function gradeAnything(args: string[]): Promise<void> {
   else if (out === undefined) process.stdout.write(listCsv(book));
   process.stderr.write(`${isList ? listSummary(book) : reviewSummary(book)}\n`);
   if (out !== undefined) await save(out, isList ? listSpreadsheet(book) : gradebookCsv(book));
-  if (returnFile === undefined || fill === null) return;
-  const { csv, notes } = fill(book);
+  if (returnFile === undefined || fillReturnFile === null) return;
+  const { csv, notes } = fillReturnFile(book);
   await save(returnFile, csv);
   process.stderr.write(`Wrote ${returnFile}. ${notes.join('\n')}\n`);
 }
@@ -281,9 +279,10 @@ function checkOutputs(flags: GradeFlags, isList: boolean): void {
         isList ? 1 : 2,
         `Cannot write ${file}: there is no folder ${dirname(file)}.`,
       );
-  if (returnFile === undefined && (flags.into ?? flags['out-of'] ?? flags.replace) !== undefined)
+  if (returnFile === undefined) {
+    if ((flags.into ?? flags['out-of'] ?? flags.replace) === undefined) return;
     throw new ExitError(2, '--into, --out-of and --replace need --return FILE.');
-  if (returnFile === undefined) return;
+  }
   if (roster === undefined)
     throw new ExitError(
       2,

@@ -3,7 +3,7 @@
 import { Consequences } from '../projections/explanations/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
 import { clock } from '../projections/state/format.ts';
-import { lineText, type ListLine } from '../projections/topics/wording/line.ts';
+import { lineText } from '../projections/topics/wording/line.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
@@ -12,9 +12,9 @@ import { RecordNumbers } from '../projections/explanations/triggers/record-numbe
 interface TrackedCommand {
   readonly record: number;
   readonly line: string;
-  readonly what: Consequences;
+  readonly effects: Consequences;
   /** Whether to print the command's own event. It adds detail to what was typed, except for client operations. */
-  readonly tellsOwn: boolean;
+  readonly printsOwnEvent: boolean;
   /** The number of lines printed so far. */
   printed: number;
 }
@@ -35,8 +35,8 @@ export class EffectPrinter {
     this.#tracked.push({
       record,
       line,
-      tellsOwn: op === null,
-      what: new Consequences(record),
+      printsOwnEvent: op === null,
+      effects: new Consequences(record),
       printed: 0,
     });
   }
@@ -50,17 +50,18 @@ export class EffectPrinter {
       numbers: this.#numbers,
       kept: journal.since(oldest.record),
     };
-    const found = this.#tracked.flatMap((each) => {
-      each.what.look(context);
-      const { own, lines } = each.what;
-      const fresh = [...(each.tellsOwn && own !== null ? [own] : []), ...lines].slice(each.printed);
-      each.printed += fresh.length;
-      return fresh.map((line): [ListLine, string] => [line, each.line]);
+    const found = this.#tracked.flatMap((command) => {
+      command.effects.look(context);
+      const { own, lines } = command.effects;
+      const all = command.printsOwnEvent && own !== null ? [own, ...lines] : lines;
+      const fresh = all.slice(command.printed);
+      command.printed += fresh.length;
+      return fresh.map((line) => ({ line, source: command.line }));
     });
-    this.#tracked = this.#tracked.filter(({ what }) => !what.done);
+    this.#tracked = this.#tracked.filter(({ effects }) => !effects.done);
     return found
-      .toSorted(([a], [b]) => a.n - b.n)
-      .map(([line, source]) => {
+      .toSorted((a, b) => a.line.n - b.line.n)
+      .map(({ line, source }) => {
         // A line about a lost message already names the command, so avoid repeating it.
         const text = lineText(line).replace(` (${source})`, '');
         return `           ${clock(line.at)}  ${text}  (${source})`;

@@ -120,12 +120,11 @@ function printResults(experiment: Experiment, runs: readonly ExperimentRun[]): v
   const rows = tableOf(experiment, runs);
   const widthOf = (column: number): number =>
     Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  const widths = (rows[0] ?? []).map((_, column) => widthOf(column));
   const { title, paragraphs } = findingsOf(experiment, runs);
   const others = experiment.measures.slice(1).map(({ name }) => name);
   const lines = [
     experiment.measures[0].label,
-    ...rows.map((row) => row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')),
+    ...rows.map((row) => row.map((cell, column) => cell.padStart(widthOf(column))).join('  ')),
     ...(others.length === 0
       ? []
       : [`This is the first measure. --csv FILE also writes: ${others.join(', ')}`]),

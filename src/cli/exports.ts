@@ -23,15 +23,14 @@ function readRange({ range, mermaid }: ExportOptions): Interval {
   if (range === undefined) return { from: 0, to: Infinity };
   if (mermaid === undefined) throw new ExitError(2, '--range needs --mermaid FILE.');
   const match = RANGE.exec(range);
-  const [from, to] = [match?.[1] ?? 0, match?.[2] ?? Infinity].map((seconds) =>
-    Math.round(Number(seconds) * 1e6),
-  );
-  if (match === null || from! >= to!)
+  const from = Math.round(Number(match?.[1] ?? 0) * 1e6);
+  const to = Math.round(Number(match?.[2] ?? Infinity) * 1e6);
+  if (match === null || from >= to)
     throw new ExitError(
       2,
       `--range must be two times in seconds, the earlier first, such as 3..4.5, not ${range}.`,
     );
-  return { from: from!, to: to! };
+  return { from, to };
 }
 
 /** Writes the export files. It opens them up front, so that a bad path is reported before a long run. */

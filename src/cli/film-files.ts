@@ -32,6 +32,7 @@ export interface FilmOutput {
   readonly to: string;
   readonly format: 'mp4' | 'gif';
   readonly size: FilmSize;
+  /** Whether to cut off the caption bar below the picture. */
   readonly cropsBand: boolean;
   readonly keepsPictures: boolean;
 }

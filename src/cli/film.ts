@@ -188,9 +188,9 @@ export async function launchChromium(): Promise<Browser> {
     throw new ExitError(1, 'Films need Playwright. Install it: npm install --save-dev playwright');
   });
   const executablePath = await findChromium();
-  const named = process.env['LOOM_CHROMIUM'];
-  if (executablePath === null && named)
-    throw new ExitError(1, `LOOM_CHROMIUM names ${named}, and there is no such file.`);
+  const configuredPath = process.env['LOOM_CHROMIUM'];
+  if (executablePath === null && configuredPath)
+    throw new ExitError(1, `LOOM_CHROMIUM names ${configuredPath}, and there is no such file.`);
   // If no path was found, let Playwright pick the browser, because only its headless shell may be installed.
   return chromium.launch(executablePath === null ? {} : { executablePath }).catch((error) => {
     const problem =

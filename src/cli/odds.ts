@@ -71,9 +71,8 @@ function reportOf(odds: Odds): string {
   const { title } = oddsHeading(outcome);
   const { headline, paragraphs } = oddsAnswerOf(odds);
   const steps = odds.steps.map((step) => {
-    const [before, after] = [step.before, step.after].map((each) =>
-      oddsWords(oddsOf(each)).padStart(4),
-    );
+    const before = oddsWords(oddsOf(step.before)).padStart(4);
+    const after = oddsWords(oddsOf(step.after)).padStart(4);
     return `${timeWords(step.at).padStart(10)}  ${before} to ${after}  ${stepLabel(odds.survey, step)}`;
   });
   const blocks = [
@@ -85,7 +84,7 @@ function reportOf(odds: Odds): string {
   return blocks.filter(Boolean).join('\n\n').replaceAll('\u00A0', ' ');
 }
 
-async function saveOtherWay(odds: Odds, file: string): Promise<void> {
+async function saveOppositeRun(odds: Odds, file: string): Promise<void> {
   const other = oppositeRun(odds);
   if (other === null)
     throw new ExitError(1, `No run went the other way, so ${file} was not written.`);
@@ -105,5 +104,5 @@ export async function oddsCommand(args: string[]): Promise<void> {
   if (csv !== undefined) writeOut(csv, oddsCsv(odds));
   if (svg !== undefined) writeOut(svg, oddsSvg(odds));
   say(reportOf(odds));
-  if (save !== undefined) await saveOtherWay(odds, save);
+  if (save !== undefined) await saveOppositeRun(odds, save);
 }

@@ -34,10 +34,10 @@ export class OperationLog {
 
 export function operationLine(found: Operation): string {
   const { op, client, request, outcome, abandoned } = found;
-  const open = abandoned ? 'then lost its power' : 'and has no answer yet';
+  const unanswered = abandoned ? 'then lost its power' : 'and has no answer yet';
   const words =
     outcome === null
-      ? `${client} asked to ${requestWords(request)}, ${open}`
+      ? `${client} asked to ${requestWords(request)}, ${unanswered}`
       : endedWords(client, { ...found, outcome });
   return `operation ${op}: ${words}.`;
 }

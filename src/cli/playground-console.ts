@@ -24,7 +24,7 @@ export interface ConsoleActions {
 
 const POLL_MS = 10;
 
-async function until(isMet: () => boolean): Promise<void> {
+async function pollUntil(isMet: () => boolean): Promise<void> {
   while (!isMet()) await sleep(POLL_MS, null, { ref: false });
 }
 
@@ -44,12 +44,12 @@ export class PlaygroundConsole {
 
   /** Runs one line and prints its result. Returns why it was refused, or null. */
   async run(line: string, isInOrder = false): Promise<string | null> {
-    const [, word, rest = ''] =
+    const [, verb, rest = ''] =
       /^\s*(quit|exit|save)(?:\s+(.*?))?\s*$/.exec(line.slice(0, 4096)) ?? [];
-    if (word === 'save' && rest === '') return 'Name a file: save run.json';
-    if (word === 'save') await this.#actions.save(rest);
-    else if (word !== undefined) this.#actions.quit();
-    if (word !== undefined) return null;
+    if (verb === 'save' && rest === '') return 'Name a file: save run.json';
+    if (verb === 'save') await this.#actions.save(rest);
+    else if (verb !== undefined) this.#actions.quit();
+    if (verb !== undefined) return null;
     const { lab } = this.#playground;
     const read = readLine(line, lab.names(), lab.edition);
     if (!read.ok) return read.reason;
@@ -86,7 +86,7 @@ export class PlaygroundConsole {
     const { lab } = playground;
     const end = performance.now() + within / 1000;
     const isOver = (): boolean => isDone() || playground.live.isPaused || lab !== playground.lab;
-    await until(() => isOver() || performance.now() > end);
+    await pollUntil(() => isOver() || performance.now() > end);
     return isOver();
   }
 
@@ -128,7 +128,7 @@ export class PlaygroundConsole {
       const found = operation(lab.world, op);
       return found === null || found.outcome !== null || found.abandoned;
     };
-    await until(() => hasEnded() || lab !== this.#playground.lab);
+    await pollUntil(() => hasEnded() || lab !== this.#playground.lab);
     const found = operation(lab.world, op);
     if (found !== null) say(operationLine(found));
   }

@@ -54,7 +54,7 @@ async function write(file: string, saved: Saved): Promise<boolean> {
   }
 }
 
-const stateOf = (lab: ClusterLab): Saved => ({
+const snapshotOf = (lab: ClusterLab): Saved => ({
   recording: lab.conductor.recording(),
   hash: lab.hash(),
 });
@@ -92,7 +92,7 @@ export class PlaygroundSegments {
   }
 
   async #checkAndKeep(lab: ClusterLab, checker: RunChecker): Promise<void> {
-    const ended = { number: this.#number++, ...stateOf(lab) };
+    const ended = { number: this.#number++, ...snapshotOf(lab) };
     const { verdict, isFine } = await finishInTurns(summaryInSteps(lab, checker));
     const at = `Segment ${ended.number} ended at ${clock(lab.conductor.now)} s`;
     say(
@@ -113,7 +113,7 @@ export class PlaygroundSegments {
 
   /** Writes the live segment to the file, and the earlier segments that are still in memory to numbered files next to it. */
   save(lab: ClusterLab, file: string): Promise<boolean> {
-    const live = stateOf(lab);
+    const live = snapshotOf(lab);
     return this.#inBackground(async () => {
       const earlier: boolean[] = [];
       for (const each of this.#kept) earlier.push(await write(numbered(file, each.number), each));

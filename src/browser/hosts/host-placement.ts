@@ -35,34 +35,34 @@ export class HostPlacement {
   #busyMs = 0;
   #sinceMs = 0;
   /** How many callers are advancing time. */
-  #movers = 0;
+  #activeCallers = 0;
   /** When the current call or frame started advancing time. */
   #begunMs = 0;
   /** The number of consecutive checks with low load. */
-  #calm = 0;
+  #calmChecks = 0;
   #workers: 'none' | 'starting' | 'up' = 'none';
   /** The wall-clock time at which this thread last resumed after yielding. */
-  #turnMs: number;
+  #resumedMs: number;
   /** The disk log write that was in flight when this thread last resumed after yielding. */
   #earlierWrite: Promise<void> | null = null;
 
   constructor(options: HostPlacementOptions) {
     this.#options = options;
     this.#lastCheckMs = options.wallMs();
-    this.#turnMs = this.#lastCheckMs;
+    this.#resumedMs = this.#lastCheckMs;
     if (options.mayGather) options.hosts.log = options.log;
   }
 
   /** Records that a caller has started or stopped advancing time. */
   moves(isAdvancing: boolean): void {
     this.#addBusyTime();
-    if (this.#movers === 0) this.#begunMs = this.#sinceMs;
-    this.#movers += isAdvancing ? 1 : -1;
+    if (this.#activeCallers === 0) this.#begunMs = this.#sinceMs;
+    this.#activeCallers += isAdvancing ? 1 : -1;
   }
 
   #addBusyTime(): void {
     const now = this.#options.wallMs();
-    if (this.#movers > 0) this.#busyMs += now - this.#sinceMs;
+    if (this.#activeCallers > 0) this.#busyMs += now - this.#sinceMs;
     this.#sinceMs = now;
   }
 
@@ -74,7 +74,7 @@ export class HostPlacement {
       const moving = this.#checkLoad(conductor, now);
       if (moving !== null) return moving;
     }
-    return hosts.log !== null && now - this.#turnMs >= TURN_MS ? this.#yieldToTasks(now) : null;
+    return hosts.log !== null && now - this.#resumedMs >= TURN_MS ? this.#yieldToTasks(now) : null;
   }
 
   #checkLoad(conductor: Conductor, now: number): Promise<void> | null {
@@ -88,8 +88,8 @@ export class HostPlacement {
       hosts.log = log;
       return conductor.moveNodes();
     }
-    this.#calm = share < CALM ? this.#calm + 1 : 0;
-    if (!mayPart || this.#calm < CALM_CHECKS) return null;
+    this.#calmChecks = share < CALM ? this.#calmChecks + 1 : 0;
+    if (!mayPart || this.#calmChecks < CALM_CHECKS) return null;
     if (this.#workers === 'none') this.#startWorkers(conductor);
     return this.#workers === 'up' ? this.part(conductor) : null;
   }
@@ -106,7 +106,7 @@ export class HostPlacement {
     if (hosts.log === null || !mayPart) return;
     hosts.log = null;
     this.#workers = 'none';
-    this.#calm = 0;
+    this.#calmChecks = 0;
     await conductor.moveNodes();
   }
 
@@ -117,6 +117,6 @@ export class HostPlacement {
     await yieldThread();
     // Writes are flushed at the end of each frame, so force an extra flush only during a long frame.
     this.#earlierWrite = now - this.#begunMs < TURN_MS ? log.writing : log.settle();
-    this.#turnMs = wallMs();
+    this.#resumedMs = wallMs();
   }
 }

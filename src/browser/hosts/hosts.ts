@@ -217,8 +217,8 @@ const ENDED = 'It has ended.';
 
 /** Starts a node in this thread, without the shared log. */
 async function startHere(boot: Boot, place: NodeStartOptions, saved?: Plain): Promise<RunningNode> {
-  const { options, ...where } = place;
-  const node = await IdbNode.start(boot, { ...where, locks: options.locks }, saved);
+  const { options, ...disk } = place;
+  const node = await IdbNode.start(boot, { ...disk, locks: options.locks }, saved);
   let ended = false;
   return {
     async run(request) {
@@ -228,7 +228,11 @@ async function startHere(boot: Boot, place: NodeStartOptions, saved?: Plain): Pr
       ended = true;
       node.stop();
       options.onDeath(boot.node, answer.reason, answer.storageFull);
-      throw new HostDied(boot.node, answer.reason, await committedUpTo(place, fromOf(request)));
+      throw new HostDied(
+        boot.node,
+        answer.reason,
+        await committedUpTo(place, windowStartOf(request)),
+      );
     },
     stop() {
       if (!ended) node.stop();
@@ -245,7 +249,7 @@ function resultOf(
   return answer.result;
 }
 
-const fromOf = (request: RunRequest): InputKey | null =>
+const windowStartOf = (request: RunRequest): InputKey | null =>
   request.type === 'window' ? request.from : null;
 
 /** Hosts a node in its own worker. */
@@ -257,7 +261,7 @@ class WorkerHost implements RunningNode {
   /** Resolves once the worker has ended and this thread has acquired the node's lock. */
   #ended: Promise<Release> | null = null;
   #stopping = false;
-  #death: string | null = null;
+  #deathReason: string | null = null;
 
   constructor(node: NodeId, place: NodeStartOptions, thread: NodeThread) {
     this.#node = node;
@@ -290,7 +294,7 @@ class WorkerHost implements RunningNode {
     try {
       answer = await reportIfSlow(this.#place.name, this.#caller.call.run(request));
     } catch {
-      answer = { ok: false, reason: this.#death ?? ENDED, storageFull: false };
+      answer = { ok: false, reason: this.#deathReason ?? ENDED, storageFull: false };
     }
     if (answer.ok) return resultOf(answer, this.#place);
     this.#die(answer.reason, answer.storageFull);
@@ -298,7 +302,7 @@ class WorkerHost implements RunningNode {
     throw new HostDied(
       this.#node,
       answer.reason,
-      await committedUpTo(this.#place, fromOf(request)),
+      await committedUpTo(this.#place, windowStartOf(request)),
     );
   }
 
@@ -313,8 +317,8 @@ class WorkerHost implements RunningNode {
   };
 
   #die(reason: string, storageFull = false): void {
-    if (this.#stopping || this.#death !== null) return;
-    this.#death = reason;
+    if (this.#stopping || this.#deathReason !== null) return;
+    this.#deathReason = reason;
     this.#caller.fail(new Error(reason));
     this.#place.options.onDeath(this.#node, reason, storageFull);
   }

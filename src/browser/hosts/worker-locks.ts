@@ -5,13 +5,14 @@ import { connect, type Caller } from '../protocol/rpc.ts';
 import { CLAIM_TIMEOUT_MS, type Locks, type Release } from '../storage/locks.ts';
 import { startThread, type NodeCalls, type NodeThread } from './hosts.ts';
 
-/** Creates locks that are acquired through a new worker. Falls back to this thread's `own` locks if no worker starts. */
-export function workerLocks(spawn: () => NodeThread, own: Locks): Locks {
+/** Creates locks that are acquired through a new worker. If no worker starts, `fallback` is used instead. */
+export function workerLocks(spawn: () => NodeThread, fallback: Locks): Locks {
   return {
     exclusive: true,
     async hold(name, signal) {
       const thread = await startThread(spawn);
-      if (thread === null) return own.hold(name, extendIfFree(signal, await own.held(), name));
+      if (thread === null)
+        return fallback.hold(name, extendIfFree(signal, await fallback.held(), name));
       const release: Release = () => thread.terminate();
       const caller = callerOf(thread);
       try {
@@ -27,7 +28,7 @@ export function workerLocks(spawn: () => NodeThread, own: Locks): Locks {
     },
     async held() {
       const thread = await startThread(spawn);
-      if (thread === null) return own.held();
+      if (thread === null) return fallback.held();
       return callerOf(thread)
         .call.held()
         .finally(() => thread.terminate());

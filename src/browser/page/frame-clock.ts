@@ -24,7 +24,7 @@ export interface ClockSettings {
 
 export class FrameClock {
   /** Asks the engine to advance virtual time by one step, or as far as it can with `max`. */
-  readonly #pump: (stretch: FrameStep | 'max') => Promise<void>;
+  readonly #pump: (step: FrameStep | 'max') => Promise<void>;
   #pace = STOPPED_PACE;
   /** Virtual time that animation frames asked for while the engine was busy. */
   #due = NOTHING;
@@ -35,7 +35,7 @@ export class FrameClock {
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
 
-  constructor(pump: (stretch: FrameStep | 'max') => Promise<void>) {
+  constructor(pump: (step: FrameStep | 'max') => Promise<void>) {
     this.#pump = pump;
   }
 
@@ -77,9 +77,9 @@ export class FrameClock {
     this.#send(due);
   }
 
-  #send(stretch: FrameStep | 'max'): void {
+  #send(step: FrameStep | 'max'): void {
     if (this.#pumping !== null) return;
-    this.#pumping = this.#pump(stretch).finally(() => {
+    this.#pumping = this.#pump(step).finally(() => {
       this.#pumping = null;
     });
   }

@@ -13,6 +13,7 @@ interface JudgePool {
   readonly judges: TaskJudges;
   /** The recommended number of concurrent calls. Each call gets its own thread. */
   readonly size: number;
+  /** Ends the idle threads. New ones start when they are needed. */
   readonly rest: () => void;
   readonly end: () => void;
 }

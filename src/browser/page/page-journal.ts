@@ -9,7 +9,7 @@ import { RECORDS_KEPT, type RecordListener } from '../protocol/session-types.ts'
 
 export class PageJournal {
   readonly #listeners = new Set<RecordListener>();
-  #begin: World | null = null;
+  #start: World | null = null;
   #records: JournalRecord[] = [];
   #reached: Micros = 0;
 
@@ -24,7 +24,7 @@ export class PageJournal {
   }
 
   reset(begin: World | null = null): void {
-    this.#begin = begin;
+    this.#start = begin;
     this.#records = [];
     this.#reached = begin?.at ?? 0;
     for (const listener of this.#listeners) listener.reset(this.#initialWorld());
@@ -35,7 +35,7 @@ export class PageJournal {
     const first = this.#records[0]?.n ?? Infinity;
     const continues = begin.records === shared && first < shared;
     this.#records = continues ? this.#records.slice(0, shared - first) : [];
-    if (!continues) this.#begin = begin;
+    if (!continues) this.#start = begin;
     this.#reached = begin.at;
     for (const listener of this.#listeners)
       if (listener.rewind === undefined) listener.reset(keepWorld(begin));
@@ -44,7 +44,7 @@ export class PageJournal {
 
   /** Returns a copy of the initial cluster state, because each listener mutates the state that it receives. */
   #initialWorld(): World | null {
-    return this.#begin === null ? null : keepWorld(this.#begin);
+    return this.#start === null ? null : keepWorld(this.#start);
   }
 
   take(batch: readonly JournalRecord[], reached: Micros): void {

@@ -30,6 +30,7 @@ export function newPageLab(
   // Queue reads behind the script's earlier calls, unless those calls are blocked waiting for storage space.
   const read = <T>(send: () => Promise<T>): Promise<T> =>
     session.unlessStorageRefuses(() => program.read(send), send);
+  /** Routes each call through the program's queue. A `hold` call may change the cluster, and a `read` call does not. */
   const wrapCalls = <Calls extends object>(mode: 'read' | 'hold', calls: Calls): Calls =>
     Object.fromEntries(
       Object.entries(calls).map(([name, send]) => [

@@ -11,6 +11,7 @@ import { OPENING_SPEED } from '../protocol/pace.ts';
 import {
   isStorageRefusing,
   STARTING,
+  type ClockState,
   type ConductorCalls,
   type ConductorEvent,
   type OpenRequest,
@@ -27,8 +28,6 @@ import {
 } from '../protocol/session-types.ts';
 import { reasonOf } from '../protocol/open-database.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
-
-type ClockState = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'>;
 
 /** The timeout, in virtual time, for a user's `until` command. */
 const UNTIL_WITHIN = '60s';
@@ -48,9 +47,9 @@ export class PageSession implements Session {
   readonly #listeners = new Set<() => void>();
   #engine = STARTING;
   /** The page's part of the state. `#engine` mirrors the simulation thread's part. */
-  #own: ClockState = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
+  #clockState: ClockState = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
   #notices: readonly Notice[] = [];
-  #state: SessionState = { ...this.#engine, ...this.#own };
+  #state: SessionState = { ...this.#engine, ...this.#clockState };
   /** A speed that overrides the user's choice, or null if there is none. */
   #tempo: number | null = null;
   #visible = true;
@@ -59,11 +58,11 @@ export class PageSession implements Session {
   #isInLongCall = false;
   #unacknowledged = 0;
   /** Counts the times that a program has acted or advanced time through `window.lab`. */
-  #driven = 0;
+  #timesDriven = 0;
   /** Whether frames advance time only while a condition is being waited for. */
   #onlyToGoal = false;
   /** The number of callers that expect invariant violations. While it is nonzero, a violation does not pause time. */
-  #expecting = 0;
+  #expectingViolations = 0;
 
   constructor(caller: Caller<ConductorCalls>) {
     this.#caller = caller;
@@ -136,7 +135,7 @@ export class PageSession implements Session {
         this.#engine = event.state;
         // Pause on a new invariant violation, but not while replaying a recording, whose violations are already known.
         const isReplay = event.state.phase.name !== 'running';
-        if (event.state.violations.length > known && !isReplay && this.#expecting === 0)
+        if (event.state.violations.length > known && !isReplay && this.#expectingViolations === 0)
           this.stop();
         return this.#changed();
       }
@@ -168,12 +167,12 @@ export class PageSession implements Session {
 
   #changed(): void {
     const notices = [...this.#engine.notices, ...this.#notices];
-    this.#state = { ...this.#engine, ...this.#own, notices };
+    this.#state = { ...this.#engine, ...this.#clockState, notices };
     for (const listener of this.#listeners) listener();
   }
 
   #set(change: Partial<ClockState>): void {
-    this.#own = { ...this.#own, ...change };
+    this.#clockState = { ...this.#clockState, ...change };
     this.#changed();
   }
 
@@ -245,24 +244,24 @@ export class PageSession implements Session {
   readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
   readonly kept: Session['kept'] = () => this.#journal.kept;
 
-  readonly noteDriven = (): void => void (this.#driven += 1);
-  readonly timesDriven = (): number => this.#driven;
-  readonly runsByItself = (): boolean => this.#own.playing && !this.isScripted;
+  readonly noteDriven = (): void => void (this.#timesDriven += 1);
+  readonly timesDriven = (): number => this.#timesDriven;
+  readonly runsByItself = (): boolean => this.#clockState.playing && !this.isScripted;
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
     const runs = this.runsByItself() && this.#visible && this.#engine.phase.name === 'running';
     if (!runs || isStorageRefusing(this.#engine)) return this.#clock.stand();
-    const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
+    const pace = this.#tempo === null ? this.#clockState : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // Report no lag while following a playground or during narration, because both set their own speed.
     const behind = this.#isFollowing || this.#tempo !== null ? 1 : this.#clock.behind;
-    if (behind !== this.#own.behind) this.#set({ behind });
+    if (behind !== this.#clockState.behind) this.#set({ behind });
   };
   readonly shownAt = (): number => this.#journal.reached;
   readonly rushes = (): boolean =>
-    this.#isInLongCall || (this.#own.playing && isCatchingUp(this.#engine.playground));
+    this.#isInLongCall || (this.#clockState.playing && isCatchingUp(this.#engine.playground));
   readonly setVisible: Session['setVisible'] = (visible) => {
-    const hasReturned = visible && !this.#visible && this.#own.playing;
+    const hasReturned = visible && !this.#visible && this.#clockState.playing;
     this.#visible = visible;
     if (hasReturned && !this.#isFollowing) this.#addNotice(HIDDEN);
     if (visible) return;
@@ -273,7 +272,8 @@ export class PageSession implements Session {
   readonly play = (): void => this.#set({ playing: true });
   readonly stop = (): void => {
     this.#clock.stand();
-    if (this.#own.playing || this.#own.behind !== 1) this.#set({ playing: false, behind: 1 });
+    if (this.#clockState.playing || this.#clockState.behind !== 1)
+      this.#set({ playing: false, behind: 1 });
   };
   readonly step = async (): Promise<boolean> => {
     await this.stand();
@@ -287,13 +287,13 @@ export class PageSession implements Session {
   readonly setSpeed: Session['setSpeed'] = (speed) => this.#set({ speed });
   readonly setAutoPace: Session['setAutoPace'] = (autoPace) => this.#set({ autoPace });
   readonly setTempo: Session['setTempo'] = (speed) => {
-    const hadTempo = this.#tempo !== null;
+    const hasChanged = (this.#tempo === null) !== (speed === null);
     this.#tempo = speed;
-    if (hadTempo === (speed === null)) this.#set({ hasTempo: !hadTempo });
+    if (hasChanged) this.#set({ hasTempo: speed !== null });
   };
   readonly expectViolations: Session['expectViolations'] = () => {
-    this.#expecting += 1;
-    return () => void (this.#expecting -= 1);
+    this.#expectingViolations += 1;
+    return () => void (this.#expectingViolations -= 1);
   };
   readonly dismiss: Session['dismiss'] = (notice) => {
     if (notice > 0) return void this.#caller.call.dismiss(notice).catch(this.#fail);
@@ -304,7 +304,7 @@ export class PageSession implements Session {
   readonly skipRerun: Session['skipRerun'] = () =>
     void this.#caller.call.skipRerun().catch(this.#fail);
 
-  /** Ignore a failed preload. The error is reported later by the call that needs the code. */
+  /** A failed preload is ignored here. The call that needs the code reports the error later. */
   readonly loadRest: Session['loadRest'] = () =>
     void this.#caller.call.loadRest().catch(() => undefined);
 
@@ -332,7 +332,7 @@ export class PageSession implements Session {
   readonly inside: Session['inside'] = (query, cut) => this.#caller.call.inside(query, cut);
   readonly link: Session['link'] = (past = null) => this.#caller.call.link(past);
   readonly openLink: Session['openLink'] = async (link) => {
-    const { playing } = this.#own;
+    const { playing } = this.#clockState;
     await this.stand();
     const done = await this.#caller.call.openLink(link);
     if (!done.ok && playing) this.play();

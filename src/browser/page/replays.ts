@@ -1,5 +1,5 @@
-// Runs long jobs for the page in background threads: turning a run into a lesson, building handouts, and searching storms
-// (random fault runs) for a reproduction.
+// Runs long jobs for the page in background threads: turning a run into a lesson or demo, checking drafts, building
+// handouts, testing students' rules, and searching storms (random fault runs) for a reproduction.
 
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { RefereeProgress } from '../../exercises/verdict.ts';

@@ -83,7 +83,7 @@ export function newSceneSession(
       const edition = (target.challenge === null ? addressEdition : undefined) ?? editionOf(target);
       // Pin the engine version, or the thread would upgrade the cluster to the latest one before its first step.
       await call.chooseEdition(String(edition));
-      return call.import(beginningOf(target, edition), 'beginning');
+      return call.import(emptyRecordingOf(target, edition), 'beginning');
     },
     /** Replaces the current cluster with the final state of a run that was recorded elsewhere. */
     async show(run: Recording): Promise<Done> {
@@ -123,7 +123,7 @@ export function labInstaller(
   };
 }
 
-const beginningOf = (scene: Scene, edition: number): Recording => ({
+const emptyRecordingOf = (scene: Scene, edition: number): Recording => ({
   format: RECORDING_FORMAT,
   edition,
   seed: scene.seed,

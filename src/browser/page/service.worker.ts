@@ -19,7 +19,7 @@ const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|webp|woff2|html|json)$/;
 const LANGUAGE = /^assets\/([\w-]+)\.language-/;
 const LESSON = /\.(?:ya?ml|json)$/;
 /** Servers may send a `Vary` header, but these files are the same for every request. */
-const ANY = { ignoreVary: true };
+const IGNORE_VARY = { ignoreVary: true };
 
 /** Returns a URL's path relative to Loom's folder, or null if it is outside. */
 const pathOf = (url: string): string | null =>
@@ -41,7 +41,7 @@ worker.addEventListener('fetch', (event) => {
   else if (path === 'favicon.svg' || path === 'licenses.txt')
     event.respondWith(networkFirst(request, request.url));
   else if (ASSET.test(path)) event.respondWith(cacheFirst(request));
-  else if (LESSON.test(path) && request.mode !== 'navigate') event.respondWith(lesson(event));
+  else if (LESSON.test(path) && request.mode !== 'navigate') event.respondWith(fetchLesson(event));
 });
 
 /** Returns the URLs of one language's files or, if `language` is null, the files that every user needs. */
@@ -61,9 +61,9 @@ const isFile = (name: string, { ok, headers }: Response): boolean =>
 async function cacheFiles(cache: Cache, names: string[]): Promise<void> {
   await cache.addAll(names);
   for (const name of names) {
-    const cached = await cache.match(name, ANY);
+    const cached = await cache.match(name, IGNORE_VARY);
     if (cached !== undefined && isFile(name, cached)) continue;
-    await Promise.all(names.map((each) => cache.delete(each, ANY)));
+    await Promise.all(names.map((each) => cache.delete(each, IGNORE_VARY)));
     throw new Error(`The server sent a page in place of ${name}.`);
   }
 }
@@ -71,7 +71,7 @@ async function cacheFiles(cache: Cache, names: string[]): Promise<void> {
 async function cacheLanguage({ language }: LanguageMessage): Promise<void> {
   const cache = await caches.open(CACHE);
   for (const file of await filesOf(language))
-    if ((await cache.match(file, ANY)) === undefined) await cacheFiles(cache, [file]);
+    if ((await cache.match(file, IGNORE_VARY)) === undefined) await cacheFiles(cache, [file]);
 }
 
 async function cacheAll(): Promise<void> {
@@ -98,10 +98,10 @@ async function pruneCaches(build: unknown): Promise<void> {
 }
 
 const cacheFirst = async (request: Request): Promise<Response> =>
-  (await caches.match(request, ANY)) ?? fetch(request);
+  (await caches.match(request, IGNORE_VARY)) ?? fetch(request);
 
 /** Caches lessons that Loom fetches from the same server. Requests from other pages are not cached. */
-async function lesson({ request, clientId }: FetchEvent): Promise<Response> {
+async function fetchLesson({ request, clientId }: FetchEvent): Promise<Response> {
   const client = await worker.clients.get(clientId);
   if (client === undefined || !isPage(client.url)) return fetch(request);
   return networkFirst(request, request.url);
@@ -113,7 +113,7 @@ async function lesson({ request, clientId }: FetchEvent): Promise<Response> {
  */
 async function networkFirst(request: Request, name: string): Promise<Response> {
   const cache = await caches.open(CACHE);
-  const cached = await cache.match(name, ANY);
+  const cached = await cache.match(name, IGNORE_VARY);
   const fetching = fetch(request).then((response) => {
     // Redirects and password prompts are passed through, because the user could not sign in otherwise.
     const asksToSignIn = response.status === 401 && request.mode === 'navigate';

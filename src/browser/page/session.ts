@@ -122,8 +122,8 @@ export async function openSceneSession(
     caller.abandon();
     conductor.end();
   };
-  const named = new URLSearchParams(search).get('edition');
-  const edition = named === null ? undefined : await caller.call.chooseEdition(named);
+  const editionParam = new URLSearchParams(search).get('edition');
+  const edition = editionParam === null ? undefined : await caller.call.chooseEdition(editionParam);
   const on = newSceneSession(session, caller, close, edition);
   return { on, takeLab: labInstaller(lab, putLab) };
 }
@@ -137,16 +137,18 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
     const given = query.get(name) ?? '';
     return /^\d{1,10}$/.test(given) ? Number(given) : fallback;
   };
+  const clampedParam = (name: string, fallback: number, max: number) =>
+    Math.min(Math.max(integerParam(name, fallback), 1), max);
   const memory = query.get('storage') === 'memory';
   const host = query.get('host');
-  const zones = Math.min(Math.max(integerParam('zones', 1), 1), 3);
+  const zones = clampedParam('zones', 1, 3);
   return {
     memory: memory ? t('The page’s address says storage=memory.') : null,
     host: host === 'one' || host === 'workers' ? host : null,
     edition: query.get('edition'),
     first: {
-      stores: Math.min(Math.max(integerParam('stores', 3), 1), 7),
-      clients: Math.min(Math.max(integerParam('clients', zones), 1), 4),
+      stores: clampedParam('stores', 3, 7),
+      clients: clampedParam('clients', zones, 4),
       seed: integerParam('seed', randomSeed()) % 2 ** 32,
       // Skip the page's default settings if the URL has a seed, so that the run matches a script with the same seed.
       settings: {

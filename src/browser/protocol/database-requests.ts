@@ -36,6 +36,7 @@ function collectGarbage(): void {
 
 interface Wait {
   readonly name: string;
+  /** The number of seconds after which the wait is reported to the page. */
   readonly slow: number;
   /** Called after 1, 2, 4, … seconds. */
   readonly repeat?: () => void;
@@ -66,7 +67,11 @@ export const reportIfSlow = <T>(name: string, answer: Promise<T>): Promise<T> =>
   waitFor(answer, { name, slow: SLOW_TRANSACTION });
 
 /** Retries a request until it gets a response. A retried request may only have been slow, so late responses go to `discard`. */
-function ask<T>(name: string, request: () => Promise<T>, discard?: (late: T) => void): Promise<T> {
+function requestWithRetries<T>(
+  name: string,
+  request: () => Promise<T>,
+  discard?: (late: T) => void,
+): Promise<T> {
   let isAnswered = false;
   let repeat!: () => void;
   const answer = new Promise<T>((resolve, reject) => {
@@ -123,11 +128,12 @@ export function openDatabase(
       throw error;
     }
   };
-  return ask(name, open, (late) => late.close());
+  return requestWithRetries(name, open, (late) => late.close());
 }
 
 /** Resolves when the database is gone, even if it never existed. */
-export const deleteDatabase = (name: string): Promise<void> => ask(name, () => deleteDB(name));
+export const deleteDatabase = (name: string): Promise<void> =>
+  requestWithRetries(name, () => deleteDB(name));
 
 export const listDatabases = (): Promise<IDBDatabaseInfo[]> =>
-  ask(WHOLE_STORAGE, () => indexedDB.databases());
+  requestWithRetries(WHOLE_STORAGE, () => indexedDB.databases());

@@ -12,7 +12,7 @@ export class NotLoaded extends Error {}
 /** `failed` is sent for every failed download, even if nothing is waiting for it. */
 type Listener = (event: 'failed' | 'stalled' | 'resumed') => void;
 
-/** Adds a file to the document. Does nothing in a worker, which has no document. */
+/** Adds a file to the document with the function given to `setLinker`. Does nothing in a worker. */
 let link = (_address: string): Promise<void> | undefined => undefined;
 
 export function setLinker(linker: typeof link): void {

@@ -34,12 +34,10 @@ export async function unlessDamaged<T>(reading: Promise<T>): Promise<T | null> {
   }
 }
 
-export const reasonOf = (error: unknown): string =>
-  error instanceof Error
-    ? error.message === ''
-      ? error.name
-      : `${error.name}: ${error.message}`
-    : String(error);
+export function reasonOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  return error.message === '' ? error.name : `${error.name}: ${error.message}`;
+}
 
 const nameOf = (error: unknown): string => (error instanceof Error ? error.name : '');
 

@@ -49,11 +49,11 @@ export function paceFrame(
   const by = Math.floor(due);
   return {
     state: { wallMs, rest: due - by },
-    stretch: { by, idleBy: autoPace ? idleFor(by, elapsed) : by },
+    stretch: { by, idleBy: autoPace ? idleStepOf(by, elapsed) : by },
   };
 }
 
-const idleFor = (by: Micros, wallMs: number): Micros =>
+const idleStepOf = (by: Micros, wallMs: number): Micros =>
   by === 0 ? 0 : Math.max(by * AUTO_FACTOR, Math.floor((wallMs * IDLE_SPEED) / 1000));
 
 /** Merges two pending frame steps, capping the total at the maximum frame length. */
@@ -66,7 +66,7 @@ export function addFrameSteps(
   const by = Math.min(a.by + b.by, maxStep + Math.floor((napMs * speed) / 1000));
   return {
     by,
-    idleBy: Math.min(a.idleBy + b.idleBy, autoPace ? idleFor(maxStep, LONGEST_FRAME_MS) : by),
+    idleBy: Math.min(a.idleBy + b.idleBy, autoPace ? idleStepOf(maxStep, LONGEST_FRAME_MS) : by),
   };
 }
 

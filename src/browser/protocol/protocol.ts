@@ -30,24 +30,13 @@ import type {
 } from './session-types.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 
-/** The part of `SessionState` that the simulation thread owns. The page adds the rest. */
-export type EngineState = Pick<
+/** The part of `SessionState` that the simulation thread owns. */
+export type EngineState = Omit<SessionState, keyof ClockState>;
+
+/** The part of `SessionState` that the page owns. */
+export type ClockState = Pick<
   SessionState,
-  | 'phase'
-  | 'cluster'
-  | 'deleted'
-  | 'otherClusters'
-  | 'storage'
-  | 'isBehindOnStoring'
-  | 'waitingFor'
-  | 'host'
-  | 'notices'
-  | 'linking'
-  | 'filling'
-  | 'violations'
-  | 'edition'
-  | 'histories'
-  | 'playground'
+  'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'
 >;
 
 export const STARTING: EngineState = {
@@ -173,6 +162,7 @@ export interface ConductorCalls
 /** The results that pending calls get if the simulation thread crashes. Calls not listed here are rejected. */
 export function crashFallbacks(reason: string) {
   const refused = { ok: false, kind: 'no-cluster', reason } as const;
+  const refusedLine = { ...refused, from: null, to: null, at: 0 };
   const unmet = { met: false, kind: 'no-cluster', at: 0, why: reason } as const;
   return {
     begin: { linked: false },
@@ -187,8 +177,8 @@ export function crashFallbacks(reason: string) {
     heard: undefined,
     until: unmet,
     reach: unmet,
-    run: { ...refused, from: null, to: null, at: 0 },
-    runSetup: { ...refused, from: null, to: null, at: 0 },
+    run: refusedLine,
+    runSetup: refusedLine,
     give: refused,
     'program.start': refused,
     'program.move': refused,
@@ -210,7 +200,7 @@ export function crashFallbacks(reason: string) {
     inside: null,
     'histories.list': [],
     'histories.prepare': undefined,
-    'histories.actAt': { answer: { ...refused, from: null, to: null, at: 0 }, switched: null },
+    'histories.actAt': { answer: refusedLine, switched: null },
     'histories.link': { ...refused, recording: null },
     'histories.backTo': refused,
     'histories.open': refused,
@@ -221,7 +211,7 @@ export function crashFallbacks(reason: string) {
     'histories.export': refused,
     'playground.rejoin': undefined,
     'playground.hold': undefined,
-    'playground.pause': { ...refused, from: null, to: null, at: 0 },
+    'playground.pause': refusedLine,
   } satisfies FallbackResults<ConductorCalls>;
 }
 

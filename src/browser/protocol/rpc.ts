@@ -32,6 +32,7 @@ interface Request {
   readonly args: readonly unknown[];
 }
 
+/** The response to the request whose id is `answer`. */
 type Answer =
   | { readonly answer: number; readonly value: unknown }
   | { readonly answer: number; readonly error: SentError };
@@ -39,7 +40,7 @@ type Answer =
 interface SentError {
   readonly name: string;
   readonly message: string;
-  readonly damage?: { readonly where: string; readonly what: string; readonly later: boolean };
+  readonly damage?: Pick<DamagedData, 'where' | 'what' | 'later'>;
 }
 
 /** Serves the calls that arrive on the port, replying to each as soon as it completes. `finish` post-processes each result. */

@@ -1,5 +1,5 @@
-// Defines the interface between `ui` and the simulation threads: what the page can read from its cluster, and what it can
-// ask the cluster to do. session.ts implements it.
+// Defines the interface between `ui` and the simulation threads: what the page can read from its cluster, and what it
+// can ask the cluster to do. page/page-session.ts implements it.
 
 import type { Mark, Marked } from '../../sim/mark.ts';
 import { t } from '../../language/translate.ts';
@@ -220,15 +220,13 @@ export type IssueResult = Read<{ readonly op: number | null }>;
 
 export type Done = Read<unknown>;
 
-export interface ClusterPlan {
+export interface ClusterPlan extends Pick<
+  ClusterInfo,
+  'stores' | 'clients' | 'seed' | 'settings' | 'isTraffic'
+> {
   readonly name?: string;
-  readonly stores: number;
-  readonly clients: number;
-  readonly seed: number;
-  readonly settings: SettingChanges;
   /** Gives the cluster a leader and some data before it is first shown. */
   readonly filled?: true;
-  readonly isTraffic?: true;
 }
 
 export interface ClusterRow extends ClusterInfo {

@@ -31,11 +31,11 @@ export interface Checkpoint {
   readonly followers: unknown;
 }
 
-/** The most records between checkpoints, except during a long wait. A reload replays them before the JIT warms up. */
+/** The most records between checkpoints, except in a long wait. A reload may replay this many with a cold JIT. */
 export const CHECKPOINT_EVERY = 50_000;
-/** At slow speeds, take checkpoints up to this many times more often, but spend at most `SHARE` of real time on them. */
+/** At slow speeds, checkpoints are up to this many times more frequent, within `MAX_TIME_SHARE` of real time. */
 const SLOW_PACE_FACTOR = 25;
-const SHARE = 0.01;
+const MAX_TIME_SHARE = 0.01;
 /** The delay before the first extra checkpoint, so that taking it does not slow down a page that has just loaded. */
 const FIRST_AFTER_MS = 10_000;
 /** Checkpoints are this many times farther apart during a long `wait`. The normal spacing applies again when it ends. */
@@ -69,13 +69,13 @@ export class CheckpointSchedule {
   /** The record count at the last checkpoint that was taken or attempted. */
   #last: number;
   readonly #timing: CheckpointTiming;
-  /** The earliest wall-clock time for an extra checkpoint, chosen to keep their cost within `SHARE` of real time. */
-  #cheapAtMs: number;
+  /** The earliest wall-clock time for an extra checkpoint, chosen to keep their cost within `MAX_TIME_SHARE`. */
+  #nextExtraMs: number;
 
   constructor(timing: CheckpointTiming) {
     this.#last = timing.last;
     this.#timing = timing;
-    this.#cheapAtMs = timing.last > 0 ? timing.wallMs() + FIRST_AFTER_MS : 0;
+    this.#nextExtraMs = timing.last > 0 ? timing.wallMs() + FIRST_AFTER_MS : 0;
   }
 
   /** Calls `take` if a checkpoint is due, and otherwise returns null. Call this only between simulation steps. */
@@ -88,11 +88,11 @@ export class CheckpointSchedule {
     const since = conductor.records - this.#last;
     if (since < (isLongWait ? every * LONG_WAIT_FACTOR : every / SLOW_PACE_FACTOR)) return null;
     const began = wallMs();
-    if (since < every && began < this.#cheapAtMs) return null;
+    if (since < every && began < this.#nextExtraMs) return null;
     this.#last = conductor.records;
     return take(conductor).finally(() => {
       const ended = wallMs();
-      this.#cheapAtMs = ended + (ended - began) / SHARE;
+      this.#nextExtraMs = ended + (ended - began) / MAX_TIME_SHARE;
     });
   }
 }
@@ -112,9 +112,9 @@ export class Checkpoints {
   #hasEnded = false;
   #stopReading: ((disks: null) => void) | null = null;
 
-  constructor(home: StoredCluster, followers: JournalReaders, options: CheckpointOptions) {
-    this.#cluster = home;
-    this.#readers = followers;
+  constructor(cluster: StoredCluster, readers: JournalReaders, options: CheckpointOptions) {
+    this.#cluster = cluster;
+    this.#readers = readers;
     this.#options = options;
     this.#schedule = new CheckpointSchedule(options);
   }
@@ -188,10 +188,7 @@ export async function checkpointBefore(
   if (database === null) return null;
   try {
     const keys = (await database.getAllKeys(STORE)) as unknown as CheckpointKey[];
-    const key = bestOf(
-      keys.filter((each) => each[0] <= at),
-      at,
-    );
+    const key = bestOf(keys, at);
     if (key === null) return null;
     const checkpoint = (await database.get(STORE, [...key])) as Checkpoint | undefined;
     if (checkpoint?.engine === engine) return checkpoint;
@@ -205,11 +202,13 @@ export async function checkpointBefore(
   }
 }
 
-/** Picks the newest checkpoint, or the previous one if that provides some recent history at little extra cost. */
+/** Picks the newest checkpoint up to `at`, or the one before it if that adds recent history at little extra cost. */
 function bestOf(keys: readonly CheckpointKey[], at: Micros): CheckpointKey | null {
-  const newest = keys.at(-1);
-  const older = keys.at(-2);
+  const usable = keys.filter(([time]) => time <= at);
+  const newest = usable.at(-1);
+  const older = usable.at(-2);
   if (newest === undefined) return null;
-  const isNear = older !== undefined && newest[1] - older[1] < FEW_RECORDS;
-  return isNear && at - newest[0] < RECENT ? older : newest;
+  const [newestAt, newestRecords] = newest;
+  const isNear = older !== undefined && newestRecords - older[1] < FEW_RECORDS;
+  return isNear && at - newestAt < RECENT ? older : newest;
 }

@@ -47,8 +47,10 @@ export const freshPlan = (
   cluster: { stores, clients, settings },
 });
 
-export const openingOf = ({ isTraffic }: ClusterEntry, filled?: true): Opening =>
-  isTraffic ? 'traffic' : filled ? 'samples' : 'empty';
+export function openingOf({ isTraffic }: ClusterEntry, filled?: true): Opening {
+  if (isTraffic) return 'traffic';
+  return filled ? 'samples' : 'empty';
+}
 
 export async function newEntry(plan: ClusterPlan, list: ClusterList | null): Promise<ClusterEntry> {
   const { stores, clients, seed, settings, isTraffic } = plan;
@@ -166,10 +168,13 @@ export class ClusterList {
     return this.#change(entry.id, (row) => row ?? entry);
   }
 
-  async #change(id: string, to: (row: ClusterEntry | null) => ClusterEntry | null): Promise<void> {
+  async #change(
+    id: string,
+    update: (row: ClusterEntry | null) => ClusterEntry | null,
+  ): Promise<void> {
     const { store, done } = this.#database.transaction('clusters', 'readwrite');
     const change = store.get(id).then(async (row) => {
-      const changed = to(isEntry(row) ? row : null);
+      const changed = update(isEntry(row) ? row : null);
       if (changed !== null) await store.put(changed, id);
     });
     await Promise.all([change, done]);
@@ -236,11 +241,11 @@ export class ClusterList {
 
 /**
  * Opens the list, and recreates it if it is unreadable. A cluster that has databases but no row is added back, and
- * `found` counts those clusters. `own` is the row of the cluster that runs in this tab. Throws DamagedData if a newer
+ * `found` counts those clusters. `running` is the row of this tab's cluster. Throws DamagedData if a newer
  * version of Loom wrote the list.
  */
 export async function openRepairedList(
-  own: ClusterEntry | null = null,
+  running: ClusterEntry | null = null,
 ): Promise<{ list: ClusterList; found: number }> {
   let list = await unlessDamaged(ClusterList.open());
   if (list === null) {
@@ -248,7 +253,7 @@ export async function openRepairedList(
     list = await ClusterList.open();
   }
   try {
-    if (own !== null) await list.put(own);
+    if (running !== null) await list.put(running);
     return { list, found: await findClusters(list) };
   } catch (error) {
     list.close();

@@ -281,11 +281,9 @@ export class DiskLog {
 }
 
 function addTo(writes: Writes, disk: string, ops: readonly DiskOp[]): void {
-  const known = writes.get(disk);
-  if (known !== undefined) return known.add(ops);
-  const fresh = new FinalWrites();
-  fresh.add(ops);
-  writes.set(disk, fresh);
+  const coalesced = writes.get(disk) ?? new FinalWrites();
+  coalesced.add(ops);
+  writes.set(disk, coalesced);
 }
 
 /** Reapplies the log to the disks after a reload, skipping missing disks. Returns the later of the log's time and `clock`. */

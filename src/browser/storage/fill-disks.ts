@@ -44,8 +44,8 @@ async function writeAll(
   disks: readonly { readonly rows: number; readonly write: () => Promise<void> }[],
   onFilling?: OnFilling,
 ): Promise<void> {
-  const of = disks.reduce((sum, { rows }) => sum + rows, 0);
-  if (of < MIN_ROWS_FOR_PROGRESS) {
+  const total = disks.reduce((sum, { rows }) => sum + rows, 0);
+  if (total < MIN_ROWS_FOR_PROGRESS) {
     const written = await Promise.allSettled(disks.map(({ write }) => write()));
     for (const disk of written) if (disk.status === 'rejected') throw disk.reason;
     return;
@@ -53,7 +53,7 @@ async function writeAll(
   try {
     let done = 0;
     for (const { rows, write } of disks) {
-      onFilling?.({ done, of });
+      onFilling?.({ done, of: total });
       await write();
       done += rows;
     }

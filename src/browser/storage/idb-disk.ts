@@ -1,8 +1,8 @@
 // Stores a node's disk in IndexedDB, as one database with an object store per kind of key, so that it can be browsed in
 // the developer tools. Each window (a slice of virtual time) is one transaction, which holds that window's writes and
-// records its bounds. sim/memory-disk.ts is the in-memory equivalent. (determinism.md#disk-commits, #power-cuts) Column
-// family keys are stored as binary, which IndexedDB orders bytewise. Other keys and all values are stored as readable
-// plain data.
+// records its bounds (determinism.md#disk-commits, #power-cuts). Column family keys are stored as binary, which
+// IndexedDB orders bytewise. Other keys and all values are stored as readable plain data. sim/memory-disk.ts is the
+// in-memory equivalent.
 // Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import { unwrap, type IDBPDatabase } from 'idb';
@@ -195,18 +195,12 @@ export async function changeDisk(name: string, ops: readonly DiskOp[]): Promise<
 }
 
 function apply(rows: IDBObjectStore, op: DiskOp): void {
-  switch (op.type) {
-    case 'put':
-      rows.put(op.value, storedKey(op.store, op.key));
-      return;
-    case 'delete':
-      rows.delete(storedKey(op.store, op.key));
-      return;
-    case 'delete-range': {
-      const range = rangeOf(op.store, op.from, op.to);
-      if (range === null) rows.clear();
-      else if (range !== 'empty') rows.delete(range);
-    }
+  if (op.type === 'put') rows.put(op.value, storedKey(op.store, op.key));
+  else if (op.type === 'delete') rows.delete(storedKey(op.store, op.key));
+  else {
+    const range = rangeOf(op.store, op.from, op.to);
+    if (range === null) rows.clear();
+    else if (range !== 'empty') rows.delete(range);
   }
 }
 

@@ -30,12 +30,12 @@ function webLocks(manager: LockManager): Locks {
         signal?.throwIfAborted();
         // Do not use the lock manager's own `signal` option, which misses an abort while the request is in flight.
         signal?.addEventListener('abort', () => reject(new DOMException('', 'AbortError')));
-        const held = () =>
+        const onGranted = () =>
           new Promise<void>((release) => {
             if (signal?.aborted === true) release();
             else resolve(release);
           });
-        manager.request(name, { mode: 'exclusive' }, held).catch(reject);
+        manager.request(name, { mode: 'exclusive' }, onGranted).catch(reject);
       }),
     async held() {
       const { held = [] } = await manager.query();
@@ -77,14 +77,14 @@ interface ClaimOptions {
 export async function claim(
   locks: Locks,
   name: string,
-  { onLost = () => undefined, signal: limit }: ClaimOptions = {},
+  { onLost = () => undefined, signal: timeout }: ClaimOptions = {},
 ): Promise<LockClaim> {
   const channel = new BroadcastChannel(CHANNEL);
   const giveUp = new AbortController();
   const { signal } = giveUp;
   const stopWaiting = (): void => giveUp.abort('unanswered');
-  const timer = limit === undefined ? setTimeout(stopWaiting, CLAIM_TIMEOUT_MS) : undefined;
-  limit?.addEventListener('abort', stopWaiting);
+  const timer = timeout === undefined ? setTimeout(stopWaiting, CLAIM_TIMEOUT_MS) : undefined;
+  timeout?.addEventListener('abort', stopWaiting);
   let isOwner = false;
   channel.addEventListener('message', ({ data }: MessageEvent<Record<string, string>>) => {
     if (isOwner && data['wanted'] === name) channel.postMessage({ owned: name });

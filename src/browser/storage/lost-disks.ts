@@ -63,9 +63,9 @@ export function availableData(disks: readonly FoundDisk[]): 'all' | 'some' | 'no
 export function withRecoveredPd(disks: readonly FoundDisk[]): FoundDisk[] {
   const stores = imagesOf(disks).flatMap(([node, image]) => (isStore(node) ? [image] : []));
   const members = disks.filter(({ node }) => isPdNode(node));
-  const gone = lostDisksOf(members).length;
-  const survivors = members.filter(({ state }) => state !== 'destroyed').length - gone;
-  const isLost = gone > 0 && survivors * 2 <= members.length;
+  const lostCount = lostDisksOf(members).length;
+  const survivors = members.filter(({ state }) => state !== 'destroyed').length - lostCount;
+  const isLost = lostCount > 0 && survivors * 2 <= members.length;
   return disks.map((disk) =>
     isPdNode(disk.node) && isLost && stores.length > 0
       ? { ...disk, state: 'whole', image: recoveredPd(stores) }

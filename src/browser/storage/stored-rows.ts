@@ -53,7 +53,7 @@ export async function sizeUnder(prefix: string): Promise<number | null> {
     let bytes = 0;
     for (const name of await databasesUnder(prefix))
       for (const [, rows] of await rowsOf(name))
-        for (const row of rows) bytes += JSON.stringify(readable(row)).length;
+        for (const row of rows) bytes += JSON.stringify(jsonSafe(row)).length;
     return bytes;
   } catch {
     return null;
@@ -66,7 +66,7 @@ export async function dumpUnder(...prefixes: readonly string[]): Promise<string>
   for (const name of await databasesUnder(...prefixes)) {
     try {
       const stores = Object.fromEntries(
-        (await rowsOf(name)).map(([store, rows]) => [store, rows.map(readable)]),
+        (await rowsOf(name)).map(([store, rows]) => [store, rows.map(jsonSafe)]),
       );
       databases.push({ name, stores });
     } catch (error) {
@@ -77,28 +77,17 @@ export async function dumpUnder(...prefixes: readonly string[]): Promise<string>
 }
 
 /** Replaces anything that JSON cannot represent with a description. */
-function readable(value: unknown): unknown {
-  switch (typeof value) {
-    case 'string':
-    case 'boolean':
-      return value;
-    case 'number':
-      return Number.isFinite(value) ? value : { strange: `${value}` };
-    case 'object':
-      return value === null ? null : readableObject(value);
-    default:
-      return { strange: typeof value };
-  }
-}
-
-function readableObject(value: object): unknown {
+function jsonSafe(value: unknown): unknown {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
+  if (typeof value === 'number') return Number.isFinite(value) ? value : { strange: `${value}` };
+  if (typeof value !== 'object') return { strange: typeof value };
   if (value instanceof ArrayBuffer) return { bytes: hex(new Uint8Array(value)) };
   if (ArrayBuffer.isView(value))
     return { bytes: hex(new Uint8Array(value.buffer, value.byteOffset, value.byteLength)) };
-  if (Array.isArray(value)) return value.map(readable);
+  if (Array.isArray(value)) return value.map(jsonSafe);
   if (Object.getPrototypeOf(value) !== Object.prototype)
     return { strange: Object.prototype.toString.call(value) };
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, readable(field)]));
+  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, jsonSafe(field)]));
 }
 
 const hex = (bytes: Uint8Array): string =>

@@ -1,28 +1,22 @@
 // Defines the components of the cluster that is active in this thread, and helpers that update them.
 
-import type { LabCore } from '../../lab/core/lab-core.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { LiveCluster } from './live-cluster.ts';
-import type { Judging } from './judging.ts';
 import type { Playback } from './playback.ts';
 import type { WatchedCondition } from './watched-condition.ts';
-import type { Activity } from './activity.ts';
 import type { Readers } from './readers.ts';
-import type { Savepoints } from './savepoints.ts';
 
-export interface ActiveCluster {
-  readonly lab: LabCore;
+export interface ActiveCluster extends Pick<
+  Readers,
+  'lab' | 'underWay' | 'judging' | 'savepoints'
+> {
   /** Replaced when a history that started in memory is written to IndexedDB. */
   live: LiveCluster;
   /** The engine version that an older history is upgraded to when it resumes. */
   readonly edition: number;
   /** The number of calls that are advancing time. */
-  movers: number;
+  advancingCalls: number;
   readonly readers: Readers;
-  /** Tracks whether any message or disk write is in flight. */
-  readonly underWay: Activity;
-  readonly judging: Judging;
-  readonly savepoints: Savepoints;
   /** The recording that is being played back, if any. */
   playback: Playback | null;
   /** The wait condition that animation frames are advancing time toward, if any. */
@@ -39,7 +33,7 @@ export function goLive(running: ActiveCluster): void {
 
 /** Records that a call has started or stopped advancing time. */
 export function setAdvancing(running: ActiveCluster, isAdvancing: boolean): void {
-  running.movers += isAdvancing ? 1 : -1;
+  running.advancingCalls += isAdvancing ? 1 : -1;
   running.live.moves(isAdvancing);
 }
 
@@ -47,7 +41,7 @@ export function setAdvancing(running: ActiveCluster, isAdvancing: boolean): void
 export function replaceLive(running: ActiveCluster, live: LiveCluster): void {
   running.live = live;
   running.lab.attach(live.conductor);
-  for (let mover = 0; mover < running.movers; mover++) live.moves(true);
+  for (let call = 0; call < running.advancingCalls; call++) live.moves(true);
   if (running.playback === null) live.conductor.goLive(running.edition);
   else running.playback.attach(live.conductor);
 }

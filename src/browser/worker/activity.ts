@@ -22,8 +22,7 @@ export class Activity {
     this.#until = until;
   }
 
-  add(record: JournalRecord): void {
-    const { event } = record;
+  add({ event }: JournalRecord): void {
     switch (event.type) {
       case 'network/sent': {
         if (isBackground(event.message)) return;

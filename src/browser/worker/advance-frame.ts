@@ -5,18 +5,13 @@
 import type { Goal } from '../../lab/conditions/goal.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Judging } from './judging.ts';
 import type { FrameStep } from '../protocol/pace.ts';
-import type { Playback } from './playback.ts';
-import type { Activity } from './activity.ts';
+import type { ActiveCluster } from './active-cluster.ts';
 
-export interface FrameContext {
+export interface FrameContext extends Readonly<
+  Pick<ActiveCluster, 'playback' | 'underWay' | 'judging'>
+> {
   readonly conductor: Conductor;
-  /** The recording that is being played back, if any. */
-  readonly playback: Playback | null;
-  /** Tracks whether any message or disk write is in flight. */
-  readonly underWay: Activity;
-  readonly judging: Judging;
   /** The condition that time is advancing toward, if any. Time stops when it is met or times out. */
   readonly goal: Goal | null;
 }
@@ -32,13 +27,14 @@ export async function pumpStep(context: FrameContext, { by, idleBy }: FrameStep)
   if (end !== 'went') return end === 'there';
   const limit = goal?.limit ?? Infinity;
   const idleEnd = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1, limit);
-  const known = judging.violations.length;
-  const busy = () => underWay.at(conductor.now) || judging.violations.length > known;
-  if (idleEnd > conductor.now && !busy())
-    await conductor.advance(idleEnd, () => goal?.look() === true || busy());
+  const violationsBefore = judging.violations.length;
+  const isBusy = () => underWay.at(conductor.now) || judging.violations.length > violationsBefore;
+  if (idleEnd > conductor.now && !isBusy())
+    await conductor.advance(idleEnd, () => goal?.look() === true || isBusy());
   return goal?.isOverAt(conductor.now) ?? false;
 }
 
+/** At maximum speed, the wall-clock time that one frame may use, and the first amount of virtual time to try. */
 const BUDGET_MS = 14;
 const FIRST_CHUNK: Micros = 20_000;
 
@@ -63,8 +59,8 @@ const WATCHED_CHUNK: Micros = 1000;
 
 async function advance(context: FrameContext, to: Micros): Promise<End> {
   const { conductor, playback, judging, goal } = context;
-  const known = judging.violations.length;
-  const isViolated = () => judging.violations.length > known;
+  const violationsBefore = judging.violations.length;
+  const isViolated = () => judging.violations.length > violationsBefore;
   if (goal !== null) {
     await conductor.advance(Math.min(to, goal.limit), () => goal.look() || isViolated());
     if (goal.isOverAt(conductor.now)) return 'there';

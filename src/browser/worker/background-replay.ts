@@ -44,10 +44,10 @@ export interface ReplayContext {
   surroundings(readers: Readers): ClusterEnv;
 }
 
-type Live = Pick<Readers, 'lab' | 'savepoints'>;
+type LiveReaders = Pick<Readers, 'lab' | 'savepoints'>;
 
 /** Restores the readers and disks from the last savepoint before `instant`. The returned `start` resumes from there. */
-function restore(cluster: ReplayContext, live: Live, recording: Recording, instant: Micros) {
+function restore(cluster: ReplayContext, live: LiveReaders, recording: Recording, instant: Micros) {
   const readers = cluster.newReaders(live.savepoints.before(instant));
   const point = readers.savepoints.newest;
   const hosts = memoryHosts({ images: point?.disks ?? recording.base ?? [] });
@@ -70,7 +70,7 @@ const MIN_REPLAY = 100;
 const MAX_REPLAY = 300_000;
 
 /** Takes savepoints up to just before a point in the past, so that branching from there needs almost no replay. */
-export async function prepare(cluster: ReplayContext, live: Live, cut: Cut): Promise<void> {
+export async function prepare(cluster: ReplayContext, live: LiveReaders, cut: Cut): Promise<void> {
   const recording = live.lab.conductor.recording();
   const { records, now } = live.lab.conductor;
   const from = live.savepoints.before(cut.at).newest?.records ?? 0;
@@ -93,9 +93,9 @@ export async function prepare(cluster: ReplayContext, live: Live, cut: Cut): Pro
 /** Replays the cluster to `destination` in memory. Throws ReplayRefused, or whatever `onProgress` throws. */
 export async function replayInBackground(
   cluster: ReplayContext,
-  live: Live,
+  live: LiveReaders,
   destination: Destination,
-  onProgress: (done: Micros, of: Micros) => Promise<void>,
+  onProgress: (done: Micros, total: Micros) => Promise<void>,
 ): Promise<BackgroundReplay> {
   const { recording, cut } = destination;
   const divergesAt = divergenceTime(live.lab.conductor.recording(), destination);

@@ -62,12 +62,10 @@ export async function restartTraffic(
   // A history that started from stored disks has no load command to repeat, so use the default traffic.
   if (isTraffic && newest.size === 0)
     newest.set('c1', { type: 'load', client: 'c1', load: FIRST_TRAFFIC });
-  for (const command of newest.values())
-    if (
-      command.type === 'load' &&
-      command.load.kind === 'traffic' &&
-      command.load.duration === null
-    )
+  for (const command of newest.values()) {
+    if (command.type !== 'load' || command.load.kind !== 'traffic') continue;
+    if (command.load.duration === null)
       await lab.give(command, { mark: { role: 'setup', isOpening: true } });
+  }
   outbox.flush(lab.conductor.now);
 }

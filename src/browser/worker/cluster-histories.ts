@@ -65,7 +65,7 @@ interface Cluster extends ReplayContext {
   readonly outbox: RecordOutbox;
   set(change: Partial<EngineState>): void;
   sent(): Promise<unknown> | null;
-  progress(quietMs: number): (done: Micros, of: Micros, whose?: RerunKind) => Promise<void>;
+  progress(quietMs: number): (done: Micros, total: Micros, whose?: RerunKind) => Promise<void>;
   enter(replay: BackgroundReplay, live: LiveCluster): ActiveCluster;
   stop(running: ActiveCluster): Promise<void>;
 }
@@ -114,8 +114,9 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
 
   /** Prevents any history of this cluster from branching off before the current moment, where a challenge begins. */
   fence(): void {
-    this.#mover.fence = this.#cluster.running?.lab.conductor.stand.at ?? null;
-    this.#mover.fenced = this.#cluster.running?.lab.conductor.commands.length ?? 0;
+    const conductor = this.#cluster.running?.lab.conductor;
+    this.#mover.fence = conductor?.stand.at ?? null;
+    this.#mover.setupCommands = conductor?.commands.length ?? 0;
   }
 
   /** Runs a command at a point in the past. This starts a new history, unless the command is rejected or is only a query. */
@@ -176,12 +177,13 @@ const TRIAL_QUIET_MS = 2000;
 
 /** Moves the cluster from one history to another. */
 class HistoryMover {
+  /** Resolves once the new history's disks are written. */
   settling: Promise<void> = Promise.resolve();
   /** The cluster's new list entry while a new history's disks are being written. That history already counts as running. */
   entering: ClusterEntry | null = null;
   /** The virtual time at which a challenge begins, and the number of commands in its setup script. */
   fence: Micros | null = null;
-  fenced = 0;
+  setupCommands = 0;
   readonly #cluster: Cluster;
   readonly #storage: HistoryStorage;
 
@@ -193,7 +195,7 @@ class HistoryMover {
   /** Returns why a history cannot branch off at this instant after this many commands, or null if it can. */
   fenceProblem(at: Micros, commands: number): Refused | null {
     if (this.fence === null) return null;
-    if (at < this.fence || commands < this.fenced)
+    if (at < this.fence || commands < this.setupCommands)
       return refuse(
         t('The challenge begins at {time} s. You can change only what comes after that.', {
           time: clock(this.fence),
@@ -201,12 +203,11 @@ class HistoryMover {
         'challenge-forbids',
       );
     // Refuse if the page may have dropped old records, because it needs all of them to score the challenge.
-    return (this.#cluster.running?.lab.conductor.records ?? 0) > RECORDS_KEPT
-      ? refuse(
-          t('This attempt has run too long to change its past. Start the challenge again.'),
-          'challenge-forbids',
-        )
-      : null;
+    if ((this.#cluster.running?.lab.conductor.records ?? 0) <= RECORDS_KEPT) return null;
+    return refuse(
+      t('This attempt has run too long to change its past. Start the challenge again.'),
+      'challenge-forbids',
+    );
   }
 
   async draft(destination: Destination): Promise<Read<{ readonly draft: ReplayedDraft }>> {
@@ -216,8 +217,8 @@ class HistoryMover {
     try {
       const whose = destination.isTrial ? 'trial' : 'opened';
       const progress = cluster.progress(destination.isTrial ? TRIAL_QUIET_MS : QUIET_MS);
-      const replay = await replayInBackground(cluster, old, destination, (done, of) =>
-        progress(done, of, whose),
+      const replay = await replayInBackground(cluster, old, destination, (done, total) =>
+        progress(done, total, whose),
       );
       const { conductor, dropped, readers } = replay;
       const kept = destination.without ?? conductor.commands.length;
@@ -240,16 +241,15 @@ class HistoryMover {
     store: () => Promise<Read<T>>,
   ): Promise<Read<T>> {
     const cluster = this.#cluster;
+    const closed = () => refuse(t('This cluster is no longer open here.'), 'no-cluster');
     return old.lab.serve(async () => {
-      if (cluster.running !== old)
-        return refuse(t('This cluster is no longer open here.'), 'no-cluster');
+      if (cluster.running !== old) return closed();
       // Send the page all pending records first, because it keeps the ones that both histories share.
       cluster.outbox.flush(old.lab.conductor.now);
       await cluster.sent();
       const stored = await store().catch((error: unknown) => storageRefusal(error, cluster));
       if (!stored.ok) return stored;
-      if (cluster.running !== old)
-        return refuse(t('This cluster is no longer open here.'), 'no-cluster');
+      if (cluster.running !== old) return closed();
       const running = cluster.enter(replay, inMemory(replay.conductor));
       this.entering = nextGeneration(this.#storage.entry());
       this.settling = running.lab
@@ -300,10 +300,10 @@ class HistoryMover {
     environment: ClusterEnv,
   ): Promise<void> {
     const entry = this.#storage.entry();
-    const home = { entry: nextGeneration(entry), session };
-    await dropGeneration(home);
-    const live = await finishStartup(storeAndResume(home, replay, environment), async () => {
-      if (this.#cluster.running === running) await this.#storage.keep(home.entry);
+    const databases = { entry: nextGeneration(entry), session };
+    await dropGeneration(databases);
+    const live = await finishStartup(storeAndResume(databases, replay, environment), async () => {
+      if (this.#cluster.running === running) await this.#storage.keep(databases.entry);
     });
     // If the old disks cannot be deleted now, they are deleted when the cluster next starts over.
     if (await this.#resume(running, live))

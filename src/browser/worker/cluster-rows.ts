@@ -27,12 +27,8 @@ export async function listClusters(
       histories: histories.filter(({ generation }) => generation !== entry.generation),
     });
   }
-  const estimate = await estimateOf();
-  return { clusters, usage: estimate.usage ?? null, quota: estimate.quota ?? null };
-}
-
-async function estimateOf(): Promise<StorageEstimate> {
   // Insecure origins have no storage manager.
   const storage = navigator.storage as StorageManager | undefined;
-  return storage === undefined ? {} : storage.estimate().catch(() => ({}));
+  const estimate = await storage?.estimate().catch(() => null);
+  return { clusters, usage: estimate?.usage ?? null, quota: estimate?.quota ?? null };
 }

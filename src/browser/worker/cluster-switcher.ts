@@ -85,10 +85,10 @@ export class ClusterSwitcher {
   /** The cluster that the page has selected, even if it could not be opened. */
   #entry: ClusterEntry | null = null;
   /** The id of the last cluster shown outside the Traffic view. That cluster reopens when the user leaves the view. */
-  #ownId: string | null = null;
+  #userClusterId: string | null = null;
   /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
-  #held: ClusterResources | null = null;
+  #resources: ClusterResources | null = null;
   /** Reopens the cluster that the last call to `#replaceWith` replaced. */
   #reopenPrevious = (): Promise<void> => this.#openRecent();
   /** The configuration for the first cluster, used if none exists yet. */
@@ -107,7 +107,7 @@ export class ClusterSwitcher {
     this.histories = new HistoriesLoader(cluster, {
       entry: () => this.#entry,
       historyStore: (id) => this.#storeOf(id),
-      session: () => this.#held?.session ?? null,
+      session: () => this.#resources?.session ?? null,
       keep: (entry) => this.#saveEntry(entry),
     });
   }
@@ -156,22 +156,22 @@ export class ClusterSwitcher {
     }
   }
 
-  async #connectList(own: ClusterEntry | null): Promise<ClusterList> {
+  async #connectList(runningEntry: ClusterEntry | null): Promise<ClusterList> {
     this.#watch.clear();
     this.#list?.close();
     this.#interruptions.delete('lost');
-    const { list, found } = await openRepairedList(own);
+    const { list, found } = await openRepairedList(runningEntry);
     this.#list = list;
     await this.#watch.add(LIST_NAME);
     if (found > 0) this.#cluster.notice({ kind: 'clusters-found', count: found });
     return list;
   }
 
-  async #connectSession(held: ClusterResources, id: string): Promise<SessionDb> {
-    held.session?.close();
-    held.session = await openSession(id);
+  async #connectSession(resources: ClusterResources, id: string): Promise<SessionDb> {
+    resources.session?.close();
+    resources.session = await openSession(id);
     await this.#watch.add(sessionName(id));
-    return held.session;
+    return resources.session;
   }
 
   /** Records that a database was lost or is about to be upgraded, at any time. Returns true if `recover` must run. */
@@ -230,7 +230,7 @@ export class ClusterSwitcher {
           await storeAgain(cluster, running, { entry, reconnect, keep });
         });
         // The lock may have been lost along with the databases, so claim it again.
-        if (this.#held !== null) await this.#claim(entry);
+        if (this.#resources !== null) await this.#claim(entry);
       }
     } catch (error) {
       this.#switchToMemory(reasonOf(error));
@@ -249,7 +249,7 @@ export class ClusterSwitcher {
   async #reconnect(entry: ClusterEntry): Promise<SessionDb> {
     const list = await this.#connectList(entry);
     await list.setRecent(entry.id);
-    return this.#connectSession(must(this.#held, 'a stored cluster'), entry.id);
+    return this.#connectSession(must(this.#resources, 'a stored cluster'), entry.id);
   }
 
   /**
@@ -258,7 +258,8 @@ export class ClusterSwitcher {
    */
   async refresh(): Promise<void> {
     const id = this.#entry?.id;
-    if (this.#held !== null && id !== undefined) await this.#watch.addIfThere(historyDbName(id));
+    if (this.#resources !== null && id !== undefined)
+      await this.#watch.addIfThere(historyDbName(id));
     const entries = (await this.#list?.all().catch(() => null)) ?? [];
     const otherClusters = entries.filter((entry) => entry.id !== id).length;
     if (otherClusters !== this.#cluster.state.otherClusters) this.#cluster.set({ otherClusters });
@@ -267,7 +268,7 @@ export class ClusterSwitcher {
   #show(entry: ClusterEntry): void {
     this.#entry = entry;
     this.#parked.delete(entry.id);
-    if (!entry.isTraffic) this.#ownId = entry.id;
+    if (!entry.isTraffic) this.#userClusterId = entry.id;
     this.#cluster.set({ cluster: infoOf(entry) });
   }
 
@@ -286,9 +287,9 @@ export class ClusterSwitcher {
   #release(): void {
     for (const name of [sessionName, historyDbName])
       this.#watch.remove(name(this.#entry?.id ?? ''));
-    this.#held?.session?.close();
-    this.#held?.release();
-    this.#held = null;
+    this.#resources?.session?.close();
+    this.#resources?.release();
+    this.#resources = null;
   }
 
   /**
@@ -297,19 +298,19 @@ export class ClusterSwitcher {
    */
   async #withLock(
     entry: ClusterEntry,
-    work: (home: StoredCluster) => Promise<void>,
+    work: (databases: StoredCluster) => Promise<void>,
   ): Promise<void> {
     this.#show(entry);
     this.#cluster.set({ phase: { name: 'starting' } });
-    const held = await this.#claim(entry);
-    if (held === null) return;
+    const resources = await this.#claim(entry);
+    if (resources === null) return;
     // Add a new cluster to the list only after acquiring its lock. For an existing cluster, recheck its entry, because
     // another tab may have changed it before this tab got the lock.
     if (entry.starting === true) await this.#list?.put(entry);
     else if ((await this.#list?.isCurrent(entry)) === false)
       return this.#close().then(() => this.#openRecent(entry.id));
     try {
-      await work({ entry, session: await this.#connectSession(held, entry.id) });
+      await work({ entry, session: await this.#connectSession(resources, entry.id) });
       // Ignore a failure, such as full storage. At worst, Loom forgets which cluster was opened last.
       if (!entry.isTraffic) await this.#list?.setRecent(entry.id).catch(() => undefined);
     } catch (error) {
@@ -320,14 +321,14 @@ export class ClusterSwitcher {
 
   /** Acquires the cluster's lock. On failure, stops the cluster, shows the reason and returns null. */
   async #claim(entry: ClusterEntry): Promise<ClusterResources | null> {
-    this.#held?.release();
+    this.#resources?.release();
     this.#locks.cancelWait();
     const claimed = await this.#locks.claim(entry, () => this.#giveUp());
     if (claimed.status === 'owned') this.#giveUp();
     if (claimed.status === 'unanswered') void this.#waitForLock(entry);
     if (claimed.status !== 'granted') return null;
-    this.#held = { release: claimed.release, session: this.#held?.session ?? null };
-    return this.#held;
+    this.#resources = { release: claimed.release, session: this.#resources?.session ?? null };
+    return this.#resources;
   }
 
   /** Opens the cluster once its lock is free. This is never awaited, so the page can open another cluster in the meantime. */
@@ -354,21 +355,18 @@ export class ClusterSwitcher {
   async #open(entry: ClusterEntry): Promise<void> {
     const next = nextGeneration(entry);
     try {
-      await this.#withLock(entry, async (home) => {
+      await this.#withLock(entry, async (databases) => {
         const freshStart = {
           prepare: async () => {
-            await retireGenerations(home.session, entry);
-            return { ...home, entry: next };
+            await retireGenerations(databases.session, entry);
+            return { ...databases, entry: next };
           },
-          flip: () => this.#commitGeneration(home, next),
+          flip: () => this.#commitGeneration(databases, next),
         };
-        const move = {
-          historyStore: this.#storeOf(entry.id),
-          from: home,
-          generation: next.generation,
-        };
+        const historyStore = this.#storeOf(entry.id);
+        const move = { historyStore, from: databases, generation: next.generation };
         if (!(await finishMove(this.#cluster, move, freshStart)))
-          await this.#cluster.reopen(entry, home, freshStart);
+          await this.#cluster.reopen(entry, databases, freshStart);
         if (entry.isTraffic || entry.resumesTraffic)
           await (await import('./choose-traffic.ts')).restartTraffic(this.#cluster, entry);
         this.#cluster.left.delete(entry.id);
@@ -404,10 +402,10 @@ export class ClusterSwitcher {
   }
 
   #beginNew(entry: ClusterEntry, filled?: true): Promise<void> {
-    return this.#begin(entry, (home) => {
+    return this.#begin(entry, (databases) => {
       const start = (environment: ClusterEnv) =>
         startNew(
-          home,
+          databases,
           freshPlan(entry, this.#cluster.edition),
           environment,
           openingOf(entry, filled),
@@ -431,7 +429,7 @@ export class ClusterSwitcher {
   /** Starts a new cluster. `start` receives its storage location, or null if the page runs in memory only. */
   async #begin(
     entry: ClusterEntry,
-    start: (home: StoredCluster | null) => Promise<void>,
+    start: (databases: StoredCluster | null) => Promise<void>,
   ): Promise<void> {
     if (this.#list === null) {
       this.#show(entry);
@@ -444,12 +442,14 @@ export class ClusterSwitcher {
   async list(): ReturnType<Clusters['list']> {
     const isHeld = this.#list && (await this.#locks.held());
     // Exclude this tab's own lock, which it keeps even after its cluster has failed.
-    const isElsewhere = (id: string) =>
-      isHeld?.(id) === true && !(this.#held !== null && this.#entry?.id === id);
+    const isOwnLock = (id: string) => this.#resources !== null && this.#entry?.id === id;
     return listClusters(await this.#entries(), {
       isStored: this.#list !== null,
       historyStore: this.#storeOf,
-      open: (id) => (this.#isHere(id) ? 'here' : isElsewhere(id) ? 'elsewhere' : 'no'),
+      open: (id) => {
+        if (this.#isRunningHere(id)) return 'here';
+        return isHeld?.(id) === true && !isOwnLock(id) ? 'elsewhere' : 'no';
+      },
     });
   }
 
@@ -458,7 +458,7 @@ export class ClusterSwitcher {
     return this.#list?.all() ?? parked.concat(this.#entry ?? []);
   }
 
-  #isHere(id: string): boolean {
+  #isRunningHere(id: string): boolean {
     return this.#entry?.id === id && this.#cluster.running !== null;
   }
 
@@ -549,6 +549,7 @@ export class ClusterSwitcher {
     });
   }
 
+  /** Remembers where the open cluster is, so that it can later resume without a simulated power cut. */
   #park(): void {
     const { running } = this.#cluster;
     if (this.#entry === null || running === null) return;
@@ -570,9 +571,10 @@ export class ClusterSwitcher {
 
   async leaveTraffic(): Promise<Done> {
     const entries = await this.#entries();
-    const own =
-      entries.find(({ id }) => id === this.#ownId) ?? (await recentOutsideTraffic(this.#list));
-    return this.#switchTo(own ?? this.#first);
+    const previous =
+      entries.find(({ id }) => id === this.#userClusterId) ??
+      (await recentOutsideTraffic(this.#list));
+    return this.#switchTo(previous ?? this.#first);
   }
 
   #switchTo(next: ClusterEntry | ClusterPlan): Promise<Done> {
@@ -591,7 +593,7 @@ export class ClusterSwitcher {
     }
     const entry = await this.#list?.get(id);
     if (!entry) return clusterGone();
-    if (this.#isHere(id)) return DONE;
+    if (this.#isRunningHere(id)) return DONE;
     if (isSwitch) this.#park();
     else this.#cluster.left.delete(id);
     return this.#openInstead(entry);
@@ -619,7 +621,7 @@ export class ClusterSwitcher {
     await this.#showDeleted();
     claimed.release();
     const { stores, clients, seed, settings } = entry;
-    if (isOurs && entry.isTraffic) await this.#openRecent(this.#ownId);
+    if (isOurs && entry.isTraffic) await this.#openRecent(this.#userClusterId);
     else if (isOurs) await this.#createOrFallBack({ stores, clients, seed, settings });
     return DONE;
   }
@@ -655,14 +657,14 @@ export class ClusterSwitcher {
       return DONE;
     }
     const begin = () =>
-      this.#withLock(entry, async (home) => {
+      this.#withLock(entry, async (databases) => {
         await cancelMove(this.#storeOf(entry.id), next.generation);
-        await retireGenerations(home.session, entry);
-        const empty = { ...home, entry: next };
+        await retireGenerations(databases.session, entry);
+        const empty = { ...databases, entry: next };
         const plan = freshPlan(entry, this.#cluster.edition);
         await this.#cluster.run((environment) =>
           finishStartup(startNew(empty, plan, environment, openingOf(entry, filled)), () =>
-            this.#commitGeneration(home, next),
+            this.#commitGeneration(databases, next),
           ),
         );
       });
@@ -687,9 +689,9 @@ export class ClusterSwitcher {
   ): Promise<ImportAnswer> {
     const entry = await entryForRecording(opened.recording, name, this.#list);
     const found: { differs?: Divergence } = {};
-    const start = async (home: StoredCluster | null): Promise<void> => {
+    const start = async (databases: StoredCluster | null): Promise<void> => {
       const { id } = entry;
-      const target = { cluster: this.#cluster, historyStore: this.#storeOf(id), id, home };
+      const target = { cluster: this.#cluster, historyStore: this.#storeOf(id), id, databases };
       const { startRecording } = await this.#cluster.loadDeferred();
       const differs = await startRecording(opened, from, target);
       if (differs !== null) found.differs = differs;
@@ -707,9 +709,8 @@ export class ClusterSwitcher {
   /** Creates a cluster from a shared link, by replaying the link's recording to its end. */
   async openMoment(moment: LinkedMoment): Promise<Done> {
     const done = await this.openRecording(moment, 'end');
-    return done.ok
-      ? done
-      : refuse(paragraph([t('This version of Loom cannot replay it.'), done.reason]), done.kind);
+    if (done.ok) return done;
+    return refuse(paragraph([t('This version of Loom cannot replay it.'), done.reason]), done.kind);
   }
 
   history(id: string, key: string): ReturnType<Clusters['history']> {

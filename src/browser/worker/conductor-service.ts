@@ -110,7 +110,7 @@ class ConductorService {
   /** The number of calls in progress. Frames do not advance time while it is nonzero. */
   #activeCalls = 0;
   /** The calls that report cluster state. Their responses are held back until that state is stored. */
-  readonly #lab = this.#labCalls();
+  readonly #stateCalls = this.#newStateCalls();
 
   constructor(port: Port, options: ServiceOptions) {
     const { loom, build, engine, spawn, locks = browserLocks() } = options;
@@ -181,8 +181,8 @@ class ConductorService {
 
   /** Delays a response until the state that it reports is stored. Ordinary frames report nothing, so they are not delayed. */
   async finish(call: string, value: unknown): Promise<unknown> {
-    const reportsState = call === 'pump' ? value !== NOT_ENDED : call in this.#lab;
-    if (!reportsState || (call === 'export' && this.#stuck !== null)) return value;
+    const reportsState = call === 'pump' ? value !== NOT_ENDED : call in this.#stateCalls;
+    if (!reportsState || (call === 'export' && this.#stuckCluster !== null)) return value;
     if (STORES_NOTHING.has(call) && isStorageRefusing(this.#cluster.state)) return value;
     try {
       await this.#cluster.sent();
@@ -217,7 +217,7 @@ class ConductorService {
       'playground.pause': async (on) =>
         (await this.#follower?.order({ type: 'pause', on })) ?? noCluster()['playground.pause'],
       'playground.hold': (on) => this.#follower?.hold(on),
-      pump: (stretch, onlyToGoal) => this.#pump(stretch, onlyToGoal),
+      pump: (step, onlyToGoal) => this.#pump(step, onlyToGoal),
       leave: () => cluster.running?.live.noteClock(true),
       heard: (count) => cluster.outbox.heard(count),
       dismiss: (notice) => cluster.dismiss(notice),
@@ -227,7 +227,7 @@ class ConductorService {
           Promise.all([this.#loadRest(), import('../../lab/explain/explain.ts')]),
         );
       },
-      ...this.#lab,
+      ...this.#stateCalls,
       // Skip the queue during a replay, so that a long history does not block access to the other clusters.
       list: () =>
         cluster.state.phase.name === 'rerunning'
@@ -251,15 +251,15 @@ class ConductorService {
       dump: () => this.#enqueue(() => switcher.dump()),
       ...historyCalls(noCluster, (work, fallback) => this.#withHistories(work, fallback)),
       fence: () => switcher.histories.loaded?.fence(),
-      inside: (asked, cut) =>
+      inside: (query, cut) =>
         cluster.running &&
-        must(this.#lazyCode, 'the inspector').inside(cluster.running, asked, cut),
+        must(this.#lazyCode, 'the inspector').inside(cluster.running, query, cut),
       nodes: () => this.#nodes(),
       terminate: (node) => this.#terminate(node),
     };
   }
 
-  #labCalls() {
+  #newStateCalls() {
     return {
       give: (command, mark, allowance) =>
         this.#withLab(
@@ -336,14 +336,14 @@ class ConductorService {
   }
 
   /** The running cluster, if it is waiting for the browser's storage. */
-  get #stuck(): ActiveCluster | null {
+  get #stuckCluster(): ActiveCluster | null {
     const { running, state } = this.#cluster;
     return isStuck(state) ? running : null;
   }
 
   /** Exports the recording without waiting for storage. If that is stuck, a command may be half done, so omit the hash. */
   async #export(): Promise<string> {
-    const recording = this.#stuck?.lab.conductor.recording();
+    const recording = this.#stuckCluster?.lab.conductor.recording();
     return recording ? writeRecording(recording) : (await this.#opened()).lab.export();
   }
 
@@ -484,7 +484,7 @@ class ConductorService {
     running.live.noteClock(false);
   }
 
-  async #pump(stretch: FrameStep | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
+  async #pump(step: FrameStep | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
     const { running } = this.#cluster;
     if (running === null || this.#activeCalls > 0 || running.lab.waits.ownsTime) return NOT_ENDED;
     if (this.#follower?.follows === true) return this.#follow(this.#follower);
@@ -498,9 +498,7 @@ class ConductorService {
         const { playback } = running;
         const goal = running.shown?.goal ?? null;
         const context = { conductor: lab.conductor, playback, underWay, judging, goal };
-        return stretch === 'max'
-          ? pumpMax(context, () => performance.now())
-          : pumpStep(context, stretch);
+        return step === 'max' ? pumpMax(context, () => performance.now()) : pumpStep(context, step);
       });
       if (ended) goLive(running);
       lab.waits.sweep();
@@ -560,19 +558,19 @@ class ConductorService {
   }
 
   /** Opens the link in the URL, falling back to the most recent cluster. */
-  async #open(asked: OpenRequest): Promise<{ linked: boolean }> {
-    const problem = clusterProblem(asked.first);
+  async #open(requested: OpenRequest): Promise<{ linked: boolean }> {
+    const problem = clusterProblem(requested.first);
     const request =
-      problem === null ? asked : { ...asked, first: { ...asked.first, settings: {} } };
+      problem === null ? requested : { ...requested, first: { ...requested.first, settings: {} } };
     const read =
       request.link === null ? null : (await this.#cluster.loadDeferred()).readLink(request.link);
     const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
     if (request.feed !== undefined) await this.#joinPlayground(request.feed, request);
     if (problem !== null) this.#cluster.notice({ kind: 'link-refused', reason: problem });
     if (read === null) return { linked: false };
-    const refused = read.ok ? done : read;
-    if (!refused.ok) this.#cluster.notice({ kind: 'link-refused', reason: refused.reason });
-    return { linked: refused.ok };
+    const result = read.ok ? done : read;
+    if (!result.ok) this.#cluster.notice({ kind: 'link-refused', reason: result.reason });
+    return { linked: result.ok };
   }
 
   /** Follows the playground, unless the URL has opened something else. If there is no playground, starts a cluster in memory. */

@@ -2,6 +2,7 @@
 // different data. The new history starts with the disks' data and any faults that were still active.
 
 import type { Plain } from '../../base/plain.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
 import { RECORDING_FORMAT, type ClusterStart } from '../../sim/recording.ts';
 import { activeFaultCommands } from '../../sim/active-faults.ts';
@@ -39,16 +40,13 @@ export async function withoutRecording(
     .filter((node) => parseNodeId(node) !== null && !planned.includes(node));
   const isStore = (node: NodeId) => parseNodeId(node)?.kind === 'store';
   const clients = plan.cluster.clients + joined.filter((node) => !isStore(node)).length;
-  const cluster = { ...withStores(plan, joined.filter(isStore)), clients };
+  const cluster = { ...withStores(plan.cluster, joined.filter(isStore)), clients };
   const recording = { format: RECORDING_FORMAT, ...plan, cluster } as const;
   return { head: { recording, build: '' }, commands: [], clock: { at: 0, after: null } };
 }
 
 /** Adds these stores to the cluster. Their labels are left empty, because PD already has them. */
-function withStores(
-  { cluster }: Pick<ClusterStart, 'cluster'>,
-  stores: readonly NodeId[],
-): ClusterStart['cluster'] {
+function withStores(cluster: ClusterConfig, stores: readonly NodeId[]): ClusterConfig {
   if (stores.length === 0) return cluster;
   const joined = [...(cluster.joined ?? []), ...stores.map((node) => [node, []] as const)];
   return { ...cluster, joined: joined.toSorted(([a], [b]) => nodeRank(a) - nodeRank(b)) };
@@ -59,17 +57,17 @@ function withStores(
  * that rejoined under its old ids could vote twice.
  */
 export async function startFromDisks(
-  home: StoredCluster,
+  databases: StoredCluster,
   { stored, disks }: Omit<ReloadState, 'checkpoint'>,
   environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const base = imagesOf(disks);
   const destroyed = disks.filter(({ state }) => state === 'destroyed').map(({ node }) => node);
   const known = disks.map(({ node }) => node);
-  const forgotten = storesOfPd(base).filter((node) => !known.includes(node));
+  const unrecorded = storesOfPd(base).filter((node) => !known.includes(node));
   const now = clusterNow(stored);
   const cluster = {
-    ...withStores({ cluster: now }, forgotten),
+    ...withStores(now, unrecorded),
     settings: validSettings(now.settings),
     begins: boundOfPd(base),
   };
@@ -80,8 +78,8 @@ export async function startFromDisks(
     commands: stored.commands,
   });
   const plan = { edition: NEWEST_EDITION, seed, cluster, base };
-  return finishStartup(startAtBeginning(home, plan, environment), async ({ conductor }) => {
-    for (const node of [...destroyed, ...lostDisksOf(disks), ...forgotten])
+  return finishStartup(startAtBeginning(databases, plan, environment), async ({ conductor }) => {
+    for (const node of [...destroyed, ...lostDisksOf(disks), ...unrecorded])
       await conductor.give({ type: 'destroy', node });
     for (const fault of faults) await conductor.give(fault);
   });

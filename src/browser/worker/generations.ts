@@ -33,7 +33,10 @@ import { DamagedData, unlessDamaged } from '../protocol/open-database.ts';
 export async function openSession(cluster: string): Promise<SessionDb> {
   const session = await unlessDamaged(SessionDb.open(cluster));
   if (session !== null) return session;
-  const history = unreadable(`session-${Date.now()}`, 'The database of its recordings is damaged.');
+  const history = unreadableHistory(
+    `session-${Date.now()}`,
+    'The database of its recordings is damaged.',
+  );
   await saveHistory(storedHistories(cluster), history, await dumpUnder(sessionName(cluster)));
   await deleteSession(cluster);
   return SessionDb.open(cluster);
@@ -83,7 +86,7 @@ export const saveHistory = (
   text: string,
 ): Promise<void> => historyStore('write', (open) => open.put(history, text));
 
-const unreadable = (key: string, problem: string): StoredHistory => ({
+const unreadableHistory = (key: string, problem: string): StoredHistory => ({
   key,
   kind: 'unreadable',
   kept: Date.now(),
@@ -124,11 +127,11 @@ export async function retireGenerations(session: SessionDb, entry: ClusterEntry)
   }
 }
 
-async function archiveGeneration(home: StoredCluster): Promise<void> {
-  const { id, generation } = home.entry;
+async function archiveGeneration(databases: StoredCluster): Promise<void> {
+  const { id, generation } = databases.entry;
   const key = `generation-${generation}`;
   const historyStore = storedHistories(id);
-  const read = await readStored(home).catch((error: unknown) => {
+  const read = await readStored(databases).catch((error: unknown) => {
     if (!(error instanceof DamagedData)) throw error;
     return refuse(error.what, 'damaged-data');
   });
@@ -150,9 +153,9 @@ async function archiveGeneration(home: StoredCluster): Promise<void> {
       writeRecording(recording),
     );
   }
-  const prefixes = prefixesOf(home.entry);
+  const prefixes = prefixesOf(databases.entry);
   const isRetired = (await databasesUnder(...prefixes)).length === 0;
-  if (isRetired && !(await home.session.has(generation))) return;
-  const dump = await dumpUnder(home.session.name, ...prefixes);
-  return saveHistory(historyStore, unreadable(key, read.reason), dump);
+  if (isRetired && !(await databases.session.has(generation))) return;
+  const dump = await dumpUnder(databases.session.name, ...prefixes);
+  return saveHistory(historyStore, unreadableHistory(key, read.reason), dump);
 }

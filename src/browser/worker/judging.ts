@@ -77,11 +77,9 @@ export class Judging {
       const { command } = event;
       if (command.type !== 'mutate' && command.type !== 'write-rule') continue;
       // Untranslated: it is only used as a set key.
-      const [name, isOn] =
-        command.type === 'mutate'
-          ? [command.rule, command.on]
-          : [`written ${command.rule}`, command.text !== null];
-      if (isOn) this.#broken.add(name);
+      const name = command.type === 'mutate' ? command.rule : `written ${command.rule}`;
+      const isBroken = command.type === 'mutate' ? command.on : command.text !== null;
+      if (isBroken) this.#broken.add(name);
       else this.#broken.delete(name);
     }
     const found = this.#observe(records);

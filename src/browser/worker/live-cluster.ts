@@ -21,19 +21,15 @@ import { Checkpoints, CheckpointSchedule, type JournalReaders } from '../storage
 import type { StoredCluster } from '../storage/cluster-list.ts';
 import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { DiskLog, LogRefused } from '../storage/disk-log.ts';
-import { browserHosts, type BrowserHosts, type NodeThread } from '../hosts/hosts.ts';
+import { browserHosts, type BrowserHosts, type HostsOptions } from '../hosts/hosts.ts';
 import { diskName, diskEpochOf, fillDisk } from '../storage/idb-disk.ts';
-import type { Locks } from '../storage/locks.ts';
 import { disksByName, fillDisks, type NamedDisks, type OnFilling } from '../storage/fill-disks.ts';
 import { HostPlacement } from '../hosts/host-placement.ts';
 import type { Savepoints } from './savepoints.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
 
 /** The services that a cluster needs from the thread it runs in. */
-export interface ClusterEnv {
-  readonly locks: Locks;
-  /** Creates a worker for a node. If null, nodes run in this thread. */
-  readonly spawn: (() => NodeThread) | null;
+export interface ClusterEnv extends Pick<HostsOptions, 'locks' | 'spawn' | 'onDeath'> {
   /** Whether nodes may run together in this thread (host-placement.ts). */
   readonly mayGather: boolean;
   /** Whether a heavy load is running. */
@@ -52,10 +48,9 @@ export interface ClusterEnv {
   readonly followers: JournalReaders;
   readonly checkpointEvery: number;
   readonly savepoints: Savepoints;
-  /** Reports replay progress, with `done` as the virtual time replayed so far and `of` as the total. */
-  readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
+  /** Reports replay progress in virtual time. `whose` is `own` after a reload, and `opened` for a recording. */
+  readonly onProgress: (whose: 'own' | 'opened', done: Micros, total: Micros) => Promise<void>;
   readonly onFilling?: OnFilling;
-  readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
   readonly onNotStored: (reason: string) => void;
   readonly onBehind: (isBehind: boolean) => void;
   readonly onInterrupted: (interruption: Interruption) => void;
@@ -94,33 +89,17 @@ export interface LiveCluster {
   stop(): Promise<void>;
 }
 
-/** Sets up checkpointing, and keeps each checkpoint as an in-memory savepoint too. `last` is the newest one's record count. */
-function checkpointsOf(
-  home: StoredCluster,
-  { followers, checkpointEvery: every, wallMs, engine, savepoints }: ClusterEnv,
-  { log, last }: { readonly log: DiskLog; readonly last: number },
-): Checkpoints {
-  return new Checkpoints(home, followers, {
-    last,
-    every,
-    wallMs,
-    engine,
-    imageOf: (disk) => log.imageOf(disk),
-    onTaken: (at, checkpoint) => savepoints.add(at, checkpoint),
-  });
-}
-
-type ClusterParts = ReturnType<typeof live>;
+type ClusterParts = ReturnType<typeof clusterParts>;
 
 /** Creates the components that every stored cluster needs, however it is started. */
-export function live(
-  home: StoredCluster,
+export function clusterParts(
+  databases: StoredCluster,
   environment: ClusterEnv,
   stored: readonly TimedCommand[],
   /** The record count at the checkpoint that the cluster starts from. */
   records = 0,
 ) {
-  const { entry, session } = home;
+  const { entry, session } = databases;
   const { wallMs } = environment;
   const commands = [...stored];
   let opening = true;
@@ -156,7 +135,15 @@ export function live(
   const { mayGather, isHeavy = () => false } = environment;
   const mayPart = environment.spawn !== null;
   const placement = new HostPlacement({ hosts, log, mayGather, mayPart, isHeavy, wallMs });
-  const checkpoints = checkpointsOf(home, environment, { log, last: records });
+  const checkpoints = new Checkpoints(databases, environment.followers, {
+    last: records,
+    every: environment.checkpointEvery,
+    wallMs,
+    engine: environment.engine,
+    imageOf: (disk) => log.imageOf(disk),
+    // Keep each checkpoint as an in-memory savepoint too.
+    onTaken: (at, checkpoint) => environment.savepoints.add(at, checkpoint),
+  });
   const writeAhead = new WriteAhead({
     session,
     generation: entry.generation,
@@ -221,7 +208,7 @@ export function live(
 }
 
 /** Runs a start function. If it fails, stops the nodes that it has already started. */
-export async function starting(
+export async function startOrStop(
   parts: ClusterParts,
   start: () => Promise<Conductor>,
 ): Promise<LiveCluster> {
@@ -254,34 +241,36 @@ export async function finishStartup(
 
 /** Starts a stored or in-memory cluster at time zero. Its disks are empty, unless the recording includes initial images. */
 export async function startAtBeginning(
-  home: StoredCluster | null,
+  databases: StoredCluster | null,
   plan: ClusterStart,
   environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const { base } = plan;
   if (base !== undefined) environment.onBase(base);
-  if (home === null) {
+  if (databases === null) {
     const { onRecords } = environment;
     const hosts = memoryHosts({ images: base ?? [] });
     const betweenWindows = savepointHook(hosts, environment);
     return inMemory(await Conductor.start({ ...plan, hosts, onRecords, betweenWindows }));
   }
-  const { id, generation } = home.entry;
+  const { id, generation } = databases.entry;
   for (const [node, image] of base ?? []) await fillDisk(diskName(id, generation, node), image);
   const recording = { format: RECORDING_FORMAT, ...plan } as const;
-  await home.session.begin(generation, { recording, build: environment.build });
-  const parts = live(home, environment, []);
-  return starting(parts, () => Conductor.start({ ...plan, ...parts.options, hosts: parts.hosts }));
+  await databases.session.begin(generation, { recording, build: environment.build });
+  const parts = clusterParts(databases, environment, []);
+  return startOrStop(parts, () =>
+    Conductor.start({ ...plan, ...parts.options, hosts: parts.hosts }),
+  );
 }
 
 /** Starts a new cluster and runs its initial setup, such as loading sample data, without showing it. */
 export async function startNew(
-  home: StoredCluster | null,
+  databases: StoredCluster | null,
   plan: ClusterStart,
   environment: ClusterEnv,
   opening: Opening = 'empty',
 ): Promise<LiveCluster> {
-  const cluster = await startAtBeginning(home, plan, environment);
+  const cluster = await startAtBeginning(databases, plan, environment);
   await runOpening(cluster.conductor, opening);
   cluster.noteClock(true);
   return cluster;
@@ -318,7 +307,7 @@ export const inMemory = (conductor: Conductor): LiveCluster => ({
  * result before anything is stored, and may reject it by throwing.
  */
 export async function startFromRecording(
-  home: StoredCluster | null,
+  databases: StoredCluster | null,
   recording: Recording,
   environment: ClusterEnv,
   onRun: (rebased: RebaseResult) => void = () => undefined,
@@ -327,9 +316,9 @@ export async function startFromRecording(
   const memory = memoryHosts({ images: base ?? [] });
   if (base !== undefined) environment.onBase(base);
   const { onRecords } = environment;
-  const of = recording.end?.at ?? 0;
+  const total = recording.end?.at ?? 0;
   const onProgress = ({ at }: { at: Micros }): Promise<void> =>
-    environment.onProgress('opened', Math.min(at, of), of);
+    environment.onProgress('opened', Math.min(at, total), total);
   const rebased = await rebase(recording, null, {
     hosts: memory,
     onRecords,
@@ -338,8 +327,8 @@ export async function startFromRecording(
   });
   onRun(rebased);
   const { conductor } = rebased;
-  if (home === null) return inMemory(conductor);
-  return storeAndResume(home, { conductor, hosts: memory }, environment);
+  if (databases === null) return inMemory(conductor);
+  return storeAndResume(databases, { conductor, hosts: memory }, environment);
 }
 
 interface Replayed {
@@ -374,29 +363,29 @@ export function storeRecording(
 
 /** Stores the recording and disks of a cluster that ran in memory, and continues on those databases. */
 export async function storeAndResume(
-  home: StoredCluster,
+  databases: StoredCluster,
   { conductor, hosts: memory }: Replayed,
   environment: ClusterEnv,
 ): Promise<LiveCluster> {
-  await storeRecording(home, conductor, environment.build);
-  const disks = disksByName(home, conductor, memory.images());
+  await storeRecording(databases, conductor, environment.build);
+  const disks = disksByName(databases, conductor, memory.images());
   await fillDisks(disks, environment.onFilling);
-  return resumeStored(home, { conductor, disks }, environment);
+  return resumeStored(databases, { conductor, disks }, environment);
 }
 
 /** Continues a cluster that ran in memory, on databases that already hold its recording and these disks. */
 export async function resumeStored(
-  home: StoredCluster,
+  databases: StoredCluster,
   { conductor, disks }: { readonly conductor: Conductor; readonly disks: NamedDisks },
   environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const plan = planOf(conductor.recording());
   const commands = [...conductor.commands];
   const saved = await conductor.save();
-  const parts = live(home, environment, commands);
+  const parts = clusterParts(databases, environment, commands);
   parts.endReplay(commands);
   parts.cacheDisks(disks);
-  return starting(parts, () =>
+  return startOrStop(parts, () =>
     Conductor.load({ ...plan, ...parts.options, hosts: parts.hosts }, saved, commands),
   );
 }

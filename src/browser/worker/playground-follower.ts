@@ -35,7 +35,7 @@ export interface FollowerOptions {
   readonly inTurn: (work: () => Promise<void>) => Promise<void>;
 }
 
-/** While the user views the past, the copy advances by at most this many records, so the page keeps those on screen. */
+/** While the user views the past, the copy gains at most this many records, so the page keeps the viewed ones. */
 const HELD_RECORDS = 20_000;
 /** The replay time budget per frame. */
 const BUDGET_MS = 200;
@@ -69,7 +69,7 @@ export class PlaygroundFollower implements Upstream {
   readonly #answers = new Map<number, (answered: Answered | null) => void>();
   /** Callbacks waiting for the next message. */
   readonly #waiting: (() => void)[] = [];
-  #turn: Promise<unknown> = Promise.resolve();
+  #lastReplay: Promise<unknown> = Promise.resolve();
 
   constructor(options: FollowerOptions) {
     this.#options = options;
@@ -159,8 +159,8 @@ export class PlaygroundFollower implements Upstream {
 
   /** Serializes replay work, which both animation frames and pending commands can trigger. */
   #serialize(work: () => Promise<void>): Promise<void> {
-    const turn = this.#turn.then(work);
-    this.#turn = turn.catch(() => undefined);
+    const turn = this.#lastReplay.then(work);
+    this.#lastReplay = turn.catch(() => undefined);
     return turn;
   }
 

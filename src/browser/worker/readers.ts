@@ -20,6 +20,7 @@ export interface ReadersState {
 
 export class Readers implements JournalReaders<ReadersState> {
   readonly lab: LabCore;
+  /** Tracks whether any message or disk write is in flight. */
   readonly underWay = new Activity();
   readonly judging: Judging;
   readonly savepoints: Savepoints;

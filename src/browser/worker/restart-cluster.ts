@@ -22,20 +22,20 @@ import type { Locks } from '../storage/locks.ts';
 import { lostDisksOf, repairDisks, expendableStores } from '../storage/lost-disks.ts';
 import type { StoredClock, StoredSession } from '../storage/session-db.ts';
 import {
-  live,
+  clusterParts,
   savepointHook,
-  starting,
+  startOrStop,
   type LiveCluster,
   type ClusterEnv,
 } from './live-cluster.ts';
 
 /** Reads a stored cluster's disks, first waiting for any exiting worker to release them. */
 export function disksOf(
-  home: StoredCluster,
+  databases: StoredCluster,
   stored: StoredSession,
   locks: Locks,
 ): Promise<FoundDisk[]> {
-  const { id, generation } = home.entry;
+  const { id, generation } = databases.entry;
   const nodes = nodesOfCluster(clusterNow(stored));
   return findDisks({ cluster: id, generation, locks }, nodes, stored.commands);
 }
@@ -82,16 +82,16 @@ export interface ReloadState {
  * from their databases. Throws DisksDiffer or a replay error if the databases and the history disagree.
  */
 export async function restartCluster(
-  home: StoredCluster,
+  databases: StoredCluster,
   { stored, disks, checkpoint, left }: ReloadState,
   environment: ClusterEnv,
 ): Promise<LiveCluster> {
-  const parts = live(home, environment, stored.commands, checkpoint?.records);
+  const parts = clusterParts(databases, environment, stored.commands, checkpoint?.records);
   const { until, at, kept } = cutPoint(left?.stand ?? stored.clock, disks);
   const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
   const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
   if (checkpoint === null && recording.base !== undefined) environment.onBase(recording.base);
-  return starting(parts, async () => {
+  return startOrStop(parts, async () => {
     let takeSavepoint: ReturnType<typeof savepointHook> | null = null;
     const betweenWindows = (conductor: Conductor) =>
       (takeSavepoint ?? parts.options.betweenWindows)(conductor);
@@ -113,7 +113,7 @@ export async function restartCluster(
     const swap = async (): Promise<Hosts> => {
       const images = memory.images();
       const restored = await repairDisks(disks, images, checkpoint === null && left === undefined);
-      parts.cacheDisks(disksByName(home, conductor, images));
+      parts.cacheDisks(disksByName(databases, conductor, images));
       environment.onMended({ destroyed, restored });
       return parts.hosts;
     };

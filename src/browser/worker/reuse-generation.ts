@@ -41,12 +41,12 @@ export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
 
 /** Overwrites a stopped generation's disks and recording. The caller must then clear the history's next-generation mark. */
 export async function overwriteGeneration(
-  home: StoredCluster,
+  databases: StoredCluster,
   { kept, writes }: Reuse,
   { conductor, historyStore }: { conductor: Conductor; historyStore: WithStorage },
   { build, onFilling }: Pick<ClusterEnv, 'build' | 'onFilling'>,
 ): Promise<void> {
-  const { entry } = home;
+  const { entry } = databases;
   // Unlink the old history first. Otherwise the next tab could mistake the new recording for a continuation of it.
   await reassignGeneration(historyStore, entry.generation, null);
   // Write through the log, so the disks stay consistent even if this is interrupted and the user skips the replay.
@@ -54,5 +54,5 @@ export async function overwriteGeneration(
   await clearGeneration(entry, [log, ...kept]);
   await changeDisks(writes, onFilling);
   await replaceLog(entry, conductor.stand, []);
-  await storeRecording(home, conductor, build);
+  await storeRecording(databases, conductor, build);
 }

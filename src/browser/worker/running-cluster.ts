@@ -22,7 +22,6 @@ import {
 import type { ReloadState, ParkedPosition } from './restart-cluster.ts';
 import type * as deferredCode from './deferred-code.ts';
 import { Judging } from './judging.ts';
-import type { Locks } from '../storage/locks.ts';
 import { RecordOutbox } from './outbox.ts';
 import type { Playback } from './playback.ts';
 import { STARTING, type EngineState, type ConductorEvent } from '../protocol/protocol.ts';
@@ -37,16 +36,12 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { RerunEnded } from './switch-refusals.ts';
 import { goLive, type ActiveCluster } from './active-cluster.ts';
 
-export interface EngineOptions {
+export interface EngineOptions extends Pick<
+  ClusterEnv,
+  'locks' | 'build' | 'engine' | 'wallMs' | 'checkpointEvery'
+> {
   readonly post: (news: ConductorEvent) => void;
-  readonly locks: Locks;
   readonly loom: string;
-  readonly build: string;
-  /** The engine's source hash, which is stored in each checkpoint. */
-  readonly engine: string;
-  readonly wallMs: () => number;
-  /** The number of records between two checkpoints. */
-  readonly checkpointEvery: number;
 }
 
 /** The steps that move a cluster to a new generation. The old one stays current until `flip` is called. */
@@ -55,11 +50,11 @@ export interface NextGeneration {
   readonly flip: () => Promise<void>;
 }
 
-type NoticeFacts = Notice extends infer Each
-  ? Each extends Notice
-    ? Omit<Each, 'id'>
-    : never
-  : never;
+/** A notice without its id. The conditional type applies `Omit` to each member of the union. */
+type NoticeFacts<Each = Notice> = Each extends Notice ? Omit<Each, 'id'> : never;
+
+type StartCluster = (environment: ClusterEnv) => Promise<LiveCluster>;
+type StartPlayback = (live: LiveCluster) => Playback;
 
 const PROGRESS_EVERY_MS = 80;
 
@@ -145,25 +140,19 @@ export class RunningCluster {
   }
 
   /** Starts a cluster with a fresh journal by calling `start`, and makes it the open one. Errors from `start` propagate. */
-  async run(
-    start: (environment: ClusterEnv) => Promise<LiveCluster>,
-    follow: (live: LiveCluster) => Playback | null = () => null,
-  ): Promise<void> {
+  async run(start: StartCluster, follow?: StartPlayback): Promise<void> {
     await this.loadDeferred();
     return this.runAtOnce(start, follow);
   }
 
   /** Like `run`, but does not wait for the invariant checkers to load. Used for the first screen's cluster. */
-  async runAtOnce(
-    start: (environment: ClusterEnv) => Promise<LiveCluster>,
-    follow: (live: LiveCluster) => Playback | null = () => null,
-  ): Promise<void> {
+  async runAtOnce(start: StartCluster, follow?: StartPlayback): Promise<void> {
     const readers = this.newReaders(new Savepoints());
     this.outbox.reset();
     this.#showHistory(readers);
     const live = await start(this.surroundings(readers));
     readers.lab.attach(live.conductor);
-    this.#activate(readers, live, follow(live));
+    this.#activate(readers, live, follow?.(live) ?? null);
   }
 
   /** Switches to a history that was replayed in the background. The caller must stop the previous one. */
@@ -195,7 +184,7 @@ export class RunningCluster {
       readers,
       live,
       edition: this.edition,
-      movers: 0,
+      advancingCalls: 0,
       playback,
       shown: null,
     };
@@ -228,9 +217,11 @@ export class RunningCluster {
   /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if the user cancels it. */
   progress(quietMs = 0) {
     const reportThrottled = this.#throttled(quietMs);
-    return async (done: Micros, of: Micros, whose: RerunKind = 'opened'): Promise<void> => {
+    return async (done: Micros, total: Micros, whose: RerunKind = 'opened'): Promise<void> => {
       await this.outbox.room();
-      await reportThrottled(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
+      await reportThrottled(() =>
+        this.set({ phase: { name: 'rerunning', whose, done, of: total } }),
+      );
       const ended = this.#rerunEnds;
       this.#rerunEnds = null;
       if (ended !== null) throw ended;
@@ -264,14 +255,14 @@ export class RunningCluster {
       followers: {
         save: () => readers.save(),
         // Restores the journal readers, and sends the page the restored cluster state as its starting point.
-        load: (known: ReadersState) => {
-          readers.load(known);
+        load: (state: ReadersState) => {
+          readers.load(state);
           this.outbox.reset(lab.world);
           this.set({ violations: judging.violations });
         },
       },
       checkpointEvery,
-      onProgress: (whose, done, of) => progress(done, of, whose),
+      onProgress: (whose, done, total) => progress(done, total, whose),
       onFilling: (filling) => this.set({ filling }),
       onDeath: (node, reason, storageFull) =>
         this.notice({ kind: storageFull ? 'storage-full' : 'node-died', node, reason }),
@@ -363,7 +354,7 @@ export class RunningCluster {
    */
   async reopen(
     entry: ClusterEntry,
-    home: StoredCluster,
+    databases: StoredCluster,
     nextGeneration: NextGeneration,
   ): Promise<void> {
     const {
@@ -374,35 +365,35 @@ export class RunningCluster {
       withoutRecording,
       withRecoveredPd,
     } = await this.loadDeferred();
-    const read = await readStored(home);
-    const known = read.ok
+    const read = await readStored(databases);
+    const session = read.ok
       ? read.stored
-      : await withoutRecording(home, freshPlan(entry, this.edition));
-    const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
+      : await withoutRecording(databases, freshPlan(entry, this.edition));
+    const stored = { ...session, clock: await redoLog(databases.entry, session.clock) };
     // Load both in parallel, so that this thread decodes the checkpoint while the browser reads the disks.
     const [checkpoint, onDisks] = await Promise.all([
-      read.ok ? checkpointBefore(home.entry, stored.clock.at, this.#options.engine) : null,
-      disksOf(home, stored, this.#options.locks),
+      read.ok ? checkpointBefore(databases.entry, stored.clock.at, this.#options.engine) : null,
+      disksOf(databases, stored, this.#options.locks),
     ]);
     const found = { stored, disks: onDisks, checkpoint };
     const ended = read.ok
-      ? await this.#resumeHistory(home, found)
+      ? await this.#resumeHistory(databases, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
     if (ended === null) return;
     // Update the old history's clock to the end of its log, because that history is about to be archived.
-    if (read.ok) await home.session.clock(home.entry.generation, stored.clock);
+    if (read.ok) await databases.session.clock(databases.entry.generation, stored.clock);
     const disks = withRecoveredPd(found.disks);
     const lost = lostDisksOf(disks);
     const data = availableData(disks);
-    const gone = lostDisksOf(found.disks);
+    const missing = lostDisksOf(found.disks);
     if (data !== 'all' && read.ok && (await this.#fromHistory(stored, nextGeneration)))
-      return this.notice({ kind: 'disks-restored', nodes: gone });
+      return this.notice({ kind: 'disks-restored', nodes: missing });
     await this.#startGeneration(nextGeneration, (next, environment) =>
       data === 'none'
         ? startNew(next, freshPlan(entry, this.edition), environment)
         : startFromDisks(next, { stored, disks }, environment),
     );
-    const restored = gone.filter((node) => !lost.includes(node));
+    const restored = missing.filter((node) => !lost.includes(node));
     if (restored.length > 0) this.notice({ kind: 'disks-restored', nodes: restored });
     if (lost.length > 0) this.notice({ kind: 'disks-lost', nodes: lost, data });
     if (data === 'all') this.notice({ kind: 'history-begins-anew', ...ended });
@@ -437,7 +428,7 @@ export class RunningCluster {
 
   /** Resumes the stored history. Returns null on success, or else the reason why it failed. */
   async #resumeHistory(
-    home: StoredCluster,
+    databases: StoredCluster,
     found: ReloadState,
   ): Promise<{ readonly why: NewHistoryReason; readonly reason: string | null } | null> {
     const { isUnchangedSinceParked, restartCluster } = await this.loadDeferred();
@@ -446,13 +437,13 @@ export class RunningCluster {
     let reason = '';
     // If replaying from the checkpoint does not match the disks, fall back to replaying the whole history.
     const attempts: Partial<ReloadState>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
-    const left = this.left.get(home.entry.id);
-    if (left?.generation === home.entry.generation && isUnchangedSinceParked(found, left))
+    const left = this.left.get(databases.entry.id);
+    if (left?.generation === databases.entry.generation && isUnchangedSinceParked(found, left))
       attempts.unshift({ checkpoint, left });
     for (const attempt of attempts)
       try {
         await this.run((environment) =>
-          restartCluster(home, { ...found, checkpoint: null, ...attempt }, environment),
+          restartCluster(databases, { ...found, checkpoint: null, ...attempt }, environment),
         );
         return null;
       } catch (error) {

@@ -34,7 +34,7 @@ interface ImportTarget {
   readonly historyStore: WithStorage;
   readonly id: string;
   /** Where the cluster is stored, or null if it exists only in memory. */
-  readonly home: StoredCluster | null;
+  readonly databases: StoredCluster | null;
 }
 
 /**
@@ -47,18 +47,18 @@ export async function startRecording(
   target: ImportTarget,
 ): Promise<Divergence | null> {
   const { recording } = opened;
-  const { cluster, home } = target;
+  const { cluster, databases } = target;
   if (from === 'beginning') {
     const onEnd = async (check: RebaseCheck) => void (await compare(opened, check, target));
     await cluster.run(
-      (environment) => startAtBeginning(home, planOf(recording), environment),
+      (environment) => startAtBeginning(databases, planOf(recording), environment),
       (live) => new Playback(live.conductor, recording, onEnd),
     );
     return null;
   }
   let result: RebaseCheck | undefined;
   const onRun = (check: RebaseCheck) => void (result = check);
-  await cluster.run((environment) => startFromRecording(home, recording, environment, onRun));
+  await cluster.run((environment) => startFromRecording(databases, recording, environment, onRun));
   return compare(opened, must(result, 'the result of the replay'), target);
 }
 

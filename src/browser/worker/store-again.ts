@@ -58,13 +58,13 @@ export async function storeAgain(
   await retryStorage(async () => {
     const session = await reconnect();
     const canUndo = entry.aside !== null && (await session.has(entry.aside));
-    const home = {
+    const databases = {
       entry: { ...nextGeneration(entry), aside: canUndo ? entry.aside : null },
       session,
     };
-    await dropGeneration(home);
-    const starting = storeAndResume(home, replayed, environment);
-    replaceLive(running, await finishStartup(starting, () => storage.keep(home.entry)));
+    await dropGeneration(databases);
+    const starting = storeAndResume(databases, replayed, environment);
+    replaceLive(running, await finishStartup(starting, () => storage.keep(databases.entry)));
     // If the old generation cannot be deleted now, it is deleted the next time the cluster starts over.
     await leaveGeneration(entry, session).catch(() => undefined);
   });

@@ -33,9 +33,9 @@ export async function finishMove(
   try {
     const read = await historyStore('read', (open) => recordingOn(open, row.key));
     if (read.ok) {
-      const home = await prepare();
+      const databases = await prepare();
       await cluster.run((environment) =>
-        finishStartup(startFromRecording(home, read.recording, environment), complete),
+        finishStartup(startFromRecording(databases, read.recording, environment), complete),
       );
       return true;
     }

@@ -1,7 +1,6 @@
 // Waits for a condition while the user watches. Animation frames advance time at the chosen speed, and stop right after
 // the simulation input that satisfies the condition. (determinism.md#single-steps)
 
-import { must } from '../../base/assert.ts';
 import type { Goal } from '../../lab/conditions/goal.ts';
 import type { LabCore } from '../../lab/core/lab-core.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
@@ -11,7 +10,7 @@ export class WatchedCondition {
   readonly goal: Goal;
   readonly answer: Promise<UntilAnswer>;
   readonly #lab: LabCore;
-  #resolve: ((answer: UntilAnswer) => void) | null = null;
+  #resolve!: (answer: UntilAnswer) => void;
 
   constructor(lab: LabCore, goal: Goal) {
     this.#lab = lab;
@@ -26,7 +25,7 @@ export class WatchedCondition {
   settle(): boolean {
     const at = this.#lab.now();
     if (!this.goal.isOverAt(this.#lab.conductor.now)) return false;
-    must(this.#resolve, 'a waiting caller')(this.goal.answer(at));
+    this.#resolve(this.goal.answer(at));
     return true;
   }
 

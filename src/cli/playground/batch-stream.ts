@@ -19,7 +19,7 @@ import {
 
 export type GrpcStream = ServerDuplexStream<Buffer, Buffer>;
 
-interface Host {
+interface BatchHandlers {
   /** Handles one command. If it fails and its response type has no error field, reports the error and rejects. */
   readonly answer: (called: RpcMethod, bytes: Uint8Array, call: ServerCall) => Promise<Buffer>;
   readonly report: (error: unknown) => void;
@@ -45,26 +45,26 @@ export function fail(stream: GrpcStream, error: unknown): void {
 export class BatchStream {
   readonly #stream: GrpcStream;
   readonly #call: ServerCall;
-  readonly #host: Host;
+  readonly #handlers: BatchHandlers;
   #responses: Uint8Array[] = [];
   #requestIds: bigint[] = [];
   #unanswered = 0;
   #feedbackDue: Micros = 0;
   /** The error from a malformed batch. Sending it ends the stream, so it is held until all pending commands are answered. */
-  #unreadable: unknown = null;
+  #malformedError: unknown = null;
 
-  constructor(stream: GrpcStream, call: ServerCall, host: Host) {
+  constructor(stream: GrpcStream, call: ServerCall, handlers: BatchHandlers) {
     this.#stream = stream;
     this.#call = call;
-    this.#host = host;
+    this.#handlers = handlers;
   }
 
   serve(): void {
     this.#stream.on('data', (bytes: Buffer) => {
-      if (this.#unreadable !== null) return;
+      if (this.#malformedError !== null) return;
       this.#serveBatch(bytes).catch((error: unknown) => {
-        this.#host.report(error);
-        this.#unreadable = error;
+        this.#handlers.report(error);
+        this.#malformedError = error;
         this.#endIfDone();
       });
     });
@@ -98,7 +98,7 @@ export class BatchStream {
       return this.#refuse(id, unsupported(`command ${field.number} of BatchCommands`));
     const { called, rpc } = found;
     try {
-      const answer = await this.#host.answer(called, field.bytes, { ...this.#call, rpc });
+      const answer = await this.#handlers.answer(called, field.bytes, { ...this.#call, rpc });
       if (called.response === 'GetHealthFeedbackResponse') this.#feedbackDue = 0;
       this.#reply(id, asOnlyField(field.number, answer));
     } catch (error) {
@@ -110,7 +110,7 @@ export class BatchStream {
   }
 
   #refuse(id: bigint, error: Error): void {
-    this.#host.report(error);
+    this.#handlers.report(error);
     this.#reply(id, NO_COMMAND);
   }
 
@@ -146,7 +146,7 @@ export class BatchStream {
 
   #endIfDone(): void {
     if (this.#unanswered > 0) return;
-    if (this.#unreadable !== null) fail(this.#stream, this.#unreadable);
+    if (this.#malformedError !== null) fail(this.#stream, this.#malformedError);
     else if (this.#stream.readableEnded) this.#stream.end();
   }
 }

@@ -32,7 +32,7 @@ export interface ServerOptions {
 
 type GrpcCall = GrpcStream | ServerUnaryCall<Buffer, Buffer>;
 
-const UNLISTED = '/unlisted';
+const UNKNOWN_METHOD = '/unlisted';
 /** The maximum length of a method path that is quoted in an error message. */
 const PATH_SHOWN = 120;
 
@@ -56,7 +56,7 @@ export class GrpcServer {
       'grpc.enable_channelz': 0,
     },
     {
-      fallback: UNLISTED,
+      fallback: UNKNOWN_METHOD,
       onUnreadable: (path, reason) => this.#report(rpcIn(path), new RequestRefusal(reason)),
     },
   );
@@ -67,32 +67,28 @@ export class GrpcServer {
     this.#options = options;
     const isStore = parseNodeId(options.node)?.kind === 'store';
     for (const [service, methods] of Object.entries(isStore ? STORE_SERVICES : PD_SERVICES))
-      for (const [rpc, called] of Object.entries(methods)) {
-        const path = `/${service}/${rpc}`;
-        if (called.isStream)
-          this.#register(path, 'bidi', (stream: GrpcStream) =>
-            this.#serveInOrder(stream, rpc, called),
-          );
-        else
-          this.#register(
-            path,
-            'unary',
-            (unary: ServerUnaryCall<Buffer, Buffer>, done: sendUnaryData<Buffer>) =>
-              this.#answer(called, unary.request, this.#callOf(unary, rpc)).then(
-                (bytes) => done(null, bytes),
-                (error: unknown) => done(grpcStatusOf(error)),
-              ),
-          );
-      }
+      for (const [rpc, called] of Object.entries(methods)) this.#serveMethod(service, rpc, called);
     // Wait for the first request before rejecting an unknown stream, because every Go client opens an idle stream to PD's
     // resource manager.
-    this.#register(UNLISTED, 'bidi', (stream: GrpcStream) =>
-      stream.once('data', () => this.#refuseUnlisted(stream)).on('end', () => stream.end()),
+    this.#register(UNKNOWN_METHOD, 'bidi', (stream: GrpcStream) =>
+      stream.once('data', () => this.#refuseUnknownMethod(stream)).on('end', () => stream.end()),
     );
     if (isStore)
       this.#register('/tikvpb.Tikv/BatchCommands', 'bidi', (stream: GrpcStream) =>
         this.#serveBatches(stream),
       );
+  }
+
+  #serveMethod(service: string, rpc: string, called: RpcMethod): void {
+    const serveStream = (stream: GrpcStream) => this.#serveInOrder(stream, rpc, called);
+    const serveUnary = (unary: ServerUnaryCall<Buffer, Buffer>, done: sendUnaryData<Buffer>) =>
+      this.#answer(called, unary.request, this.#callOf(unary, rpc)).then(
+        (bytes) => done(null, bytes),
+        (error: unknown) => done(grpcStatusOf(error)),
+      );
+    const path = `/${service}/${rpc}`;
+    if (called.isStream) this.#register(path, 'bidi', serveStream);
+    else this.#register(path, 'unary', serveUnary);
   }
 
   /** Registers a handler on raw bytes, because gRPC's own decoding would hide why a message is malformed. */
@@ -159,7 +155,7 @@ export class GrpcServer {
   }
 
   /** Rejects an unknown method with UNIMPLEMENTED, which makes clients fall back to an older call if there is one. */
-  #refuseUnlisted(stream: GrpcStream): void {
+  #refuseUnknownMethod(stream: GrpcStream): void {
     const path = stream.getPath();
     const remedy = path.startsWith('/keyspacepb.') ? ', because it has no API V2. Use API V1' : '';
     const refusal = unsupported(`the call ${path.slice(1, PATH_SHOWN)}${remedy}`);

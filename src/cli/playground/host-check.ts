@@ -12,9 +12,9 @@ export const isLoopback = (host: string): boolean =>
 
 /** Returns the request's URL, or null if its Host header is not trusted. `host` is the address that the server listens on. */
 export function urlOf({ url = '/', headers }: IncomingMessage, host: string): URL | null {
-  const whole = `http://${headers.host ?? ''}${url}`;
-  if (headers.host === undefined || !URL.canParse(whole)) return null;
-  const parsed = new URL(whole);
+  const href = `http://${headers.host ?? ''}${url}`;
+  if (headers.host === undefined || !URL.canParse(href)) return null;
+  const parsed = new URL(href);
   const name = parsed.hostname.replace(/^\[|\]$/g, '');
   return isIP(name) !== 0 || name === 'localhost' || name === host.toLowerCase() ? parsed : null;
 }

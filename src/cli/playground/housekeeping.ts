@@ -21,6 +21,7 @@ export class Housekeeping {
   readonly resolvedTsByStore = new Map<StoreId, number>();
   readonly services = new ServiceSafePoints();
   readonly #lifeTime: Micros;
+  /** The most bytes on any one store, as last reported to PD. */
   #measured = 0;
   /** The bytes written in each recent period, newest first. */
   #unmeasured = [0];

@@ -196,8 +196,8 @@ function operators(world: World, call: HttpCall): string {
 
 function minResolvedTs({ pd, settings }: World, call: HttpCall): string {
   const scope = call.query.get('scope') ?? '';
-  const named = scope === '' || scope === 'cluster' ? null : scope.split(',').map(idOf);
-  const ids = named ?? Object.values(pd.stores).map(({ id }) => id);
+  const storeIds = scope === '' || scope === 'cluster' ? null : scope.split(',').map(idOf);
+  const ids = storeIds ?? Object.values(pd.stores).map(({ id }) => id);
   const { minResolvedTs: ts, resolvedTsByStore } = call.housekeeping;
   // As in PD, a store that leads no Region does not limit the minimum resolved timestamp.
   const tsOf = (id: StoreId): number =>
@@ -205,7 +205,7 @@ function minResolvedTs({ pd, settings }: World, call: HttpCall): string {
   const digits = (each: number): string => `${call.codec.outward(each)}`;
   const json = print({
     is_real_time: true,
-    min_resolved_ts: digits(named === null ? ts : Math.min(...named.map(tsOf))),
+    min_resolved_ts: digits(storeIds === null ? ts : Math.min(...storeIds.map(tsOf))),
     persist_interval: tikvDuration(settings['raftstore.pd-store-heartbeat-tick-interval']),
     stores_min_resolved_ts:
       scope === '' ? null : Object.fromEntries(ids.map((id) => [id, digits(tsOf(id))])),

@@ -57,7 +57,7 @@ export function httpServer(api: HttpApi, options: HttpOptions): Server {
     const caller = { cancelled: false };
     response.on('close', () => (caller.cancelled = true));
     void answer(api, options, request, caller)
-      .catch((error: Error) => failure(error, request, options))
+      .catch((error: Error) => errorReply(error, request, options))
       .then((reply) => send(response, reply));
   });
 }
@@ -104,7 +104,7 @@ function routeOf({ routes }: HttpApi, path: string): { route: HttpRoute; argumen
 }
 
 /** As in PD, an error about a path's argument is a JSON string, and the others are plain text. */
-function failure(error: Error, request: IncomingMessage, { onRefusal }: HttpOptions): Reply {
+function errorReply(error: Error, request: IncomingMessage, { onRefusal }: HttpOptions): Reply {
   if (error instanceof Unavailable) return textReply(503, error.message);
   if (error instanceof NotFound) return jsonReply(404, error.message);
   const status = error instanceof HttpRefusal ? error.status : 500;

@@ -41,11 +41,11 @@ function storeOnWire(call: ServerCall, { id, state, labels }: StoreInfo): Encoda
 export const PD_CALLS: Readonly<Record<string, RpcMethod>> = {
   GetMembers: method('GetMembers', async (_, call) => {
     const world = await awaitReachable(call);
-    const leading = pdLeader(world);
+    const leaderName = pdLeader(world);
     // Fail with UNAVAILABLE, which every client retries. Some treat a response without a leader as fatal.
-    if (leading === null) throw new Unavailable('PD has no leader.');
+    if (leaderName === null) throw new Unavailable('PD has no leader.');
     const members = pdMembers(world).map((member) => memberOnWire(call, member));
-    const leader = memberOnWire(call, leading);
+    const leader = memberOnWire(call, leaderName);
     return { header: { clusterId: call.origin }, members, leader, etcdLeader: leader };
   }),
   GetClusterInfo: method('GetClusterInfo', async (_, call) => {

@@ -51,26 +51,26 @@ async function byId(call: ServerCall, regionId: number): Promise<WireRegion> {
   return onWire(call.spaces.forRegion(call.connection, known.region), known);
 }
 
-/** Scans a range's Regions, with no limit if `limit` is below 1. `isWhole` is false if PD's Regions leave a gap. */
+/** Scans a range's Regions, with no limit if `limit` is below 1. `isComplete` is false if PD's Regions leave a gap. */
 async function scan(call: ServerCall, range: Decoded<'KeyRange'>, limit: number) {
   const sampleKey = isUnencoded(range.endKey) ? range.endKey : range.startKey;
   const guess = call.spaces.forKey(call.connection, sampleKey);
   const endKey = endInEngine(guess.space, range.endKey);
   const max = limit < 1 ? LOOKUPS_MAX : Math.min(limit, LOOKUPS_MAX);
   const found: WireRegion[] = [];
-  let isWhole = true;
+  let isComplete = true;
   let startKey = startInEngine(guess.space, range.startKey);
   while (found.length < max && startKey !== '' && startKey < endKey) {
     const page = { type: 'scan-regions', startKey, endKey, limit: max - found.length } as const;
     const { regions } = await askPd(call, page);
-    if (regions.length === 0) return { found, isWhole: false };
+    if (regions.length === 0) return { found, isComplete: false };
     for (const each of regions) {
-      isWhole &&= each.region.startKey <= startKey;
+      isComplete &&= each.region.startKey <= startKey;
       startKey = each.region.endKey;
       found.push(onWire(guess, each));
     }
   }
-  return { found, isWhole };
+  return { found, isComplete };
 }
 
 export function checkCount(count: number): void {
@@ -126,8 +126,8 @@ export const REGION_CALLS: Readonly<Record<string, RpcMethod>> = {
       const regions = new Map<unknown, WireRegion>();
       for (const range of ranges) {
         if (limit > 0 && regions.size >= limit) break;
-        const { found, isWhole } = await scan(call, range, limit);
-        if (containAllKeyRange && !isWhole)
+        const { found, isComplete } = await scan(call, range, limit);
+        if (containAllKeyRange && !isComplete)
           throw new RequestRefusal('PD knows no Region for a part of these ranges yet.');
         for (const each of found) regions.set(each.region?.id, each);
       }

@@ -84,6 +84,7 @@ const IDLE_TICK_MS = 100;
  * requests instead of slowing the clock.
  */
 const ROUND_MAX: Micros = 1_000_000;
+/** A lagging cluster counts as caught up once its lag is no more than this. */
 const CAUGHT_UP: Micros = 100_000;
 /** How long in-flight requests get to finish before a new recording segment starts. */
 const DRAIN: Micros = 100_000;
@@ -111,7 +112,7 @@ export class PlaygroundCluster {
   #timer: NodeJS.Timeout | undefined;
   #state: 'idle' | 'soon' | 'ticking' | 'closed' = 'idle';
   #isPaused = false;
-  #turn: Promise<unknown> = Promise.resolve();
+  #lastTask: Promise<unknown> = Promise.resolve();
 
   private constructor(options: PlaygroundClusterOptions) {
     this.#options = options;
@@ -149,15 +150,15 @@ export class PlaygroundCluster {
 
   /** Queues `work` between ticks, so that it never runs on a recording segment that has already ended. */
   async inTurn<T>(work: (lab: ClusterLab) => Promise<T>): Promise<T> {
-    const turn = this.#turn.then(() => work(this.lab));
-    this.#turn = turn.catch(() => undefined);
+    const turn = this.#lastTask.then(() => work(this.lab));
+    this.#lastTask = turn.catch(() => undefined);
     return turn;
   }
 
   async close(): Promise<void> {
     this.#state = 'closed';
     clearTimeout(this.#timer);
-    await this.#turn;
+    await this.#lastTask;
   }
 
   // ---- requests --------------------------------------------------------------------------------------------

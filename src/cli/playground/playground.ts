@@ -153,14 +153,15 @@ export class Playground implements PlaygroundControl {
     const before = this.#locks();
     clearTimeout(this.#settling);
     this.#settling = setTimeout(() => {
-      const left = [...this.#locks()].filter((lock) => before.has(lock)).length;
-      if (left > 0)
+      const remaining = [...this.#locks()].filter((lock) => before.has(lock)).length;
+      if (remaining > 0)
         this.#notices.add(
-          `A program disconnected while a transaction held ${plural(left, 'lock')}. If nobody finishes it, the next transaction that meets one of its locks resolves it. See: locks`,
+          `A program disconnected while a transaction held ${plural(remaining, 'lock')}. If nobody finishes it, the next transaction that meets one of its locks resolves it. See: locks`,
         );
     }, SETTLE_MS).unref();
   }
 
+  /** Identifies every lock on the running stores by its transaction and key. */
   #locks(): Set<string> {
     const { transactions, nodes } = this.lab.world;
     const keys = Object.entries(transactions.versions).flatMap(([store, each]) =>

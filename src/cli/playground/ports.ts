@@ -201,10 +201,10 @@ const isPd = (node: NodeId): boolean => parseNodeId(node)?.kind === 'pd';
 
 /** Peeks at the first bytes of a socket without consuming them. */
 function peek(socket: Socket, count: number, then: (start: string) => void): void {
-  socket.on('readable', function look(): void {
+  socket.on('readable', function onReadable(): void {
     const start = socket.read(count) as Buffer | null;
     if (start === null) return;
-    socket.off('readable', look);
+    socket.off('readable', onReadable);
     socket.unshift(start);
     then(start.toString('latin1'));
   });

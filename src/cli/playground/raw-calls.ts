@@ -37,7 +37,7 @@ function checkRanges({ rpc }: ServerCall, ranges: readonly unknown[]): void {
     throw new RequestRefusal(`${rpc} takes at most ${RANGES_MAX} ranges.`);
 }
 
-async function ask<Request extends RawRequest>(
+async function askStore<Request extends RawRequest>(
   call: ServerCall,
   { context: wire, cf = '' }: RawCall,
   request: Request,
@@ -66,7 +66,7 @@ async function scan(
   req: RawCall & { readonly keyOnly: boolean; readonly reverse: boolean },
   range: { readonly startKey: Bytes; readonly endKey: Bytes; readonly limit: number },
 ) {
-  const { pairs } = await ask(call, req, {
+  const { pairs } = await askStore(call, req, {
     type: 'raw-scan',
     startKey: checkedBound(range.startKey),
     endKey: checkedBound(range.endKey),
@@ -82,19 +82,17 @@ async function scan(
 
 export const RAW_CALLS: Readonly<Record<string, RpcMethod>> = {
   RawGet: batchable('RawGet', 13, async (req, call) => {
-    const { value } = await ask(call, req, { type: 'raw-get', key: checkedKey(req.key) });
+    const { value } = await askStore(call, req, { type: 'raw-get', key: checkedKey(req.key) });
     return { value, notFound: value === null };
   }),
   RawBatchGet: batchable('RawBatchGet', 14, async (req, call) => {
-    const { pairs } = await ask(call, req, {
-      type: 'raw-batch-get',
-      keys: checkedKeys(req.keys),
-    });
+    const keys = checkedKeys(req.keys);
+    const { pairs } = await askStore(call, req, { type: 'raw-batch-get', keys });
     return { pairs: pairsOnWire(pairs) };
   }),
   RawPut: batchable('RawPut', 15, async (req, call) => {
     await reserveSpace(call, [req]);
-    await ask(call, req, { type: 'raw-put', key: checkedKey(req.key), value: req.value });
+    await askStore(call, req, { type: 'raw-put', key: checkedKey(req.key), value: req.value });
     return {};
   }),
   RawBatchPut: batchable('RawBatchPut', 16, async (req, call) => {
@@ -102,22 +100,22 @@ export const RAW_CALLS: Readonly<Record<string, RpcMethod>> = {
       throw unsupported('the option ttls of RawBatchPutRequest');
     await reserveSpace(call, req.pairs);
     const pairs = [...new Map(req.pairs.map(({ key, value }) => [checkedKey(key), value]))];
-    await ask(call, req, { type: 'raw-batch-put', pairs });
+    await askStore(call, req, { type: 'raw-batch-put', pairs });
     return {};
   }),
   RawDelete: batchable('RawDelete', 17, async (req, call) => {
-    await ask(call, req, { type: 'raw-delete', key: checkedKey(req.key) });
+    await askStore(call, req, { type: 'raw-delete', key: checkedKey(req.key) });
     return {};
   }),
   RawBatchDelete: batchable('RawBatchDelete', 18, async (req, call) => {
-    await ask(call, req, { type: 'raw-batch-delete', keys: checkedKeys(req.keys) });
+    await askStore(call, req, { type: 'raw-batch-delete', keys: checkedKeys(req.keys) });
     return {};
   }),
   RawScan: batchable('RawScan', 19, async (req, call) => ({
     kvs: await scan(call, req, req),
   })),
   RawDeleteRange: batchable('RawDeleteRange', 20, async (req, call) => {
-    await ask(call, req, { type: 'raw-delete-range', ...checkedRange(req) });
+    await askStore(call, req, { type: 'raw-delete-range', ...checkedRange(req) });
     return {};
   }),
   RawBatchScan: batchable('RawBatchScan', 21, async (req, call) => {
@@ -135,7 +133,7 @@ export const RAW_CALLS: Readonly<Record<string, RpcMethod>> = {
     checkRanges(call, req.ranges);
     const sum = { checksum: 0n, totalKvs: 0, totalBytes: 0 };
     for (const range of req.ranges) {
-      const part = await ask(call, req, { type: 'raw-checksum', ...checkedRange(range) });
+      const part = await askStore(call, req, { type: 'raw-checksum', ...checkedRange(range) });
       sum.checksum ^= BigInt(`0x${part.checksum}`);
       sum.totalKvs += part.totalKvs;
       sum.totalBytes += part.totalBytes;
@@ -144,7 +142,7 @@ export const RAW_CALLS: Readonly<Record<string, RpcMethod>> = {
   }),
   RawCompareAndSwap: method('RawCAS', async (req, call) => {
     await reserveSpace(call, [req]);
-    const { succeeded, previous } = await ask(call, req, {
+    const { succeeded, previous } = await askStore(call, req, {
       type: 'raw-cas',
       key: checkedKey(req.key),
       previous: req.previousNotExist ? null : req.previousValue,
@@ -154,7 +152,7 @@ export const RAW_CALLS: Readonly<Record<string, RpcMethod>> = {
   }),
   // This deletes transactional keys, but like a raw write it bypasses locks and versions.
   KvDeleteRange: batchable('DeleteRange', 12, async (req, call) => {
-    await ask(call, req, { type: 'raw-delete-range', ...checkedRange(req), space: 'txn' });
+    await askStore(call, req, { type: 'raw-delete-range', ...checkedRange(req), space: 'txn' });
     return {};
   }),
 };

@@ -52,9 +52,9 @@ function messageResponse(
   if (response === 'RawScanResponse' && !isBatched) return null;
   // Use RaftEntryTooLarge, the only Region error that the Go, Rust and Python clients all report instead of retrying.
   const permanent = { regionError: { message, raftEntryTooLarge: { entrySize: requestBytes } } };
-  const own = errorFieldResponse(message, response);
-  if (own === null) return hasRegionError(response) ? permanent : null;
-  return ERROR_UNREAD.has(response) ? { ...own, ...permanent } : own;
+  const inErrorField = errorFieldResponse(message, response);
+  if (inErrorField === null) return hasRegionError(response) ? permanent : null;
+  return ERROR_UNREAD.has(response) ? { ...inErrorField, ...permanent } : inErrorField;
 }
 
 function errorFieldResponse(message: string, response: MessageName): object | null {

@@ -73,8 +73,12 @@ export const SAFE_POINT_CALLS: Readonly<Record<string, RpcMethod>> = {
       const until = now + ttl * 1_000_000;
       if (id !== GC_WORKER) services.set({ id, safePoint: pointOf(call, safePoint), until }, now);
       const oldest = services.oldest(current(call, 'txnSafePoint'), now);
-      const left = Math.ceil((oldest.until - now) / 1_000_000);
-      return { serviceId: oldest.id, ttl: left, minSafePoint: onWire(call, oldest.safePoint) };
+      const secondsLeft = Math.ceil((oldest.until - now) / 1_000_000);
+      return {
+        serviceId: oldest.id,
+        ttl: secondsLeft,
+        minSafePoint: onWire(call, oldest.safePoint),
+      };
     },
   ),
   AdvanceTxnSafePoint: leaderMethod(

@@ -130,9 +130,8 @@ export async function nextSegment(
   const recording = lab.conductor.recording();
   const leaders = Object.keys(lab.world.regions).flatMap((id): [RegionId, NodeId][] => {
     const leader = leaderOf(lab.world, Number(id));
-    return leader === null || !pdKnowsLeader(lab.world, leader.region)
-      ? []
-      : [[leader.region, leader.store]];
+    if (leader === null || !pdKnowsLeader(lab.world, leader.region)) return [];
+    return [[leader.region, leader.store]];
   });
   const next = await startSegment(await nextPlan(segment, handover), onRecords, hosts);
   const { conductor } = next.lab;
