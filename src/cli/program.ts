@@ -2,7 +2,7 @@
 
 import { ExitError } from './exit-error.ts';
 
-/** Returns the exit code, or nothing for 0. */
+/** A program's entry point. It resolves to the exit code, or to nothing for exit code 0. */
 export type Main = (args: string[]) => Promise<number | void>;
 
 /** Runs `main` and sets the exit code: 0 for success, 1 for a failure, 2 for a bad command line. */

@@ -49,7 +49,7 @@ const OPTIONS = {
   solve: { type: 'boolean' },
 } as const;
 
-/** A puzzle's text is untrusted, so control characters must not reach the terminal. */
+/** Prints paragraphs with control characters escaped, because a puzzle's text is untrusted. */
 const print = (...blocks: (string | null)[]): void =>
   // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
   say(safeLines(blocks.filter(Boolean).join('\n\n')).replaceAll('\u00a0', ' '));
@@ -62,15 +62,15 @@ function puzzleFrom(name: string): Puzzle {
   const file = readAuthored(name);
   if (file !== null) return orRefuse(name, readPuzzleText(orRefuse(name, file).text)).puzzle;
   const ids = PUZZLES.map(({ id }) => id);
-  const meant = suggestion(closestWord(name, ids), ids);
-  throw new ExitError(2, safeLines(`There is no puzzle or file ${name}. ${meant}`));
+  const hint = suggestion(closestWord(name, ids), ids);
+  throw new ExitError(2, safeLines(`There is no puzzle or file ${name}. ${hint}`));
 }
 
 export async function puzzleCommand(args: string[]): Promise<void> {
   if (args.length === 0) return say(columns(PUZZLES.map((each) => [each.id, puzzleTitle(each)])));
   const { values: options, positionals } = parseOptions(args, OPTIONS, PUZZLE_USAGE);
-  const [name, more] = positionals;
-  if (name === undefined || more !== undefined)
+  const [name, extra] = positionals;
+  if (name === undefined || extra !== undefined)
     throw new ExitError(2, `Name one puzzle.\n\n${PUZZLE_USAGE}`);
   const puzzle = puzzleFrom(name);
   const order =
@@ -80,7 +80,7 @@ export async function puzzleCommand(args: string[]): Promise<void> {
   const fix = fixFrom(puzzle, options);
   if (options.solve && (order !== null || fix !== null))
     throw new ExitError(2, 'Use --solve or give an answer, not both.');
-  print(`${puzzleTitle(puzzle)}\n${puzzleText(puzzle, puzzle.story)}`, taskOf(puzzle));
+  print(`${puzzleTitle(puzzle)}\n${puzzleText(puzzle, puzzle.story)}`, describeTask(puzzle));
   const problems = [
     order === null ? null : await tryOrder(puzzle, order),
     fix === null ? null : await tryFix(puzzle, fix),
@@ -98,7 +98,7 @@ function fixFrom(puzzle: Puzzle, options: { mode?: string; fix?: string }): Puzz
   return orRefuse('--fix', readFix(puzzle, mode, options.fix)).fix;
 }
 
-function taskOf(puzzle: Puzzle): string {
+function describeTask(puzzle: Puzzle): string {
   const { schedule, mode, allowed } = puzzle;
   const txns = txnsOf(schedule);
   const changes = [
@@ -108,8 +108,8 @@ function taskOf(puzzle: Puzzle): string {
   ];
   const rows = [
     ['Start', printSchedule({ ...schedule, steps: [] })],
-    ...programsOf(schedule).map((steps, who) => [
-      nameOfTxn(txns[who] ?? 0),
+    ...programsOf(schedule).map((steps, index) => [
+      nameOfTxn(txns[index] ?? 0),
       steps.map(printStep).join(' '),
     ]),
     ['Mode', mode],
@@ -120,7 +120,7 @@ function taskOf(puzzle: Puzzle): string {
   return columns(rows.filter(([, words]) => words !== ''));
 }
 
-async function runOf(plan: RunPlan, order: string): Promise<string> {
+async function describeRun(plan: RunPlan, order: string): Promise<string> {
   const schedule = inOrder(plan.schedule, order);
   const { table, verdict } = await scheduleResults({ ...plan, schedule });
   return `${table}\n\n${verdict.headline}\n${verdict.reason}`.trimEnd();
@@ -129,7 +129,7 @@ async function runOf(plan: RunPlan, order: string): Promise<string> {
 /** Runs the steps in this order and prints the result. Returns null if that breaks the puzzle, or else a message. */
 async function tryOrder(puzzle: Puzzle, order: string): Promise<string | null> {
   const isBroken = await breaksPuzzle(puzzle, order);
-  const run = await runOf(planOfPuzzle(puzzle), order);
+  const run = await describeRun(planOfPuzzle(puzzle), order);
   print(`\nOrder: ${printOrder(puzzle, order)}`, run, isBroken ? 'You broke it.' : null);
   return isBroken ? null : 'That order does not break it.';
 }
@@ -144,7 +144,7 @@ async function tryFix(puzzle: Puzzle, fix: PuzzleFix): Promise<string | null> {
     return null;
   }
   if (flaw.type !== 'order') return otherWorkWords();
-  print(`\n${await runOf(planOfPuzzle(puzzle, fix), flaw.order)}`);
+  print(`\n${await describeRun(planOfPuzzle(puzzle, fix), flaw.order)}`);
   return `The order ${printOrder(puzzle, flaw.order)} beats this fix. ${hazardWords(flaw.hazard)}`;
 }
 

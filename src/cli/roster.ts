@@ -52,16 +52,18 @@ function columnNamed(
   offered = columns,
 ): Column {
   const wanted = given.trim().toLowerCase();
-  const headed = columns.filter(({ heading }) => heading.toLowerCase() === wanted);
-  const found = headed.length === 1 ? headed[0] : columns.find(({ at }) => `${at + 1}` === wanted);
+  const matches = columns.filter(({ heading }) => heading.toLowerCase() === wanted);
+  const found =
+    matches.length === 1 ? matches[0] : columns.find(({ at }) => `${at + 1}` === wanted);
   if (found !== undefined) return found;
-  const problem = headed.length > 1 ? 'heads several columns' : 'is not a column of the roster';
+  const problem = matches.length > 1 ? 'heads several columns' : 'is not a column of the roster';
   throw new ExitError(2, `${flag}: “${given}” ${problem}. ${choices(offered)}`);
 }
 
 function layoutOf(text: string, names?: string, headings?: string): RosterLayout {
   if (headings !== undefined && headings !== 'yes' && headings !== 'no')
     throw new ExitError(2, '--headings must be yes or no.');
+  // A heading in `--names`, unlike a column number, implies that the first row has headings.
   const implied = /[^\d, ]/.test(names ?? '') || undefined;
   const hasHeader = headings === undefined ? implied : headings === 'yes';
   if (names === undefined) return { hasHeader };
@@ -87,8 +89,8 @@ export function parseRoster(
   ].join(' ');
   if (students.length === 0) throw new ExitError(2, `${file}: ${noNamesWords()} ${advice}`);
   const guess = guessWords(text, table);
-  const read = shortList(students.map(({ name }) => name));
-  if (guess !== '') process.stderr.write(`${file}: ${guess} It read ${read}.\n${advice}\n`);
+  const nameList = shortList(students.map(({ name }) => name));
+  if (guess !== '') process.stderr.write(`${file}: ${guess} It read ${nameList}.\n${advice}\n`);
   for (const note of [table && leftOutWords(table), repeatWords(students)])
     if (note !== null) process.stderr.write(`${file}: ${note}\n`);
   return { students, table };

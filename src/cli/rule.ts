@@ -71,7 +71,7 @@ function exerciseNamed(which: string): Exercise {
   throw new ExitError(2, `There is no exercise or file ${which}. ${hint}`);
 }
 
-function describe({ title, intro, prompt, facts, hints }: Exercise): void {
+function printExercise({ title, intro, prompt, facts, hints }: Exercise): void {
   const width = Math.max(...facts.map(({ name }) => name.length));
   say(`${title}\n\n${intro}\n\n${prompt} …\n`);
   for (const { name, about } of facts) say(`  ${name.padEnd(width)}  ${about}`);
@@ -120,7 +120,7 @@ export async function judgeAnswer(args: string[]): Promise<number> {
   }
   const exercise = exerciseNamed(which);
   if (text === undefined) {
-    describe(exercise);
+    printExercise(exercise);
     throw new ExitError(2, `\nNow add your rule: loom rule ${which} 'EXPRESSION'`);
   }
   const progress = new TerminalProgress();

@@ -46,9 +46,9 @@ export class RunChecker {
     for (const { id, name, violation } of verdicts) {
       if (violation === undefined) continue;
       const { at, record, text, witnesses } = violation;
-      const shown = witnesses.map(({ node, n }) => `${node}#${n}`).join(', ');
+      const places = witnesses.map(({ node, n }) => `${node}#${n}`).join(', ');
       lines.push(`${id} ${name} was broken at ${clock(at)}, record ${record}: ${text}`);
-      lines.push(`  seen in ${shown}`);
+      lines.push(`  seen in ${places}`);
     }
     const isAboutTransactions = verdicts.some(
       ({ id, holds }) => !holds && /^inv:(?:M|safe-ts)/.test(id),
@@ -57,18 +57,19 @@ export class RunChecker {
     const holding = verdicts.filter((verdict) => verdict.holds).length;
     lines.push(`rules ${holding} of ${verdicts.length} hold`);
     const entries = this.#operationHistory.entries();
-    const order = yield* checkLinearizableInSteps(entries, { fromEmpty });
+    const linearizability = yield* checkLinearizableInSteps(entries, { fromEmpty });
     const operations = plural(entries.length, 'operation');
     // An empty history may mean that the run had only transactions, which are not checked for linearizability.
     if (entries.length === 0)
       lines.push('history no raw reads or writes, so there is nothing to check');
-    else if (order.verdict === 'violated') lines.push(`history ${operations}: ${order.text}`);
-    else if (order.verdict === 'undecided')
+    else if (linearizability.verdict === 'violated')
+      lines.push(`history ${operations}: ${linearizability.text}`);
+    else if (linearizability.verdict === 'undecided')
       lines.push(
         `history ${operations}: undecided, because there are too many possible orders to try`,
       );
     else lines.push(`history ${operations}: linearizable`);
-    const broken = holding < verdicts.length || order.verdict === 'violated';
+    const broken = holding < verdicts.length || linearizability.verdict === 'violated';
     return { lines, broken };
   }
 }

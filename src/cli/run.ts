@@ -106,17 +106,17 @@ function readPlan(args: readonly string[]) {
   }
   const seed = options.seed === undefined ? null : readSeed(options.seed);
   const without = options.without === undefined ? null : readWithout(options.without);
-  const named = options.edition === undefined ? null : readEdition(options.edition);
-  if (named?.ok === false) throw new ExitError(2, `--edition: ${named.reason}`);
-  const edition = named?.edition ?? null;
-  return {
-    ...options,
-    settings,
-    seed,
-    edition,
-    without,
-    broken: (options.break ?? []).flatMap(readRules),
-  };
+  const edition = readEditionOption(options.edition);
+  const broken = (options.break ?? []).flatMap(readRules);
+  return { ...options, settings, seed, edition, without, broken };
+}
+
+/** Parses the value of `--edition`. Returns null if the option is not given. */
+export function readEditionOption(text: string | undefined): number | null {
+  if (text === undefined) return null;
+  const read = readEdition(text);
+  if (!read.ok) throw new ExitError(2, `--edition: ${read.reason}`);
+  return read.edition;
 }
 
 export function readSeed(text: string): number {
@@ -160,9 +160,9 @@ function warn(warnings: readonly string[]): void {
   }
 }
 
-const showReplayed = (done: Micros, of: Micros): void =>
+const showReplayed = (done: Micros, total: Micros): void =>
   progress.show(
-    () => `Replaying: ${Math.floor((100 * done) / of)}% (${clock(done)} of ${clock(of)} s)`,
+    () => `Replaying: ${Math.floor((100 * done) / total)}% (${clock(done)} of ${clock(total)} s)`,
   );
 
 function changedCluster(cluster: ClusterConfig, plan: Plan): ClusterConfig {
@@ -184,6 +184,10 @@ const changedRecording = (recording: Recording, plan: Plan): Recording => ({
   edition: plan.edition ?? recording.edition,
 });
 
+/** Repeats a line of the script, with carets under the given range. */
+const underlined = (text: string, from: number, to: number): string =>
+  `\n${text}\n${' '.repeat(from)}${'^'.repeat(Math.max(1, to - from))}`;
+
 async function runScript(script: Script, plan: Plan, readers: RunReaders): Promise<void> {
   const { lab } = readers;
   let line = 0;
@@ -203,15 +207,12 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
     ran.push(each);
     const { number, text, at, answer, warnings } = each;
     if (!answer.ok) {
-      const place =
-        answer.from === null
-          ? ''
-          : `\n${text}\n${' '.repeat(answer.from)}${'^'.repeat(Math.max(1, (answer.to ?? 0) - answer.from))}`;
+      const place = answer.from === null ? '' : underlined(text, answer.from, answer.to ?? 0);
       const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`;
       throw new ExitError(1, [reason, ...(await stopRemedies(lab, changed, each))].join('\n'));
     }
     warn(warnings);
-    const printer = readers.telling;
+    const { printer } = readers;
     if (printer === null || answer.kind === 'nothing') continue;
     const time = clock(at).padStart(9);
     if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
@@ -266,8 +267,8 @@ function divergenceLines(
 }
 
 /** Prints the result, and returns true if no check failed. */
-function printResult({ lab, judged, operations }: RunReaders): boolean {
-  const { regions, verdict, isFine } = runSummaryOf(lab, judged);
+function printResult({ lab, checker, operations }: RunReaders): boolean {
+  const { regions, verdict, isFine } = runSummaryOf(lab, checker);
   for (const line of ['', ...operations.lines(lab), ...regions, ...verdict]) say(line);
   return isFine;
 }
@@ -285,20 +286,25 @@ function linkOf(name: string): LinkedMoment | null {
 }
 
 /** Warns about misspelled fields. They evaluate to null, which can make an expectation pass in every run. */
-export function warnOfTypos(expectation: string): void {
+function warnOfTypos(expectation: string): void {
   const typos = new Typos();
   typos.condition(expectation, [], new Map());
   warn(typos.found.map(({ message }) => `--expect: ${message}`));
 }
 
+/** Evaluates an `--expect` expression. `details` lists the values of its parts, to explain a false result. */
+export function evaluateExpectation(lab: ClusterLab, text: string) {
+  const found = lab.evaluate(text);
+  if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
+  warnOfTypos(text);
+  const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
+  return { holds: isTrue(found.value), details };
+}
+
 function checkExpectations(lab: ClusterLab, expressions: readonly string[]): boolean {
   let isMet = true;
   for (const text of expressions) {
-    const found = lab.evaluate(text);
-    if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
-    warnOfTypos(text);
-    const holds = isTrue(found.value);
-    const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
+    const { holds, details } = evaluateExpectation(lab, text);
     say(holds ? `expected ${text}: true` : `expected ${text}: false.${details}`);
     isMet &&= holds;
   }
@@ -411,11 +417,12 @@ export async function runFile(args: readonly string[]): Promise<void> {
   try {
     const notices = await runSource(source, plan, readers);
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
-    if (plan.history !== undefined) writeOut(plan.history, readers.judged.operationHistory());
+    if (plan.history !== undefined) writeOut(plan.history, readers.checker.operationHistory());
     const isFine = printResult(readers);
     const { edition } = lab.conductor.recording();
-    const lacks = editionWords(edition);
-    if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);
+    const editionNote = editionWords(edition);
+    if (editionNote !== null)
+      say(`This history began with edition ${edition} of the engine. ${editionNote}`);
     for (const line of notices) say(line);
     if (plan.demo !== undefined) await writeDemo(plan.demo, lab);
     if (plan.lesson !== undefined) await writeLesson(plan.lesson, lab);

@@ -32,7 +32,7 @@ const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
 /** Plays one scene, step by step. `--json` and `--yaml` print it instead, and `--save FILE` writes its recording. */
 export async function runScene(args: readonly string[]): Promise<void> {
   const usage = 'Write: scene NAME|FILE [--json|--yaml] [--save FILE]';
-  const which = `The scene is missing. Name a file, or one of: ${ids()}.`;
+  const which = `The scene is missing. Name a file, or one of: ${builtInIds()}.`;
   const { name, json, yaml, save } = readOptions(args, OPTIONS, { usage, which });
   if (yaml === true && (json === true || save !== undefined))
     throw new ExitError(2, '--yaml only prints the lesson. Use it without --json and --save.');
@@ -46,10 +46,10 @@ export async function runScene(args: readonly string[]): Promise<void> {
     onRecord: (from, record) => operations.take(from, record),
   });
   if (save !== undefined) writeFileSync(save, `${lab.export()}\n`);
-  const failed = steps.find((step) => !step.ok);
+  const failure = firstFailure(steps);
   say('');
   for (const line of operations.lines(lab)) say(line);
-  if (failed !== undefined && !failed.ok) throw new ExitError(1, failureWords(failed));
+  if (failure !== null) throw new ExitError(1, failure);
   say(`hash ${hash}`);
 }
 
@@ -82,10 +82,10 @@ export function labelOf({ ok, isAdvice }: SceneFinding): string {
 
 /** Checks one file. Its title is printed first, because the checks take a while. */
 async function checksOf(name: string): Promise<readonly SceneFinding[]> {
-  const ofExperiment = await experimentChecks(name);
-  if (ofExperiment !== null) return ofExperiment;
-  const ofPuzzle = await puzzleChecks(name);
-  if (ofPuzzle !== null) return ofPuzzle;
+  const experimentFindings = await experimentChecks(name);
+  if (experimentFindings !== null) return experimentFindings;
+  const puzzleFindings = await puzzleChecks(name);
+  if (puzzleFindings !== null) return puzzleFindings;
   const file = exerciseFile(name);
   if (file !== null) {
     say(`${file.exercise.title} (${file.exercise.name})`);
@@ -106,7 +106,7 @@ async function checksOf(name: string): Promise<readonly SceneFinding[]> {
 const cutFindings = (cuts: readonly YamlLineProblem[] = []): SceneFinding[] =>
   cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
 
-const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
+const builtInIds = (): string => BUILT_IN.map(({ id }) => id).join(', ');
 
 /** Loads a built-in lesson or challenge by its id, or else from a file. */
 export function sceneNamed(name: string): Scene {
@@ -122,7 +122,7 @@ function readNamed(name: string): { readonly read: SceneTextRead; readonly text:
   if (file === null)
     throw new ExitError(
       2,
-      `There is no scene or file ${name}. Scenes: ${ids()}. In place of an assignment, you can name a plan: ${PLAN_IDS}.`,
+      `There is no scene or file ${name}. Scenes: ${builtInIds()}. In place of an assignment, you can name a plan: ${PLAN_IDS}.`,
     );
   return file.ok ? { read: readSceneText(file.text), text: file.text } : { read: file, text: '' };
 }
@@ -152,7 +152,9 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
   for (const source of SCRIPTED) {
     const played = await playScene(sceneOf(source));
     found[source.id] = goldenOf(played);
-    const verdict = verdictOf(played, updates ? null : golden[source.id]);
+    const verdict =
+      firstFailure(played.steps) ??
+      (updates ? null : goldenDifference(golden[source.id], goldenOf(played)));
     if (verdict !== null) wrong += 1;
     say(`${source.id.padEnd(20)} ${played.hash}  ${verdict ?? `${played.steps.length} steps`}`);
   }
@@ -167,11 +169,10 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
     );
 }
 
-/** Returns why the lesson failed or differs from its golden values, or null. A null `golden` skips the comparison. */
-function verdictOf(played: PlayedScene, golden: GoldenScene | undefined | null): string | null {
-  const failed = played.steps.find((step) => !step.ok);
-  if (failed !== undefined && !failed.ok) return failureWords(failed);
-  return golden === null ? null : goldenDifference(golden, goldenOf(played));
+/** Describes the first step that failed, or returns null if all succeeded. */
+function firstFailure(steps: PlayedScene['steps']): string | null {
+  const failed = steps.find((step) => !step.ok);
+  return failed === undefined ? null : failureWords(failed);
 }
 
 function readGolden(): Golden {

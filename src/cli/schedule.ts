@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { clipped, cutsAround, escapeControls, safeLines } from '../base/printable.ts';
 import { THIS_THREAD } from '../experiments/jobs.ts';
-import { readEdition } from '../lab/recording/recording-format.ts';
 import { lengthInLetters } from '../language/text-width.ts';
 import { readPlan, type ReadPlan } from '../package/schedule-plan.ts';
 import { crashResults, orderResults, scheduleResults } from '../package/schedule-results.ts';
@@ -20,7 +19,7 @@ import { MODES } from '../sim/mark.ts';
 import { ExitError, parseOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { TerminalProgress } from './progress.ts';
-import { readTextOrExit } from './run.ts';
+import { readEditionOption, readTextOrExit } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
 import { writeOut } from './write-file.ts';
 
@@ -71,6 +70,7 @@ const MARKS: Readonly<Record<ScheduleOutcome, string>> = {
 };
 /** The width of the results grid, and the number of characters of context on each side of an error. */
 const WIDTH = 50;
+/** Matches text that looks like a file name rather than a schedule: it has an extension, a slash or a drive letter. */
 const FILE_NAME = /^[^()[\]=:\n]*(?:\.\p{L}{2,}|[\\/][^()[\]=\n]*)$|^\p{L}:\\/u;
 
 export async function scheduleCommand(args: string[]): Promise<void> {
@@ -88,21 +88,20 @@ export async function scheduleCommand(args: string[]): Promise<void> {
   const jobs = jobCount(given.jobs);
   const report = given.orders ? everyOrder : given.crashes ? everyCrash : oneOrder;
   const { data, blocks, broken } = await report(read, given, jobs);
-  // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
-  say(given.json ? safeJson(data) : framed(name, read, blocks, given).replaceAll('\u00a0', ' '));
+  // Replace non-breaking spaces in the report, so that searching it with ordinary spaces works.
+  if (given.json) say(safeJson(data));
+  else say(reportText(name, read, blocks, given).replaceAll('\u00a0', ' '));
   if (broken.length > 0)
     throw new ExitError(1, `These safety checks failed: ${[...new Set(broken)].join(', ')}.`);
 }
 
 function planOf(name: string, { mode, without, ...given }: ScheduleFlags): ReadPlan {
-  const named = given.edition === undefined ? null : readEdition(given.edition);
-  if (named?.ok === false) throw new ExitError(2, `--edition: ${named.reason}`);
+  const edition = readEditionOption(given.edition) ?? undefined;
   const number = given.transaction?.replace(/^T/i, '');
   const transaction = number === undefined ? number : wholeNumber('transaction', number);
   const isFile = exampleNamed(name) === undefined && (name === '-' || existsSync(name));
   const text = isFile ? readTextOrExit(name) : name;
-  const options = { mode, without, edition: named?.edition, transaction };
-  const read = readPlan(text, options, ['transaction']);
+  const read = readPlan(text, { mode, without, edition, transaction }, ['transaction']);
   if (read.ok) return read;
   const { from, to, reason } = read;
   if (from === null || to === null) throw new ExitError(2, `--${reason}`);
@@ -133,7 +132,7 @@ const safeJson = (data: unknown): string =>
   );
 
 /** Adds a header to the results. For a built-in example, it also adds the introduction and the closing explanation. */
-function framed(
+function reportText(
   name: string,
   { plan }: ReadPlan,
   blocks: readonly string[],

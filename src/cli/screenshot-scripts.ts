@@ -61,9 +61,9 @@ const REFUSED_VOTE = [
   'wait 55ms',
 ];
 
-type Pictured = ViewName | 'bank' | 'traffic' | 'rule' | 'schedule' | 'crashes';
+type ScreenshotName = ViewName | 'bank' | 'traffic' | 'rule' | 'schedule' | 'crashes';
 
-export const SCREENSHOT_SCRIPTS: Readonly<Record<Pictured, ScreenshotScript>> = {
+export const SCREENSHOT_SCRIPTS: Readonly<Record<ScreenshotName, ScreenshotScript>> = {
   logs: inLesson('figure-8', 6),
   election: inLesson('elect', 5),
   majority: inLesson('four-stores', 6),

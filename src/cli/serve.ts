@@ -23,15 +23,15 @@ const TRIES = 100;
 const command = (): string => (isCheckout() ? 'npm start' : 'loom serve');
 
 export async function serve(args: string[]): Promise<void> {
-  const { port, host, mayMove } = readPlan(args);
+  const { port, host, mayUseNextPort } = readPlan(args);
   const folder = await orExit(builtPage);
-  const last = mayMove ? Math.min(port + TRIES, PORT_MAX) : port;
+  const last = mayUseNextPort ? Math.min(port + TRIES, PORT_MAX) : port;
   const served = await listen(folder, host, port, last);
   if (port !== 0 && served.port !== port) say(`Port ${port} is in use, so Loom uses another.`);
   say(`\n${describeAddresses(served, command())}\n\nCtrl-C ends it.`);
 }
 
-function readPlan(args: string[]): { port: number; host: string; mayMove: boolean } {
+function readPlan(args: string[]): { port: number; host: string; mayUseNextPort: boolean } {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
@@ -50,8 +50,8 @@ function readPlan(args: string[]): { port: number; host: string; mayMove: boolea
     throw new ExitError(2, `\`${port}\` is not a port. ${example}`);
   // Reject an empty host, which Node would treat as “listen on every address”.
   if (host === '') throw new ExitError(2, `The host is empty. ${example}`);
-  const mayMove = !values.exact && (values['or-next'] || values.port === undefined);
-  return { port: Number(port), host, mayMove };
+  const mayUseNextPort = !values.exact && (values['or-next'] || values.port === undefined);
+  return { port: Number(port), host, mayUseNextPort };
 }
 
 async function listen(folder: string, host: string, port: number, last: number): Promise<Served> {

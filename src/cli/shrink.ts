@@ -1,6 +1,5 @@
 // `loom shrink`: reduces a run to a minimal one that still violates the same invariant or meets a given condition.
 
-import { isTrue } from '../base/expression-interpreter.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock, plural } from '../projections/state/format.ts';
@@ -12,7 +11,7 @@ import { reproductionText } from '../storm/shrink/reproduction-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { TerminalProgress } from './progress.ts';
-import { playQuietly, warnOfTypos } from './run.ts';
+import { evaluateExpectation, playQuietly } from './run.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
 export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N] [--in-order]
@@ -32,11 +31,8 @@ const OPTIONS = {
 } as const;
 
 function checkTrue(lab: ClusterLab, text: string): void {
-  const found = lab.evaluate(text);
-  if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
-  warnOfTypos(text);
-  if (isTrue(found.value)) return;
-  const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
+  const { holds, details } = evaluateExpectation(lab, text);
+  if (holds) return;
   throw new ExitError(
     1,
     `${text} is false at the end of this run, so there is nothing to keep.${details} Give a condition that is true there.`,

@@ -44,8 +44,10 @@ const SHRINK_RECORDS = 2_000_000;
 export const isMixed = (profile: StormJob['profile']): profile is MixedProfile => profile in MIXES;
 
 export function mixOf({ seed, profile, given, broken }: StormJob): StormMix {
-  const [aimed = drawMix] = broken.flatMap((name) => SAFE_TS_MIXES[name] ?? []);
-  return { ...(profile !== 'swarm' && isMixed(profile) ? MIXES[profile] : aimed)(seed), ...given };
+  if (profile !== 'swarm' && isMixed(profile)) return { ...MIXES[profile](seed), ...given };
+  // If a disabled rule has a mix that is designed to test it, use that instead of a random mix.
+  const [makeMix = drawMix] = broken.flatMap((name) => SAFE_TS_MIXES[name] ?? []);
+  return { ...makeMix(seed), ...given };
 }
 
 function play(job: StormJob): Promise<StormResult> {

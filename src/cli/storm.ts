@@ -75,7 +75,7 @@ function save(
 const NOT_SHRUNK =
   '  not shrunk: only the storm itself can check this, not the safety checks of a recording';
 
-const lengthOf = ({ recording }: Reproduction): string =>
+const sizeWords = ({ recording }: Reproduction): string =>
   plural(recording.commands.length, 'command');
 
 interface StormRunOptions {
@@ -94,9 +94,9 @@ async function breakEach(
   { threads, shrinks, folder }: StormRunOptions,
 ): Promise<number> {
   const rules = rulesToTry(names);
-  const jobs = (index: number) => ({ rule: rules[index] ?? '', search, shrinks });
+  const jobAt = (index: number) => ({ rule: rules[index] ?? '', search, shrinks });
   let missed = 0;
-  for await (const [{ rule }, found] of runInOrder('rule', rules.length, jobs, threads)) {
+  for await (const [{ rule }, found] of runInOrder('rule', rules.length, jobAt, threads)) {
     const name = rule.replace(/^mut:/, '');
     if (found === null) {
       say(`${name.padEnd(31)} does no harm alone: ${whyHarmless(rule)}`);
@@ -109,7 +109,9 @@ async function breakEach(
     else if (reproduction !== null) {
       const cost = `${plural(storms, 'storm')}, ${took}`;
       const file = folder && save(folder, `story-${name.replace('/', '-')}`, reproduction);
-      say(`  shrunk to ${lengthOf(reproduction)} (${cost})${file ? `; recording in ${file}` : ''}`);
+      say(
+        `  shrunk to ${sizeWords(reproduction)} (${cost})${file ? `; recording in ${file}` : ''}`,
+      );
     } else if (shrinks) say(NOT_SHRUNK);
   }
   return missed === 0 ? 0 : 1;
@@ -139,8 +141,8 @@ export async function runStorms(args: string[]): Promise<number> {
     const text = options[name];
     if (text !== undefined) given[name] = wholeNumber(name, text, name === 'seconds' ? 0 : 1);
   }
-  const wanted = KINDS.find((profile) => profile === options.profile);
-  if (wanted === undefined)
+  const chosenProfile = KINDS.find((profile) => profile === options.profile);
+  if (chosenProfile === undefined)
     throw new ExitError(
       2,
       `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`,
@@ -153,15 +155,15 @@ export async function runStorms(args: string[]): Promise<number> {
   if (options.break.includes('corrections')) return breakEach(CORRECTIONS, search, runOptions);
   const broken = options.break.flatMap(readRules);
   const folder = options.save ?? '.';
-  const jobs = (index: number): StormJob => {
+  const jobAt = (index: number): StormJob => {
     const seed = from + index;
-    const profile = wanted === 'each' ? inTurn(PROFILES_IN_TURN, seed) : wanted;
+    const profile = chosenProfile === 'each' ? inTurn(PROFILES_IN_TURN, seed) : chosenProfile;
     return { seed, profile, given, broken, shrinks };
   };
   const totals = new StormCounts();
   const began = performance.now();
   let failed = 0;
-  for await (const [job, result] of runInOrder('storm', seeds, jobs, threads)) {
+  for await (const [job, result] of runInOrder('storm', seeds, jobAt, threads)) {
     const { seed, profile } = job;
     const { breaches, recording, counts, reproduction } = result;
     if (isMixed(profile)) say(`seed ${seed}: ${mixText(mixOf(job))}`);
@@ -177,7 +179,7 @@ export async function runStorms(args: string[]): Promise<number> {
     for (const violation of breaches.slice(0, 5)) say(`  ${violation}`);
     if (reproduction !== null) {
       const shrunkFile = save(folder, `storm-${name}.shrunk`, reproduction);
-      say(`  shrunk to ${lengthOf(reproduction)}, in ${shrunkFile}`);
+      say(`  shrunk to ${sizeWords(reproduction)}, in ${shrunkFile}`);
       say(reproductionText(reproduction).replace(/^/gm, '    '));
     } else if (shrinks) say(NOT_SHRUNK);
   }

@@ -27,7 +27,7 @@ const isBundled = !import.meta.url.endsWith('.ts');
 const THREADS_MAX = Math.max(16, availableParallelism());
 
 /** How many jobs per thread may run ahead of the oldest unfinished one. Their results are buffered in memory. */
-const AHEAD = 32;
+const JOBS_AHEAD_MAX = 32;
 
 /** Parses the value of `--jobs`. The default is one job per core. */
 export const jobCount = (option?: string): number =>
@@ -77,7 +77,7 @@ export async function* runInOrder<Kind extends keyof Jobs>(
   threads: number,
 ): AsyncGenerator<readonly [Job<Kind>, Result<Kind>]> {
   const pool = startPool(Math.min(threads, count));
-  const ahead = pool.size === 1 ? 1 : AHEAD * pool.size;
+  const ahead = pool.size === 1 ? 1 : JOBS_AHEAD_MAX * pool.size;
   const pending: Promise<Result<Kind>>[] = [];
   try {
     for (let next = 0; next < count; next++) {

@@ -36,7 +36,7 @@ export function cannotWrite(file: string, error: unknown): string {
   return `Cannot write ${file}: ${lacksFolder ? `there is no folder ${folder}.` : message}`;
 }
 
-function orRefuse<T>(file: string, work: () => T): T {
+function orCannotWrite<T>(file: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -88,9 +88,9 @@ export function draftOf(file: string): Draft {
 }
 
 function withDraft(file: string, work: (draft: Draft) => void): void {
-  const draft = orRefuse(file, () => draftOf(file));
+  const draft = orCannotWrite(file, () => draftOf(file));
   try {
-    orRefuse(file, () => work(draft));
+    orCannotWrite(file, () => work(draft));
   } finally {
     draft.discard();
   }
@@ -113,4 +113,5 @@ export async function writeChunks(file: string, chunks: Iterable<string>): Promi
 }
 
 /** Opens the file directly instead of atomically, so that a partial trace survives an interrupted run. */
-export const openForWriting = (file: string): number => orRefuse(file, () => openSync(file, 'w'));
+export const openForWriting = (file: string): number =>
+  orCannotWrite(file, () => openSync(file, 'w'));

@@ -47,24 +47,23 @@ interface SortedCases {
   readonly cells: readonly (readonly (readonly Facts[])[])[];
 }
 
-const sorted = new WeakMap<Exercise, SortedCases>();
+const sortedCasesCache = new WeakMap<Exercise, SortedCases>();
 
 function sortedCases(exercise: Exercise): SortedCases {
-  const known = sorted.get(exercise);
+  const known = sortedCasesCache.get(exercise);
   if (known !== undefined) return known;
-  const distance = (facts: Facts): number => distanceBetween(exercise, facts, exercise.example);
   const all = combinations(exercise, exercise.facts)
-    .map((facts) => ({ facts, far: distance(facts) }))
-    .toSorted((a, b) => a.far - b.far)
+    .map((facts) => ({ facts, distance: distanceBetween(exercise, facts, exercise.example) }))
+    .toSorted((a, b) => a.distance - b.distance)
     .map(({ facts }) => facts);
-  const among = (cases: readonly Facts[], when: string): Facts[] => {
+  const matching = (cases: readonly Facts[], when: string): Facts[] => {
     const rule = compileExerciseRule(exercise, when);
     return cases.filter((facts) => evaluateRule(rule, facts));
   };
   const cells = exercise.table.rows
-    .map((row) => among(all, row.when))
-    .map((row) => exercise.table.columns.map((column) => among(row, column.when)));
-  sorted.set(exercise, { all, cells });
+    .map((row) => matching(all, row.when))
+    .map((row) => exercise.table.columns.map((column) => matching(row, column.when)));
+  sortedCasesCache.set(exercise, { all, cells });
   return { all, cells };
 }
 
@@ -87,8 +86,9 @@ export function caseTable(exercise: Exercise, rule: FlatRule): (CaseTableCell | 
       const [example] = cases;
       if (example === undefined) return null;
       const first = evaluateRule(rule, example);
-      const isMixed = cases.some((facts) => evaluateRule(rule, facts) !== first);
-      return { says: isMixed ? 'depends' : first ? 'yes' : 'no', example };
+      if (cases.some((facts) => evaluateRule(rule, facts) !== first))
+        return { says: 'depends', example };
+      return { says: first ? 'yes' : 'no', example };
     }),
   );
 }
@@ -138,19 +138,20 @@ function casesAtThresholds(exercise: Exercise, rule: FlatRule): Facts[] {
  * Values large enough to expose a rule that works only for small numbers, such as `term * 100 + index` or
  * `copies / voters > 0.55`.
  */
-const FAR_VALUES = [1, 2, 5, 6, 9, 11, 999];
+const LARGE_VALUES = [1, 2, 5, 6, 9, 11, 999];
 
-const far = new WeakMap<Exercise, readonly Facts[]>();
+const largeCasesCache = new WeakMap<Exercise, readonly Facts[]>();
 
 /** Generates cases with large values. Custom exercises get none, because only their author knows which values are valid. */
-function farCases(exercise: Exercise): readonly Facts[] {
+function largeCases(exercise: Exercise): readonly Facts[] {
   if (exercise.number === null) return [];
   const widened = exercise.facts.map((fact) => {
+    if (!fact.type.startsWith('number')) return fact;
     const others = fact.values.filter((value) => typeof value !== 'number');
-    return fact.type.startsWith('number') ? { ...fact, values: [...others, ...FAR_VALUES] } : fact;
+    return { ...fact, values: [...others, ...LARGE_VALUES] };
   });
-  const cases = far.get(exercise) ?? combinations(exercise, widened);
-  far.set(exercise, cases);
+  const cases = largeCasesCache.get(exercise) ?? combinations(exercise, widened);
+  largeCasesCache.set(exercise, cases);
   return cases;
 }
 
@@ -171,7 +172,7 @@ export function compareOnCases(exercise: Exercise, rule: FlatRule): CaseComparis
   const facts =
     all.find(differs) ??
     casesAtThresholds(exercise, rule).find(differs) ??
-    farCases(exercise).find(differs);
+    largeCases(exercise).find(differs);
   if (facts === undefined) return { total: groups.length, differing: 0, wrongCase: null };
   return {
     total: groups.length,
@@ -184,9 +185,9 @@ export function mistakeAt(exercise: Exercise, facts: Facts): RuleMistakeAdvice |
   const { mistakes, outcomes } = exercise;
   if (outcomes?.mistakes !== undefined)
     return mistakes[mistakeIn(exercise.facts, outcomes, facts) ?? -1] ?? null;
-  return (
-    mistakes.find(({ when }) => evaluateRule(compileExerciseRule(exercise, when), facts)) ?? null
-  );
+  const applies = ({ when }: RuleMistakeAdvice) =>
+    evaluateRule(compileExerciseRule(exercise, when), facts);
+  return mistakes.find(applies) ?? null;
 }
 
 /** Measures how different two cases are: numbers contribute their difference, and any other mismatch counts as 1. */
@@ -194,5 +195,6 @@ export const distanceBetween = (exercise: Exercise, one: Facts, other: Facts): n
   exercise.facts.reduce((sum, { name }) => {
     const a = one[name];
     const b = other[name];
-    return sum + (typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) : +(a !== b));
+    if (typeof a === 'number' && typeof b === 'number') return sum + Math.abs(a - b);
+    return a === b ? sum : sum + 1;
   }, 0);

@@ -23,10 +23,10 @@ const VERDICTS: Readonly<Record<VerdictKind, () => string>> = {
 
 const STORMS_TO_COMPARE = 6;
 
-/** Checks the exercise. Sample answers are graded with `given`, the students' copy, which may differ from the teacher's. */
+/** Checks the exercise. Sample answers are graded with the students' copy, which may differ from the teacher's. */
 export async function checkExercise(
   { exercise, right, wrong }: ExerciseFile,
-  given: Exercise = exercise,
+  studentsCopy: Exercise = exercise,
 ): Promise<SceneFinding[]> {
   if (exercise.outcomes !== undefined) return [{ ok: false, says: studentsCopyWords() }];
   const checks = await checkRuns(exercise);
@@ -35,7 +35,7 @@ export async function checkExercise(
     ...wrong.map((text) => ({ text, isRight: false })),
   ];
   for (const { text, isRight } of samples) {
-    const judged = await judgeRule(given, text);
+    const judged = await judgeRule(studentsCopy, text);
     const ok = judged.ok && (judged.verdict.kind === 'right') === isRight;
     const verdict = judged.ok
       ? VERDICTS[judged.verdict.kind]()

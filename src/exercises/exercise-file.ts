@@ -211,7 +211,7 @@ function fileOf(data: unknown): File {
   throw new ExerciseError(path, message);
 }
 
-const oneOf = (word: string, known: readonly string[]): string =>
+const suggestionFor = (word: string, known: readonly string[]): string =>
   suggestion(closestWord(word, known), known);
 
 // Untranslated: these are the names of types.
@@ -223,7 +223,7 @@ const USUAL_VALUES: Readonly<Record<FactType, readonly FactValue[]>> = {
 };
 
 // Untranslated: these are the names of types.
-const fits = (type: FactType, given: FactValue): boolean =>
+const hasType = (type: FactType, given: FactValue): boolean =>
   given === null
     ? type === 'number or null'
     : type.startsWith((typeof given).replace('string', 'text'));
@@ -243,7 +243,7 @@ function aboutOf(file: File, name: string, about: LocalizedText): string {
 function factsOf(file: File, builtIn: Exercise | undefined): readonly Fact[] {
   const types = WRITABLE_RULES.get(file.rule);
   if (types === undefined) {
-    const hint = oneOf(file.rule, [...WRITABLE_RULES.keys()]);
+    const hint = suggestionFor(file.rule, [...WRITABLE_RULES.keys()]);
     throw new ExerciseError(
       ['rule'],
       paragraph([t('`{rule}` is not a rule that can be written.', { rule: file.rule }), hint]),
@@ -259,11 +259,11 @@ function factsOf(file: File, builtIn: Exercise | undefined): readonly Fact[] {
     if (type === undefined)
       throw new ExerciseError(
         ['facts', name],
-        paragraph([t('this rule has no such fact.'), oneOf(name, names)]),
+        paragraph([t('this rule has no such fact.'), suggestionFor(name, names)]),
       );
     const usual = builtIn?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
     const { about, values } = hasValues(fact) ? fact : { about: fact, values: usual };
-    if (values.length === 0 || !values.every((each) => fits(type, each)))
+    if (values.length === 0 || !values.every((each) => hasType(type, each)))
       throw new ExerciseError(
         ['facts', name],
         t('give it `about`, and `values` of the type {type}.', { type }),
@@ -327,16 +327,10 @@ function exerciseOf(file: File): Exercise {
   return { ...draft, example };
 }
 
-const mistakeOf = ({
-  cost,
-  think,
-  ...mistake
-}: NonNullable<File['mistakes']>[number]): RuleMistakeAdvice => ({
-  when: 'false',
-  ...mistake,
-  cost: inLanguage(cost),
-  think: inLanguage(think),
-});
+function mistakeOf(mistake: NonNullable<File['mistakes']>[number]): RuleMistakeAdvice {
+  const { cost, think, ...rest } = mistake;
+  return { when: 'false', ...rest, cost: inLanguage(cost), think: inLanguage(think) };
+}
 
 /**
  * Joins a script's lines into one string. Line breaks in a caption become spaces, because the text after a break would

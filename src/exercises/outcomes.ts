@@ -24,14 +24,14 @@ export function caseIndexOf(facts: readonly Fact[], given: Facts): number | null
 }
 
 /** Returns a key for a case, with each number replaced by its rank, so that only the numbers' relative order matters. */
-function shapeOf(facts: readonly Fact[], given: Facts): string {
+function rankKey(facts: readonly Fact[], given: Facts): string {
   const values = facts.map(({ name }) => given[name] ?? null);
   const numbers = values.filter((value) => typeof value === 'number');
   const rank = (number: number) => numbers.filter((other) => other < number).length;
   return JSON.stringify(values.map((value) => (typeof value === 'number' ? rank(value) : value)));
 }
 
-const shapes = new WeakMap<CaseOutcomes, Map<string, string>>();
+const feedbackCache = new WeakMap<CaseOutcomes, Map<string, string>>();
 
 /**
  * Returns the index of the feedback for a case. An unlisted case gets the feedback of the listed cases whose numbers are
@@ -43,18 +43,19 @@ export function mistakeIn(
   given: Facts,
 ): number | null {
   const { mistakes = '' } = outcomes;
-  let byShape = shapes.get(outcomes);
-  if (byShape === undefined) {
-    shapes.set(outcomes, (byShape = new Map()));
+  let byRankKey = feedbackCache.get(outcomes);
+  if (byRankKey === undefined) {
+    byRankKey = new Map();
+    feedbackCache.set(outcomes, byRankKey);
     for (const [i, each] of everyCase(facts).entries()) {
-      const shape = shapeOf(facts, each);
+      const key = rankKey(facts, each);
       const code = mistakes.charAt(i);
       // Ignore cases that cannot occur.
       if (outcomes.answers[i] === '-') continue;
-      byShape.set(shape, (byShape.get(shape) ?? code) === code ? code : '-');
+      byRankKey.set(key, (byRankKey.get(key) ?? code) === code ? code : '-');
     }
   }
   const index = caseIndexOf(facts, given);
-  const code = index === null ? byShape.get(shapeOf(facts, given)) : mistakes[index];
+  const code = index === null ? byRankKey.get(rankKey(facts, given)) : mistakes[index];
   return code === undefined || code === '-' ? null : Number(code);
 }

@@ -44,7 +44,8 @@ export interface ScenarioResult extends RunSnapshot {
 /** How long a healed cluster may take to serve a client. */
 export const PROGRESS_TIMEOUT: Micros = 30_000_000;
 const POLL_EVERY: Micros = 100_000;
-/** The cutoff for a runaway scenario. With a correct rule, none comes close to this many records. */
+const RETRY_PAUSE: Micros = 3_000_000;
+/** A scenario is cut off after this many journal records. With a correct rule, none comes close. */
 const RECORDS_MAX = 150_000;
 /** The client that checks for progress after a scenario. Scenarios never use it. */
 const PROBER = 'c3';
@@ -156,10 +157,10 @@ class ScenarioRun {
       for (const node of down) await lab.give({ type: 'restart', node });
     if (lab.conductor.commands.length > before) this.#caption(t('Every link works again.'));
     const hasLeader = () => leaderOf(world, 1) !== null;
-    if (!(await this.#within(hasLeader))) return this.#stall({ what: 'leader' });
+    if (!(await this.#waitUntil(hasLeader))) return this.#stall({ what: 'leader' });
     const stall = isTransactional ? await this.#transact() : await this.#writeAndRead();
     if (stall !== null) return this.#stall(hasLeader() ? stall : { what: 'leader' });
-    const behind = () =>
+    const laggingReplica = () =>
       replicasOf(world, 1).find(
         ({ store, applied }) =>
           world.nodes[store]?.status === 'up' && applied < (leaderOf(world, 1)?.applied ?? 0),
@@ -167,10 +168,10 @@ class ScenarioRun {
     // The store to report as lagging. It stays S1 if none lags, as when the leader was stopped for endless messaging.
     let store = 's1';
     const isCaughtUp = (): boolean => {
-      store = behind()?.store ?? store;
-      return hasLeader() && behind() === undefined && this.#witness.talker === null;
+      store = laggingReplica()?.store ?? store;
+      return hasLeader() && laggingReplica() === undefined && this.#witness.talker === null;
     };
-    return (await this.#within(isCaughtUp)) ? null : { what: 'replica', store };
+    return (await this.#waitUntil(isCaughtUp)) ? null : { what: 'replica', store };
   }
 
   #stall(stall: RuleStall): RuleStall {
@@ -180,36 +181,37 @@ class ScenarioRun {
 
   async #writeAndRead(): Promise<RuleStall | null> {
     // Untranslated: this is a console line.
-    if (!(await this.#serves(['put zoe 9']))) return { what: 'write' };
+    if (!(await this.#succeedsInTime(['put zoe 9']))) return { what: 'write' };
     // Untranslated: this is a console line.
-    return (await this.#serves(['get zoe'])) ? null : { what: 'read' };
+    return (await this.#succeedsInTime(['get zoe'])) ? null : { what: 'read' };
   }
 
   async #transact(): Promise<RuleStall | null> {
     // Untranslated: these are console lines.
     const lines = ['begin', 'get ann', 'put ann 9', 'commit'];
-    return (await this.#serves(lines)) ? null : { what: 'transaction' };
+    return (await this.#succeedsInTime(lines)) ? null : { what: 'transaction' };
   }
 
   /** Runs the lines in order, starting over after any failure. Returns true if they all succeed before the timeout. */
-  async #serves(lines: readonly string[]): Promise<boolean> {
+  async #succeedsInTime(lines: readonly string[]): Promise<boolean> {
     const lab = this.#lab;
     const deadline = lab.conductor.now + PROGRESS_TIMEOUT;
-    const holds = (field: string): boolean => {
+    const lastOperationIs = (field: string): boolean => {
       const found = lab.evaluate(`client('${PROBER}').last.${field}`);
       return found.ok && isTrue(found.value);
     };
     for (let done = 0; done < lines.length;) {
       await lab.run(`${PROBER}: ${lines[done]}`);
-      if (!(await this.#within(() => holds('ended'), deadline))) return false;
-      done = holds('ok') ? done + 1 : 0;
-      if (done === 0) await this.#within(() => false, Math.min(deadline, lab.conductor.now + 3e6));
-      if (done === 0 && lab.conductor.now >= deadline) return false;
+      if (!(await this.#waitUntil(() => lastOperationIs('ended'), deadline))) return false;
+      done = lastOperationIs('ok') ? done + 1 : 0;
+      if (done > 0) continue;
+      await this.#waitUntil(() => false, Math.min(deadline, lab.conductor.now + RETRY_PAUSE));
+      if (lab.conductor.now >= deadline) return false;
     }
     return true;
   }
 
-  async #within(isMet: () => boolean, deadline = this.#lab.conductor.now + PROGRESS_TIMEOUT) {
+  async #waitUntil(isMet: () => boolean, deadline = this.#lab.conductor.now + PROGRESS_TIMEOUT) {
     const witness = this.#witness;
     while (!isMet()) {
       const isOver = witness.harm !== null || witness.talker !== null;

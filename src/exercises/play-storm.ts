@@ -18,6 +18,7 @@ import { isAboutTransactions } from './scenarios.ts';
 import { RuleWitness, type RuleHarm } from './witness.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 
+/** A storm is cut off after this many journal records. */
 const RECORDS_MAX = 30_000;
 /** The shrinker's budget in journal records, which amounts to a few seconds. */
 const SHRINK_RECORDS = 250_000;
@@ -30,12 +31,11 @@ function planOf(
   rule: string,
   seed: number,
 ): { profile: StormProfile | 'readers'; seconds: number } {
+  // Only the rules of built-in exercises have names without a slash.
   if (rule.includes('/')) {
     const profile = profileFor(rule);
-    return {
-      profile: profile === 'swarm' || profile === 'lost-majority' ? 'mixed' : profile,
-      seconds: 15,
-    };
+    const isUnsupported = profile === 'swarm' || profile === 'lost-majority';
+    return { profile: isUnsupported ? 'mixed' : profile, seconds: 15 };
   }
   if (isAboutTransactions(rule))
     return { profile: rule === 'commit-key' ? 'late' : 'bank', seconds: 5 };

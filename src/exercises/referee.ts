@@ -62,13 +62,13 @@ class RuleTest {
   }
 
   async judge(): Promise<{ readonly verdict: RuleVerdict; readonly wording: Wording }> {
-    const wording = await this.#find();
+    const wording = await this.#runStages();
     const storms = this.#progress.storms.map((each) => (each === 'waiting' ? 'skipped' : each));
     const progress: RefereeProgress = { ...this.#progress, stage: 'done', storms };
     return { verdict: { ...wording(this.#exercise), progress }, wording };
   }
 
-  async #find(): Promise<Wording> {
+  async #runStages(): Promise<Wording> {
     const rule = this.#rule;
     await this.#report({ stage: 'scenarios' });
     const scenarios = await this.#playScenarios();

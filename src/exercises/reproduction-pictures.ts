@@ -22,7 +22,7 @@ export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly ReproRow[];
   /** The wrong decision made in this step, if any. Its timestamps are replaced by the small ordinals that the UI displays. */
   readonly decision: WrongDecision | null;
-  /** If a store was denied a vote, the last vote that it denied in turn. Shows that the two stores block each other. */
+  /** If the decision denied a candidate a vote, the candidate's own last refusal. The two stores block each other. */
   readonly refusal: Refusal | null;
   /** The index of the log entry that the decision was about, for rules whose inputs give only its term. */
   readonly judged: number | null;
@@ -44,7 +44,7 @@ function withPositions({ transactions }: World, facts: Facts): Facts {
  * Finds the log entry that a commit decision was about. `world` must be the state after the store's step, because the
  * leader's new progress is recorded after the decision.
  */
-function judgedEntry(
+function decidedEntry(
   world: World,
   region: RegionId,
   { node, facts }: WrongDecision,
@@ -87,11 +87,11 @@ export async function reproductionPictures(
   const extras = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
   const answers = new Map<string, Refusal>();
   let region: RegionId | null = null;
-  const judged = new Map<number, number | null>();
-  const judgeBefore = (at: Micros): void => {
+  const entryIndexes = new Map<number, number | null>();
+  const findEntriesBefore = (at: Micros): void => {
     for (const each of decisions)
-      if (each.at < at && !judged.has(each.seq + 1))
-        judged.set(each.seq + 1, judgedEntry(world, region ?? 1, each));
+      if (each.at < at && !entryIndexes.has(each.seq + 1))
+        entryIndexes.set(each.seq + 1, decidedEntry(world, region ?? 1, each));
   };
   await replay(recording, {
     hosts: memoryHosts(),
@@ -99,7 +99,7 @@ export async function reproductionPictures(
       for (const record of records) {
         const { n, event } = record;
         while (n >= (steps[worlds.length]?.records ?? Infinity)) worlds.push(keepWorld(world));
-        judgeBefore(record.at);
+        findEntriesBefore(record.at);
         foldRecord(world, record);
         // Find out which Region the rule was evaluated in from the first Raft event after its decision.
         if (extras.size > 0 && event.type.startsWith('raft/') && 'region' in event)
@@ -111,22 +111,23 @@ export async function reproductionPictures(
         if (decision === undefined) continue;
         const facts = withPositions(world, event.facts);
         const text = world.written[exercise.rule] ?? '';
-        const theirs = decision.from === node ? undefined : answers.get(decision.from ?? '');
+        const sendersAnswer = decision.from === node ? undefined : answers.get(decision.from ?? '');
+        const isMutual =
+          exercise.rule === 'vote' && !decision.said && sendersAnswer?.said === false;
         extras.set(n + 1, {
           decision: { ...decision, facts, filledIn: filledIn(text, facts) },
-          refusal:
-            exercise.rule === 'vote' && !decision.said && theirs?.said === false ? theirs : null,
+          refusal: isMutual ? sendersAnswer : null,
         });
       }
     },
   });
-  judgeBefore(Infinity);
+  findEntriesBefore(Infinity);
   while (worlds.length < steps.length) worlds.push(world);
   const { decision: cause } = reproduction;
-  const first = [cause?.from, cause?.node].flatMap((node) => node ?? []);
+  const storesOnTop = [cause?.from, cause?.node].flatMap((node) => node ?? []);
   const rows = isAboutTransactions(exercise.rule)
     ? worlds.map(keyRows)
-    : logRows(worlds, region ?? 1, first);
+    : logRows(worlds, region ?? 1, storesOnTop);
   return steps.map((step, i) => ({
     ...step,
     rows: (rows[i] ?? []).map((row) =>
@@ -134,7 +135,7 @@ export async function reproductionPictures(
     ),
     decision: null,
     refusal: null,
-    judged: step.kind === 'decision' ? (judged.get(step.records) ?? null) : null,
+    judged: step.kind === 'decision' ? (entryIndexes.get(step.records) ?? null) : null,
     ...(step.kind === 'decision' && extras.get(step.records)),
   }));
 }

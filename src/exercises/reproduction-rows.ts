@@ -100,14 +100,16 @@ function entryCell(
 ): Omit<ReproCell, 'column'> {
   const { index, term, content } = entry;
   const what = entryLabel(content);
+  const keyOrLabel = 'key' in content ? shown(content.key) : what;
   const isEmpty = content.type === 'empty';
-  const settled = past.confirmed.has(idOf(entry)) ? 'confirmed' : isEmpty ? 'first' : 'committed';
+  let look: ReproCell['look'] = isEmpty ? 'first' : 'committed';
+  if (past.confirmed.has(idOf(entry))) look = 'confirmed';
   return {
     index,
     what,
     when: t('term {term}', { term }),
-    short: isEmpty ? t('T{term}', { term }) : 'key' in content ? shown(content.key) : what,
-    look: past.committed.has(idOf(entry)) ? settled : 'open',
+    short: isEmpty ? t('T{term}', { term }) : keyOrLabel,
+    look: past.committed.has(idOf(entry)) ? look : 'open',
     state: entryState(world, replica, index) === 'memory' ? 'memory' : 'applied',
   };
 }
@@ -118,37 +120,37 @@ function stateOf(world: World, { store, role }: Replica): StoreState {
   return role === 'pre-candidate' ? 'candidate' : role;
 }
 
-function holds(world: World, replica: Replica, { index, term }: LogEntry): boolean {
+function logContains(world: World, replica: Replica, { index, term }: LogEntry): boolean {
   if (index < replica.log.firstIndex) return true;
   return index <= lastIndexOf(world, replica) && entryAt(replica.log, index)?.term === term;
+}
+
+/** Says where the log ends if none of its entries is shown, or else how many shown entries are not committed. */
+function logNote(lastIndex: number, cells: readonly ReproCell[]): string {
+  if (cells.length === 0) return t('Its log ends at {index}.', { index: lastIndex });
+  const open = cells.filter(({ look }) => look === 'open').length;
+  if (open === 0) return '';
+  return capital(
+    t('{number} {open, plural, one {entry is} other {entries are}} not committed.', {
+      number: counted(open),
+      open,
+    }),
+  );
 }
 
 /** Describes the confirmed writes that distinguish this log from the others. */
 function logWords(world: World, replica: Replica, cells: readonly ReproCell[], past: EntryHistory) {
   const replicas = replicasOf(world, replica.region);
   const distinguishing = [...past.confirmed.values()]
-    .filter(({ entry }) => replicas.some((each) => !holds(world, each, entry)))
+    .filter(({ entry }) => replicas.some((each) => !logContains(world, each, entry)))
     .slice(-2);
-  const lacked = distinguishing.filter(({ entry }) => !holds(world, replica, entry));
+  const lacked = distinguishing.filter(({ entry }) => !logContains(world, replica, entry));
   const keys = (writes: readonly Confirmed[]): string =>
     listed([...new Set(writes.map(({ key }) => key))]);
   const newest = distinguishing.at(-1);
-  const open = cells.filter(({ look }) => look === 'open').length;
-  const uncommitted =
-    open === 0
-      ? ''
-      : capital(
-          t('{number} {open, plural, one {entry is} other {entries are}} not committed.', {
-            number: counted(open),
-            open,
-          }),
-        );
-  const ends =
-    cells.length === 0
-      ? t('Its log ends at {index}.', { index: lastIndexOf(world, replica) })
-      : uncommitted;
-  if (lacked.length > 0) return { head: t('Without {keys}', { keys: keys(lacked) }), note: ends };
-  if (newest === undefined) return { head: '', note: ends };
+  const note = logNote(lastIndexOf(world, replica), cells);
+  if (lacked.length > 0) return { head: t('Without {keys}', { keys: keys(lacked) }), note };
+  if (newest === undefined) return { head: '', note };
   return {
     head: t('With {keys}', { keys: keys(distinguishing) }),
     note: t('{client} heard that {key} is saved.', { client: newest.client, key: newest.key }),

@@ -62,12 +62,8 @@ function harmWords([first, answers]: readonly RuleHarm[]): Words {
     return [t('Your rule stopped {store}.', { store }), t('{store} stopped', { store })];
   if (answers !== undefined && name in LOG_HARMS)
     return [t('Your rule lost a confirmed write.'), t('A confirmed write is lost')];
-  return (
-    (LOG_HARMS[name] ?? OTHER_HARMS[name])?.() ?? [
-      t('Your rule broke a promise.'),
-      violationHeading(name),
-    ]
-  );
+  const words = LOG_HARMS[name] ?? OTHER_HARMS[name];
+  return words?.() ?? [t('Your rule broke a promise.'), violationHeading(name)];
 }
 
 /** Describes a violation. Panic messages are always in English, and a leading client name such as `c1` is not capitalized. */
@@ -127,16 +123,19 @@ function stallWords(stall: RuleStall): readonly [...Words, text: string] {
 }
 
 /** Replaces long timestamps with small numbers in the same order, provided that the rule still gives the same answer. */
-function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wrong: Case): Case {
+function simplified<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wrong: Case): Case {
   if (exercise.rule.includes('/') || !isAboutTransactions(exercise.rule)) return wrong;
   const stamps = Object.values(wrong.facts).filter((value) => typeof value === 'number');
   if (stamps.every((stamp) => stamp < 1e6)) return wrong;
   const rank = (stamp: number) => 2 + 2 * new Set(stamps.filter((other) => other < stamp)).size;
   const facts = Object.fromEntries(
-    Object.entries(wrong.facts).map(([name, is]) => [name, typeof is === 'number' ? rank(is) : is]),
+    Object.entries(wrong.facts).map(([name, value]) => [
+      name,
+      typeof value === 'number' ? rank(value) : value,
+    ]),
   );
-  const isAlike = evaluateRule(rule, facts) === wrong.said;
-  return isAlike ? { ...wrong, facts, filledIn: filledIn(rule.text, facts) } : wrong;
+  const hasSameAnswer = evaluateRule(rule, facts) === wrong.said;
+  return hasSameAnswer ? { ...wrong, facts, filledIn: filledIn(rule.text, facts) } : wrong;
 }
 
 /** Selects the rule's wrong decisions that could explain a safety violation or, if `unsafe` is false, a stall. */
@@ -220,7 +219,7 @@ export function unsafeFinding(
     text: harmText(harm),
     kind: 'harm',
   }));
-  const shown = decisions.map((decision) => readable(exercise, rule, decision));
+  const shown = decisions.map((decision) => simplified(exercise, rule, decision));
   const [headline, label] = harmWords(harms);
   const text = ends[0]?.text ?? '';
   const reproduction = reproductionOf(played, shown, ends);
@@ -237,7 +236,7 @@ export function stuckFinding(
   const lastOfEach = new Map(wrong.map((decision) => [decision.node, decision]));
   const decisions = [...lastOfEach.values()]
     .toSorted((a, b) => a.seq - b.seq)
-    .map((decision) => readable(exercise, rule, decision));
+    .map((decision) => simplified(exercise, rule, decision));
   const [headline, label, text] = stallWords(stall);
   const end = { at: recordingEnd(played.recording), records: played.witness.records, text };
   const reproduction = reproductionOf(played, decisions, [{ ...end, kind: 'harm' }]);
@@ -249,12 +248,12 @@ export function differsFinding(
   rule: FlatRule,
   wrong: WrongCase,
 ): VerdictFinding {
-  const { facts, said, filledIn } = readable(exercise, rule, wrong);
+  const { facts, said, filledIn } = simplified(exercise, rule, wrong);
   const mistake = mistakeAt(exercise, facts);
-  const where = series(exercise.facts.map(({ name }) => `${name} = ${facts[name]}`));
+  const factList = series(exercise.facts.map(({ name }) => `${name} = ${facts[name]}`));
   const { source } = exercise;
   const answers = t('With {facts}, your rule says {yours}, and {source} says {theirs}.', {
-    facts: where,
+    facts: factList,
     yours: yesOrNo(said),
     source,
     theirs: yesOrNo(!said),

@@ -32,7 +32,7 @@ export interface RuleHarm {
  * Invariants that only check Raft's procedure, and so do not make a rule unsafe. A rule can violate them without losing
  * data, for example by committing an earlier term's entry that every voter has.
  */
-const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
+const PROCEDURAL_INVARIANTS: ReadonlySet<string> = new Set([
   'current-term-commit',
   'quorum-durability',
   'durable-ack',
@@ -50,8 +50,8 @@ export class RuleWitness {
   /** The first store that was stopped for endlessly sending messages without making progress. */
   talker: string | null = null;
   /**
-   * The first answer from the student's rule that differed from TiKV's. It may be missing from `wrong`, because a faulty
-   * exercise's own solution can differ from TiKV too.
+   * The first answer from the student's rule that differed from TiKV's. It does not always count as a wrong answer,
+   * because a faulty exercise's own solution can differ from TiKV too.
    */
   departure: RuleAnswer | null = null;
   /** How many times the student's rule has been evaluated. */
@@ -60,13 +60,13 @@ export class RuleWitness {
   readonly #monitor = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
   readonly #exercise: Exercise;
-  readonly #right: ReturnType<typeof rightAnswers>;
+  readonly #rightAnswer: ReturnType<typeof rightAnswers>;
   readonly #possible: FlatRule;
   #lastResponse: JournalRecord | null = null;
 
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
-    this.#right = rightAnswers(exercise);
+    this.#rightAnswer = rightAnswers(exercise);
     this.#possible = compileExerciseRule(exercise, exercise.possible);
   }
 
@@ -94,7 +94,7 @@ export class RuleWitness {
         this.#blame({ name: 'stopped', text: event.message, node: event.node, at, seq });
       for (const violation of violations) {
         const { name, text, says } = violation;
-        const isExcused = this.#exercise.rule in EXERCISE_RULES && ONLY_PROCEDURE.has(name);
+        const isExcused = this.#exercise.rule in EXERCISE_RULES && PROCEDURAL_INVARIANTS.has(name);
         if (violation.record === seq && !isExcused && knownCauseOf(violation) === null)
           this.#blame({ name, text, says, node: id.node, at, seq });
       }
@@ -107,7 +107,8 @@ export class RuleWitness {
     if (said !== answer.tikvSays) this.departure ??= answer;
     // The students' copy of an exercise has no solution, only a table of right answers for a small set of inputs. For
     // any other input, TiKV's answer counts as right, because the teacher's solution was checked against TiKV.
-    if (rule !== this.#exercise.rule || said === (this.#right(facts) ?? answer.tikvSays)) return;
+    if (rule !== this.#exercise.rule || said === (this.#rightAnswer(facts) ?? answer.tikvSays))
+      return;
     if (!evaluateRule(this.#possible, facts)) return;
     const from = cause === null || cause.node === id.node ? null : cause.node;
     this.wrong.push({ facts, said, filledIn: filledIn(text, facts), at, seq, node: id.node, from });

@@ -69,8 +69,10 @@ export function checkExperiment(
 
 /** Checks the placeholders in each translation. Problems that also occur in the current language are not reported again. */
 function checkLanguages(experiment: Experiment, runs: readonly ExperimentRun[]): SceneFinding[] {
-  const checksOf = (worded: Experiment): SceneFinding[] =>
-    [...worded.conclusions, ...worded.notes].map((remark) => checkRemark(worded, runs, remark));
+  const checksOf = (translated: Experiment): SceneFinding[] =>
+    [...translated.conclusions, ...translated.notes].map((remark) =>
+      checkRemark(translated, runs, remark),
+    );
   return languagesOf(textsOfExperiment(experiment)).flatMap((language) => {
     const shown = checksOf(experiment);
     return checksOf(experimentIn(experiment, language))

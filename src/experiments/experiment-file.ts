@@ -49,8 +49,8 @@ const cache = perLanguage(() => new WeakMap<object, Experiment>());
 
 /** Returns the experiment in the current language, which may differ from the one in which it was read. */
 export function reworded({ file }: Pick<Experiment, 'file'>): Experiment {
-  const say: Localize = (text) => ownedText('experiment', String(file['id']), text);
-  const experiment = cache().get(file) ?? experimentOf(file, say);
+  const localize: Localize = (text) => ownedText('experiment', String(file['id']), text);
+  const experiment = cache().get(file) ?? experimentOf(file, localize);
   cache().set(file, experiment);
   return experiment;
 }
@@ -97,24 +97,26 @@ const formatProblem = (format: unknown): string =>
 type Localize = (text: LocalizedText) => string;
 
 /** Translates a unit, except `ms`, which must stay recognizable so that its values can be converted to seconds. */
-const unitWords = (unit: LocalizedText, say: Localize): string =>
-  unit === 'ms' ? unit : say(unit);
+const unitWords = (unit: LocalizedText, localize: Localize): string =>
+  unit === 'ms' ? unit : localize(unit);
 
-function experimentOf(file: Experiment['file'], say: Localize): Experiment {
+function experimentOf(file: Experiment['file'], localize: Localize): Experiment {
   const fields = experimentFieldsOf(file);
   const { id, about, same, cluster, seeds, script, ask } = fields;
   const heading = {
-    title: say(fields.title),
-    question: say(fields.question ?? fields.title),
-    about: about === null ? null : say(about),
-    same: same?.map(({ label, value }) => [say(label), say(value)] as const) ?? fixedIn(cluster),
+    title: localize(fields.title),
+    question: localize(fields.question ?? fields.title),
+    about: about === null ? null : localize(about),
+    same:
+      same?.map(({ label, value }) => [localize(label), localize(value)] as const) ??
+      fixedIn(cluster),
   };
-  const { x, series } = axesOf(fields, say);
+  const { x, series } = axesOf(fields, localize);
   const points = pointsOf(x, series);
   const remarkOf = (remark: FileFields['note'][number]): ExperimentRemark => ({
     when: remark.when,
-    title: say(remark.title),
-    say: remark.say.map(say),
+    title: localize(remark.title),
+    say: remark.say.map(localize),
   });
   return {
     id,
@@ -125,10 +127,10 @@ function experimentOf(file: Experiment['file'], say: Localize): Experiment {
     points,
     seeds,
     script,
-    measures: measuresOf(fields, say),
+    measures: measuresOf(fields, localize),
     theories: fields.theory.map(({ name, source, ...theory }, i) =>
       theoryOf(
-        { ...theory, name: say(name), source: source === null ? null : say(source) },
+        { ...theory, name: localize(name), source: source === null ? null : localize(source) },
         { x, points },
         ['theory', i],
       ),
@@ -136,17 +138,17 @@ function experimentOf(file: Experiment['file'], say: Localize): Experiment {
     conclusions: fields.conclusion.map(remarkOf),
     notes: fields.note.map(remarkOf),
     ask: ask && {
-      question: say(ask.question),
-      options: ask.options.map((option) => ({ id: option.id, text: say(option.text) })),
+      question: localize(ask.question),
+      options: ask.options.map((option) => ({ id: option.id, text: localize(option.text) })),
       answer: ask.answer,
     },
     file,
   };
 }
 
-function axesOf({ vary }: FileFields, say: Localize): Pick<Experiment, 'x' | 'series'> {
+function axesOf({ vary }: FileFields, localize: Localize): Pick<Experiment, 'x' | 'series'> {
   const [x, series = null, third] = Object.entries(vary).map(([name, fields]) =>
-    variedOf(name, fields, say),
+    variedOf(name, fields, localize),
   );
   if (x === undefined || third !== undefined)
     throw new FieldError(
@@ -163,14 +165,16 @@ function axesOf({ vary }: FileFields, say: Localize): Pick<Experiment, 'x' | 'se
   return { x, series };
 }
 
-function variedOf(name: string, fields: FileFields['vary'][string], say: Localize): VariedParam {
+type VariedFields = FileFields['vary'][string];
+
+function variedOf(name: string, fields: VariedFields, localize: Localize): VariedParam {
   const { values, names, scale, label = capital(name.slice(1)), unit = '' } = fields;
   const path = ['vary', name];
-  const repeat = values.map(String).find((value, i, all) => all.indexOf(value) < i);
+  const duplicate = values.map(String).find((value, i, all) => all.indexOf(value) < i);
   if (name === '$seed')
     refuseField(path, t('Loom varies the seed by itself. Say how many under `seeds`.'));
-  if (repeat !== undefined)
-    refuseField(path, t('{value} is listed twice. Remove one.', { value: repeat }));
+  if (duplicate !== undefined)
+    refuseField(path, t('{value} is listed twice. Remove one.', { value: duplicate }));
   if (names !== null && names.length !== values.length)
     refuseField([...path, 'names'], t('must have one name for each value.'));
   if (scale === 'log' && !values.every((value) => typeof value === 'number' && value > 0))
@@ -178,9 +182,9 @@ function variedOf(name: string, fields: FileFields['vary'][string], say: Localiz
   return {
     ...fields,
     name,
-    label: say(label),
-    unit: unitWords(unit, say),
-    names: names && names.map(say),
+    label: localize(label),
+    unit: unitWords(unit, localize),
+    names: names && names.map(localize),
   };
 }
 
@@ -194,15 +198,15 @@ function pointsOf(x: VariedParam, second: VariedParam | null): SweepPoint[] {
   );
 }
 
-function measuresOf(fields: FileFields, say: Localize): Experiment['measures'] {
+function measuresOf(fields: FileFields, localize: Localize): Experiment['measures'] {
   const names = Object.keys(fields.measure);
   if (names.length === 0 || names.length > MEASURES_MAX)
     refuseField(['measure'], t('must have 1 to {most} measures.', { most: MEASURES_MAX }));
-  const [first, ...others] = names.map((name) => measureOf(name, fields, say));
+  const [first, ...others] = names.map((name) => measureOf(name, fields, localize));
   return [must(first, 'a measure'), ...others];
 }
 
-function measureOf(name: string, file: FileFields, say: Localize): Measure {
+function measureOf(name: string, file: FileFields, localize: Localize): Measure {
   const fields = must(file.measure[name], 'the fields of a measure');
   const { value, range, scale, label = capital(name), unit = '' } = fields;
   const path = ['measure', name];
@@ -217,7 +221,8 @@ function measureOf(name: string, file: FileFields, say: Localize): Measure {
     refuseField([...path, 'range'], logProblem());
   const summary = fields.summary ?? (isCondition(value) ? 'share' : 'median');
   const percent = fields.percent || summary === 'share';
-  return { ...fields, name, label: say(label), unit: unitWords(unit, say), summary, percent };
+  const texts = { label: localize(label), unit: unitWords(unit, localize) };
+  return { ...fields, name, ...texts, summary, percent };
 }
 
 /** Builds the default list of what all runs have in common: the cluster settings that contain no placeholder. */

@@ -52,15 +52,15 @@ const variedValue = v.union([number, v.boolean(), v.pipe(v.string(), v.maxLength
   t('must be a number, a word, true or false'),
 );
 
-const unquoted = (): string =>
+const notAValue = (): string =>
   t('must be a value, or a placeholder in quotes, such as "\'{{$stores}}\'"');
-const count = v.union([number, line], unquoted);
+const count = v.union([number, line], notAValue);
 
 const cluster = v.strictObject({
   stores: v.optional(count, 3),
   clients: v.optional(count, 1),
   pds: v.optional(count, 1),
-  config: v.optional(v.record(v.string(), v.union([number, v.boolean(), line], unquoted)), {}),
+  config: v.optional(v.record(v.string(), v.union([number, v.boolean(), line], notAValue)), {}),
   mutations: lines,
   accounts: lines,
 });

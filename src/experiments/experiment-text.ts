@@ -15,8 +15,10 @@ export const isExperimentText = (text: string): boolean =>
 
 const ALIASES_MAX = 20;
 
+type ParsedExperiment = { readonly experiment: Experiment };
+
 /** Parses and validates an experiment. Invalid text gives an error result, never an exception. */
-export function readExperimentText(text: string): YamlRead<{ readonly experiment: Experiment }> {
+export function readExperimentText(text: string): YamlRead<ParsedExperiment> {
   if (text.length > SCENE_LENGTH_MAX)
     return refuse(
       t('The experiment has {length} characters, and Loom reads at most {most}.', {
@@ -24,12 +26,7 @@ export function readExperimentText(text: string): YamlRead<{ readonly experiment
         most: SCENE_LENGTH_MAX,
       }),
     );
-  const read = readYaml<{ readonly experiment: Experiment }>(
-    text,
-    t('An experiment'),
-    readExperiment,
-    ALIASES_MAX,
-  );
+  const read = readYaml<ParsedExperiment>(text, t('An experiment'), readExperiment, ALIASES_MAX);
   const [truncation] = read.cuts ?? [];
   if (truncation === undefined) return read;
   // Reject the file if YAML silently dropped part of a value. Losing a leading `!` would invert a condition.

@@ -35,8 +35,8 @@ export interface Measure {
 }
 
 /**
- * A random draw in the script: a whole number under `below`, or the items `of` a list, each kept with a `percent` chance.
- * Each field is an expression.
+ * A random draw in the script. `below` draws a whole number under that limit. `of` draws a subset of a list, keeping
+ * each item with a chance of `percent`. Each field is an expression.
  */
 export type ExperimentDraw =
   | { readonly below: string }

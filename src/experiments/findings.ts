@@ -94,14 +94,15 @@ function describe(
       : rich('{series}: {range}', { series: labeledWords(series, curve.series), range });
   });
   const shown = curves.flatMap(({ points }) => points.map(({ point }) => point));
-  const late = curves.every(isFlat) ? lateHeadline(experiment, summaries, shown) : null;
-  if (late !== null) return { title: late, paragraphs };
-  const apart = curves.every(isFlat) ? apartWords(experiment, curves) : null;
-  if (apart !== null)
-    return {
-      title: apart,
-      paragraphs: [...paragraphs, [{ text: flatWords(experiment), tone: 'plain' }]],
-    };
+  if (curves.every(isFlat)) {
+    const late = lateHeadline(experiment, summaries, shown);
+    if (late !== null) return { title: late, paragraphs };
+    const contrast = contrastWords(experiment, curves);
+    if (contrast !== null) {
+      paragraphs.push([{ text: flatWords(experiment), tone: 'plain' }]);
+      return { title: contrast, paragraphs };
+    }
+  }
   if (curves.length > 0 && curves.every(({ shape }) => shape.kind === 'unclear'))
     paragraphs.push(rich('Chance alone could cause a gap of that size. More runs may settle it.'));
   return { title: headline(experiment, measure, curves), paragraphs };
@@ -113,7 +114,7 @@ const flatWords = ({ x }: Experiment): string =>
   t('“{label}” makes no clear difference.', { label: x.label });
 
 /** Contrasts the lowest series with those that lie clearly above them, if any do. */
-function apartWords({ series }: Experiment, curves: readonly Curve[]): string | null {
+function contrastWords({ series }: Experiment, curves: readonly Curve[]): string | null {
   const [lowest] = curves.toSorted((a, b) => a.shape.lowest.value - b.shape.lowest.value);
   if (series === null || lowest === undefined) return null;
   const high = curves.filter(({ points }) => liesBelow(lowest.points, points));
@@ -136,18 +137,18 @@ function headline(experiment: Experiment, measure: Measure, curves: readonly Cur
   const kind = isAlike || curves.every(isFlat) ? first.shape.kind : 'uneven';
   const low = measureWords(measure, lowest.value);
   const high = measureWords(measure, highest.value);
-  const isOne = curves.length === 1;
+  const isSingleCurve = curves.length === 1;
   if (lowest.value === highest.value) return t('The result is {value} throughout.', { value: low });
   switch (kind) {
     case 'constant':
     case 'unclear':
       return flatWords(experiment);
     case 'rising':
-      return isOne
+      return isSingleCurve
         ? t('The curve rises from {low} to {high}.', { low, high })
         : t('Every curve rises.');
     case 'falling':
-      return isOne
+      return isSingleCurve
         ? t('The curve falls from {high} to {low}.', { low, high })
         : t('Every curve falls.');
     case 'valley':

@@ -64,15 +64,17 @@ class Runner {
   readonly #isHashed: boolean;
   readonly #clusters: ClusterConfig[] = [];
   /** Invariant checks make a run 10% more expensive, so they are enabled only if an expression uses them. */
-  readonly #isJudged: boolean;
+  readonly #checksInvariants: boolean;
+  /** The steps before the first use of a varied parameter, which points can share. */
   readonly #commonSteps: readonly ExperimentStep[];
 
   constructor(experiment: Experiment, { isHashed }: { readonly isHashed: boolean }) {
     this.#isHashed = isHashed;
     this.#experiment = experiment;
-    this.#isJudged = /\bbroken\b/.test(JSON.stringify([experiment.script, experiment.measures]));
+    const expressions = JSON.stringify([experiment.script, experiment.measures]);
+    this.#checksInvariants = /\bbroken\b/.test(expressions);
     // Do not fork runs from a shared prefix if invariants are checked, because a fork would lose the checkers' state.
-    this.#commonSteps = this.#isJudged ? [] : commonSteps(experiment);
+    this.#commonSteps = this.#checksInvariants ? [] : commonSteps(experiment);
   }
 
   async play(id: RunId): Promise<{ readonly run: ExperimentRun; readonly player: ScriptPlayer }> {
@@ -99,7 +101,7 @@ class Runner {
   }
 
   async #start(seed: number, cluster: ClusterConfig, hosts: MemoryHosts): Promise<ScriptPlayer> {
-    const monitor = this.#isJudged ? new InvariantMonitor() : null;
+    const monitor = this.#checksInvariants ? new InvariantMonitor() : null;
     const functions = monitor === null ? {} : { broken: brokenFunction(() => monitor.verdicts()) };
     const onRecords = (records: readonly JournalRecord[]): void => {
       monitor?.observe(records);

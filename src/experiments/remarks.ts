@@ -31,11 +31,11 @@ export interface RemarkText {
   readonly paragraphs: readonly (readonly TextPart[])[];
 }
 
-/** Exposes each measure, and `theory`, as a function that expressions can call with a point. `shown` is the default series. */
+/** Exposes each measure, and `theory`, as a function that expressions can call with a point's values. */
 export function resultVocabulary(
   experiment: Experiment,
   runs: readonly ExperimentRun[],
-  shown: number,
+  defaultSeries: number,
 ): Vocabulary {
   const { x, series, measures, theories } = experiment;
   const lookUp = (
@@ -43,8 +43,10 @@ export function resultVocabulary(
     values: readonly (number | null)[],
   ): [string, VocabularyFunction] => {
     const call = ([column, row]: readonly CallArgument[]): number => {
-      const within = series === null || row === undefined ? shown : positionIn(series, row);
-      const value = values[positionIn(x, column) * (series?.values.length ?? 1) + within] ?? null;
+      const seriesIndex =
+        series === null || row === undefined ? defaultSeries : positionIn(series, row);
+      const value =
+        values[positionIn(x, column) * (series?.values.length ?? 1) + seriesIndex] ?? null;
       if (value === null) throw new BadArgument(t('There is no value at this point.'));
       return value;
     };
@@ -56,7 +58,8 @@ export function resultVocabulary(
     lookUp('theory', theories[0]?.values ?? []),
     ...measures.map(({ name }, i) => lookUp(name, estimates(i))),
   ];
-  const names = series === null ? {} : { [series.name]: must(series.values[shown], 'a series') };
+  const names =
+    series === null ? {} : { [series.name]: must(series.values[defaultSeries], 'a series') };
   return vocabularyWith(names, Object.fromEntries(functions));
 }
 

@@ -26,14 +26,14 @@ export function summarize(
 ): PointSummary[] {
   const byPoint = points.map((): ExperimentRun[] => []);
   for (const run of runs) byPoint[run.point]?.push(run);
-  return byPoint.map((ofPoint) => {
-    const measured = ofPoint.filter((run) => run.ok);
+  return byPoint.map((pointRuns) => {
+    const measured = pointRuns.filter((run) => run.ok);
     const sorted = measured.flatMap((run) => run.values[measure] ?? []).toSorted((a, b) => a - b);
     return {
       runs: measured.length,
       late: measured.filter(({ isLate }) => isLate).length,
       empty: measured.length - sorted.length,
-      failed: ofPoint.length - measured.length,
+      failed: pointRuns.length - measured.length,
       ...estimatesOf(sorted, measures[measure]?.summary === 'share'),
     };
   });

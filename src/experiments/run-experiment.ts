@@ -32,7 +32,7 @@ export async function runExperiment(
   let handedOut = 0;
   let records = 0;
 
-  /** Start with small jobs, because the cost of a run is not known yet and new threads are slow. */
+  // Start with small jobs, because the cost of a run is not known yet and new threads are slow.
   const nextJob = (): RunId[] => {
     const affordable = Math.floor((RECORDS_PER_JOB * finished.length) / Math.max(1, records));
     const size = Math.max(1, Math.min(affordable, finished.length));

@@ -56,7 +56,7 @@ export class ScriptPlayer {
     for (const step of script.slice(this.state.stepsDone)) {
       for (const [name, draw] of Object.entries(step.draw))
         this.bind({ [name]: this.#draw(name, draw) });
-      for (const [i, text] of step.do.entries()) await this.#give(`do[${i}]`, text);
+      for (const [i, text] of step.do.entries()) await this.#runCommands(`do[${i}]`, text);
       await this.#wait(step);
       const problem =
         (await bindValues(this.lab, step.bind, this.state.bound)) ??
@@ -95,28 +95,25 @@ export class ScriptPlayer {
     const stream = (this.state.streams[name] ??= newRng(this.#seed, name));
     const place = `draw.${name}`;
     if ('below' in draw) return below(stream, this.#numberIn(place, draw.below, [1, 1e9]));
-    const { value } = this.#accepted(place, draw.of, this.lab.evaluate(draw.of));
-    if (!Array.isArray(value)) {
-      const reason = t('This must give a list.');
-      throw this.#failure({ place, text: draw.of, reason, values: [] });
-    }
+    const { value } = this.#orFail(place, draw.of, this.lab.evaluate(draw.of));
+    if (!Array.isArray(value)) throw this.#failureAt(place, draw.of, t('This must give a list.'));
     const perMillion = this.#numberIn(place, draw.percent, [0, 100]) * 10_000;
     return (value as Value[]).filter(() => chance(stream, perMillion));
   }
 
   #numberIn(place: string, text: string, [least, most]: readonly [number, number]): number {
-    const { value } = this.#accepted(place, text, this.lab.evaluate(text));
+    const { value } = this.#orFail(place, text, this.lab.evaluate(text));
     if (typeof value === 'number' && value >= least && value <= most) return value;
     const reason = t('This gives {value}, and must be a number from {least} to {most, number}.', {
       value: valueWords(value),
       least,
       most,
     });
-    throw this.#failure({ place, text, reason, values: [] });
+    throw this.#failureAt(place, text, reason);
   }
 
-  async #give(place: string, text: string): Promise<void> {
-    for (const line of this.#accepted(place, text, expand(text, this.#evaluate)).lines) {
+  async #runCommands(place: string, text: string): Promise<void> {
+    for (const line of this.#orFail(place, text, expand(text, this.#evaluate)).lines) {
       const answer = await this.lab.run(line);
       if (!answer.ok) throw this.#failure(lineProblem(place, line, answer));
     }
@@ -124,16 +121,20 @@ export class ScriptPlayer {
 
   async #wait({ until, within, late }: ExperimentStep): Promise<void> {
     if (until === null) return;
-    const { text } = this.#accepted('until', until, fill(until, this.#evaluate));
+    const { text } = this.#orFail('until', until, fill(until, this.#evaluate));
     const problem = await waitFor(this.lab, text, within);
     if (problem === null) return;
     if (problem.kind !== 'timed-out' || late === 'fail') throw this.#failure(problem);
     this.state.isLate = true;
   }
 
-  #accepted<Found>(place: string, text: string, read: Read<Found>): Found {
-    if (!read.ok) throw this.#failure({ place, text, reason: read.reason, values: [] });
+  #orFail<Found>(place: string, text: string, read: Read<Found>): Found {
+    if (!read.ok) throw this.#failureAt(place, text, read.reason);
     return read;
+  }
+
+  #failureAt(place: string, text: string, reason: string): RunFailure {
+    return this.#failure({ place, text, reason, values: [] });
   }
 
   #failure(problem: StepProblem): RunFailure {

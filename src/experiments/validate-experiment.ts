@@ -29,9 +29,9 @@ import { pointCode } from './value-words.ts';
 /** Throws a `FieldError` for the first problem. */
 export function validateExperiment(experiment: Experiment): void {
   refuseField(['seeds'], seedsProblem(experiment, experiment.seeds));
-  const check = new ScriptCheck(experiment.points, nodesIn(experiment));
-  for (const [i, step] of experiment.script.entries()) check.step(step, ['script', i]);
-  for (const { name, value } of experiment.measures) check.expression(value, ['measure', name]);
+  const validator = new ScriptValidator(experiment.points, nodesIn(experiment));
+  for (const [i, step] of experiment.script.entries()) validator.step(step, ['script', i]);
+  for (const { name, value } of experiment.measures) validator.expression(value, ['measure', name]);
   for (const point of experiment.points) checkWaits(experiment.script, point);
   checkRemarks(experiment, 'conclusion', experiment.conclusions);
   checkRemarks(experiment, 'note', experiment.notes);
@@ -62,18 +62,18 @@ function nodesIn({ cluster, points, script }: Experiment): string[] {
   return [...new Set(points.flatMap(nodesAt))];
 }
 
-const newCheck = (nodes: readonly string[]): ScriptChecker =>
+const newChecker = (nodes: readonly string[]): ScriptChecker =>
   new ScriptChecker(nodes, { broken: brokenFunction(() => []) });
 
-class ScriptCheck {
+class ScriptValidator {
   readonly #points: readonly SweepPoint[];
-  readonly #check: ScriptChecker;
+  readonly #checker: ScriptChecker;
   readonly #typos = new Typos();
   readonly #shapes = new Map<string, Shape>();
 
   constructor(points: readonly SweepPoint[], nodes: readonly string[]) {
     this.#points = points;
-    this.#check = newCheck(nodes);
+    this.#checker = newChecker(nodes);
     for (const name of Object.keys(points[0]?.values ?? {})) this.#bind(name, null);
   }
 
@@ -84,7 +84,7 @@ class ScriptCheck {
       this.#bind(name, null);
     }
     for (const [i, line] of step.do.entries())
-      this.#template(line, [...path, 'do', i], (filled) => this.#check.line(filled, true));
+      this.#template(line, [...path, 'do', i], (filled) => this.#checker.line(filled, true));
     if (step.until !== null) this.#until(step.until, [...path, 'until']);
     for (const [name, text] of Object.entries(step.bind))
       this.#bind(name, this.expression(text, [...path, 'bind', name]));
@@ -93,19 +93,19 @@ class ScriptCheck {
 
   /** Validates an expression. Misspelled fields are rejected too, because they would silently be null in every run. */
   expression(text: string, path: FieldPath): Shape {
-    refuseField(path, this.#check.expression(text));
+    refuseField(path, this.#checker.expression(text));
     const shape = this.#typos.condition(text, path, this.#shapes);
     refuseField(path, this.#typos.found[0]?.message ?? null);
     return shape;
   }
 
   #bind(name: string, shape: Shape): void {
-    this.#check.bind(name);
+    this.#checker.bind(name);
     this.#shapes.set(name, shape);
   }
 
   #until(text: string, path: FieldPath): void {
-    if (text.includes('{{')) this.#template(text, path, (filled) => this.#check.until(filled));
+    if (text.includes('{{')) this.#template(text, path, (filled) => this.#checker.until(filled));
     else if (durationOf(text) === null) this.expression(text, path);
   }
 
@@ -153,21 +153,22 @@ function checkRemarks(
 
 function checkAsk({ options, answer }: ExperimentQuestion): void {
   const ids = options.map(({ id }) => id);
-  const repeat = ids.find((id, i) => ids.indexOf(id) < i);
-  if (repeat !== undefined)
-    refuseField(['ask', 'options'], t('Another option already has the id {id}.', { id: repeat }));
+  const id = ids.find((each, i) => ids.indexOf(each) < i);
+  if (id !== undefined)
+    refuseField(['ask', 'options'], t('Another option already has the id {id}.', { id }));
   if (answer !== null && !ids.includes(answer))
     refuseField(['ask', 'answer'], t('must be the id of an option: {ids}.', { ids: series(ids) }));
 }
 
 /** Checks whether an expression is clearly boolean, in which case its results are summarized as a proportion. */
 export function isCondition(text: string): boolean {
-  const check = newCheck([]);
+  const check = newChecker([]);
   for (const [name] of text.matchAll(/\$\w+/g)) check.bind(name);
   const parsed = parseExpression(text, check.vocabulary);
   return parsed.ok && givesBoolean(parsed.expression);
 }
 
+/** The operators, methods, functions and fields that mark an expression as boolean. */
 const BOOLEAN_WORDS: ReadonlySet<string> = new Set([
   '==',
   '!=',

@@ -8,8 +8,8 @@ type Tasks = readonly Task[];
 
 /** Sets `block` on every task. A handwritten file may set it only on a block's first task, which an edit could remove. */
 const withExplicitBlocks = (tasks: Tasks): (Task & { readonly block: number })[] =>
-  blocksOf({ tasks }).flatMap(({ id, tasks: own }) =>
-    own.map(({ task }) => ({ ...task, block: id })),
+  blocksOf({ tasks }).flatMap((block) =>
+    block.tasks.map(({ task }) => ({ ...task, block: block.id })),
   );
 
 export const withoutTask = (tasks: Tasks, task: Task): Tasks =>
@@ -35,13 +35,13 @@ export function withTask(tasks: Tasks, task: Task): Tasks {
 }
 
 /** Swaps a task with its neighbor. At the edge of its block, the task joins the neighbor's block instead. */
-export function withTaskMoved(tasks: Tasks, index: number, by: -1 | 1): Tasks {
+export function withTaskMoved(tasks: Tasks, index: number, direction: -1 | 1): Tasks {
   const all: Tasks = namesBlocks(tasks) ? withExplicitBlocks(tasks) : tasks;
   const task = all[index];
-  const neighbor = all[index + by];
+  const neighbor = all[index + direction];
   if (task === undefined || neighbor === undefined) return tasks;
   const { block } = neighbor;
   return block === undefined || block === task.block
-    ? all.with(index, neighbor).with(index + by, task)
+    ? all.with(index, neighbor).with(index + direction, task)
     : all.with(index, { ...task, block });
 }

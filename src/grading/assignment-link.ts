@@ -38,8 +38,8 @@ export function writeAssignmentLink(assignment: Assignment): Read<{ readonly fra
 
 /** Parses the text after `#a=`, ignoring trailing punctuation from the surrounding sentence. */
 export function readAssignmentBody(body: string, library: Library): AssignmentRead {
-  const whole = /^\d+\.[\w-]+\.[0-9a-f]{8}/.exec(body.replaceAll(/\s|%20|%0[AD]/gi, ''));
-  const read = readBody(whole?.[0] ?? body, 'assignment');
+  const match = /^\d+\.[\w-]+\.[0-9a-f]{8}/.exec(body.replaceAll(/\s|%20|%0[AD]/gi, ''));
+  const read = readBody(match?.[0] ?? body, 'assignment');
   return read.ok ? readAssignment(read.content, library) : read;
 }
 

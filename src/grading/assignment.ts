@@ -228,8 +228,10 @@ function either<const Word extends string>(...words: [Word, Word]) {
   return v.pipe(v.string(message), v.toLowerCase(), v.picklist(words, message));
 }
 
-function wholeNumberUpTo(most: number) {
-  const message = () => t('must be a whole number from 1 to {most}, such as 2', { most });
+function wholeNumberUpTo(
+  most: number,
+  message = () => t('must be a whole number from 1 to {most}, such as 2', { most }),
+) {
   return v.pipe(
     v.number(message),
     v.integer(message),
@@ -267,15 +269,7 @@ export const AssignmentSchema = v.strictObject({
   revision: v.optional(wholeNumberUpTo(REVISION_MAX), 1),
   title: inLanguages(text(80)),
   about: v.nullish(inLanguages(text(600)), null),
-  pass: v.nullish(
-    v.pipe(
-      v.number(notAPercentage),
-      v.integer(notAPercentage),
-      v.minValue(1, notAPercentage),
-      v.maxValue(100, notAPercentage),
-    ),
-    null,
-  ),
+  pass: v.nullish(wholeNumberUpTo(100, notAPercentage), null),
   predictions: v.optional(either('made', 'right')),
   tasks: v.pipe(
     v.array(TaskSchema, () => t('must be a list, with lines such as - challenge: stop-writes')),
@@ -335,6 +329,8 @@ export function readAssignment(
   return { ok: true, assignment: { id, title, about, pass, ...options, tasks } };
 }
 
+type TaskRead = Read<{ readonly task: Task }>;
+
 const READERS = {
   challenge: readSceneTask,
   lesson: readSceneTask,
@@ -347,15 +343,15 @@ function readTask(
   { seed, answers, points, block, ...kinds }: v.InferOutput<typeof TaskSchema>,
   library: Library,
   open: OpenFile,
-): Read<{ readonly task: Task }> {
-  const [[kind, what] = [], more] = Object.entries(kinds);
-  if (kind === undefined || more !== undefined)
+): TaskRead {
+  const [[kind, source] = [], extra] = Object.entries(kinds);
+  if (kind === undefined || extra !== undefined)
     return refuse(
       t(
         'A task has exactly one of challenge, rule, puzzle, lesson and experiment. Start each with a hyphen.',
       ),
     );
-  const read = READERS[kind as Task['kind']](what, library, open);
+  const read = READERS[kind as Task['kind']](source, library, open);
   if (!read.ok) return read;
   const task = { ...read.task, ...(points && { points }), ...(block && { block }) };
   if (seed !== undefined && task.kind !== 'challenge')
@@ -367,30 +363,30 @@ function readTask(
   return { ok: true, task: { ...task, ...(seed && { seed }), ...(answers && { answers }) } };
 }
 
-/** Reads a custom task from a file name or from inline contents. `unknown` builds the error for a missing file. */
+/** Reads a custom task from a file name or from inline contents. */
 function readCustomTask(
-  what: unknown,
+  source: unknown,
   open: OpenFile,
-  readOwn: (given: unknown) => Read<{ readonly task: Task }>,
-  unknown: (name: string) => string,
-): Read<{ readonly task: Task }> {
-  if (typeof what === 'object' && what !== null) return readOwn(what);
-  const name = String(what).slice(0, 200);
-  const file = typeof what === 'string' ? open(what) : null;
-  if (file === null) return refuse(unknown(name));
-  const read = readOwn(file);
+  readCustom: (given: unknown) => TaskRead,
+  notFoundMessage: (name: string) => string,
+): TaskRead {
+  if (typeof source === 'object' && source !== null) return readCustom(source);
+  const name = String(source).slice(0, 200);
+  const file = typeof source === 'string' ? open(source) : null;
+  if (file === null) return refuse(notFoundMessage(name));
+  const read = readCustom(file);
   return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
 }
 
 /** Returns the name to look up among the built-in tasks, or an empty string for an inline task. */
-const builtInName = (what: unknown): string =>
-  typeof what === 'object' && what !== null ? '' : String(what).toLowerCase();
+const builtInName = (source: unknown): string =>
+  typeof source === 'object' && source !== null ? '' : String(source).toLowerCase();
 
-function readRule(what: unknown, library: Library, open: OpenFile): Read<{ readonly task: Task }> {
+function readRule(source: unknown, library: Library, open: OpenFile): TaskRead {
   const { rules } = library;
-  const rule = rules.find(({ id }, i) => [id, `${i + 1}`].includes(builtInName(what)));
+  const rule = rules.find(({ id }, i) => [id, `${i + 1}`].includes(builtInName(source)));
   if (rule !== undefined) return { ok: true, task: rule };
-  return readCustomTask(what, open, library.ownRule, (name) =>
+  return readCustomTask(source, open, library.ownRule, (name) =>
     t(
       'There is no built-in rule exercise or file {name}. Put its file with the assignment’s, or use one of: {known}.',
       { name, known: series(rules.map(({ id }) => id)) },
@@ -398,14 +394,10 @@ function readRule(what: unknown, library: Library, open: OpenFile): Read<{ reado
   );
 }
 
-function readExperimentTask(
-  what: unknown,
-  library: Library,
-  open: OpenFile,
-): Read<{ readonly task: Task }> {
-  const builtIn = library.experiment(builtInName(what));
+function readExperimentTask(source: unknown, library: Library, open: OpenFile): TaskRead {
+  const builtIn = library.experiment(builtInName(source));
   if (builtIn !== null) return experimentTask(builtIn, false);
-  return readCustomTask(what, open, readCustomExperiment, (name) =>
+  return readCustomTask(source, open, readCustomExperiment, (name) =>
     t(
       'There is no built-in experiment or file {name}. Put its file with the assignment’s, or use one of: {known}.',
       { name, known: series(library.experimentIds) },
@@ -413,14 +405,10 @@ function readExperimentTask(
   );
 }
 
-function readPuzzleTask(
-  what: unknown,
-  { puzzles }: Library,
-  open: OpenFile,
-): Read<{ readonly task: Task }> {
-  const builtIn = puzzles.find(({ id }) => id === builtInName(what));
+function readPuzzleTask(source: unknown, { puzzles }: Library, open: OpenFile): TaskRead {
+  const builtIn = puzzles.find(({ id }) => id === builtInName(source));
   if (builtIn !== undefined) return { ok: true, task: puzzleTask(builtIn, false) };
-  return readCustomTask(what, open, readCustomPuzzle, (name) =>
+  return readCustomTask(source, open, readCustomPuzzle, (name) =>
     t(
       'There is no built-in puzzle or file {name}. Put its file with the assignment’s, or use one of: {known}.',
       { name, known: series(puzzles.map(({ id }) => id)) },
@@ -428,15 +416,12 @@ function readPuzzleTask(
   );
 }
 
-function readSceneTask(
-  what: unknown,
-  library: Library,
-  open: OpenFile,
-): Read<{ readonly task: Task }> {
-  const builtIn = typeof what === 'string' ? library.revisions(what.toLowerCase()).at(-1) : null;
+function readSceneTask(source: unknown, library: Library, open: OpenFile): TaskRead {
+  const builtIn =
+    typeof source === 'string' ? library.revisions(source.toLowerCase()).at(-1) : null;
   const read = builtIn
     ? ({ ok: true, scene: builtIn } as const)
-    : readCustomScene(what, library, open);
+    : readCustomScene(source, library, open);
   if (!read.ok) return read;
   const { scene } = read;
   if (scene.challenge === null && questionCount(scene) === 0)
@@ -449,17 +434,17 @@ function readSceneTask(
 }
 
 function readCustomScene(
-  what: unknown,
+  source: unknown,
   library: Library,
   open: OpenFile,
 ): Read<{ readonly scene: Scene }> {
-  if (typeof what !== 'string') {
-    const data = unpackScene(what);
+  if (typeof source !== 'string') {
+    const data = unpackScene(source);
     const read = readScene(data);
     return read.ok ? read : refuse(problemWords(read.problem, data));
   }
-  const name = what.slice(0, 200);
-  const file = open(what);
+  const name = source.slice(0, 200);
+  const file = open(source);
   const read = file === null ? null : readSceneText(file);
   const [cut] = read?.cuts ?? [];
   if (cut !== undefined)
@@ -502,8 +487,8 @@ const taskData = (task: Task): object => ({
 function contentData(task: Task): object {
   if (task.kind === 'rule') return { rule: task.own?.file ?? task.own?.forStudents ?? task.id };
   if (task.kind === 'puzzle') return { puzzle: task.isOwn ? puzzleData(task.puzzle) : task.id };
-  const whole = task.kind === 'experiment' ? task.experiment.file : packScene(task.scene);
-  const named = { [task.kind]: task.isOwn ? whole : task.id };
+  const embedded = task.kind === 'experiment' ? task.experiment.file : packScene(task.scene);
+  const named = { [task.kind]: task.isOwn ? embedded : task.id };
   if (task.kind === 'challenge') return task.seed === 'fixed' ? { ...named, seed: 'fixed' } : named;
   return task.isOwn && task.answers === 'shown' ? { ...named, answers: 'shown' } : named;
 }

@@ -34,7 +34,7 @@ function senderKey(entry: GradeEntry, account = accountOf(entry.owner)): string 
 }
 
 export class Attribution {
-  /** For each entry, the key of the teacher's decision that the `of` method applied to it. */
+  /** For each entry that was matched by a teacher's decision, the key of that decision. */
   readonly decidedBy = new Map<GradeEntry, string>();
   readonly #roster: Roster;
   readonly #decisions: Decisions;
@@ -63,7 +63,7 @@ export class Attribution {
   of(entry: GradeEntry): string | UnknownSender {
     const claimed = this.#claimed.get(entry) ?? null;
     const student =
-      this.#follow(entry, handInKey(entry)) ?? (this.#isContested(entry) ? null : claimed);
+      this.#applyDecision(entry, handInKey(entry)) ?? (this.#isContested(entry) ? null : claimed);
     if (student !== null) return student;
     const { names } = this.#roster;
     const name = givenName(entry) || entry.owner?.id || nameOfLocation(entry);
@@ -74,11 +74,12 @@ export class Attribution {
     if (isShared) {
       const key = hasAccount ? sender : handInKey(entry);
       const unknown = { key, name, suggestion: null, namesakes: matches, isStray: false };
-      return this.#follow(entry, key) ?? unknown;
+      return this.#applyDecision(entry, key) ?? unknown;
     }
     // Earlier releases stored decisions without the sender's email address.
     const decided =
-      this.#follow(entry, sender) ?? this.#follow(entry, senderKey(entry, entry.owner?.id));
+      this.#applyDecision(entry, sender) ??
+      this.#applyDecision(entry, senderKey(entry, entry.owner?.id));
     if (decided !== null) return decided;
     const key = hasAccount || this.#sentBy.get(sender) === 1 ? sender : handInKey(entry);
     const suggestion = names.suggest(name) ?? only(names.closest(entry.by));
@@ -91,7 +92,7 @@ export class Attribution {
     return accountOf(entry.owner) === '' && this.decidedBy.get(entry) !== handInKey(entry);
   }
 
-  #follow(entry: GradeEntry, key: string): string | null {
+  #applyDecision(entry: GradeEntry, key: string): string | null {
     const student = this.#roster.named(this.#decisions.get(key) ?? '');
     if (student !== null) this.decidedBy.set(entry, key);
     return student;

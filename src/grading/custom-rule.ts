@@ -2,7 +2,7 @@
 
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
-import { evaluateRule } from '../base/flat-rule.ts';
+import { evaluateRule, type Facts } from '../base/flat-rule.ts';
 import { inLanguage } from '../language/authored.ts';
 import { inEnglish } from '../language/translate.ts';
 import type { Read } from '../lab/recording/recording-format.ts';
@@ -58,11 +58,11 @@ function outcomesOf(exercise: Exercise, hasMistakes: boolean): CaseOutcomes {
   const cases = everyCase(exercise.facts);
   const right = compileExerciseRule(exercise, exercise.answer);
   const possible = compileExerciseRule(exercise, exercise.possible);
-  const answers = cases
-    .map((facts) =>
-      evaluateRule(possible, facts) ? (evaluateRule(right, facts) ? 'y' : 'n') : '-',
-    )
-    .join('');
+  const answerCode = (facts: Facts): string => {
+    if (!evaluateRule(possible, facts)) return '-';
+    return evaluateRule(right, facts) ? 'y' : 'n';
+  };
+  const answers = cases.map(answerCode).join('');
   if (!hasMistakes) return { answers };
   const conditions = exercise.mistakes.map(({ when }) => compileExerciseRule(exercise, when));
   const mistakes = cases

@@ -55,7 +55,7 @@ function countGoals(run: RunDiagnosis): { met: number; all: number } {
 }
 
 /** A label short enough for a cell, such as `5 actions` or `2 of 3 right`. */
-export function diagnosisLabel(diagnosis: Diagnosis, short: Shorten): string {
+export function diagnosisLabel(diagnosis: Diagnosis, shorten: Shorten): string {
   switch (diagnosis.kind) {
     case 'solved':
       return t('{actions, plural, one {# action} other {# actions}}', {
@@ -74,9 +74,10 @@ export function diagnosisLabel(diagnosis: Diagnosis, short: Shorten): string {
     case 'puzzle':
       return halvesWords(diagnosis);
     case 'copied':
-      return t('from {author}', { author: short(diagnosis.author) });
+      return t('from {author}', { author: shorten(diagnosis.author) });
     case 'other-seed':
-      if (diagnosis.author !== null) return t('from {author}', { author: short(diagnosis.author) });
+      if (diagnosis.author !== null)
+        return t('from {author}', { author: shorten(diagnosis.author) });
       return diagnosis.isOutside ? t('made outside') : t('other name');
     case 'edited':
       return t('other hash');
@@ -211,15 +212,13 @@ function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
 
 /** Formats the goals met, correct answers or puzzle parts solved, as in `2 of 3`. Empty for any other diagnosis. */
 export function goalWords(diagnosis: Diagnosis): string {
-  if (diagnosis.kind === 'lesson')
-    return t('{met} of {all}', { met: diagnosis.right, all: diagnosis.questions });
-  if (diagnosis.kind === 'experiment')
-    return t('{met} of {all}', { met: Number(diagnosis.verdict === 'right'), all: 1 });
-  if (diagnosis.kind === 'puzzle')
-    return t('{met} of {all}', { met: halvesSolved(diagnosis), all: HALVES });
+  const fraction = (met: number, all: number): string => t('{met} of {all}', { met, all });
+  if (diagnosis.kind === 'lesson') return fraction(diagnosis.right, diagnosis.questions);
+  if (diagnosis.kind === 'experiment') return fraction(Number(diagnosis.verdict === 'right'), 1);
+  if (diagnosis.kind === 'puzzle') return fraction(halvesSolved(diagnosis), HALVES);
   if (!isRun(diagnosis)) return '';
   const { met, all } = countGoals(diagnosis);
-  return t('{met} of {all}', { met, all });
+  return fraction(met, all);
 }
 
 /** The challenge's description of the rule that the run turned off. */

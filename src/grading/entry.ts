@@ -44,7 +44,7 @@ interface Course {
 type ParsedWork = { readonly work: StudentWork; readonly gradedBy: Assignment } | SubmissionProblem;
 
 /** Single-challenge submissions name no assignment revision, so this picks the first revision if it is available. */
-const forSingleRuns = ({ assignment, revisions }: Course): Assignment =>
+const revisionForSingleRuns = ({ assignment, revisions }: Course): Assignment =>
   revisions.find((each) => revisionNumber(each) === 1) ?? assignment;
 
 export const isSceneText = (text: string): boolean => /^script ?:|"script" ?:/im.test(text);
@@ -62,7 +62,7 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Gra
   };
   if (payload.kind === 'none') return { ...blank, problem: payload.problem };
   const isLink = payload.kind === 'link';
-  const found = isLink ? inLink(payload.link, course) : inFile(payload.text, course);
+  const found = isLink ? parseLink(payload.link, course) : parseFile(payload.text, course);
   const fields = isLink ? parseQuery(/^\?([^#]*)/.exec(payload.link)?.[1] ?? '') : {};
   const label = tidyName(fields['by'] ?? '');
   if ('work' in found) {
@@ -73,7 +73,7 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Gra
     return { ...blank, owner, relabeledBy, by: work.by, fingerprint, work, gradedBy };
   }
   const id = fields['challenge'];
-  const isAssigned = forSingleRuns(course).tasks.some((task) => task.id === id);
+  const isAssigned = revisionForSingleRuns(course).tasks.some((task) => task.id === id);
   const by = isLink ? label : tidyName(nameInFile(payload.text));
   return { ...blank, by, problem: found, meantFor: isAssigned ? `challenge:${id}` : null };
 }
@@ -82,13 +82,13 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Gra
 const ownerOfLabel = (name: string, { by }: StudentWork): Submitter | null =>
   name === '' || nameKey(name) === nameKey(by) ? null : { name, email: '', id: '', saidBy: 'link' };
 
-const assignmentItself = (): SubmissionProblem =>
+const notAHandIn = (): SubmissionProblem =>
   readFailure('assignment', () =>
     t('This is an assignment, not a hand-in. Ask the student to press “Save a file to hand in”.'),
   );
 
-function inLink(link: string, course: Course): ParsedWork {
-  if (link.includes(ASSIGNMENT_MARK)) return assignmentItself();
+function parseLink(link: string, course: Course): ParsedWork {
+  if (link.includes(ASSIGNMENT_MARK)) return notAHandIn();
   // A link with only `?by=` is an assignment submission whose fragment was cut off.
   if (/^\?by=[^&#]*$/.test(link))
     return readFailure('cut', () =>
@@ -96,21 +96,21 @@ function inLink(link: string, course: Course): ParsedWork {
     );
   const at = link.indexOf(WORK_MARK);
   return at < 0
-    ? runIn(link, course)
-    : ifAssigned(readWorkBody(link.slice(at + WORK_MARK.length)), course);
+    ? parseRun(link, course)
+    : matchToAssignment(readWorkBody(link.slice(at + WORK_MARK.length)), course);
 }
 
-function inFile(text: string, course: Course): ParsedWork {
-  if (isAssignmentText(text)) return assignmentItself();
-  if (text.includes('"loom-work/')) return ifAssigned(readWorkFile(text), course);
+function parseFile(text: string, course: Course): ParsedWork {
+  if (isAssignmentText(text)) return notAHandIn();
+  if (text.includes('"loom-work/')) return matchToAssignment(readWorkFile(text), course);
   return isSceneText(text)
     ? readFailure('nothing', () =>
         t('This is the file of a lesson or a challenge, and has no run.'),
       )
-    : runIn(text, course);
+    : parseRun(text, course);
 }
 
-function ifAssigned(
+function matchToAssignment(
   read: SubmissionRead<{ readonly work: StudentWork }>,
   course: Course,
 ): ParsedWork {
@@ -132,11 +132,11 @@ function readWorkFile(text: string): SubmissionRead<{ readonly work: StudentWork
 }
 
 /** Reads a single run and matches it to its challenge. A plain recording is matched to every challenge with its seed. */
-function runIn(text: string, course: Course): ParsedWork {
+function parseRun(text: string, course: Course): ParsedWork {
   const read = readHandIn(text);
   if (!read.ok) return read;
   const { challenge, hints, moment } = read.handIn;
-  const gradedBy = forSingleRuns(course);
+  const gradedBy = revisionForSingleRuns(course);
   const ids = gradedBy.tasks
     .filter((task) => task.kind === 'challenge')
     .filter((task) =>

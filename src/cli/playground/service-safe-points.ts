@@ -6,9 +6,9 @@ import type { Micros } from '../../tikv/ids.ts';
 import { SERVICES_MAX } from './limits.ts';
 import { BEFORE_START, RequestRefusal } from './wire/codec.ts';
 
-/** The service that represents garbage collection itself. */
+/** The id of the service that represents garbage collection itself. */
 export const GC_WORKER = 'gc_worker';
-/** Far beyond the end of virtual time. */
+/** An expiry time far beyond the end of virtual time. */
 const FOREVER: Micros = Number.MAX_SAFE_INTEGER;
 const ID_BYTES_MAX = 256;
 
@@ -21,6 +21,7 @@ const UNSET: RelativeSafePoint = -(2n ** 64n);
 export const maxPoint = (a: RelativeSafePoint, b: RelativeSafePoint): RelativeSafePoint =>
   a > b ? a : b;
 
+/** Converts a safe point to a timestamp that the simulated cluster can represent. */
 export const inCluster = (point: RelativeSafePoint): number =>
   Math.max(BEFORE_START, Number(point));
 
@@ -37,7 +38,7 @@ export class ServiceSafePoints {
   /** The highest safe point that garbage collection has been allowed to use. It may not have reached PD yet. */
   #allowed = UNSET;
 
-  #alive(now: Micros): ServiceSafePoint[] {
+  #unexpired(now: Micros): ServiceSafePoint[] {
     for (const { id, until } of this.#services.values())
       if (until <= now) this.#services.delete(id);
     return [...this.#services.values()];
@@ -46,7 +47,7 @@ export class ServiceSafePoints {
   /** Returns how far garbage collection may advance toward `target` without passing a service's safe point. */
   allowPoint(target: RelativeSafePoint, now: Micros): RelativeSafePoint {
     let point = target;
-    for (const { safePoint } of this.#alive(now)) if (safePoint < point) point = safePoint;
+    for (const { safePoint } of this.#unexpired(now)) if (safePoint < point) point = safePoint;
     this.#allowed = maxPoint(this.#allowed, point);
     return point;
   }
@@ -65,7 +66,7 @@ export class ServiceSafePoints {
     if (until <= now) return void this.#services.delete(id);
     if (id === '' || id.length > ID_BYTES_MAX)
       throw new RequestRefusal(`A service_id has 1 to ${ID_BYTES_MAX} bytes.`);
-    if (this.#alive(now).length >= SERVICES_MAX && !this.#services.has(id))
+    if (this.#unexpired(now).length >= SERVICES_MAX && !this.#services.has(id))
       throw new RequestRefusal(`The playground keeps at most ${SERVICES_MAX} service safe points.`);
     if (safePoint >= this.#allowed)
       this.#services.set(id, { ...service, until: Math.min(until, FOREVER) });
@@ -74,7 +75,7 @@ export class ServiceSafePoints {
   /** Returns the service with the oldest safe point. `txnSafePoint` is PD's own, which the console can also advance. */
   oldest(txnSafePoint: RelativeSafePoint, now: Micros): ServiceSafePoint {
     const safePoint = maxPoint(this.#allowed, txnSafePoint);
-    const holder = this.#alive(now).find((each) => each.safePoint === safePoint);
+    const holder = this.#unexpired(now).find((each) => each.safePoint === safePoint);
     return holder ?? { id: GC_WORKER, safePoint, until: FOREVER };
   }
 }

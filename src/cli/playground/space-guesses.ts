@@ -29,11 +29,12 @@ interface Lookup extends KeySpaceGuess {
 }
 
 const LOOKUPS_KEPT = 4096;
+/** PD encodes its guess by adding an offset, called a mark, to each peer id. Real peer ids are below this step. */
 const MARK_STEP = 1_000_000_000;
 const MARKS = { raw: MARK_STEP, txn: 2 * MARK_STEP } as const;
 export const OTHER = { raw: 'txn', txn: 'raw' } as const;
 
-/** Extracts the offset that PD added to a peer id to encode its guess of the key space. */
+/** Extracts the mark from a peer id, or returns 0 if it has none. */
 export const markIn = (peerId: number): number =>
   peerId < MARKS.txn + MARK_STEP ? peerId - (peerId % MARK_STEP) : 0;
 
@@ -125,7 +126,8 @@ export class SpaceGuesses {
   #remember(key: Bytes, lookup: Lookup): void {
     this.#lookups.delete(key);
     this.#lookups.set(key, lookup);
-    const [oldest] = this.#lookups.size > LOOKUPS_KEPT ? this.#lookups.keys() : [];
-    if (oldest !== undefined) this.#lookups.delete(oldest);
+    if (this.#lookups.size <= LOOKUPS_KEPT) return;
+    const [oldest] = this.#lookups.keys();
+    this.#lookups.delete(oldest!);
   }
 }

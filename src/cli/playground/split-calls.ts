@@ -34,9 +34,9 @@ async function issue({ live }: ServerCall, command: Command) {
 }
 
 /** Returns false if the condition does not become true in time. */
-async function waitUntil({ live, caller }: ServerCall, holds: () => boolean): Promise<boolean> {
+async function waitUntil({ live, caller }: ServerCall, isMet: () => boolean): Promise<boolean> {
   const since = live.now;
-  while (!holds()) {
+  while (!isMet()) {
     if (caller.cancelled || live.now - since >= TIMEOUT) return false;
     await sleep(POLL_MS, null, { ref: false });
     live.wake();
@@ -66,11 +66,12 @@ function splitError(call: ServerCall, regionId: number, version: number): Region
 async function splitAt(call: ServerCall, bounds: readonly Bytes[]): Promise<boolean> {
   for (let i = 0; i < bounds.length; i += SPLIT_KEYS_MAX) {
     const keys = bounds.slice(i, i + SPLIT_KEYS_MAX);
-    const holder = () => regionOn(call, (region) => regionHolds(region, keys[0]!))?.id ?? 0;
+    const currentRegion = () => regionOn(call, (region) => regionHolds(region, keys[0]!))?.id ?? 0;
     // Wait for a leader, because the remaining keys may now be in a newly created Region.
-    if (!(await waitUntil(call, () => replicasOn(call)[holder()]?.role === 'leader'))) return false;
+    const isLeader = () => replicasOn(call)[currentRegion()]?.role === 'leader';
+    if (!(await waitUntil(call, isLeader))) return false;
     const request = { type: 'split', policy: 'usekey', keys } as const;
-    const region = holder();
+    const region = currentRegion();
     const version = () => replicasOn(call)[region]?.described?.epoch.version;
     const before = version();
     const result = await issue(call, { type: 'admin', node: call.node, region, request });
@@ -92,18 +93,18 @@ async function split(
   checkSpace(call, req.context, space, () => keys);
   const error = splitError(call, regionId, regionEpoch.version);
   if (error !== null) throw regionRefusal(error, space, req.context);
-  const whole = replicasOn(call)[regionId]!.described!;
+  const parent = replicasOn(call)[regionId]!.described!;
   const bounds = keys
     .flatMap((key) => (key === '' ? [] : boundOf(space, key)))
-    .filter((bound) => bound > whole.startKey && regionHolds(whole, bound))
+    .filter((bound) => bound > parent.startKey && regionHolds(parent, bound))
     .toSorted();
   if (bounds.length === 0) throw new RequestRefusal('no valid key found for split.');
   const isDone = await splitAt(call, bounds);
   // Clients expect the Region before each key, and then the one after the last.
   const regions = [
-    ...bounds.flatMap((bound) => regionOn(call, ({ endKey }) => endKey === bound) ?? []),
-    ...[regionOn(call, ({ startKey }) => startKey === bounds.at(-1)) ?? []].flat(),
-  ].map((region) => regionOnWire(space, region));
+    ...bounds.map((bound) => regionOn(call, ({ endKey }) => endKey === bound)),
+    regionOn(call, ({ startKey }) => startKey === bounds.at(-1)),
+  ].flatMap((region) => (region === undefined ? [] : regionOnWire(space, region)));
   if (!isDone || regions.length <= bounds.length)
     throw regionRefusal({ type: 'StaleCommand' }, space, req.context);
   return { regions, ...(regions.length === 2 && { left: regions[0], right: regions[1] }) };
@@ -128,7 +129,7 @@ async function splitForPd(call: ServerCall, bound: Bytes): Promise<number | null
   return knownToPd(call, bound)?.region.id ?? null;
 }
 
-/** Splits from the last key backward until a fault interferes, and returns the ids of the Regions that start at the keys. */
+/** Splits at each key until a fault interferes, and returns the ids of the Regions that start at those keys. */
 async function splitSpace(
   call: ServerCall,
   space: KeySpace,
@@ -144,7 +145,7 @@ async function splitSpace(
   return ids;
 }
 
-const KINDS = { raw: 'raw', txn: 'transactional' } as const;
+const SPACE_NAMES = { raw: 'raw', txn: 'transactional' } as const;
 
 /** Splits at the same keys in the other key space. The client may already have its response, so the outcome is only printed. */
 async function splitOtherSpace(
@@ -157,7 +158,7 @@ async function splitOtherSpace(
     (ids) => (ids.length === keys.length ? 'has split those too.' : 'could not split them all.'),
     (error: unknown) => `could not split them. ${grpcStatusOf(error).details}`,
   );
-  call.notices.add(`SplitRegions may have meant ${KINDS[space]} keys. PD ${outcome}`);
+  call.notices.add(`SplitRegions may have meant ${SPACE_NAMES[space]} keys. PD ${outcome}`);
 }
 
 async function splitRegions(

@@ -27,7 +27,10 @@ export class TabFeed {
   readonly #socket: WebSocket;
   readonly #playground: PlaygroundControl;
   readonly #mayCommand: boolean;
-  /** The recording segment that the tab is following. The reference is weak, so a frozen tab cannot keep it in memory. */
+  /**
+   * The conductor of the segment that the tab is following. A long recording is split into segments, each with its own
+   * conductor. The reference is weak, so that a frozen tab cannot keep an old segment in memory.
+   */
   #segment: WeakRef<Conductor> | null = null;
   /** How many of the segment's commands have been sent to the tab, and how many it had in total when last checked. */
   #sent = 0;
@@ -35,8 +38,8 @@ export class TabFeed {
   #lastPosition = '';
   #status = '';
   #wantsBatch = false;
-  #pending = 0;
-  #turn: Promise<void> = Promise.resolve();
+  #pendingRequests = 0;
+  #requestQueue: Promise<void> = Promise.resolve();
 
   constructor(socket: WebSocket, playground: PlaygroundControl, mayCommand: boolean) {
     this.#socket = socket;
@@ -50,15 +53,15 @@ export class TabFeed {
   /** Sends the next batch if the tab has requested one. With `last`, sends it even without a request. */
   async feed(last = false): Promise<void> {
     if (this.#socket.bufferedAmount > UNSENT_MAX) return;
-    if (this.#pending === 0) this.#socket.resume();
+    if (this.#pendingRequests === 0) this.#socket.resume();
     this.#sendStatus();
     const { lab } = this.#playground;
     await lab.serve(() => {
       const { conductor } = lab;
-      const isKnown = this.#segment?.deref() === conductor;
-      if (isKnown) this.#total = conductor.commands.length;
-      if (!this.#wantsBatch && !(last && isKnown)) return;
-      if (!isKnown) this.#begin(conductor);
+      const isSameSegment = this.#segment?.deref() === conductor;
+      if (isSameSegment) this.#total = conductor.commands.length;
+      if (!this.#wantsBatch && !(last && isSameSegment)) return;
+      if (!isSameSegment) this.#beginSegment(conductor);
       const position = `${conductor.records} ${conductor.now}`;
       if (position === this.#lastPosition) return;
       const chunk = chunkOf(conductor, this.#sent);
@@ -77,7 +80,7 @@ export class TabFeed {
     this.#send({ type: 'status', status, mayCommand: this.#mayCommand });
   }
 
-  #begin(conductor: Conductor): void {
+  #beginSegment(conductor: Conductor): void {
     const skipped = this.#total - this.#sent;
     this.#send({ type: 'history', plan: planOf(conductor.recording()), skipped });
     this.#segment = new WeakRef(conductor);
@@ -95,9 +98,9 @@ export class TabFeed {
     if (message === null) return this.#socket.close(1008, 'This is not a message of Loom’s page.');
     if (message.type === 'next') return void (this.#wantsBatch = true);
     // Pause the socket, so that requests run one at a time and later ones queue up in the tab.
-    this.#pending += 1;
+    this.#pendingRequests += 1;
     this.#socket.pause();
-    this.#turn = this.#turn.then(async () => {
+    this.#requestQueue = this.#requestQueue.then(async () => {
       const answer = await this.#execute(message.order).catch((error: unknown) =>
         this.#refuse(
           'bug',
@@ -107,8 +110,9 @@ export class TabFeed {
       const { records } = this.#playground.lab.conductor;
       this.#sendStatus();
       this.#send({ type: 'answer', id: message.id, answer, records });
-      this.#pending -= 1;
-      if (this.#pending === 0 && this.#socket.bufferedAmount <= UNSENT_MAX) this.#socket.resume();
+      this.#pendingRequests -= 1;
+      if (this.#pendingRequests === 0 && this.#socket.bufferedAmount <= UNSENT_MAX)
+        this.#socket.resume();
     });
   }
 

@@ -18,23 +18,25 @@ export const timestampsAsked = ({ message }: OutsideRequest): number =>
 export class TimestampReserve {
   /** The first usable timestamp. The batch's very first is skipped, because an async commit may have committed at it. */
   readonly first: number;
-  readonly #from: NodeId;
+  readonly #pdNode: NodeId;
   readonly #last: number;
-  #given: number;
+  #lastIssued: number;
 
   /** `last` is the timestamp that PD returned for `reserveRequest`. */
-  constructor(from: NodeId, last: number) {
-    this.#from = from;
+  constructor(pdNode: NodeId, last: number) {
+    this.#pdNode = pdNode;
     this.#last = last;
-    this.#given = last - RESERVED + 1;
-    this.first = this.#given + 1;
+    this.#lastIssued = last - RESERVED + 1;
+    this.first = this.#lastIssued + 1;
   }
 
   /** Answers a TSO request from the reserve, or returns null if the request has to wait for PD. */
   answer(request: OutsideRequest): OutsideAnswer | null {
     const count = timestampsAsked(request);
-    if (count === 0 || request.to !== this.#from || this.#given + count > this.#last) return null;
-    this.#given += count;
-    return { type: 'pd-response', id: 0, answer: { type: 'tso', timestamp: this.#given, count } };
+    if (count === 0 || request.to !== this.#pdNode || this.#lastIssued + count > this.#last)
+      return null;
+    this.#lastIssued += count;
+    const timestamp = this.#lastIssued;
+    return { type: 'pd-response', id: 0, answer: { type: 'tso', timestamp, count } };
   }
 }

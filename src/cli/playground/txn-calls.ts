@@ -72,8 +72,8 @@ async function lock(
   const isForced = req.wakeUpMode === 'WakeUpModeForceLock';
   if (isForced && mutations.length > 1)
     throw new RequestRefusal('WakeUpModeForceLock takes one key.');
-  const other = mutations.find(({ op }) => op !== 'PessimisticLock');
-  if (other !== undefined) throw unsupported(`the operation ${other.op} in a lock request`);
+  const nonLock = mutations.find(({ op }) => op !== 'PessimisticLock');
+  if (nonLock !== undefined) throw unsupported(`the operation ${nonLock.op} in a lock request`);
   checkDistinct(mutations);
   const { results } = await sendTxn(call, req, {
     type: 'acquire-pessimistic-lock',
@@ -123,14 +123,14 @@ async function rollBackPessimistic(req: Decoded<'PessimisticRollbackRequest'>, c
   let keys = checkedKeys(req.keys);
   // A request without keys applies to all of the transaction's locks in the Region.
   if (keys.length === 0) {
-    const all = {
+    const scanLocks = {
       type: 'scan-lock',
       maxTs: startTs,
       startKey: '',
       endKey: null,
       limit: 0,
     } as const;
-    const { locks } = await sendTxn(call, req, all);
+    const { locks } = await sendTxn(call, req, scanLocks);
     keys = locks.flatMap(({ key, lockVersion }) => (lockVersion === startTs ? [key] : []));
   }
   const forUpdateTs = Math.min(req.forUpdateTs, OUTSIDE_TS_MAX);
@@ -140,8 +140,8 @@ async function rollBackPessimistic(req: Decoded<'PessimisticRollbackRequest'>, c
 }
 
 async function resolveLock(req: Decoded<'ResolveLockRequest'>, call: ServerCall) {
-  const one = { txn: req.startVersion, status: req.commitVersion };
-  const txns = (req.startVersion === 0 ? req.txnInfos : [one]).map(({ txn, status }) => ({
+  const singleTxn = { txn: req.startVersion, status: req.commitVersion };
+  const txns = (req.startVersion === 0 ? req.txnInfos : [singleTxn]).map(({ txn, status }) => ({
     startTs: checkedStartTs(call, txn),
     commitTs: checkedTs(call, status),
   }));
@@ -151,11 +151,7 @@ async function resolveLock(req: Decoded<'ResolveLockRequest'>, call: ServerCall)
   else if (req.startVersion === 0 || first === undefined)
     throw new RequestRefusal('KvResolveLock with keys needs a start_version.');
   else
-    await sendTxn(call, req, {
-      type: 'resolve-lock-lite',
-      ...first,
-      keys: checkedKeys(req.keys),
-    });
+    await sendTxn(call, req, { type: 'resolve-lock-lite', ...first, keys: checkedKeys(req.keys) });
   return {};
 }
 
@@ -172,10 +168,8 @@ export const TXN_CALLS: Readonly<Record<string, RpcMethod>> = {
   }),
   KvPrewrite: batchable('Prewrite', 3, async (req, call) => {
     const mutations = mutationsOf(call, req);
-    await reserveSpace(
-      call,
-      mutations.filter(({ value }) => value !== ''),
-    );
+    const withValues = mutations.filter(({ value }) => value !== '');
+    await reserveSpace(call, withValues);
     return sendTxn(call, req, {
       type: 'prewrite',
       mutations,
@@ -218,11 +212,7 @@ export const TXN_CALLS: Readonly<Record<string, RpcMethod>> = {
     }
   }),
   KvBatchGet: batchable('BatchGet', 7, async (req, call) => {
-    const get = {
-      type: 'batch-get',
-      keys: checkedKeys(req.keys),
-      ...readAt(call, req),
-    } as const;
+    const get = { type: 'batch-get', keys: checkedKeys(req.keys), ...readAt(call, req) } as const;
     return pairsOnWire(await sendTxn(call, req, get));
   }),
   KvBatchRollback: batchable('BatchRollback', 8, async (req, call) => {

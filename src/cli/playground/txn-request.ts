@@ -63,12 +63,12 @@ export function afterSafePoint({ housekeeping }: ServerCall, ts: number): number
 export function readAt(call: ServerCall, req: { context: Decoded<'Context'>; version: number }) {
   const { isolationLevel: isolation, replicaRead, resolvedLocks, committedLocks } = req.context;
   if (isolation === 'RCCheckTS') throw unsupported('the isolation level RCCheckTS');
-  const possible = (ts: number): boolean => ts <= OUTSIDE_TS_MAX;
+  const isInRange = (ts: number): boolean => ts <= OUTSIDE_TS_MAX;
   return {
     version: versionOf(call, afterSafePoint(call, req.version)),
     isolation,
-    resolvedLocks: resolvedLocks.filter(possible),
-    committedLocks: committedLocks.filter(possible),
+    resolvedLocks: resolvedLocks.filter(isInRange),
+    committedLocks: committedLocks.filter(isInRange),
     isReplicaRead: replicaRead && !req.context.staleRead,
   };
 }

@@ -17,7 +17,7 @@ export interface Watcher {
 }
 
 export function watchedServer(options: ServerOptions, { fallback, onUnreadable }: Watcher): Server {
-  const server = new Server({ ...options, interceptors: [reportOwnStatus(onUnreadable)] });
+  const server = new Server({ ...options, interceptors: [reportLibraryStatus(onUnreadable)] });
   const { handlers } = server as unknown as { handlers: Map<string, object> };
   const registered = handlers.get.bind(handlers);
   handlers.get = (path) => registered(path) ?? { ...registered(fallback), path };
@@ -25,14 +25,14 @@ export function watchedServer(options: ServerOptions, { fallback, onUnreadable }
 }
 
 /** Reports the error statuses that grpc-js sends on its own. Statuses from handlers bypass this patched `sendStatus`. */
-const reportOwnStatus =
+const reportLibraryStatus =
   (report: Watcher['onUnreadable']): ServerInterceptor =>
   ({ path }, call) => {
     const send = call.sendStatus.bind(call);
-    call.sendStatus = (own) => {
-      if (own.code === status.RESOURCE_EXHAUSTED || own.code === status.UNIMPLEMENTED)
-        report(path, `${own.details}.`);
-      send(own);
+    call.sendStatus = (result) => {
+      if (result.code === status.RESOURCE_EXHAUSTED || result.code === status.UNIMPLEMENTED)
+        report(path, `${result.details}.`);
+      send(result);
     };
     return new ServerInterceptingCall(call, { sendStatus: send });
   };

@@ -84,18 +84,18 @@ export function variantsOf(type: DeclaredType | null): UnionVariant[] {
   if (node.type === 'TSParenthesizedType') return inner(node.typeAnnotation);
   if (node.type === 'TSIntersectionType') return node.types.map(inner).reduce(combine);
   if (node.type === 'TSTypeReference') {
-    const [of, keys] = node.typeArguments?.params ?? [];
+    const [target, keys] = node.typeArguments?.params ?? [];
     const utility = sourceTextOf(node.typeName, source);
-    if (!of || !keys || !['Omit', 'Pick'].includes(utility)) return named(node.typeName);
-    const stays = ({ name }: DeclaredField) =>
+    if (!target || !keys || !['Omit', 'Pick'].includes(utility)) return named(node.typeName);
+    const isKept = ({ name }: DeclaredField) =>
       sourceTextOf(keys, source).includes(`'${name}'`) === (utility === 'Pick');
-    return inner(of).map((each) => ({ ...each, fields: each.fields.filter(stays) }));
+    return inner(target).map((each) => ({ ...each, fields: each.fields.filter(isKept) }));
   }
   if (node.type === 'TSTypeLiteral')
     return [{ fields: fieldsOf(node.members, source), comment: commentOf(node, source) }];
   if (node.type !== 'TSInterfaceDeclaration') return [];
-  const own = [{ fields: fieldsOf(node.body.body, source), comment: '' }];
-  return node.extends.map(({ expression }) => named(expression)).reduce(combine, own);
+  const ownVariants = [{ fields: fieldsOf(node.body.body, source), comment: '' }];
+  return node.extends.map(({ expression }) => named(expression)).reduce(combine, ownVariants);
 }
 
 const combine = (left: UnionVariant[], right: UnionVariant[]): UnionVariant[] =>

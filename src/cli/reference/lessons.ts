@@ -90,7 +90,7 @@ const lessonTable = (sources: readonly SceneSource[]): string =>
       placeWords(source),
       `${source.minutes ?? ''}`,
       takeawaysOf(source).join(' '),
-      `\`?scene=${source.id}\``,
+      code(`?scene=${source.id}`),
     ]),
   );
 

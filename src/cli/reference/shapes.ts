@@ -14,12 +14,12 @@ import { tagOf } from './events.ts';
 export const SHAPES_FILE = 'src/lab/conditions/shapes.ts';
 
 export function shapesSource(): string {
-  const functions = Object.entries(RECORDS).flatMap(([title, { functions: names }]) =>
-    names.map(
-      (name) =>
-        [name, name.endsWith('s') ? ([recordShape(title)] as const) : recordShape(title)] as const,
-    ),
-  );
+  // A function with a plural name, such as `stores`, returns a list of records.
+  const functions = Object.entries(RECORDS).flatMap(([title, kind]) => {
+    const shape = recordShape(title);
+    const list: Shape = [shape];
+    return kind.functions.map((name) => [name, name.endsWith('s') ? list : shape] as const);
+  });
   const events = new Map<string, UnionVariant[]>();
   for (const event of variantsOf(findDeclaration('src/sim/event.ts', 'EventOf')))
     events.set(tagOf(event), [...(events.get(tagOf(event)) ?? []), event]);
@@ -73,10 +73,8 @@ function objectShape(variants: readonly UnionVariant[], depth: number): Shape {
   for (const { name, type } of variants.flatMap(({ fields }) => fields)) {
     const shape = shapeOf(type, depth - 1);
     const known = shapes.get(name);
-    shapes.set(
-      name,
-      known === undefined || JSON.stringify(known) === JSON.stringify(shape) ? shape : null,
-    );
+    const isConsistent = known === undefined || JSON.stringify(known) === JSON.stringify(shape);
+    shapes.set(name, isConsistent ? shape : null);
   }
   return Object.fromEntries(shapes);
 }

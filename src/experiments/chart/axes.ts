@@ -6,7 +6,7 @@ import { measureWords } from '../value-words.ts';
 import { STRIP_NAMES } from './chart-words.ts';
 import { columnLabels, chartColumnsOf, type ChartColumn, type ColumnLabel } from './columns.ts';
 import { fitBeside, guessLabel, LABELS_WIDTH, legendOf, resultLabels } from './labels.ts';
-import { lineMark, type ChartMark, type ChartSize, type TextMark } from './marks.ts';
+import { lineMark, textMark, type ChartMark, type ChartSize, type TextMark } from './marks.ts';
 import { stripOf, type PlotData, type StripKind } from './plot-data.ts';
 import { valueAxis, type ValueAxis } from './value-axis.ts';
 
@@ -74,16 +74,16 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
     kind === 'yes' || kind === 'no'
       ? Math.max(LINE_HEIGHT, (base - headerHeight) / 9)
       : LINE_HEIGHT;
-  const taken = (kinds: readonly StripKind[]): number =>
+  const totalHeight = (kinds: readonly StripKind[]): number =>
     sum(kinds, (kind) => stripHeight(kind) + GAP);
   const stacked = (kinds: readonly StripKind[], from: number): ChartStrip[] =>
     kinds.map((kind, i) => ({
       kind,
-      top: from + taken(kinds.slice(0, i)),
+      top: from + totalHeight(kinds.slice(0, i)),
       height: stripHeight(kind),
     }));
-  const top = headerHeight + taken(above);
-  const bottom = Math.max(top + LINE_HEIGHT, base - taken(below));
+  const top = headerHeight + totalHeight(above);
+  const bottom = Math.max(top + LINE_HEIGHT, base - totalHeight(below));
   const shelves = [...stacked(above, headerHeight), ...stacked(below, bottom + GAP)];
   const value = valueAxis(span, top, bottom);
   return {
@@ -103,15 +103,10 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
   };
 }
 
-const nameMark = ({ left, textSize }: Axes, name: string, y: number): TextMark => ({
-  kind: 'text',
-  x: left - GAP,
-  y,
-  text: clippedTo(name, textSize, TICK_WIDTH_MAX),
-  size: textSize,
-  fill: 'muted',
-  anchor: 'end',
-});
+function nameMark({ left, textSize: size }: Axes, name: string, y: number): TextMark {
+  const text = clippedTo(name, size, TICK_WIDTH_MAX);
+  return textMark(text, { x: left - GAP, y }, { size, fill: 'muted', anchor: 'end' });
+}
 
 export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartMark[] {
   const { left, right, bottom, base, textSize, value } = axes;
@@ -122,7 +117,7 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
       nameMark(axes, measureWords(measure, tick), y),
     ];
   });
-  const shelves = axes.shelves.flatMap(({ kind, top, height }): ChartMark[] => [
+  const stripMarks = axes.shelves.flatMap(({ kind, top, height }): ChartMark[] => [
     { kind: 'rect', x: left, y: top, width: right - left, height, radius: 4, fill: 'panel' },
     nameMark(axes, STRIP_NAMES[kind](), top + height / 2),
   ]);
@@ -131,23 +126,15 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
     return { kind: 'text', x, y, text, size: textSize, fill: 'muted', anchor: 'middle' };
   });
   const title = clippedTo(experiment.x.label, textSize + 1, right - left, true);
+  const titleStyle = { size: textSize + 1, fill: 'ink', anchor: 'middle', isBold: true } as const;
   return [
     ...grid,
-    ...shelves,
+    ...stripMarks,
     lineMark({ x: left, y: bottom }, { x: right, y: bottom }, { stroke: 'line2' }),
     ...axes.columns.map(({ x }) =>
       lineMark({ x, y: base }, { x, y: base + 6 }, { stroke: 'line2' }),
     ),
     ...names,
-    {
-      kind: 'text',
-      x: (left + right) / 2,
-      y: axes.height - GAP,
-      text: title,
-      size: textSize + 1,
-      fill: 'ink',
-      anchor: 'middle',
-      isBold: true,
-    },
+    textMark(title, { x: (left + right) / 2, y: axes.height - GAP }, titleStyle),
   ];
 }

@@ -52,8 +52,8 @@ export function spacingOf(varied: VariedParam): Spacing {
 /** Returns the columns from left to right. */
 export function chartColumnsOf(varied: VariedParam, left: number, right: number): ChartColumn[] {
   const spacing = spacingOf(varied);
-  const share = (right - left) / varied.values.length;
-  const maxWidth = spacing === 'named' ? share : Math.min(share, WIDTH_MAX);
+  const equalWidth = (right - left) / varied.values.length;
+  const maxWidth = spacing === 'named' ? equalWidth : Math.min(equalWidth, WIDTH_MAX);
   const toX = scaleLinear([left + maxWidth / 2, right - maxWidth / 2]);
   const placed = positionsOf(varied, spacing)
     .map((place, index) => ({ index, x: toX(place) }))

@@ -1,7 +1,7 @@
 // Draws the curves of an experiment's chart: each series' band and line, the theories' predictions, and the user's guess.
 
 import { area, groups, line, pairs } from 'd3';
-import type { CurveGuess, Theory } from '../experiment.ts';
+import type { CurveGuess } from '../experiment.ts';
 import type { Axes } from './axes.ts';
 import { FEW } from './dots.ts';
 import { isContinuous, isLine } from './labels.ts';
@@ -38,23 +38,13 @@ function intervalMarks(
   const top = value.y(summary.estimate.high);
   const bottom = value.y(summary.estimate.low);
   if (measure.summary === 'share') {
-    const look = { stroke: paint, strokeWidth: 1.5 };
-    const caps = [top, bottom].map((y) => lineMark({ x: x - 5, y }, { x: x + 5, y }, look));
-    return [lineMark({ x, y: top }, { x, y: bottom }, look), ...caps];
+    const style = { stroke: paint, strokeWidth: 1.5 };
+    const caps = [top, bottom].map((y) => lineMark({ x: x - 5, y }, { x: x + 5, y }, style));
+    return [lineMark({ x, y: top }, { x, y: bottom }, style), ...caps];
   }
   const width = Math.min(room, 72);
-  return [
-    {
-      kind: 'rect',
-      x: x - width / 2,
-      y: top,
-      width,
-      height: bottom - top,
-      radius: 3,
-      fill: paint,
-      opacity: BAND_OPACITY,
-    },
-  ];
+  const box = { x: x - width / 2, y: top, width, height: bottom - top };
+  return [{ kind: 'rect', ...box, radius: 3, fill: paint, opacity: BAND_OPACITY }];
 }
 
 export function bandMarks(
@@ -93,21 +83,22 @@ export function seriesLines({ experiment }: PlotData, points: readonly PlacedPoi
     a.x === b.x && Math.abs(a.y - b.y) < LINE_WIDTH;
   return segments.map((segment) => {
     const { series, from, to } = segment;
-    const common = segments.filter((other) => coincide(other.from, from) && coincide(other.to, to));
-    const covered = common.indexOf(segment);
-    const look = { stroke: seriesStyle(series).paint, strokeWidth };
+    const overlapping = segments.filter(
+      (other) => coincide(other.from, from) && coincide(other.to, to),
+    );
+    const layer = overlapping.indexOf(segment);
+    const style = { stroke: seriesStyle(series).paint, strokeWidth };
     const dash = [
-      (common.length - covered) * DASH_LENGTH - LINE_WIDTH,
-      covered * DASH_LENGTH + LINE_WIDTH,
+      (overlapping.length - layer) * DASH_LENGTH - LINE_WIDTH,
+      layer * DASH_LENGTH + LINE_WIDTH,
     ];
-    return lineMark(from, to, covered === 0 ? look : { ...look, dash });
+    return lineMark(from, to, layer === 0 ? style : { ...style, dash });
   });
 }
 
-function predicted({ values }: Theory, { index, x }: PlacedPoint, axes: Axes): ChartPoint | null {
-  const value = values[index] ?? null;
-  return value === null ? null : { x, y: axes.value.y(value) };
-}
+/** Returns the position of a value in the column at `x`, or null if there is no value. */
+const positionOf = (x: number, value: number | null | undefined, axes: Axes): ChartPoint | null =>
+  typeof value === 'number' ? { x, y: axes.value.y(value) } : null;
 
 /** Draws each theory's prediction as a single path, so that overlapping lines do not look darker. */
 export function theoryLines(
@@ -118,7 +109,7 @@ export function theoryLines(
   return plotted.theories.flatMap((theory, i): ChartMark[] => {
     if (!isLine(plotted, theory)) return [];
     const paths = bySeries(points).map(([, seriesPoints]) =>
-      pathThrough(seriesPoints.map((point) => predicted(theory, point, axes))),
+      pathThrough(seriesPoints.map(({ x, index }) => positionOf(x, theory.values[index], axes))),
     );
     return [{ kind: 'path', d: paths.join(''), ...theoryLine(i) }];
   });
@@ -132,7 +123,7 @@ export function theoryMarkers(
   return plotted.theories.flatMap((theory, i) => {
     if (isLine(plotted, theory)) return [];
     return points
-      .flatMap((point) => predicted(theory, point, axes) ?? [])
+      .flatMap(({ x, index }) => positionOf(x, theory.values[index], axes) ?? [])
       .map((position) => theoryMarker(i, position));
   });
 }
@@ -142,10 +133,7 @@ export function guessMarks(
   places: readonly Pick<PlacedPoint, 'column' | 'x'>[],
   axes: Axes,
 ): ChartMark[] {
-  const positions = places.map(({ column, x }) => {
-    const value = guess[column] ?? null;
-    return value === null ? null : { x, y: axes.value.y(value) };
-  });
+  const positions = places.map(({ column, x }) => positionOf(x, guess[column], axes));
   const [first = null] = positions;
   // Widen a single point into a short line, so that it is visible.
   const through =

@@ -16,7 +16,7 @@ export interface Dot extends ChartPoint {
   readonly shape: keyof typeof SHAPES;
 }
 
-// Untranslated: these are SVG paths. A line without length is drawn as its round cap.
+// Untranslated: these are SVG paths. A dot is a zero-length line, which is drawn as its round cap.
 const SHAPES = { dot: 'h0', arrow: 'v-11m-3,3l3,-3l3,3', cross: 'm-2.5,-2.5l5,5m0,-5l-5,5' };
 
 /** With up to this many runs in a column, the dots are large and avoid the summary markers. */
@@ -57,13 +57,15 @@ function swarm(
     .toSorted((a, b) => a.y - b.y)
     .map((dot) => {
       const pitch = dot.size + 0.6;
-      const reach = MARKER_RADIUS + dot.size / 2;
+      const clearance = MARKER_RADIUS + dot.size / 2;
+      // Tracks are vertical lines of dots. Their offsets alternate around the center: 0, -1, 1, -2 and so on.
       const offsetOf = (track: number): number =>
         (track % 2 === 0 ? track / 2 : -(track + 1) / 2) * pitch;
       const isTaken = (track: number): boolean =>
         dot.y - (lastOnTrack[track] ?? -Infinity) < pitch ||
         markers.some(
-          (marker) => squaredDistance(marker, { x: x + offsetOf(track), y: dot.y }) < reach * reach,
+          (marker) =>
+            squaredDistance(marker, { x: x + offsetOf(track), y: dot.y }) < clearance * clearance,
         );
       let track = 0;
       while (isTaken(track)) track++;
@@ -82,10 +84,10 @@ function swarmDots(
   plotted: PlotData,
   points: readonly PlacedPoint[],
   axes: Axes,
-  most: number,
+  dotsPerPoint: number,
 ): Dot[] {
-  const isFew = most * plotted.series.length <= FEW;
-  const size = (isFew ? 5 : 4) * (axes.hasLegend || most > MANY ? 0.75 : 1);
+  const isFew = dotsPerPoint * plotted.series.length <= FEW;
+  const size = (isFew ? 5 : 4) * (axes.hasLegend || dotsPerPoint > MANY ? 0.75 : 1);
   return groups(points, ({ x }) => x).flatMap(([x, group]) => {
     const dots = group.flatMap((point) =>
       runsOn(plotted, point, null).map((run): Dot => {
@@ -104,13 +106,16 @@ function stripDots(
   plotted: PlotData,
   points: readonly PlacedPoint[],
   strip: ChartStrip,
-  most: number,
+  dotsPerPoint: number,
 ): Dot[] {
   const { kind, top, height } = strip;
   const width = Math.min(...points.map(({ lane }) => lane.room));
-  const pitch = Math.min(STRIP_PITCH_MAX, Math.sqrt((width * (height - 6)) / most));
+  const pitch = Math.min(STRIP_PITCH_MAX, Math.sqrt((width * (height - 6)) / dotsPerPoint));
   const rows = Math.max(1, Math.floor((height - 6) / pitch));
-  const perRow = Math.max(Math.ceil(most / rows), Math.min(most, 10, Math.floor(width / pitch)));
+  const perRow = Math.max(
+    Math.ceil(dotsPerPoint / rows),
+    Math.min(dotsPerPoint, 10, Math.floor(width / pitch)),
+  );
   const step = Math.min(pitch, width / perRow);
   return points.flatMap((point) =>
     runsOn(plotted, point, kind).map((run, i): Dot => {
@@ -142,16 +147,16 @@ function rowDots(
 
 export function dotsOf(plotted: PlotData, points: readonly PlacedPoint[], axes: Axes): Dot[] {
   // Size the dots for the planned number of runs, so that they do not shrink as results arrive.
-  const most = Math.min(
+  const dotsPerPoint = Math.min(
     plotted.dotsEach,
     Math.max(plotted.experiment.seeds, ...points.map(({ runs }) => runs.length)),
   );
   const onStrips = axes.shelves.flatMap((strip) =>
     strip.kind === 'yes' || strip.kind === 'no'
-      ? stripDots(plotted, points, strip, most)
+      ? stripDots(plotted, points, strip, dotsPerPoint)
       : rowDots(plotted, points, strip),
   );
-  return [...swarmDots(plotted, points, axes, most), ...onStrips];
+  return [...swarmDots(plotted, points, axes, dotsPerPoint), ...onStrips];
 }
 
 /** Draws each point's dots as a single path, because thousands of SVG elements would slow the page down. */
@@ -182,6 +187,6 @@ export function dotNear(
   if (nearest !== undefined && distance(nearest) <= reach * reach) return nearest;
   const point = least(points, ({ marker }) => distance(marker));
   if (point === undefined || distance(point.marker) > reach * reach) return null;
-  const own = dots.filter(({ run }) => run.point === point.index);
-  return least(own, (dot) => distance(dot)) ?? null;
+  const pointDots = dots.filter(({ run }) => run.point === point.index);
+  return least(pointDots, (dot) => distance(dot)) ?? null;
 }

@@ -15,6 +15,7 @@ import {
 } from './series-styles.ts';
 import {
   lineMark,
+  textMark,
   type ChartMarkStyle,
   type ChartMark,
   type Paint,
@@ -47,8 +48,8 @@ export const isContinuous = ({ experiment: { x } }: PlotData): boolean =>
 export const isLine = (plotted: PlotData, { kind }: Theory): boolean =>
   kind === 'formula' && isContinuous(plotted);
 
-const lineSwatch = ({ x, y }: ChartPoint, look: ChartMarkStyle): ChartMark =>
-  lineMark({ x: x - 7, y }, { x: x + 7, y }, look);
+const lineSwatch = ({ x, y }: ChartPoint, style: ChartMarkStyle): ChartMark =>
+  lineMark({ x: x - 7, y }, { x: x + 7, y }, style);
 
 function seriesWords(
   { experiment, measure, series }: PlotData,
@@ -105,15 +106,8 @@ function labelMarks(label: ChartLabel, { x, y }: ChartPoint): ChartMark[] {
   const names = linesOf(label.name);
   const lines = [...names, ...linesOf(label.note)].map((text, i): ChartMark => {
     const isBold = i < names.length;
-    return {
-      kind: 'text',
-      x: x + SWATCH,
-      y: y + i * LINE,
-      text,
-      size: SIZE,
-      fill: isBold ? label.paint : 'muted',
-      isBold,
-    };
+    const fill = isBold ? label.paint : 'muted';
+    return textMark(text, { x: x + SWATCH, y: y + i * LINE }, { size: SIZE, fill, isBold });
   });
   return [label.swatch({ x: x + 8, y }), ...lines];
 }

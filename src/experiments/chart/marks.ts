@@ -76,6 +76,12 @@ export const lineMark = (from: ChartPoint, to: ChartPoint, style: ChartMarkStyle
   ...style,
 });
 
+export const textMark = (
+  text: string,
+  { x, y }: ChartPoint,
+  style: Pick<TextMark, 'size' | 'fill' | 'anchor' | 'isBold'>,
+): TextMark => ({ kind: 'text', x, y, text, ...style });
+
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** Returns the attributes of a mark's SVG element, by their DOM names. The mark's kind is the tag name. */
@@ -132,16 +138,9 @@ export function pillMarks(
   width: number,
 ): ChartMark[] {
   const radius = PILL_HEIGHT / 2;
+  const corner = { x: x - width / 2, y: y - radius };
   return [
-    {
-      kind: 'rect',
-      x: x - width / 2,
-      y: y - radius,
-      width,
-      height: PILL_HEIGHT,
-      radius,
-      fill: 'ink',
-    },
-    { kind: 'text', x, y, text, size, fill: 'paper', anchor: 'middle', isBold: true },
+    { kind: 'rect', ...corner, width, height: PILL_HEIGHT, radius, fill: 'ink' },
+    textMark(text, { x, y }, { size, fill: 'paper', anchor: 'middle', isBold: true }),
   ];
 }

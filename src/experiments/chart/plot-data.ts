@@ -69,11 +69,11 @@ export function plotDataOf(
     const summary = must(summaries[index], 'a summary for each point');
     return [{ ...point, index, summary, runs: runsAt.get(index)?.toSorted(byValue) ?? [] }];
   });
-  const isFirst = view.measure === 0;
+  const isFirstMeasure = view.measure === 0;
   const theories = experiment.theories.filter(
-    ({ values }) => isFirst && points.some(({ index }) => values[index] !== null),
+    ({ values }) => isFirstMeasure && points.some(({ index }) => values[index] !== null),
   );
-  const guess = isFirst && series.includes(0) ? view.guess : null;
+  const guess = isFirstMeasure && series.includes(0) ? view.guess : null;
   const measured = points.flatMap(({ runs, summary: { estimate } }) =>
     measure.summary === 'share' ? [estimate?.low, estimate?.high] : runs.map(valueOf),
   );
@@ -85,7 +85,8 @@ export function plotDataOf(
   const values = [...measured, ...predicted, ...(guess ?? [])].filter(
     (value) => typeof value === 'number',
   );
-  const span = axisSpanOf(measure, values, (isFirst ? view.ends : null) ?? givenEnds(measure));
+  const fixedEnds = (isFirstMeasure ? view.ends : null) ?? givenEnds(measure);
+  const span = axisSpanOf(measure, values, fixedEnds);
   const dotsEach = Math.floor(Math.min(DOTS_MAX / points.length, COLUMN_DOTS_MAX / series.length));
   return { experiment, measure, series, points, theories, guess, span, valueOf, dotsEach };
 }

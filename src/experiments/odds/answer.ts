@@ -82,32 +82,32 @@ function raceWords(scan: RunScan, step: OddsStep): string | null {
     return t('The receiver began to ask for votes {time} before the message arrived.', {
       time: duration(lateness),
     });
-  const [own, rival] = timeoutsAt(scan, step);
-  if (own === undefined) return null;
+  const [drawn, rival] = timeoutsAt(scan, step);
+  if (drawn === undefined) return null;
   return paragraph([
     t('A store keeps its timeout until the next election.'),
     scan.question.outcome.kind === 'split-vote'
       ? t('If several run out at almost the same time, the vote can split.')
       : t('The store whose timeout runs out first usually wins it.'),
-    askingWords(own, rival, firstToAsk(scan, step)),
+    voteRequestWords(drawn, rival, firstToAsk(scan, step)),
   ]);
 }
 
-function askingWords(own: Timeout, rival?: Timeout, first?: Timeout): string | null {
-  const store = nodeName(own.node);
-  if (own.askedAt === null)
-    return first === undefined || first.askedAt === null || first.ticks >= own.ticks
+function voteRequestWords(drawn: Timeout, rival?: Timeout, first?: Timeout): string | null {
+  const store = nodeName(drawn.node);
+  if (drawn.askedAt === null)
+    return first === undefined || first.askedAt === null || first.ticks >= drawn.ticks
       ? null
       : t(
           '{store}’s timeout was too long to get ahead of {first}, which asked for votes at {at}.',
           { store, first: nodeName(first.node), at: timeWords(first.askedAt) },
         );
   return rival === undefined || rival.askedAt === null
-    ? t('{store} asked for votes at {at}.', { store, at: timeWords(own.askedAt) })
+    ? t('{store} asked for votes at {at}.', { store, at: timeWords(drawn.askedAt) })
     : t('{store} and {rival} asked for votes {time} apart.', {
         store,
         rival: nodeName(rival.node),
-        time: duration(Math.abs(own.askedAt - rival.askedAt)),
+        time: duration(Math.abs(drawn.askedAt - rival.askedAt)),
       });
 }
 

@@ -35,8 +35,8 @@ function influenceOf(
   values: readonly (number | null)[],
   { before, after }: Change,
 ): number {
-  const base = oddsOf(before);
-  if (base === 0 || base === 1) return 0;
+  const baseOdds = oddsOf(before);
+  if (baseOdds === 0 || baseOdds === 1) return 0;
   const distances = values.map((value) => Math.abs((value ?? Infinity) - drawnValue(draw)));
   const sorted = Float64Array.from(distances).toSorted();
   const radii = NEAR_SHARES.map((share) => sorted[Math.floor(share * sorted.length)] ?? 0);
@@ -45,11 +45,12 @@ function influenceOf(
     values.map((value) => value !== null && value <= drawnValue(draw)),
     values.map((value) => value !== null && value >= drawnValue(draw)),
   ];
-  const scores = groups.map((isIn) => {
-    const near = before.continued.filter((_, run) => isIn[run]);
+  const scores = groups.map((isMember) => {
+    const near = before.continued.filter((_, run) => isMember[run]);
     if (near.length === 0) return 0;
-    const shift = near.filter(({ holds }) => holds).length / near.length - base;
-    return (shift * Math.sign(oddsOf(after) - base)) / Math.sqrt((base * (1 - base)) / near.length);
+    const shift = near.filter(({ holds }) => holds).length / near.length - baseOdds;
+    const standardError = Math.sqrt((baseOdds * (1 - baseOdds)) / near.length);
+    return (shift * Math.sign(oddsOf(after) - baseOdds)) / standardError;
   });
   return Math.max(...scores);
 }

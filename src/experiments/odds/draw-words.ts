@@ -1,4 +1,4 @@
-// Describes a random draw for the Odds feature: in a few words for the chart, and in a sentence for the answer.
+// Describes a random draw for the Odds screen: in a few words for the chart, and in a sentence for the answer.
 
 import { t } from '../../language/translate.ts';
 import { traitsOf } from '../../projections/topics/network/message-kind.ts';

@@ -32,6 +32,7 @@ export function regionShown(odds: Odds): RegionId | null {
 function intervalsOf(changes: readonly RoleChange[]): RoleInterval[] {
   const intervals: RoleInterval[] = [];
   for (const change of changes) {
+    // A resumed store returns to the role that it had before it was paused.
     const role = change.role === 'resumed' ? (intervals.at(-2)?.role ?? 'none') : change.role;
     const last = intervals.at(-1);
     if (last?.role === role) continue;

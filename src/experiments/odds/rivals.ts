@@ -21,7 +21,7 @@ const changesOf = ({ roles }: RunScan, store: NodeId, draw: Draw): RoleChange[] 
     ({ node, region }) => node === store && (region === null || region === regionOfDraw(draw)),
   );
 
-const isSetByHand = (
+const isSetByCommand = (
   { question }: RunScan,
   drawn: Pick<Timeout, 'node' | 'at'>,
   until: Micros,
@@ -36,26 +36,26 @@ const isSetByHand = (
 
 /** Returns the election timeout drawn in this step, followed by the competing stores' timeouts, closest first. */
 function raceAt(scan: RunScan, step: OddsStep): Timeout[] {
-  const [own] = step.draws;
-  if (own.kind !== 'timeout') return [];
+  const [drawn] = step.draws;
+  if (drawn.kind !== 'timeout') return [];
   const newest = new Map<NodeId, Omit<Timeout, 'askedAt'>>();
   for (const { at, draws } of scan.moments.slice(0, step.after.index + 1))
     for (const draw of draws)
-      if (draw.kind === 'timeout' && draw.region === own.region)
+      if (draw.kind === 'timeout' && draw.region === drawn.region)
         newest.set(draw.node, { node: draw.node, ticks: draw.ticks, at });
   const racing = [...newest.values()].flatMap((timeout): Timeout[] => {
-    const changes = changesOf(scan, timeout.node, own);
-    const now = changes.findLast(({ at }) => at <= step.at);
+    const changes = changesOf(scan, timeout.node, drawn);
+    const current = changes.findLast(({ at }) => at <= step.at);
     const next = changes.find(({ at }) => at > step.at);
     const askedAt = next?.role === 'asking' ? next.at : null;
-    const isOut = now?.role === 'leader' || now?.role === 'down' || next?.role === 'leader';
+    const isOut = current?.role === 'leader' || current?.role === 'down' || next?.role === 'leader';
     // Ignore the timeout of a store that is about to become a follower again, because it will draw a new one.
     const isStale = next?.role === 'follower' && next.at - step.at < step.at - timeout.at;
-    const isReplaced = isStale || isSetByHand(scan, timeout, next?.at ?? Infinity);
-    return timeout.node !== own.node && (isOut || isReplaced) ? [] : [{ ...timeout, askedAt }];
+    const isReplaced = isStale || isSetByCommand(scan, timeout, next?.at ?? Infinity);
+    return timeout.node !== drawn.node && (isOut || isReplaced) ? [] : [{ ...timeout, askedAt }];
   });
   const distance = ({ node, ticks }: Timeout): number =>
-    node === own.node ? -1 : Math.abs(ticks - own.ticks);
+    node === drawn.node ? -1 : Math.abs(ticks - drawn.ticks);
   return racing.toSorted((a, b) => distance(a) - distance(b));
 }
 
@@ -73,9 +73,9 @@ export const firstToAsk = (scan: RunScan, step: OddsStep): Timeout | undefined =
 export function latenessOf(scan: RunScan, { at, draws: [draw] }: OddsStep): Micros | null {
   if (draw.kind !== 'message' || draw.delay === null || draw.message.type !== 'raft') return null;
   const changes = changesOf(scan, draw.to, draw);
-  const now = changes.findLast((change) => change.at <= at);
+  const current = changes.findLast((change) => change.at <= at);
   const next = changes.find((change) => change.at > at);
-  if (now?.role !== 'follower' || next?.role !== 'asking') return null;
+  if (current?.role !== 'follower' || next?.role !== 'asking') return null;
   const lateness = at + draw.delay - next.at;
   return lateness > 0 ? lateness : null;
 }

@@ -18,7 +18,7 @@ import type { OddsBatch } from './work/continuations.ts';
 import type { RunScan } from './work/scan-run.ts';
 
 /** Significance thresholds, in standard errors, for bisecting an interval and for reporting a jump in the odds. */
-const ERRORS = { halve: 2, step: 3 };
+const STANDARD_ERRORS = { halve: 2, step: 3 };
 
 export interface OddsProgress {
   /** The points measured so far. Jumps are included only in the final result. */
@@ -37,19 +37,19 @@ export interface OddsSearchOptions {
 }
 
 class Search {
-  readonly #survey: RunScan;
+  readonly #scan: RunScan;
   readonly #options: OddsSearchOptions;
   readonly #samples = new Map<number, OddsSample>();
   #done = 0;
   #planned = 0;
 
   constructor(survey: RunScan, options: OddsSearchOptions) {
-    this.#survey = survey;
+    this.#scan = survey;
     this.#options = options;
   }
 
   async run(): Promise<Odds> {
-    const indexes = new Set(gridOf(this.#survey).map(({ index }) => index));
+    const indexes = new Set(gridOf(this.#scan).map(({ index }) => index));
     // Sample from the end backward, because late moments are cheapest and give the first results soonest.
     const sampling = [...indexes].toReversed().map((index) => this.#sample(index));
     const samples = await Promise.all(sampling.toReversed());
@@ -57,9 +57,9 @@ class Search {
   }
 
   #batches(index: number, from: number): OddsBatch[] {
-    const { question } = this.#survey;
-    const moment = momentOf(this.#survey, index);
-    const size = runsPerJob(this.#survey, index);
+    const { question } = this.#scan;
+    const moment = momentOf(this.#scan, index);
+    const size = runsPerJob(this.#scan, index);
     const all = Array.from({ length: this.#options.runs }, (_, run) => run);
     const batches: OddsBatch[] = [];
     for (let run = from; run < all.length; run += size)
@@ -84,12 +84,12 @@ class Search {
   }
 
   /** Whether the odds changed significantly. The bar is lower if the outcome became certain, since some draw decided it. */
-  #differ(before: OddsSample, after: OddsSample, errors: number): boolean {
+  #isSignificant(before: OddsSample, after: OddsSample, errors: number): boolean {
     const { runs } = this.#options;
     const change = Math.abs(after.hits - before.hits) / runs;
     const mean = (oddsOf(before) + oddsOf(after)) / 2;
     const error = Math.sqrt((2 * mean * (1 - mean)) / runs);
-    if (agreement(this.#survey, after) === 1) return change > ERRORS.halve * error;
+    if (agreement(this.#scan, after) === 1) return change > STANDARD_ERRORS.halve * error;
     return change >= STEP_MIN && change > errors * error;
   }
 
@@ -100,14 +100,16 @@ class Search {
 
   async #stepsBetween(before: OddsSample, after: OddsSample): Promise<OddsStep[]> {
     if (after.index === before.index + 1)
-      return this.#differ(before, after, ERRORS.step) ? [await this.#step(before, after)] : [];
-    if (!this.#differ(before, after, ERRORS.halve)) return [];
+      return this.#isSignificant(before, after, STANDARD_ERRORS.step)
+        ? [await this.#step(before, after)]
+        : [];
+    if (!this.#isSignificant(before, after, STANDARD_ERRORS.halve)) return [];
     const middle = await this.#sample(Math.floor((before.index + after.index) / 2));
     return this.#stepsAmong([before, middle, after]);
   }
 
   async #step(before: OddsSample, after: OddsSample): Promise<OddsStep> {
-    const next = momentOf(this.#survey, after.index);
+    const next = momentOf(this.#scan, after.index);
     const batches = next.draws.length > 1 ? this.#batches(before.index, 0) : [];
     const jobs = batches.map((batch) => this.#options.threads.work('redraw', { ...batch, next }));
     const redrawn = (await Promise.all(jobs)).flat();
@@ -117,9 +119,9 @@ class Search {
 
   /** Builds the result. Each jump gets two points a microsecond apart, so that it is plotted as a vertical line. */
   #odds(steps: readonly OddsStep[]): Odds {
-    const grid = gridOf(this.#survey);
+    const grid = gridOf(this.#scan);
     const pointsOf = (sample: OddsSample): OddsPoint[] => {
-      const drawnAt = momentOf(this.#survey, sample.index).at;
+      const drawnAt = momentOf(this.#scan, sample.index).at;
       const times = grid.filter(({ index }) => index === sample.index).map(({ at }) => at);
       if (times.length === 0 || this.#samples.has(sample.index - 1)) times.unshift(drawnAt);
       const next = steps.find(({ before }) => before === sample);
@@ -129,7 +131,7 @@ class Search {
     const points = [...this.#samples.values()]
       .toSorted((a, b) => a.index - b.index)
       .flatMap(pointsOf);
-    return { survey: this.#survey, runs: this.#options.runs, points, steps };
+    return { survey: this.#scan, runs: this.#options.runs, points, steps };
   }
 }
 

@@ -26,15 +26,15 @@ function electionAfter([first, ...later]: readonly JournalRecord[]): string | nu
  */
 export function outcomeBehind(
   { brief, chain }: WhyAnswer,
-  kept: readonly JournalRecord[],
+  records: readonly JournalRecord[],
   failedOp: number | null,
 ): string | null {
   const chances = chain.filter(({ origin }) => origin === 'chance');
   if (failedOp !== null && chances.length > 0) return `failed-op:${failedOp}`;
-  const first = kept[0]?.n ?? 0;
+  const first = records[0]?.n ?? 0;
   const names = chances
     .filter(({ n }) => n >= first)
-    .flatMap(({ n }) => electionAfter(kept.slice(n - first)) ?? []);
+    .flatMap(({ n }) => electionAfter(records.slice(n - first)) ?? []);
   const split = names.find((name) => name.startsWith('split-vote'));
   return split ?? (brief.reason.root.kind === 'chance' ? (names[0] ?? null) : null);
 }

@@ -120,9 +120,8 @@ function checkChoices(
 const TITLE_LABEL_MAX = 45;
 
 function titleOf({ measure }: Setup, x: Knob): string {
-  const [result = '', label = ''] = [measure.label.trim() || measure.value, x.label].map((text) =>
-    text.slice(0, TITLE_LABEL_MAX),
-  );
+  const result = (measure.label.trim() || measure.value).slice(0, TITLE_LABEL_MAX);
+  const label = x.label.slice(0, TITLE_LABEL_MAX);
   return t('How does “{result}” depend on “{label}”?', { result, label });
 }
 
@@ -150,7 +149,8 @@ function clusterOf(
   const sizes = placeholders(counts);
   const config = placeholders(settings);
   const set = ({ id, kind }: Knob, value: unknown): void => {
-    if (kind !== 'name') (kind === 'size' ? sizes : config)[id] = value;
+    if (kind === 'size') sizes[id] = value;
+    if (kind === 'setting') config[id] = value;
   };
   for (const { knob, values } of fixed) set(knob, values[0]);
   for (const { knob } of varied) set(knob, `{{${variedName(knob)}}}`);

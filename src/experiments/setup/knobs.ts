@@ -24,14 +24,14 @@ export interface Knob {
 export const FREE_NAME = '$x';
 
 export function knobsOf(experiment: Experiment): Knob[] {
-  const own = variedIn(experiment);
+  const params = variedIn(experiment);
   const free = { name: FREE_NAME, label: t('A value in the steps'), unit: '', values: [1, 2, 3] };
   // Leave out `pd.members`, because the `pds` parameter already controls it.
   const settings = (Object.keys(SETTINGS) as SettingName[]).filter((name) => name !== 'pd.members');
+  const hasFreeName = params.some(({ name }) => name === FREE_NAME);
+  const variables = hasFreeName ? params : [...params, free];
   return [
-    ...[...own, ...(own.some(({ name }) => name === FREE_NAME) ? [] : [free])].map((varied) =>
-      nameKnob(varied, defaultFor(varied.name, experiment)),
-    ),
+    ...variables.map((varied) => nameKnob(varied, defaultFor(varied.name, experiment))),
     sizeKnob('stores', t('Stores'), [3, 5, 7]),
     sizeKnob('clients', t('Clients'), [1, 2, 4]),
     sizeKnob('pds', t('PD members'), [1, 3, 5]),

@@ -48,10 +48,8 @@ export function setupOf(experiment: Experiment): Setup {
 
 /** Returns the parameter that a form row refers to, with the row's label and unit applied. */
 export function knobOf(knobs: readonly Knob[], row: KnobRow): Knob {
-  const knob = must(
-    knobs.find(({ id }) => id === row.knob),
-    'a knob',
-  );
+  const found = knobs.find(({ id }) => id === row.knob);
+  const knob = must(found, 'a knob');
   return { ...knob, label: row.label?.trim() || knob.label, unit: (row.unit ?? knob.unit).trim() };
 }
 
@@ -74,11 +72,11 @@ export function fixedRowsOf(
   const { varied, fixed } = setup;
   const used = namesUsed(experiment, setup);
   const names = variedIn(experiment).map(({ name }) => name);
-  const held = knobs
+  const variables = knobs
     .filter(({ id }) => names.includes(id) && used.has(id))
     .map((knob) => fixed.find((row) => row.knob === knob.id) ?? fixedRow(knob));
   const others = fixed.filter(({ knob }) => !names.includes(knob));
-  return [...held, ...others].filter(({ knob }) => !varied.some((row) => row.knob === knob));
+  return [...variables, ...others].filter(({ knob }) => !varied.some((row) => row.knob === knob));
 }
 
 /** Lists the variables still in use. Those in a cluster placeholder that a form row overrides do not count. */

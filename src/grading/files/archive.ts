@@ -24,6 +24,7 @@ export const newUnzipBudget = (): UnzipBudget => ({
   files: ARCHIVE_FILES_MAX,
 });
 
+/** Checks for the zip signature: `PK`, followed by 3 for a file entry or 5 for an empty archive. */
 export const isZip = ([p, k, kind]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (kind === 3 || kind === 5);
 
@@ -33,6 +34,7 @@ export function readZip(
   budget: UnzipBudget,
 ): SubmissionRead<{ readonly files: readonly ArchiveFile[] }> {
   const listed: UnzipFileInfo[] = [];
+  // List the files without unpacking any, and stop as soon as there are too many.
   const filter = (file: UnzipFileInfo) => {
     if (listed.push(file) > budget.files) throw new RangeError();
     return false;

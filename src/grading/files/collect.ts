@@ -66,10 +66,10 @@ export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submis
   for (const source of sources) {
     const budget = newUnzipBudget();
     const top = { path: '', place: [], owner: null, guess: null, depth: 0, budget };
-    const at = entered(top, source.path);
+    const at = enterFile(top, source.path);
     try {
-      if ('text' in source) yield* ofText(at, normalizeLines(source.text));
-      else if (sizeProblem(source.size) === null) yield* ofBytes(at, await source.read());
+      if ('text' in source) yield* fromText(at, normalizeLines(source.text));
+      else if (sizeProblem(source.size) === null) yield* fromBytes(at, await source.read());
       else yield rejected(at, 'nothing', () => sizeProblem(source.size) ?? '');
     } catch (error) {
       yield failed(at, error);
@@ -77,7 +77,7 @@ export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submis
   }
 }
 
-function entered(outer: ReadContext, name: string): ReadContext {
+function enterFile(outer: ReadContext, name: string): ReadContext {
   const path = outer.path === '' ? name : `${outer.path}/${name}`;
   const person = personOfPath(path);
   const owner: Submitter | null = person === null ? outer.owner : { ...person, saidBy: 'platform' };
@@ -111,37 +111,37 @@ const failed = (at: Origin, error: unknown): Submission =>
   );
 
 /** Reads one file, turning an error into a failed submission so that the rest of its archive is still read. */
-async function* ofBytes(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
+async function* fromBytes(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   try {
-    yield* byKind(at, bytes);
+    yield* fromBytesByKind(at, bytes);
   } catch (error) {
     yield failed(at, error);
   }
 }
 
-async function* byKind(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
-  if (isZip(bytes)) return yield* ofZip(at, bytes);
+async function* fromBytesByKind(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
+  if (isZip(bytes)) return yield* fromZip(at, bytes);
   const kind = binaryKind(bytes);
   if (kind !== null)
     return yield rejected(at, kind === 'picture' ? 'picture' : 'nothing', () =>
       askAgain(t('This is {what}, which Loom does not read.', { what: binaryName(kind) })),
     );
   const { text, guess } = decodeText(bytes);
-  return yield* ofText({ ...at, guess }, text);
+  return yield* fromText({ ...at, guess }, text);
 }
 
-async function* ofZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
+async function* fromZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   if (at.depth > NESTING_MAX) return yield tooDeep(at);
   const read = readZip(bytes, at.budget);
   if (!read.ok) return yield rejected(at, read.kind, read.reason);
   const sheets = workbookSheets(read.files).filter((rows) => rows.length > 0);
   for (const [i, rows] of sheets.entries()) {
     const place: FilePart[] = sheets.length > 1 ? [{ unit: 'sheet', number: i + 1 }] : [];
-    yield* ofTable({ ...at, place }, rows);
+    yield* fromTable({ ...at, place }, rows);
   }
   if (sheets.length > 0) return undefined;
   const markup = documentMarkup(read.files);
-  if (markup !== null) return yield* ofMarkup(at, markup, 'document');
+  if (markup !== null) return yield* fromMarkup(at, markup, 'document');
   const visible = read.files
     .filter(({ path }) => !path.split('/').some(isHidden))
     .toSorted((a, b) => (a.path < b.path ? -1 : Number(a.path > b.path)));
@@ -150,9 +150,9 @@ async function* ofZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submis
     ({ path }, i) => !path.endsWith('/') || visible[i + 1]?.path.startsWith(path) !== true,
   );
   for (const file of files)
-    if (file.bytes !== null) yield* ofBytes(entered(at, file.path), file.bytes);
+    if (file.bytes !== null) yield* fromBytes(enterFile(at, file.path), file.bytes);
     else
-      yield rejected(entered(at, file.path), 'damaged', () =>
+      yield rejected(enterFile(at, file.path), 'damaged', () =>
         t('This file cannot be unpacked. Ask for it again.'),
       );
   if (files.length === 0) yield rejected(at, 'nothing', () => t('This archive is empty.'));
@@ -163,7 +163,7 @@ const isJson = (text: string): boolean => /^\s*\{\s*(?:["“]|$)/.test(text);
 const isScene = (text: string): boolean => /^script ?:/im.test(text) && /^format ?:/im.test(text);
 const hasLink = (text: string): boolean => /#[a-z]=\d+\.[\w-]{20}/.test(text);
 
-async function* ofText(at: ReadContext, text: string): AsyncGenerator<Submission> {
+async function* fromText(at: ReadContext, text: string): AsyncGenerator<Submission> {
   if (text.trim() === '')
     return yield rejected(at, 'nothing', () =>
       at.path.endsWith('/') ? t('This folder is empty.') : t('This file is empty.'),
@@ -176,12 +176,12 @@ async function* ofText(at: ReadContext, text: string): AsyncGenerator<Submission
     );
   if ((isJson(text) && !hasLink(text)) || isScene(text))
     return yield submission(at, { kind: 'file', text });
-  if (isMail(text)) return yield* ofMailbox(at, text);
+  if (isMail(text)) return yield* fromMailbox(at, text);
   const isPage = /^\s*</.test(text) && !/\.[ct]sv$/i.test(at.path);
   const rows = isPage ? null : tableIn(at, text);
-  if (rows !== null) return yield* ofTable(at, rows);
-  if (isMarkup(text)) return yield* ofMarkup(at, text, 'text');
-  return yield* ofLinks(at, findLinks(text), 'text', isList(at, text));
+  if (rows !== null) return yield* fromTable(at, rows);
+  if (isMarkup(text)) return yield* fromMarkup(at, text, 'text');
+  return yield* fromLinks(at, findLinks(text), 'text', isList(at, text));
 }
 
 /**
@@ -191,20 +191,18 @@ async function* ofText(at: ReadContext, text: string): AsyncGenerator<Submission
 const isList = ({ owner }: Origin, text: string): boolean =>
   owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
 
-function* ofMarkup(at: ReadContext, markup: string, what: Container): Generator<Submission> {
+function* fromMarkup(at: ReadContext, markup: string, container: Container): Generator<Submission> {
   const rows = rowsOfMarkup(markup);
   if (hasColumns(rows)) {
-    const outside = findLinks(textBesideRows(markup)).filter(({ fragment }) =>
-      /^#[^sa]/.test(fragment),
-    );
-    yield* ofTable(at, rows);
-    return outside.length > 0 ? yield* ofLinks(at, outside, what, true) : undefined;
+    const outside = findLinks(textBesideRows(markup)).filter(hasWorkFragment);
+    yield* fromTable(at, rows);
+    return outside.length > 0 ? yield* fromLinks(at, outside, container, true) : undefined;
   }
   const text = textOfMarkup(markup);
   // Handle a JSON file whose contents were pasted into a learning platform's text editor.
   if (isJson(text) && !hasLink(text)) return yield submission(at, { kind: 'file', text });
   const keepsDuplicates = isList(at, text) && !/<blockquote/i.test(markup);
-  return yield* ofLinks(at, findLinks(text), what, keepsDuplicates);
+  return yield* fromLinks(at, findLinks(text), container, keepsDuplicates);
 }
 
 /** Parses text as a table if its file name, a header or tabs in every row suggest one. Commas alone could be prose. */
@@ -221,28 +219,30 @@ function hasColumns(rows: readonly SheetRow[]): boolean {
   return width > 1 && rows.filter(({ cells }) => cells.length === width).length > 1;
 }
 
-function* ofTable(at: ReadContext, rows: readonly SheetRow[]): Generator<Submission> {
+function* fromTable(at: ReadContext, rows: readonly SheetRow[]): Generator<Submission> {
   const people = peopleOf(peopleTableOf(rows));
   if (people.length === 0) yield rejected(at, 'nothing', () => t('This table has no rows.'));
   for (const { number, cells, person } of people) {
     const isNamed = person.name !== '' || person.email !== '' || person.id !== '';
     const owner: Submitter | null = isNamed ? { ...person, saidBy: 'table' } : null;
-    const row = { ...within(at, 'row', number), owner: at.owner ?? owner };
+    const row = { ...enterPart(at, 'row', number), owner: at.owner ?? owner };
     const files = cells.filter((cell) => isJson(cell) && !hasLink(cell));
     const links = cells.flatMap((cell) => findLinks(isMarkup(cell) ? textOfMarkup(cell) : cell));
     for (const text of files) yield submission(row, { kind: 'file', text });
-    if (files.length === 0 || links.length > 0) yield* ofLinks(row, links, 'row', false);
+    if (files.length === 0 || links.length > 0) yield* fromLinks(row, links, 'row', false);
   }
 }
 
-const within = (at: ReadContext, unit: FilePart['unit'], number: number): ReadContext => ({
+const enterPart = (at: ReadContext, unit: FilePart['unit'], number: number): ReadContext => ({
   ...at,
   place: [...at.place, { unit, number }],
 });
 
 const isAssignment = ({ fragment }: FoundLink): boolean => fragment.startsWith('#a=');
-const isHandIn = ({ query, fragment }: FoundLink): boolean =>
-  /\b(?:by|hints)=/.test(query) || /^#[^sa]/.test(fragment);
+/** Whether the link has a fragment that is neither a scene (`#s=`) nor an assignment (`#a=`). */
+const hasWorkFragment = ({ fragment }: FoundLink): boolean => /^#[^sa]/.test(fragment);
+const isHandIn = (link: FoundLink): boolean =>
+  /\b(?:by|hints)=/.test(link.query) || hasWorkFragment(link);
 
 const NO_LINK = {
   text: () => t('There is no link to a run in this text.'),
@@ -253,10 +253,10 @@ const NO_LINK = {
 
 type Container = keyof typeof NO_LINK;
 
-function* ofLinks(
+function* fromLinks(
   at: ReadContext,
   found: readonly FoundLink[],
-  what: Container,
+  container: Container,
   keepsDuplicates: boolean,
 ): Generator<Submission> {
   // If the text contains a submitted run, ignore the link that the teacher sent to assign the task.
@@ -267,23 +267,23 @@ function* ofLinks(
     .filter((link) => !hasRun || isHandIn(link) || (isAssignment(link) && !hasHandIn))
     .map(linkText);
   const links = keepsDuplicates ? all : [...new Set(all)];
-  if (links.length === 0) yield rejected(at, 'nothing', () => askAgain(NO_LINK[what]()));
+  if (links.length === 0) yield rejected(at, 'nothing', () => askAgain(NO_LINK[container]()));
   for (const [i, link] of links.entries())
-    yield submission(links.length > 1 ? within(at, 'link', i + 1) : at, { kind: 'link', link });
+    yield submission(links.length > 1 ? enterPart(at, 'link', i + 1) : at, { kind: 'link', link });
 }
 
-async function* ofMailbox(box: ReadContext, text: string): AsyncGenerator<Submission> {
+async function* fromMailbox(mailbox: ReadContext, text: string): AsyncGenerator<Submission> {
   const messages = messagesOf(text);
   for (const [i, message] of messages.entries()) {
-    const place = messages.length > 1 ? within(box, 'mail', i + 1) : box;
-    const mail = box.depth > NESTING_MAX ? null : await readMail(message).catch(() => null);
+    const place = messages.length > 1 ? enterPart(mailbox, 'mail', i + 1) : mailbox;
+    const mail = mailbox.depth > NESTING_MAX ? null : await readMail(message).catch(() => null);
     if (mail === null) {
-      if (box.depth > NESTING_MAX) yield tooDeep(place);
+      if (mailbox.depth > NESTING_MAX) yield tooDeep(place);
       else yield rejected(place, 'damaged', () => askAgain(t('This mail is damaged.')));
       continue;
     }
     const sender: Submitter | null = mail.from === null ? null : { ...mail.from, saidBy: 'mail' };
-    const at = { ...place, owner: box.owner?.saidBy === 'platform' ? box.owner : sender };
+    const at = { ...place, owner: mailbox.owner?.saidBy === 'platform' ? mailbox.owner : sender };
     const [plain = [], html = []] = mail.texts.map(findLinks);
     const links = html.some(({ fragment }) => fragment !== '') ? html : plain;
     const hasRun = links.some((link) => link.fragment !== '' && !isAssignment(link));
@@ -291,7 +291,7 @@ async function* ofMailbox(box: ReadContext, text: string): AsyncGenerator<Submis
     const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'picture');
     const [body = ''] = mail.texts;
     if (!hasRun && isJson(body)) yield submission(at, { kind: 'file', text: body });
-    else if (hasRun || files.length === 0) yield* ofLinks(at, links, 'mail', false);
-    for (const { name, bytes } of files) yield* ofBytes(entered(at, name), bytes);
+    else if (hasRun || files.length === 0) yield* fromLinks(at, links, 'mail', false);
+    for (const { name, bytes } of files) yield* fromBytes(enterFile(at, name), bytes);
   }
 }

@@ -2,13 +2,13 @@
 //
 // A field is written as its number and its kind: a message, an enum, or one of these, with `[]` for a list.
 //   bytes    a string with one code unit per byte, as in the engine
-//   uint     a number; anything above 2^53 − 1 reads as that
+//   uint     a number, capped at 2^53 − 1 when read
 //   id       a bigint, exactly as it was sent
 //   ts       a timestamp, shifted between the program's clock and Loom's
-//   encoded  a message that is left as it is
-//   hint     read and dropped, because it cannot change an answer here
+//   encoded  a nested message that is kept as raw bytes
+//   hint     read and dropped, because it cannot change Loom's response
 //   lacked   an option that Loom lacks: setting it refuses the request
-// A field that is not in the table refuses the request too, except in an envelope.
+// A field that is not in the table refuses the request too, except in the messages listed in `ENVELOPES`.
 
 import protobuf from 'protobufjs/minimal.js';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -91,7 +91,7 @@ export interface WireField {
 }
 
 const isMessage = (kind: string): kind is MessageName => Object.hasOwn(MESSAGES, kind);
-const namesOf = (kind: string): readonly string[] | undefined => ENUMS[kind as keyof Enums];
+const enumNamesOf = (kind: string): readonly string[] | undefined => ENUMS[kind as keyof Enums];
 
 function fieldOf([name, text]: [string, string]): WireField {
   const [number = '', type = ''] = text.split(' ');
@@ -116,7 +116,7 @@ export const unsupported = (what: string): RequestRefusal =>
   new RequestRefusal(`Loom does not support ${what}.`);
 
 type Reader = protobuf.Reader;
-type Loose = Record<string, unknown>;
+type UntypedMessage = Record<string, unknown>;
 
 function bigintOf(reader: Reader): bigint {
   const { low, high } = reader.uint64();
@@ -149,7 +149,7 @@ function append(items: unknown[], item: unknown): void {
 
 export class Codec {
   /** A default instance of each message type. Decoded messages share these, so they must not be modified. */
-  readonly #blanks = new Map<MessageName, Loose>();
+  readonly #defaultMessages = new Map<MessageName, UntypedMessage>();
   readonly shift: bigint;
 
   /** `shift` is the offset between the clients' timestamps and the simulation's. */
@@ -184,11 +184,12 @@ export class Codec {
     return ts === U64_MAX ? Infinity : Math.max(BEFORE_START, Number(ts - this.shift));
   }
 
-  #read(name: MessageName, bytes: Uint8Array): Loose {
+  #read(name: MessageName, bytes: Uint8Array): UntypedMessage {
     const { byNumber } = FIELDS.get(name)!;
     const reader = protobuf.Reader.create(bufferOf(bytes));
-    const message = { ...this.#blankOf(name) };
+    const message = { ...this.#defaultMessage(name) };
     while (reader.pos < reader.len) {
+      // A tag holds the field's number, and its wire type in the lowest three bits.
       const tag = reader.uint32();
       const number = tag >>> 3;
       const wireType = tag & 7;
@@ -205,8 +206,8 @@ export class Codec {
     return message;
   }
 
-  #blankOf(name: MessageName): Loose {
-    let blank = this.#blanks.get(name);
+  #defaultMessage(name: MessageName): UntypedMessage {
+    let blank = this.#defaultMessages.get(name);
     if (blank === undefined) {
       blank = Object.fromEntries(
         fieldsOf(name).map((field) => [
@@ -214,12 +215,12 @@ export class Codec {
           field.isList ? NONE : this.#defaultOf(field.kind),
         ]),
       );
-      this.#blanks.set(name, blank);
+      this.#defaultMessages.set(name, blank);
     }
     return blank;
   }
 
-  #readField(reader: Reader, field: WireField, wireType: number, message: Loose): void {
+  #readField(reader: Reader, field: WireField, wireType: number, message: UntypedMessage): void {
     if (field.isList && message[field.name] === NONE) message[field.name] = [];
     const items = message[field.name] as unknown[];
     if (wireType === field.wireType) {
@@ -257,7 +258,7 @@ export class Codec {
     }
     if (isMessage(kind)) return this.#read(kind, reader.bytes());
     const number = bigintOf(reader);
-    const name = namesOf(kind)?.[Number(number)];
+    const name = enumNamesOf(kind)?.[Number(number)];
     if (name === undefined) throw unsupported(`the value ${number} of ${kind}`);
     return name;
   }
@@ -266,10 +267,10 @@ export class Codec {
     if (kind === 'bytes' || kind === 'string') return '';
     if (kind === 'bool') return false;
     if (kind === 'id') return 0n;
-    return isMessage(kind) ? this.#blankOf(kind) : (namesOf(kind)?.[0] ?? 0);
+    return isMessage(kind) ? this.#defaultMessage(kind) : (enumNamesOf(kind)?.[0] ?? 0);
   }
 
-  #write(name: MessageName, message: Loose, writer: protobuf.Writer): void {
+  #write(name: MessageName, message: UntypedMessage, writer: protobuf.Writer): void {
     for (const field of fieldsOf(name)) {
       const value = message[field.name];
       if (value === undefined || value === null) continue;
@@ -301,8 +302,8 @@ export class Codec {
       case 'ts':
         return writer.uint64(longOf(this.outward(value as PlainTs)));
     }
-    if (!isMessage(kind)) return writer.uint32(namesOf(kind)?.indexOf(value as string) ?? 0);
-    this.#write(kind, value as Loose, writer.fork());
+    if (!isMessage(kind)) return writer.uint32(enumNamesOf(kind)?.indexOf(value as string) ?? 0);
+    this.#write(kind, value as UntypedMessage, writer.fork());
     return writer.ldelim();
   }
 }

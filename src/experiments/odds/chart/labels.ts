@@ -15,6 +15,7 @@ export type OddsLabelAnchor = ChartPoint & { readonly anchor: NonNullable<TextMa
 
 export const LINE_HEIGHT = 1.35;
 const GAP = 3;
+/** The fraction of a label's width that lies to the left of its anchor. */
 const SHARE_LEFT = { start: 0, middle: 0.5, end: 1 };
 
 function boxOf({ text, size, isBold, x, y, anchor = 'start' }: TextMark): OddsLabelBox {

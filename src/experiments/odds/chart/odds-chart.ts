@@ -9,6 +9,7 @@ import {
   lineMark,
   PILL_HEIGHT,
   pillMarks,
+  textMark,
   type Drawing,
   type ChartMark,
   type ChartSize,
@@ -45,23 +46,19 @@ const positionAt = ({ x, y }: OddsLayout, at: number, sample: OddsSample): Chart
   y: y(oddsOf(sample)),
 });
 
-const gridMarks = ({ y, left, width, textSize }: OddsLayout): ChartMark[] =>
-  [0, 0.25, 0.5, 0.75, 1].flatMap((share): ChartMark[] => [
-    lineMark(
-      { x: left, y: y(share) },
-      { x: width, y: y(share) },
-      { stroke: share === 0 ? 'line2' : 'line' },
-    ),
-    {
-      kind: 'text',
-      x: left - 8,
-      y: y(share),
-      text: oddsWords(share),
-      size: textSize,
-      fill: 'muted',
-      anchor: 'end',
-    },
-  ]);
+function gridMarks({ y, left, width, textSize: size }: OddsLayout): ChartMark[] {
+  return [0, 0.25, 0.5, 0.75, 1].flatMap((share) => {
+    const stroke = share === 0 ? 'line2' : 'line';
+    return [
+      lineMark({ x: left, y: y(share) }, { x: width, y: y(share) }, { stroke }),
+      textMark(
+        oddsWords(share),
+        { x: left - 8, y: y(share) },
+        { size, fill: 'muted', anchor: 'end' },
+      ),
+    ];
+  });
+}
 
 function curveMarks({ points, runs }: Odds, layout: OddsLayout, labels: LabelPlacer): ChartMark[] {
   const { x, y } = layout;
@@ -83,16 +80,11 @@ function curveMarks({ points, runs }: Odds, layout: OddsLayout, labels: LabelPla
   return [
     { kind: 'path', d: band.digits(1)(points) ?? '', fill: 'election', opacity: 0.15 },
     { kind: 'path', d: curve.digits(1)(positions) ?? '', stroke: 'election', strokeWidth: 2.5 },
-    ...positions.map((position): ChartMark => ({
-      kind: 'circle',
-      ...position,
-      radius: 3,
-      fill: 'election',
-    })),
+    ...positions.map((at): ChartMark => ({ kind: 'circle', ...at, radius: 3, fill: 'election' })),
   ];
 }
 
-function headMarks(
+function headingPill(
   words: string,
   at: number,
   { width: maxWidth, textSize: size }: OddsLayout,
@@ -103,7 +95,7 @@ function headMarks(
   return pillMarks(text, size, { x: x + width / 2, y: PILL_HEIGHT / 2 }, width);
 }
 
-function biggestMarks(
+function biggestStepMarks(
   { survey: scan }: Odds,
   step: OddsStep,
   layout: OddsLayout,
@@ -124,7 +116,7 @@ function biggestMarks(
   return [
     lineMark(top, bottom, { stroke: 'ink', strokeWidth: 1.5 }),
     lineMark(before, after, { stroke: 'election', strokeWidth: 6 }),
-    ...headMarks(t('Biggest step: {draw}', { draw: stepLabel(scan, step) }), after.x, layout),
+    ...headingPill(t('Biggest step: {draw}', { draw: stepLabel(scan, step) }), after.x, layout),
     ...oddsLabel(step.before, before),
     ...oddsLabel(step.after, after),
   ];
@@ -144,7 +136,7 @@ function stepMarks(
   const bottom = layout.y(Math.min(oddsOf(step.before), oddsOf(step.after)));
   for (const maxWidth of LABEL_WIDTHS) {
     const label = wrapped(stepLabel(odds.survey, step), size, maxWidth);
-    const lines = label.map((text): OddsLabelLine => ({
+    const lines: OddsLabelLine[] = label.map((text) => ({
       text,
       size,
       fill: 'ink2',
@@ -180,21 +172,17 @@ function commandMarks(
       const fill = kind === 'fault' ? 'fault-text' : 'muted';
       const x = layout.x(at);
       const places = [18, 38, 58, 78].flatMap((rise) => beside({ x, y: layout.y(0) - rise }, 6));
-      const lines = [text, ...more].map((each): OddsLabelLine => ({
-        text: each,
-        size: layout.textSize,
-        fill,
-        isBold: true,
-      }));
+      const textStyle = { size: layout.textSize, fill, isBold: true } as const;
+      const lines = [text, ...more].map((each) => ({ text: each, ...textStyle }));
       const label = labels.place(lines, places);
       if (label[0] === undefined) return [];
       const top = { x, y: label[0].y - 6 };
       const bottom = { x, y: layout.y(0) + 12 };
       labels.avoid(top, bottom);
-      const look = { stroke: fill, strokeWidth: 1.5, dash: [3, 4] } as const;
+      const lineStyle = { stroke: fill, strokeWidth: 1.5, dash: [3, 4] } as const;
       return [
-        lineMark(top, bottom, look),
-        lineMark({ x, y: layout.lanesTop }, { x, y: layout.lanesBottom }, look),
+        lineMark(top, bottom, lineStyle),
+        lineMark({ x, y: layout.lanesTop }, { x, y: layout.lanesBottom }, lineStyle),
         ...label,
       ];
     });
@@ -213,7 +201,7 @@ export function oddsChart(odds: Odds, size: ChartSize): Drawing {
   const marks = [
     ...gridMarks(layout),
     ...curveMarks(odds, layout, labels),
-    ...(biggest === null ? [] : biggestMarks(odds, biggest, layout, labels)),
+    ...(biggest === null ? [] : biggestStepMarks(odds, biggest, layout, labels)),
     ...commandMarks(odds, layout, labels),
     ...others.flatMap((step) => stepMarks(odds, step, layout, labels)),
     ...timelineMarks(odds, layout),

@@ -2,7 +2,13 @@
 
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { lineMark, type ChartMarkStyle, type ChartMark, type Paint } from '../../chart/marks.ts';
+import {
+  lineMark,
+  textMark,
+  type ChartMarkStyle,
+  type ChartMark,
+  type Paint,
+} from '../../chart/marks.ts';
 import { regionShown, type RoleLane, type RoleInterval } from '../lanes.ts';
 import { biggestStep, type Odds } from '../odds.ts';
 import { outcomeWords } from '../outcome-words.ts';
@@ -11,19 +17,19 @@ import { beside, LabelPlacer } from './labels.ts';
 import type { OddsLayout } from './layout.ts';
 
 interface RoleStyle {
-  readonly look: ChartMarkStyle;
+  readonly bar: ChartMarkStyle;
   readonly ink: Paint;
-  readonly word: () => string;
+  readonly label: () => string;
 }
 
 const STOPPED: ChartMarkStyle = { fill: 'paper', stroke: 'line2', dash: [4, 3] };
 
 const ROLES: Readonly<Record<Exclude<RoleInterval['role'], 'none'>, RoleStyle>> = {
-  follower: { look: { fill: 'cloth' }, ink: 'ink2', word: () => t('follower') },
-  asking: { look: { fill: 'election-text' }, ink: 'paper', word: () => t('asks for votes') },
-  leader: { look: { fill: 'ink' }, ink: 'paper', word: () => t('leader') },
-  down: { look: STOPPED, ink: 'ink2', word: () => t('down') },
-  paused: { look: STOPPED, ink: 'ink2', word: () => t('paused') },
+  follower: { bar: { fill: 'cloth' }, ink: 'ink2', label: () => t('follower') },
+  asking: { bar: { fill: 'election-text' }, ink: 'paper', label: () => t('asks for votes') },
+  leader: { bar: { fill: 'ink' }, ink: 'paper', label: () => t('leader') },
+  down: { bar: STOPPED, ink: 'ink2', label: () => t('down') },
+  paused: { bar: STOPPED, ink: 'ink2', label: () => t('paused') },
 };
 
 /** A ring that marks a random draw on a store's lane of the timeline. */
@@ -34,6 +40,7 @@ interface Ring {
 }
 
 const RING_RADIUS = 6;
+const RING_STYLE: ChartMarkStyle = { fill: 'raised', stroke: 'ink', strokeWidth: 2 };
 
 function ringsOf(odds: Odds): Ring[] {
   const step = biggestStep(odds);
@@ -55,7 +62,7 @@ function intervalMarks(
 ): ChartMark[] {
   const { x, lanePitch, textSize } = layout;
   if (role === 'none' || x(to) === x(from)) return [];
-  const { look, ink: fill, word } = ROLES[role];
+  const { bar, ink: fill, label } = ROLES[role];
   const height = Math.max(13, lanePitch * 0.72);
   const size = Math.min(13, textSize);
   const labels = new LabelPlacer({
@@ -65,7 +72,7 @@ function intervalMarks(
     bottom: Infinity,
   });
   const marks: ChartMark[] = [
-    { kind: 'rect', x: x(from), y: y - height / 2, width: x(to) - x(from), height, ...look },
+    { kind: 'rect', x: x(from), y: y - height / 2, width: x(to) - x(from), height, ...bar },
   ];
   if (ring !== undefined) {
     const { at, text } = ring;
@@ -73,7 +80,7 @@ function intervalMarks(
     if (text !== '' && from <= at && at < to)
       marks.push(...labels.place([{ text, size, fill, isBold: true }], beside({ x: x(at), y })));
   }
-  return [...marks, ...labels.place([{ text: word(), size, fill }], beside({ x: x(from), y }, 8))];
+  return [...marks, ...labels.place([{ text: label(), size, fill }], beside({ x: x(from), y }, 8))];
 }
 
 function laneMarks(
@@ -83,48 +90,28 @@ function laneMarks(
   layout: OddsLayout,
 ): ChartMark[] {
   const ring = rings.find(({ node }) => node === store);
+  const nameStyle = { size: layout.textSize, fill: 'ink', anchor: 'end', isBold: true } as const;
   const marks: ChartMark[] = [
-    {
-      kind: 'text',
-      x: layout.left - 8,
-      y,
-      text: nodeName(store),
-      size: layout.textSize,
-      fill: 'ink',
-      anchor: 'end',
-      isBold: true,
-    },
+    textMark(nodeName(store), { x: layout.left - 8, y }, nameStyle),
     ...stretches.flatMap((interval) => intervalMarks(interval, y, ring, layout)),
   ];
   if (ring !== undefined)
-    marks.push({
-      kind: 'circle',
-      x: layout.x(ring.at),
-      y,
-      radius: RING_RADIUS,
-      fill: 'raised',
-      stroke: 'ink',
-      strokeWidth: 2,
-    });
+    marks.push({ kind: 'circle', x: layout.x(ring.at), y, radius: RING_RADIUS, ...RING_STYLE });
   return marks;
 }
 
-function axisMarks({ x, width, lanesBottom, textSize }: OddsLayout): ChartMark[] {
-  return x.ticks(width / 110).flatMap((at): ChartMark[] => [
-    lineMark({ x: x(at), y: lanesBottom }, { x: x(at), y: lanesBottom + 5 }, { stroke: 'line2' }),
-    {
-      kind: 'text',
-      x: x(at),
-      y: lanesBottom + 16,
-      text: t('{time}\u00a0s', { time: at / 1_000_000 }),
-      size: textSize,
-      fill: 'muted',
-      anchor: x(at) > width - 20 ? 'end' : 'middle',
-    },
-  ]);
+function axisMarks({ x, width, lanesBottom, textSize: size }: OddsLayout): ChartMark[] {
+  return x.ticks(width / 110).flatMap((at) => {
+    const text = t('{time}\u00a0s', { time: at / 1_000_000 });
+    const anchor = x(at) > width - 20 ? 'end' : 'middle';
+    return [
+      lineMark({ x: x(at), y: lanesBottom }, { x: x(at), y: lanesBottom + 5 }, { stroke: 'line2' }),
+      textMark(text, { x: x(at), y: lanesBottom + 16 }, { size, fill: 'muted', anchor }),
+    ];
+  });
 }
 
-function headMarks(odds: Odds, { x, width, lanesTop, textSize: size }: OddsLayout): ChartMark[] {
+function headingMarks(odds: Odds, { x, width, lanesTop, textSize: size }: OddsLayout): ChartMark[] {
   const { roles, shownAt, question } = odds.survey;
   const region = regionShown(odds);
   const hasOthers = roles.some((change) => change.region !== null && change.region !== region);
@@ -149,7 +136,7 @@ export function timelineMarks(odds: Odds, layout: OddsLayout): ChartMark[] {
   const { lanes, lanesTop, lanePitch } = layout;
   const rings = ringsOf(odds);
   return [
-    ...headMarks(odds, layout),
+    ...headingMarks(odds, layout),
     ...lanes.flatMap((lane, i) => laneMarks(lane, lanesTop + (i + 0.5) * lanePitch, rings, layout)),
     ...axisMarks(layout),
   ];

@@ -19,7 +19,10 @@ import type { OddsQuestion } from './scan-run.ts';
 import type { DrawPoint } from './trace.ts';
 import { newWatcher, resultOf, type OutcomeWatcher } from './outcome-watchers.ts';
 
-/** Every moment uses the same seeds, so that noise does not distort the curve. They start high to avoid hand-picked ones. */
+/**
+ * Reruns from every moment use the same seeds, so that noise does not distort the curve. The seeds start high, to stay
+ * clear of those that users choose.
+ */
 const FIRST_SEED = 1_000_001;
 const EXTRA_TIME: Micros = 1_000_000;
 
@@ -45,7 +48,7 @@ async function resume(
   return { conductor: await starting, hosts };
 }
 
-async function replayed(
+async function advanceCheckpoint(
   recording: Recording,
   from: Checkpoint,
   to: DrawPoint,
@@ -74,9 +77,9 @@ async function checkpointAt(question: OddsQuestion, moment: DrawPoint): Promise<
     commands: [],
     watch: newWatcher(outcome, recording),
   };
-  const first = hit?.first ?? (await replayed(recording, start, question.first));
+  const first = hit?.first ?? (await advanceCheckpoint(recording, start, question.first));
   const from = hit !== null && hit.records < moment.records ? hit.last : first;
-  const last = await replayed(recording, from, moment);
+  const last = await advanceCheckpoint(recording, from, moment);
   cached = { key, first, last, records: moment.records };
   return last;
 }
@@ -96,7 +99,7 @@ async function fork(
 }
 
 /** Issues the commands at their recorded times, and runs until `end` or `isDone`. Returns true if any was rejected. */
-async function proceed<Timed extends TimedCommand>(
+async function runCommands<Timed extends TimedCommand>(
   conductor: Conductor,
   commands: readonly Timed[],
   end: HistoryPosition,
@@ -150,7 +153,9 @@ async function adaptCommands(
       const later = commandsWith(recording, tried).slice(moment.commands);
       // Allow extra time after the recording's end, so that a slower key conversion does not count as failed.
       const last = { at: (end ?? horizon).at + EXTRA_TIME, after: null };
-      await proceed(conductor, later, last, { onGiving: ({ index }) => options.onGiving?.(index) });
+      await runCommands(conductor, later, last, {
+        onGiving: ({ index }) => options.onGiving?.(index),
+      });
     },
   });
   const later = commandsWith(recording, replaced).slice(moment.commands);
@@ -171,11 +176,8 @@ export interface ContinuationResult {
   readonly hasSkipped: boolean;
 }
 
-export async function continueRuns({
-  question,
-  moment,
-  runs,
-}: OddsBatch): Promise<ContinuationResult[]> {
+export async function continueRuns(batch: OddsBatch): Promise<ContinuationResult[]> {
+  const { question, moment, runs } = batch;
   const { recording, horizon } = question;
   const checkpoint = await checkpointAt(question, moment);
   const play = async (run: number, later: readonly TimedCommand[]) => {
@@ -184,7 +186,7 @@ export async function continueRuns({
       isHashed: false,
       onRecords: (records) => watch.take(records),
     });
-    const hasSkipped = await proceed(conductor, later, horizon, {
+    const hasSkipped = await runCommands(conductor, later, horizon, {
       isDone: () => watch.known !== null,
     });
     const result = resultOf(watch, conductor.now);
@@ -215,7 +217,7 @@ export async function redraw(
       isHashed: false,
       onRecords: (batch) => records.push(...batch),
     });
-    await proceed(conductor, between, next);
+    await runCommands(conductor, between, next);
     const others = drawsIn(records.filter(({ at }) => at === next.at));
     const counterparts = next.draws.map((draw) => counterpartOf(draw, next.draws, others));
     values.push(counterparts.map((draw) => (draw === undefined ? null : drawnValue(draw))));
@@ -230,6 +232,7 @@ export async function recordContinuation({ question, moment, run }: Continuation
   const { recording, horizon } = question;
   const conductor = await fork(recording, await checkpointAt(question, moment), run, {});
   const adapted = await adaptCommands({ question, moment, run }, horizon.at);
-  await proceed(conductor, adapted?.later ?? recording.commands.slice(moment.commands), horizon);
+  const later = adapted?.later ?? recording.commands.slice(moment.commands);
+  await runCommands(conductor, later, horizon);
   return writeRecording(conductor.recording(), conductor.hash());
 }

@@ -36,15 +36,15 @@ function drawsTimeout({ event }: JournalRecord, region: RegionId): boolean {
 }
 
 function isNewTimeout(
-  set: JournalRecord,
+  timeoutSet: JournalRecord,
   region: RegionId,
   records: readonly JournalRecord[],
 ): boolean {
-  const own = records.filter(({ id }) => id.node === set.id.node);
-  const last = own.findLast(
+  const nodeRecords = records.filter(({ id }) => id.node === timeoutSet.id.node);
+  const last = nodeRecords.findLast(
     ({ event }) => event.type === 'raft/timeout-set' && event.region === region,
   );
-  return last === set && own.some((record) => drawsTimeout(record, region));
+  return last === timeoutSet && nodeRecords.some((record) => drawsTimeout(record, region));
 }
 
 function drawOf(record: JournalRecord, records: readonly JournalRecord[]): Draw | null {
@@ -118,12 +118,12 @@ export function drawnValue(draw: Draw): number {
 const sourceOf = (draw: Draw): string =>
   [draw.kind, draw.node, 'to' in draw && draw.to, 'region' in draw && draw.region].join();
 
-/** Finds the draw in `others` (from a rerun) that corresponds to `draw` in `own`, by its source and order. */
+/** Finds the draw of a rerun that corresponds to `draw`, one of the `originals`, by its source and order. */
 export function counterpartOf(
   draw: Draw,
-  own: readonly Draw[],
-  others: readonly Draw[],
+  originals: readonly Draw[],
+  redrawn: readonly Draw[],
 ): Draw | undefined {
   const hasSameSource = (each: Draw): boolean => sourceOf(each) === sourceOf(draw);
-  return others.filter(hasSameSource)[own.filter(hasSameSource).indexOf(draw)];
+  return redrawn.filter(hasSameSource)[originals.filter(hasSameSource).indexOf(draw)];
 }

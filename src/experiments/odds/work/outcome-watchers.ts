@@ -106,9 +106,9 @@ class OperationWatcher implements OutcomeWatcher {
   }
 
   take(records: readonly JournalRecord[]): void {
-    const { at: askedAt, rank } = this.#operation;
+    const { at: requestedAt, rank } = this.#operation;
     for (const { at, event } of records) {
-      if (at === askedAt && event.type === 'command/given' && event.command.type === 'request')
+      if (at === requestedAt && event.type === 'command/given' && event.command.type === 'request')
         this.#ops = [...this.#ops, event.op];
       if (event.type === 'client/op-ended' && event.op === this.#ops[rank])
         this.known = event.outcome.status !== 'ok';
@@ -123,7 +123,7 @@ class OperationWatcher implements OutcomeWatcher {
   }
 }
 
-class RuleWatcher implements OutcomeWatcher {
+class InvariantWatcher implements OutcomeWatcher {
   known: true | null = null;
   readonly #name: string | null;
   readonly monitor: InvariantMonitor;
@@ -139,8 +139,8 @@ class RuleWatcher implements OutcomeWatcher {
     if (this.monitor.observe(records).length > 0) this.known = true;
   }
 
-  copy(): RuleWatcher {
-    const copy = new RuleWatcher(this.#name);
+  copy(): InvariantWatcher {
+    const copy = new InvariantWatcher(this.#name);
     copy.known = this.known;
     copy.monitor.load(structuredClone(this.monitor.save()));
     return copy;
@@ -152,13 +152,13 @@ class ConditionWatcher implements OutcomeWatcher {
   readonly #expression: Expression;
   /** The cluster state and the invariant watcher. Each is null unless the condition needs it. */
   readonly #world: World | null;
-  readonly #rules: RuleWatcher | null;
+  readonly #invariants: InvariantWatcher | null;
   readonly #journal = new JournalTail();
 
-  constructor(expression: Expression, world: World | null, rules: RuleWatcher | null) {
+  constructor(expression: Expression, world: World | null, invariants: InvariantWatcher | null) {
     this.#expression = expression;
     this.#world = world;
-    this.#rules = rules;
+    this.#invariants = invariants;
   }
 
   take(records: readonly JournalRecord[]): void {
@@ -166,14 +166,14 @@ class ConditionWatcher implements OutcomeWatcher {
       if (this.#world !== null) foldRecord(this.#world, record);
       this.#journal.take(record);
     }
-    this.#rules?.take(records);
+    this.#invariants?.take(records);
   }
 
   copy(): OutcomeWatcher {
     const copy = new ConditionWatcher(
       this.#expression,
       this.#world && keepWorld(this.#world),
-      this.#rules?.copy() ?? null,
+      this.#invariants?.copy() ?? null,
     );
     copy.#journal.load(this.#journal.save());
     copy.#journal.recall(this.#journal);
@@ -182,8 +182,8 @@ class ConditionWatcher implements OutcomeWatcher {
 
   atEnd(now: Micros): WatchResult {
     const context = { world: this.#world ?? newWorld(), journal: this.#journal, now: () => now };
-    const vocabulary = conditionVocabulary(context, () => this.#rules?.monitor.verdicts() ?? []);
-    const found = evaluate(this.#expression, vocabulary);
+    const verdicts = () => this.#invariants?.monitor.verdicts() ?? [];
+    const found = evaluate(this.#expression, conditionVocabulary(context, verdicts));
     return found.ok
       ? { ok: true, holds: isTrue(found.value) }
       : refuse(placedMistakeWords(found.problem), 'bad-expression');
@@ -202,12 +202,10 @@ function callsIn(part: unknown): string[] {
 
 function conditionWatcher(expression: Expression, plan: ClusterStart): OutcomeWatcher {
   const calls = callsIn(expression);
-  const world = calls.every((name) => WITHOUT_WORLD.has(name)) ? null : firstWorld(plan);
-  const rules = calls.includes('broken') ? new RuleWatcher(null) : null;
-  return new ConditionWatcher(expression, world, rules);
+  const world = calls.every((name) => WITHOUT_WORLD.has(name)) ? null : worldOnDisks(plan.base);
+  const invariants = calls.includes('broken') ? new InvariantWatcher(null) : null;
+  return new ConditionWatcher(expression, world, invariants);
 }
-
-export const firstWorld = ({ base }: ClusterStart): World => worldOnDisks(base);
 
 export function newWatcher(outcome: RunOutcome, plan: ClusterStart): OutcomeWatcher {
   switch (outcome.kind) {
@@ -218,7 +216,7 @@ export function newWatcher(outcome: RunOutcome, plan: ClusterStart): OutcomeWatc
     case 'failed-op':
       return new OperationWatcher(outcome);
     case 'broken-rule':
-      return new RuleWatcher(outcome.name);
+      return new InvariantWatcher(outcome.name);
     case 'condition':
       return conditionWatcher(outcome.expression, plan);
   }

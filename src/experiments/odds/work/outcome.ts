@@ -62,7 +62,7 @@ export interface TimedOutcome {
   readonly at: Micros | null;
 }
 
-const NAMED: readonly string[] = ['broken-rule', 'split-vote', 'failed-op', 'elected'];
+const NAMED_KINDS: readonly string[] = ['broken-rule', 'split-vote', 'failed-op', 'elected'];
 
 export function outcomeName(outcome: RunOutcome): string {
   switch (outcome.kind) {
@@ -81,7 +81,7 @@ export function outcomeName(outcome: RunOutcome): string {
 /** Parses an outcome. If several candidates match, it picks the last one that happened, or the last one if none did. */
 export function readOutcome(text: string, candidates: readonly TimedOutcome[]): Read<TimedOutcome> {
   const [kind = '', detail = null] = text.split(':');
-  if (!NAMED.includes(kind)) return readCondition(text);
+  if (!NAMED_KINDS.includes(kind)) return readCondition(text);
   const matches = candidates.filter(({ outcome }) =>
     `${outcomeName(outcome)}:`.startsWith(`${text}:`),
   );
@@ -126,8 +126,9 @@ export function readCondition(text: string): Read<TimedOutcome> {
   const vocabulary = conditionVocabulary(context, () => []);
   const parsed = parseExpression(text, vocabulary);
   if (!parsed.ok) {
-    const near = closestWord(text, NAMED);
-    const reason = near === null ? placedMistakeWords(parsed.problem) : suggestion(near, NAMED);
+    const near = closestWord(text, NAMED_KINDS);
+    const reason =
+      near === null ? placedMistakeWords(parsed.problem) : suggestion(near, NAMED_KINDS);
     return refuse(reason, 'bad-expression');
   }
   const { expression } = parsed;

@@ -106,7 +106,7 @@ function watchUntilKnown(
   return null;
 }
 
-/** Extra time for reruns beyond the original outcome, because they may need a few more elections to reach it. */
+/** Returns the extra time that reruns get after the original outcome, because they may need more elections. */
 function graceOf(settings: Settings): Micros {
   const timeout =
     settings['raftstore.raft-election-timeout-ticks'] *

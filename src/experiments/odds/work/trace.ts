@@ -1,6 +1,7 @@
 // Replays a recording one simulation input at a time, and notes each point at which a random draw was made.
 
 import { foldRecord } from '../../../projections/fold/fold.ts';
+import { worldOnDisks } from '../../../projections/fold/world-on-disks.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { Conductor } from '../../../sim/conductor.ts';
 import { isBefore } from '../../../sim/input-key.ts';
@@ -9,7 +10,6 @@ import { keyAt, type HistoryPosition } from '../../../sim/rebase.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { planOf, type Recording } from '../../../sim/recording.ts';
 import { openDrawsIn, type Draw } from './draws.ts';
-import { firstWorld } from './outcome-watchers.ts';
 
 /** A position in a run, right after the input or command that made `draws`, with the number of commands and records so far. */
 export interface DrawPoint extends HistoryPosition {
@@ -32,7 +32,7 @@ export interface RunTrace {
 
 /** Replays and traces the recording. Gives up and returns null once the journal exceeds `recordsMax` records. */
 export async function traceOf(recording: Recording, recordsMax: number): Promise<RunTrace | null> {
-  const world = firstWorld(recording);
+  const world = worldOnDisks(recording.base);
   const records: JournalRecord[] = [];
   const moments = [BEFORE_START];
   const conductor = await Conductor.start({
