@@ -45,7 +45,7 @@ const POINTS = /^-?\d{1,4}(?:[.,]\d+)*$/;
 export type UnfitReason = 'person' | 'total' | 'text' | 'worksheet';
 
 /** Returns the rows for this assignment if the table has one row per student and assignment, and otherwise all rows. */
-function rowsAbout({ students, meanings }: RosterTable, title: string): SheetRow[] {
+function assignmentRows({ students, meanings }: RosterTable, title: string): SheetRow[] {
   const all = students.flatMap(({ rows = [] }) => rows);
   const titles = meanings.flatMap((meaning, at) => {
     const differ = (rows: readonly SheetRow[] = []): boolean =>
@@ -59,13 +59,13 @@ function rowsAbout({ students, meanings }: RosterTable, title: string): SheetRow
 }
 
 /** Finds the columns that give the maximum grade or grading scale, as in a Moodle grading worksheet. */
-const limitsOf = ({ meanings }: RosterTable): number[] =>
+const limitColumns = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
 /** Reads a column's maximum grade from its companion column, or else the worksheet's. Empty if the rows disagree. */
 function maximumInCells(table: RosterTable, heading: string, rows: readonly SheetRow[]): string {
   const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
-  const stated = (paired.length > 0 ? paired : limitsOf(table))
+  const stated = (paired.length > 0 ? paired : limitColumns(table))
     .flatMap((at) => filledCells(rows, at))
     .filter((cell) => numberIn(cell) > 0);
   const [first = ''] = stated.toSorted();
@@ -81,7 +81,7 @@ function isWorksheetGrade(table: RosterTable, heading: string, subject: HeadingS
     table.meanings[at] === 'scale'
       ? /^not[ae]$/i.test(heading)
       : hasPhrase(table.headings[at] ?? '', heading);
-  return limitsOf(table).some((at) => subject === 'grade' || isNamedBy(at));
+  return limitColumns(table).some((at) => subject === 'grade' || isNamedBy(at));
 }
 
 function columnAt(
@@ -93,7 +93,7 @@ function columnAt(
   const { headings, meanings, names, pointsRow } = table;
   const heading = headings[at] ?? '';
   if (names.includes(at) || IDENTIFYING.some((each) => each === meanings[at])) return 'person';
-  if (limitsOf(table).includes(at)) return 'worksheet';
+  if (limitColumns(table).includes(at)) return 'worksheet';
   const { subject, isActivity, ...parsed } = readGradeHeading(heading, title);
   const stated = pointsRow?.cells[at] || parsed.maximum;
   // A non-numeric maximum, such as `(read only)` or `up to 100`, indicates a computed column.
@@ -114,7 +114,7 @@ function columnAt(
     : 'text';
 }
 
-const isOwn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
+const isAssignmentColumn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
 
 /**
  * Checks whether this is a grading worksheet's grade column, the only one that the platform imports. A "maximum points"
@@ -122,17 +122,17 @@ const isOwn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'sc
  */
 const isOnlyChoice = (table: RosterTable, column: GradeColumn | UnfitReason): boolean =>
   typeof column !== 'string' &&
-  isOwn(column) &&
+  isAssignmentColumn(column) &&
   column.subject === 'grade' &&
-  limitsOf(table).some((at) => !isInPoints(table.headings[at] ?? ''));
+  limitColumns(table).some((at) => !isInPoints(table.headings[at] ?? ''));
 
 /** Returns each column's description, or the reason it cannot hold grades. */
 export function classifyColumns(table: RosterTable, title: string): (GradeColumn | UnfitReason)[] {
-  const rows = rowsAbout(table, title);
+  const rows = assignmentRows(table, title);
   const all = table.headings.map((_, at) => columnAt(table, title, at, rows));
   const isWorksheet = all.some((each) => isOnlyChoice(table, each));
   return all.map((each) =>
-    isWorksheet && typeof each !== 'string' && !isOwn(each) ? 'worksheet' : each,
+    isWorksheet && typeof each !== 'string' && !isAssignmentColumn(each) ? 'worksheet' : each,
   );
 }
 
@@ -164,10 +164,10 @@ export function candidateColumns(
   table: RosterTable,
   columns: readonly GradeColumn[],
 ): GradeColumn[] {
-  if (columns.some(isOwn)) return columns.filter(isOwn);
+  if (columns.some(isAssignmentColumn)) return columns.filter(isAssignmentColumn);
   const added = columns.filter(({ kind }) => kind === 'new');
   const existing = columns.filter(({ kind, subject }) => kind !== 'new' && subject !== 'comment');
-  if (limitsOf(table).length > 0) return [...existing, ...added];
+  if (limitColumns(table).length > 0) return [...existing, ...added];
   const plausible = existing.filter(mayBeIntended);
   const [sole, rival] = existing.filter((each) => each.isForGrades || plausible.includes(each));
   // Pick an empty column only if it is the sole candidate, because it could belong to an assignment that is not due yet.

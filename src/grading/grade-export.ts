@@ -99,18 +99,18 @@ export function exportGrades(
   const rowNumbers = new Set(column.rows.map(({ number }) => number));
   let count = 0;
   for (const row of book.rows) {
-    const own =
+    const studentRows =
       book.roster.students.get(row.name)?.rows?.filter(({ number }) => rowNumbers.has(number)) ??
       [];
     const name = book.roster.labelOf(row.name);
     const [earned, possible] = pointsIn(row);
     const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
     // If a student is listed more than once, fill in every row, because the importer could read any of them.
-    const changing = own.filter(({ cells }) => numberIn(cells[column.at] ?? '') !== grade);
+    const changing = studentRows.filter(({ cells }) => numberIn(cells[column.at] ?? '') !== grade);
     const earlier = new Set(changing.map(({ cells }) => cells[column.at] ?? ''));
     const before = listed([...earlier].filter((cell) => !isUngraded(cell)));
     if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
-    else if (own.length === 0) rowless.push(name);
+    else if (studentRows.length === 0) rowless.push(name);
     else if (changing.length > 0) {
       if (before) differing.push(differenceWords(name, before, format(grade), replaces));
       if (before && !replaces) continue;
@@ -130,9 +130,9 @@ export function exportGrades(
     csv: writeRaw(safe, separator),
     notes: [
       filled,
-      ...otherColumns(table, column),
+      ...otherColumnNotes(table, column),
       ...differing,
-      ...cautions(book, missing, rowless, formulas),
+      ...warningNotes(book, missing, rowless, formulas),
     ],
     differs: differing.length > 0,
   };
@@ -147,7 +147,7 @@ const differenceWords = (name: string, before: string, grade: string, replaces: 
         grade,
       });
 
-function otherColumns(table: RosterTable, { kind, heading }: GradeColumn): string[] {
+function otherColumnNotes(table: RosterTable, { kind, heading }: GradeColumn): string[] {
   const existing = kind === 'new' ? gradeColumns(table, heading).slice(0, -1) : [];
   const others = existing.filter(({ subject }) => subject !== 'comment');
   if (others.length === 0) return [];
@@ -173,7 +173,7 @@ function filledWords({ kind, heading }: GradeColumn, count: number, maximum: str
       );
 }
 
-function cautions(
+function warningNotes(
   { waiting }: Gradebook,
   missing: readonly string[],
   rowless: readonly string[],

@@ -34,7 +34,7 @@ export interface Grade {
   readonly run: string | null;
 }
 
-/** The maximum virtual time that a run may last after the challenge begins. */
+/** The maximum virtual time that a run may last after the challenge begins: 30 minutes, in microseconds. */
 export const RUN_DURATION_MAX = 1_800_000_000;
 
 interface Replayed extends RebaseCheck {
@@ -56,7 +56,7 @@ export class Grader {
   /** The recording of the challenge's setup, by edition. */
   readonly #starts = new Map<number, Recording>();
   /** Caches replay results, so that an identical run is replayed only once. */
-  readonly #known = new Map<string, Replayed>();
+  readonly #replays = new Map<string, Replayed>();
 
   constructor(scene: Scene, build: string) {
     this.#scene = scene;
@@ -65,8 +65,8 @@ export class Grader {
 
   async grade(moment: LinkedMoment, onYield: YieldHook): Promise<Grade> {
     const { recording, hash } = moment;
-    const start = await this.#begin(recording.edition);
-    const isEarly = this.#isEarly(moment);
+    const start = await this.#setupRecording(recording.edition);
+    const isEarly = this.#mayPredateEditions(moment);
     if (!beginsWith(recording, start)) return unjudged(isEarly ? 'other-version' : 'other-start');
     if ((recording.end?.at ?? 0) > (start.end?.at ?? 0) + RUN_DURATION_MAX)
       return unjudged('too-long');
@@ -74,20 +74,20 @@ export class Grader {
     const replayed = await this.#replayed(recording, onYield).catch(() => null);
     if (replayed === null) return unjudged(diverged);
     const { attempt } = replayed;
-    const own = recording.commands.slice(start.commands.length);
-    const run = own.length === 0 ? null : digestOf([recording.seed, canonicalJson(own)]);
+    const added = recording.commands.slice(start.commands.length);
+    const run = added.length === 0 ? null : digestOf([recording.seed, canonicalJson(added)]);
     if (divergenceOf(replayed, hash === '' ? null : hash) !== null)
       return { result: diverged, attempt, run };
     return { result: attempt.solvedAt === null ? 'not-solved' : 'solved', attempt, run };
   }
 
   /** Checks whether the run may predate engine versioning, in which case it is not guaranteed to replay identically. */
-  #isEarly({ recording, build }: LinkedMoment): boolean {
+  #mayPredateEditions({ recording, build }: LinkedMoment): boolean {
     return recording.edition === FIRST_EDITION && build !== FIRST_RELEASE && build !== this.#build;
   }
 
   /** Returns a cached recording of the challenge's opening script, played with the given engine version. */
-  async #begin(edition: number): Promise<Recording> {
+  async #setupRecording(edition: number): Promise<Recording> {
     const start =
       this.#starts.get(edition) ??
       (await playScene(this.#scene, { edition })).lab.conductor.recording();
@@ -97,19 +97,17 @@ export class Grader {
 
   async #replayed(recording: Recording, onYield: YieldHook): Promise<Replayed> {
     const key = canonicalJson(recording);
-    const known = this.#known.get(key) ?? (await this.#replay(recording, onYield));
-    this.#known.set(key, known);
-    return known;
-  }
-
-  async #replay(recording: Recording, onYield: YieldHook): Promise<Replayed> {
+    const cached = this.#replays.get(key);
+    if (cached !== undefined) return cached;
     const lab = new ClusterLab({ loom: 'grade', build: this.#build });
     const referee = must(refereeIn(lab, this.#scene), 'a referee');
     const { hash, dropped, fits } = await rebase(recording, null, {
       onRecords: (records) => lab.take(records),
       onProgress: onYield,
     });
-    return { attempt: referee.attempt, hash, dropped, fits };
+    const replayed = { attempt: referee.attempt, hash, dropped, fits };
+    this.#replays.set(key, replayed);
+    return replayed;
   }
 }
 

@@ -6,7 +6,7 @@ import { inEnglish, t } from '../language/translate.ts';
 import { must } from '../base/assert.ts';
 import { keyOf, revisionNumber, type Assignment, type Task } from './assignment.ts';
 import { Attribution, type Decisions, type UnknownSender } from './attribution.ts';
-import { REVIEW_KINDS, type ReviewNote, type ReviewKind } from './review-notes.ts';
+import { REVIEW_KINDS, REVIEW_ORDER, type ReviewNote, type ReviewKind } from './review-notes.ts';
 import {
   creditOf,
   diagnose,
@@ -151,30 +151,30 @@ export function gradebookOf(
   const rows = new Map([...roster.students.keys()].map((name) => [name, newRow(name, null)]));
   const waiting = new Map<string, GradeRow>();
   for (const entry of entries) {
-    const whose = attribution.of(entry);
-    if (typeof whose === 'string') {
-      rows.get(whose)?.entries.push(entry);
+    const sender = attribution.of(entry);
+    if (typeof sender === 'string') {
+      rows.get(sender)?.entries.push(entry);
       continue;
     }
-    const row = waiting.get(whose.key) ?? newRow(whose.name, whose);
-    waiting.set(whose.key, row);
+    const row = waiting.get(sender.key) ?? newRow(sender.name, sender);
+    waiting.set(sender.key, row);
     row.entries.push(entry);
   }
   const all = [...rows.values(), ...waiting.values()];
-  const checker = new Checker(revisions, { roster, attribution, isGiven: people.length > 0 }, all);
-  for (const row of all) checker.fill(row);
+  const grader = new RowGrader(revisions, { roster, attribution, isGiven: people.length > 0 }, all);
+  for (const row of all) grader.fill(row);
   for (const row of rows.values()) noteWaiting(row, waiting.values());
-  for (const { name } of summaries) checker.flagSummary(name);
+  for (const { name } of summaries) grader.flagSummary(name);
   return {
     assignment,
     revisions,
     roster,
     rows: [...rows.values()],
     waiting: [...waiting.values()],
-    looks: checker.finish(),
-    outcomes: entries.flatMap((entry) => checker.outcomes.get(entry) ?? []),
+    looks: grader.finish(),
+    outcomes: entries.flatMap((entry) => grader.outcomes.get(entry) ?? []),
     decidedBy: attribution.decidedBy,
-    short: checker.short,
+    short: grader.short,
   };
 }
 
@@ -199,7 +199,7 @@ function noteWaiting(row: GradeRow, waiting: Iterable<GradeRow>): void {
     .filter(({ unknown }) => unknown !== null && mayBeFrom(row, unknown))
     .flatMap((each) => each.entries);
   if (entries.length === 0) return;
-  const locations = entries.slice(0, NAMES_KEPT).map(({ path, place }) => ({ path, place }));
+  const locations = entries.slice(0, NOTE_NAMES_MAX).map(({ path, place }) => ({ path, place }));
   row.concerns.push({ kind: 'waiting', locations, count: entries.length });
 }
 
@@ -211,6 +211,7 @@ const WORST_FIRST: readonly GradeStatus[] = [
   'solved',
 ];
 
+/** Ranks work by its status first, and then by its credit, whether it has an answer, and the number of goals met. */
 const rankOf = (diagnosis: Diagnosis): number =>
   100 * WORST_FIRST.indexOf(gradeStatusOf(diagnosis)) +
   creditOf(diagnosis) +
@@ -222,19 +223,8 @@ function keepIfBetter(cell: GradeCell, diagnosis: Diagnosis, entry: GradeEntry):
     cell.best = { diagnosis, entry };
 }
 
-const REVIEW_ORDER: readonly ReviewKind[] = [
-  'same-run',
-  'copied',
-  'edited',
-  'unreadable',
-  'other-name',
-  'several',
-  'unknown',
-  'summary',
-];
-
 /** The maximum number of names per note. Without a limit, the table would grow quadratically with class size. */
-const NAMES_KEPT = 5;
+const NOTE_NAMES_MAX = 5;
 
 interface Diagnosed {
   readonly cell: GradeCell;
@@ -259,18 +249,19 @@ const identityOf = (note: ReviewNote): string =>
     return typeof value === 'function' ? inEnglish(value as () => string) : value;
   });
 
-interface Class {
+interface ClassInfo {
   readonly roster: Roster;
   readonly attribution: Attribution;
   /** True if the teacher supplied the roster, and false if it was inferred from the submissions. */
   readonly isGiven: boolean;
 }
 
-class Checker {
+/** Fills each row with the student's best work, and collects the items that the teacher should review. */
+class RowGrader {
   readonly short: (student: string) => string;
   readonly outcomes = new Map<GradeEntry, SubmissionResult[]>();
   readonly #revisions: readonly Assignment[];
-  readonly #class: Class;
+  readonly #class: ClassInfo;
   readonly #rows: readonly GradeRow[];
   readonly #rowNamed: ReadonlyMap<string, GradeRow>;
   readonly #items: ReviewItem[] = [];
@@ -278,20 +269,20 @@ class Checker {
   readonly #runs = new Map<string, Map<GradeRow, GradeCell>>();
   #seeds: Map<string, string> | null = null;
 
-  constructor(revisions: readonly Assignment[], students: Class, rows: readonly GradeRow[]) {
+  constructor(revisions: readonly Assignment[], students: ClassInfo, rows: readonly GradeRow[]) {
     this.#revisions = revisions;
     this.#class = students;
     this.#rows = rows;
     // Reverse the rows so that a student's row overrides an unassigned submission with the same name.
     this.#rowNamed = new Map(rows.toReversed().map((row) => [row.name, row]));
-    const firstOf = (name: string) => /^\p{L}+(?= [^,]*$)/u.exec(name)?.[0] ?? name;
+    const firstNameOf = (name: string) => /^\p{L}+(?= [^,]*$)/u.exec(name)?.[0] ?? name;
     const counts = new Map<string, number>();
     for (const { name } of rows)
       for (const word of new Set(nameWords(name))) counts.set(word, (counts.get(word) ?? 0) + 1);
     const isUnique = (first: string) => counts.get(nameWords(first).join(' ')) === 1;
     this.short = (name) =>
-      this.#rowNamed.has(name) && isUnique(firstOf(name))
-        ? firstOf(name)
+      this.#rowNamed.has(name) && isUnique(firstNameOf(name))
+        ? firstNameOf(name)
         : students.roster.labelOf(name);
   }
 
@@ -310,8 +301,8 @@ class Checker {
         return diagnosis === null ? [] : [{ cell, diagnosis }];
       });
       this.outcomes.set(entry, outcomesOf(entry, row, found));
-      if (entry.problem === null) this.#takeWork(row, entry, found, authorship);
-      else this.#takeProblem(row, { ...entry, problem: entry.problem }, found, hasWork);
+      if (entry.problem === null) this.#recordWork(row, entry, found, authorship);
+      else this.#recordProblem(row, { ...entry, problem: entry.problem }, found, hasWork);
     }
     this.#keepBest(row, attempts);
     for (const entry of row.entries) this.#noteForwarder(row, entry);
@@ -322,12 +313,12 @@ class Checker {
   }
 
   flagSummary(name: string): void {
-    const note = { kind: 'summary', name } as const;
-    this.#items.push({ kind: 'summary', number: 0, concern: note, rows: [], cells: [] });
+    const concern = { kind: 'summary', name } as const;
+    this.#items.push({ kind: 'summary', number: 0, concern, rows: [], cells: [] });
   }
 
   finish(): ReviewItem[] {
-    for (const group of this.#runs.values()) if (group.size > 1) this.#flagSame(group);
+    for (const group of this.#runs.values()) if (group.size > 1) this.#flagIdenticalRuns(group);
     const items = REVIEW_ORDER.flatMap((kind) => this.#items.filter((item) => item.kind === kind));
     for (const [i, item] of items.entries()) {
       item.number = i + 1;
@@ -375,6 +366,7 @@ class Checker {
     };
   }
 
+  /** Returns the classmate whose name is on this student's submission, or null if there is none. */
   #otherSigner({ name }: GradeRow, { by, owner }: GradeEntry): string | null {
     const { names } = this.#class.roster;
     if (names.find(by).includes(name)) return null;
@@ -387,6 +379,7 @@ class Checker {
     return !this.#class.isGiven && isVouched && isOther ? by : null;
   }
 
+  /** Adds a note to the row unless it is a duplicate, and queues it for review if its kind needs one. */
   #raise(row: GradeRow, note: ReviewNote, cells: readonly GradeCell[] = []): void {
     const kind = REVIEW_KINDS[note.kind];
     const identity = `${row.name} ${row.unknown?.key} ${identityOf(note)}`;
@@ -409,7 +402,7 @@ class Checker {
       this.#raise(student, { kind: 'mailed', student: student.name, author: row.name });
   }
 
-  #takeProblem(
+  #recordProblem(
     row: GradeRow,
     entry: GradeEntry & { readonly problem: SubmissionProblem },
     found: readonly Diagnosed[],
@@ -425,7 +418,7 @@ class Checker {
       this.#raise(row, { kind: 'problem', student: row.name, problem }, cells);
   }
 
-  #takeWork(
+  #recordWork(
     row: GradeRow,
     entry: GradeEntry,
     found: readonly Diagnosed[],
@@ -482,19 +475,20 @@ class Checker {
       assignment.tasks.flatMap((task) => (task.kind === 'challenge' ? { assignment, task } : [])),
     );
     const signatures = this.#rows.flatMap(({ name, entries }) =>
-      entries.map(({ by }) => [by, name] as const),
+      entries.map(({ by }) => ({ by, name })),
     );
+    const ownNames = this.#rows.map(({ name }) => ({ by: name, name }));
     // Add the students' own names last, so that a seed maps to its owner, not to a classmate who signed with that name.
-    for (const [by, name] of [...signatures, ...this.#rows.map((row) => [row.name, row.name])])
+    for (const { by, name } of [...signatures, ...ownNames])
       for (const { assignment, task } of seeded)
-        seeds.set(`${task.id} ${seedFor(assignment, task, by ?? '')}`, name ?? '');
+        seeds.set(`${task.id} ${seedFor(assignment, task, by)}`, name);
     return seeds;
   }
 
-  #flagSame(group: ReadonlyMap<GradeRow, GradeCell>): void {
+  #flagIdenticalRuns(group: ReadonlyMap<GradeRow, GradeCell>): void {
     const rows = [...group.keys()];
     const cells = [...group.values()];
-    const names = rows.slice(0, NAMES_KEPT).map(({ name }) => name);
+    const names = rows.slice(0, NOTE_NAMES_MAX).map(({ name }) => name);
     for (const [row, cell] of group)
       cell.same = { names: names.filter((name) => name !== row.name), count: rows.length - 1 };
     const { task } = must(cells[0], 'a cell');

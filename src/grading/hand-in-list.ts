@@ -53,11 +53,12 @@ export function listedNote(outcome: SubmissionResult): string {
   const { entry, diagnosis } = outcome;
   const { by: signature, forwarder, guess } = entry;
   const name = listedName(outcome);
-  const isOwn = signature === '' || diagnosis.kind === 'copied' || resembles(signature, name);
+  const isSignatureExplained =
+    signature === '' || diagnosis.kind === 'copied' || resembles(signature, name);
   const sender = forwarder?.name ?? '';
   return paragraph([
     reasonWords(diagnosis),
-    isOwn ? null : t('The name in the hand-in is {signature}.', { signature }),
+    isSignatureExplained ? null : t('The name in the hand-in is {signature}.', { signature }),
     sender === '' || resembles(sender, name) ? null : t('It was sent by {sender}.', { sender }),
     guess && guessNote(guess),
   ]);
@@ -68,7 +69,7 @@ export const listedChallenge = ({ task, diagnosis }: SubmissionResult): string |
   diagnosis.kind === 'other-challenge' ? diagnosis.challenge : (task?.id ?? null);
 
 /** The maximum number of names listed for identical runs. Without a limit, the list would grow quadratically. */
-const EQUAL_NAMED = 50;
+const SAME_RUN_NAMES_MAX = 50;
 
 /** Returns the run's digest from the raw result, so that even a run flagged as copied is matched with its original. */
 function runOf({ entry, task }: SubmissionResult): string | null {
@@ -91,14 +92,14 @@ export function equalRuns(outcomes: readonly SubmissionResult[]): string[] {
   }
   return outcomes.map((outcome) => {
     const same = senders.get(runOf(outcome)) ?? new Map<string, SubmissionResult>();
-    const own = senderOf(outcome);
+    const ownKey = senderOf(outcome);
     const others: string[] = [];
     for (const [sender, other] of same) {
-      if (sender === own) continue;
-      if (others.length === EQUAL_NAMED)
+      if (sender === ownKey) continue;
+      if (others.length === SAME_RUN_NAMES_MAX)
         return listed([
           ...others,
-          t('{count, number} more', { count: same.size - 1 - EQUAL_NAMED }),
+          t('{count, number} more', { count: same.size - 1 - SAME_RUN_NAMES_MAX }),
         ]);
       const name = listedName(other);
       const isNamesake = name === listedName(outcome);

@@ -36,7 +36,7 @@ export function handInQuery(handIn: Omit<HandIn, 'moment'>): string {
     ...(challenge === null ? [] : [`challenge=${encodeURIComponent(challenge)}`]),
     ...(revision === null ? [] : [`rev=${revision}`]),
     // `encodeURIComponent` leaves these characters alone, but automatic link detection stops at them.
-    `by=${encodeURIComponent(nameOf(by)).replace(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}`,
+    `by=${encodeURIComponent(trimName(by)).replace(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}`,
     ...(hints === null ? [] : [`hints=${hints}`]),
   ];
   return `?${fields.join('&')}`;
@@ -44,7 +44,7 @@ export function handInQuery(handIn: Omit<HandIn, 'moment'>): string {
 
 /** Writes the hand-in as a file, for runs that are too long for a link. */
 export function writeHandIn({ challenge, revision = null, by, hints, moment }: HandIn): string {
-  return canonicalJson({ format: FORMAT, challenge, revision, by: nameOf(by), hints, ...moment });
+  return canonicalJson({ format: FORMAT, challenge, revision, by: trimName(by), hints, ...moment });
 }
 
 export const isHandInFile = (text: string): boolean =>
@@ -74,7 +74,7 @@ function readFile(text: string): SubmissionRead<{ readonly handIn: HandIn }> {
     handIn: {
       challenge: textOf(challenge),
       revision: textOf(revision),
-      by: nameOf(textOf(by) ?? ''),
+      by: trimName(textOf(by) ?? ''),
       hints: isOurs && isCount(hints) ? hints : null,
       moment: {
         recording: read.recording,
@@ -89,7 +89,7 @@ const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 100;
 
 /** Collapses a name to one line and truncates it. */
-const nameOf = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
+const trimName = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
 
 /** Reads a file that Loom saved, or the first link in any other text. */
 export function readHandIn(text: string): SubmissionRead<{ readonly handIn: HandIn }> {
@@ -121,7 +121,7 @@ function readAddress({ query, fragment }: FoundLink): SubmissionRead<{ readonly 
   const handIn = {
     challenge: fields['challenge'] ?? fields['scene'] ?? null,
     revision: fields['rev'] ?? null,
-    by: nameOf(fields['by'] ?? ''),
+    by: trimName(fields['by'] ?? ''),
     hints: isCount(hints) ? hints : null,
     moment: read.moment,
   };
@@ -130,13 +130,11 @@ function readAddress({ query, fragment }: FoundLink): SubmissionRead<{ readonly 
 
 /** Parses a link's query, given without the `?`. */
 export function parseQuery(query: string): Readonly<Record<string, string>> {
-  const fields = query.split('&');
-  return Object.fromEntries(
-    fields.map((field) => {
-      const at = field.indexOf('=');
-      return [field.slice(0, at), decoded(field.slice(at + 1))];
-    }),
-  );
+  const pairs = query.split('&').map((field) => {
+    const at = field.indexOf('=');
+    return [field.slice(0, at), decoded(field.slice(at + 1))] as const;
+  });
+  return Object.fromEntries(pairs);
 }
 
 function decoded(text: string): string {

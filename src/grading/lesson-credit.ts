@@ -38,8 +38,8 @@ export const rightAnswers = (questions: readonly GradedQuestion[], answers: Answ
   questions.filter((question) => isRight(question, answers)).length;
 
 /**
- * Counts the answers that earn credit. If any prediction earns credit, so does "I don't know", so that a random guess
- * never beats an honest answer.
+ * Counts the answers that earn credit. If the assignment credits every prediction, right or wrong, then "I don't know"
+ * earns credit too, so that a random guess never beats an honest answer.
  */
 export function creditedAnswers(
   { predictions }: Pick<Assignment, 'predictions'>,
@@ -47,9 +47,9 @@ export function creditedAnswers(
   questions: readonly GradedQuestion[],
   answers: Answers,
 ): number {
-  const isMade = ({ id }: GradedQuestion): boolean =>
+  const isPredicted = ({ id }: GradedQuestion): boolean =>
     predictions === 'made' && Object.hasOwn(answers, id) && isPrediction(task, id);
-  return questions.filter((question) => isRight(question, answers) || isMade(question)).length;
+  return questions.filter((question) => isRight(question, answers) || isPredicted(question)).length;
 }
 
 /** Lists a lesson's questions, with the correct answers for the steps played so far. */

@@ -26,8 +26,8 @@ const questionIdsIn = ({ script }: Scene): QuestionIds[] =>
 
 /** Returns eight hexadecimal digits. The order of questions and options is ignored, because it does not affect grades. */
 export function revisionOfQuestions(questions: readonly QuestionIds[]): string {
-  const decisive = questions.map(({ id, options }) => [id, options.toSorted()]);
-  return digestOf(canonicalJson(Object.fromEntries(decisive))).slice(0, 8);
+  const optionsById = questions.map(({ id, options }) => [id, options.toSorted()]);
+  return digestOf(canonicalJson(Object.fromEntries(optionsById))).slice(0, 8);
 }
 
 export const lessonRevisionOf = (scene: Scene): string => revisionOfQuestions(questionIdsIn(scene));

@@ -56,8 +56,14 @@ function squashed(name: string): string[] {
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
 }
 
-function put(map: Map<string, Set<string>>, key: string, student: string): void {
+function addToIndex(map: Map<string, Set<string>>, key: string, student: string): void {
   map.set(key, (map.get(key) ?? new Set<string>()).add(student));
+}
+
+/** Returns the student with the highest score, or null if there is a tie or no student. */
+function soleHighest(scores: ReadonlyMap<string, number>): string | null {
+  const [best, second] = [...scores].toSorted(([, a], [, b]) => b - a);
+  return best === undefined || best[1] === second?.[1] ? null : best[0];
 }
 
 /** Finds students by any spelling of their names, in constant time. */
@@ -69,10 +75,10 @@ export class NameIndex {
 
   /** Indexes a name. `student` is the value that `find` will return for it. */
   add(name: string, student = name): void {
-    put(this.#bySpelling, spellingOf(name), student);
-    put(this.#byKey, nameKey(name), student);
-    for (const form of squashed(name)) put(this.#squashed, form, student);
-    for (const word of wordsOf(name)) put(this.#byWord, word, student);
+    addToIndex(this.#bySpelling, spellingOf(name), student);
+    addToIndex(this.#byKey, nameKey(name), student);
+    for (const form of squashed(name)) addToIndex(this.#squashed, form, student);
+    for (const word of wordsOf(name)) addToIndex(this.#byWord, word, student);
   }
 
   /** Indexes the name joined to an ID or email address, which namesakes may add. Chinese uses no space between them. */
@@ -80,8 +86,8 @@ export class NameIndex {
     const added = wordsOf(handle).join('');
     if (added === '') return;
     for (const form of squashed(name)) {
-      put(this.#squashed, form + added, student);
-      put(this.#squashed, added + form, student);
+      addToIndex(this.#squashed, form + added, student);
+      addToIndex(this.#squashed, added + form, student);
     }
   }
 
@@ -119,17 +125,19 @@ export class NameIndex {
     const words = new Set(
       wordsOf(stem.replaceAll(/\d+/g, ' ')).filter((word) => !/^[a-z]$/.test(word)),
     );
-    const own = wordsOf(signer);
-    const isShortened = [...words].every((word) => own.some((each) => each.startsWith(word)));
-    if (isShortened || own.every((word) => words.has(word))) return null;
+    const signerWords = wordsOf(signer);
+    const isShortened = [...words].every((word) =>
+      signerWords.some((each) => each.startsWith(word)),
+    );
+    if (isShortened || signerWords.every((word) => words.has(word))) return null;
     const shared = new Map<string, number>();
     for (const word of words)
       for (const student of this.#byWord.get(word) ?? [])
         shared.set(student, (shared.get(student) ?? 0) + 1);
-    const [best, second] = [...shared].toSorted(([, a], [, b]) => b - a);
-    if (best === undefined || best[1] === second?.[1]) return null;
-    const [student, count] = best;
-    return count === words.size || count === wordsOf(student).length ? student : null;
+    const best = soleHighest(shared);
+    if (best === null) return null;
+    const count = shared.get(best);
+    return count === words.size || count === wordsOf(best).length ? best : null;
   }
 
   /** Returns the most likely student for an unknown name, or null if there is no single best guess. */
@@ -146,8 +154,7 @@ export class NameIndex {
           award(students, 2);
       award(this.#byWord.get(closestWord(word, this.#byWord.keys()) ?? ''), 1);
     }
-    const [best, second] = [...points].toSorted(([, a], [, b]) => b - a);
-    return best === undefined || best[1] === second?.[1] ? null : best[0];
+    return soleHighest(points);
   }
 }
 

@@ -24,9 +24,9 @@ export function renaming({ tasks }: Assignment, from: ScoreSheet, to: ScoreSheet
   const seeded = begun.filter((task) => task.kind === 'challenge' && task.seed === 'name');
   const taken = begun.filter((task) => !seeded.includes(task) && keyOf(task) in to.work.tasks);
   const moving = begun.filter((task) => !seeded.includes(task) && !taken.includes(task)).map(keyOf);
-  const moved = partOf(from, (key) => moving.includes(key));
+  const moved = filterSheet(from, (key) => moving.includes(key));
   // Also leave behind work on tasks that the teacher has removed, in case they are restored.
-  const left = partOf(from, (key) => !moving.includes(key));
+  const left = filterSheet(from, (key) => !moving.includes(key));
   return {
     renamed: {
       ...to,
@@ -39,11 +39,11 @@ export function renaming({ tasks }: Assignment, from: ScoreSheet, to: ScoreSheet
   };
 }
 
-function partOf(
+function filterSheet(
   { work, standings, ...rest }: ScoreSheet,
-  has: (key: string) => boolean,
+  keeps: (key: string) => boolean,
 ): ScoreSheet {
   const only = <T>(all: Readonly<Record<string, T>>): Record<string, T> =>
-    Object.fromEntries(Object.entries(all).filter(([key]) => has(key)));
+    Object.fromEntries(Object.entries(all).filter(([key]) => keeps(key)));
   return { ...rest, work: { ...work, tasks: only(work.tasks) }, standings: only(standings) };
 }

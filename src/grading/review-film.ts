@@ -55,25 +55,25 @@ export async function filmOf(
   const lab = new ClusterLab({ loom: 'review', build: '' });
   const referee = must(refereeIn(lab, scene), 'a referee');
   const frames: FilmFrame[] = [];
-  const shootWhile = (isDue: (shot: Shot) => boolean): void => {
+  const captureWhile = (isDue: (shot: Shot) => boolean): void => {
     for (let shot = shots[frames.length]; shot && isDue(shot); shot = shots[frames.length])
       frames.push({ ...shot, world: keepWorld(lab.world), attempt: referee.attempt });
   };
   let commands = 0;
   let actionsBegun = 0;
-  const take = (record: JournalRecord): void => {
+  const applyRecord = (record: JournalRecord): void => {
     if (record.event.type === 'command/given') {
       const timed = recording.commands[commands++];
       if (timed === actions[actionsBegun]?.own[0]) actionsBegun++;
     }
-    shootWhile((shot) => shot.at < record.at || shot.actions < actionsBegun);
+    captureWhile((shot) => shot.at < record.at || shot.actions < actionsBegun);
     lab.take([record]);
   };
   const { dropped } = await rebase({ ...recording, end: { at: end + 1, after: null } }, null, {
-    onRecords: (records) => records.forEach(take),
+    onRecords: (records) => records.forEach(applyRecord),
     onProgress: onYield,
   });
-  shootWhile(() => true);
+  captureWhile(() => true);
   const mayDiffer = attempt.solvedAt === null && !run.hasStandIns;
   const isFaithful = mayDiffer || equalPlain(referee.attempt, attempt);
   return dropped.length === 0 && isFaithful ? { actions, frames } : null;

@@ -8,15 +8,15 @@ import type { Diagnosis, OtherSeed, SubmissionProblem } from './diagnosis.ts';
 import { locationWords, type Location } from './files/location.ts';
 import { taskTitle } from './custom-rule.ts';
 
-interface OfStudent {
+interface StudentNote {
   readonly student: string;
 }
 
-interface OfTasks extends OfStudent {
+interface TasksNote extends StudentNote {
   readonly tasks: readonly Task[];
 }
 
-interface WithOtherSeed extends OfTasks {
+interface OtherSeedNote extends TasksNote {
   readonly kind: 'other-seed';
   readonly run: OtherSeed;
   /** The number of rules that the hand-in contains besides the run. */
@@ -27,22 +27,22 @@ interface WithOtherSeed extends OfTasks {
 }
 
 export type ReviewNote =
-  | WithOtherSeed
-  | (OfTasks & { readonly kind: 'edited' })
-  | (OfTasks & { readonly kind: 'unreadable-part'; readonly diagnosis: Diagnosis })
-  | (OfStudent & { readonly kind: 'copied'; readonly author: string; readonly signature: string })
-  | (OfStudent & { readonly kind: 'mailed'; readonly author: string })
-  | (OfStudent & { readonly kind: 'problem'; readonly problem: SubmissionProblem })
-  | (OfStudent & { readonly kind: 'other-name'; readonly signature: string })
-  | (OfStudent & { readonly kind: 'unknown'; readonly isShared: boolean })
+  | OtherSeedNote
+  | (TasksNote & { readonly kind: 'edited' })
+  | (TasksNote & { readonly kind: 'unreadable-part'; readonly diagnosis: Diagnosis })
+  | (StudentNote & { readonly kind: 'copied'; readonly author: string; readonly signature: string })
+  | (StudentNote & { readonly kind: 'mailed'; readonly author: string })
+  | (StudentNote & { readonly kind: 'problem'; readonly problem: SubmissionProblem })
+  | (StudentNote & { readonly kind: 'other-name'; readonly signature: string })
+  | (StudentNote & { readonly kind: 'unknown'; readonly isShared: boolean })
   /** A file that contains no work and has no identifiable sender. */
   | { readonly kind: 'stray'; readonly location: Location; readonly problem: SubmissionProblem }
   /** The teacher has yet to assign `count` submissions that may be this student's. `locations` lists the first few. */
   | { readonly kind: 'waiting'; readonly locations: readonly Location[]; readonly count: number }
   /** Different submissions were grouped by name alone, so they could be from different students. */
-  | (OfStudent & { readonly kind: 'several' })
+  | (StudentNote & { readonly kind: 'several' })
   /** The student submitted work for several revisions of the assignment. Only the first entry in `scores` counts. */
-  | (OfStudent & {
+  | (StudentNote & {
       readonly kind: 'revisions';
       readonly scores: readonly { readonly revision: number; readonly score: number }[];
     })
@@ -59,15 +59,18 @@ export type ReviewNote =
   | { readonly kind: 'aside'; readonly location: Location; readonly problem: SubmissionProblem }
   | { readonly kind: 'forwarded'; readonly location: Location; readonly sender: string };
 
-export type ReviewKind =
-  | 'same-run'
-  | 'copied'
-  | 'edited'
-  | 'unreadable'
-  | 'other-name'
-  | 'several'
-  | 'unknown'
-  | 'summary';
+/** The categories of review items, in the order in which the gradebook lists them. */
+export const REVIEW_ORDER = [
+  'same-run',
+  'copied',
+  'edited',
+  'unreadable',
+  'other-name',
+  'several',
+  'unknown',
+  'summary',
+] as const;
+export type ReviewKind = (typeof REVIEW_ORDER)[number];
 
 /** The review category for each kind of note, or null if a note in the student's row is enough. */
 export const REVIEW_KINDS: Readonly<Record<ReviewNote['kind'], ReviewKind | null>> = {
@@ -220,23 +223,21 @@ export function reviewWords(
   }
 }
 
-const unknownNote = (isShared: boolean): string =>
-  isShared ? t('Several students have this name.') : t('Not on the roster.');
-
 /** Formats the note for the student's row. */
 export function rowNoteWords(note: ReviewNote, short: Shorten): string {
-  if (note.kind === 'unknown') return unknownNote(note.isShared);
+  if (note.kind === 'unknown')
+    return note.isShared ? t('Several students have this name.') : t('Not on the roster.');
   const { title, text } = reviewWords(note, short);
   if (note.kind === 'several' || note.kind === 'summary') return paragraph([title, text]);
   return REVIEW_KINDS[note.kind] === null ? text : t('{title}. {text}', { title, text });
 }
 
-const inTasks = ({ tasks }: OfTasks): string =>
+const inTasks = ({ tasks }: TasksNote): string =>
   t('In {tasks}.', {
     tasks: shortList(tasks.map((task) => t('“{title}”', { title: taskTitle(task) }))),
   });
 
-const lostRuns = ({ tasks }: OfTasks): string =>
+const lostRuns = ({ tasks }: TasksNote): string =>
   t('{count, plural, one {That run does not count.} other {Those runs do not count.}}', {
     count: tasks.length,
   });
@@ -249,7 +250,7 @@ function otherSeedTitle(student: string, { isOutside, author }: OtherSeed, short
 }
 
 /** Explains what happens to the rules and answers that accompany a rejected run. */
-function otherWorkWords(note: WithOtherSeed, short: Shorten): string | null {
+function otherWorkWords(note: OtherSeedNote, short: Shorten): string | null {
   const { rules, hasAnswers, isIdentical, run } = note;
   if (rules === 0 && !hasAnswers) return null;
   const counts = hasAnswers

@@ -16,7 +16,7 @@ export interface Shot {
   readonly isSlow: boolean;
 }
 
-/** A playback phase that ends `until` after an action. It plays at `speed`, or faster if it would last longer than `longest`. */
+/** A playback phase. It ends `until` microseconds after an action, and plays at `speed`, or faster to fit in `longest`. */
 interface Phase {
   readonly until: Micros;
   readonly speed: number;
@@ -71,13 +71,13 @@ export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boole
     const pause = pauseAt(at, i + 1);
     segments.push(pause, ...segmentsAfter(pause, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
   }
-  const share = Math.min(1, LONGEST_REPLAY / segments.reduce((sum, { takes }) => sum + takes, 0));
+  const scale = Math.min(1, LONGEST_REPLAY / segments.reduce((sum, { takes }) => sum + takes, 0));
   // Take fewer shots under traffic, because each one stores a copy of the cluster state, which is large under load.
   const interval = SECOND / (hasTraffic ? 4 : 20);
   const shots: Shot[] = [];
   let start = 0;
   for (const { from, to, takes, actions, isSlow } of segments) {
-    const length = Math.floor(takes * share);
+    const length = Math.floor(takes * scale);
     const count = from === to ? 1 : Math.ceil(length / interval);
     for (let i = 0; i < count; i++) {
       const at = from + Math.floor(((to - from) * i) / count);

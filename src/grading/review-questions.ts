@@ -34,9 +34,9 @@ function questionIn(task: Task, played: PlayedQuestion | null): WordedQuestion |
 export function answeredQuestions(
   rows: readonly GradeRow[],
   task: Task,
-  ofLesson: readonly PlayedQuestion[] = [],
+  lessonQuestions: readonly PlayedQuestion[] = [],
 ): ReviewedQuestion[] {
-  return (task.kind === 'lesson' ? ofLesson : [null]).flatMap((played) => {
+  return (task.kind === 'lesson' ? lessonQuestions : [null]).flatMap((played) => {
     const question = questionIn(task, played);
     if (question === undefined || question.right === null) return [];
     const given = answersTo(rows, task, question);

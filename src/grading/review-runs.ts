@@ -65,17 +65,17 @@ export function replaysOf(
 }
 
 function candidatesOf(task: ChallengeTask, runs: readonly StudentRun[]): ReviewedRun[] {
-  const listed = (kind: ReviewedRun['kind'], groups: readonly StudentRun[][]): ReviewedRun[] =>
+  const toReplays = (kind: ReviewedRun['kind'], groups: readonly StudentRun[][]): ReviewedRun[] =>
     groups.map((group, i) => {
-      return { task, kind, number: i + 1, people: group.length, run: clearestOf(group) };
+      return { task, kind, number: i + 1, people: group.length, run: representativeOf(group) };
     });
   const solved = byApproach(runs.filter(({ attempt }) => attempt.solvedAt !== null));
   // Show only mistakes that several students made, so that nobody is singled out.
   const failed = byApproach(runs.filter(isFairFailure)).filter(({ length }) => length > 1);
   const sample = { task, kind: 'sample', number: 1, people: runs.length, run: null } as const;
   return [
-    ...listed('failure', failed.slice(0, 1)),
-    ...(solved.length === 0 ? [sample] : listed('solution', solved.slice(0, SOLUTIONS_MAX))),
+    ...toReplays('failure', failed.slice(0, 1)),
+    ...(solved.length === 0 ? [sample] : toReplays('solution', solved.slice(0, SOLUTIONS_MAX))),
   ];
 }
 
@@ -94,11 +94,11 @@ function runsOn(rows: readonly GradeRow[], task: Task): StudentRun[] {
     const counted = recording.commands.filter(({ at }) => at <= (solvedTime(attempt) ?? at));
     const { commands, hasStandIns } = withoutTypedText(scene, counted);
     const run = { scene, attempt, recording: { ...recording, commands }, hasStandIns };
-    return ownCommands(run).length === 0 ? [] : [run];
+    return studentCommands(run).length === 0 ? [] : [run];
   });
 }
 
-const ownCommands = ({ scene, recording }: StudentRun): Command[] =>
+const studentCommands = ({ scene, recording }: StudentRun): Command[] =>
   actionsOf(recording.commands.slice(commandsOfScript(scene))).flatMap(({ own }) =>
     own.map(({ command }) => command),
   );
@@ -121,7 +121,7 @@ function byApproach(runs: readonly StudentRun[]): StudentRun[][] {
  */
 function approachOf(run: StudentRun): string {
   const { solvedAt, because, rule, failed } = run.attempt;
-  const kinds = ownCommands(run).map(kindOf).toSorted();
+  const kinds = studentCommands(run).map(kindOf).toSorted();
   return solvedAt === null
     ? canonicalJson([kinds, rule, failed?.kind === 'never' ? failed.index : null])
     : canonicalJson([[...new Set(kinds)], rule, because]);
@@ -143,16 +143,16 @@ function kindOf(command: Command): string {
  * Picks the run that best represents a group: preferably one without anonymized text, then one with the most common
  * number of actions, then the shortest.
  */
-function clearestOf(group: readonly StudentRun[]): StudentRun {
+function representativeOf(group: readonly StudentRun[]): StudentRun {
   const counts = new Map<number, number>();
   const frequency = ({ attempt }: StudentRun): number => counts.get(attempt.actions) ?? 0;
   for (const run of group) counts.set(run.attempt.actions, frequency(run) + 1);
-  const [clearest] = group.toSorted(
+  const [best] = group.toSorted(
     (a, b) =>
       Number(a.hasStandIns) - Number(b.hasStandIns) ||
       frequency(b) - frequency(a) ||
       a.attempt.actions - b.attempt.actions ||
       (a.recording.end?.at ?? 0) - (b.recording.end?.at ?? 0),
   );
-  return must(clearest, 'a run');
+  return must(best, 'a run');
 }

@@ -14,7 +14,7 @@ import { boundOf, keyOfBound } from '../tikv/raftstore/key-space.ts';
 /** These fields of a command hold one of a few fixed words. Any other field may hold typed text. */
 const FIXED_FIELDS = new Set(['type', 'kind', 'policy', 'space', 'step', 'rule', 'path', 'limit']);
 
-const LOOMS_WORDS = [...SUGGESTED_KEYS, ...SCHEDULER_NAMES, ...STORE_SCHEDULERS, ...TRAFFIC_KEYS];
+const LOOM_WORDS = [...SUGGESTED_KEYS, ...SCHEDULER_NAMES, ...STORE_SCHEDULERS, ...TRAFFIC_KEYS];
 
 /** Matches text that cannot identify a student: a transaction label, or a number too short to be a student ID. */
 const HARMLESS = /^(?:[A-Z]\d?|-?\d{0,4})$/;
@@ -35,7 +35,7 @@ export function withoutTypedText(
   scene: Scene,
   given: readonly TimedCommand[],
 ): { readonly commands: readonly TimedCommand[]; readonly hasStandIns: boolean } {
-  const known = new Set([...LOOMS_WORDS, ...wordsOf(scene)]);
+  const known = new Set([...LOOM_WORDS, ...wordsOf(scene)]);
   const standIns = new Map<string, string>();
   const anonymize = (text: string): string => {
     if (known.has(text) || HARMLESS.test(text) || parseNodeId(text) !== null) return text;

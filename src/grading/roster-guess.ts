@@ -44,27 +44,28 @@ const hasWords = (table: PeopleTable, column: number): boolean =>
   shareOf(table, column, (cell) => WORDS.test(cell)) >= 0.5 &&
   !areYesOrNo(filledCells(table.body, column));
 
-function isInAddress(cell: string, { cells }: SheetRow): boolean {
+function appearsInEmail(cell: string, { cells }: SheetRow): boolean {
   const users = cells.filter((each) => EMAIL.test(each)).map((each) => each.split('@')[0]);
   const text = users.join().toLowerCase();
   return nameWords(cell).some((word) => word.length > 1 && text.includes(word));
 }
 
 /** Returns 1 for a heading such as `Name on badge`, -1 for one such as `Meeting name`, and 0 otherwise. */
-function hintOf({ header }: PeopleTable, column: number): number {
+function headingHint({ header }: PeopleTable, column: number): number {
   const heading = header?.cells[column] ?? '';
   return isAboutOthers(heading) ? -1 : Number(mentionsName(heading));
 }
 
+/** The number of distinct values in a column, relative to the number of rows. */
 const variety = ({ body }: PeopleTable, column: number): number =>
   new Set(filledCells(body, column)).size / body.length;
 
 /** Scores how likely a column is to hold names. Names vary by row, have several words and often appear in the email address. */
 const nameScore = (table: PeopleTable, column: number): number =>
-  0.75 * hintOf(table, column) +
+  0.75 * headingHint(table, column) +
   3 * variety(table, column) +
   shareOf(table, column, isFullName) +
-  shareOf(table, column, isInAddress);
+  shareOf(table, column, appearsInEmail);
 
 /** Returns the columns on one side of `main` that may hold more parts of the name, nearest first. */
 function partsBeside(
@@ -92,10 +93,10 @@ function otherParts(table: PeopleTable, main: number, unknown: readonly number[]
   const full = others.filter((at) => filledCells(table.body, at).length > table.body.length / 2);
   const evident = full.filter(
     (at) =>
-      hintOf(table, at) >= Math.min(0, hintOf(table, main)) &&
-      (hintOf(table, at) > 0 || shareOf(table, at, isInAddress) > 0.5),
+      headingHint(table, at) >= Math.min(0, headingHint(table, main)) &&
+      (headingHint(table, at) > 0 || shareOf(table, at, appearsInEmail) > 0.5),
   );
-  const varied = full.filter((at) => variety(table, at) > 0.5 && hintOf(table, at) >= 0);
+  const varied = full.filter((at) => variety(table, at) > 0.5 && headingHint(table, at) >= 0);
   const parts = evident.length > 0 || varied.length > 1 ? evident : varied;
   const isParticle = (at: number): boolean =>
     shareOf(table, at, (cell) => /^[a-z]{2,3}(?: [a-z]{2,3})?$/.test(cell)) === 1;
@@ -132,7 +133,7 @@ export function nameColumnsOf(table: PeopleTable, width: number): NameColumns {
   const isWholeName = kinds.length === 1 && (kinds[0] === 'name' || kinds[0] === 'person');
   const mayBePart = (column: number): boolean => {
     const meaning = meanings[column];
-    if (!meaning) return hintOf(table, column) > 0;
+    if (!meaning) return headingHint(table, column) > 0;
     const isBeside = table.body.some(({ cells }) => cells[column] && cells[main]);
     return isBeside && ['middle', 'secondLast', ...kinds].includes(meaning);
   };

@@ -18,9 +18,9 @@ const keyOf = (person: Person): string => `${nameKey(person.name)}\n${identifier
 export function byPerson<T extends { readonly person: Person }>(all: readonly T[]): [T, ...T[]][] {
   const groups = new Map<string | T, [T, ...T[]]>();
   // Ignore IDs that appear with different names, because they identify a meeting or class rather than a person.
-  const holders = new Map(all.map(({ person }) => [person.id, nameKey(person.name)]));
+  const nameById = new Map(all.map(({ person }) => [person.id, nameKey(person.name)]));
   const shared = new Set(
-    all.flatMap(({ person: { id, name } }) => (holders.get(id) === nameKey(name) ? [] : [id])),
+    all.flatMap(({ person: { id, name } }) => (nameById.get(id) === nameKey(name) ? [] : [id])),
   );
   for (const each of all) {
     const identifier = identifierOf(each.person);

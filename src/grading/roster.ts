@@ -1,6 +1,7 @@
 // Builds the class roster from pasted names, a table or the hand-ins themselves, and matches hand-ins to students.
 
 import { inEnglish } from '../language/translate.ts';
+import { compareBytes } from '../base/bytes.ts';
 import { normalizeLines } from '../lab/files/decode.ts';
 import {
   headerOf,
@@ -207,10 +208,8 @@ export function gatherRoster(entries: readonly GradeEntry[]): Person[] {
       known.add(orderedKey(by));
       people.set(`by:${by}`, { name: by, email: '', id: '' });
     }
-  const order = ({ name }: Person) => name.normalize('NFKD').toLowerCase();
-  return [...people.values()].toSorted((a, b) =>
-    order(a) < order(b) ? -1 : Number(order(a) > order(b)),
-  );
+  const sortKey = ({ name }: Person) => name.normalize('NFKD').toLowerCase();
+  return [...people.values()].toSorted((a, b) => compareBytes(sortKey(a), sortKey(b)));
 }
 
 /** Marks an email's sender as a forwarder rather than the author, if they are not a student or sent several people's work. */
@@ -231,9 +230,11 @@ export function resolveForwarders(
     const { owner, by, relabeledBy = null } = entry;
     if (owner?.saidBy !== 'mail' || by === '') return entry;
     const sender = roster.studentsLike(owner);
-    const isOwn = roster.names.find(by).some((student) => sender.includes(student));
-    const isOnly = sender.length > 0 && signers.get(addressOf(owner))?.size === 1;
-    return isOwn || isOnly ? entry : { ...entry, owner: relabeledBy, forwarder: owner };
+    const isSendersWork = roster.names.find(by).some((student) => sender.includes(student));
+    const hasOneSigner = sender.length > 0 && signers.get(addressOf(owner))?.size === 1;
+    return isSendersWork || hasOneSigner
+      ? entry
+      : { ...entry, owner: relabeledBy, forwarder: owner };
   });
 }
 
@@ -277,9 +278,8 @@ export class Roster {
     // Also match aliases and single cells, because earlier releases saved the teacher's decisions under partial names.
     const goesBy = (student: string): boolean => {
       const { aliases = [], columns = [] } = this.students.get(student) ?? {};
-      return [this.labelOf(student), ...aliases, ...columns.map(([, cell]) => cell)].includes(
-        handle,
-      );
+      const cells = columns.map(([, cell]) => cell);
+      return [this.labelOf(student), ...aliases, ...cells].includes(handle);
     };
     return known ?? only(this.names.fitting(handle.replace(/ \(.*\)$/, '')).filter(goesBy));
   }

@@ -7,7 +7,7 @@ import { creditedAnswers, questionsSoFar } from './lesson-credit.ts';
 import { readWork, workData, type TaskWork, type StudentWork } from './work.ts';
 
 /** Progress on a task, measured in goals met, puzzle parts solved or answers credited. Grading recomputes it. */
-export type TaskProgress = readonly [reached: number, of: number];
+export type TaskProgress = readonly [reached: number, total: number];
 
 export interface ScoreSheet {
   readonly work: StudentWork;
@@ -92,9 +92,9 @@ export function scoreOf(
   { standings, earlierScore = 0 }: ScoreSheet,
 ): number {
   const credits = tasks.map((task) => {
-    const [reached, of] = standings[keyOf(task)] ?? [0, 1];
-    const earnsShares = task.kind === 'lesson' || task.kind === 'puzzle';
-    return { task, credit: earnsShares ? reached / of : Number(reached >= of) };
+    const [reached, total] = standings[keyOf(task)] ?? [0, 1];
+    const hasPartialCredit = task.kind === 'lesson' || task.kind === 'puzzle';
+    return { task, credit: hasPartialCredit ? reached / total : Number(reached >= total) };
   });
   return Math.max(earlierScore, percentOf(credits));
 }
@@ -122,6 +122,7 @@ export function readSheet(data: unknown): ScoreSheet | null {
 
 /** Packs a sheet into at most `maxLength` characters by dropping work, longest runs first. Progress is never dropped. */
 export function packSheet(sheet: ScoreSheet, maxLength: number): string {
+  // Runs count as larger than any other work, so that they are dropped first.
   const size = (work: TaskWork) =>
     canonicalJson(work).length + (work.kind === 'challenge' ? 1e9 : 0);
   const saved = Object.entries(sheet.work.tasks).toSorted(([, a], [, b]) => size(a) - size(b));

@@ -197,10 +197,9 @@ export function figuresOf(diagnosis: Diagnosis | undefined): string[] {
 
 /** Writes a CSV row per student and task, with the columns of a single challenge's results plus a task column. */
 export function resultsCsv(book: Gradebook): string {
-  const { rows, waiting } = book;
   const linesOf = (row: GradeRow) =>
     row.cells.map((cell) => [...resultLine(row, cell), ...revisionCell(book, row)]);
-  const lines = inEnglish(() => [...rows, ...waiting].flatMap(linesOf));
+  const lines = inEnglish(() => [...book.rows, ...book.waiting].flatMap(linesOf));
   return writeTable([[...COLUMNS, 'task', ...revisionHeading(book)], ...lines]);
 }
 

@@ -116,7 +116,7 @@ function revisionsToTry(
   return isEarly ? revisions : revisions.toReversed();
 }
 
-const fits = ({ kind }: Diagnosis): boolean => kind !== 'other-start';
+const hasExpectedStart = ({ kind }: Diagnosis): boolean => kind !== 'other-start';
 
 function damagedPart(recording: unknown): ReadFailure {
   const read = recording === null ? null : tryRead(() => readRecording(recording));
@@ -170,7 +170,7 @@ export class WorkGrader {
     }
     if (assignment !== null) return Object.fromEntries(marks);
     // A standalone run may have been graded against several tasks. Credit it to only one, preferably one that it fits.
-    const fitting = marks.filter(([, mark]) => fits(mark));
+    const fitting = marks.filter(([, mark]) => hasExpectedStart(mark));
     return Object.fromEntries([...fitting, ...marks].slice(0, 1));
   }
 
@@ -187,10 +187,12 @@ export class WorkGrader {
     work: TaskWork,
     by: string,
   ): Promise<Diagnosis> {
-    if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
-    if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
-    if (task.kind === 'puzzle' && work.kind === 'puzzle') return this.#puzzle(task, work);
-    if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(gradedBy, task, work);
+    if (task.kind === 'challenge' && work.kind === 'challenge')
+      return this.#gradeRun(task, work, by);
+    if (task.kind === 'rule' && work.kind === 'rule') return this.#gradeRule(task, work);
+    if (task.kind === 'puzzle' && work.kind === 'puzzle') return this.#gradePuzzle(task, work);
+    if (task.kind === 'lesson' && work.kind === 'lesson')
+      return this.#gradeLesson(gradedBy, task, work);
     if (task.kind === 'experiment' && work.kind === 'experiment')
       return { ...work, experiment: task.experiment, verdict: verdictOn(task.experiment, work) };
     return work.kind === 'damaged'
@@ -198,7 +200,7 @@ export class WorkGrader {
       : readFailure('damaged', () => t('This is another task.'));
   }
 
-  async #run(task: ChallengeTask, work: RunWork, by: string): Promise<Diagnosis> {
+  async #gradeRun(task: ChallengeTask, work: RunWork, by: string): Promise<Diagnosis> {
     const { hints, moment } = work;
     const { seed } = moment.recording;
     if (task.seed === 'name' && seed !== seedFor(this.assignment, task, by))
@@ -208,25 +210,23 @@ export class WorkGrader {
       const scene = seededScene(this.assignment, task, by, revision);
       const { result, attempt, run } = await this.#judges.run(scene, moment);
       const mark = { kind: result, attempt, run, scene, hints, isRetired: revision !== task.scene };
-      if (fits(mark)) return mark;
+      if (hasExpectedStart(mark)) return mark;
       first ??= { ...mark, isRetired: false };
     }
     return must(first, 'a revision');
   }
 
   /** Correct rules are often identical, so each distinct text is judged only once. */
-  async #rule(task: RuleTask, { text, tries }: RuleSubmission): Promise<Diagnosis> {
-    const key = `${task.own?.workName ?? task.id} ${text
-      .replaceAll(/\s+/g, ' ')
-      .replaceAll(/\b (?=\W)|(?<=\W) \b/g, '')
-      .trim()}`;
+  async #gradeRule(task: RuleTask, { text, tries }: RuleSubmission): Promise<Diagnosis> {
+    const normalized = text.replaceAll(/\s+/g, ' ').replaceAll(/\b (?=\W)|(?<=\W) \b/g, '');
+    const key = `${task.own?.workName ?? task.id} ${normalized.trim()}`;
     const judging = this.#rules.get(key) ?? this.#judges.rule(task, text);
     this.#rules.set(key, judging);
     return { ...(await judging), kind: 'rule', text, tries };
   }
 
-  /** Caches the order and the fix separately: only fixes are slow to check, and far fewer of them are distinct. */
-  async #puzzle({ puzzle }: PuzzleTask, work: PuzzleWork): Promise<Diagnosis> {
+  /** Caches verdicts on the order and the fix separately, because only fixes are slow to check and many are identical. */
+  async #gradePuzzle({ puzzle }: PuzzleTask, work: PuzzleWork): Promise<Diagnosis> {
     const { isBroken } = await this.#judgeOnce(puzzle, { order: work.order, fix: null });
     const { isFixed } = await this.#judgeOnce(puzzle, { order: null, fix: work.fix });
     return { ...work, puzzle, isBroken, isFixed };
@@ -240,7 +240,7 @@ export class WorkGrader {
     return judging;
   }
 
-  async #lesson(gradedBy: Assignment, task: LessonTask, work: LessonWork): Promise<Diagnosis> {
+  async #gradeLesson(gradedBy: Assignment, task: LessonTask, work: LessonWork): Promise<Diagnosis> {
     const { scene, isOwn } = task;
     const { answers, revision } = work;
     const earlier = earlierKeyOf(work, scene, answerKeysFor(task, this.library));

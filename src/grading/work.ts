@@ -109,41 +109,45 @@ export function writeWorkLink(work: StudentWork): Read<{ readonly rest: string }
       );
 }
 
-const short = v.pipe(v.string(), v.maxLength(100));
+const shortText = v.pipe(v.string(), v.maxLength(100));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000_000));
 
 const TaskSchema = v.variant('kind', [
   v.object({
     kind: v.literal('challenge'),
-    revision: v.nullable(short),
+    revision: v.nullable(shortText),
     hints: v.nullable(count),
-    moment: v.object({ recording: v.unknown(), hash: v.pipe(short, v.regex(HASH)), build: short }),
+    moment: v.object({
+      recording: v.unknown(),
+      hash: v.pipe(shortText, v.regex(HASH)),
+      build: shortText,
+    }),
   }),
   v.object({ kind: v.literal('rule'), text: v.pipe(v.string(), v.maxLength(4000)), tries: count }),
   v.object({
     kind: v.literal('lesson'),
-    revision: v.exactOptional(short),
-    answers: v.record(short, v.nullable(short)),
+    revision: v.exactOptional(shortText),
+    answers: v.record(shortText, v.nullable(shortText)),
   }),
   v.object({
     kind: v.literal('experiment'),
     guess: v.pipe(v.array(v.nullable(v.pipe(v.number(), v.finite()))), v.maxLength(COLUMNS_MAX)),
-    answer: v.nullable(short),
+    answer: v.nullable(shortText),
   }),
   // Validate the order and the fix separately, so that a malformed one does not invalidate the other.
   v.object({
     kind: v.literal('puzzle'),
-    order: v.fallback(v.nullable(short), null),
+    order: v.fallback(v.nullable(shortText), null),
     fix: v.fallback(v.nullable(PuzzleFixSchema), null),
   }),
 ]);
 
 const Schema = v.object({
   format: v.picklist(FORMATS),
-  assignment: short,
+  assignment: shortText,
   revision: v.optional(v.pipe(count, v.minValue(1)), 1),
   by: v.string(),
-  tasks: v.record(short, v.unknown()),
+  tasks: v.record(shortText, v.unknown()),
 });
 
 /** Collapses a name to one line and truncates it. */

@@ -66,12 +66,12 @@ export function beginLine(
   if (action.type === 'until') return lab.beginUntilLine(action);
   if (action.type === 'settle') return beginSettleLine(lab, action.within ?? WITHIN);
   if (action.type === 'step') return beginStep(lab, action);
-  return actWithNotes(lab, action, read, allowance).then(answered);
+  return runWithNotes(lab, action, read, allowance).then(answered);
 }
 
 type InstantAction = Exclude<LineAction, { type: 'wait' | 'until' | 'settle' | 'step' }>;
 
-async function actWithNotes(
+async function runWithNotes(
   lab: LabCore,
   action: InstantAction,
   { background, warning }: ReturnType<typeof readLine> & { ok: true },
@@ -79,14 +79,18 @@ async function actWithNotes(
 ): Promise<RunAnswer> {
   const source = action.type === 'command' && action.note;
   const note = typeof source === 'function' ? await source(lab.world) : source;
-  const answer = await act(lab, action, allowance);
+  const answer = await runAction(lab, action, allowance);
   if (!answer.ok || (answer.kind !== 'command' && answer.kind !== 'text')) return answer;
   const warned = { ...answer, ...(warning && { warning }) };
   if (warned.kind === 'text') return warned;
   return { ...warned, ...(background && { background }), ...(note && { note }) };
 }
 
-async function act(lab: LabCore, action: InstantAction, allowance?: Allowance): Promise<RunAnswer> {
+async function runAction(
+  lab: LabCore,
+  action: InstantAction,
+  allowance?: Allowance,
+): Promise<RunAnswer> {
   const at = lab.now();
   switch (action.type) {
     case 'nothing':
@@ -176,16 +180,14 @@ async function beginStep(
     if (at !== null) lab.conductor.moveTo(at);
     return at !== null;
   };
-  const answerOf = ({ moved }: StepAnswer, isCanceled: boolean): RunAnswer =>
-    moved || isCanceled
-      ? timeAnswer(lab, isCanceled)
-      : lab.refuse(
-          'nothing-runs',
-          paragraph([
-            t('Nothing can happen, because no node is running.'),
-            advice('restart', t('Start one with: restart s1')),
-          ]),
-        );
+  const answerOf = ({ moved }: StepAnswer, isCanceled: boolean): RunAnswer => {
+    if (moved || isCanceled) return timeAnswer(lab, isCanceled);
+    const reason = paragraph([
+      t('Nothing can happen, because no node is running.'),
+      advice('restart', t('Start one with: restart s1')),
+    ]);
+    return lab.refuse('nothing-runs', reason);
+  };
   return lab.beginStep(answerOf, stopsBefore ? moveClock : undefined);
 }
 
@@ -196,14 +198,14 @@ async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
   const line = printCommand(step.command);
   if (step.why !== null)
     return lab.refuse('cannot-undo', irreversibleWords(step.why, line, lab.world));
-  const back = step.back.slice(step.done);
-  const refused = refuseIfForbidden(lab, allowance, back);
+  const remaining = step.back.slice(step.done);
+  const refused = refuseIfForbidden(lab, allowance, remaining);
   if (refused !== null) return refused;
-  for (const command of back) {
+  for (const command of remaining) {
     const issued = await lab.give(command);
     if (!issued.ok) return issued;
   }
   const undone = t('Undone: {line}', { line });
-  const text = `${undone}\n${back.map(printCommand).join('\n')}`;
+  const text = `${undone}\n${remaining.map(printCommand).join('\n')}`;
   return { ok: true, kind: 'text', text, at: lab.now() };
 }

@@ -52,7 +52,7 @@ function seemsHeader(cells: readonly string[], rows: readonly SheetRow[]): boole
 }
 
 /** Scores a row as a header by the kinds of headings in it. A single match may be a coincidence, such as a person's name. */
-function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): number {
+function headerScore({ cells, number }: SheetRow, rows: readonly SheetRow[]): number {
   if (cells.some((cell) => EMAIL.test(cell))) return 0;
   const meanings = cells.map(meaningOf);
   const [only, ...more] = [...IDENTIFYING, 'other' as const].filter((one) =>
@@ -63,8 +63,10 @@ function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): n
   if (more.length > 0) return more.length + (NAMING.includes(only) ? 1.5 : 1);
   const at = meanings.indexOf(only);
   const heading = cells[at] ?? '';
+  // A word that recurs in other rows of its column is a value, such as the role `Student`, rather than a heading.
   const isRole = rows.some((row) => row.cells[at] === heading && row.cells.join() !== cells.join());
   const bare = withoutNotes(heading);
+  // These headings can also be people's names, so they count only in the first row and without a note.
   const isName =
     (number !== rows[0]?.number || bare !== heading) &&
     /^(?:ad|adi|nimi|ten|given|last|guest)$/i.test(bare);
@@ -74,13 +76,13 @@ function headingCount({ cells, number }: SheetRow, rows: readonly SheetRow[]): n
 /** Finds the header: the row with the most recognized headings above the first row with a link. Null if there is none. */
 export function headerOf(rows: readonly SheetRow[]): SheetRow | null {
   let best: SheetRow | null = null;
-  let most = 0;
+  let bestScore = 0;
   for (const row of rows.slice(0, TITLES_MAX + 1)) {
     if (hasLink(row)) break;
-    const count = headingCount(row, rows);
-    if (count > most) {
+    const score = headerScore(row, rows);
+    if (score > bestScore) {
       best = row;
-      most = count;
+      bestScore = score;
     }
   }
   return best;
@@ -171,7 +173,7 @@ export function headedNames(table: PeopleTable): number[] {
 const tidy = (name: string): string => name.normalize('NFC').replace(/\s+/g, ' ').trim();
 
 /** Returns the alternative forms of a name with a note in parentheses: a role, as in `Bo Kim (Guest)`, or a second name. */
-function formsOf(name: string, heading: string): string[] {
+function aliasesOf(name: string, heading: string): string[] {
   const [, main, note = ''] = /^([^(]+)\(([^(]+)\)$/.exec(name.normalize('NFKC')) ?? [];
   if (main === undefined) return [];
   if (/^(?:guest|external|unverified|host|gast|extern|来宾|外部)$/i.test(note)) return [main];
@@ -203,16 +205,16 @@ export function peopleOf(
   return body.map((row) => {
     const filled = (columns: readonly number[] = []): string[] =>
       columns.flatMap((column) => row.cells[column] || []);
-    const given = filled(names);
-    const isReversed = isFamilyLast && EAST_ASIAN.test(given.join(''));
-    const joined = isReversed ? given.toReversed().join('') : given.join(' ');
+    const nameCells = filled(names);
+    const isReversed = isFamilyLast && EAST_ASIAN.test(nameCells.join(''));
+    const joined = isReversed ? nameCells.toReversed().join('') : nameCells.join(' ');
     const name =
       hasHeadings || /\p{L}/u.test(joined)
         ? joined || filled(fullNames)[0]
         : row.cells.find((cell, at) => !hasAnswers[at] && NAME.test(cell));
     const email = filled(addresses).find((cell) => EMAIL.test(cell)) ?? '';
     const person = { name: tidy(name ?? ''), email, id: filled(ids)[0] ?? '' };
-    const forms = formsOf(person.name, headings[names[0] ?? -1] ?? '');
+    const forms = aliasesOf(person.name, headings[names[0] ?? -1] ?? '');
     const aliases = [hasHeadings ? filled(main).join(' ') : '', ...forms].map(tidy).filter(Boolean);
     return { ...row, person, aliases, ids: filled(ids) };
   });

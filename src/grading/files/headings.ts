@@ -49,6 +49,7 @@ const WORDS = {
 
 export type ColumnRole = keyof typeof WORDS;
 
+/** The roles of columns that hold all or part of a person's name. */
 export const NAMING: readonly ColumnRole[] = [
   'first',
   'middle',
@@ -96,9 +97,9 @@ function combinedMeaning(meanings: readonly (ColumnRole | undefined)[]): ColumnR
 }
 
 /** Recognizes a heading made of two known phrases, such as `Nom et prénom`, `姓名 Name` or `Maximum score`. */
-function compound(words: readonly string[]): ColumnRole | undefined {
-  const limited = lookUp([words.join('').replace(HIGHEST, '')]);
-  if (limited === 'grade' || limited === 'points') return 'maximum';
+function compoundMeaning(words: readonly string[]): ColumnRole | undefined {
+  const withoutHighest = lookUp([words.join('').replace(HIGHEST, '')]);
+  if (withoutHighest === 'grade' || withoutHighest === 'points') return 'maximum';
   const text = words.filter((word) => word !== 'e').join('');
   return Array.from({ length: text.length }, (_, at) => {
     // Reject two identical halves, as in Tenten, because such a word is a person's name rather than a heading.
@@ -114,7 +115,7 @@ function phraseMeaning(text: string): ColumnRole | undefined {
   if (LINK.test(words.join(' '))) return 'other';
   for (const filler of FILLERS)
     if (lookUp(words) === undefined) words = words.filter((word) => !filler.test(word));
-  return lookUp(words) ?? compound(words);
+  return lookUp(words) ?? compoundMeaning(words);
 }
 
 /** Strips bracketed notes and a form's question number from a heading. */

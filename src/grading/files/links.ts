@@ -16,6 +16,7 @@ export interface FoundLink {
 /** Matches a line break and the next line's quote markers, unless that line starts a new URL. */
 const WRAP = /\n[\s>|]*(?![\s>|]|https?:\/\/)/g;
 const INVISIBLE = /[\u00AD\u200B-\u200F\u202A-\u202E\u2060-\u2069\uFEFF]/g;
+/** Captures a link's query and the letter that starts its fragment, or else a Loom query that has no fragment. */
 const LINK =
   /(?:\?((?:(?!https?:\/\/)[^<>#?\n]){0,2000}))?#([a-z])=(?=\s*\d|\s*$)|\?((?:challenge|scene|rev|by|hints|assignment)=[^\s"<>#?]*)/gi;
 
@@ -29,10 +30,8 @@ export function findLinks(input: string): FoundLink[] {
     .map((line) => line.trimEnd())
     .join('\n')
     .replace(WRAP, '');
-  const text = undoScanners(joined.replace(/&(?:amp;)+|&#0*38;|\\u0026/gi, '&')).replace(
-    /\\(?=[_#&=.-])/g,
-    '',
-  );
+  const withAmpersands = joined.replace(/&(?:amp;)+|&#0*38;|\\u0026/gi, '&');
+  const text = undoScanners(withAmpersands).replace(/\\(?=[_#&=.-])/g, '');
   const links: FoundLink[] = [];
   let end = 0;
   for (const match of text.matchAll(LINK)) {
@@ -80,8 +79,9 @@ function bodyAt(text: string, start: number): Span {
     .replace(/[\s>]|%20|%0[AD]/gi, '')
     .replace(/[‐‑]/g, '-')
     .replace(/[–—]/g, '--');
-  const whole = `${tight.slice(0, -8)}${tight.slice(-8).toLowerCase()}`;
-  if (spaced !== '' && isCompleteBody(whole)) return { text: whole, end: start + spaced.length };
+  const repaired = `${tight.slice(0, -8)}${tight.slice(-8).toLowerCase()}`;
+  if (spaced !== '' && isCompleteBody(repaired))
+    return { text: repaired, end: start + spaced.length };
   const rest = matchAtStart(/[\w-]*(?:\.[\w-]+){0,2}/y);
   return { text: rest, end: start + rest.length };
 }

@@ -41,7 +41,7 @@ export function textOfMarkup(markup: string): string {
   return decodeHTMLStrict(text);
 }
 
-const inner = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).trim();
+const innerText = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).trim();
 
 const ROW = /<(tr|w:tr|table:table-row)(?=[\s>])[^]*?(?=<\1[\s>]|<\/\1>|<\/table>|$)/gi;
 
@@ -69,7 +69,7 @@ export const rowsOfMarkup = (markup: string): SheetRow[] =>
 
 export const textBesideRows = (markup: string): string => textOfMarkup(markup.replace(ROW, '\n'));
 
-const partOf = (files: readonly ArchiveFile[], name: string): string | null => {
+const archivedText = (files: readonly ArchiveFile[], name: string): string | null => {
   const bytes = files.find(({ path }) => path === name)?.bytes ?? null;
   return bytes === null ? null : decodeText(bytes).text;
 };
@@ -83,18 +83,18 @@ const openingTag = (target: string, anchor: string | undefined): string =>
   `<a href="${target}${anchor === undefined ? '' : `#${anchor}`}">`;
 
 function anchorOfField(field: string, code: string, shown: string): string {
-  const [, target, anchor] = /HYPERLINK "([^"]*)"(?: +\\l "([^"]*)")?/.exec(inner(code)) ?? [];
+  const [, target, anchor] = /HYPERLINK "([^"]*)"(?: +\\l "([^"]*)")?/.exec(innerText(code)) ?? [];
   if (target === undefined) return field;
   return `${openingTag(target, anchor)}${shown}</a>`;
 }
 
 /** Returns the markup of a Word or OpenDocument file with its links converted to HTML, or null for any other archive. */
 export function documentMarkup(files: readonly ArchiveFile[]): string | null {
-  const body = partOf(files, 'word/document.xml') ?? partOf(files, 'content.xml');
+  const body = archivedText(files, 'word/document.xml') ?? archivedText(files, 'content.xml');
   if (body === null) return null;
   // Look up the link targets, which Word stores in a separate file, without the part after the `#`.
   const targets = new Map(
-    (partOf(files, 'word/_rels/document.xml.rels')?.match(TAG) ?? []).map((tag) => [
+    (archivedText(files, 'word/_rels/document.xml.rels')?.match(TAG) ?? []).map((tag) => [
       /\bId="([^"]*)"/.exec(tag)?.[1],
       /\bTarget="([^"]*)"/.exec(tag)?.[1] ?? '',
     ]),
@@ -114,15 +114,15 @@ export function documentMarkup(files: readonly ArchiveFile[]): string | null {
 
 /** The rows of each sheet of a workbook. Empty for any other archive. */
 export function workbookSheets(files: readonly ArchiveFile[]): SheetRow[][] {
-  if (partOf(files, 'mimetype')?.endsWith('.spreadsheet') === true)
-    return (partOf(files, 'content.xml') ?? '').split('</table:table>').map(rowsOfMarkup);
+  if (archivedText(files, 'mimetype')?.endsWith('.spreadsheet') === true)
+    return (archivedText(files, 'content.xml') ?? '').split('</table:table>').map(rowsOfMarkup);
   // Drop the pronunciation guide (`rPh`) that Excel stores after a Japanese name but does not display.
-  const shared = (partOf(files, 'xl/sharedStrings.xml') ?? '')
+  const shared = (archivedText(files, 'xl/sharedStrings.xml') ?? '')
     .split('</si>')
-    .map((string) => inner(string.split('<rPh')[0] ?? ''));
+    .map((string) => innerText(string.split('<rPh')[0] ?? ''));
   const sheets = files.filter(({ path }) => /^xl\/worksheets\/[^/]+\.xml$/.test(path));
   return sheets.map(({ path }) =>
-    (partOf(files, path) ?? '')
+    (archivedText(files, path) ?? '')
       .split(/<row\b/)
       .slice(1)
       .map((row, i) => ({
@@ -137,9 +137,10 @@ function cellsOf(row: string, shared: readonly string[]): string[] {
   const cells: string[] = [];
   for (const cell of row.split(/(?=<c[\s>])/).slice(1)) {
     const [, high = '', low = ''] = /^<c[^>]*\br="([A-Z]?)([A-Z])\d/.exec(cell) ?? [];
+    // Pad up to the cell's column, because a workbook omits empty cells. Column A is 1, and AA is 27.
     const letter = (char: string) => (char === '' ? 0 : char.charCodeAt(0) - 64);
     while (cells.length < letter(high) * 26 + letter(low) - 1) cells.push('');
-    const value = inner(cell.replace(/<f[\s>][^<]*<\/f>/, ''));
+    const value = innerText(cell.replace(/<f[\s>][^<]*<\/f>/, ''));
     cells.push(/^<c[^>]*\bt="s"/.test(cell) ? (shared[Number(value)] ?? '') : value);
   }
   return cells;

@@ -49,7 +49,5 @@ export function personOfPath(path: string): Person | null {
     FOLDER.exec(parts.at(-2) ?? ''),
   ];
   const found = matches.find((match) => match !== null)?.groups;
-  return found === undefined
-    ? null
-    : { name: found['name'] ?? '', email: '', id: found['id'] ?? '' };
+  return found ? { name: found['name'] ?? '', email: '', id: found['id'] ?? '' } : null;
 }

@@ -22,7 +22,7 @@ class WatchedPromise<T> extends Promise<T> {
 
 export class ClientCalls {
   /** The pending calls. A parked call advances time only if it is awaited. */
-  readonly #open = new Set<{ isAwaited: boolean; isParked: boolean }>();
+  readonly #pending = new Set<{ isAwaited: boolean; isParked: boolean }>();
   readonly #startsParked: boolean;
   readonly #onAwaited: () => void;
 
@@ -32,11 +32,11 @@ export class ClientCalls {
   }
 
   get needTime(): boolean {
-    return [...this.#open].some(({ isAwaited, isParked }) => isAwaited || !isParked);
+    return [...this.#pending].some(({ isAwaited, isParked }) => isAwaited || !isParked);
   }
 
   park(): void {
-    for (const call of this.#open) call.isParked = true;
+    for (const call of this.#pending) call.isParked = true;
   }
 
   /** Wraps a client and the objects that it returns. Methods run on the original, so their internal awaits are not tracked. */
@@ -58,9 +58,9 @@ export class ClientCalls {
 
   #track(pending: Promise<Answer<unknown>>): Promise<Answer<unknown>> {
     const call = { isAwaited: false, isParked: this.#startsParked };
-    this.#open.add(call);
+    this.#pending.add(call);
     const wrapped = pending
-      .finally(() => this.#open.delete(call))
+      .finally(() => this.#pending.delete(call))
       .then((answer) =>
         answer.ok && answer.value instanceof Transaction
           ? { ...answer, value: this.watch(answer.value) }

@@ -52,8 +52,11 @@ export class Client {
     const problem = optionsRefusal('begin', options ?? {}, BEGIN_OPTIONS);
     if (problem !== null) return problem;
     const enabled = Object.entries(options ?? {}).filter(([, value]) => (value ?? false) !== false);
-    const implied = options?.readCommitted && options.pessimistic !== false;
-    return this.#begin({ ...(implied && { pessimistic: true }), ...Object.fromEntries(enabled) });
+    const impliesPessimistic = options?.readCommitted && options.pessimistic !== false;
+    return this.#begin({
+      ...(impliesPessimistic && { pessimistic: true }),
+      ...Object.fromEntries(enabled),
+    });
   }
 
   async #begin(mode: TxnMode): Promise<Answer<Transaction>> {

@@ -12,6 +12,7 @@ import type { ProgramCall, ProgramProgress } from './program-calls.ts';
 
 export interface ProgramHost {
   start(id: number, call: ProgramCall): Promise<ProgramProgress>;
+  /** Advances virtual time until a pending call finishes. */
   move(): Promise<ProgramProgress>;
   /** Resolves once all pending promise callbacks have run, however long their chains are. */
   quiet(): Promise<void>;
@@ -29,7 +30,7 @@ interface OpenCall {
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
   /** Builds the answer to return if the cluster is gone. */
-  readonly lost: (refused: Refused) => unknown;
+  readonly ifGone: (refused: Refused) => unknown;
 }
 
 /** After this many consecutive reads, assume that the program is polling and advance time, so that it cannot spin forever. */
@@ -42,18 +43,18 @@ export class Program {
   readonly client: Client;
   readonly #host: ProgramHost;
   readonly #clientCalls: ClientCalls;
-  readonly #open = new Map<number, OpenCall>();
+  readonly #openCalls = new Map<number, OpenCall>();
   readonly #queue: (() => void)[] = [];
   readonly #warnings = new Set<string | null>();
-  #calls = 0;
-  #reads = 0;
+  #lastCallId = 0;
+  #consecutiveReads = 0;
   /** The number of `hold` calls in progress. Virtual time is frozen while it is nonzero. */
   #holds = 0;
   /** Incremented by each `#resume` call, so that only the most recently scheduled idle check takes effect. */
   #changes = 0;
   /** Whether a call is being started, so that later ones must wait in `#queue`. */
   #isBusy = false;
-  #isMoving = false;
+  #isAdvancing = false;
 
   constructor(host: ProgramHost) {
     this.#host = host;
@@ -64,7 +65,7 @@ export class Program {
   }
 
   get hasOpenCalls(): boolean {
-    return this.#open.size > 0;
+    return this.#openCalls.size > 0;
   }
 
   readonly run = (line: string): Promise<RunAnswer> =>
@@ -88,10 +89,10 @@ export class Program {
   /** Queues a read of the cluster's state, to run once all earlier calls have started. */
   read<T>(work: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      if (this.hasOpenCalls && ++this.#reads > READS_MAX) {
-        const ids = [...this.#open.keys()];
-        this.#reads = 0;
-        this.#enqueue(() => this.#move(ids));
+      if (this.hasOpenCalls && ++this.#consecutiveReads > READS_MAX) {
+        const ids = [...this.#openCalls.keys()];
+        this.#consecutiveReads = 0;
+        this.#enqueue(() => this.#advanceTime(ids));
       }
       this.#enqueue(() => work().then(resolve, reject));
     });
@@ -100,22 +101,22 @@ export class Program {
   /** Freezes virtual time while `work` runs. Other calls go ahead, since `work` may be slow or need to end a stuck one. */
   hold<T>(work: () => Promise<T>): Promise<T> {
     this.#holds += 1;
-    const held = new Promise<T>((resolve, reject) => {
+    const result = new Promise<T>((resolve, reject) => {
       const start = (): void => void work().then(resolve, reject);
       if (this.#queue.length === 0 || this.#host.isStuck?.()) start();
       else this.#queue.push(start);
     });
-    return held.finally(() => {
+    return result.finally(() => {
       this.#holds -= 1;
       this.#resume();
     });
   }
 
-  #call<T>(call: ProgramCall, lost: (refused: Refused) => T): Promise<T> {
+  #call<T>(call: ProgramCall, ifGone: (refused: Refused) => T): Promise<T> {
     return new Promise((resolve, reject) => {
-      const id = ++this.#calls;
-      this.#reads = 0;
-      this.#open.set(id, { call, resolve: (answer) => resolve(answer as T), reject, lost });
+      const id = ++this.#lastCallId;
+      this.#consecutiveReads = 0;
+      this.#openCalls.set(id, { call, resolve: (answer) => resolve(answer as T), reject, ifGone });
       this.#start(id, call);
     });
   }
@@ -143,22 +144,22 @@ export class Program {
     void this.#host.quiet().then(() => {
       if (changes !== this.#changes) return;
       while (!this.#isBusy && this.#queue.length > 0) this.#queue.shift()?.();
-      if (!this.#isBusy && this.#holds === 0 && this.#needsTime()) void this.#move();
+      if (!this.#isBusy && this.#holds === 0 && this.#needsTime()) void this.#advanceTime();
     });
   }
 
   #needsTime(): boolean {
-    return [...this.#open.values()].some(
+    return [...this.#openCalls.values()].some(
       ({ call }) => call.type !== 'ask' || this.#clientCalls.needTime,
     );
   }
 
-  async #move(ids = [...this.#open.keys()]): Promise<void> {
-    this.#reads = 0;
-    if (this.#isMoving) return;
-    this.#isMoving = true;
+  async #advanceTime(ids = [...this.#openCalls.keys()]): Promise<void> {
+    this.#consecutiveReads = 0;
+    if (this.#isAdvancing) return;
+    this.#isAdvancing = true;
     await this.#deliver(this.#host.move(), ids);
-    this.#isMoving = false;
+    this.#isAdvancing = false;
     this.#resume();
   }
 
@@ -167,11 +168,11 @@ export class Program {
     try {
       const progress = await pending;
       if (!progress.ok) {
-        for (const { resolve, lost } of this.#close(ids)) resolve(lost(progress));
+        for (const { resolve, ifGone } of this.#close(ids)) resolve(ifGone(progress));
         return;
       }
       for (const { id, type, answer } of progress.ended) {
-        const open = this.#open.get(id);
+        const open = this.#openCalls.get(id);
         if (open !== undefined && type === 'again') this.#start(id, open.call);
         else this.#close([id])[0]?.resolve(answer);
         if (['condition', 'duration', 'step'].includes(type)) this.#clientCalls.park();
@@ -182,8 +183,8 @@ export class Program {
   }
 
   #close(ids: readonly number[]): OpenCall[] {
-    const closed = ids.flatMap((id) => this.#open.get(id) ?? []);
-    for (const id of ids) this.#open.delete(id);
+    const closed = ids.flatMap((id) => this.#openCalls.get(id) ?? []);
+    for (const id of ids) this.#openCalls.delete(id);
     return closed;
   }
 }

@@ -32,7 +32,7 @@ const chunksOf = <T>(items: readonly T[]): T[][] =>
   );
 
 /** Returns a write request's result and the number of keys that were definitely written. */
-function writtenBy(
+function writeResult(
   response: RequestResult,
   type: 'put' | 'delete',
   keys: number,
@@ -49,10 +49,15 @@ function writtenBy(
 }
 
 /**
- * Combines the results of a batch's requests. The error reports any writes that succeeded or may have, so that the caller
- * does not mistake a failed batch for a no-op.
+ * Combines the responses to a batch's requests, each given with its number of keys. The error reports any writes that
+ * succeeded or may have, so that the caller does not mistake a failed batch for a no-op.
  */
-function allWritten(parts: readonly [Answer<void>, number][], keys: number): Answer<void> {
+function batchWriteAnswer(
+  responses: readonly [RequestResult, number][],
+  type: 'put' | 'delete',
+  keys: number,
+): Answer<void> {
+  const parts = responses.map(([response, count]) => writeResult(response, type, count));
   const errors = parts.flatMap(([answer]) => (answer.ok ? [] : [answer.error]));
   const uncertain = errors.find(({ type }) => type === 'undetermined' || type === 'client-died');
   const error = uncertain ?? errors[0];
@@ -169,10 +174,7 @@ export class RawClient {
   async batchPut(pairs: readonly Pair[]): Promise<Answer<void>> {
     const last = [...new Map(pairs)].map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);
     const parts = await this.#sendInParts(last, (part) => ({ type: 'batch-put', pairs: part }));
-    return allWritten(
-      parts.map(([response, count]) => writtenBy(response, 'put', count)),
-      last.length,
-    );
+    return batchWriteAnswer(parts, 'put', last.length);
   }
 
   /** Returns the key-value pairs for the keys that exist, in the order of `keys`. */
@@ -193,10 +195,7 @@ export class RawClient {
       type: 'batch-delete',
       keys: part,
     }));
-    return allWritten(
-      parts.map(([response, count]) => writtenBy(response, 'delete', count)),
-      distinct.length,
-    );
+    return batchWriteAnswer(parts, 'delete', distinct.length);
   }
 
   /** Deletes the keys from `from` up to, but not including, `to`. An empty `to` means no upper bound. */

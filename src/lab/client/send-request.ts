@@ -17,7 +17,7 @@ import { answered, type StartedCall } from '../core/waits.ts';
 import { capital } from '../../projections/state/format.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 
-/** In virtual time. Only a request that waits for a lock that is never released takes this long. */
+/** The timeout in virtual time. Only a request that waits for a lock that is never released takes this long. */
 const TIMEOUT = '10m';
 
 /** Sends a request through `client` or, if that is null, through any client with no open transaction, adding one if needed. */
@@ -62,13 +62,13 @@ function messagesOf(outcome: ClientOutcome | null, hiddenCause: HiddenCause | nu
 
 function commandFor(world: World, request: ClientRequest, client: NodeId | null): Command {
   const free = client ?? freeClient(world);
-  if (free !== null) return { type: 'request', client: free, request: named(world, request) };
+  if (free !== null) return { type: 'request', client: free, request: withTxnName(world, request) };
   const node = nextClient(Object.keys(world.nodes)) ?? `c${CLIENTS_MAX + 1}`;
   return { type: 'join', node, labels: [] };
 }
 
 /** Names an unnamed transaction with the next letter, as the console does. */
-const named = (world: World, request: ClientRequest): ClientRequest =>
+const withTxnName = (world: World, request: ClientRequest): ClientRequest =>
   request.type === 'begin' && request.name === null
     ? { ...request, name: nextTransaction(world) }
     : request;

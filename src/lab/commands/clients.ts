@@ -62,11 +62,15 @@ const read = v.exactOptional(path.schema);
 const printPath = (readPath: ReadPath | undefined): string =>
   readPath === undefined ? '' : path.line(readPath, null);
 
-const ofPair = entry(
+const pairRequest = entry(
   { key: bytes, value: bytes },
   ({ type, key, value }) => `${type} ${wordOf(key)} ${wordOf(value)}`,
 );
-const ofKey = entry({ key: bytes }, ({ type, key }) => `${type} ${wordOf(key)}`);
+const keyRequest = entry({ key: bytes }, ({ type, key }) => `${type} ${wordOf(key)}`);
+const getRequest = entry(
+  { key: bytes, read },
+  (req) => `${req.type} ${wordOf(req.key)}${printPath(req.read)}`,
+);
 const printEnd = (req: { type: string; name: string | null }): string =>
   req.name === null ? req.type : `${req.type} ${req.name}`;
 const flag = v.exactOptional(v.literal(true));
@@ -79,16 +83,16 @@ const printModes = (req: TxnMode): string[] => [
 /** A timestamp issued by PD. */
 const timestamp = count;
 const keys = nonEmptyListOf(bytes, KEYS_MAX, () => t('must name a key'));
-const ofKeys = entry({ keys }, (req) => `${req.type} ${req.keys.map(wordOf).join(' ')}`);
+const keysRequest = entry({ keys }, (req) => `${req.type} ${req.keys.map(wordOf).join(' ')}`);
 const range = { from: bytes, to: bytes, limit: integer(1, SCAN_PAIRS_MAX) };
 const printRange = ({ from, to, limit }: { from: string; to: string; limit: number }): string =>
   `${wordOf(from)}${to === '' ? '' : ` ${wordOf(to)}`} limit ${limit}`;
 
 const request = unionSpec<ClientRequest>(
   {
-    put: ofPair,
-    get: entry({ key: bytes, read }, (req) => `get ${wordOf(req.key)}${printPath(req.read)}`),
-    delete: ofKey,
+    put: pairRequest,
+    get: getRequest,
+    delete: keyRequest,
     scan: entry({ ...range, read, reverse: flag, keyOnly: flag }, (req) => {
       const flags = `${req.reverse ? ' --reverse' : ''}${req.keyOnly ? ' --keys-only' : ''}`;
       return `scan ${printRange(req)}${flags}${printPath(req.read)}`;
@@ -99,8 +103,8 @@ const request = unionSpec<ClientRequest>(
       },
       (req) => `batch-put ${req.pairs.flat().map(wordOf).join(' ')}`,
     ),
-    'batch-get': ofKeys,
-    'batch-delete': ofKeys,
+    'batch-get': keysRequest,
+    'batch-delete': keysRequest,
     'delete-range': entry(
       { from: bytes, to: bytes, space: v.exactOptional(v.literal('txn')) },
       (req) => `delete-range ${wordOf(req.from)} ${wordOf(req.to)}${req.space ? ' --txn' : ''}`,
@@ -119,17 +123,14 @@ const request = unionSpec<ClientRequest>(
       (req) => `${printEnd(req)}${req.stepwise ? ' --step' : ''}`,
     ),
     rollback: entry({ name }, printEnd),
-    'txn-put': ofPair,
-    'txn-get': entry(
-      { key: bytes, read },
-      (req) => `txn-get ${wordOf(req.key)}${printPath(req.read)}`,
-    ),
-    'txn-delete': ofKey,
+    'txn-put': pairRequest,
+    'txn-get': getRequest,
+    'txn-delete': keyRequest,
     'txn-scan': entry(
       { ...range, read },
       (req) => `txn-scan ${printRange(req)}${printPath(req.read)}`,
     ),
-    insert: ofPair,
+    insert: pairRequest,
     lock: entry({ keys, wait: v.nullable(integer(0, 3_600_000)), onlyIfExists: flag }, (req) => {
       const limit = req.wait === 0 ? ' --nowait' : ` --wait ${req.wait}ms`;
       const wait = req.wait === null ? '' : limit;
@@ -172,6 +173,11 @@ export const printRequest = (req: ClientRequest): string => request.line(req, nu
 /** Matches the personal names that the `load names` workload uses as keys. */
 export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
 
+const person = v.pipe(
+  bytes,
+  v.regex(PERSON, () => t('must be a name')),
+);
+
 const load = v.pipe(
   v.strictObject({
     kind: oneOf(LOAD_KINDS),
@@ -182,16 +188,7 @@ const load = v.pipe(
     keys: v.exactOptional(oneOf(TRAFFIC_KEYS)),
     path: v.exactOptional(oneOf(TRAFFIC_PATHS)),
     round: v.exactOptional(integer(1, ROUND_MAX)),
-    except: v.exactOptional(
-      nonEmptyListOf(
-        v.pipe(
-          bytes,
-          v.regex(PERSON, () => t('must be a name')),
-        ),
-        PEOPLE.length,
-        () => t('must name a key'),
-      ),
-    ),
+    except: v.exactOptional(nonEmptyListOf(person, PEOPLE.length, () => t('must name a key'))),
   }),
   v.check(
     ({ kind, space, round, except }) => kind === 'names' || !(space ?? round ?? except),

@@ -32,8 +32,11 @@ const printJitter = (jitter: Micros): string =>
   jitter === 0 ? '' : ` jitter ${printDuration(jitter)}`;
 
 const oneWay = entry({ from: node, to: node }, ({ type, from, to }) => `${type} ${from} ${to}`);
-const ofMessage = entry({ message }, (command) => `${command.type} ${printId(command.message)}`);
-const ofKind = (word: 'discard' | 'hold' | 'release') =>
+const messageCommand = entry(
+  { message },
+  (command) => `${command.type} ${printId(command.message)}`,
+);
+const kindCommand = (word: 'discard' | 'hold' | 'release') =>
   entry({ kind, from: nodeOrNull, to: nodeOrNull }, (command) => {
     const from = command.from === null ? '' : ` from ${command.from}`;
     const to = command.to === null ? '' : ` to ${command.to}`;
@@ -90,18 +93,18 @@ export const network: SpecTable<Command, NetworkCommand['type']> = {
       return `link ${from} ${to} ${printDuration(latency)}${qualities.join('')}`;
     },
   ),
-  drop: ofMessage,
-  duplicate: ofMessage,
+  drop: messageCommand,
+  duplicate: messageCommand,
   delay: entry(
     { message, by: count },
     (command) => `delay ${printId(command.message)} ${printDuration(command.by)}`,
   ),
-  deliver: ofMessage,
-  hold: ofMessage,
+  deliver: messageCommand,
+  hold: messageCommand,
   release: entry({ message: v.nullable(message) }, (command) =>
     command.message === null ? 'release all' : `release ${printId(command.message)}`,
   ),
-  'drop-kind': ofKind('discard'),
-  'hold-kind': ofKind('hold'),
-  'release-kind': ofKind('release'),
+  'drop-kind': kindCommand('discard'),
+  'hold-kind': kindCommand('hold'),
+  'release-kind': kindCommand('release'),
 };

@@ -11,7 +11,7 @@ import { printDuration } from '../syntax/print-duration.ts';
 import { count, inputKey, labels, missed, node, oneOf, integer } from './atoms.ts';
 import { unionSpec, entry, type SpecTable } from './table.ts';
 
-const ofNode = entry({ node }, (command) => `${command.type} ${command.node}`);
+const nodeCommand = entry({ node }, (command) => `${command.type} ${command.node}`);
 
 const fault = unionSpec<DiskFault>(
   {
@@ -31,14 +31,14 @@ export const printLabels = (list: readonly StoreLabel[]): string =>
 const signed = integer(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 
 export const nodes: SpecTable<Command, NodesCommand['type']> = {
-  kill: ofNode,
+  kill: nodeCommand,
   'kill-at': entry({ node, step: v.nullable(oneOf(COMMIT_STEPS)) }, (command) =>
     command.step === null ? `disarm ${command.node}` : `kill ${command.node} at ${command.step}`,
   ),
   restart: entry({ node, missed }, (command) => `restart ${command.node}`),
-  pause: ofNode,
-  resume: ofNode,
-  destroy: ofNode,
+  pause: nodeCommand,
+  resume: nodeCommand,
+  destroy: nodeCommand,
   join: entry(
     { node, labels, missed },
     (command) => `join ${command.node}${printLabels(command.labels)}`,

@@ -70,7 +70,7 @@ const mutation = v.strictObject({
   expectedForUpdateTs: v.nullable(ts),
 });
 
-const readAt = {
+const readFields = {
   version: plainTs,
   isolation: oneOf(['SI', 'RC']),
   resolvedLocks: list(ts),
@@ -139,9 +139,9 @@ const txn = unionSpec<TxnRequest>(
     }),
     'pessimistic-rollback': part({ keys, startTs, forUpdateTs: ts }),
     'txn-heart-beat': part({ primary: key, startTs, adviseTtl: amount }),
-    get: part({ ...readAt, key }),
-    'batch-get': part({ ...readAt, keys: list(key) }),
-    scan: part({ ...readAt, ...range, reverse: flag, keyOnly: flag }),
+    get: part({ ...readFields, key }),
+    'batch-get': part({ ...readFields, keys: list(key) }),
+    scan: part({ ...readFields, ...range, reverse: flag, keyOnly: flag }),
     'scan-lock': part({ ...range, maxTs: plainTs }),
     gc: part({ safePoint: ts, keys: unset<readonly string[]>(), scanKey: unset<string>() }),
     'unsafe-destroy-range': part({ startKey: key, endKey: key }),

@@ -63,11 +63,11 @@ const range = {
   space: oneOf(['raw', 'txn']),
 };
 
-const onStore = entry(
+const storeOperator = entry(
   { region, store },
   (req) => `operator add ${req.type} r${req.region} s${req.store}`,
 );
-const ofScheduler = (word: 'add' | 'remove') =>
+const schedulerCommand = (word: 'add' | 'remove') =>
   entry({ name: scheduler, store: v.nullable(store) }, (req) => {
     const suffix = req.store === null ? '' : ` s${req.store}`;
     return `scheduler ${word} ${req.name}${suffix}`;
@@ -78,21 +78,20 @@ const request = unionSpec<PdCommand>(
     'transfer-pd-leader': entry({ member: v.nullable(node) }, ({ member }) =>
       member === null ? 'member leader resign' : `member leader transfer ${member}`,
     ),
-    'transfer-leader': onStore,
-    'add-peer': onStore,
-    'add-learner': onStore,
-    'remove-peer': onStore,
+    'transfer-leader': storeOperator,
+    'add-peer': storeOperator,
+    'add-learner': storeOperator,
+    'remove-peer': storeOperator,
     'transfer-peer': entry(
       { region, from: store, to: store },
       (req) => `operator add transfer-peer r${req.region} s${req.from} s${req.to}`,
     ),
     'transfer-region': entry(
-      {
-        region,
-        peers: nonEmptyListOf(target, 9, () => t('must have an entry')),
+      { region, peers: nonEmptyListOf(target, 9, () => t('must have an entry')) },
+      (req) => {
+        const peers = req.peers.map((peer) => ` s${peer.store} ${peer.role}`).join('');
+        return `operator add transfer-region r${req.region}${peers}`;
       },
-      (req) =>
-        `operator add transfer-region r${req.region}${req.peers.map(({ store: id, role }) => ` s${id} ${role}`).join('')}`,
     ),
     'split-region': entry(
       {
@@ -109,8 +108,8 @@ const request = unionSpec<PdCommand>(
     ),
     'scatter-region': entry({ region }, (req) => `operator add scatter-region r${req.region}`),
     'remove-operator': entry({ region }, (req) => `operator remove r${req.region}`),
-    'add-scheduler': ofScheduler('add'),
-    'remove-scheduler': ofScheduler('remove'),
+    'add-scheduler': schedulerCommand('add'),
+    'remove-scheduler': schedulerCommand('remove'),
     'pause-scheduler': entry(
       { name: scheduler, duration: time },
       (req) => `scheduler pause ${req.name} ${printDuration(req.duration)}`,
@@ -121,8 +120,12 @@ const request = unionSpec<PdCommand>(
         stores: nonEmptyListOf(store, STORE_NUMBER_MAX, () => t('must name a store')),
         timeout: time,
       },
-      (req) =>
-        `unsafe remove-failed-stores ${req.stores.map((id) => `s${id}`).join(',')}${req.timeout === RECOVERY_TIMEOUT ? '' : ` --timeout ${printDuration(req.timeout)}`}`,
+      (req) => {
+        const stores = req.stores.map((id) => `s${id}`).join(',');
+        const timeout =
+          req.timeout === RECOVERY_TIMEOUT ? '' : ` --timeout ${printDuration(req.timeout)}`;
+        return `unsafe remove-failed-stores ${stores}${timeout}`;
+      },
     ),
     'abort-recovery': entry({}, () => 'unsafe remove-failed-stores abort'),
     'delete-store': entry({ store }, (req) => `store delete s${req.store}`),
@@ -141,7 +144,8 @@ const request = unionSpec<PdCommand>(
         rules: nonEmptyListOf(rule, 8, () => t('must have an entry')),
         ...range,
       },
-      printRules,
+      (req) =>
+        `config placement-rules set ${req.group} ${ruleGroupWords({ rules: req.rules })}${printRange(req)}`,
     ),
     'remove-rules': entry(
       { group: locationLabel },
@@ -172,10 +176,6 @@ const request = unionSpec<PdCommand>(
   },
   () => t('is not a request that PD knows'),
 );
-
-function printRules({ group, rules, ...keyRange }: Omit<SetRules, 'type'>): string {
-  return `config placement-rules set ${group} ${ruleGroupWords({ rules })}${printRange(keyRange)}`;
-}
 
 function printRange({ from, to, space }: Pick<SetRules, 'from' | 'to' | 'space'>): string {
   const option = (name: string, key: string | null) =>

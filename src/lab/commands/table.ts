@@ -34,15 +34,15 @@ export type SpecTable<
   readonly [Each in Type]: CommandSpec<FieldsOf<Union, Each>, Context>;
 };
 
-type Read<Fields extends v.ObjectEntries> = Frozen<
+type ParsedFields<Fields extends v.ObjectEntries> = Frozen<
   v.InferOutput<v.StrictObjectSchema<Fields, undefined>>
 >;
 
 /** Creates a table entry from the schemas of the stored fields and a function that prints the line. */
 export const entry = <Fields extends v.ObjectEntries, Context = unknown>(
   fields: Fields,
-  line: (command: Read<Fields> & Typed, context: Context) => string,
-): CommandSpec<Read<Fields>, Context> => ({ fields, line });
+  line: (command: ParsedFields<Fields> & Typed, context: Context) => string,
+): CommandSpec<ParsedFields<Fields>, Context> => ({ fields, line });
 
 /** The schema and line printer for a whole union. */
 export interface UnionSpec<Union, Context = unknown> {
@@ -55,20 +55,23 @@ export function unionSpec<Union extends Typed, Context = unknown>(
   table: SpecTable<Union, Union['type'], Context>,
   unknownType: () => string,
 ): UnionSpec<Union, Context> {
-  type Any = CommandSpec<never, Context, unknown>;
-  const entries = new Map(Object.entries(table as Readonly<Record<string, Any>>));
+  type AnySpec = CommandSpec<never, Context, unknown>;
+  const entries = new Map(Object.entries(table as Readonly<Record<string, AnySpec>>));
   const schemas = new Map(
     [...entries].map(([type, { fields }]) => [
       type,
       v.strictObject({ type: v.literal(type), ...fields }),
     ]),
   );
-  const none = v.looseObject({ type: v.never(unknownType) }, () =>
+  const unknownTypeSchema = v.looseObject({ type: v.never(unknownType) }, () =>
     t('must be a record with a `type`'),
   );
   const schemaOf = (input: unknown) => schemas.get((input as Partial<Typed> | null)?.type ?? '');
   return {
-    schema: v.lazy((input) => schemaOf(input) ?? none) as v.GenericSchema<unknown, Union>,
+    schema: v.lazy((input) => schemaOf(input) ?? unknownTypeSchema) as v.GenericSchema<
+      unknown,
+      Union
+    >,
     line: (command, context) => entries.get(command.type)?.line(command as never, context) ?? '',
   };
 }

@@ -72,7 +72,10 @@ class Stuck extends Error {
   override readonly name = 'Stuck';
 }
 
-/** Runs the transfer with each protocol, without jitter or zones so that runs are comparable. A string is an error. */
+/**
+ * Runs the transfer with each protocol, without jitter or zones so that the runs are comparable. Returns an error
+ * message if the transfer cannot finish.
+ */
 export async function compareTransfer(
   settings: Settings,
   transfer: TransferToCompare,
@@ -101,25 +104,25 @@ async function runProtocol(
   { amount, from, to, kill }: TransferToCompare,
   path: CommitPath,
 ): Promise<ProtocolRun> {
-  const run = await Run.start(settings);
+  const run = await ClusterDriver.start(settings);
   const balance = Math.max(100, amount);
   const accounts = [from, to].toSorted();
   const write = async (name: string, values: readonly [number, number]) => {
-    await run.ask('c1', { type: 'txn-put', key: from, value: `${values[0]}` });
-    await run.ask('c1', { type: 'txn-put', key: to, value: `${values[1]}` });
+    await run.send('c1', { type: 'txn-put', key: from, value: `${values[0]}` });
+    await run.send('c1', { type: 'txn-put', key: to, value: `${values[1]}` });
     return { type: 'commit', name } as const;
   };
-  await run.ask('c1', { type: 'begin', name: 'open' });
-  await run.ask('c1', await write('open', [balance, balance]));
+  await run.send('c1', { type: 'begin', name: 'open' });
+  await run.send('c1', await write('open', [balance, balance]));
   // Put the accounts in separate Regions, except for one-phase commit, which must write all keys in one log entry.
   if (path !== '1pc') await run.split(must(accounts[1], 'two accounts'));
   // Warm up, so that both clients have the Regions cached and the leaders hold their leases.
   for (const client of ['c1', 'c2'])
-    await run.ask(client, { type: 'read', keys: accounts, at: null });
-  await run.ask('c1', { type: 'begin', name: 'A', ...MODES[path] });
-  await run.ask('c1', { type: 'read', keys: accounts, at: null });
+    await run.send(client, { type: 'read', keys: accounts, at: null });
+  await run.send('c1', { type: 'begin', name: 'A', ...MODES[path] });
+  await run.send('c1', { type: 'read', keys: accounts, at: null });
   const commit = await write('A', [balance - amount, balance + amount]);
-  await run.pass(SETTLE_TIME);
+  await run.advanceBy(SETTLE_TIME);
 
   const start = run.records.length;
   const op = await run.give({ type: 'request', client: 'c1', request: commit });
@@ -128,21 +131,21 @@ async function runProtocol(
   let reader: FollowUpRead | null = null;
   if (kill) {
     await run.give({ type: 'kill', node: 'c1' });
-    const found = await run.ask('c2', { type: 'read', keys: accounts, at: null });
+    const found = await run.send('c2', { type: 'read', keys: accounts, at: null });
     reader = { took: run.now - committedAt, pairs: found.type === 'read' ? found.pairs : [] };
   } else {
     await run.result(op);
-    await run.pass(SETTLE_TIME);
+    await run.advanceBy(SETTLE_TIME);
   }
   return { path, keys: accounts, trace: run.trace(op), committedAt, reader };
 }
 
 /** Drives an in-memory cluster and collects its journal records. */
-class Run {
+class ClusterDriver {
   readonly records: JournalRecord[];
   readonly #conductor: Conductor;
 
-  static async start(settings: Settings): Promise<Run> {
+  static async start(settings: Settings): Promise<ClusterDriver> {
     const records: JournalRecord[] = [];
     const conductor = await Conductor.start({
       seed: SEED,
@@ -150,7 +153,7 @@ class Run {
       hosts: memoryHosts(),
       onRecords: (more) => void records.push(...more),
     });
-    return new Run(conductor, records);
+    return new ClusterDriver(conductor, records);
   }
 
   private constructor(conductor: Conductor, records: JournalRecord[]) {
@@ -169,7 +172,7 @@ class Run {
     return must(traceOperation({ world, records: recordsOf(records), now }, op), 'a trace');
   }
 
-  async pass(micros: Micros): Promise<void> {
+  async advanceBy(micros: Micros): Promise<void> {
     await this.#conductor.advance(this.now + micros);
   }
 
@@ -185,15 +188,15 @@ class Run {
   }
 
   async split(key: Bytes): Promise<void> {
-    const how = { region: null, policy: 'usekey', space: 'txn' } as const;
-    await this.give({ type: 'pd', request: { type: 'split-region', keys: [key], ...how } });
+    const options = { region: null, policy: 'usekey', space: 'txn' } as const;
+    await this.give({ type: 'pd', request: { type: 'split-region', keys: [key], ...options } });
     await this.until(() =>
       this.records.some(({ event }) => event.type === 'raftstore/region-split'),
     );
-    await this.pass(3 * SETTLE_TIME);
+    await this.advanceBy(3 * SETTLE_TIME);
   }
 
-  async ask(client: NodeId, request: ClientRequest): Promise<ClientResult> {
+  async send(client: NodeId, request: ClientRequest): Promise<ClientResult> {
     return this.result(await this.give({ type: 'request', client, request }));
   }
 

@@ -24,16 +24,16 @@ export type Evaluation =
 
 /** The maximum number of subexpressions reported for a false result. */
 const PARTS_MAX = 6;
-const LONGEST_VALUE = 80;
+const SHOWN_LENGTH_MAX = 80;
 /**
  * The maximum printed size of a value, in characters and items. Lists can share items, so a short expression can produce
  * exponentially large output.
  */
-const LARGEST_VALUE = 20_000;
+const VALUE_SIZE_MAX = 20_000;
 
 const tooLargeWords = (): string =>
   t('This value has more than {limit} characters. Ask for one of its parts, or for its `length`.', {
-    limit: LARGEST_VALUE,
+    limit: VALUE_SIZE_MAX,
   });
 
 /** Formats an error with its position, for output that cannot underline it. */
@@ -64,7 +64,10 @@ export function evaluateText(text: unknown, vocabulary: Vocabulary): Evaluation 
     .flatMap((part) => {
       const found = evaluate(part, vocabulary);
       const value = found.ok ? valueWords(found.value) : mistakeWords(found.problem.mistake);
-      return [{ text: text.slice(part.from, part.to), value }, ...reasonOf(part, text, vocabulary)];
+      return [
+        { text: text.slice(part.from, part.to), value },
+        ...detailsOf(part, text, vocabulary),
+      ];
     });
   return { ok: true, value: result.value, parts: parts.slice(0, PARTS_MAX) };
 }
@@ -73,33 +76,33 @@ export function evaluateText(text: unknown, vocabulary: Vocabulary): Evaluation 
 function isTooLarge(value: Value): boolean {
   const rest: Value[] = [value];
   let size = 0;
-  while (rest.length > 0 && size + rest.length <= LARGEST_VALUE) {
+  while (rest.length > 0 && size + rest.length <= VALUE_SIZE_MAX) {
     const part = rest.pop() ?? null;
     size += typeof part === 'string' ? part.length : 1;
     if (typeof part === 'object' && part !== null)
       for (const inner of Object.values(part)) rest.push(inner);
   }
-  return size + rest.length > LARGEST_VALUE;
+  return size + rest.length > VALUE_SIZE_MAX;
 }
 
 /** Returns the parts that make an expression false: the false operand of `&&`, or both sides of a comparison. */
 function decidingParts(expression: Expression, vocabulary: Vocabulary): Expression[] {
   if (expression.type === 'unary' && expression.operator === '!') return [expression.operand];
-  if (expression.type !== 'binary') return isConstant(expression) ? [] : [expression];
+  if (expression.type !== 'binary') return expression.type === 'literal' ? [] : [expression];
   const { operator, left, right } = expression;
   if (operator === '&&') {
     const first = evaluate(left, vocabulary);
     return decidingParts(first.ok && isTrue(first.value) ? right : left, vocabulary);
   }
   if (operator === '||') return [left, right].flatMap((side) => decidingParts(side, vocabulary));
-  return [left, right].filter((side) => !isConstant(side));
+  return [left, right].filter((side) => side.type !== 'literal');
 }
 
 /**
  * Returns extra detail for a false subexpression: `op(2).reason` for `op(2).ok`, the available fields if a field does not
  * exist, or similar events if an event never happened.
  */
-function reasonOf(part: Expression, text: string, vocabulary: Vocabulary): PartValue[] {
+function detailsOf(part: Expression, text: string, vocabulary: Vocabulary): PartValue[] {
   if (part.type === 'call') return alternativesTo(part, vocabulary);
   if (part.type !== 'member' || part.field === 'reason') return [];
   const found = evaluate(part.of, vocabulary);
@@ -126,8 +129,6 @@ function alternativesTo(
   return others === null ? [] : [others];
 }
 
-const isConstant = ({ type }: Expression): boolean => type === 'literal';
-
 /** Formats a value for display, such as `'s2'`, `6`, `nothing` or `[s1, s2]`. */
 export function valueWords(value: Value): string {
   if (typeof value === 'object' && isTooLarge(value))
@@ -136,5 +137,5 @@ export function valueWords(value: Value): string {
       : t('a large record');
   const words = JSON.stringify(value) ?? 'null';
   const shown = value === null ? t('nothing') : words.replace(/"/g, "'");
-  return clipped(escapeControls(shown), LONGEST_VALUE);
+  return clipped(escapeControls(shown), SHOWN_LENGTH_MAX);
 }

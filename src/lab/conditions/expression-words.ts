@@ -124,10 +124,7 @@ export function expressionWords(world: World): Word[] {
   const { functions } = vocabularyFor(world);
   const calls = Object.entries(functions).map(([name, { usage, max }]) => ({
     text: max === 0 ? `${name}()` : `${name}(`,
-    means:
-      RESULTS[name] === undefined
-        ? usage
-        : t('{usage}: {result}', { usage, result: RESULTS[name]() }),
+    means: RESULTS[name] ? t('{usage}: {result}', { usage, result: RESULTS[name]() }) : usage,
   }));
   return [{ text: 'now', means: t('milliseconds of virtual time') }, ...calls];
 }

@@ -14,7 +14,7 @@ export const KEPT_BY_TYPE = 150_000;
 /** A journal record as exposed to conditions: the event's fields, plus its number `n`, time `t` (ms) and `node`. */
 export type EventView = { readonly [field: string]: Value };
 
-interface OfType {
+interface TypeRecords {
   /** The total count, including discarded records. */
   total: number;
   /** The retained records, oldest first. */
@@ -37,12 +37,12 @@ export interface Matches {
 
 export class JournalTail {
   #newest: JournalRecord[] = [];
-  readonly #byType = new Map<string, OfType>();
+  readonly #byType = new Map<string, TypeRecords>();
   /** Cached predicate results, keyed by the predicate's syntax tree node and then by event type. */
   #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
   #keptByType = 0;
-  #wholeFrom = 0;
+  #completeFrom = 0;
 
   /** Returns the record counts, overall and per type. */
   save() {
@@ -53,7 +53,7 @@ export class JournalTail {
   /** Restores the counts, but not the records, into an empty `JournalTail`. */
   load({ total, totals }: ReturnType<JournalTail['save']>): void {
     this.#total = total;
-    this.#wholeFrom = total;
+    this.#completeFrom = total;
     for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: [] });
   }
 
@@ -63,7 +63,7 @@ export class JournalTail {
     const before = (records: readonly JournalRecord[]): JournalRecord[] =>
       records.slice(0, countWhile(records, isEarlier));
     this.#newest = before(other.#newest);
-    this.#wholeFrom = Math.min(this.#total, other.#wholeFrom);
+    this.#completeFrom = Math.min(this.#total, other.#completeFrom);
     for (const [type, { total }] of this.#byType) {
       const kept = before(other.ofType(type));
       this.#byType.set(type, { total, kept });
@@ -77,7 +77,7 @@ export class JournalTail {
     this.#scans = new WeakMap();
     this.#total = 0;
     this.#keptByType = 0;
-    this.#wholeFrom = 0;
+    this.#completeFrom = 0;
   }
 
   take(record: JournalRecord): void {
@@ -99,12 +99,12 @@ export class JournalTail {
     );
     const dropped = kept.splice(0, Math.ceil(kept.length / 5));
     this.#keptByType -= dropped.length;
-    this.#wholeFrom = Math.max(this.#wholeFrom, (dropped.at(-1)?.n ?? -1) + 1);
+    this.#completeFrom = Math.max(this.#completeFrom, (dropped.at(-1)?.n ?? -1) + 1);
   }
 
   /** The record number from which the per-type lists are complete. */
   get wholeFrom(): number {
-    return this.#wholeFrom;
+    return this.#completeFrom;
   }
 
   /** The total number of records, including discarded ones. */
@@ -112,17 +112,16 @@ export class JournalTail {
     return this.#total;
   }
 
-  /** The event types seen so far. */
   types(): string[] {
     return [...this.#byType.keys()];
   }
 
   /** Returns the retained records from number `n` onward. */
   since(n: number): readonly JournalRecord[] {
-    const first = this.#newest[0]?.n ?? 0;
-    return this.#newest.slice(Math.max(0, n - first));
+    return this.#newest.slice(Math.max(0, n - this.first));
   }
 
+  /** The number of the oldest record that `since` can return. */
   get first(): number {
     return this.#newest[0]?.n ?? this.#total;
   }

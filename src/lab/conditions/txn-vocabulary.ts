@@ -55,8 +55,8 @@ function viewOf(world: World, txn: TrackedTxn): Value {
 /** Implements `lock(k)`: returns the key's lock, or null if it is not locked. */
 export function lockView(world: World, key: CallArgument | undefined): Value {
   const wanted = bytesOf(keyArgument(key, 'lock'));
-  const held = heldLocks(world).find((each) => each.key === wanted);
-  return held === undefined ? null : lockedKeyView(held);
+  const locked = heldLocks(world).find((each) => each.key === wanted);
+  return locked === undefined ? null : lockedKeyView(locked);
 }
 
 export const lockViews = (world: World): Value => heldLocks(world).map(lockedKeyView);
@@ -87,9 +87,8 @@ export function positionView(world: World, ts: CallArgument | undefined): Value 
 export function newestVersion(world: World, key: Bytes): { region: number; value: string } | null {
   const rows = rowsOf(world, key);
   const [newest] = committedOf(rows);
-  return rows === null || newest === undefined || newest.value === null
-    ? null
-    : { region: rows.region, value: newest.value };
+  if (rows === null || newest === undefined || newest.value === null) return null;
+  return { region: rows.region, value: newest.value };
 }
 
 function rowsOf(world: World, key: Bytes): KeyVersions | null {

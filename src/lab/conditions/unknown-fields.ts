@@ -18,12 +18,15 @@ export function unknownFields(
   text: string,
   scope: Scope,
 ): { readonly shape: Shape; readonly problems: readonly string[] } {
-  const walk = new Walk(text);
-  return { shape: walk.shape(expression, scope), problems: [...walk.problems] };
+  const checker = new ShapeChecker(text);
+  return { shape: checker.shape(expression, scope), problems: [...checker.problems] };
 }
 
 const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
-const itemOf = (shape: Shape): Shape => (isList(shape) ? shape[0] : shape === 0 ? 0 : null);
+function itemOf(shape: Shape): Shape {
+  if (isList(shape)) return shape[0];
+  return shape === 0 ? 0 : null;
+}
 
 function union(a: Shape, b: Shape): Shape {
   if (a === null || b === null) return null;
@@ -45,7 +48,7 @@ const WITHOUT_FIELDS: ReadonlySet<string> = new Set([
   ...Object.keys(MATH_FUNCTIONS),
 ]);
 
-class Walk {
+class ShapeChecker {
   readonly problems = new Set<string>();
   readonly #text: string;
 
@@ -97,9 +100,8 @@ class Walk {
     this.#arguments(args, event, scope);
     if (name === 'first' || name === 'last') return event;
     if (name === 'ev') return [event];
-    return JOURNAL_FUNCTIONS.has(name) || WITHOUT_FIELDS.has(name)
-      ? 0
-      : (FUNCTION_SHAPES[name] ?? null);
+    if (JOURNAL_FUNCTIONS.has(name) || WITHOUT_FIELDS.has(name)) return 0;
+    return FUNCTION_SHAPES[name] ?? null;
   }
 
   #event(type: ArgumentNode | undefined): Shape {

@@ -38,7 +38,6 @@ import type { Replica } from '../../projections/state/raft.ts';
 import { isSettled } from '../../projections/topics/clients/client-status.ts';
 import type { World } from '../../projections/state/world.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
-import type { OperatorState } from '../../projections/state/pd.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
 import { MATH_FUNCTIONS } from './math-functions.ts';
@@ -70,15 +69,13 @@ export function vocabularyOf(context: ConditionContext): Vocabulary {
   };
 }
 
-type Call = (args: readonly CallArgument[]) => Value;
-
 const arityOf = memoizeByText((usage) => {
   const names = usage.match(/[[\w]+(?=[\],)])/g) ?? [];
   return { min: names.filter((name) => !name.startsWith('[')).length, max: names.length };
 });
 
 /** Defines a function from its usage text, in which optional arguments are in brackets. */
-const fn = (usage: string, call: Call): VocabularyFunction => {
+const fn = (usage: string, call: (args: readonly CallArgument[]) => Value): VocabularyFunction => {
   const { min, max } = arityOf(usage);
   return { usage, min, max, call };
 };
@@ -184,8 +181,8 @@ const regionNumber = memoizeByText((text) => Number(/^r?(\d+)$/i.exec(text)?.[1]
 
 function regionId(value: CallArgument | undefined, fallback?: number): number {
   if (value === undefined && fallback !== undefined) return fallback;
-  const text = typeof value === 'number' ? `${value}` : typeof value === 'string' ? value : '';
-  const id = regionNumber(text);
+  const isNamed = typeof value === 'number' || typeof value === 'string';
+  const id = isNamed ? regionNumber(`${value}`) : NaN;
   if (Number.isNaN(id)) throw new BadArgument(t("Name a Region as 'r1' or 1."));
   return id;
 }
@@ -196,8 +193,9 @@ function nodeId(
   value: CallArgument | undefined,
   kind: 'store' | 'client' | null,
 ): NodeId {
-  const text =
-    typeof value === 'number' ? `s${value}` : typeof value === 'string' ? value.toLowerCase() : '';
+  let text = '';
+  if (typeof value === 'number') text = `s${value}`;
+  if (typeof value === 'string') text = value.toLowerCase();
   const node = world.nodes[text === 'pd' ? pdNode(world) : text];
   if (node !== undefined && (kind === null || node.kind === kind)) return node.id;
   const known = Object.values(world.nodes).filter((each) => kind === null || each.kind === kind);
@@ -382,8 +380,8 @@ function operationsOf(world: World, id: CallArgument | undefined): Value {
 function valueRead(request: ClientRequest, result: ClientResult): Bytes | null {
   if ('value' in result) return result.value;
   if (!('keys' in request) || request.keys.length !== 1) return null;
-  const pairs = 'pairs' in result ? result.pairs : 'values' in result ? result.values : [];
-  return pairs[0]?.[1] ?? null;
+  if ('pairs' in result) return result.pairs[0]?.[1] ?? null;
+  return 'values' in result ? (result.values[0]?.[1] ?? null) : null;
 }
 
 /** Returns a result's key-value pairs. Missing keys are omitted from a `lock` result, to match `read`. */
@@ -478,7 +476,15 @@ export function isQuiet(world: World): boolean {
 
 /** The running operators, oldest first. */
 const operatorViews = (world: World): Value[] =>
-  Object.values(world.pd.operators).map(operatorView);
+  Object.values(world.pd.operators).map(({ plan, step, createdAt }) => ({
+    id: plan.id,
+    region: plan.regionId,
+    desc: plan.desc,
+    reason: plan.reason.type,
+    step,
+    steps: plan.steps.map(({ type }) => type),
+    since: createdAt / 1000,
+  }));
 
 const schedulerViews = (world: World): Value[] =>
   world.pd.schedulers.map(({ name, pausedUntil, stores }) => ({
@@ -486,16 +492,6 @@ const schedulerViews = (world: World): Value[] =>
     paused: pausedUntil !== null,
     stores: stores.map((id) => `s${id}`),
   }));
-
-const operatorView = ({ plan, step, createdAt }: OperatorState): Value => ({
-  id: plan.id,
-  region: plan.regionId,
-  desc: plan.desc,
-  reason: plan.reason.type,
-  step,
-  steps: plan.steps.map(({ type }) => type),
-  since: createdAt / 1000,
-});
 
 /** Returns the lowest Region ID, which is 1 unless it was merged away. Relies on integer keys being iterated in order. */
 const oldestRegion = ({ regions }: World): number =>

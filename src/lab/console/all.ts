@@ -42,14 +42,18 @@ const SECTIONS: readonly (readonly [title: () => string, verbs: readonly Verb[]]
 ];
 
 /** Adds the verb's keyword, which is the first word of its usage. */
-const named = (verb: Verb) => ({ aliases: [], ...verb, word: verb.usage.split(' ')[0] ?? '' });
-export type NamedVerb = ReturnType<typeof named>;
+const withKeyword = (verb: Verb) => ({
+  aliases: [],
+  ...verb,
+  word: verb.usage.split(' ')[0] ?? '',
+});
+export type NamedVerb = ReturnType<typeof withKeyword>;
 
-export const GROUPS = SECTIONS.map(([title, verbs]) => ({ title, verbs: verbs.map(named) }));
+export const GROUPS = SECTIONS.map(([title, verbs]) => ({ title, verbs: verbs.map(withKeyword) }));
 
 export const VERBS = GROUPS.flatMap(({ verbs }) => verbs);
 
-/** Returns the groups that help should currently list. */
+/** Returns the command groups for help to list, without the commands that the current challenge forbids. */
 export const advisedGroups = (): typeof GROUPS =>
   GROUPS.map(({ title, verbs }) => ({
     title,
@@ -70,8 +74,10 @@ export function whyVerbForbidden(verb: string, words: readonly string[] = []): s
   return isFree || mayQuery ? null : allowanceWords({ kind: 'verb-not-allowed', verb }, limit);
 }
 
-const isAdvised = ([verb = '', ...words]: readonly string[]): boolean =>
-  whyVerbForbidden(verb, words) === null;
+function isLineAllowed(line: string): boolean {
+  const [verb = '', ...words] = line.split(' ');
+  return whyVerbForbidden(verb, words) === null;
+}
 
 /** Adapts a command's help entry to the current challenge by removing forbidden uses. Returns null if none are allowed. */
 export function advised(verb: NamedVerb): NamedVerb | null {
@@ -83,7 +89,7 @@ export function advised(verb: NamedVerb): NamedVerb | null {
   const rule = limit.rules[0]?.replace(/^mut:/, '');
   return {
     ...verb,
-    before: verb.before?.filter((line) => isAdvised(line.split(' '))) ?? [],
+    before: verb.before?.filter(isLineAllowed) ?? [],
     ...(query !== undefined && { usage: query, example: query, what }),
     // Untranslated: The example is a console line.
     ...(verb.word === 'mutate' && { example: `mutate ${rule} on` }),

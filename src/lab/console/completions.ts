@@ -13,7 +13,6 @@ import { requestWords } from '../../projections/topics/clients/request-words.ts'
 import { nodeName, series, shown } from '../../projections/state/format.ts';
 import { brokenWords } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
-import type { TrackedTxn } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import { readClientPrefix, withoutTools } from './console.ts';
 import { eventWords, expressionWords, fieldWords } from '../conditions/expression-words.ts';
@@ -158,16 +157,23 @@ const OPTIONS: Readonly<
   region: (world) =>
     Object.values(world.regions).map(({ region }) => ({
       text: `r${region.id}`,
-      means: regionMeans(world, region.id),
+      means: describeRegion(world, region.id),
     })),
   key: keyOptions,
-  duration: durationOptions,
+  duration: () => [
+    { text: '10ms', means: t('a short distance') },
+    { text: '50ms', means: t('a long distance') },
+    { text: '200ms', means: t('a fifth of a second') },
+    { text: '1s', means: t('one second') },
+    { text: '1500ms', means: t('about one election timeout') },
+    { text: '10s', means: t('ten seconds') },
+  ],
   share: () =>
     ['1%', '10%', '50%', '100%'].map((text) => ({ text, means: t('of the messages on a link') })),
   message: messageOptions,
   'message-kind': (world) => [
     { text: 'all', means: t('every message sent from now on') },
-    ...MESSAGE_KINDS.map((text) => ({ text, means: kindMeans(text) })),
+    ...MESSAGE_KINDS.map((text) => ({ text, means: describeKind(text) })),
     ...messageOptions(world),
   ],
   transaction: (world) =>
@@ -177,7 +183,7 @@ const OPTIONS: Readonly<
   rule: () =>
     (adviceLimit()?.rules ?? RULE_NAMES).map((text) => ({
       text: text.replace(/^mut:/, ''),
-      means: ruleMeans(text),
+      means: describeRule(text),
     })),
   setting: (world) =>
     (Object.keys(SETTINGS) as SettingName[]).map((text) => ({
@@ -195,7 +201,7 @@ const OPTIONS: Readonly<
   subject: (world) => [
     ...Object.values(world.nodes)
       .filter(({ kind }) => kind !== 'pd' || 'pd2' in world.nodes)
-      .map((node) => ({ text: node.id, means: nodeMeans(world, node) })),
+      .map((node) => ({ text: node.id, means: describeNode(world, node) })),
     ...keyOptions(world),
   ],
   expression: () => [
@@ -207,7 +213,7 @@ const OPTIONS: Readonly<
       .map(({ word, what }) => ({ text: word, means: what() })),
 };
 
-const ruleMeans = (rule: string): string =>
+const describeRule = (rule: string): string =>
   rule.startsWith('mut:') ? brokenWords(rule) : ruleWords(rule);
 
 const storeNodes = (world: World): NodeState[] =>
@@ -245,7 +251,7 @@ function nodesFor(
   // Do not offer `leader` if the line already contains that word, as in `transfer-leader`, where it would be pointless.
   const offersLeader = leader !== undefined && !before.includes('leader');
   return [
-    ...found.map((node) => ({ text: node.id, means: nodeMeans(world, node) })),
+    ...found.map((node) => ({ text: node.id, means: describeNode(world, node) })),
     ...(offersLeader
       ? [{ text: 'leader', means: t('{store}, the leader of r1', { store: nodeName(leader.id) }) }]
       : []),
@@ -267,7 +273,7 @@ const STATUS_WORDS: Readonly<Record<NodeState['status'], () => string>> = {
   destroyed: () => t('destroyed'),
 };
 
-function nodeMeans(world: World, { id, kind, status }: NodeState): string {
+function describeNode(world: World, { id, kind, status }: NodeState): string {
   const leads = Object.keys(world.regions)
     .filter((region) => status === 'up' && leaderOf(world, Number(region))?.store === id)
     .map((region) => `r${region}`);
@@ -276,7 +282,7 @@ function nodeMeans(world: World, { id, kind, status }: NodeState): string {
   return series([KIND_WORDS[kind](), STATUS_WORDS[status](), ...role]);
 }
 
-function regionMeans(world: World, id: RegionId): string {
+function describeRegion(world: World, id: RegionId): string {
   const leader = leaderOf(world, id);
   return leader === null
     ? t('Region without a leader')
@@ -316,27 +322,9 @@ function messageOptions(world: World): Completion[] {
     }));
 }
 
-const kindMeans = (kind: string): string =>
-  kind.startsWith('Msg')
-    ? t('a Raft message')
-    : kind.startsWith('raw-')
-      ? t('a client request')
-      : t('a request or a response');
-
-const txnOption = (txn: TrackedTxn): Completion => ({
-  text: txn.name,
-  means: t('of {client}', { client: txn.client }),
-});
-
-function durationOptions(): Completion[] {
-  return [
-    { text: '10ms', means: t('a short distance') },
-    { text: '50ms', means: t('a long distance') },
-    { text: '200ms', means: t('a fifth of a second') },
-    { text: '1s', means: t('one second') },
-    { text: '1500ms', means: t('about one election timeout') },
-    { text: '10s', means: t('ten seconds') },
-  ];
+function describeKind(kind: string): string {
+  if (kind.startsWith('Msg')) return t('a Raft message');
+  return kind.startsWith('raw-') ? t('a client request') : t('a request or a response');
 }
 
 /** Returns completions for the keys that need no quoting. */
@@ -345,7 +333,10 @@ const plainKeys: Completer = (world) =>
 
 /** Completions for each function's quoted argument. Other functions take an event name. */
 const QUOTED: Readonly<Record<string, Completer>> = {
-  txn: (world) => world.transactions.list.map(txnOption).toReversed(),
+  txn: (world) =>
+    world.transactions.list
+      .map(({ name, client }) => ({ text: name, means: t('of {client}', { client }) }))
+      .toReversed(),
   key: plainKeys,
   lock: plainKeys,
   versions: plainKeys,
@@ -356,13 +347,11 @@ function expressionAt(text: string, cursor: number, world: World): Completions {
   const [, call = '', name] = /(\w*)\(\s*'([^']*)$/.exec(text) ?? [];
   const [, target, field] = /(\w+\([^()]*\)(?:\.\w+)*)\.([a-z]*)$/i.exec(text) ?? [];
   const typed = name ?? field ?? /[a-z]*$/i.exec(text)?.[0] ?? '';
-  const words =
-    name !== undefined
-      ? (QUOTED[call]?.(world) ?? eventWords())
-      : target !== undefined
-        ? fieldWords(target, world)
-        : expressionWords(world);
-  const options = distinct(words)
+  const candidates = (): readonly Completion[] => {
+    if (name !== undefined) return QUOTED[call]?.(world) ?? eventWords();
+    return target === undefined ? expressionWords(world) : fieldWords(target, world);
+  };
+  const options = distinct(candidates())
     .filter((word) => matches(word.text, typed))
     .slice(0, OPTIONS_MAX);
   return { from: cursor - typed.length, to: cursor, options, open: true };

@@ -52,9 +52,8 @@ export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDI
       from: null,
       to: null,
     };
-  const read = readAsTyped(line, names);
-  const retry = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
-  const newest = retry.ok ? retry : toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
+  const read = withQuoteRetry(line, (text) => readAsTyped(text, names));
+  const newest = read.ok || toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
   const result = edition === FIRST_EDITION ? asFirstEdition(line, names, newest) : newest;
   if (result.ok || !looksLikeSchedule(line)) return result;
   const reason = t(
@@ -63,14 +62,19 @@ export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDI
   return { ...result, reason };
 }
 
-/** Parses a line with full-width characters. Retries with straight quotes, because CJK input methods also type curly ones. */
-function readInAnyWidth(line: string, names: ConsoleNames): LineRead {
-  const readFrom = (typed: string): LineRead =>
-    readFullWidth(typed, (text) => readAsTyped(text, names, { typed }));
-  const read = readFrom(line);
-  const retry = read.ok || !CURLY.test(line) ? read : readFrom(straightened(line));
+/** Parses a line, and retries with straight quotes if it fails and has curly ones. If both fail, returns the first error. */
+function withQuoteRetry(line: string, parse: (line: string) => LineRead): LineRead {
+  const read = parse(line);
+  if (read.ok || !CURLY.test(line)) return read;
+  const retry = parse(straightened(line));
   return retry.ok ? retry : read;
 }
+
+/** Parses a line with full-width characters. Retries with straight quotes, because CJK input methods also type curly ones. */
+const readInAnyWidth = (line: string, names: ConsoleNames): LineRead =>
+  withQuoteRetry(line, (typed) =>
+    readFullWidth(typed, (text) => readAsTyped(text, names, { typed })),
+  );
 
 /** Parses a line as engine version 1 did, so that old scripts keep their meaning. Falls back to `newest`. */
 function asFirstEdition(line: string, names: ConsoleNames, newest: LineRead): LineRead {
@@ -115,8 +119,8 @@ function readAsTyped(
   } catch (error) {
     if (!(error instanceof LineProblem)) throw error;
     const { message: reason, from, to } = error;
-    const [first, last] = [from, to].map((at) => (at === null ? null : typedAt(at)));
-    return { ok: false, kind: 'bad-line', reason, from: first ?? null, to: last ?? null };
+    const place = (at: number | null) => (at === null ? null : typedAt(at));
+    return { ok: false, kind: 'bad-line', reason, from: place(from), to: place(to) };
   }
 }
 
@@ -132,7 +136,10 @@ export function withBraces(line: string): { text: string; typedAt: (at: number) 
   const words = [...line.slice(from).matchAll(/\S+/g)];
   const wordAt = (back: number) => (words.length > back ? (words.at(-back)?.[0] ?? '') : '');
   const isSpaced = /^within$/i.test(wordAt(3)) && durationOf(`${wordAt(2)}${wordAt(1)}`) !== null;
-  const last = words.at(isSpaced ? -4 : /^within$/i.test(wordAt(2)) ? -3 : -1);
+  // Exclude a trailing timeout, which is two words in `within 5s` and three in `within 5 s`.
+  let timeoutWords = /^within$/i.test(wordAt(2)) ? 2 : 0;
+  if (isSpaced) timeoutWords = 3;
+  const last = words.at(-1 - timeoutWords);
   const to = from + (last === undefined ? 0 : last.index + last[0].length);
   return {
     text: `${line.slice(0, from)}{${line.slice(from, to)}}${line.slice(to)}`,

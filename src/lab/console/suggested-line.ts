@@ -57,21 +57,21 @@ const kindWords = (key: Bytes, kind: KeySpace): string =>
 const allKeysWords = (kind: KeySpace): string =>
   kind === 'raw' ? t('All keys here are raw.') : t('All keys here are transactional.');
 
-const otherThan = (space: KeySpace): KeySpace => (space === 'raw' ? 'txn' : 'raw');
+const otherSpace = (space: KeySpace): KeySpace => (space === 'raw' ? 'txn' : 'raw');
 
 /** Checks whether the key is missing from this key space (raw or transactional) but exists in the other. */
 const isInOtherSpace = (world: World, space: KeySpace, key: Bytes): boolean =>
-  kindOfKey(world, key) === otherThan(space) && valueIn(world, space, key) === null;
+  kindOfKey(world, key) === otherSpace(space) && valueIn(world, space, key) === null;
 
-const isEmptyKind = (world: World, space: KeySpace): boolean =>
-  !keySpacesOf(world)[space] && keySpacesOf(world)[otherThan(space)];
+const hasOnlyOtherKeys = (world: World, space: KeySpace): boolean =>
+  !keySpacesOf(world)[space] && keySpacesOf(world)[otherSpace(space)];
 
 function forSplit(world: World, space: KeySpace, key: Bytes): LineSuggestion | null {
-  const isEmpty = isEmptyKind(world, space);
+  const isEmpty = hasOnlyOtherKeys(world, space);
   if (!isEmpty && !isInOtherSpace(world, space, key)) return null;
   return {
     line: printTry({ type: 'split', key }),
-    reason: isEmpty ? allKeysWords(otherThan(space)) : kindWords(key, otherThan(space)),
+    reason: isEmpty ? allKeysWords(otherSpace(space)) : kindWords(key, otherSpace(space)),
     effect:
       space === 'raw'
         ? t('This border divides only raw keys.')
@@ -88,7 +88,7 @@ function forRequest(world: World, client: NodeId, request: ClientRequest): LineS
     return { line: tryLine, reason: t('First makes the sample keys transactional.') };
   const space = isRaw(request) && !isInTxn ? 'raw' : 'txn';
   if (request.type === 'scan' && space === 'raw' && !isRawOnly(request))
-    return isEmptyKind(world, space) && newKeyKind(world) === 'txn'
+    return hasOnlyOtherKeys(world, space) && newKeyKind(world) === 'txn'
       ? { line: tryLine, reason: allKeysWords('txn') }
       : null;
   const key = keysNamed(request).find((each) => isInOtherSpace(world, space, each));
@@ -96,7 +96,7 @@ function forRequest(world: World, client: NodeId, request: ClientRequest): LineS
   const effect = effectOf(request, space, shown(key));
   return {
     line: isInTxn ? null : lineFor(world, client, request),
-    reason: kindWords(key, otherThan(space)),
+    reason: kindWords(key, otherSpace(space)),
     ...(effect !== null && { effect }),
   };
 }

@@ -108,14 +108,14 @@ export class LabCore {
   /** The names and functions that conditions can use. */
   #cachedVocabulary: Vocabulary | null = null;
   /** Variables such as `$term` that expressions can use, in addition to the built-in names. */
-  readonly #bound: Record<string, () => Value> = {};
+  readonly #variables: Record<string, () => Value> = {};
   #validator = new CommandValidator();
   #supervisor: Supervisor | null = null;
   #conductor: Conductor | null = null;
-  /** The call in progress, which the next call waits for. */
-  #turn: Promise<unknown> = Promise.resolve();
-  #waiting = 0;
-  #cancelled = 0;
+  /** Settles when the most recently queued call ends. The next call waits for it. */
+  #lastCall: Promise<unknown> = Promise.resolve();
+  #queuedCalls = 0;
+  #cancelCount = 0;
 
   constructor(options: LabOptions, parts: () => typeof labParts) {
     const { loom, build, edition = NEWEST_EDITION } = options;
@@ -126,20 +126,18 @@ export class LabCore {
   }
 
   get #vocabulary(): Vocabulary {
-    return (this.#cachedVocabulary ??= this.#newVocabulary());
-  }
-
-  #newVocabulary(): Vocabulary {
+    if (this.#cachedVocabulary !== null) return this.#cachedVocabulary;
     const { world, journal, edition } = this;
     const now = (): Micros => {
       this.waits.wasClockRead = true;
       return this.conductor.now;
     };
     const builtIn = this.#parts().vocabularyOf({ world, journal, edition, now });
-    return {
-      names: Object.assign(this.#bound, builtIn.names),
+    this.#cachedVocabulary = {
+      names: Object.assign(this.#variables, builtIn.names),
       functions: Object.assign(builtIn.functions, this.#options.functions),
     };
+    return this.#cachedVocabulary;
   }
 
   /** The conductor's `onRecords` callback. It must receive every record, in order, from the first. */
@@ -199,16 +197,17 @@ export class LabCore {
 
   /** Runs calls one at a time. Anything else that advances the conductor (pacing, stepping) must use this too. */
   async serve<T>(work: () => Promise<T> | T): Promise<T> {
-    this.#waiting += 1;
-    const turn = this.#turn.then(work);
-    this.#turn = turn.catch(() => undefined);
+    this.#queuedCalls += 1;
+    const turn = this.#lastCall.then(work);
+    this.#lastCall = turn.catch(() => undefined);
     try {
       return await turn;
     } finally {
-      this.#waiting -= 1;
+      this.#queuedCalls -= 1;
     }
   }
 
+  /** Like `serve`, but the page gets the call's records in a single batch. */
   serveUnseen<T>(work: () => Promise<T>): Promise<T> {
     return this.serve(() => {
       this.isUnseen = true;
@@ -218,7 +217,7 @@ export class LabCore {
 
   /** Ends every pending wait. */
   cancel(): void {
-    this.#cancelled += 1;
+    this.#cancelCount += 1;
     this.waits.cancel();
     this.upstream?.wake();
   }
@@ -295,7 +294,7 @@ export class LabCore {
     const refusal = inLanguage(() => this.#refusalOf(command));
     if (refusal !== null) return lineRefused(refusal, this.now());
     // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.
-    const overLimit = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
+    const overLimit = this.edition === FIRST_EDITION ? this.#limitProblem(command) : null;
     const { refused } = this.world.pd;
     const before = this.journal.total;
     const issued = await this.conductor.give(command, { mark });
@@ -329,12 +328,13 @@ export class LabCore {
       this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
     if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
     const problem =
-      this.#validator.problem(command, this.conductor.commands) ?? this.#nothingHeld(command);
-    return problem ?? (this.edition === FIRST_EDITION ? null : this.#beyondLimit(command));
+      this.#validator.problem(command, this.conductor.commands) ??
+      this.#noHeldCommitProblem(command);
+    return problem ?? (this.edition === FIRST_EDITION ? null : this.#limitProblem(command));
   }
 
   /** Rejects `continue` if the client has no paused commit. The simulator cannot check this, and would record a no-op. */
-  #nothingHeld(command: Command): Refused | null {
+  #noHeldCommitProblem(command: Command): Refused | null {
     if (command.type !== 'continue-commit') return null;
     const { client } = command;
     const { clients, nodes, transactions } = this.world;
@@ -347,7 +347,7 @@ export class LabCore {
     return refuse(reason, 'no-held-commit');
   }
 
-  #beyondLimit(command: Command): Refused | null {
+  #limitProblem(command: Command): Refused | null {
     return limitProblem(command, Object.keys(this.world.regions).length);
   }
 
@@ -386,7 +386,7 @@ export class LabCore {
     // Do not inline `read`. V8 allocates closures that are assigned directly to a property in the old generation, where
     // this one would keep the whole lab alive.
     const read = (): Value => value;
-    this.#bound[name] = read;
+    this.#variables[name] = read;
   }
 
   /** Parses a condition for a caller that advances time itself. Returns an error message if it is invalid. */
@@ -409,7 +409,7 @@ export class LabCore {
 
   /** Reports whether the lab is idle. `hasOpenCalls` lets the caller account for calls that have not reached the lab yet. */
   idle(hasOpenCalls = false): IdleAnswer {
-    if (hasOpenCalls || this.#waiting > 0 || !this.waits.isEmpty)
+    if (hasOpenCalls || this.#queuedCalls > 0 || !this.waits.isEmpty)
       return {
         idle: false,
         why: t('A command is still running, or a condition is still waiting.'),
@@ -430,8 +430,11 @@ export class LabCore {
 
   /** Returns the progress and cancellation hooks for a replay that starts now. */
   watcher() {
-    const cancelled = this.#cancelled;
-    return { onProgress: this.#options.onLinking, isCanceled: () => this.#cancelled !== cancelled };
+    const cancelled = this.#cancelCount;
+    return {
+      onProgress: this.#options.onLinking,
+      isCanceled: () => this.#cancelCount !== cancelled,
+    };
   }
 
   /** Returns the state and records needed to draw figures (diagrams of the run). */

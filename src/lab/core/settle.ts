@@ -27,14 +27,19 @@ export function beginSettle<Answer>(
 ): StartedCall<Answer> {
   const limit = Math.min(lab.conductor.now + within, TIME_MAX);
   const repeats = (): boolean => lab.conductor.now < limit && !isDone();
-  const answer = (isCanceled: boolean): Answer =>
-    answerOf(isCanceled ? 'canceled' : isDone() ? 'done' : 'timed-out');
+  const answer = (isCanceled: boolean): Answer => {
+    if (isCanceled) return answerOf('canceled');
+    return answerOf(isDone() ? 'done' : 'timed-out');
+  };
   return repeats()
     ? { type: 'duration', micros: Math.min(POLL_INTERVAL, within), repeats, answer }
     : answered(answer(false));
 }
 
-/** Waits until the clients are idle; false on timeout. Call it inside `serve`, or on a mirror of a remote playground. */
+/**
+ * Waits until the clients are idle, and returns false on timeout. Call it inside `serve`, or on a mirror of a remote
+ * playground.
+ */
 export async function settleInTurn(
   lab: LabCore,
   within: Micros = WITHIN,

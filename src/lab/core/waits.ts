@@ -50,7 +50,7 @@ interface Pending {
 }
 
 /** The number of simulation inputs to process before yielding to other calls. */
-const SLICE = 256;
+const SLICE_INPUTS = 256;
 
 export class Waits {
   /** Whether an expression has read `now` since the conditions were last checked. */
@@ -63,7 +63,7 @@ export class Waits {
    */
   #lastParts: readonly Pending[] = [];
   /** The number of waits that have ended so far. */
-  #ended = 0;
+  #endedCount = 0;
   #isInSlice = false;
 
   constructor(lab: WaitingLab) {
@@ -109,8 +109,8 @@ export class Waits {
 
   /** Advances time until at least one wait has ended. */
   async move(): Promise<void> {
-    const ended = this.#ended;
-    const isWaiting = (): boolean => this.#ended === ended && !this.isEmpty;
+    const ended = this.#endedCount;
+    const isWaiting = (): boolean => this.#endedCount === ended && !this.isEmpty;
     const mayMove = (): boolean => {
       this.#startDurations();
       this.sweep();
@@ -119,7 +119,7 @@ export class Waits {
     try {
       while (isWaiting()) {
         const { upstream } = this.#lab;
-        if (upstream === null) await this.#lab.serve(async () => mayMove() && this.#slice());
+        if (upstream === null) await this.#lab.serve(async () => mayMove() && this.#runSlice());
         else if (mayMove()) await upstream.more();
       }
     } catch (error) {
@@ -138,7 +138,7 @@ export class Waits {
       else if (!pending.isCanceled) continue;
       else if ('goal' in wait) wait.goal.end('canceled', t('You stopped waiting.'));
       this.#pending.delete(pending);
-      this.#ended += 1;
+      this.#endedCount += 1;
       pending.end();
     }
   }
@@ -171,7 +171,7 @@ export class Waits {
     return now >= limit && (upstream !== null || (conductor.nextAt() ?? Infinity) > limit);
   }
 
-  async #slice(): Promise<void> {
+  async #runSlice(): Promise<void> {
     const { conductor } = this.#lab;
     const all = [...this.#pending];
     const limit = all.reduce((first, pending) => Math.min(first, pending.limit), Infinity);
@@ -184,13 +184,15 @@ export class Waits {
       if (step?.wait.type === 'step' && (conductor.nextAt() ?? 0) <= limit) {
         await step.wait.take();
         step.isTaken = true;
-      } else await (goals.length === 0 ? conductor.advance(limit) : this.#watch(goals, limit));
+      } else
+        await (goals.length === 0 ? conductor.advance(limit) : this.#runUntilGoal(goals, limit));
     } finally {
       this.#isInSlice = false;
     }
     this.sweep();
   }
 
+  /** Returns the batch request whose turn it is, and moves it to the back of the queue. */
   #nextPart(all: readonly Pending[]): Pending | null {
     const part = all.find(({ wait }) => wait.type === 'part');
     if (part === undefined) return null;
@@ -201,13 +203,13 @@ export class Waits {
   }
 
   /**
-   * Runs up to `SLICE` simulation inputs, checking the goals after each. Skips the check if the input wrote no record,
-   * unless a condition reads the clock.
+   * Runs up to `SLICE_INPUTS` simulation inputs, checking the goals after each. Skips the check if the input wrote no
+   * record, unless a condition reads the clock.
    */
-  async #watch(goals: readonly Goal[], limit: Micros): Promise<void> {
+  async #runUntilGoal(goals: readonly Goal[], limit: Micros): Promise<void> {
     const { conductor } = this.#lab;
     const { size } = this.#pending;
-    let left = SLICE;
+    let left = SLICE_INPUTS;
     let seen = -1;
     const isUnchanged = (): boolean => seen === conductor.records && !this.wasClockRead;
     const isSettled = (): boolean => {

@@ -27,27 +27,35 @@ import { newestSubject } from '../../projections/topics/trace/newest-subject.ts'
 import type { LabCore } from '../core/lab-core.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import { lineRefused } from '../verbs/refusals.ts';
-import type { LineAction, WhatIfChange } from '../verbs/verb.ts';
+import type { LineAction, QueryResult, WhatIfChange } from '../verbs/verb.ts';
 
 type Question = LineAction & {
   type: 'why' | 'trace' | 'traffic' | 'figure' | 'inside' | 'compare' | 'what-if';
 };
 
+/** Builds a query's answer from its text and, optionally, the same result in structured form. */
+const textAnswer = (lab: LabCore, text: string, result?: QueryResult): RunAnswer => ({
+  ok: true,
+  kind: 'text',
+  text,
+  ...(result && { look: result }),
+  at: lab.now(),
+});
+
 export async function runExplainAction(lab: LabCore, action: Question): Promise<RunAnswer> {
-  const at = lab.now();
   switch (action.type) {
     case 'why': {
       const subject = subjectIn(lab.world, action.subject);
       const query = queryOf(lab.world, lab.journal, lab.conductor.now);
       const answer = why({ ...query, firstEdition: lab.conductor.recording().edition }, subject);
-      return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
+      return textAnswer(lab, whyText(answer), { type: 'why', answer });
     }
     case 'trace':
       return trace(lab, action.subject);
     case 'traffic':
       return traffic(lab, action.seconds);
     case 'figure':
-      return { ok: true, kind: 'text', text: figureAnswer(lab, action), look: action, at };
+      return textAnswer(lab, figureAnswer(lab, action), action);
     case 'inside':
       return inside(lab, action);
     case 'compare':
@@ -65,12 +73,9 @@ function subjectIn(world: World, subject: WhySubject | null): WhySubject {
 }
 
 function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
-  const at = lab.now();
   const found = explainTrace(queryOf(lab.world, lab.journal, lab.conductor.now), subject);
-  if (found !== null) {
-    const look = { type: 'trace', subject, ...found } as const;
-    return { ok: true, kind: 'text', text: explainedTraceText(found), look, at };
-  }
+  if (found !== null)
+    return textAnswer(lab, explainedTraceText(found), { type: 'trace', subject, ...found });
   const text =
     subject.type === 'operation'
       ? t('Operation {op} is unknown. It never existed, or it is too old to be kept.', {
@@ -79,7 +84,7 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
       : t('Transaction {txn} is unknown. It never began, or it is too old to be kept.', {
           txn: subject.name,
         });
-  return { ok: true, kind: 'text', text, at };
+  return textAnswer(lab, text);
 }
 
 function traffic(lab: LabCore, seconds: number): RunAnswer {
@@ -89,8 +94,7 @@ function traffic(lab: LabCore, seconds: number): RunAnswer {
   const diagnosis = narrateBottleneck(world, bottleneck);
   const summary = diagnosis && paragraph([diagnosis.what, diagnosis.then]);
   const text = trafficText(world, measure, summary);
-  const look = { type: 'traffic', measure, bottleneck } as const;
-  return { ok: true, kind: 'text', text, look, at: lab.now() };
+  return textAnswer(lab, text, { type: 'traffic', measure, bottleneck });
 }
 
 function figureAnswer(lab: LabCore, { name, region }: LineAction & { type: 'figure' }): string {
@@ -103,14 +107,13 @@ async function inside(lab: LabCore, action: LineAction & { type: 'inside' }): Pr
   const hosted = mapRegions(world).find(({ id }) => world.replicas[action.store]?.[id]);
   const result = { ...action, region: action.region ?? hosted?.id ?? 1 };
   const text = insideText(insideOf(world, await lookInside(lab, result)));
-  return { ok: true, kind: 'text', text, look: result, at: lab.now() };
+  return textAnswer(lab, text, result);
 }
 
 async function compare(lab: LabCore, transfer: TransferToCompare): Promise<RunAnswer> {
   const comparison = await compareTransfer(lab.world.settings, transfer);
   if (typeof comparison === 'string') return lab.refuse('cannot-compare', comparison);
-  const result = { type: 'comparison', comparison } as const;
-  return { ok: true, kind: 'text', text: comparisonText(comparison), look: result, at: lab.now() };
+  return textAnswer(lab, comparisonText(comparison), { type: 'comparison', comparison });
 }
 
 async function whatIf(lab: LabCore, change: WhatIfChange | null): Promise<RunAnswer> {
@@ -121,6 +124,5 @@ async function whatIf(lab: LabCore, change: WhatIfChange | null): Promise<RunAns
     ),
   );
   if (answer === null) return lab.refuse('canceled', t('You stopped waiting for the comparison.'));
-  if (!answer.ok) return lineRefused(answer, lab.now());
-  return { ok: true, kind: 'text', text: answer.text, at: lab.now() };
+  return answer.ok ? textAnswer(lab, answer.text) : lineRefused(answer, lab.now());
 }

@@ -56,9 +56,9 @@ export function decodeText(bytes: Uint8Array): DecodedText {
 /** Normalizes line endings, and strips a byte order mark, a DOS Ctrl-Z, and the Markdown fence that chat apps add. */
 export function normalizeLines(text: string): string {
   const lines = text.replace(/^\uFEFF+/, '').replace(/\r\r?\n|\r/g, '\n');
-  const whole = lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
+  const content = lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
   // Leave an empty line in place of the opening fence, so that line numbers in errors still match the file.
-  return /^```[\w-]*(\n[^]*\n)```\s*$/.exec(whole)?.[1] ?? whole;
+  return /^```[\w-]*(\n[^]*\n)```\s*$/.exec(content)?.[1] ?? content;
 }
 
 /** Decodes bytes, or returns null if they are invalid in this encoding or the runtime does not support it. */
@@ -71,16 +71,17 @@ export function decodeAs(encoding: string, bytes: Uint8Array, fatal = true): str
 }
 
 function unicodeOf(bytes: Uint8Array): string | null {
-  const begins = (...bom: number[]) => bom.every((byte, i) => bytes[i] === byte);
-  // Without a byte order mark, the zero bytes in ASCII characters reveal the width and byte order.
+  const startsWithBom = (...bom: number[]) => bom.every((byte, i) => bytes[i] === byte);
+  // Without a byte order mark, the zero bytes in ASCII characters reveal the width and byte order. The flags `a` to `d`
+  // say whether zeros are common at each position in a group of four bytes.
   const head = bytes.subarray(0, 4096);
   const [a, b, c, d] = [0, 1, 2, 3].map(
     (place) => head.filter((byte, i) => i % 4 === place && byte === 0).length > head.length / 10,
   );
-  if (begins(0xff, 0xfe, 0, 0) || (!a && c && d)) return utf32(bytes, true);
-  if (begins(0, 0, 0xfe, 0xff) || (a && b && !d)) return utf32(bytes, false);
-  if (begins(0xff, 0xfe) || (b && d && !a)) return decodeAs('utf-16le', bytes, false);
-  if (begins(0xfe, 0xff) || (a && c && !b)) return decodeAs('utf-16be', bytes, false);
+  if (startsWithBom(0xff, 0xfe, 0, 0) || (!a && c && d)) return utf32(bytes, true);
+  if (startsWithBom(0, 0, 0xfe, 0xff) || (a && b && !d)) return utf32(bytes, false);
+  if (startsWithBom(0xff, 0xfe) || (b && d && !a)) return decodeAs('utf-16le', bytes, false);
+  if (startsWithBom(0xfe, 0xff) || (a && c && !b)) return decodeAs('utf-16be', bytes, false);
   return decodeAs('utf-8', bytes);
 }
 

@@ -72,13 +72,13 @@ type ChooseRows = (
   rows: readonly NumberedHistory[],
 ) => Read<{ readonly left: NumberedHistory; readonly entered: NumberedHistory }>;
 
-const missing = (number: number): Refused =>
+const noSuchHistory = (number: number): Refused =>
   refuse(
     t('There is no history {number}. List them with: histories', { number }),
     'no-such-history',
   );
 
-const damaged = (problem: string): Refused =>
+const damagedHistory = (problem: string): Refused =>
   refuse(paragraph([t('This history is damaged.'), problem]), 'damaged-data');
 
 export class Histories<D extends HistoryDraft = HistoryDraft> {
@@ -211,13 +211,13 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         'other-cluster',
       );
     const drafted = await this.#host.draft({ recording });
-    return drafted.ok ? this.branch(drafted.draft, { from, ...named(name) }) : drafted;
+    return drafted.ok ? this.branch(drafted.draft, { from, ...nameField(name) }) : drafted;
   }
 
   /** Switches to a stored history, and continues from its end. */
   async open(number: number): Promise<Read<Switched>> {
     const found = (await this.list()).find((history) => history.number === number);
-    if (found === undefined) return missing(number);
+    if (found === undefined) return noSuchHistory(number);
     if (found.live) return { ok: true, history: found, left: found, dropped: [] };
     if (found.kind === 'original')
       return refuse(
@@ -230,7 +230,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     return this.#enter(drafted.draft, (live, rows) => {
       // Look the row up again, because another tab may have deleted this history or its parent during the replay.
       const row = rows.find(({ key }) => key === found.key);
-      if (row === undefined) return missing(number);
+      if (row === undefined) return noSuchHistory(number);
       const { undone: _undone, ...entered } = row;
       return { ok: true, left: live, entered };
     });
@@ -259,7 +259,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       const { number, name, from, line, ...rest } = live;
       const undone = clipped(commands.map((each) => printCommand(each)).join('; '), LINE_MAX);
       const identity = {
-        ...named(name ?? ''),
+        ...nameField(name ?? ''),
         ...(from !== undefined && { from }),
         ...(line !== undefined && line !== undone && { line }),
       };
@@ -277,10 +277,10 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       const rows = await fixNumbers(storage);
       const live = liveRow(this.#host, rows);
       const found = [live, ...rows].find((row) => row.number === number);
-      if (found === undefined) return missing(number);
+      if (found === undefined) return noSuchHistory(number);
       const { name: _name, undone: _undone, ...row } = found;
-      if (found === live) await this.#storeLive(storage, { ...row, ...named(name) });
-      else await storage.put({ ...row, ...named(name) });
+      if (found === live) await this.#storeLive(storage, { ...row, ...nameField(name) });
+      else await storage.put({ ...row, ...nameField(name) });
       return { ok: true };
     });
   }
@@ -291,7 +291,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       const live = liveRow(this.#host, rows);
       if (live.number === number) return historyIsLive();
       const found = rows.find((row) => row.number === number);
-      if (found === undefined) return missing(number);
+      if (found === undefined) return noSuchHistory(number);
       // Store the live history first if it has no row yet, so that the deletion cannot change its number.
       if (!rows.some(({ key }) => key === live.key)) await this.#storeLive(storage, live);
       await removeFrom(storage, found.key);
@@ -304,16 +304,16 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     number: number,
   ): Promise<Read<{ readonly recording: Recording; readonly hash: string | null }>> {
     const found = (await this.list()).find((history) => history.number === number);
-    if (found === undefined) return missing(number);
+    if (found === undefined) return noSuchHistory(number);
     const conductor = this.#host.conductor();
     if (found.live) return { ok: true, recording: conductor.recording(), hash: conductor.hash() };
-    if (found.kind === 'unreadable') return damaged(found.problem);
+    if (found.kind === 'unreadable') return damagedHistory(found.problem);
     const read = await this.#host.historyStore('read', (storage) =>
       recordingOn(storage, found.key),
     );
     return read.ok
       ? { ok: true, recording: read.recording, hash: found.hash ?? null }
-      : damaged(read.reason);
+      : damagedHistory(read.reason);
   }
 
   /** Executes a history-related console command and returns its output. */
@@ -347,7 +347,7 @@ const LINE_MAX = 60;
 /** Formats a command as a console line, truncated to fit in a list. */
 export const shortLine = (command: Command): string => clipped(printCommand(command), LINE_MAX);
 
-const named = (name: string): { name?: string } =>
+const nameField = (name: string): { name?: string } =>
   name.trim() === '' ? {} : { name: name.trim().slice(0, HISTORY_NAME_MAX) };
 
 const withText = <T>(done: Read<T>, words: (value: T) => string): Read<{ readonly text: string }> =>

@@ -135,31 +135,36 @@ export async function recordingOn(
 ): Promise<Read<{ readonly recording: Recording }>> {
   const rows = new Map((await storage.rows()).map((row) => [row.key, row]));
   let parent = rows.get(key)?.parent;
-  let whole = await readSegment(storage, key);
-  while (parent !== undefined && whole !== null) {
+  let assembled = await readSegment(storage, key);
+  while (parent !== undefined && assembled !== null) {
     const row = rows.get(parent.key);
     // Remove each visited row, so that a cycle in damaged data cannot cause an infinite loop.
     rows.delete(parent.key);
     const segment = row === undefined ? null : await readSegment(storage, row.key);
-    const above = row?.parent?.commands ?? 0;
-    whole = segment === null ? null : joined(segment, parent.commands - above, whole);
-    parent = row?.parent && { key: row.parent.key, commands: Math.min(above, parent.commands) };
+    const inherited = row?.parent?.commands ?? 0;
+    assembled = segment === null ? null : joined(segment, parent.commands - inherited, assembled);
+    parent = row?.parent && { key: row.parent.key, commands: Math.min(inherited, parent.commands) };
   }
-  return whole === null
+  return assembled === null
     ? refuse(t('Its stored commands cannot be read.'), 'damaged-data')
-    : readRecording(whole);
+    : readRecording(assembled);
 }
 
 /** Deletes a history, after copying its commands into the branches that inherit them. */
 export async function removeFrom(storage: HistoryStorage, key: string): Promise<void> {
   const rows = await fixNumbers(storage);
-  const above = rows.find((row) => row.key === key)?.parent;
+  const grandparent = rows.find((row) => row.key === key)?.parent;
   const removed = await readSegment(storage, key);
   for (const { parent, ...child } of rows) {
     const segment = parent?.key === key ? await readSegment(storage, child.key) : null;
     if (parent === undefined || segment === null || removed === null) continue;
-    const text = JSON.stringify(joined(removed, parent.commands - (above?.commands ?? 0), segment));
-    const next = above && { key: above.key, commands: Math.min(above.commands, parent.commands) };
+    const text = JSON.stringify(
+      joined(removed, parent.commands - (grandparent?.commands ?? 0), segment),
+    );
+    const next = grandparent && {
+      key: grandparent.key,
+      commands: Math.min(grandparent.commands, parent.commands),
+    };
     await storage.put({ ...child, ...(next && { parent: next }) }, text);
   }
   await storage.delete(key);

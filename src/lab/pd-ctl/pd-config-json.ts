@@ -57,11 +57,11 @@ export function configJson(
   part: 'replication' | 'schedule' | null,
   notation: PdNotation = CONSOLE_NOTATION,
 ): string {
-  const schedule = section(world, 'schedule.', notation);
-  if (part === 'replication') return print(replication(world, notation));
-  return print(
-    part === 'schedule' ? schedule : { replication: replication(world, notation), schedule },
-  );
+  const sections = {
+    replication: replication(world, notation),
+    schedule: section(world, 'schedule.', notation),
+  };
+  return print(part === null ? sections : sections[part]);
 }
 
 const ruleJson = ({ role, count, constraints }: PlacementRule) => ({

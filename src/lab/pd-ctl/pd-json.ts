@@ -28,9 +28,9 @@ const peerJson = ({ id, storeId, role }: Peer) => ({
 });
 
 function regionJson({ pd }: World, id: RegionId, notation: PdNotation) {
-  const known = pd.regions[id];
-  if (known === undefined) return null;
-  const { region, leader } = known;
+  const pdRegion = pd.regions[id];
+  if (pdRegion === undefined) return null;
+  const { region, leader } = pdRegion;
   const flow = pd.flow[id];
   const { pending = [], down = [] } = flow ?? {};
   const peersOn = (stores: readonly StoreId[]) =>
@@ -111,49 +111,42 @@ export function storesJson(
 
 /** Prints each store's write and read rates per second. */
 export function hotStoresJson(world: World): string {
-  const rates = (name: (typeof RATES)[number][1]) =>
+  const rates = (name: keyof ReturnType<typeof storeFlow>) =>
     Object.fromEntries(
       Object.values(world.pd.stores).map(({ id }) => [id, storeFlow(world, id)[name]]),
     );
-  return print(Object.fromEntries(RATES.map(([word, name]) => [word, rates(name)])));
+  return print({
+    'bytes-write-rate': rates('writtenBytesRate'),
+    'bytes-read-rate': rates('readBytesRate'),
+    'keys-write-rate': rates('writtenKeysRate'),
+    'keys-read-rate': rates('readKeysRate'),
+  });
 }
-
-const RATES = [
-  ['bytes-write-rate', 'writtenBytesRate'],
-  ['bytes-read-rate', 'readBytesRate'],
-  ['keys-write-rate', 'writtenKeysRate'],
-  ['keys-read-rate', 'readKeysRate'],
-] as const;
 
 export function hotJson(
   world: World,
   { kind, stores }: { readonly kind: FlowKind; readonly stores: readonly StoreId[] },
 ): string {
   const hot = hotRegions(world, kind);
+  const statsOf = (store: StoreId, isOn: (region: RegionId, store: StoreId) => boolean) => {
+    const statistics = hot
+      .filter(({ region }) => isOn(region, store))
+      .map(({ region }) => {
+        const { bytes, keys } = replicaLoad(world, region, store, kind);
+        return { store_id: store, region_id: region, flow_bytes: bytes, flow_keys: keys };
+      });
+    return {
+      total_flow_bytes: statistics.reduce((sum, each) => sum + each.flow_bytes, 0),
+      total_flow_keys: statistics.reduce((sum, each) => sum + each.flow_keys, 0),
+      regions_count: statistics.length,
+      statistics,
+    };
+  };
   const byStore = (isOn: (region: RegionId, store: StoreId) => boolean) =>
     Object.fromEntries(
       Object.values(world.pd.stores)
         .filter(({ id }) => stores.length === 0 || stores.includes(id))
-        .map(({ id: store }) => {
-          const loads = hot
-            .filter(({ region }) => isOn(region, store))
-            .map(({ region }) => ({ region, ...replicaLoad(world, region, store, kind) }));
-          const statistics = loads.map(({ region, bytes, keys }) => ({
-            store_id: store,
-            region_id: region,
-            flow_bytes: bytes,
-            flow_keys: keys,
-          }));
-          return [
-            store,
-            {
-              total_flow_bytes: loads.reduce((sum, { bytes }) => sum + bytes, 0),
-              total_flow_keys: loads.reduce((sum, { keys }) => sum + keys, 0),
-              regions_count: loads.length,
-              statistics,
-            },
-          ];
-        }),
+        .map(({ id }) => [id, statsOf(id, isOn)]),
     );
   const peers = (id: RegionId) => world.pd.regions[id]?.region.peers ?? [];
   return print({

@@ -3,7 +3,7 @@
 // Untranslated file: it imitates pd-ctl's own output.
 
 import { byType, type ByType } from '../../base/by-type.ts';
-import type { Micros, RegionId, StoreId } from '../../tikv/ids.ts';
+import type { RegionId, StoreId } from '../../tikv/ids.ts';
 import { mergeStepOf } from '../../tikv/pd/operator.ts';
 import type { OperatorStatus, OperatorStep, PeerAt } from '../../tikv/pd/operator-types.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
@@ -88,9 +88,7 @@ export const operatorHistoryJson = ({ pd }: World): string =>
   print(
     pd.ended.map((ended) => {
       const at = ended.endedAt ?? ended.createdAt;
-      const took = seconds(at - (ended.startedAt ?? at));
+      const took = `${Math.floor((at - (ended.startedAt ?? at)) / 1000) / 1000}s`;
       return `${operatorText(ended)} (finishAt:${clock(at)}, duration:${took})`;
     }),
   );
-
-const seconds = (time: Micros): string => `${Math.floor(time / 1000) / 1000}s`;

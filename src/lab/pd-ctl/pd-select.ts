@@ -6,17 +6,21 @@ import type { RegionId, StoreId } from '../../tikv/ids.ts';
 import type { RegionFlow } from '../../tikv/pd/event.ts';
 import { isHotFor, leaderReads } from '../../tikv/pd/flow.ts';
 import type { FlowKind, FlowLoad } from '../../tikv/pd/hot-cache.ts';
-import { peerOn } from '../../tikv/raftstore/region.ts';
+import { peerOn, type Region } from '../../tikv/raftstore/region.ts';
 import type { OperatorState, PdState } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 
 type PdRegion = PdState['regions'][RegionId];
 export type RegionSelector = (world: World) => RegionId[];
 
-const byKey = ({ pd }: World): PdRegion[] =>
+const regionsInKeyOrder = ({ pd }: World): PdRegion[] =>
   Object.values(pd.regions).toSorted((a, b) => (a.region.startKey < b.region.startKey ? -1 : 1));
 
-const idsOf = (known: readonly PdRegion[]): RegionId[] => known.map(({ region }) => region.id);
+const idsOf = (regions: readonly PdRegion[]): RegionId[] => regions.map(({ region }) => region.id);
+
+/** Returns the IDs of the Regions that pass a test, in key order. */
+const idsWhere = (world: World, test: (region: PdRegion) => boolean): RegionId[] =>
+  idsOf(regionsInKeyOrder(world).filter(test));
 
 const SCORES = {
   topwrite: (_: PdRegion, flow?: RegionFlow) => flow?.writtenBytesRate ?? 0,
@@ -31,48 +35,41 @@ export const TOPS = Object.keys(SCORES) as Top[];
 
 export const topRegions =
   (top: Top, limit: number): RegionSelector =>
-  (world) =>
-    idsOf(
-      byKey(world)
-        .map((known) => ({ known, score: SCORES[top](known, world.pd.flow[known.region.id]) }))
-        .toSorted((a, b) => b.score - a.score)
-        .slice(0, limit)
-        .map(({ known }) => known),
-    );
+  (world) => {
+    const score = (each: PdRegion) => SCORES[top](each, world.pd.flow[each.region.id]);
+    return idsOf(regionsInKeyOrder(world).toSorted((a, b) => score(b) - score(a))).slice(0, limit);
+  };
 
 const CHECKS = {
-  'miss-peer': ({ region }: PdRegion, { pd }: World) => region.peers.length < (pd.maxReplicas ?? 0),
-  'extra-peer': ({ region }: PdRegion, { pd }: World) =>
-    region.peers.length > (pd.maxReplicas ?? region.peers.length),
-  'down-peer': ({ region }: PdRegion, { pd }: World) => (pd.flow[region.id]?.down.length ?? 0) > 0,
-  'pending-peer': ({ region }: PdRegion, { pd }: World) =>
-    (pd.flow[region.id]?.pending.length ?? 0) > 0,
-  'learner-peer': ({ region }: PdRegion) => region.peers.some(({ role }) => role === 'Learner'),
-  'offline-peer': ({ region }: PdRegion, { pd }: World) =>
-    region.peers.some(({ storeId }) => pd.stores[storeId]?.state === 'Offline'),
-  'oversized-region': ({ region }: PdRegion, { pd, settings }: World) => {
-    const { approximateSize = 0, approximateKeys = 0 } = pd.flow[region.id] ?? {};
+  'miss-peer': ({ peers }, { pd }) => peers.length < (pd.maxReplicas ?? 0),
+  'extra-peer': ({ peers }, { pd }) => peers.length > (pd.maxReplicas ?? peers.length),
+  'down-peer': ({ id }, { pd }) => (pd.flow[id]?.down.length ?? 0) > 0,
+  'pending-peer': ({ id }, { pd }) => (pd.flow[id]?.pending.length ?? 0) > 0,
+  'learner-peer': ({ peers }) => peers.some(({ role }) => role === 'Learner'),
+  'offline-peer': ({ peers }, { pd }) =>
+    peers.some(({ storeId }) => pd.stores[storeId]?.state === 'Offline'),
+  'oversized-region': ({ id }, { pd, settings }) => {
+    const { approximateSize = 0, approximateKeys = 0 } = pd.flow[id] ?? {};
     return (
       approximateSize >= settings['coprocessor.region-max-size'] ||
       approximateKeys >= settings['coprocessor.region-max-keys']
     );
   },
-  'empty-region': ({ region }: PdRegion, { pd }: World) =>
-    (pd.flow[region.id]?.approximateSize ?? 0) <= 1,
-} as const;
+  'empty-region': ({ id }, { pd }) => (pd.flow[id]?.approximateSize ?? 0) <= 1,
+} satisfies Record<string, (region: Region, world: World) => boolean>;
 type Check = keyof typeof CHECKS;
 export const CHECK_WORDS = Object.keys(CHECKS) as Check[];
 
 export const checkedRegions =
   (check: Check): RegionSelector =>
   (world) =>
-    idsOf(byKey(world).filter((known) => CHECKS[check](known, world)));
+    idsWhere(world, ({ region }) => CHECKS[check](region, world));
 
 /** Selects the Regions just before and after this one. */
 export const siblings =
   (id: RegionId): RegionSelector =>
   (world) => {
-    const all = idsOf(byKey(world));
+    const all = idsOf(regionsInKeyOrder(world));
     const at = all.indexOf(id);
     return all.filter((_, i) => i === at - 1 || i === at + 1);
   };
@@ -81,19 +78,16 @@ export const siblings =
 export const regionsBetween =
   (from: Bytes, to: Bytes, limit: number): RegionSelector =>
   (world) =>
-    idsOf(
-      byKey(world).filter(
-        ({ region }) =>
-          (region.endKey === '' || region.endKey > from) && (to === '' || region.startKey < to),
-      ),
+    idsWhere(
+      world,
+      ({ region }) =>
+        (region.endKey === '' || region.endKey > from) && (to === '' || region.startKey < to),
     ).slice(0, limit);
 
 export const regionsOnStore =
   (store: StoreId): RegionSelector =>
   (world) =>
-    idsOf(
-      byKey(world).filter(({ region }) => region.peers.some(({ storeId }) => storeId === store)),
-    );
+    idsWhere(world, ({ region }) => region.peers.some(({ storeId }) => storeId === store));
 
 /** Returns the stores in the given state (in lowercase), or all except tombstones if it is null. */
 export const storesIn = ({ pd }: World, wanted: string | null): StoreId[] =>

@@ -58,7 +58,7 @@ function storeLine({ pd }: World, id: StoreId): string {
   const store = pd.stores[id];
   if (store === undefined) return '';
   const stats = pd.stats[id];
-  const waits = storesAwaitingSpace(pd).find(({ store: each }) => each.id === id);
+  const awaitingSpace = storesAwaitingSpace(pd).find(({ store: each }) => each.id === id);
   const { regions, leaders } = storeCounts(pd, id);
   const summary = details(
     `${storeNode(id)} ${store.state}`,
@@ -72,7 +72,10 @@ function storeLine({ pd }: World, id: StoreId): string {
     stats?.slowScore === undefined ? null : t('slow score {score}', { score: stats.slowScore }),
   );
   const labels = store.labels.map(({ key, value }) => `${key}=${value}`);
-  return row([summary, ...labels].join(' '), waits === undefined ? null : noSpaceWords(waits));
+  return row(
+    [summary, ...labels].join(' '),
+    awaitingSpace === undefined ? null : noSpaceWords(awaitingSpace),
+  );
 }
 
 export const regionText = (world: World, id: RegionId): string =>
@@ -208,9 +211,9 @@ export function schedulersText(world: World, onlyPaused: boolean): string {
   return schedulers
     .map(({ name, pausedUntil, stores }) => {
       const scheduler = stores.length === 0 ? name : `${name} ${series(stores.map(storeNode))}`;
-      const rest = pausedUntil === null ? 0 : pausedUntil - world.at;
-      return rest > 0
-        ? t('{scheduler}, paused for {time}', { scheduler, time: duration(rest) })
+      const remaining = pausedUntil === null ? 0 : pausedUntil - world.at;
+      return remaining > 0
+        ? t('{scheduler}, paused for {time}', { scheduler, time: duration(remaining) })
         : scheduler;
     })
     .join('\n');

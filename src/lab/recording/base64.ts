@@ -6,9 +6,10 @@ const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_
 export function base64UrlOf(bytes: Uint8Array): string {
   let out = '';
   for (let at = 0; at < bytes.length; at += 3) {
-    const [a = 0, b, c] = bytes.subarray(at, at + 3);
-    const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0);
-    const digits = b === undefined ? 2 : c === undefined ? 3 : 4;
+    const group = bytes.subarray(at, at + 3);
+    const [a = 0, b = 0, c = 0] = group;
+    const bits = (a << 16) | (b << 8) | c;
+    const digits = group.length + 1;
     for (let digit = 0; digit < digits; digit++)
       out += DIGITS[(bits >>> (18 - 6 * digit)) & 63] ?? '';
   }

@@ -7,7 +7,6 @@ import { clock } from '../../projections/state/format.ts';
 import type { DroppedCommand, RebaseCheck } from '../../sim/rebase.ts';
 import { printCommand } from '../commands/print-command.ts';
 
-/** Describes how a replay differs from the recorded run. */
 export interface Divergence {
   /** The hash stated in the file or link, or null if there is none. */
   readonly stated: string | null;

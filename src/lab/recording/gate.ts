@@ -26,15 +26,12 @@ export class CommandValidator {
     if (!checked.ok) return refuse(fieldWords(checked.problem), 'bad-command');
     for (; this.#count < recorded.length; this.#count += 1)
       this.#characters += JSON.stringify(recorded[this.#count]).length;
-    return this.#characters + JSON.stringify(command).length <= RECORDING_SIZE_MAX
-      ? null
-      : refuse(
-          t(
-            'This cluster’s recording is full: its commands can have at most {most, number} characters. Save the recording if you need it, and continue in a new cluster.',
-            { most: RECORDING_SIZE_MAX },
-          ),
-          'recording-full',
-        );
+    if (this.#characters + JSON.stringify(command).length <= RECORDING_SIZE_MAX) return null;
+    const reason = t(
+      'This cluster’s recording is full: its commands can have at most {most, number} characters. Save the recording if you need it, and continue in a new cluster.',
+      { most: RECORDING_SIZE_MAX },
+    );
+    return refuse(reason, 'recording-full');
   }
 }
 
@@ -45,15 +42,13 @@ export function limitProblem(command: Command, regions: number): Refused | null 
       t('A key can have at most {most, number} bytes. Use a shorter one.', { most: KEY_BYTES_MAX }),
       'key-too-long',
     );
-  return regions >= SPLIT_REGIONS_MAX && JSON.stringify(command).includes('"type":"split')
-    ? refuse(
-        t(
-          'This cluster has reached the limit of {most, number} Regions. Continue in a new cluster.',
-          { most: SPLIT_REGIONS_MAX },
-        ),
-        'too-many-regions',
-      )
-    : null;
+  if (regions < SPLIT_REGIONS_MAX || !JSON.stringify(command).includes('"type":"split'))
+    return null;
+  const reason = t(
+    'This cluster has reached the limit of {most, number} Regions. Continue in a new cluster.',
+    { most: SPLIT_REGIONS_MAX },
+  );
+  return refuse(reason, 'too-many-regions');
 }
 
 const KEY_FIELDS: ReadonlySet<string> = new Set(['key', 'keys', 'from', 'to']);

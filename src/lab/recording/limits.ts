@@ -23,7 +23,6 @@ export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null 
 
 /** The maximum number of histories per cluster, including the live one and undone ones. */
 export const HISTORIES_MAX = 200;
-/** The maximum length of a history's name. */
 export const HISTORY_NAME_MAX = 80;
 
 /** The maximum number of files and folders in an archive. Their total unpacked size counts against `FILE_BYTES_MAX`. */

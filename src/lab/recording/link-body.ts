@@ -3,7 +3,7 @@
 //
 //   1.<canonical JSON, deflated, base64url>.<checksum>
 
-import { deflateSync, inflateSync } from 'fflate';
+import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { bytesOf, textOf } from '../../base/bytes.ts';
 import { digestOf } from '../../base/hash.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -16,9 +16,11 @@ const FORMAT = 1;
 export const LINK_LENGTH_MAX = 200_000;
 /** The maximum length of a link's JSON. Loom refuses to create or open a longer one. */
 export const JSON_MAX = 8_000_000;
+/** Makes fflate convert each character to one byte and back, as in a `Bytes` string. */
+const LATIN1 = true;
 
 export function writeBody(json: string): string {
-  const packed = deflateSync(unitsOf(bytesOf(json)), { level: 9 });
+  const packed = deflateSync(strToU8(bytesOf(json), LATIN1), { level: 9 });
   const body = `${FORMAT}.${base64UrlOf(packed)}`;
   return `${body}.${checksum(body)}`;
 }
@@ -98,7 +100,7 @@ function contentOf(payload: string): unknown {
   if (packed === null) return null;
   try {
     const units = inflateSync(packed, { out: new Uint8Array(JSON_MAX) });
-    return JSON.parse(textOf(textOfUnits(units)));
+    return JSON.parse(textOf(strFromU8(units, LATIN1)));
   } catch {
     return null;
   }
@@ -110,19 +112,3 @@ export const isCompleteBody = (body: string): boolean =>
 
 /** Returns eight hexadecimal digits. */
 const checksum = (text: string): string => digestOf(text).slice(0, 8);
-
-// ---- bytes ---------------------------------------------------------------------------------------------------
-
-function unitsOf(bytes: string): Uint8Array {
-  const units = new Uint8Array(bytes.length);
-  for (let at = 0; at < units.length; at++) units[at] = bytes.charCodeAt(at);
-  return units;
-}
-
-function textOfUnits(units: Uint8Array): string {
-  let text = '';
-  const chunkSize = 8192;
-  for (let at = 0; at < units.length; at += chunkSize)
-    text += String.fromCharCode(...units.subarray(at, at + chunkSize));
-  return text;
-}

@@ -17,7 +17,6 @@ import {
   type Read,
 } from './recording-format.ts';
 
-/** The contents of a link. */
 export interface LinkedMoment {
   readonly recording: Recording;
   /** The journal hash at the end of the recording, as computed by the build that made the link. */
@@ -43,20 +42,22 @@ export function writeLink(
   most = SHARED_LINK_MAX,
 ): LinkMade {
   const json = canonicalJson({ build, hash, recording });
-  if (json.length > JSON_MAX) {
-    const reason = t(
-      'This history is too long for a link. Save the recording as a file and send that.',
+  const tooLong = (reason: string): LinkMade => ({
+    ...refuse(reason, 'link-too-long'),
+    recording: writeRecording(recording, hash),
+  });
+  if (json.length > JSON_MAX)
+    return tooLong(
+      t('This history is too long for a link. Save the recording as a file and send that.'),
     );
-    return { ok: false, kind: 'link-too-long', reason, recording: writeRecording(recording, hash) };
-  }
   const fragment = `${MARK}${writeBody(json)}`;
-  if (fragment.length > most) {
-    const reason = t(
-      'This link would have {length} characters, and many programs cut off links longer than {most}. Save the recording as a file and send that.',
-      { length: fragment.length, most },
+  if (fragment.length > most)
+    return tooLong(
+      t(
+        'This link would have {length} characters, and many programs cut off links longer than {most}. Save the recording as a file and send that.',
+        { length: fragment.length, most },
+      ),
     );
-    return { ok: false, kind: 'link-too-long', reason, recording: writeRecording(recording, hash) };
-  }
   return { ok: true, fragment, at: recording.end?.at ?? 0 };
 }
 
@@ -64,13 +65,9 @@ export function writeLink(
 export function readLink(link: string): LinkRead {
   // Look for `#m=` first, because the query string may also contain `m=`.
   const at = link.includes('#') ? link.indexOf('#m=') + 1 : link.indexOf('m=');
+  const payload = link.startsWith('m=', at) ? link.slice(at + 2) : '';
   // Strip the `&s=` part, in which a student's submission may embed its challenge.
-  const text = link.startsWith('m=', at)
-    ? link
-        .slice(at + 2)
-        .replace(/&s=.*/s, '')
-        .trim()
-    : '';
+  const text = payload.replace(/&s=.*/s, '').trim();
   if (text === '')
     return refuse(t('This is not a link to a moment: it has no `#m=`.'), 'not-a-link');
   const read = readBody(text, 'recording');
@@ -82,10 +79,9 @@ function momentOf(content: unknown): LinkRead {
   if (typeof hash !== 'string' || !HASH.test(hash) || typeof build !== 'string')
     return brokenLink(t('This link is damaged: its hash cannot be read.'), 'recording');
   const read = readRecording(recording);
-  return read.ok
-    ? { ok: true, moment: { recording: read.recording, hash, build } }
-    : refuse(
-        paragraph([t('Loom cannot open the recording in this link.'), read.reason]),
-        read.kind,
-      );
+  if (read.ok) return { ok: true, moment: { recording: read.recording, hash, build } };
+  return refuse(
+    paragraph([t('Loom cannot open the recording in this link.'), read.reason]),
+    read.kind,
+  );
 }

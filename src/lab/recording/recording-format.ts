@@ -3,6 +3,7 @@
 
 import { type Mark, MODES, ROLES, STEP_KINDS, type StepMark } from '../../sim/mark.ts';
 import * as v from 'valibot';
+import { compareBytes } from '../../base/bytes.ts';
 import { isPlain, type Plain, isRecord } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
 import {
@@ -11,7 +12,7 @@ import {
   STORES_AT_START,
   type ClusterConfig,
 } from '../../sim/cluster-config.ts';
-import { compareKeys, type InputKey } from '../../sim/input-key.ts';
+import { compareKeys } from '../../sim/input-key.ts';
 import {
   RECORDING_FORMAT,
   SEED_MAX,
@@ -262,12 +263,12 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
 /** Returns an error message if the cluster configuration is invalid, or else null. */
 export function clusterProblem(config: ClusterConfig): string | null {
   const { stores, clients, settings } = config;
-  if (!isWhole(stores, 1, STORES_AT_START))
+  if (!isIntegerIn(stores, 1, STORES_AT_START))
     return t('A cluster starts with 1 to {most} stores, not {stores}.', {
       most: STORES_AT_START,
       stores,
     });
-  if (!isWhole(clients, 1, CLIENTS_MAX))
+  if (!isIntegerIn(clients, 1, CLIENTS_MAX))
     return t('A cluster has 1 to {most} clients, not {clients}.', { most: CLIENTS_MAX, clients });
   return settingsProblem(settings);
 }
@@ -285,9 +286,8 @@ export const pdsProblem = (pds: unknown): string | null =>
     ? null
     : t('PD has 1, 3 or 5 members, not {pds}.', { pds: JSON.stringify(pds) ?? 'undefined' });
 
-/** Returns an error message if the seed is invalid, or else null. */
 export const seedProblem = (seed: number): string | null =>
-  isWhole(seed, 0, SEED_MAX)
+  isIntegerIn(seed, 0, SEED_MAX)
     ? null
     : t('A seed must be a whole number from 0 to {most}, not {seed}.', { most: SEED_MAX, seed });
 
@@ -300,7 +300,7 @@ export function readEdition(text: string): Read<{ readonly edition: number }> {
 
 /** Returns an error message if this build cannot run the given engine version, or else null. */
 export function editionProblem(given: unknown): string | null {
-  if (typeof given === 'number' && isWhole(given, FIRST_EDITION, NEWEST_EDITION)) return null;
+  if (typeof given === 'number' && isIntegerIn(given, FIRST_EDITION, NEWEST_EDITION)) return null;
   const first = FIRST_EDITION;
   const newest = NEWEST_EDITION;
   return typeof given === 'number' && given > NEWEST_EDITION
@@ -315,9 +315,10 @@ export function editionProblem(given: unknown): string | null {
       });
 }
 
-const isWhole = (value: number, min: number, max: number): boolean =>
+const isIntegerIn = (value: number, min: number, max: number): boolean =>
   Number.isSafeInteger(value) && value >= min && value <= max;
 
+/** Checks what the schema cannot: that every named node exists, and that the commands are in chronological order. */
 function consistencyProblem(recording: Recording): string | null {
   const { cluster: config, base, commands, end } = recording;
   const known = nodesOfCluster(config);
@@ -355,7 +356,7 @@ function endProblem(commands: Recording['commands'], end: Recording['end']): str
   return isBeforeInput(end) ? t('end: its time is before the input that it follows.') : null;
 }
 
-type Place = { readonly at: number; readonly after: InputKey | null };
+type Place = Pick<TimedCommand, 'at' | 'after'>;
 
 const isBeforeInput = ({ at, after }: Place): boolean => after !== null && after[0] > at;
 
@@ -369,7 +370,7 @@ export const writeRecording = (recording: Recording, hash: string | null = null)
   canonicalJson(hash === null ? recording : { ...recording, hash });
 
 const sortedFields = (record: object): [string, unknown][] =>
-  Object.entries(record).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+  Object.entries(record).toSorted(([a], [b]) => compareBytes(a, b));
 
 /** Serializes to JSON with object keys sorted by code unit, so that equal values give identical text. */
 export function canonicalJson(value: unknown): string {

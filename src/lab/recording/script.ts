@@ -60,7 +60,7 @@ export function readScript(
   const head: Header = { stores: 3, clients: 1, seed: 1, settings: {} };
   const lines: ScriptLine[] = [];
   const warnings: string[] = [];
-  let named: number | null = null;
+  let declared: number | null = null;
   let isInOrder = false;
   const all = text.split(/\r\n?|\n/);
   // A trailing newline does not start another line.
@@ -77,9 +77,9 @@ export function readScript(
     if (line.trim() === '' || line.trim().startsWith('#')) continue;
     const words = wordsOf(line);
     if (/^edition:?$/i.test(words[0] ?? '')) {
-      const read = readEditionLine(words, { isInHead: lines.length === 0, named });
+      const read = readEditionLine(words, { isInHead: lines.length === 0, declared });
       if (!read.ok) return refuse(inLine(number, read.reason));
-      named = read.edition;
+      declared = read.edition;
       continue;
     }
     if (/^in-order:?$/i.test(words[0] ?? '')) {
@@ -91,14 +91,14 @@ export function readScript(
       continue;
     }
     const isOldCommand =
-      lines.length === 0 && (override ?? named) === FIRST_EDITION && wasCommand(words, head);
+      lines.length === 0 && (override ?? declared) === FIRST_EDITION && wasCommand(words, head);
     if (isOldCommand) {
       const warning = t(
         'Edition 1 reads this line as a command, because its header is in lowercase. Later editions read it as part of the header.',
       );
       warnings.push(inLine(number, warning));
     }
-    const problem = lines.length === 0 && !isOldCommand ? readHead(head, words) : IS_COMMAND;
+    const problem = lines.length === 0 && !isOldCommand ? applyHeaderLine(head, words) : IS_COMMAND;
     if (problem === null) continue;
     if (problem !== IS_COMMAND) return refuse(inLine(number, problem));
     lines.push({ number, text: line });
@@ -112,7 +112,7 @@ export function readScript(
         'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s',
       ),
     );
-  const edition = override ?? named;
+  const edition = override ?? declared;
   return { ok: true, script: { edition, seed, cluster, isInOrder, lines, warnings } };
 }
 
@@ -127,7 +127,7 @@ const wordsOf = (line: string): string[] =>
 
 function readEditionLine(
   words: readonly string[],
-  { isInHead, named }: { readonly isInHead: boolean; readonly named: number | null },
+  { isInHead, declared }: { readonly isInHead: boolean; readonly declared: number | null },
 ): Read<{ readonly edition: number }> {
   if (!isInHead)
     return refuse(t('edition belongs in the header. Move it before the first command.'));
@@ -140,13 +140,12 @@ function readEditionLine(
       t('edition needs a number, such as edition {edition}.', { edition: FIRST_EDITION }),
     );
   const read = readEdition(words.slice(1).join(' '));
-  return read.ok && named !== null && named !== read.edition
-    ? refuse(
-        t('The script already names edition {edition}. Keep only one of the two lines.', {
-          edition: named,
-        }),
-      )
-    : read;
+  if (!read.ok || declared === null || declared === read.edition) return read;
+  return refuse(
+    t('The script already names edition {edition}. Keep only one of the two lines.', {
+      edition: declared,
+    }),
+  );
 }
 
 /** Checks whether engine version 1 treated this capitalized header line as a command. For example, `Set a 1` wrote a key. */
@@ -157,7 +156,7 @@ function wasCommand([typed = '', ...args]: readonly string[], { stores }: Header
 }
 
 /** Applies a header line. Returns null on success, an error message, or `IS_COMMAND`. */
-function readHead(
+function applyHeaderLine(
   head: Header,
   [typed = '', ...args]: readonly string[],
 ): string | null | typeof IS_COMMAND {
@@ -201,6 +200,7 @@ export function setSetting(
   const [, name, value] = /^([a-z][a-z.-]*)=(true|false|\d+(?:\.\d+)?)$/.exec(text) ?? [];
   if (name === undefined || value === undefined)
     return t('`{text}` is not a setting. Write name=value, such as network.latency=40.', { text });
-  settings[name] = value === 'true' ? true : value === 'false' ? false : Number(value);
+  const isFlag = value === 'true' || value === 'false';
+  settings[name] = isFlag ? value === 'true' : Number(value);
   return null;
 }

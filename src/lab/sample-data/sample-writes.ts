@@ -26,11 +26,9 @@ const SETTLE_TIME: Micros = 600_000;
 
 /** Writes the sample keys in an in-memory cluster, and returns its recording. */
 export async function firstWrites(plan: ClusterStart): Promise<Recording> {
-  const puts = Object.entries(FIRST_WRITES).map(([key, value]): ClientRequest => ({
-    type: 'put',
-    key,
-    value,
-  }));
+  const puts = Object.entries(FIRST_WRITES).map(
+    ([key, value]) => ({ type: 'put', key, value }) as const,
+  );
   return (await filledBy(plan, puts, 'sample')).recording();
 }
 

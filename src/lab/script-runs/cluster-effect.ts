@@ -43,7 +43,7 @@ export class ClusterEffect {
 
   isOver(): boolean {
     const world = this.#world;
-    const isAdmin = this.#has('admin', 'campaign', 'pd');
+    const isAdmin = this.#hasCommand('admin', 'campaign', 'pd');
     if (isAdmin && world.flights.some((flight) => carriesCommand(flight, this.#since)))
       return false;
     const regions = mapRegions(world);
@@ -52,11 +52,11 @@ export class ClusterEffect {
       regions.every((region) => this.#isSteady(region)) &&
       storesOf(world).every((store) => hasStarted(world, store)) &&
       !isPdElecting(world) &&
-      !(this.#has('pd') && this.#isPdBusy())
+      !(this.#hasCommand('pd') && this.#isPdBusy())
     );
   }
 
-  #has(...types: readonly Command['type'][]): boolean {
+  #hasCommand(...types: readonly Command['type'][]): boolean {
     return this.#commands.some(({ type }) => types.includes(type));
   }
 
@@ -75,7 +75,7 @@ export class ClusterEffect {
     if (status.kind === 'impaired' && status.impairment.startsWith('disk')) return true;
     if (status.kind !== 'led' && status.kind !== 'rivals') return isAsleep(world, region);
     const { leader } = status;
-    const split = this.#has('admin') ? world.regions[region.id]?.splitAsked : undefined;
+    const split = this.#hasCommand('admin') ? world.regions[region.id]?.splitAsked : undefined;
     const isSplitting =
       split?.version === region.region.epoch.version && split.term === leader.term;
     if (isSplitting || leader.isTransferring === true) return false;

@@ -56,11 +56,11 @@ export class InOrder {
         return null;
       }
       const commands = conductor.commands.slice(count).map(({ command }) => command);
-      return this.#await(world, commands, new ClusterEffect(world, commands, since));
+      return this.#awaitEffect(world, commands, new ClusterEffect(world, commands, since));
     };
   }
 
-  async #await(
+  async #awaitEffect(
     world: World,
     commands: readonly Command[],
     effect: ClusterEffect,

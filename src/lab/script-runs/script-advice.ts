@@ -91,7 +91,7 @@ export async function stopRemedies(
 }
 
 /** An operation's result without its timestamps, which differ from run to run. */
-function gist({ outcome }: Operation): unknown {
+function resultOf({ outcome }: Operation): unknown {
   if (outcome?.status !== 'ok') return null;
   return Object.entries(outcome.result).filter(([name]) => !name.endsWith('Ts'));
 }
@@ -137,7 +137,7 @@ export async function orderAdvice(
   for (const line of racing) {
     const actual = operationOf(lab, line);
     const other = ordered?.get(line.number);
-    if (!actual || other?.outcome?.status !== 'ok' || equalPlain(gist(actual), gist(other)))
+    if (!actual || other?.outcome?.status !== 'ok' || equalPlain(resultOf(actual), resultOf(other)))
       continue;
     const problem =
       actual.endedAt === null

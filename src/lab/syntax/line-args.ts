@@ -40,7 +40,7 @@ export class Args {
   readonly #tokens: Token[];
   /** The position in the line at which a missing argument is reported. */
   readonly #end: LinePlace;
-  readonly #wholeUsage: string;
+  readonly #fullUsage: string;
   /** The tokens as typed, before options are split into their parts. */
   readonly #typed: readonly Token[];
   readonly names: ConsoleNames;
@@ -48,7 +48,7 @@ export class Args {
   readonly isPdCtl: boolean;
   /** Whether to parse as engine version 1 did, which had fewer options and treated an unknown option as a key. */
   readonly isFirstEdition: boolean;
-  readonly #wants: ArgSlot[] | null;
+  readonly #expectedSlots: ArgSlot[] | null;
   #next = 0;
   /** The Region that a bare `leader` refers to: the command's Region, or else the first. */
   #region: number | null = null;
@@ -69,12 +69,12 @@ export class Args {
   ) {
     this.#tokens = tokens.flatMap(optionParts);
     this.#end = { from: options.end, to: options.end };
-    this.#wholeUsage = options.usage;
+    this.#fullUsage = options.usage;
     this.#typed = tokens;
     this.names = options.names;
     this.isPdCtl = options.isPdCtl === true;
     this.isFirstEdition = options.isFirstEdition === true;
-    this.#wants = options.wants ?? null;
+    this.#expectedSlots = options.wants ?? null;
   }
 
   /** The forms in the command's usage text that match this line. */
@@ -82,16 +82,16 @@ export class Args {
     const words = this.#typed.flatMap(({ type, text }) =>
       type === 'word' ? [text.toLowerCase()] : [],
     );
-    return usageFor(this.#wholeUsage, words);
+    return usageFor(this.#fullUsage, words);
   }
 
   /** True if all words have been consumed. Always false during tab completion, so that the parser asks for the next argument. */
   get done(): boolean {
-    return this.#wants === null && this.#atEnd;
+    return this.#expectedSlots === null && this.#atEnd;
   }
 
   #suggest(slot: ArgSlot): void {
-    this.#wants?.push(slot);
+    this.#expectedSlots?.push(slot);
   }
 
   get #atEnd(): boolean {
@@ -101,7 +101,7 @@ export class Args {
   /** Takes the next word, whatever it is. `what` names it in the error if it is missing. */
   take(what: ArgumentName, slot: ArgSlot = { type: 'free', what }): Token {
     const token = this.#tokens[this.#next];
-    if (token === undefined && this.#wants !== null) {
+    if (token === undefined && this.#expectedSlots !== null) {
       this.#suggest(slot);
       throw new EndOfLine();
     }
@@ -150,8 +150,8 @@ export class Args {
     const place = this.#indexOf(name, short);
     if (place < 0) return null;
     const [, value] = this.#tokens.splice(place, 2);
-    if (value === undefined && this.#wants !== null) {
-      this.#wants.length = 0;
+    if (value === undefined && this.#expectedSlots !== null) {
+      this.#expectedSlots.length = 0;
       this.#suggest(slot);
       throw new EndOfLine();
     }
@@ -239,7 +239,7 @@ export class Args {
 
   /** @throws LineProblem if any words are left. */
   end(): void {
-    if (this.#wants !== null) throw new EndOfLine();
+    if (this.#expectedSlots !== null) throw new EndOfLine();
     const token = this.#tokens[this.#next];
     if (token === undefined) return;
     const isKey = token.type === 'word' && /KEY|VALUE/.test(this.#usage);
@@ -528,18 +528,12 @@ export function nodeOf(
   names: ConsoleNames,
   region = 1,
 ): NodeId {
-  const typed = isLeader(token, kinds)
-    ? leaderNow(region, token, names)
-    : token.type === 'braces'
-      ? resolveName(token, names)
-      : token.text;
-  const text = typed.toLowerCase();
-  const id =
-    /^\d+$/.test(text) && kinds.includes('store')
-      ? `s${text}`
-      : text === 'pd'
-        ? (names.pd ?? 'pd1')
-        : text;
+  let typed = token.text;
+  if (isLeader(token, kinds)) typed = leaderNow(region, token, names);
+  if (token.type === 'braces') typed = resolveName(token, names);
+  let id = typed.toLowerCase();
+  if (/^\d+$/.test(id) && kinds.includes('store')) id = `s${id}`;
+  if (id === 'pd') id = names.pd ?? 'pd1';
   const kind = parseNodeId(id)?.kind;
   if (names.nodes.includes(id) && kind !== undefined && kinds.includes(kind)) return id;
   const wanted = kinds.length === 1 ? kinds[0] : kinds.find((each) => each === kind);

@@ -21,10 +21,7 @@ export class LineProblem extends Error {
   readonly from: number | null;
   readonly to: number | null;
 
-  constructor(
-    message: string,
-    place: { readonly from: number; readonly to: number } | null = null,
-  ) {
+  constructor(message: string, place: Pick<Token, 'from' | 'to'> | null = null) {
     // Escape control characters, because the message may quote arbitrary user input.
     super(escapeControls(message));
     this.from = place?.from ?? null;
@@ -49,18 +46,18 @@ export function readWords(line: string): TokenizedLine {
       continue;
     }
     if (char === '#') break;
-    const token =
-      char === "'" || char === '"'
-        ? quoted(line, at, char)
-        : char === '{'
-          ? braces(line, at)
-          : word(line, at);
+    const token = tokenAt(line, at, char);
     tokens.push(token);
     at = token.to;
   }
   const last = tokens.at(-1);
   const background = last?.type === 'word' && last.text === '&';
   return { tokens: background ? tokens.slice(0, -1) : tokens, background };
+}
+
+function tokenAt(line: string, at: number, firstChar: string): Token {
+  if (firstChar === "'" || firstChar === '"') return quoted(line, at, firstChar);
+  return firstChar === '{' ? braces(line, at) : word(line, at);
 }
 
 function word(line: string, from: number): Token {

@@ -8,10 +8,10 @@ export function durationOf(text: string): Micros | null {
   if (parts === null) return null;
   const unit = DURATION_UNITS.find(([names]) => names.test(parts[2] as string))?.[1] ?? Number.NaN;
   const micros = Number(parts[1]) * unit;
-  const whole = Math.round(micros);
-  return Math.abs(micros - whole) < 1e-6 * Math.max(1, whole) && Number.isSafeInteger(whole)
-    ? whole
-    : null;
+  const rounded = Math.round(micros);
+  // Reject fractions of a microsecond, but allow for floating-point error.
+  const isExact = Math.abs(micros - rounded) < 1e-6 * Math.max(1, rounded);
+  return isExact && Number.isSafeInteger(rounded) ? rounded : null;
 }
 
 const DURATION_UNITS: readonly (readonly [names: RegExp, micros: Micros])[] = [

@@ -68,7 +68,7 @@ export async function spreadKeys(
 ): Promise<void> {
   const { world } = lab;
   const border = encodeKey(right);
-  const isKnown = (key: Bytes): boolean => {
+  const pdKnowsLeader = (key: Bytes): boolean => {
     const leader = world.pd.regions[regionOfKey(world, key) ?? 0]?.leader;
     return storeNode(leader?.storeId ?? 0) === leaderOfKey(world, key);
   };
@@ -80,19 +80,22 @@ export async function spreadKeys(
     const isOver = (): boolean =>
       isDone() &&
       Object.values(world.regions).every(({ region }) => !operatorOn(world.pd, region.id)) &&
-      isKnown(left) &&
-      isKnown(right);
+      pdKnowsLeader(left) &&
+      pdKnowsLeader(right);
     await settleInTurn(lab, SPREAD_WITHIN, isOver);
   };
   if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;
   const areSplit = (): boolean => regionOfKey(world, left) !== regionOfKey(world, right);
-  const areApart = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
+  const leadersDiffer = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
   // Let PD move one of the leaders first. It usually does so after a split, which would undo an earlier manual transfer.
-  await send({ type: 'split', policy: 'usekey', keys: [border] }, () => areSplit() && areApart());
+  await send(
+    { type: 'split', policy: 'usekey', keys: [border] },
+    () => areSplit() && leadersDiffer(),
+  );
   const other = replicasOf(world, regionOfKey(world, right) ?? 0).find(
     ({ store }) => store !== leaderOfKey(world, left) && canServe(world, store),
   );
   const to = world.nodes[other?.store ?? '']?.number;
-  if (areSplit() && !areApart() && to !== undefined)
-    await send({ type: 'transfer-leader', to }, areApart);
+  if (areSplit() && !leadersDiffer() && to !== undefined)
+    await send({ type: 'transfer-leader', to }, leadersDiffer);
 }

@@ -132,7 +132,7 @@ class ActionRun {
   async run(plan: ActionPlan): Promise<RunAnswer> {
     const { hint, clients, setup, commands, waits } = plan;
     try {
-      await (setup === null ? this.#start(clients) : this.#prepare(setup, clients));
+      await (setup === null ? this.#startClients(clients) : this.#prepare(setup, clients));
       if (plan.step !== undefined) return await this.#takeStep(plan, plan.step);
       let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
       for (const command of commands) {
@@ -165,13 +165,13 @@ class ActionRun {
     clients: readonly NodeId[],
   ): Promise<void> {
     const { world } = this.#lab;
-    await this.#start([client]);
+    await this.#startClients([client]);
     const pairs = await this.#readSamples(client, convert);
-    await this.#start(clients);
+    await this.#startClients(clients);
     const type = space === 'raw' ? 'put' : 'txn-put';
-    const writes: Step[] = [
-      ...pairs.map(([key, value]): Step => [{ type: 'txn-put', key, value }, 'convert']),
-      ...create.map((key): Step => [{ type, key, value: BALANCE }, 'setup']),
+    const writes: SetupRequest[] = [
+      ...pairs.map(([key, value]): SetupRequest => [{ type: 'txn-put', key, value }, 'convert']),
+      ...create.map((key): SetupRequest => [{ type, key, value: BALANCE }, 'setup']),
     ];
     const needsTxn = space === 'txn' && writes.length > 0;
     await this.#send(client, needsTxn ? [BEGIN, ...writes, COMMIT] : writes);
@@ -184,7 +184,7 @@ class ActionRun {
     if (locate.length > 0) await this.#send(client, [[read, 'setup']]);
     const written = new Set([...pairs.map(([key]) => key), ...create]);
     await this.#waitFor(() => !heldLocks(world).some(({ key }) => written.has(key)));
-    await this.#pass(SETTLE_TIME);
+    await this.#advance(SETTLE_TIME);
   }
 
   /**
@@ -204,9 +204,9 @@ class ActionRun {
     const age = ageOf(world, firstTs, conductor.now);
     const rounds = 3 * microsOf(world.settings['resolved-ts.advance-ts-interval']);
     const limit = conductor.now + Math.min(STALE_READY_WITHIN, hasSetUp ? rounds : rounds - age);
-    const missing = microsOf(read.agoMs) + ESTIMATE_LAG - age;
-    if (firstTs > 0 && !read.isBound && missing > 0 && missing <= STALE_READY_WITHIN)
-      await this.#pass(missing);
+    const remainingWait = microsOf(read.agoMs) + ESTIMATE_LAG - age;
+    if (firstTs > 0 && !read.isBound && remainingWait > 0 && remainingWait <= STALE_READY_WITHIN)
+      await this.#advance(remainingWait);
     const isSafe = (key: Bytes): boolean =>
       replicasOf(world, regionOfKey(world, key) ?? 0).every(({ safeTs }) => safeTs > needed);
     await this.#waitFor(() => conductor.now >= limit || recent.every(isSafe));
@@ -227,7 +227,7 @@ class ActionRun {
     return raw.filter(([key]) => !txn.some(([other]) => other === key));
   }
 
-  async #start(clients: readonly NodeId[]): Promise<void> {
+  async #startClients(clients: readonly NodeId[]): Promise<void> {
     for (const node of clients) {
       const status = this.#lab.world.nodes[node]?.status;
       if (status === undefined) await this.#issue({ type: 'join', node, labels: [] }, 'setup');
@@ -236,7 +236,7 @@ class ActionRun {
   }
 
   /** Queues the requests at the client, and waits until all have succeeded. */
-  async #send(client: NodeId, steps: readonly Step[]): Promise<ClientResult[]> {
+  async #send(client: NodeId, steps: readonly SetupRequest[]): Promise<ClientResult[]> {
     const { world } = this.#lab;
     const ops: number[] = [];
     for (const [request, role] of steps) {
@@ -275,7 +275,7 @@ class ActionRun {
   async #waitFor(isDone: () => boolean, interval: Micros = POLL_INTERVAL): Promise<void> {
     while (!isDone()) {
       const before = this.#lab.conductor.now;
-      await this.#pass(interval);
+      await this.#advance(interval);
       const { now } = this.#lab.conductor;
       if (now === before) throw this.#failure(t('You stopped waiting.'));
       if (now > this.#limit)
@@ -285,7 +285,7 @@ class ActionRun {
     }
   }
 
-  async #pass(time: Micros): Promise<void> {
+  async #advance(time: Micros): Promise<void> {
     const { upstream, conductor } = this.#lab;
     await (upstream === null ? conductor.advance(conductor.now + time) : this.#lab.pass(time));
   }
@@ -313,7 +313,7 @@ function roleIn(
   return isSample ? 'sample' : undefined;
 }
 
-type Step = readonly [request: ClientRequest, role: Mark['role']];
+type SetupRequest = readonly [request: ClientRequest, role: Mark['role']];
 
-const BEGIN: Step = [{ type: 'begin', name: SETUP_TXN }, 'setup'];
-const COMMIT: Step = [{ type: 'commit', name: null }, 'setup'];
+const BEGIN: SetupRequest = [{ type: 'begin', name: SETUP_TXN }, 'setup'];
+const COMMIT: SetupRequest = [{ type: 'commit', name: null }, 'setup'];

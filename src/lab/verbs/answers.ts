@@ -44,8 +44,7 @@ export type RunAnswer =
     }
   /** The line advanced virtual time. */
   | { readonly ok: true; readonly kind: 'time'; readonly at: number }
-  /** The line was a query, so nothing was recorded. */
-  /** `look` holds the result in structured form, for callers that can display more than text. */
+  /** The line was a query, so nothing was recorded. `look` holds the result in structured form. */
   | {
       readonly ok: true;
       readonly kind: 'text';
@@ -56,7 +55,6 @@ export type RunAnswer =
     }
   /** The line was empty or a comment. */
   | { readonly ok: true; readonly kind: 'nothing'; readonly at: number }
-  /** The line was rejected. */
   | LineRefused;
 
 /** Why a condition was not met. */

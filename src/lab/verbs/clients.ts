@@ -99,12 +99,12 @@ const modeOf = (args: Args, verb: 'begin' | 'move'): Omit<TxnMode, 'at'> => ({
 });
 
 /** Returns the transaction name given with `as`, or else the next free letter. */
-function named(args: Args): { readonly name?: string } {
+function nameOption(args: Args): { readonly name?: string } {
   const name = args.has('as') ? args.transaction() : args.names.nextTransaction?.();
   return name === undefined ? {} : { name };
 }
 
-const nameOf = (args: Args): string | null => (args.done ? null : args.transaction());
+const optionalTxnName = (args: Args): string | null => (args.done ? null : args.transaction());
 
 /** Derives a `txn-` command, such as `txn-put`, that works only in an open transaction. */
 const inTxn = (
@@ -135,7 +135,7 @@ export const TXN_VERBS: readonly Verb[] = [
       from: key(args, 'payer'),
       to: key(args, 'payee'),
       ...modeOf(args, 'move'),
-      ...named(args),
+      ...nameOption(args),
     })),
   },
   {
@@ -150,7 +150,7 @@ export const TXN_VERBS: readonly Verb[] = [
     example: 'begin as t1',
     read: requestParser((args) => {
       const mode = { ...modeOf(args, 'begin'), ...(args.has('at') && { at: args.timestamp() }) };
-      return { type: 'begin', name: null, ...mode, ...named(args) };
+      return { type: 'begin', name: null, ...mode, ...nameOption(args) };
     }),
   },
   {
@@ -230,7 +230,7 @@ export const TXN_VERBS: readonly Verb[] = [
     before: ['begin as t1'],
     read: requestParser((args) => {
       const stepwise = args.flag('step') && { stepwise: true as const };
-      return { type: 'commit', name: nameOf(args), ...stepwise };
+      return { type: 'commit', name: optionalTxnName(args), ...stepwise };
     }),
   },
   {
@@ -248,7 +248,7 @@ export const TXN_VERBS: readonly Verb[] = [
     what: () => t('Rolls back the open transaction.'),
     example: 'rollback t1',
     before: ['begin as t1'],
-    read: requestParser((args) => ({ type: 'rollback', name: nameOf(args) })),
+    read: requestParser((args) => ({ type: 'rollback', name: optionalTxnName(args) })),
   },
   inTxn({ usage: 'put KEY VALUE', example: 'put ann 43' }, (args) => ({
     type: 'txn-put',
@@ -286,10 +286,7 @@ function waitOf(token: Token): number {
 function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
   const from = args.key('first-key').bytes;
   args.has('to');
-  let to = '';
-  let limit: number | null = null;
-  if (args.has('limit')) limit = args.count('limit', SCAN_LIMIT_MAX);
-  else if (!args.done) to = args.optionalKey('last-key').bytes;
-  if (limit === null && args.has('limit')) limit = args.count('limit', SCAN_LIMIT_MAX);
-  return { from, to, limit: limit ?? SCAN_LIMIT };
+  if (args.has('limit')) return { from, to: '', limit: args.count('limit', SCAN_LIMIT_MAX) };
+  const to = args.done ? '' : args.optionalKey('last-key').bytes;
+  return { from, to, limit: args.has('limit') ? args.count('limit', SCAN_LIMIT_MAX) : SCAN_LIMIT };
 }
