@@ -1,5 +1,5 @@
-// Handles author-written text that may come in one language or several. All languages are stored, and one is chosen only
-// for display.
+// Handles author-written text that may come in one language or several. All languages are stored, and one is chosen
+// only for display.
 
 import { languageNow } from './translate.ts';
 import { translatedText } from './texts.ts';
@@ -11,7 +11,7 @@ type Translations = { readonly [language: string]: string };
 
 const baseOf = (code: string): string => code.split('-')[0] ?? code;
 
-/** Sorted as in shared links, so that a link and its file fall back to the same language. */
+/** The language codes, sorted as in shared links so that a link and its file fall back to the same language. */
 const codesOf = (text: LocalizedText): string[] =>
   typeof text === 'string' ? [] : Object.keys(text).toSorted();
 

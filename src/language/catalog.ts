@@ -1,5 +1,5 @@
-// Builds and reads a language's translation catalog, which the page downloads. The page already has the English text, so
-// the catalog's keys are short hashes of it.
+// Builds and reads a language's translation catalog, which the page downloads. The page already has the English text,
+// so the catalog's keys are short hashes of it.
 
 import { hashPlain, newHash } from '../base/hash.ts';
 import { withSpacing } from './spacing.ts';

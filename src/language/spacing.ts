@@ -10,12 +10,12 @@ const WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
 const FULL_WIDTH =
   /[\u3001-\u3003\u3008-\u301f\uff01-\uff0f\uff1a-\uff20\uff3b-\uff40\uff5b-\uff65]/;
 /** English uses these punctuation marks too, so they count as wide only next to a wide character. */
-const SHARED = /[“”‘’…—]/;
+const SHARED_PUNCTUATION = /[“”‘’…—]/;
 
 function needsSpace(before: string, after: string): boolean {
   const pair = before + after;
   if (FULL_WIDTH.test(pair)) return false;
-  const isWide = (char: string): boolean => WIDE.test(char) || SHARED.test(char);
+  const isWide = (char: string): boolean => WIDE.test(char) || SHARED_PUNCTUATION.test(char);
   return !(WIDE.test(pair) && isWide(before) && isWide(after));
 }
 
@@ -23,7 +23,7 @@ function needsSpace(before: string, after: string): boolean {
 const GAP_NAME = ' ';
 const GAP = Symbol('gap');
 
-/** Always keep the spaces around user data, or a Chinese key would blend into the surrounding sentence. */
+/** Placeholders for user data. Their spaces are always kept, or a Chinese key would blend into the sentence. */
 const DATA_NAMES: ReadonlySet<string> = new Set(['key', 'value', 'primary']);
 
 function isData(element: MessageFormatElement | undefined, edge: 0 | -1): boolean {

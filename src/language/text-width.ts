@@ -13,12 +13,18 @@ const ADVANCES = (
   .split(' ')
   .map(Number);
 
-/** For a character that is not in the table. */
+/** The width of a character that is not in the table. */
 const DEFAULT_ADVANCE = 70;
 const WIDE_ADVANCE = 100;
-const CODE_LETTER = 60;
+const CODE_ADVANCE = 60;
 /** Widths of punctuation common in diagrams. They apply to Chinese text too, because Inter is first in the font stack. */
-const SPECIAL: Readonly<Record<string, number>> = { '·': 29, '’': 26, '…': 88, '“': 45, '”': 45 };
+const PUNCTUATION_ADVANCES: Readonly<Record<string, number>> = {
+  '·': 29,
+  '’': 26,
+  '…': 88,
+  '“': 45,
+  '”': 45,
+};
 
 type FontKind = 'text' | 'code';
 
@@ -42,7 +48,9 @@ function advanceBeyondTable(char: string, font: FontKind): number {
     return advance;
   }
   if (WIDE.test(char)) return WIDE_ADVANCE;
-  return font === 'text' ? (SPECIAL[char] ?? DEFAULT_ADVANCE) : CODE_LETTER * char.length;
+  return font === 'text'
+    ? (PUNCTUATION_ADVANCES[char] ?? DEFAULT_ADVANCE)
+    : CODE_ADVANCE * char.length;
 }
 
 /** Returns the width of `text` in pixels at font size `size`. Bold is a few percent wider. */
@@ -74,8 +82,8 @@ export function wrapped(text: string, size: number, maxWidth: number): string[] 
 export function codeWidth(text: string, size: number): number {
   let letters = 0;
   for (const char of text)
-    letters += char <= '\xff' ? 1 : advanceBeyondTable(char, 'code') / CODE_LETTER;
-  return letters * size * (CODE_LETTER / 100);
+    letters += char <= '\xff' ? 1 : advanceBeyondTable(char, 'code') / CODE_ADVANCE;
+  return letters * size * (CODE_ADVANCE / 100);
 }
 
 /** Returns the text's length in Latin letters, counting each wide character as two. */

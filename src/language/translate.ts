@@ -1,5 +1,5 @@
-// Translates and formats ICU messages in this thread's language. The English text is the message's id, so it is readable
-// at the call site.
+// Translates and formats ICU messages in this thread's language. The English text is the message's id, so it is
+// readable at the call site.
 
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { IntlMessageFormat } from 'intl-messageformat';

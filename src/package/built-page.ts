@@ -11,16 +11,16 @@ function packageAbove(folder: string): string {
   return isTop ? folder : packageAbove(dirname(folder));
 }
 
-const home = packageAbove(dirname(fileURLToPath(import.meta.url)));
-const build = join(home, 'src', 'scripts', 'build.mjs');
+const packageRoot = packageAbove(dirname(fileURLToPath(import.meta.url)));
+const buildScript = join(packageRoot, 'src', 'scripts', 'build.mjs');
 
-export const isCheckout = (): boolean => existsSync(build);
+export const isCheckout = (): boolean => existsSync(buildScript);
 
 /** Returns the folder that contains the app's `index.html`, building it first in a source checkout. */
 export function builtPage(): string {
-  if (isCheckout() && spawnSync(process.execPath, [build], { stdio: 'inherit' }).status !== 0)
+  if (isCheckout() && spawnSync(process.execPath, [buildScript], { stdio: 'inherit' }).status !== 0)
     throw new Error('The page could not be built. The reason is above.');
-  const folder = join(home, 'dist');
+  const folder = join(packageRoot, 'dist');
   if (!existsSync(join(folder, 'index.html')))
     throw new Error(`The page is missing from ${folder}. Install tikv-loom again.`);
   return folder;

@@ -1,6 +1,6 @@
 // The API for scripted demos, shared by `loom film` (which records videos) and the Playwright fixture. It drives Loom's
-// page and pauses so that viewers can follow. In an exact demo, virtual time advances only when the script says so, which
-// makes it reproducible.
+// page and pauses so that viewers can follow. In an exact demo, virtual time advances only when the script says so,
+// which makes it reproducible.
 
 import type { Frame, Locator, Page } from 'playwright';
 import type { RemoteSceneStatus } from '../browser/protocol/remote.ts';
@@ -89,7 +89,7 @@ export class Demo {
   ): Promise<void> {
     const { folder = '.', fills = false } = this.#setup;
     const address = demoUrlOf(this.#address, query, exact, edition);
-    const given = address.searchParams;
+    const params = address.searchParams;
     await serveCustomLesson(this.page, address, folder);
     if (this.#opened !== null) await this.#endCaption();
     this.#opened = await DemoStage.open(this.page, address, {
@@ -99,14 +99,14 @@ export class Demo {
     });
     this.#hasHeadlines = captions === 'headline';
     // Wait for the bank example, which is set up after the first render and is ready once the last client's read ends.
-    if (given.has('bank') && !exact)
+    if (params.has('bank') && !exact)
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
     if (await this.loom.evaluate(() => 'loomRemote' in window)) {
-      if (given.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
-      else if (given.get('present') !== '0') await this.view('auto');
+      if (params.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
+      else if (params.get('present') !== '0') await this.view('auto');
     }
     if (exact) await this.#stage.remote('begin');
-    if (exact || given.has('edition')) throwIf(await this.#stage.remote('refusal'));
+    if (exact || params.has('edition')) throwIf(await this.#stage.remote('refusal'));
     await this.#write('');
     await this.#take.begin(this.#stage);
   }
@@ -226,8 +226,8 @@ export class Demo {
   }
 
   /**
-   * Moves the cursor to a locator, an entity such as `store:s1` or a named button, and clicks. A button that is hidden in
-   * presentation mode is clicked off camera.
+   * Moves the cursor to a locator, an entity such as `store:s1` or a named button, and clicks. A button that is hidden
+   * in presentation mode is clicked off camera.
    */
   async click(target: Locator | string): Promise<void> {
     await this.#endCaption();
@@ -263,17 +263,17 @@ export class Demo {
 
   /** Plays the lesson's next step. A question is shown, and then answered with "I don't know". */
   async next(): Promise<void> {
-    let place = await this.#awaitPause();
-    const { done, steps } = place;
+    let status = await this.#awaitPause();
+    const { done, steps } = status;
     // Outside presentation mode, a schedule shows all of its steps at once, so there is no next step.
     if (steps === 0) return;
     if (done === steps) throw new Error('The scene is at its last step.');
     await this.point();
-    while (place.done <= done) {
-      if (place.asking) await (this.#isExact ? this.#pauseToRead() : this.rest(QUESTION_SECONDS));
+    while (status.done <= done) {
+      if (status.asking) await (this.#isExact ? this.#pauseToRead() : this.rest(QUESTION_SECONDS));
       await this.#endCaption();
       await this.#stage.remote('onward');
-      place = await this.#awaitPause();
+      status = await this.#awaitPause();
     }
   }
 
@@ -425,16 +425,16 @@ export class Demo {
   /** Plays until the lesson is between two steps. */
   async #awaitPause(): Promise<RemoteSceneStatus> {
     for (;;) {
-      const place = await this.#stage.remote('scene');
-      if (place === null) {
+      const status = await this.#stage.remote('scene');
+      if (status === null) {
         const why = await this.#stage.remote('refusal').catch(() => null);
         const remedy = "Open one that exists, such as open('?scene=elect').";
         throw new Error(`No scene is open. ${why ?? remedy}`);
       }
-      throwIf(place.failure);
-      if (!place.busy) return place;
+      throwIf(status.failure);
+      if (!status.busy) return status;
       // Do not advance time before the first step, because a lesson reaches it on its own.
-      if (place.done > 0 && (this.#isExact || this.#isOffCamera)) await this.#play();
+      if (status.done > 0 && (this.#isExact || this.#isOffCamera)) await this.#play();
       await this.page.waitForTimeout(POLL_MS);
     }
   }

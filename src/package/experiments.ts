@@ -61,19 +61,19 @@ export async function runExperiment(
   const [unknown] = Object.keys(others);
   if (unknown !== undefined)
     throw new TypeError(`runExperiment has no option \`${unknown}\`. ${EXAMPLE}`);
-  const experiment = accepted(withSeeds(given, seeds));
+  const experiment = experimentOrThrow(withSeeds(given, seeds));
   const runs = await runOnThreads(experiment, { threads: THIS_THREAD, onProgress });
   return resultsOf(experiment, runs);
 }
 
-function accepted(read: Read<{ readonly experiment: Experiment }>): Experiment {
+function experimentOrThrow(read: Read<{ readonly experiment: Experiment }>): Experiment {
   if (!read.ok) throw new TypeError(read.reason);
   return read.experiment;
 }
 
 function experimentFrom(source: string | object): Experiment {
-  if (typeof source !== 'string') return accepted(readExperiment(source));
-  if (/[\n{]/.test(source)) return accepted(readExperimentText(source));
+  if (typeof source !== 'string') return experimentOrThrow(readExperiment(source));
+  if (/[\n{]/.test(source)) return experimentOrThrow(readExperimentText(source));
   const builtIn = builtInExperiment(source);
   if (builtIn !== null) return builtIn;
   throw new TypeError(
@@ -83,26 +83,26 @@ function experimentFrom(source: string | object): Experiment {
 
 function resultsOf(experiment: Experiment, runs: readonly ExperimentRun[]): ExperimentResults {
   const columns = csvColumnsOf(experiment);
-  const named = (cells: readonly ExperimentRow[string][]): ExperimentRow =>
+  const toRow = (cells: readonly ExperimentRow[string][]): ExperimentRow =>
     Object.fromEntries(cells.map((cell, i) => [must(columns[i], 'a column'), cell]));
-  const rowOf = (run: MeasuredRun): ExperimentRow => named(cellsOf(experiment, run));
-  const places = experiment.points.map(({ values }) => named(Object.values(values)));
+  const rowOf = (run: MeasuredRun): ExperimentRow => toRow(cellsOf(experiment, run));
+  const pointRows = experiment.points.map(({ values }) => toRow(Object.values(values)));
   return {
     rows: runs.filter((run) => run.ok).map(rowOf),
     points: summarize(experiment, runs).map(({ runs: count, late, estimate }, point) => ({
-      at: must(places[point], 'a point'),
+      at: must(pointRows[point], 'a point'),
       runs: count,
       late,
       estimate,
     })),
     failures: runs
       .filter((run) => !run.ok)
-      .map(({ point, seed, reason }) => ({ run: { ...places[point], seed }, reason })),
+      .map(({ point, seed, reason }) => ({ run: { ...pointRows[point], seed }, reason })),
     csv: experimentCsv(experiment, runs),
     svg: experimentSvg(experiment, runs),
     async recording(row) {
-      const point = places.findIndex((place) =>
-        Object.keys(place).every((name) => row[name] === place[name]),
+      const point = pointRows.findIndex((pointRow) =>
+        Object.keys(pointRow).every((name) => row[name] === pointRow[name]),
       );
       const seed = Number(row['seed']);
       if (point < 0 || seedProblem(seed) !== null)

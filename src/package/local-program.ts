@@ -5,7 +5,7 @@ import { ProgramCalls } from '../lab/client/program-calls.ts';
 import type { LabCore } from '../lab/core/lab-core.ts';
 import { beginLine } from '../lab/run-line.ts';
 
-/** Captured at load time, before a test can install fake timers. Falls back to `setTimeout` in browsers. */
+/** `process.nextTick`, or `setTimeout` in a browser. It is captured on load, before a test can install fake timers. */
 const defer: (then: () => void) => void = globalThis.process?.nextTick?.bind(process) ?? setTimeout;
 
 /** Resolves after all pending microtasks but before any timer or I/O callback, whose timing would be nondeterministic. */

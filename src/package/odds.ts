@@ -61,8 +61,8 @@ async function toMeasuredOdds(odds: Odds): Promise<MeasuredOdds> {
 }
 
 /**
- * Measures the odds for a recording from `lab.export()`, in the calling thread. Rejects with a `TypeError` if an argument
- * is invalid.
+ * Measures the odds for a recording from `lab.export()`, in the calling thread. Rejects with a `TypeError` if an
+ * argument is invalid.
  */
 export async function measureOdds(recording: string, options: OddsOptions): Promise<MeasuredOdds> {
   const example = "Try measureOdds(lab.export(), { outcome: 'split-vote' }).";

@@ -46,7 +46,8 @@ export function readPlan(
   if (typeof edition !== 'number') return refused('edition: It must be a number, such as 1.');
   const problem = editionProblem(edition);
   if (problem !== null) return refused(`edition: ${problem}`);
-  const without = rule === undefined ? rule : typeof rule === 'string' ? ruleIdOf(rule) : null;
+  const ruleId = typeof rule === 'string' ? ruleIdOf(rule) : null;
+  const without = rule === undefined ? undefined : ruleId;
   if (without === null)
     return refused(`without: There is no such rule that can be switched off. ${ruleNaming()}`);
   const read = readSource(source);

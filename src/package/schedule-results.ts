@@ -27,7 +27,10 @@ import type {
 const valuesOf = (pairs: readonly ReadPair[]): ScheduleResults['end'] =>
   Object.fromEntries(pairs.map(([key, value]) => [textOf(key), value && textOf(value)]));
 
-const common = ({ schedule, mode }: RunPlan, runs: readonly Pick<OrderResult, 'broken'>[]) => ({
+const commonFields = (
+  { schedule, mode }: RunPlan,
+  runs: readonly Pick<OrderResult, 'broken'>[],
+) => ({
   ok: true as const,
   schedule: printSchedule(schedule),
   mode,
@@ -35,11 +38,11 @@ const common = ({ schedule, mode }: RunPlan, runs: readonly Pick<OrderResult, 'b
 });
 
 function readsOf({ plan, results }: SchedulePlayer, txn: number): ScheduleRead[] | null {
-  const own = plan.schedule.steps.flatMap((step, index) =>
+  const steps = plan.schedule.steps.flatMap((step, index) =>
     step.txn === txn ? { step, ...results[index] } : [],
   );
-  if (own.some(({ step, hasFailed }) => hasFailed ?? step.does === 'rollback')) return null;
-  return own.flatMap(({ step, values = [] }): ScheduleRead[] => {
+  if (steps.some(({ step, hasFailed }) => hasFailed ?? step.does === 'rollback')) return null;
+  return steps.flatMap(({ step, values = [] }): ScheduleRead[] => {
     const found = values.flatMap(([key, value]) =>
       value === null ? [] : [[textOf(key), textOf(value)] satisfies [string, string]],
     );
@@ -57,7 +60,7 @@ export async function scheduleResults(plan: RunPlan): Promise<ScheduleResults> {
   const anomaly = verdict.type === 'wrong' ? verdict.anomaly : null;
   const test = testConflicts(plan.schedule);
   return {
-    ...common(plan, [picture]),
+    ...commonFields(plan, [picture]),
     outcome,
     transactions,
     reads: txns.map((txn) => readsOf(player, txn)),
@@ -95,7 +98,7 @@ export async function orderResults(
     outcome: must(results.get(order), 'an order’s result').outcome,
   }));
   const counts = countOutcomes(orders.map(({ outcome }) => outcome));
-  return { ...common(plan, [...results.values()]), counts, total, isSample, orders };
+  return { ...commonFields(plan, [...results.values()]), counts, total, isSample, orders };
 }
 
 export async function crashResults(
@@ -121,5 +124,5 @@ export async function crashResults(
   );
   const runs = grid.squares.flat().filter((square) => square !== undefined);
   const transaction = nameOfTxn(txn);
-  return { ...common(plan, runs), transaction, counts, crashes, table: crashTable(grid) };
+  return { ...commonFields(plan, runs), transaction, counts, crashes, table: crashTable(grid) };
 }

@@ -6,8 +6,8 @@ import type { Refused } from '../lab/verbs/refusals.ts';
 export type ScheduleMode = 'none' | 'read-committed' | 'optimistic' | 'pessimistic' | 'lock-reads';
 
 /**
- * `wrong`: the result is not serializable. `failed`: a transaction failed. `waited`: a step had to wait. `right`: none of
- * these. The first match applies.
+ * `wrong`: the result is not serializable. `failed`: a transaction failed. `waited`: a step had to wait. `right`: none
+ * of these. The first match applies.
  */
 export type ScheduleOutcome = 'wrong' | 'failed' | 'waited' | 'right';
 

@@ -1,5 +1,5 @@
-// The library's functions for running a transaction schedule in one order, in every order, or with every possible crash.
-// They run in the calling thread, and return an error result for an invalid argument.
+// The library's functions for running a transaction schedule in one order, in every order, or with every possible
+// crash. They run in the calling thread, and return an error result for an invalid argument.
 
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { readPlan } from './schedule-plan.ts';

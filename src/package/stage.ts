@@ -48,7 +48,7 @@ const stageHtml = ({ exact, captions, fills }: StageOptions): string => `<!docty
 <script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
 
 /** Selects interactive elements to hide from viewers, such as notices, undo prompts and the status line of older releases. */
-const UNSEEN =
+const HIDDEN_CONTROLS =
   '.notice-bar, .story-links, .status-row, .status-line > *, .learn-parts, .present-buttons';
 
 /**
@@ -61,11 +61,11 @@ const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *
 type NarrationLevel = 'all' | 'headline' | 'none';
 
 /** Selects the narration to hide. It is made transparent rather than removed, so that scripts can still read it. */
-const SILENT =
+const MUTED_NARRATION =
   '[data-voice=none] .present-words, [data-voice=headline] .present:not([data-phase]) .present-words p';
 
 /** The elements in which each screen shows Loom's own text. */
-const SHOWN_WORDS = [
+const NARRATION = [
   '.present-words',
   '.lesson-words',
   '.schedule-headline [aria-live]',
@@ -76,7 +76,7 @@ const SHOWN_WORDS = [
 ].join(', ');
 
 /** Selects Loom's current narration, with a hidden fallback element so that a script never hangs when none is shown. */
-export const SENTENCE = `${SHOWN_WORDS}, #unshown-sentence`;
+export const SENTENCE = `${NARRATION}, #unshown-sentence`;
 
 /** Caption font sizes. The first one that fits the caption bar is used. The largest matches Loom's largest headline. */
 const CAPTION_SIZES = [48, 42, 36, 30, 24];
@@ -89,21 +89,21 @@ export class DemoStage {
   readonly loom: Frame;
   readonly look: StageOptions;
 
-  private constructor(page: Page, loom: Frame, look: StageOptions) {
+  private constructor(page: Page, loom: Frame, options: StageOptions) {
     this.page = page;
     this.loom = loom;
-    this.look = look;
+    this.look = options;
   }
 
   /** Opens Loom at this URL, and waits until it is running. */
-  static async open(page: Page, address: URL, look: StageOptions): Promise<DemoStage> {
+  static async open(page: Page, address: URL, options: StageOptions): Promise<DemoStage> {
     // Serve the wrapper page from Loom's origin, so that it can access the iframe.
     const stage = new URL('film', address).href;
     await page.route(stage, (route) =>
-      route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(look) }),
+      route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(options) }),
     );
     await page.goto(stage);
-    if (look.exact) await page.evaluate(clearSavedState);
+    if (options.exact) await page.evaluate(clearSavedState);
     const [loom = page.mainFrame()] = page.mainFrame().childFrames();
     const response = await loom.goto(address.href).catch(() => null);
     if (response === null || !response.ok() || (await loom.locator('#root').count()) === 0)
@@ -112,13 +112,13 @@ export class DemoStage {
       );
     await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
     await loom.locator('.present-words, .bench, .learn, .schedule-main').first().waitFor();
-    const unseen = look.exact ? `${UNSEEN}, ${OUTDATED}` : UNSEEN;
+    const hidden = options.exact ? `${HIDDEN_CONTROLS}, ${OUTDATED}` : HIDDEN_CONTROLS;
     await loom.addStyleTag({
-      content: `${unseen} { display: none !important } ${SILENT} { opacity: 0 }`,
+      content: `${hidden} { display: none !important } ${MUTED_NARRATION} { opacity: 0 }`,
     });
-    await loom.evaluate(keepUnshownSentence, SHOWN_WORDS);
+    await loom.evaluate(keepUnshownSentence, NARRATION);
     await page.evaluate(copyStyles);
-    return new DemoStage(page, loom, look);
+    return new DemoStage(page, loom, options);
   }
 
   async remote<Name extends keyof Remote>(

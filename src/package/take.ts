@@ -9,23 +9,23 @@ export const FRAME_MS = 1000 / FRAMES_PER_SECOND;
 export const MOTION_MS = 800;
 
 export class Take {
-  #began: number | null = null;
-  #framedAt = 0;
+  #startedAt: number | null = null;
+  #lastFrameAt = 0;
 
   /** Returns the milliseconds since the demo's first `open`. */
   now(): number {
-    return Date.now() - (this.#began ?? Date.now());
+    return Date.now() - (this.#startedAt ?? Date.now());
   }
 
   /** Starts the clock if it is not running yet. Called after each `open`. */
   async begin(_stage: DemoStage): Promise<void> {
-    this.#began ??= Date.now();
+    this.#startedAt ??= Date.now();
   }
 
   /** Shows the current picture for one frame. */
   async frame({ page }: DemoStage): Promise<void> {
-    await page.waitForTimeout(Math.max(0, this.#framedAt + FRAME_MS - Date.now()));
-    this.#framedAt = Date.now();
+    await page.waitForTimeout(Math.max(0, this.#lastFrameAt + FRAME_MS - Date.now()));
+    this.#lastFrameAt = Date.now();
   }
 
   async hold({ page }: DemoStage, ms: number): Promise<void> {

@@ -66,7 +66,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
     example: 'latency s1 s2 40ms jitter 5ms',
     read: (args) =>
       isZoneNext(args)
-        ? distance(args)
+        ? zoneLatency(args)
         : toAction({ type: 'latency', a: anyNode(args), b: anyNode(args), ...timing(args) }),
   },
   {
@@ -111,7 +111,7 @@ const timing = (args: Args): LinkTiming => ({
 
 const zonesOf = ({ names }: Args): string[] => [...(names.zones?.().keys() ?? [])];
 
-/** Parses a zone name. The `zone=` prefix is optional for an existing zone, unless the name could be mistaken for a node. */
+/** Parses a zone name. `zone=` is optional for an existing zone, unless the name could be mistaken for a node. */
 function zoneNamed(word: string, args: Args): string | null {
   const [, key, value = null] = LABEL.exec(word) ?? [];
   if (key?.toLowerCase() === 'zone') return value;
@@ -135,13 +135,13 @@ function takeZone(args: Args): string {
   );
 }
 
-const emptyZone = (zone: string): string =>
+const emptyZoneWords = (zone: string): string =>
   paragraph([
     t('No node is in zone {zone} yet.', { zone }),
     advice('store', t('To put one there: store label s1 zone={zone}', { zone })),
   ]);
 
-function distance(args: Args): LineAction {
+function zoneLatency(args: Args): LineAction {
   const a = takeZone(args);
   const b = args.has('zone=') ? null : takeZone(args);
   const action = toAction({
@@ -151,7 +151,7 @@ function distance(args: Args): LineAction {
     timing: args.has('default') ? null : timing(args),
   });
   const empty = [a, b ?? a].find((zone) => !zonesOf(args).includes(zone));
-  return empty === undefined ? action : { ...action, note: emptyZone(empty) };
+  return empty === undefined ? action : { ...action, note: emptyZoneWords(empty) };
 }
 
 function partition(args: Args): LineAction {
@@ -160,14 +160,14 @@ function partition(args: Args): LineAction {
   const first = rest[0];
   if (first === undefined) args.take('sides');
   const groups: NodeId[][] = [[]];
-  const queue = rest.flatMap(pieces);
+  const queue = rest.flatMap(splitAtSeparators);
   for (let piece = queue.shift(); piece !== undefined; piece = queue.shift()) {
     const zone = zoneNamed(piece.text, args);
     if (piece.text === '|') groups.push([]);
     else if (zone !== null) {
       // When a lesson is validated there is no cluster yet, so assume that any node could be in the zone.
       const nodes = args.names.zones ? args.names.zones().get(zone) : args.names.nodes;
-      if (nodes === undefined) throw new LineProblem(emptyZone(zone), piece);
+      if (nodes === undefined) throw new LineProblem(emptyZoneWords(zone), piece);
       groups.at(-1)?.push(...nodes);
     } else if (piece.text !== ',') {
       // Handles `leader of r2`.
@@ -182,7 +182,7 @@ function partition(args: Args): LineAction {
 }
 
 /** Splits `s1,s2|s3` into tokens, each with its position. */
-function pieces(token: Token): Token[] {
+function splitAtSeparators(token: Token): Token[] {
   return [...token.text.matchAll(/[|,]|[^|,]+/g)].map((match) => {
     const from = token.from + match.index;
     return { ...token, text: match[0], from, to: from + match[0].length };
@@ -217,7 +217,7 @@ export const MESSAGE_VERBS: readonly Verb[] = [
     usage: 'drop MESSAGE | drop all|KIND [from NODE] [to NODE]',
     what: () => t('Drops a message in flight. With a kind, it does the same as discard.'),
     example: 'drop s1#42',
-    read: oneOrKind('drop'),
+    read: readMessageOrKind('drop'),
   },
   {
     usage: 'discard all|KIND [from NODE] [to NODE]',
@@ -243,7 +243,7 @@ export const MESSAGE_VERBS: readonly Verb[] = [
     usage: 'hold MESSAGE | hold all|KIND [from NODE] [to NODE]',
     what: () => t('Holds one message in flight, or every message of a kind from now on.'),
     example: 'hold MsgAppend from s1',
-    read: oneOrKind('hold'),
+    read: readMessageOrKind('hold'),
   },
   {
     usage: 'release MESSAGE | release all | release all|KIND [from NODE] [to NODE]',
@@ -254,7 +254,8 @@ export const MESSAGE_VERBS: readonly Verb[] = [
   },
 ];
 
-function oneOrKind(type: 'hold' | 'drop'): Verb['read'] {
+/** Returns a parser for a command that takes either one message ID or a filter by message kind. */
+function readMessageOrKind(type: 'hold' | 'drop'): Verb['read'] {
   return (args) => {
     const what = args.take('message-or-kind', {
       type: type === 'drop' ? 'message' : 'message-kind',

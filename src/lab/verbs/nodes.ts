@@ -17,7 +17,11 @@ const BEFORE: Partial<Readonly<Record<SimpleVerb, readonly string[]>>> = {
   resume: ['pause s1'],
 };
 
-const simple = (word: SimpleVerb, what: () => string, aliases: readonly string[] = []): Verb => ({
+const simpleVerb = (
+  word: SimpleVerb,
+  what: () => string,
+  aliases: readonly string[] = [],
+): Verb => ({
   aliases,
   before: BEFORE[word] ?? [],
   usage: `${word} NODE`,
@@ -25,8 +29,6 @@ const simple = (word: SimpleVerb, what: () => string, aliases: readonly string[]
   example: `${word} s1`,
   read: (args) => toAction({ type: word, node: anyNode(args) }),
 });
-
-const CLIENT = ['client'] as const;
 
 export const NODE_VERBS: readonly Verb[] = [
   {
@@ -50,18 +52,19 @@ export const NODE_VERBS: readonly Verb[] = [
     what: () => t('Spares a client that was to be killed at a step of its next commit.'),
     example: 'disarm c1',
     before: ['kill c1 at before-answer'],
-    read: (args) => toAction({ type: 'kill-at', node: args.node(CLIENT, 'client'), step: null }),
+    read: (args) =>
+      toAction({ type: 'kill-at', node: args.node(['client'], 'client'), step: null }),
   },
-  simple('restart', () => t('Starts a node from its disk.'), ['start']),
-  simple(
+  simpleVerb('restart', () => t('Starts a node from its disk.'), ['start']),
+  simpleVerb(
     'pause',
     () => t('Pauses a node. It processes nothing while its clock runs on, but it loses nothing.'),
     ['freeze'],
   ),
-  simple('resume', () =>
+  simpleVerb('resume', () =>
     t('Resumes a paused node. It gets everything that waited for it at once.'),
   ),
-  simple('destroy', () => t('Cuts a node’s power and destroys its disk.')),
+  simpleVerb('destroy', () => t('Cuts a node’s power and destroys its disk.')),
   {
     usage: 'disk NODE ok | slow DURATION | almost-full | full | stuck | lying',
     what: () =>

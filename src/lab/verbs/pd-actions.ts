@@ -1,8 +1,9 @@
-// Builds the two kinds of action for PD's console commands: sending PD a command, and querying its state.
+// Helpers for PD's console commands. They build actions that send PD a command or query its state, and parse store IDs.
 
 import { t } from '../../language/translate.ts';
-import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
+import { parseNodeId, type Micros, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
+import { durationOf } from '../syntax/read-duration.ts';
 import { isPdGroup, pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Args } from '../syntax/line-args.ts';
@@ -34,3 +35,7 @@ export const pdQuery = (report: (world: World, reports: QueryReports) => string)
 export const numberOf = (node: NodeId): StoreId => parseNodeId(node)?.number ?? 0;
 
 export const storeOf = (args: Args): StoreId => numberOf(args.node(['store'], 'store'));
+
+/** Parses a duration as pd-ctl does, where a bare number means seconds. */
+export const pdDurationOf = (text: string): Micros | null =>
+  durationOf(/^\d+$/.test(text) ? `${text}s` : text);

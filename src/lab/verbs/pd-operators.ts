@@ -13,10 +13,9 @@ import {
   type SchedulerName,
 } from '../../tikv/pd/schedulers.ts';
 import { notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
-import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { OPERATOR_WORDS, operatorsOf } from '../pd-ctl/pd-select.ts';
-import { pdAction, pdQuery, numberOf, storeOf } from './pd-actions.ts';
+import { pdAction, pdDurationOf, pdQuery, numberOf, storeOf } from './pd-actions.ts';
 import type { LineAction } from './verb.ts';
 
 const OPERATORS = [
@@ -121,7 +120,7 @@ const SCHEDULER_WORDS = ['show', 'add', 'remove', 'pause', 'resume', 'config'] a
 
 export function scheduler(args: Args): LineAction {
   const word = args.oneOf(SCHEDULER_WORDS, 'scheduler-command');
-  if (word === 'show') return schedulers(args);
+  if (word === 'show') return showSchedulers(args);
   const token = args.take('scheduler', { type: 'words', words: SHORT_NAMES });
   // Accept pd-ctl's form, which appends the store ID to the name, as in `evict-leader-scheduler-1`.
   const [, base = token.text, number] =
@@ -148,14 +147,15 @@ export function scheduler(args: Args): LineAction {
     );
     return number === undefined ? action : { ...action, note };
   }
-  const named =
-    number === undefined ? null : nodeOf({ ...token, text: number }, ['store'], args.names);
-  const id =
-    named !== null ? numberOf(named) : isForStores(name) && !args.done ? storeOf(args) : null;
-  return pdAction({ type: word === 'add' ? 'add-scheduler' : 'remove-scheduler', name, store: id });
+  const type = word === 'add' ? 'add-scheduler' : 'remove-scheduler';
+  if (number !== undefined) {
+    const node = nodeOf({ ...token, text: number }, ['store'], args.names);
+    return pdAction({ type, name, store: numberOf(node) });
+  }
+  return pdAction({ type, name, store: isForStores(name) && !args.done ? storeOf(args) : null });
 }
 
-function schedulers(args: Args): LineAction {
+function showSchedulers(args: Args): LineAction {
   const status = args.option('status', { type: 'words', words: ['paused'] });
   if (status !== null && status.text !== 'paused')
     throw new LineProblem(
@@ -185,10 +185,9 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): LineAct
   return pdAction({ type, name, store: storeOf(args) });
 }
 
-/** Parses how long to pause a scheduler. As in pd-ctl, a bare number means seconds. */
 function pauseTime(args: Args): number {
   const read = (text: string) => {
-    const time = durationOf(/^\d+$/.test(text) ? `${text}s` : text);
+    const time = pdDurationOf(text);
     return time !== null && time >= 1000 ? time : null;
   };
   return args.value({ type: 'duration' }, read, notADuration);

@@ -5,9 +5,8 @@ import type { World } from '../../projections/state/world.ts';
 import { type Micros, type StoreId } from '../../tikv/ids.ts';
 import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
-import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { pdAction, numberOf } from './pd-actions.ts';
+import { pdAction, pdDurationOf, numberOf } from './pd-actions.ts';
 import { toQuery, type LineAction, type Verb } from './verb.ts';
 
 /** Loaded lazily, because the code is large and few lessons need it. */
@@ -42,11 +41,10 @@ export const UNSAFE: Verb = {
   },
 };
 
-/** Parses `--timeout`. As in pd-ctl, a bare number means seconds. */
 function timeoutOf(args: Args): Micros {
   const token = args.option('timeout', { type: 'duration' });
   if (token === null) return RECOVERY_TIMEOUT;
-  const timeout = durationOf(/^\d+$/.test(token.text) ? `${token.text}s` : token.text);
+  const timeout = pdDurationOf(token.text);
   if (timeout !== null && timeout > 0) return timeout;
   throw new LineProblem(t('`{word}` is not a timeout. Try 60s.', { word: token.text }), token);
 }

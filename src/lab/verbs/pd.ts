@@ -131,10 +131,11 @@ function region(args: Args): LineAction {
     pdQuery((world, reports) =>
       (args.isPdCtl ? reports.regionsJson : reports.regionLines)(world, select(world)),
     );
-  if (args.has('key')) return regionOf(args);
-  if (args.has('keys')) return list(between(args));
+  if (args.has('key')) return regionByKey(args);
+  if (args.has('keys')) return list(readKeyRange(args));
   const top = TOPS.find((word) => args.has(word));
   if (top !== undefined) {
+    // pd-ctl accepts an optional `byte` here, which Loom ignores.
     args.has('byte');
     return list(topRegions(top, limit(args, 16)));
   }
@@ -157,7 +158,7 @@ const limit = (args: Args, fallback: number): number =>
 
 const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : encodeRawKey)(key);
 
-function regionOf(args: Args): LineAction {
+function regionByKey(args: Args): LineAction {
   const { token, isTxn } = args.keyInSpace();
   const key = encoded(token.bytes, isTxn);
   return pdQuery((world, reports) => {
@@ -168,7 +169,7 @@ function regionOf(args: Args): LineAction {
   });
 }
 
-function between(args: Args): RegionSelector {
+function readKeyRange(args: Args): RegionSelector {
   const isTxn = args.flag('txn');
   const from = encoded(args.key().bytes, isTxn);
   const isLimit = /^\d+$/.test(args.peek() ?? '');

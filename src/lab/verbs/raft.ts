@@ -11,7 +11,7 @@ import { numberOf, storeOf } from './pd-actions.ts';
 import { toAction, type LineAction, type Verb } from './verb.ts';
 
 /** Parses an optional Region. Defaults to the one named earlier in the line, as in `leader of r2`, or else to r1. */
-function regionOr1(args: Args, after?: RegExp): number {
+function optionalRegion(args: Args, after?: RegExp): number {
   return args.isRegion(after) ? args.region() : args.regionSoFar;
 }
 
@@ -35,7 +35,7 @@ const changeVerb = (word: ChangeKind, what: () => string): Verb => ({
   what,
   example: `${word} r1 s3 at s1`,
   read(args) {
-    const region = regionOr1(args);
+    const region = optionalRegion(args);
     const store = storeOf(args);
     return adminAction(args, region, { type: 'change-peer', changes: [{ do: word, store }] });
   },
@@ -72,7 +72,7 @@ export const RAFT_VERBS: readonly Verb[] = [
       ),
     example: 'transfer-leader r1 s2 at s1',
     read(args) {
-      const region = regionOr1(args);
+      const region = optionalRegion(args);
       return adminAction(args, region, { type: 'transfer-leader', to: storeOf(args) });
     },
   },
@@ -98,7 +98,7 @@ export const RAFT_VERBS: readonly Verb[] = [
       t('Deletes the oldest log entries, up to an index or up to what every replica has.'),
     example: 'compact r1 8 at s1',
     read(args) {
-      const region = regionOr1(args);
+      const region = optionalRegion(args);
       const index = args.done || args.isWord('at') ? null : args.count('index', 999_999_999);
       return adminAction(args, region, { type: 'compact-log', index });
     },
@@ -115,7 +115,7 @@ export const RAFT_VERBS: readonly Verb[] = [
     example: 'snapshot s2 r1',
     read(args) {
       const node = args.node(['store'], 'store');
-      const region = regionOr1(args);
+      const region = optionalRegion(args);
       return toAction({ type: 'admin', node, region, request: { type: 'request-snapshot' } });
     },
   },
@@ -127,7 +127,7 @@ export const RAFT_VERBS: readonly Verb[] = [
       ),
     example: 'set-timer r1 s1 1500ms s2 1800ms',
     read(args) {
-      const region = regionOr1(args);
+      const region = optionalRegion(args);
       const timers: (readonly [NodeId, number])[] = [];
       do timers.push([args.node(['store'], 'store'), args.duration()]);
       while (!args.done);
@@ -140,9 +140,9 @@ export const RAFT_VERBS: readonly Verb[] = [
       t('Gives all running stores the same election timeout, so that their elections collide.'),
     example: 'align-timers',
     read(args) {
-      const region = regionOr1(args, /^\d+(\.\d+)?(us|ms|s|m)$/i);
+      const region = optionalRegion(args, /^\d+(\.\d+)?(us|ms|s|m)$/i);
       const timeout = args.done ? 1_500_000 : args.duration();
-      return toAction({ type: 'set-timer', region, timers: eachStore(args, () => timeout) });
+      return toAction({ type: 'set-timer', region, timers: storeTimers(args, () => timeout) });
     },
   },
   {
@@ -151,21 +151,21 @@ export const RAFT_VERBS: readonly Verb[] = [
       t('Gives every store a different election timeout, so that one election is enough.'),
     example: 'spread-timers',
     read(args) {
-      const region = regionOr1(args);
-      const timers = eachStore(args, (i, n) => 1_000_000 + Math.floor((9 * i) / n) * 100_000);
+      const region = optionalRegion(args);
+      const timers = storeTimers(args, (i, n) => 1_000_000 + Math.floor((9 * i) / n) * 100_000);
       return toAction({ type: 'set-timer', region, timers });
     },
   },
 ];
 
-const eachStore = ({ names }: Args, timeout: (i: number, n: number) => number) => {
+const storeTimers = ({ names }: Args, timeout: (i: number, n: number) => number) => {
   const running = names.running ?? names.nodes;
   const stores = running.filter((node) => parseNodeId(node)?.kind === 'store');
   return stores.map((node, i) => [node, timeout(i, stores.length)] as const);
 };
 
 function joint(args: Args): LineAction {
-  const region = regionOr1(args, /^([+-]|leave$)/i);
+  const region = optionalRegion(args, /^([+-]|leave$)/i);
   if (args.has('leave')) return adminAction(args, region, { type: 'change-peer', changes: [] });
   const changes: RequestedChange[] = [];
   while (!args.done && !args.isWord('at')) {
@@ -196,7 +196,7 @@ function joint(args: Args): LineAction {
 }
 
 function split(args: Args): LineAction {
-  const region = regionOr1(args);
+  const region = optionalRegion(args);
   const space = args.option('space', { type: 'words', words: ['raw', 'txn'] });
   const named = space?.text ?? 'raw';
   if (named !== 'raw' && named !== 'txn')

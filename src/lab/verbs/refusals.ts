@@ -1,5 +1,5 @@
-// Defines the errors (refusals) that the lab returns. `kind` is a stable code for programs, while `reason` is for people
-// and may be reworded.
+// Defines the errors (refusals) that the lab returns. `kind` is a stable code for programs, while `reason` is for
+// people and may be reworded.
 
 import type { JournalKind } from '../../projections/topics/journal/journal-sentences.ts';
 import type { CommandRefusal } from '../../sim/commands/refusal.ts';

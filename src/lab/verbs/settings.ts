@@ -137,7 +137,8 @@ const VALUE_ADVICE = {
 
 /** Parses a setting's value, or returns null if it is malformed. A duration such as `15s` becomes milliseconds. */
 function valueOf(text: string, { unit }: Setting): number | boolean | null {
-  if (unit === 'switch') return /^true$/i.test(text) ? true : /^false$/i.test(text) ? false : null;
+  if (unit === 'switch')
+    return /^(?:true|false)$/i.test(text) ? text.toLowerCase() === 'true' : null;
   const time = unit === 'ms' ? durationOf(text) : null;
   if (time !== null) return time / 1000;
   return text === '' || Number.isNaN(Number(text)) ? null : Number(text);

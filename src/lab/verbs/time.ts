@@ -1,5 +1,5 @@
-// Defines the console commands that control time, undo, share and show help. They are not recorded, but the commands that
-// `undo` issues are.
+// Defines the console commands that control time, undo, share and show help. They are not recorded, but the commands
+// that `undo` issues are.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { t } from '../../language/translate.ts';

@@ -33,8 +33,8 @@ export const TXN_QUERY_VERBS: readonly Verb[] = [
     example: 'mvcc ann',
     read: (args) => {
       const name = key(args);
-      const look = { type: 'versions', key: name } as const;
-      return toQuery((world, reports) => reports.mvccText(world, name), look);
+      const result = { type: 'versions', key: name } as const;
+      return toQuery((world, reports) => reports.mvccText(world, name), result);
     },
   },
   {

@@ -1,5 +1,5 @@
-// Defines `Verb`, which describes one console command (its usage, help text and parser), and `LineAction`, the result of
-// parsing a console line.
+// Defines `Verb`, which describes one console command (its usage, help text and parser), and `LineAction`, the result
+// of parsing a console line.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -85,8 +85,8 @@ export type CommandChange =
 /** The result of parsing a console line. */
 export type LineAction =
   /**
-   * Sends a command to the cluster. `note` is extra console output, and is not recorded. If it is a function, it receives
-   * the cluster's state from before the command.
+   * Sends a command to the cluster. `note` is extra console output, and is not recorded. If it is a function, it
+   * receives the cluster's state from before the command.
    */
   | {
       readonly type: 'command';
@@ -108,7 +108,7 @@ export type LineAction =
   | { readonly type: 'undo' }
   | { readonly type: 'histories'; readonly request: HistoryRequest }
   | { readonly type: 'help'; readonly word: string | null }
-  /** A query, which changes nothing and is not recorded. `tell` produces its answer. */
+  /** A read-only query, which is not recorded. `tell` returns the answer as text, and `look` is its structured form. */
   | {
       readonly type: 'look';
       readonly tell: (query: Query) => string | Promise<string>;

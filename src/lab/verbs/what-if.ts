@@ -1,5 +1,5 @@
-// Defines the `what-if` console command, which shows how a run would have gone with one command changed or a safety rule
-// disabled. It is not recorded.
+// Defines the `what-if` console command, which shows how a run would have gone with one command changed or a safety
+// rule disabled. It is not recorded.
 
 import { t } from '../../language/translate.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';

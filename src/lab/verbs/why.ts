@@ -44,45 +44,38 @@ function traceSubjectOf(args: Args): TraceSubject {
 }
 
 /** Parses an optional Region. Defaults to the one named earlier in the line, as in `leader of r2`, or else to r1. */
-const regionOr1 = (args: Args): number => (args.done ? args.regionSoFar : args.region());
+const optionalRegion = (args: Args): number => (args.done ? args.regionSoFar : args.region());
 
 function subjectOf(args: Args): WhySubject {
   if (args.has('entry')) {
     const index = args.count('index', INDEX_MAX);
-    return { type: 'entry', index, region: regionOr1(args) };
+    return { type: 'entry', index, region: optionalRegion(args) };
   }
   if (args.has('op') || args.has('read'))
     return { type: 'operation', op: args.count('operation-number', OP_MAX) };
   if (args.has('vote')) {
     const store = args.node(['store'], 'store');
-    return { type: 'vote', store, region: regionOr1(args) };
+    return { type: 'vote', store, region: optionalRegion(args) };
   }
-  if (args.has('pd')) return { type: 'route', region: regionOr1(args) };
+  if (args.has('pd')) return { type: 'route', region: optionalRegion(args) };
   if (args.has('txn')) return { type: 'transaction', name: args.transaction() };
   if (args.has('traffic')) return { type: 'traffic' };
   if (args.has('key')) return { type: 'key', key: args.key().bytes };
-  // Treat `safe-ts`, `link`, `message` and `event` as ordinary keys if no argument follows.
-  if (args.has('safe-ts'))
-    return args.done
-      ? { type: 'key', key: 'safe-ts' }
-      : { type: 'safe-ts', store: args.node(['store'], 'store'), region: regionOr1(args) };
-  if (args.has('link'))
-    return args.done
-      ? { type: 'key', key: 'link' }
-      : { type: 'link', from: anyNode(args), to: anyNode(args) };
-  if (args.has('message'))
-    return args.done ? { type: 'key', key: 'message' } : { type: 'message', sent: args.message() };
-  if (args.has('event'))
-    return args.done
-      ? { type: 'key', key: 'event' }
-      : { type: 'event', n: args.count('event-number', INDEX_MAX, 0) };
+  // Treat these keywords as ordinary keys if no argument follows.
+  const keyword = (['safe-ts', 'link', 'message', 'event'] as const).find((word) => args.has(word));
+  if (keyword !== undefined && args.done) return { type: 'key', key: keyword };
+  if (keyword === 'safe-ts')
+    return { type: keyword, store: args.node(['store'], 'store'), region: optionalRegion(args) };
+  if (keyword === 'link') return { type: keyword, from: anyNode(args), to: anyNode(args) };
+  if (keyword === 'message') return { type: keyword, sent: args.message() };
+  if (keyword === 'event') return { type: keyword, n: args.count('event-number', INDEX_MAX, 0) };
   // Do not check that the Region exists, because `why` can also explain one that is gone.
   if (/^r\d{1,9}$/.test(args.peek() ?? '')) {
     const { text } = args.take('region', { type: 'region' });
     return { type: 'region', region: Number(text.slice(1)) };
   }
   if (args.isWord('leader'))
-    return { type: 'store', store: args.node(['store']), region: regionOr1(args) };
+    return { type: 'store', store: args.node(['store']), region: optionalRegion(args) };
   const token = args.take('subject', { type: 'subject' });
   const id =
     token.type === 'braces' ? nodeOf(token, ['store', 'client', 'pd'], args.names) : token.text;
@@ -90,7 +83,7 @@ function subjectOf(args: Args): WhySubject {
   if (kind === 'client') return { type: 'client', client: nodeOf(token, ['client'], args.names) };
   if (kind === 'store') {
     const store = nodeOf(token, ['store'], args.names);
-    return { type: 'store', store, region: regionOr1(args) };
+    return { type: 'store', store, region: optionalRegion(args) };
   }
   if (kind === 'pd' && args.names.nodes.includes('pd2'))
     return { type: 'member', member: nodeOf(token, ['pd'], args.names) };

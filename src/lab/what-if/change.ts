@@ -28,11 +28,11 @@ export interface RecordedAction extends TimedCommand {
 }
 
 export function actionAt({ commands }: Recording, index: number): RecordedAction | null {
-  const own = ownPartOf(commands, index).map((i) => ({
+  const actionCommands = ownPartOf(commands, index).map((i) => ({
     ...must(commands[i], 'a command'),
     index: i,
   }));
-  const main = mainCommandsOf(own);
+  const main = mainCommandsOf(actionCommands);
   return main[0] ? { ...main[0], asked: main.map(({ command }) => command) } : null;
 }
 
@@ -63,12 +63,12 @@ export function forbiddenSpan(
   at: Micros,
 ): { readonly from: Micros; readonly to: Micros } | null {
   const timeOf = (i: number): Micros => commands[i]?.at ?? 0;
-  const own = actionAround(commands, index);
-  if (commands.slice(own.from, own.to).some(isSetup) && at < timeOf(own.to - 1))
-    return { from: 0, to: timeOf(own.to - 1) };
+  const ownAction = actionAround(commands, index);
+  if (commands.slice(ownAction.from, ownAction.to).some(isSetup) && at < timeOf(ownAction.to - 1))
+    return { from: 0, to: timeOf(ownAction.to - 1) };
   const next = commands.findIndex((timed) => timed.at > at);
   const { from, to } = actionAround(commands, next);
-  return from < next && from !== own.from ? { from: timeOf(from), to: timeOf(to - 1) } : null;
+  return from < next && from !== ownAction.from ? { from: timeOf(from), to: timeOf(to - 1) } : null;
 }
 
 /** Returns the commit step at which a `kill-at` command kills its client, or null for any other command. */
@@ -142,18 +142,18 @@ export const commandsWith = (
     (replaced.get(index) ?? [recorded]).map((timed) => ({ ...timed, index })),
   );
 
-type Indexed = ReturnType<typeof commandsWith>;
+type IndexedCommands = ReturnType<typeof commandsWith>;
 
 /** Removes an action's commands. If the action began a transaction, its `begin` is moved to that transaction's next step. */
-function without(commands: Indexed, removed: readonly number[]): Indexed {
+function withoutAction(commands: IndexedCommands, removed: readonly number[]): IndexedCommands {
   const rest = commands.filter(({ index }) => !removed.includes(index));
   const first = commands.find(({ index }) => index === removed[0]);
-  if (first?.mark?.step === undefined || !begins(first)) return rest;
+  if (first?.mark?.step === undefined || !isBegin(first)) return rest;
   const { group } = first.mark.step;
   const successor = rest.find(
     ({ index, mark }) => index > first.index && mark?.step?.group === group,
   );
-  if (successor?.mark?.step === undefined || begins(successor)) return rest;
+  if (successor?.mark?.step === undefined || isBegin(successor)) return rest;
   return rest.toSpliced(
     rest.indexOf(successor),
     1,
@@ -162,7 +162,7 @@ function without(commands: Indexed, removed: readonly number[]): Indexed {
   );
 }
 
-const begins = ({ command }: TimedCommand): boolean =>
+const isBegin = ({ command }: TimedCommand): boolean =>
   command.type === 'request' && command.request.type === 'begin';
 
 /**
@@ -175,15 +175,15 @@ export async function runChanged(
   replaced: Replacements,
   { run = rebase, ...options }: RebaseOptions & { readonly run?: typeof rebase | undefined },
 ): Promise<RebaseResult> {
-  const own = changedPart(recording, change);
+  const changedIndexes = changedPart(recording, change);
   const all = commandsWith(recording, replaced);
-  const kept = change.type === 'remove' ? without(all, own) : all;
+  const kept = change.type === 'remove' ? withoutAction(all, changedIndexes) : all;
   const commands = kept.map(({ index, ...timed }) =>
     change.type === 'step' && index === change.index && timed.command.type === 'kill-at'
       ? { ...timed, command: { ...timed.command, step: change.step } }
       : timed,
   );
-  const index = kept.findIndex((each) => own.includes(each.index));
+  const index = kept.findIndex((each) => changedIndexes.includes(each.index));
   const moved = change.type === 'move' && index >= 0 ? { ...change, index } : null;
   const edit: RecordingEdit | null =
     change.type === 'rule-off'
@@ -204,7 +204,8 @@ export function forkOf(recording: Recording, change: WhatIfChange): Micros {
     // An action's setup commands must not be interrupted. If the requested time falls among them, switch the rule off
     // just before them, or right after them if they start the run.
     const setup = forbiddenSpan(recording, recording.commands.length, change.at);
-    return setup === null ? change.at : setup.from > 0 ? setup.from - 1 : setup.to;
+    if (setup === null) return change.at;
+    return setup.from > 0 ? setup.from - 1 : setup.to;
   }
   const { at } = changedCommand(recording, change);
   return change.type === 'move' ? Math.min(at, change.at) : at;

@@ -1,5 +1,5 @@
-// Observes a dry run of a “What if” history, to see how the sample keys (the page's starter data) were converted from raw
-// to transactional, and which writes used the wrong kind of key.
+// Observes a dry run of a “What if” history, to see how the sample keys (the page's starter data) were converted from
+// raw to transactional, and which writes used the wrong kind of key.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
@@ -51,7 +51,7 @@ export class ConversionTrial {
 
   readonly listeners: RebaseOptions = {
     onGiving: (index) => void (this.#issuing = index ?? -1),
-    onRecords: (records) => records.forEach((record) => this.#take(record)),
+    onRecords: (records) => records.forEach((record) => this.#observe(record)),
   };
 
   constructor(recording: Recording) {
@@ -60,7 +60,7 @@ export class ConversionTrial {
     this.#world = worldOnDisks(recording.base);
   }
 
-  #take(record: JournalRecord): void {
+  #observe(record: JournalRecord): void {
     foldRecord(this.#world, record);
     const { event } = record;
     const client = record.id.node;
@@ -90,17 +90,18 @@ export class ConversionTrial {
     );
   }
 
-  /** Returns the raw values that this command must copy into transactional keys, skipping keys that are already transactional. */
+  /** Returns the raw pairs that the conversion at `index` must copy. It skips keys that are already converted. */
   valuesFor(index: number): (readonly [Bytes, Bytes])[] {
     const setup = this.#setupOf(index);
-    const [raw = [], txn = []] = ['batch-get', 'read'].map((type) => {
+    const pairsReadBy = (type: ClientRequest['type']) => {
       const outcome = setup.find(({ request }) => request.type === type)?.outcome;
       return outcome?.status === 'ok' && 'pairs' in outcome.result ? outcome.result.pairs : [];
-    });
-    return raw.filter(([key]) => !txn.some(([other]) => other === key));
+    };
+    const txn = pairsReadBy('read');
+    return pairsReadBy('batch-get').filter(([key]) => !txn.some(([other]) => other === key));
   }
 
-  /** Checks that this command's raw-to-transactional key conversion succeeded, from reading the raw keys to deleting them. */
+  /** Checks that the conversion at `index` succeeded, from reading the raw keys to deleting them. */
   isWhole(index: number): boolean {
     const setup = this.#setupOf(index);
     return (

@@ -1,8 +1,8 @@
 // Keeps a changed history (“What if”, undo or a new seed) consistent with Loom's conversion of the sample keys from raw
 // to transactional. A recording hard-codes the converted values and whether each write is raw, and a change can
 // invalidate both. So this file recomputes the values, and switches a put or delete that moves across the conversion to
-// the other kind. It drops any other write of the wrong kind, and any transfer whose keys cannot be converted. Reads are
-// unchanged.
+// the other kind. It drops any other write of the wrong kind, and any transfer whose keys cannot be converted. Reads
+// are unchanged.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -33,7 +33,7 @@ interface Variation {
   readonly onProgress?: () => void | Promise<void>;
 }
 
-interface Fitted {
+interface Repairs {
   readonly replaced: Replacements;
   /** Maps each dropped action's index to the write that caused it, or to null if its key conversion could not finish. */
   readonly leftOut: ReadonlyMap<number, StrayWrite | null>;
@@ -43,15 +43,15 @@ interface Fitted {
  * Repairs a changed history so that each key conversion copies the right values, or is dropped with its action. A moved
  * write is switched between raw and transactional if possible, and other writes of the wrong kind are dropped.
  */
-export async function fitConversion(recording: Recording, variation: Variation): Promise<Fitted> {
+export async function fitConversion(recording: Recording, variation: Variation): Promise<Repairs> {
   const { run, onProgress = () => undefined } = variation;
-  const fitting = new Fitting(recording, variation);
-  if (!fitting.isNeeded()) return fitting;
+  const repairer = new ConversionRepairer(recording, variation);
+  if (!repairer.isNeeded()) return repairer;
   let originalStrays: readonly StrayWrite[] | undefined;
   // Dry-run again after each repair, because a repair changes the rest of the run.
   for (;;) {
     const trial = new ConversionTrial(recording);
-    await run(fitting.replaced, { ...trial.listeners, onProgress });
+    await run(repairer.replaced, { ...trial.listeners, onProgress });
     const found = trial.strays();
     // Ignore wrong-kind writes that the original run also has: the user may have mixed the two kinds on purpose.
     if (found.length > 0 && originalStrays === undefined) {
@@ -62,11 +62,11 @@ export async function fitConversion(recording: Recording, variation: Variation):
     const strays = found.filter(
       (stray) => !originalStrays?.some((each) => equalPlain(each, stray)),
     );
-    if (!fitting.repair(trial, strays)) return fitting;
+    if (!repairer.repair(trial, strays)) return repairer;
   }
 }
 
-export const leftOutLines = (recording: Recording, leftOut: Fitted['leftOut']): string[] =>
+export const leftOutLines = (recording: Recording, leftOut: Repairs['leftOut']): string[] =>
   actionsIn(recording)
     .filter(({ index }) => leftOut.has(index))
     .map((action) => leftOutWords(action, leftOut.get(action.index) ?? null));
@@ -92,10 +92,10 @@ function leftOutWords(action: RecordedAction, stray: StrayWrite | null): string 
 }
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
-/** Limits recomputing the converted values. A delayed read can see later writes, so they may never converge. */
+/** The most times to recompute the copied values. They may never converge, because a delayed read sees later writes. */
 const COPIES_MAX = 8;
 
-class Fitting implements Fitted {
+class ConversionRepairer implements Repairs {
   readonly replaced = new Map<number, readonly TimedCommand[]>();
   readonly leftOut = new Map<number, StrayWrite | null>();
   readonly #recording: Recording;
@@ -118,31 +118,33 @@ class Fitting implements Fitted {
   }
 
   isNeeded(): boolean {
-    const isFreeRequest = ({ command }: TimedCommand, index: number): boolean =>
+    const isLaterRequest = ({ command }: TimedCommand, index: number): boolean =>
       this.#variation.isFree(index) && (command.type === 'request' || command.type === 'load');
-    return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(isFreeRequest);
+    return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(isLaterRequest);
   }
 
-  /** Repairs one kind of mismatch per call, earliest first, since it may have caused the others. Returns false if none remain. */
+  /** Repairs only the earliest kind of mismatch, since it may have caused the others. Returns false if none remain. */
   repair(trial: ConversionTrial, strays: readonly StrayWrite[]): boolean {
-    const free = strays.filter(({ index }) => this.#variation.isFree(index));
-    if (this.#fitWrites(free.filter(({ space }) => space === 'txn'))) return true;
-    // If the conversion missed a raw write issued before the histories diverge, that write cannot be changed, so drop the
-    // conversion.
-    const isOvertaken = strays.some((stray) => stray.space === 'raw' && !free.includes(stray));
+    const replaceable = strays.filter(({ index }) => this.#variation.isFree(index));
+    if (this.#repairWrites(replaceable.filter(({ space }) => space === 'txn'))) return true;
+    // If the conversion missed a raw write issued before the histories diverge, that write cannot be changed, so drop
+    // the conversion.
+    const missedEarlierWrite = strays.some(
+      (stray) => stray.space === 'raw' && !replaceable.includes(stray),
+    );
     for (const first of this.#conversions) {
-      const hasChanged = this.#copy(first, trial.valuesFor(first));
+      const hasChanged = this.#updateCopiedValues(first, trial.valuesFor(first));
       if (hasChanged && ++this.#copies <= COPIES_MAX) return true;
-      if (!hasChanged && trial.isWhole(first) && !isOvertaken) continue;
+      if (!hasChanged && trial.isWhole(first) && !missedEarlierWrite) continue;
       this.#conversions.delete(first);
-      for (const index of this.#actionOf(first)) this.replaced.set(index, []);
+      for (const index of this.#indexesInAction(first)) this.replaced.set(index, []);
       this.leftOut.set(this.#actionIndex(first), null);
       return true;
     }
-    return this.#fitWrites(free);
+    return this.#repairWrites(replaceable);
   }
 
-  #fitWrites(strays: readonly StrayWrite[]): boolean {
+  #repairWrites(strays: readonly StrayWrite[]): boolean {
     const seen = new Set<number>();
     for (const stray of strays) {
       const action = this.#actionIndex(stray.index);
@@ -173,14 +175,14 @@ class Fitting implements Fitted {
   }
 
   /** Rewrites a key conversion to write `values`. Returns false if no change was needed. */
-  #copy(first: number, values: readonly (readonly [Bytes, Bytes])[]): boolean {
-    const action = this.#actionOf(first);
+  #updateCopiedValues(first: number, values: readonly (readonly [Bytes, Bytes])[]): boolean {
+    const action = this.#indexesInAction(first);
     const find = (type: ClientRequest['type'], role: Mark['role']): number[] =>
-      action.filter((index) => requestIn(this.#timed(index), role)?.type === type);
+      action.filter((index) => requestIn(this.#commandAt(index), role)?.type === type);
     const [deletion] = find('batch-delete', 'convert');
     const puts = values.map(([key, value]): ClientRequest => ({ type: 'txn-put', key, value }));
     const written = action
-      .flatMap((index) => this.replaced.get(index) ?? this.#timed(index))
+      .flatMap((index) => this.replaced.get(index) ?? this.#commandAt(index))
       .map((timed) => requestIn(timed, 'convert'))
       .filter((request) => request?.type === 'txn-put');
     if (deletion === undefined || equalPlain(written, puts)) return false;
@@ -197,26 +199,26 @@ class Fitting implements Fitted {
     this.replaced.set(
       place,
       begin === undefined
-        ? [...transaction.map(step), this.#timed(deletion)]
-        : [this.#timed(begin), ...puts.map(step)],
+        ? [...transaction.map(step), this.#commandAt(deletion)]
+        : [this.#commandAt(begin), ...puts.map(step)],
     );
     return true;
   }
 
   /** Builds a request with the same client and time as the command at `index`. */
   #request(index: number, request: ClientRequest, mark: Mark): TimedCommand {
-    const timed = this.#timed(index);
+    const timed = this.#commandAt(index);
     const { command } = timed;
     return command.type === 'request'
       ? { ...timed, command: { ...command, request }, mark }
       : timed;
   }
 
-  #timed(index: number): TimedCommand {
+  #commandAt(index: number): TimedCommand {
     return must(this.#recording.commands[index], 'a recorded command');
   }
 
-  #actionOf(index: number): number[] {
+  #indexesInAction(index: number): number[] {
     const { from, to } = actionAround(this.#recording.commands, index);
     return Array.from({ length: to - from }, (_, i) => from + i);
   }
@@ -233,11 +235,11 @@ const requestIn = ({ command, mark }: TimedCommand, role: Mark['role']): ClientR
 /** Converts a raw write to a transaction. Returns an empty list if it has no equivalent or touches keys that stay raw. */
 function asTransaction(request: ClientRequest, samples: readonly Bytes[]): ClientRequest[] {
   const writes = singleWrites(request).map(writeInTransaction);
-  const fitting = writes.flatMap((write) =>
+  const sampleWrites = writes.flatMap((write) =>
     write && 'key' in write && samples.includes(write.key) ? write : [],
   );
-  return writes.length > 0 && fitting.length === writes.length
-    ? [{ type: 'begin', name: null }, ...fitting, COMMIT]
+  return writes.length > 0 && sampleWrites.length === writes.length
+    ? [{ type: 'begin', name: null }, ...sampleWrites, COMMIT]
     : [];
 }
 

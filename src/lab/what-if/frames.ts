@@ -1,5 +1,5 @@
-// Captures both histories of a “What if” comparison as sequences of cluster snapshots, so that the page can animate them
-// without processing the journal.
+// Captures both histories of a “What if” comparison as sequences of cluster snapshots, so that the page can animate
+// them without processing the journal.
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';

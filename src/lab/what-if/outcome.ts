@@ -51,18 +51,18 @@ const DEATHS: readonly string[] = ['node/killed', 'node/destroyed', 'node/panick
 export class OutcomeReader {
   readonly world: World;
   readonly #fork: Micros;
-  readonly #ids: (at: Micros, command: Command) => string;
+  readonly #idOf: (at: Micros, command: Command) => string;
   readonly #judges = new InvariantMonitor();
   readonly #operations = new Map<number, RequestedOp>();
-  readonly #seen = new Map<string, number>();
+  readonly #idCounts = new Map<string, number>();
   readonly #load = { ok: 0, other: 0 };
   readonly #broken = new Set<string>();
   #elections = 0;
 
-  constructor({ base }: Recording, fork: Micros, ids = operationId) {
+  constructor({ base }: Recording, fork: Micros, idOf = operationId) {
     this.world = worldOnDisks(base);
     this.#fork = fork;
-    this.#ids = ids;
+    this.#idOf = idOf;
   }
 
   take(record: JournalRecord): void {
@@ -80,9 +80,9 @@ export class OutcomeReader {
 
   #begin(at: Micros, command: Command, op: number | null): void {
     if (command.type !== 'request' || op === null) return;
-    const id = this.#ids(at, command);
-    const duplicates = this.#seen.get(id) ?? 0;
-    this.#seen.set(id, duplicates + 1);
+    const id = this.#idOf(at, command);
+    const duplicates = this.#idCounts.get(id) ?? 0;
+    this.#idCounts.set(id, duplicates + 1);
     const { client, request } = command;
     const open = { startedAt: at, endedAt: null, outcome: null };
     this.#operations.set(op, { id: `${id} ${duplicates}`, client, request, ...open });

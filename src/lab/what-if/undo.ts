@@ -1,5 +1,5 @@
-// Undoes an action that may affect the sample keys' conversion from raw to transactional. Unlike the “What if” view, undo
-// also removes the action's setup commands.
+// Undoes an action that may affect the sample keys' conversion from raw to transactional. Unlike the “What if” view,
+// undo also removes the action's setup commands.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';

@@ -74,10 +74,13 @@ export function whatIfVerdict(
   // If either run violated an invariant, replicas may disagree on a raw key's value, so raw keys are not compared.
   const isSound = yours.broken.length + other.broken.length === 0;
   const keys = keyPairs(yours.world, other.world).filter(({ space }) => isSound || space === 'txn');
-  const data = dataClause(keys.filter((pair) => pair.yours.value !== pair.other.value));
+  const data = dataClauses(keys.filter((pair) => pair.yours.value !== pair.other.value));
   const invariants = invariantClauses(yours, other, actor);
   const rates = rateClauses(yours, other);
-  const rest = [
+  const [first, ...more] = [
+    ...invariants,
+    ...rates,
+    ...data,
     ...capped(opPairs.flatMap(answerClause), (count) =>
       t(
         '{count, plural, one {# more operation} other {# more operations}} would have ended differently',
@@ -90,18 +93,12 @@ export function whatIfVerdict(
     ...electionClauses(yours, other),
     ...leaderClauses(yours, other),
   ];
-  const [first, ...more] = [
-    ...invariants,
-    ...rates,
-    ...(data === null ? [] : [nameClause(data)]),
-    ...rest,
-  ];
   if (first === undefined) {
     const isUnsettled =
       openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
-    return { sentence: noDifferenceWords(isRuleOff, isUnsettled), more: jitter(opPairs) };
+    return { sentence: noDifferenceWords(isRuleOff, isUnsettled), more: jitterNote(opPairs) };
   }
-  if (data !== null || rates.length > 0 || !isSound)
+  if (data.length > 0 || rates.length > 0 || !isSound)
     return { sentence: sentence(first), more: more.map(sentence) };
   const difference = first.text;
   const summary = isPartial(yours.world, other.world)
@@ -141,7 +138,7 @@ function invariantClauses(
   actor: Actor,
 ): Clause[] {
   const broken = invariantsWords(other.filter((name) => !yours.includes(name)));
-  const held = invariantsWords(yours.filter((name) => !other.includes(name)));
+  const passed = invariantsWords(yours.filter((name) => !other.includes(name)));
   const clauses: string[] = [];
   if (broken !== null) {
     const { checks, harm } = broken;
@@ -151,8 +148,8 @@ function invariantClauses(
         : t('{checks} would have failed: {harm}', { checks, harm }),
     );
   }
-  if (held !== null) {
-    const { checks, harm } = held;
+  if (passed !== null) {
+    const { checks, harm } = passed;
     clauses.push(
       harm === null
         ? t('{checks} would have passed', { checks })
@@ -205,8 +202,8 @@ function rateClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
   return [plainClause(text)];
 }
 
-function dataClause(pairs: readonly KeyPair[]): string | null {
-  if (pairs.length === 0) return null;
+function dataClauses(pairs: readonly KeyPair[]): Clause[] {
+  if (pairs.length === 0) return [];
   const named = pairs.length > LISTED_MAX ? pairs.slice(0, LISTED_MAX - 1) : pairs;
   const each = named.map(({ name: key, yours: { value: was }, other: { value } }) => {
     if (value === null) return t('{key} would not exist', { key });
@@ -215,9 +212,8 @@ function dataClause(pairs: readonly KeyPair[]): string | null {
       : t('{key} would be {value} instead of {was}', { key, value: shown(value), was: shown(was) });
   });
   const count = pairs.length - named.length;
-  return listed(
-    count > 0 ? [...each, t('{count, number} more keys would differ', { count })] : each,
-  );
+  if (count > 0) each.push(t('{count, number} more keys would differ', { count }));
+  return [nameClause(listed(each))];
 }
 
 function lockClauses(pairs: readonly KeyPair[]): Clause[] {
@@ -270,8 +266,8 @@ const ENDING_NOUNS: Readonly<Record<Ending, () => string>> = {
 
 export function operationStatus(op: RequestedOp | null): Ending {
   if (op === null) return 'refused';
-  const { outcome } = op;
-  return outcome === null ? 'open' : outcome === 'abandoned' ? outcome : outcome.status;
+  if (op.outcome === null) return 'open';
+  return op.outcome === 'abandoned' ? op.outcome : op.outcome.status;
 }
 
 /** The data that a successful operation read. Timestamps are left out, because any change to a run shifts them. */
@@ -365,7 +361,7 @@ function waitClauses(opPairs: readonly OpPair[]): Clause[] {
   );
 }
 
-function jitter(opPairs: readonly OpPair[]): string[] {
+function jitterNote(opPairs: readonly OpPair[]): string[] {
   const by = waitsOf(opPairs)[0]?.by ?? 0;
   return by < 1000
     ? []
@@ -407,11 +403,13 @@ function electionClauses(
 /** Reports that the runs end with different leaders. Skips clusters with several Regions, which have no single leader. */
 function leaderClauses(yours: HistoryOutcome, other: HistoryOutcome): Clause[] {
   if (hasManyRegions(yours.world) || hasManyRegions(other.world)) return [];
-  const [actual = null, leader = null] = [yours, other].map(({ world }) => {
+  const leaderName = ({ world }: HistoryOutcome): string | null => {
     const [region] = Object.keys(world.regions);
     const store = region === undefined ? undefined : leaderOf(world, Number(region))?.store;
     return store === undefined ? null : nodeName(store);
-  });
+  };
+  const actual = leaderName(yours);
+  const leader = leaderName(other);
   if (actual === leader) return [];
   if (leader === null) return [plainClause(t('there would be no leader'))];
   const text =

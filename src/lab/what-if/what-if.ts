@@ -65,14 +65,17 @@ export async function whatIf(
   { perspective = AS_USER, onProgress, onRecord }: WhatIfOptions = {},
 ): Promise<WhatIf> {
   const changed = change.type === 'rule-off' ? null : changedCommand(recording, change);
-  const part = changedPart(recording, change).flatMap((i) => recording.commands[i] ?? []);
+  const changedCommands = changedPart(recording, change).flatMap(
+    (i) => recording.commands[i] ?? [],
+  );
   const fork = forkOf(recording, change);
   const end = recording.end?.at ?? changed?.at ?? fork;
-  /** Ids include the time, so in the changed run a moved request gets its original id, to match its counterpart. */
+  // Operation IDs include the time, so give a moved request its original ID in order to match it across the two runs.
   const movedIds = (at: Micros, command: Command): string => {
     const id = operationId(at, command);
     const moved =
-      change.type === 'move' && part.find((each) => operationId(change.at, each.command) === id);
+      change.type === 'move' &&
+      changedCommands.find((each) => operationId(change.at, each.command) === id);
     return moved ? operationId(moved.at, command) : id;
   };
   const { replaced, leftOut } = await fitConversion(recording, {
@@ -103,12 +106,12 @@ export async function whatIf(
     ({ command, index }) =>
       !revealsRule(command, perspective) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
-  // A write that is moved across the sample keys' conversion switches between raw and transactional. Its operations then
-  // have no counterparts in the changed run, so treat them as removed and compare only the resulting data.
+  // A write that is moved across the sample keys' conversion switches between raw and transactional. Its operations
+  // then have no counterparts in the changed run, so treat them as removed and compare only the resulting data.
   const isSwitched = changed !== null && replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
     change.type === 'remove' || isSwitched
-      ? part.map(({ at, command }) => operationId(at, command))
+      ? changedCommands.map(({ at, command }) => operationId(at, command))
       : [];
   const isRuleOff = change.type === 'rule-off';
   return {

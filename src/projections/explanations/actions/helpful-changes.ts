@@ -1,5 +1,5 @@
-// Predicts which changes, such as more Regions or more stores, would noticeably raise a cluster's throughput, so that the
-// Traffic view suggests only those.
+// Predicts which changes, such as more Regions or more stores, would noticeably raise a cluster's throughput, so that
+// the Traffic view suggests only those.
 
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
@@ -14,9 +14,9 @@ import { STORES_PER_GROWTH } from './offers.ts';
 import { SPLIT_PARTS } from './split-offer.ts';
 
 /** The minimum predicted speedup for a suggestion. It includes a margin, because PD never balances load perfectly. */
-const GAIN = 1.2;
+const MIN_SPEEDUP = 1.2;
 /** If slow links account for more than this fraction of request time, they would become the next bottleneck. */
-const ON_SLOW_LINKS = 0.15;
+const MAX_SLOW_LINK_SHARE = 0.15;
 
 export const hasLossyLink = ({ links }: World): boolean =>
   Object.values(links).some(({ lossPerMillion }) => lossPerMillion > 0);
@@ -30,15 +30,15 @@ export function helpfulChanges(
   const leaders = stores.filter((store) => evictorOf(world, store) === null).length;
   const current = { regions: regions.length, stores: stores.length, leaders };
   const hasCapacity = (spread: Partial<RegionSpread>): boolean =>
-    capacityOf(world, load, { ...current, ...spread }) >= Math.min(load.rate, done * GAIN);
+    capacityOf(world, load, { ...current, ...spread }) >= Math.min(load.rate, done * MIN_SPEEDUP);
   // Suggest scaling only in a healthy cluster, because PD's balancers skip Regions with a down replica and may move a
   // Region to a store with a faulty link.
   const isHealthy =
     missingStores(world).length === 0 &&
     !hasLossyLink(world) &&
-    totalShare(slowedWaits(world, waitsFor(waits, 'network'))) < ON_SLOW_LINKS;
-  // With one replica per Region, every store must accept leaders. Otherwise PD could keep picking a store that it cannot
-  // move a Region to.
+    totalShare(slowedWaits(world, waitsFor(waits, 'network'))) < MAX_SLOW_LINK_SHARE;
+  // With one replica per Region, every store must accept leaders. Otherwise PD could keep picking a store that it
+  // cannot move a Region to.
   const canMove = balances(world, 'region') && (maxReplicas !== 1 || leaders === stores.length);
   const canSpread = maxReplicas === 1 ? canMove : balances(world, 'leader');
   // Adding stores helps only if they take over existing replicas, rather than fill in missing ones.

@@ -12,8 +12,8 @@ const RATE = 10;
 const SECONDS = { least: 5, most: 9 };
 
 /**
- * Returns the highest name suffix in use (2 for `abe2`). Lower suffixes may look free only because old keys are no longer
- * tracked.
+ * Returns the highest name suffix in use (2 for `abe2`). Lower suffixes may look free only because old keys are no
+ * longer tracked.
  */
 const newestRound = (taken: ReadonlySet<string>): number =>
   [...taken].reduce((most, key) => Math.max(most, Number(/^abe(\d{1,3})$/.exec(key)?.[1] ?? 1)), 1);
@@ -28,8 +28,8 @@ export function loadOffer(world: World): ActionOffer {
   while (secondsOf(round) < SECONDS.least && round < ROUND_MAX) round += 1;
   const seconds = Math.min(SECONDS.most, secondsOf(round));
   const except = namesOfRound(round).filter((name) => taken.has(name));
-  // Write raw keys only if the existing ones will stay raw, because splits at raw keys would remain after the keys become
-  // transactional.
+  // Write raw keys only if the existing ones will stay raw, because splits at raw keys would remain after the keys
+  // become transactional.
   const isRaw =
     newKeyKind(world) === 'raw' && !takesSamples(world) && world.samples.raw.length === 0;
   const load: Load = {

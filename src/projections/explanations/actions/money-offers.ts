@@ -53,11 +53,11 @@ function accountsFor(world: World, amount: number): Accounts {
   const payer = all.find(({ key, value }) => Number(value) - pendingDebits(key) >= amount)?.key;
   const names = freeNames(world);
   const from = payer ?? names.next().value;
-  const isNeighbor = (key: Bytes): number =>
+  const sharesRegion = (key: Bytes): number =>
     Number(regionOfKey(world, key) === regionOfKey(world, from));
   const others = all.map(({ key }) => key).filter((key) => key !== from);
   const last = others.at(-1) ?? names.next().value;
-  const payees = [last, others[0] ?? last].toSorted((a, b) => isNeighbor(a) - isNeighbor(b));
+  const payees = [last, others[0] ?? last].toSorted((a, b) => sharesRegion(a) - sharesRegion(b));
   return {
     from,
     payees,
@@ -96,7 +96,7 @@ export function moveOffer(world: World): ActionOffer {
   return withSetup(world, planOf(world, client, { amount: AMOUNT, from, to }), { create, locate });
 }
 
-/** Checks that nothing is in progress, so that a hidden setup read cannot fast-forward past an election or lock resolution. */
+/** Checks that the cluster is idle, so that a hidden setup read cannot skip past an election or a lock resolution. */
 const isAtRest = (world: World): boolean =>
   openOperations(world).length === 0 &&
   heldLocks(world).length === 0 &&
@@ -148,11 +148,8 @@ export function conflictOffer(world: World): ActionOffer {
   );
   if (obstacle !== undefined) return unavailable(obstacle);
   const commands = clients.map((client, place) => {
-    const payment = {
-      amount: place === 0 ? AMOUNT : OTHER_AMOUNT,
-      from,
-      to: payees[place] ?? from,
-    };
+    const amount = place === 0 ? AMOUNT : OTHER_AMOUNT;
+    const payment = { amount, from, to: payees[place] ?? from };
     return move(client, payment, nextTransaction(world, place));
   });
   const hint = t('{clients} take money from {from} at the same moment, so they conflict.', {

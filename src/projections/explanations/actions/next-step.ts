@@ -1,5 +1,5 @@
-// Chooses the next action to suggest beside the narrator's headline: one that continues the current scenario, repairs the
-// cluster, or leads to an important event that the user has not seen yet.
+// Chooses the next action to suggest beside the narrator's headline: one that continues the current scenario, repairs
+// the cluster, or leads to an important event that the user has not seen yet.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -23,8 +23,8 @@ export function nextStep(world: World, { kind, pace, claims }: Narration): Sugge
   const wasIssued = (type: Command['type']): boolean =>
     list.some(({ action, command }) => action === last?.action && command.type === type);
   const isTie = wasIssued('kill') && wasIssued('campaign');
-  // Do not suggest a repair while a deliberate tied election or partition is still playing out, because that would spoil
-  // it.
+  // Do not suggest a repair while a deliberate tied election or partition is still playing out, because that would
+  // spoil it.
   if (pace !== 'rest')
     return isTie || (wasIssued('partition') && wasIssued('request')) ? null : firstRepair(world);
   const lastOp = operation(world, last?.op ?? -1);
@@ -37,22 +37,22 @@ export function nextStep(world: World, { kind, pace, claims }: Narration): Sugge
     const offer = offerOf(world, { type });
     return offer.ok ? { label: offer.hint, request: { type } } : null;
   };
-  const isNew = (type: ActivityItem['type']): boolean =>
+  const isUnseen = (type: ActivityItem['type']): boolean =>
     newestItem(world.history, type) === undefined;
   const urgent = staged('reader') ?? (isTie ? staged('snapshot') : null) ?? firstRepair(world);
   if (urgent !== null || hasLoad(world)) return urgent;
   if (kind === 'joined') return replicaMove(world);
   // Do not suggest a fault while a transaction is open, because it would distract from that transaction.
   if (world.transactions.list.some(({ phase }) => phase === 'open')) return null;
-  const hasTied = !isNew('tie') && list.some(({ command }) => command.type === 'campaign');
+  const hasTied = !isUnseen('tie') && list.some(({ command }) => command.type === 'campaign');
   if (kind === 'calm' || kind === 'back' || kind === 'discarded')
     return hasTied ? null : staged('tie');
   if (kind !== 'written' && kind !== 'finished') return null;
   if (lastOp?.request.type === 'move') return staged('abandon');
-  return isNew('discarded') ? staged('cut') : null;
+  return isUnseen('discarded') ? staged('cut') : null;
 }
 
-/** Moves a follower's replica to an empty store, because moving a follower takes the fewest steps. */
+/** Suggests moving a replica to an empty store. It prefers a follower, which takes the fewest steps to move. */
 function replicaMove(world: World): SuggestedStep | null {
   const regions = mapRegions(world);
   const stores = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');

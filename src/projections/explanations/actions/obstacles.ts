@@ -2,11 +2,10 @@
 // not count as an obstacle, because it ends by itself.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { pdLeader } from '../../topics/cluster/pd-group.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { canTalk } from '../../topics/cluster/reach.ts';

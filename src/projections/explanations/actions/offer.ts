@@ -37,7 +37,7 @@ export interface StepRequest {
   readonly formula?: string;
 }
 
-/** A request for a one-click action. Loom fills in omitted arguments. `prepare` only makes the sample keys transactional. */
+/** A request for a one-click action. Loom fills in omitted arguments. `prepare` only converts the sample keys. */
 export type TryRequest =
   | {
       readonly type:
@@ -82,6 +82,16 @@ export const switchStaleReads = (value: boolean): Command => ({
   name: 'resolved-ts.enable',
   value,
 });
+
+export const requestCommands = (client: NodeId, requests: readonly ClientRequest[]): Command[] =>
+  requests.map((request) => ({ type: 'request', client, request }));
+
+/** Wraps a request in a transaction of its own. */
+export const inTransaction = (name: string, request: ClientRequest): ClientRequest[] => [
+  { type: 'begin', name },
+  request,
+  { type: 'commit', name: null },
+];
 
 export interface ActionPlan {
   readonly ok: true;

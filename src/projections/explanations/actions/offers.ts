@@ -1,5 +1,5 @@
-// Plans the one-click actions, such as “Write a key”, for any cluster. An action's offer is either a plan, with arguments
-// chosen from the current state, or the reason that it cannot run.
+// Plans the one-click actions, such as “Write a key”, for any cluster. An action's offer is either a plan, with
+// arguments chosen from the current state, or the reason that it cannot run.
 
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
@@ -23,7 +23,15 @@ import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
 import { loadOffer } from './load-offer.ts';
 import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
-import { BALANCE, unavailable, type ActionOffer, type TryRequest, simplePlan } from './offer.ts';
+import {
+  BALANCE,
+  inTransaction,
+  requestCommands,
+  unavailable,
+  type ActionOffer,
+  type TryRequest,
+  simplePlan,
+} from './offer.ts';
 import { repairOffer } from './repair-offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
@@ -93,11 +101,7 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   const requests: ClientRequest[] =
     space === 'raw'
       ? [{ type: 'put', ...pair }]
-      : [
-          { type: 'begin', name: nextTransaction(world) },
-          { type: 'txn-put', ...pair },
-          { type: 'commit', name: null },
-        ];
+      : inTransaction(nextTransaction(world), { type: 'txn-put', ...pair });
   const down = storesOf(world).filter(
     (node) => restartsStores && world.nodes[node]?.status === 'down',
   );
@@ -106,11 +110,11 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
     clients: [client],
     commands: [
       ...down.map((node): Command => ({ type: 'restart', node })),
-      ...requests.map((request): Command => ({ type: 'request', client, request })),
+      ...requestCommands(client, requests),
     ],
   };
-  // Have the client find the new leader during setup. The guided tour does not show clients yet, so the search would look
-  // like a stall.
+  // Have the client find the new leader during setup. The guided tour does not show clients yet, so the search would
+  // look like a stall.
   const needsLeader = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
   const needs = {
     space,
@@ -121,7 +125,7 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   return offer.ok ? { ...offer, isSample: space === 'raw' && takesSamples(world) } : offer;
 }
 
-/** Plans killing the leader of the payee's Region if a transfer is running, or else the store that leads the most Regions. */
+/** Plans to kill the store that leads a payee's or a locked key's Region, or else the one that leads the most. */
 function killOffer(world: World): ActionOffer {
   const payees = openOperations(world).flatMap(({ request }) =>
     request.type === 'move' ? request.to : [],

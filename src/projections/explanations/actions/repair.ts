@@ -22,7 +22,7 @@ export function firstRepair(world: World): Repair | null {
       command,
     });
     if (status === 'paused') return bringBack(t('Let it run again'), { type: 'resume', node });
-    if (kind === 'client' || hasLeft(world, node)) continue;
+    if (kind === 'client' || isTombstone(world, node)) continue;
     if (status === 'down' && world.nodes[node]?.incarnation !== 0)
       return bringBack(t('It starts from its disk'), { type: 'restart', node });
     if (status === 'up' && ['stuck', 'full', 'almost-full'].includes(diskFault.type))
@@ -36,5 +36,5 @@ export function firstRepair(world: World): Repair | null {
   };
 }
 
-const hasLeft = ({ pd }: World, store: NodeId): boolean =>
+const isTombstone = ({ pd }: World, store: NodeId): boolean =>
   Object.values(pd.stores).some(({ node, state }) => node === store && state === 'Tombstone');

@@ -2,7 +2,6 @@
 // cluster already uses.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest, RawClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
@@ -12,7 +11,15 @@ import { SETUP_TXN } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { kindOfKey, kindToCreate, newKeyKind, takesSamples } from './key-kinds.ts';
 import { isInTransaction, withSetup } from './obstacles.ts';
-import { unavailable, switchStaleReads, type ActionPlan, type ActionOffer } from './offer.ts';
+import {
+  inTransaction,
+  requestCommands,
+  simplePlan,
+  unavailable,
+  switchStaleReads,
+  type ActionPlan,
+  type ActionOffer,
+} from './offer.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
@@ -27,16 +34,12 @@ export const ADAPTED_REQUESTS = [
   'lock',
 ] as const;
 
-const COMMIT: ClientRequest = { type: 'commit', name: null };
-
 export function requestOffer(world: World, client: NodeId, request: ClientRequest): ActionOffer {
-  const planOf = (...requests: ClientRequest[]): ActionPlan => ({
-    ok: true,
-    hint: t('{client} asked to {operation}.', { client, operation: requestWords(request) }),
-    clients: [],
-    setup: null,
-    commands: requests.map((each): Command => ({ type: 'request', client, request: each })),
-  });
+  const planOf = (...requests: ClientRequest[]): ActionPlan =>
+    simplePlan(
+      t('{client} asked to {operation}.', { client, operation: requestWords(request) }),
+      requestCommands(client, requests),
+    );
   if (isInTransaction(world, client) && !isStaleRead(request)) {
     const keys = 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
     const raw = keys.find((key) => kindOfKey(world, key) === 'raw');
@@ -57,10 +60,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
   if (request.type === 'get' && request.read === undefined)
     return planOf({ type: 'read', keys: [request.key], at: null });
   if (request.type === 'get' || request.type === 'scan')
-    return {
-      ...planOf({ type: 'begin', name: SETUP_TXN }, request, COMMIT),
-      hidesTransaction: true,
-    };
+    return { ...planOf(...inTransaction(SETUP_TXN, request)), hidesTransaction: true };
   const write = writeInTransaction(request);
   if (write === null)
     return unavailable(
@@ -74,10 +74,10 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
         ),
       ]),
     );
-  return withSetup(world, planOf({ type: 'begin', name: nextTransaction(world) }, write, COMMIT));
+  return withSetup(world, planOf(...inTransaction(nextTransaction(world), write)));
 }
 
-/** Plans a `read`. It first converts any raw sample keys, which `read` cannot see, and enables resolved-ts for a stale read. */
+/** Plans a `read`. It first converts raw sample keys, which `read` cannot see. A stale read enables resolved-ts. */
 function readOffer(
   world: World,
   request: ClientRequest & { type: 'read' },

@@ -1,5 +1,5 @@
-// Plans the one-click actions that split Regions: at a given key, or in the middle of a given Region or the fullest one.
-// In the Traffic view, one action creates six Regions at once.
+// Plans the one-click actions that split Regions: at a given key, or in the middle of a given Region or the fullest
+// one. In the Traffic view, one action creates six Regions at once.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -12,7 +12,13 @@ import { operatorOn } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { freeNames, keysAfterConversion, type KnownKey, newKeyKind } from './key-kinds.ts';
 import { pdObstacle, regionObstacle, withSetup } from './obstacles.ts';
-import { unavailable, type ActionOffer, type ActionSetup, type TryRequest } from './offer.ts';
+import {
+  simplePlan,
+  unavailable,
+  type ActionOffer,
+  type ActionSetup,
+  type TryRequest,
+} from './offer.ts';
 import { evenSplitKeys } from '../../../base/people.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
@@ -22,25 +28,24 @@ import { advice } from '../../topics/wording/advice.ts';
 
 type KeyInSpace = Pick<KnownKey, 'space' | 'key'>;
 
-/** The median key of the largest group of same-kind keys in one Region, or undefined if no group has at least two keys. */
-function middleOf(
+/** Returns the median of the largest group of same-kind keys in one Region, or undefined if no group has two keys. */
+function medianKey(
   world: World,
   keys: readonly KeyInSpace[],
-  only?: RegionId,
+  onlyRegion?: RegionId,
 ): KeyInSpace | undefined {
   const regions = mapRegions(world);
   const groups = new Map<string, KeyInSpace[]>();
   for (const each of keys) {
     const region = regionAt(regions, boundOf(each.space, each.key));
-    if (only !== undefined && region !== only) continue;
+    if (onlyRegion !== undefined && region !== onlyRegion) continue;
     const name = `${region}/${each.space}`;
     if (!groups.has(name)) groups.set(name, []);
     groups.get(name)?.push(each);
   }
   const [largest = []] = [...groups.values()].toSorted((a, b) => b.length - a.length);
-  return largest.length < 2
-    ? undefined
-    : largest.toSorted((a, b) => (a.key < b.key ? -1 : 1))[largest.length >> 1];
+  if (largest.length < 2) return undefined;
+  return largest.toSorted((a, b) => (a.key < b.key ? -1 : 1))[Math.floor(largest.length / 2)];
 }
 
 export function splitOffer(
@@ -56,7 +61,7 @@ export function splitOffer(
   const names = freeNames(world);
   const create: Bytes[] = [];
   for (;;) {
-    const middle = middleOf(world, keys, region);
+    const middle = medianKey(world, keys, region);
     if (middle !== undefined) return splitAt(world, middle, { create, space });
     if (region !== undefined)
       return unavailable(
@@ -79,9 +84,8 @@ function splitAt(
   const region = regionAt(mapRegions(world), bound) ?? 0;
   if (operatorOn(world.pd, region)?.plan.kinds.includes('split'))
     return unavailable(t('Region {region} is still splitting.', { region }));
-  if (
-    world.pd.regions[region]?.region.epoch.version !== world.regions[region]?.region.epoch.version
-  )
+  const versionAtPd = world.pd.regions[region]?.region.epoch.version;
+  if (versionAtPd !== world.regions[region]?.region.epoch.version)
     return unavailable(
       t('PD has yet to hear from Region {region}. Let time run for a moment.', { region }),
       { isBrief: true },
@@ -111,15 +115,11 @@ export function divideOffer(world: World): ActionOffer {
     const node = leaderOf(world, id)?.store;
     if (node === undefined || !canServe(world, node))
       return unavailable(t('Region {region} has no leader.', { region: id }), { isBrief: true });
-    commands.push({
-      type: 'admin',
-      node,
-      region: id,
-      request: { type: 'split', policy: 'usekey', keys },
-    });
+    const request = { type: 'split', policy: 'usekey', keys } as const;
+    commands.push({ type: 'admin', node, region: id, request });
   }
   if (commands.length === 0) return unavailable(t('The data is already split.'));
-  return { ok: true, hint: t('Split the data'), clients: [], setup: null, commands };
+  return simplePlan(t('Split the data'), commands);
 }
 
 /** Plans spreading the traffic over all keys. It also splits the data if it can, so the load spans Regions. */
@@ -134,5 +134,5 @@ export function scatterOffer(world: World): ActionOffer {
     ...(divided.ok ? divided.commands : []),
     { type: 'load', client: traffic.client, load: changedLoad(traffic.load, { keys: 'all' }) },
   ];
-  return { ok: true, hint: t('Scatter the keys'), clients: [], setup: null, commands };
+  return simplePlan(t('Scatter the keys'), commands);
 }

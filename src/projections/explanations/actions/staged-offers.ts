@@ -3,7 +3,6 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
-import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
@@ -20,11 +19,18 @@ import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { freeNames } from './key-kinds.ts';
 import { moveOffer } from './money-offers.ts';
 import { freeClients, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
-import { BALANCE, unavailable, type ActionOffer, simplePlan } from './offer.ts';
+import {
+  BALANCE,
+  inTransaction,
+  requestCommands,
+  unavailable,
+  type ActionOffer,
+  simplePlan,
+} from './offer.ts';
 import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 
 /** Returns the leader followed by its followers, or an empty list if the followers could not replace it. */
-function replaceable(world: World, region: RegionId): NodeId[] {
+function leaderAndSuccessors(world: World, region: RegionId): NodeId[] {
   const leader = leaderOf(world, region)?.store;
   if (leader === undefined) return [];
   const others = votingReplicas(world, region)
@@ -33,16 +39,16 @@ function replaceable(world: World, region: RegionId): NodeId[] {
   return canDecide(world, region, (store) => others.includes(store)) ? [leader, ...others] : [];
 }
 
-const tooFew = (): ActionOffer =>
+const tooFewFollowers = (): ActionOffer =>
   unavailable(t('This needs a leader, and enough working followers to replace it.'));
 
 /**
- * Plans a split vote by killing the leader and making all followers campaign at once. A candidate with faster links or a
- * longer log may still win.
+ * Plans a split vote by killing the leader and making all followers campaign at once. A candidate with faster links or
+ * a longer log may still win.
  */
 export function tieOffer(world: World): ActionOffer {
   for (const { id: region } of mapRegions(world)) {
-    const [leader, ...others] = replaceable(world, region);
+    const [leader, ...others] = leaderAndSuccessors(world, region);
     if (leader === undefined) continue;
     const plan = simplePlan(t('Try for a tied election'), [
       { type: 'kill', node: leader },
@@ -52,40 +58,30 @@ export function tieOffer(world: World): ActionOffer {
     const until = ({ flights }: World): boolean => flights.every(({ from }) => from !== leader);
     return { ...plan, waits: { before: 'campaign', until } };
   }
-  return tooFew();
+  return tooFewFollowers();
 }
 
-const isLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entry !== undefined;
+const isLastWriteLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entry !== undefined;
 
 /** Plans isolating the leader mid-write. It uses a transaction, because clients do not retry an unanswered raw write. */
 export function cutOffer(world: World): ActionOffer {
   const [client] = freeClients(world);
   if (client === undefined) return unavailable(noFreeClient());
   const key = freeNames(world).next().value;
-  const [leader] = replaceable(world, regionOfKey(world, key) ?? 0);
-  if (leader === undefined) return tooFew();
+  const [leader] = leaderAndSuccessors(world, regionOfKey(world, key) ?? 0);
+  if (leader === undefined) return tooFewFollowers();
   const obstacle = writeObstacle(world, client, 'txn', [key]);
   if (obstacle !== null) return unavailable(obstacle);
-  const requests: ClientRequest[] = [
-    { type: 'begin', name: nextTransaction(world) },
-    { type: 'txn-put', key, value: BALANCE },
-    { type: 'commit', name: null },
-  ];
+  const write = inTransaction(nextTransaction(world), { type: 'txn-put', key, value: BALANCE });
+  const others = storesOf(world).filter((store) => store !== leader);
   const commands: Command[] = [
-    ...requests.map((request): Command => ({ type: 'request', client, request })),
-    {
-      type: 'partition',
-      groups: [[leader], storesOf(world).filter((store) => store !== leader)],
-      oneWay: false,
-    },
+    ...requestCommands(client, write),
+    { type: 'partition', groups: [[leader], others], oneWay: false },
   ];
-  const offer = withSetup(world, {
-    hint: t('Cut off the leader mid-write'),
-    clients: [client],
-    commands,
-  });
+  const hint = t('Cut off the leader mid-write');
+  const offer = withSetup(world, { hint, clients: [client], commands });
   // Partition only after the prewrite is in the log, because an isolated leader would fail the read that precedes it.
-  return offer.ok ? { ...offer, waits: { before: 'partition', until: isLogged } } : offer;
+  return offer.ok ? { ...offer, waits: { before: 'partition', until: isLastWriteLogged } } : offer;
 }
 
 /**
@@ -133,15 +129,12 @@ export function readerOffer(world: World): ActionOffer {
     if (client === undefined) return unavailable(noFreeClient());
     const obstacle = writeObstacle(world, client, 'txn', [key, txn.primary ?? key]);
     if (obstacle !== null) return unavailable(obstacle);
-    // Read a second key along with the primary, because a single-key read takes no timestamp and would skip the primary's
-    // lock.
+    // Read a second key along with the primary, because a single-key read takes no timestamp and would skip the
+    // primary's lock.
     const other = txn.buffer.find(([each]) => each !== key)?.[0] ?? freeNames(world).next().value;
     const keys = key === txn.primary ? [key, other] : [key];
-    return simplePlan(
-      t('Send a reader'),
-      [{ type: 'request', client, request: { type: 'read', keys, at: null } }],
-      [client],
-    );
+    const commands = requestCommands(client, [{ type: 'read', keys, at: null }]);
+    return simplePlan(t('Send a reader'), commands, [client]);
   }
   return unavailable(t('No dead client has left a lock.'));
 }

@@ -19,7 +19,7 @@ import { txnName } from '../../topics/transactions/txn-words.ts';
 import { keysAfterConversion } from './key-kinds.ts';
 import { AMOUNT, OTHER_AMOUNT } from './money-offers.ts';
 import { isIdle, writeObstacle } from './obstacles.ts';
-import { BALANCE, type StepRequest } from './offer.ts';
+import { BALANCE, type ManualStep, type StepRequest } from './offer.ts';
 import { firstRepair } from './repair.ts';
 import { missingAccounts, openWork, refusedKey } from './step-offer.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
@@ -115,7 +115,7 @@ function stateOf(world: World, client: NodeId): Pick<StepColumn, 'state'> & Part
   };
 }
 
-/** Extra time to run after a lock expires, because the displayed state updates only at the next record, such as a heartbeat. */
+/** Extra time to run after a lock expires. The displayed state changes only at the next record, such as a heartbeat. */
 const EXPIRY_MARGIN: Micros = 1_000_000;
 
 const letExpire = (holder: string, expiry: Micros): UnblockAction => ({
@@ -123,18 +123,21 @@ const letExpire = (holder: string, expiry: Micros): UnblockAction => ({
   until: expiry + EXPIRY_MARGIN,
 });
 
+const takeStep = (label: string, client: NodeId, step: ManualStep): UnblockAction => ({
+  label,
+  request: { type: 'step', client, step, way: {} },
+});
+
 const letTimePass = (): UnblockAction => ({ label: t('Let time pass'), until: 0 });
 
-/** Suggests repeating a scan in `lock-reads` mode if its response arrived too late for the step to lock the keys it found. */
+/** Suggests repeating a `lock-reads` scan whose response arrived too late for the step to lock the keys found. */
 function scanAgain(world: World, client: NodeId): UnblockAction | null {
   const unit = openUnit(unitsOf(world), client);
   const last = unit?.mode === 'lock-reads' ? unit.attempts.at(-1)?.steps.at(-1) : undefined;
   if (last?.range === undefined || last.isLocking || !last.values?.length) return null;
   const { from, to } = last.range;
-  return {
-    label: t('Have {client} scan again, to lock what it found', { client }),
-    request: { type: 'step', client, step: { does: 'scan', from, to }, way: {} },
-  };
+  const label = t('Have {client} scan again, to lock what it found', { client });
+  return takeStep(label, client, { does: 'scan', from, to });
 }
 
 /** Suggests completing a relative write such as `+10`, which is never issued if its initial read had to wait. */
@@ -146,14 +149,9 @@ function pendingWrite(world: World, client: NodeId): UnblockAction | null {
   if (unit === undefined || key === undefined || !Number.isSafeInteger(by)) return null;
   const seen = lastSeen(unit, key);
   if (seen === undefined || (seen !== null && !isBalance(seen))) return null;
-  return {
-    label: t('Have {client} write {key} = {value}', {
-      client,
-      key: shown(key),
-      value: `${Number(seen) + by}`,
-    }),
-    request: { type: 'step', client, step: { does: 'write', key, by }, way: {} },
-  };
+  const value = `${Number(seen) + by}`;
+  const label = t('Have {client} write {key} = {value}', { client, key: shown(key), value });
+  return takeStep(label, client, { does: 'write', key, by });
 }
 
 /** The action that the headline suggests beside the steps table, or null if the columns' own buttons are enough. */
@@ -166,10 +164,9 @@ export function nextHelp(world: World): UnblockAction | null {
     (txn) => isDeadlocked(txn) && ready.some(({ client }) => client === txn.client),
   );
   if (victim !== undefined)
-    return {
-      label: t('Roll back {name}', { name: victim.name }),
-      request: { type: 'step', client: victim.client, step: { does: 'rollback' }, way: {} },
-    };
+    return takeStep(t('Roll back {name}', { name: victim.name }), victim.client, {
+      does: 'rollback',
+    });
   const [unfinished] = ready.flatMap(({ client, help }) => scanAgain(world, client) ?? help ?? []);
   if (unfinished !== undefined) return unfinished;
   if (columns.some(({ state }) => state === 'stuck')) return null;
@@ -191,10 +188,8 @@ export function nextHelp(world: World): UnblockAction | null {
     columns.find(({ state, help }) => state === 'down' && help !== null) ??
     {};
   if (client === undefined) return firstRepair(world);
-  return {
-    label: t('Have {client} read {key}', { client, key: shown(key) }),
-    request: { type: 'step', client, step: { does: 'read', key }, way: {} },
-  };
+  const label = t('Have {client} read {key}', { client, key: shown(key) });
+  return takeStep(label, client, { does: 'read', key });
 }
 
 /** Suggests a value to write: a withdrawal on a transaction's first write, then a deposit. Amounts vary by client. */

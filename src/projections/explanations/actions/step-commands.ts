@@ -6,7 +6,7 @@ import type { ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { isInTransaction } from './obstacles.ts';
-import type { ManualStep } from './offer.ts';
+import { requestCommands, type ManualStep } from './offer.ts';
 
 /** A transaction step whose value is known, unlike a relative write such as `+10`. */
 export type ResolvedStep = Exclude<ManualStep, { by: number }>;
@@ -37,14 +37,9 @@ export function beginCommands(world: World, { client, name, mode, path }: StepOw
 export function stepCommands(world: World, owner: StepOwner, step: ResolvedStep): Command[] {
   const { client, mode } = owner;
   const commitsAtOnce = mode === 'none' && step.does !== 'commit' && step.does !== 'rollback';
-  const requests: ClientRequest[] = [
-    ...requestsOf(step, mode),
-    ...(commitsAtOnce ? [{ type: 'commit', name: null } as const] : []),
-  ];
-  return [
-    ...beginCommands(world, owner),
-    ...requests.map((request): Command => ({ type: 'request', client, request })),
-  ];
+  const requests = requestsOf(step, mode);
+  if (commitsAtOnce) requests.push({ type: 'commit', name: null });
+  return [...beginCommands(world, owner), ...requestCommands(client, requests)];
 }
 
 function requestsOf(step: ResolvedStep, mode: Mode): ClientRequest[] {

@@ -111,15 +111,9 @@ function planOf(
     name === requestedName && open?.mode === 'pessimistic' && requestedMode === 'lock-reads';
   const mode = open === undefined || locksReads ? requestedMode : open.mode;
   const create = missingAccounts(world);
-  const offer = withSetup(
-    world,
-    {
-      hint: t('{client} takes a step.', { client }),
-      clients: [client],
-      commands: stepCommands(world, { client, name, mode, path }, step),
-    },
-    { create },
-  );
+  const commands = stepCommands(world, { client, name, mode, path }, step);
+  const plan = { hint: t('{client} takes a step.', { client }), clients: [client], commands };
+  const offer = withSetup(world, plan, { create });
   if (!offer.ok) return offer;
   const isFirst = units.every(
     ({ status, attempts }) => status !== 'open' && attempts[0]?.mark === null,
@@ -149,10 +143,8 @@ export function openWork(
   const unit = openUnit(units, client);
   const txn = world.transactions.list.findLast((each) => each.client === client);
   if (unit !== undefined || txn?.endedAt !== null) return unit;
-  return {
-    name: txn.name,
-    mode: txn.readCommitted ? 'read-committed' : txn.pessimistic ? 'pessimistic' : 'optimistic',
-  };
+  if (txn.readCommitted) return { name: txn.name, mode: 'read-committed' };
+  return { name: txn.name, mode: txn.pessimistic ? 'pessimistic' : 'optimistic' };
 }
 
 /** Returns the first two accounts if their Region must be split: only a multi-Region commit can be left half done. */

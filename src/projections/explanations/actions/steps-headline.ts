@@ -44,12 +44,8 @@ export function stepsHeadline(world: World, narration: Narration): Wording | nul
   const verdict = verdictOf(world, units);
   // Ignore `continue` commands. They may only finish a paused commit's secondary keys, which the verdict already covers.
   const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');
-  if (
-    verdict === null ||
-    (last?.record ?? 0) > verdict.n ||
-    world.transactions.list.some(({ heldAt }) => heldAt)
-  )
-    return null;
+  const isCommitPaused = world.transactions.list.some(({ heldAt }) => heldAt);
+  if (verdict === null || (last?.record ?? 0) > verdict.n || isCommitPaused) return null;
   if (verdict.type === 'serial' && verdict.order.length === 0) return null;
   const [what, why] = verdictWords(verdict);
   if (verdict.type === 'wrong') {

@@ -1,5 +1,5 @@
-// Computes the current act of the home page's guided tour (elect, copy, split, lock) and its next step. Both are derived
-// from the cluster's history and never stored, so they stay correct after a detour, an undo or a reload.
+// Computes the current act of the home page's guided tour (elect, copy, split, lock) and its next step. Both are
+// derived from the cluster's history and never stored, so they stay correct after a detour, an undo or a reload.
 
 import { must } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -68,24 +68,24 @@ export function tourOf(world: World, isSettled: boolean): Tour {
     return lockAct(world, transfer, isSettled);
   const killedAt = leaderKilledAt(world);
   if (killedAt === null)
-    return { act: null, step: repair(world) ?? electing(world) ?? killLeader(world) };
+    return { act: null, step: repairStep(world) ?? electionStep(world) ?? killStep(world) };
   const writes = world.timeline.writes.filter(
     ({ op, startedAt }) => startedAt >= killedAt && !isSetupOp(world, op),
   );
   const isWriting = isRequestOpen(world, 'put') || isRequestOpen(world, 'commit');
   if (!writes.some(({ outcome }) => outcome === 'ok'))
     return isWriting
-      ? { act: 'copy', step: watch(world, t('Copying…')) }
-      : { act: 'elect', step: electing(world) ?? write(world) };
+      ? { act: 'copy', step: watchStep(world, t('Copying…')) }
+      : { act: 'elect', step: electionStep(world) ?? writeStep(world) };
   const isSplitting = hasManyRegions(world)
     ? !isSettled && isJustSplit(world)
     : operatorOn(world.pd, mapRegions(world)[0]?.id ?? 0)?.plan.kinds.includes('split');
-  if (isSplitting) return { act: 'split', step: watch(world, t('Splitting…')) };
+  if (isSplitting) return { act: 'split', step: watchStep(world, t('Splitting…')) };
   // Repair the cluster first, because the last act kills a store and needs the others to be up.
-  const first = repair(world) ?? electing(world);
+  const first = repairStep(world) ?? electionStep(world);
   return hasManyRegions(world)
-    ? { act: 'split', step: first ?? move(world) }
-    : { act: 'copy', step: first ?? split(world) };
+    ? { act: 'split', step: first ?? moveStep(world) }
+    : { act: 'copy', step: first ?? splitStep(world) };
 }
 
 const isTransfer = ({ reads, buffer }: TrackedTxn): boolean =>
@@ -131,31 +131,25 @@ function lockAct(world: World, transfer: TrackedTxn | undefined, isSettled: bool
   const mayCommit =
     transfer?.committedAt === null &&
     world.at < (transfer.committingAt ?? -Infinity) + COMMIT_DELIVERY_TIME;
-  if (
-    mayCommit ||
-    isRequestOpen(world, 'move') ||
-    isRequestOpen(world, 'read') ||
-    (isCommitted && !isSettled)
-  )
-    return { act: 'lock', step: watch(world, t('Moving the money…')) };
+  const isBusy = isRequestOpen(world, 'move') || isRequestOpen(world, 'read');
+  if (mayCommit || isBusy || (isCommitted && !isSettled))
+    return { act: 'lock', step: watchStep(world, t('Moving the money…')) };
   const step =
-    repair(world) ??
-    electing(world) ??
-    (isCommitted ? finish(world, transfer.client, key) : move(world));
+    repairStep(world) ??
+    electionStep(world) ??
+    (isCommitted ? finishStep(world, transfer.client, key) : moveStep(world));
   return { act: 'lock', step };
 }
 
-/** Suggests restarting the client that died after the commit point, and then a read, which resolves the lock that it left. */
-function finish(world: World, client: NodeId, key: Bytes): TourStep {
-  if (!isAlive(world, client)) {
-    const label = t('Bring {store} back', { store: client });
+/** Suggests restarting the client that died after the commit point, and then a read to resolve the lock it left. */
+function finishStep(world: World, client: NodeId, key: Bytes): TourStep {
+  if (!isAlive(world, client))
     return {
       type: 'command',
       command: { type: 'restart', node: client },
-      label,
+      label: t('Bring {store} back', { store: client }),
       hint: t('It has forgotten the transfer'),
     };
-  }
   return tryStep(world, { type: 'request', client, request: { type: 'get', key } }, () => ({
     label: t('Read {name}', { name: shown(key) }),
     hint: t('See whether the money arrived'),
@@ -174,16 +168,16 @@ function isReadyForKill(world: World, txn: TrackedTxn): boolean {
   return isUndisturbed && (state === 'committing' || (state === 'locked' && isEverywhere));
 }
 
-function repair(world: World): TourStep | null {
+function repairStep(world: World): TourStep | null {
   const found = firstRepair(world);
   return found && { type: 'command', ...found };
 }
 
 const blocked = (world: World, reason: string): TourStep =>
-  repair(world) ?? { type: 'stuck', reason };
+  repairStep(world) ?? { type: 'stuck', reason };
 
-/** Returns a “wait” step, or a repair if a fault could block progress forever. A dead store alone needs no repair. */
-function watch(world: World, label: string): TourStep {
+/** Returns a `watch` step, or a repair if a fault could block progress forever. A dead store alone needs no repair. */
+function watchStep(world: World, label: string): TourStep {
   const [stopped] = shortfallsOf(world).stopped;
   const obstacle = stopped && regionObstacle(world, stopped.region.region.startKey);
   if (obstacle) return blocked(world, obstacle);
@@ -193,17 +187,17 @@ function watch(world: World, label: string): TourStep {
     Object.values(world.nodes).some(
       ({ status, diskFault }) => status === 'paused' || diskFault.type !== 'none',
     );
-  return (isHeldUp ? repair(world) : null) ?? { type: 'watch', label };
+  return (isHeldUp ? repairStep(world) : null) ?? { type: 'watch', label };
 }
 
-function electing(world: World): TourStep | null {
+function electionStep(world: World): TourStep | null {
   const regions = mapRegions(world);
   const areLed =
     regions.length > 0 && regions.every(({ id }) => regionStatus(world, id).kind === 'led');
-  return areLed ? null : watch(world, t('Electing a leader…'));
+  return areLed ? null : watchStep(world, t('Electing a leader…'));
 }
 
-function killLeader(world: World): TourStep {
+function killStep(world: World): TourStep {
   const offer = offerOf(world, { type: 'kill' });
   if (!offer.ok) return blocked(world, offer.reason);
   return { type: 'command', command: must(offer.commands[0], 'a kill'), ...killLeaderWords() };
@@ -216,12 +210,12 @@ function tryStep(
 ): TourStep {
   const offer = offerOf(world, tryRequest);
   if (!offer.ok)
-    return offer.isBrief ? watch(world, t('Waiting for PD…')) : blocked(world, offer.reason);
+    return offer.isBrief ? watchStep(world, t('Waiting for PD…')) : blocked(world, offer.reason);
   const requests = offer.commands.flatMap((each) => (each.type === 'request' ? each.request : []));
   return { type: 'try', request: tryRequest, ...words(requests) };
 }
 
-const write = (world: World): TourStep =>
+const writeStep = (world: World): TourStep =>
   tryStep(world, { type: 'write', restartsStores: true }, (requests) => {
     const { key, value } = must(
       requests.find((each) => 'value' in each),
@@ -237,13 +231,13 @@ const write = (world: World): TourStep =>
     };
   });
 
-const split = (world: World): TourStep =>
+const splitStep = (world: World): TourStep =>
   tryStep(world, { type: 'split' }, () => ({
     label: t('Split the data'),
     hint: t('So the stores share the work'),
   }));
 
-const move = (world: World): TourStep =>
+const moveStep = (world: World): TourStep =>
   tryStep(world, { type: 'move' }, (requests) => {
     const { amount, from, to } = must(
       requests.find((each) => each.type === 'move'),

@@ -1,5 +1,5 @@
-// Suggests the next step for each bottleneck diagnosis in the Traffic view: a remedy that can work in this cluster, or a
-// change that exposes the next limit.
+// Suggests the next step for each bottleneck diagnosis in the Traffic view: a remedy that can work in this cluster, or
+// a change that exposes the next limit.
 
 import { t } from '../../../language/translate.ts';
 import { RATE_MAX, UNANSWERED_MAX, type Load } from '../../../tikv/client/load.ts';
@@ -24,7 +24,7 @@ import { SPLIT_PARTS } from './split-offer.ts';
 
 /** A request rate that overloads three stores, but not six. */
 const HIGH_RATE = 100;
-/** "Less traffic" lowers the rate to this fraction of the measured throughput, because unevenly loaded stores saturate sooner. */
+/** “Less traffic” asks for this fraction of the measured throughput, because unevenly loaded stores saturate sooner. */
 const REDUCED_SHARE = 0.7;
 
 const UNDIAGNOSED: readonly RateLimit['type'][] = [
@@ -90,7 +90,7 @@ function lessTraffic(
   return rate > 0 ? loadChangeStep(sender, t('Less traffic'), { rate }) : null;
 }
 
-/** Checks whether bringing a store back would relieve the saturated ones, instead of just adding another replica to write to. */
+/** Checks whether bringing a store back would relieve the saturated ones, and not only add a replica to write to. */
 function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): boolean {
   if (limit.type === 'replicas-full')
     return mapRegions(world).some(
@@ -128,15 +128,12 @@ function remedy(world: World, sender: Sender, bottleneck: Bottleneck): Suggested
   const spread = (): SuggestedStep | null => {
     const split = divide();
     if (keys === 'all' || !helps.moreRegions) return split;
-    return tryStep(
-      world,
-      split ? t('Split and scatter the keys') : t('Scatter the keys'),
-      'scatter',
-    );
+    const label = split ? t('Split and scatter the keys') : t('Scatter the keys');
+    return tryStep(world, label, 'scatter');
   };
   const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, bottleneck);
-  // Suggest nothing if a fault is a second bottleneck, since one step cannot fix both. Latch contention is the exception,
-  // because scattered keys are written in parallel even when each write is slow.
+  // Suggest nothing if a fault is a second bottleneck, since one step cannot fix both. Latch contention is the
+  // exception, because scattered keys are written in parallel even when each write is slow.
   if (faults !== null && (limit.type !== 'latch' || hasLossyLink(world))) return null;
   if (isQueueShort) return null;
   const hasHeadroom = processors.length === 0 && !isLatchBusy;
@@ -186,12 +183,11 @@ const longerQueues = (): SuggestedStep => ({
 function endEviction(world: World, node: NodeId): SuggestedStep | null {
   const name = evictorOf(world, node);
   const store = Object.values(world.pd.stores).find((each) => each.node === node)?.id;
-  return name === 'evict-leader-scheduler' && store !== undefined
-    ? {
-        label: t('Let {store} lead again', { store: nodeName(node) }),
-        command: { type: 'pd', request: { type: 'remove-scheduler', name, store } },
-      }
-    : null;
+  if (name !== 'evict-leader-scheduler' || store === undefined) return null;
+  return {
+    label: t('Let {store} lead again', { store: nodeName(node) }),
+    command: { type: 'pd', request: { type: 'remove-scheduler', name, store } },
+  };
 }
 
 /** Suggests moving a leader off the busiest store. This is useful only while PD's leader balancing is off. */

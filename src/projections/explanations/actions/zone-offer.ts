@@ -18,6 +18,7 @@ export function zoneOffer(world: World, node: NodeId, zone: string): ActionOffer
   if (obstacle !== null) return unavailable(obstacle);
   const { geography } = world;
   const known = zoneNames(world);
+  // A new zone needs a latency within itself, to each other zone, and to the nodes in no zone (null).
   const distances = (known.includes(zone) ? [] : [zone, ...known, null])
     .filter((b) => zoneTiming(geography, zone, b) === null)
     .map((b): Command => {

@@ -33,7 +33,7 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
   const { count } = item;
   switch (item.type) {
     case 'single': {
-      const sentence = byType(SINGLES, item.single, perspective);
+      const sentence = byType(SINGLE_EVENT_TEXTS, item.single, perspective);
       if (count === 1) return sentence;
       return t('{what} ({count, number} times).', { what: withoutPeriod(sentence), count });
     }
@@ -119,7 +119,7 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
   }
 }
 
-const SINGLES: ByType<SingleEvent, string, [perspective: Perspective]> = {
+const SINGLE_EVENT_TEXTS: ByType<SingleEvent, string, [perspective: Perspective]> = {
   command: commandSentence,
   setup: ({ converted, written, started }) =>
     paragraph([

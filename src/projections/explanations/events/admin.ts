@@ -10,23 +10,19 @@ import { replicationLine, type LinesTable } from './lines-table.ts';
 export const adminLines = {
   'raftstore/admin-proposed': (event, site) =>
     replicationLine(site, 'append', proposedParts(event, site.name), event.index),
-  'raftstore/admin-refused': ({ reason }, site) =>
-    replicationLine(
-      site,
-      'refused',
-      rich('{store} refused: {reason}', { store: site.name, reason: journalWords(reason) }),
-    ),
-  'raftstore/order-received': ({ order, detail, refused }, site) =>
-    refused === null
-      ? replicationLine(site, 'append', ORDERS[order](site.name, detail))
-      : replicationLine(
-          site,
-          'refused',
-          rich("{store} rejected PD's order: {reason}", {
-            store: site.name,
-            reason: journalWords(refused),
-          }),
-        ),
+  'raftstore/admin-refused': ({ reason }, site) => {
+    const parts = rich('{store} refused: {reason}', {
+      store: site.name,
+      reason: journalWords(reason),
+    });
+    return replicationLine(site, 'refused', parts);
+  },
+  'raftstore/order-received': ({ order, detail, refused }, site) => {
+    if (refused === null) return replicationLine(site, 'append', ORDERS[order](site.name, detail));
+    const reason = journalWords(refused);
+    const parts = rich("{store} rejected PD's order: {reason}", { store: site.name, reason });
+    return replicationLine(site, 'refused', parts);
+  },
 } satisfies LinesTable<'raftstore'>;
 
 function proposedParts(
@@ -79,11 +75,8 @@ const ORDERS = {
       changes: changesIn(detail),
     }),
   'transfer-leader': (store: string, detail: string) => {
-    const successors = listed((detail.match(/s\d+/g) ?? []).map(nodeName), 'or');
-    return rich("{store} accepted PD's order to transfer leadership to {heirs}", {
-      store,
-      heirs: successors,
-    });
+    const heirs = listed((detail.match(/s\d+/g) ?? []).map(nodeName), 'or');
+    return rich("{store} accepted PD's order to transfer leadership to {heirs}", { store, heirs });
   },
   split: (store: string) => rich("{store} accepted PD's order to split the Region", { store }),
   merge: (store: string, detail: string) =>

@@ -28,8 +28,8 @@ function outsideEnd(event: RequestEndEvent, { world, node, at }: EventContext): 
     ended.answer === null
       ? rich('Your program’s {rpc} to {to} failed: {answer}', { rpc, to, answer })
       : rich('{to} answered your program’s {rpc}: {answer}', { to, rpc, answer });
-  const isUnknown = ended.silence === 'timed-out';
-  const glyph = requestStatusOf(ended) === 'ok' ? 'answer' : isUnknown ? 'undetermined' : 'refused';
+  const failureGlyph = ended.silence === 'timed-out' ? 'undetermined' : 'refused';
+  const glyph = requestStatusOf(ended) === 'ok' ? 'answer' : failureGlyph;
   return { glyph, family: 'clients', nodes: [node, sent.to], parts };
 }
 
@@ -41,19 +41,15 @@ export const clientLines = {
   },
   'client/outside-answered': outsideEnd,
   'client/outside-unanswered': outsideEnd,
-  'client/op-started': ({ op, request }, site) =>
+  'client/op-started': ({ op, request }, site) => {
     // Omit the start of a buffered write, because it ends immediately and its end is listed.
-    request.type === 'txn-put' || request.type === 'txn-delete'
-      ? null
-      : operationLine(
-          site,
-          op,
-          'client',
-          rich('{client} asked to {operation}', {
-            client: site.name,
-            operation: requestWords(request),
-          }),
-        ),
+    if (request.type === 'txn-put' || request.type === 'txn-delete') return null;
+    const parts = rich('{client} asked to {operation}', {
+      client: site.name,
+      operation: requestWords(request),
+    });
+    return operationLine(site, op, 'client', parts);
+  },
   'client/routed': ({ op, to, attempt }, site) => {
     if (attempt === 1) return null;
     const parts = rich('{client} sent another request to {store}', {
@@ -62,17 +58,14 @@ export const clientLines = {
     });
     return { ...operationLine(site, op, 'client', parts), nodes: [site.node, to] };
   },
-  'client/backed-off': ({ op, waitMs, error }, site) =>
-    operationLine(
-      site,
-      op,
-      'refused',
-      rich('{client} will retry in {wait}: {reason}', {
-        client: site.name,
-        wait: duration(waitMs * 1000),
-        reason: callErrorWords(error),
-      }),
-    ),
+  'client/backed-off': ({ op, waitMs, error }, site) => {
+    const parts = rich('{client} will retry in {wait}: {reason}', {
+      client: site.name,
+      wait: duration(waitMs * 1000),
+      reason: callErrorWords(error),
+    });
+    return operationLine(site, op, 'refused', parts);
+  },
   'client/op-ended': ({ op, request, outcome }, site) => {
     const { world, node } = site;
     const result = outcome.status === 'ok' ? outcome.result : null;
@@ -85,23 +78,16 @@ export const clientLines = {
     const ended = { unseen: [], ...open, request, outcome, ...missing, setback: hiddenCause };
     return operationLine(site, op, GLYPHS[outcome.status], endedLine(site.name, ended));
   },
-  'client/trap-met': ({ op, step }, { node, name: client }) => ({
-    op,
-    ...faultLine(
-      [node],
-      rich('<strong>{client} lost its power</strong> {moment}', {
-        client,
-        moment: commitMoment(step),
-      }),
-    ),
-  }),
-  'client/load-ended': ({ operations }, site) =>
-    clientLine(
-      site,
-      'client',
-      rich(
-        '{client} ended its load after {operations, plural, one {# operation} other {# operations}}',
-        { client: site.name, operations },
-      ),
-    ),
+  'client/trap-met': ({ op, step }, { node, name: client }) => {
+    const moment = commitMoment(step);
+    const parts = rich('<strong>{client} lost its power</strong> {moment}', { client, moment });
+    return { op, ...faultLine([node], parts) };
+  },
+  'client/load-ended': ({ operations }, site) => {
+    const parts = rich(
+      '{client} ended its load after {operations, plural, one {# operation} other {# operations}}',
+      { client: site.name, operations },
+    );
+    return clientLine(site, 'client', parts);
+  },
 } satisfies LinesTable<'client'>;

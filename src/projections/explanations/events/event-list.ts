@@ -31,7 +31,7 @@ export interface EventList {
   lines: ListLine[];
   /** The number of dropped lines, which is needed to find a line's position from its number. */
   dropped: number;
-  /** The grouping key of the newest line if it describes sent messages, so that matching messages can be merged into it. */
+  /** If the newest line is about sent messages, its grouping key. Messages with the same key are merged into it. */
   sending: string | null;
   /** The running count of heartbeats, or null if the newest line is about something else. */
   beats: HeartbeatCounts | null;
@@ -68,8 +68,8 @@ function regionsOfOp(world: World, { event }: JournalRecord, op: number): Region
 }
 
 /**
- * Rewinds the list for a history that branches off at `world` and shares the first `shared` records with this one. `kept`
- * holds the newest of those records.
+ * Rewinds the list for a history that branches off at `world` and shares the first `shared` records with this one.
+ * `kept` holds the newest of those records.
  */
 export function rewoundList(
   list: EventList,
@@ -188,8 +188,8 @@ function beatsParts({ count, lost, late }: HeartbeatCounts): TextPart[] {
 }
 
 /**
- * Lists the heartbeats that were due before this record and have not arrived. The next check can wait until the earliest
- * deadline, because an arriving message can only postpone a deadline.
+ * Lists the heartbeats that were due before this record and have not arrived. The next check can wait until the
+ * earliest deadline, because an arriving message can only postpone a deadline.
  */
 function listOverdue(list: EventList, world: World, record: JournalRecord): void {
   if (record.at <= list.lookAgain) return;
@@ -215,13 +215,7 @@ function listOverdue(list: EventList, world: World, record: JournalRecord): void
   const stores = [...new Set(late.map(({ store }) => store))];
   list.beats = null;
   list.sending = null;
-  push(list, {
-    ...lineOf(record, {
-      glyph: 'overdue',
-      family: 'replication',
-      nodes: stores,
-      parts: rich('{stores} missed a heartbeat', { stores: nodeNames(stores) }),
-    }),
-    at: due,
-  });
+  const parts = rich('{stores} missed a heartbeat', { stores: nodeNames(stores) });
+  const line = lineOf(record, { glyph: 'overdue', family: 'replication', nodes: stores, parts });
+  push(list, { ...line, at: due });
 }

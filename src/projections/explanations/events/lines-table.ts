@@ -9,6 +9,8 @@ import type { EventLine } from '../../topics/wording/event-line.ts';
 import type { LineFamily, Glyph } from '../../topics/wording/line.ts';
 import type { World } from '../../state/world.ts';
 
+type Parts = readonly TextPart[];
+
 /** Where and when an event happened. */
 export interface EventContext {
   /** The world as it was before the event. */
@@ -34,41 +36,35 @@ export function lineOf(
   { node, replica }: EventContext,
   glyph: Glyph,
   family: LineFamily,
-  parts: readonly TextPart[],
+  parts: Parts,
 ): EventLine {
   const region = replica === undefined ? {} : { region: replica.region };
   return { glyph, family, nodes: [node], parts, ...region };
 }
 
-export const electionLine = (
-  site: EventContext,
-  glyph: Glyph,
-  parts: readonly TextPart[],
-): EventLine => lineOf(site, glyph, 'elections', parts);
+export const electionLine = (site: EventContext, glyph: Glyph, parts: Parts): EventLine =>
+  lineOf(site, glyph, 'elections', parts);
 
 /** Builds a replication line. `index` is the log entry that it refers to. */
 export const replicationLine = (
   site: EventContext,
   glyph: Glyph,
-  parts: readonly TextPart[],
+  parts: Parts,
   index?: number,
 ): EventLine => ({
   ...lineOf(site, glyph, 'replication', parts),
   ...(index !== undefined && { index }),
 });
 
-export const clientLine = (
-  site: EventContext,
-  glyph: Glyph,
-  parts: readonly TextPart[],
-): EventLine => lineOf(site, glyph, 'clients', parts);
+export const clientLine = (site: EventContext, glyph: Glyph, parts: Parts): EventLine =>
+  lineOf(site, glyph, 'clients', parts);
 
 /** Builds a line about one of a client's operations. */
 export const operationLine = (
   { node }: EventContext,
   op: number,
   glyph: Glyph,
-  parts: readonly TextPart[],
+  parts: Parts,
 ): EventLine => ({ glyph, family: 'clients', nodes: [node], op, parts });
 
 /** Marks a line whose sentence already names its Region, so that the list does not repeat it. */

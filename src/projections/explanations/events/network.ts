@@ -28,13 +28,8 @@ export const networkLines = {
       reason: lossWords(flight, reason, world),
       label: messageLabel(message),
     });
-    return {
-      glyph: 'lost',
-      family: 'messages',
-      nodes: [from, to],
-      ...(region === null ? {} : { region }),
-      parts,
-    };
+    const line = { glyph: 'lost', family: 'messages', nodes: [from, to] } as const;
+    return { ...line, ...(region !== null && { region }), parts };
   },
 } satisfies LinesTable<'network'>;
 
@@ -61,7 +56,7 @@ function sentLine(world: World, { from, to, message }: SentMessage): EventLine |
   }
   if (kind !== 'append-answer' || sign !== '+') return null;
   const { index } = core;
-  if (isKnown(world, { from, to, message })) return null;
+  if (isRedundantAck(world, { from, to, message })) return null;
   const parts = rich('{store} acknowledged entry {index}', { store: nodeName(from), index });
   return { ...line, glyph: 'append-answer', index, parts };
 }
@@ -79,7 +74,7 @@ export function sendingParts({ from, entries }: Sending, to: readonly NodeId[]):
 }
 
 /** Whether the leader already knows that the follower has the entry, or is about to find out. */
-function isKnown(world: World, { from, to, message }: SentMessage): boolean {
+function isRedundantAck(world: World, { from, to, message }: SentMessage): boolean {
   const { regionId: region, message: core } = message;
   const known = world.replicas[to]?.[region]?.progress.find(({ store }) => store === from);
   if ((known?.matched ?? 0) >= core.index) return true;

@@ -18,17 +18,15 @@ export const nodeLines = {
     }),
   }),
   // List a user-written rule's decision only if it differs from TiKV's, because the rule is evaluated on every append.
-  'node/rule-asked': (answer, { node, name }) =>
-    answer.said === answer.tikvSays
-      ? null
-      : faultLine(
-          [node],
-          rich('<strong>Your rule said {answer} on {store}</strong>: {consequence}', {
-            answer: yesOrNo(answer.said),
-            store: name,
-            consequence: ruleAnswerWords(answer),
-          }),
-        ),
+  'node/rule-asked': (answer, { node, name }) => {
+    if (answer.said === answer.tikvSays) return null;
+    const parts = rich('<strong>Your rule said {answer} on {store}</strong>: {consequence}', {
+      answer: yesOrNo(answer.said),
+      store: name,
+      consequence: ruleAnswerWords(answer),
+    });
+    return faultLine([node], parts);
+  },
   // Skip first boots. Also skip stores, because a store's restart has its own line that describes its disk.
   'node/booted': ({ node, incarnation }, { world }) =>
     incarnation === 1 || world.nodes[node]?.kind === 'store'

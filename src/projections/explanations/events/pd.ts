@@ -24,74 +24,66 @@ import type { World } from '../../state/world.ts';
 import { namingRegion, type LinesTable } from './lines-table.ts';
 
 export const pdLines = {
-  'pd/member-changed': ({ role, term }, { world, node }) =>
-    role === 'Candidate'
-      ? memberLine(
-          node,
-          rich('{member} asked PD’s other members for their votes in term {term}', {
-            member: nameIn(world, node),
-            term,
-          }),
-        )
-      : null,
-  'pd/lease-awaited': ({ holder, wait }, { world, node }) =>
-    memberLine(
-      node,
-      rich('{member} won PD’s election, and waits {wait} for the lease of {holder} to end', {
+  'pd/member-changed': ({ role, term }, { world, node }) => {
+    if (role !== 'Candidate') return null;
+    const parts = rich('{member} asked PD’s other members for their votes in term {term}', {
+      member: nameIn(world, node),
+      term,
+    });
+    return memberLine(node, parts);
+  },
+  'pd/lease-awaited': ({ holder, wait }, { world, node }) => {
+    const parts = rich(
+      '{member} won PD’s election, and waits {wait} for the lease of {holder} to end',
+      {
         member: nameIn(world, node),
         wait: duration(wait),
         holder: nameIn(world, holder),
-      }),
-    ),
-  'pd/became-leader': ({ term }, { world, node }) =>
-    memberLine(
-      node,
-      rich('<strong>{member} became PD’s leader</strong> in term {term}', {
-        member: nameIn(world, node),
-        term,
-      }),
-    ),
-  'pd/stepped-down': ({ why }, { world, node }) =>
-    memberLine(
-      node,
-      rich('<strong>{member} stopped leading PD</strong>, because {reason}', {
-        member: nameIn(world, node),
-        reason: stepDownReason(why),
-      }),
-    ),
-  'pd/campaign-yielded': ({ to }, { world, node }) =>
-    memberLine(
-      node,
-      rich('{member} keeps losing PD’s leadership, so it asked {heir} to take over', {
-        member: nameIn(world, node),
-        heir: nameIn(world, to),
-      }),
-    ),
+      },
+    );
+    return memberLine(node, parts);
+  },
+  'pd/became-leader': ({ term }, { world, node }) => {
+    const parts = rich('<strong>{member} became PD’s leader</strong> in term {term}', {
+      member: nameIn(world, node),
+      term,
+    });
+    return memberLine(node, parts);
+  },
+  'pd/stepped-down': ({ why }, { world, node }) => {
+    const parts = rich('<strong>{member} stopped leading PD</strong>, because {reason}', {
+      member: nameIn(world, node),
+      reason: stepDownReason(why),
+    });
+    return memberLine(node, parts);
+  },
+  'pd/campaign-yielded': ({ to }, { world, node }) => {
+    const parts = rich('{member} keeps losing PD’s leadership, so it asked {heir} to take over', {
+      member: nameIn(world, node),
+      heir: nameIn(world, to),
+    });
+    return memberLine(node, parts);
+  },
   'pd/bootstrapped': ({ region, by }) => {
     const node = storeNode(by);
-    return line(
-      [node],
-      rich('{store} bootstrapped the cluster with Region {region}', {
-        store: nodeName(node),
-        region: region.id,
-      }),
-    );
+    const parts = rich('{store} bootstrapped the cluster with Region {region}', {
+      store: nodeName(node),
+      region: region.id,
+    });
+    return pdLine([node], parts);
   },
   'pd/store-changed': ({ store }, { world }) =>
     world.pd.stores[store.id]?.state === store.state
       ? null
-      : line([store.node], storeParts(world, store)),
+      : pdLine([store.node], storeParts(world, store)),
   'pd/region-learned': ({ region: { id: region }, leader, term }) => {
     const node = storeNode(leader.storeId);
-    return regionLine(
+    const parts = rich('PD learned that {store} leads Region {region} in term {term}', {
+      store: nodeName(node),
       region,
-      [node],
-      rich('PD learned that {store} leads Region {region} in term {term}', {
-        store: nodeName(node),
-        region,
-        term,
-      }),
-    );
+      term,
+    });
+    return regionLine(region, [node], parts);
   },
   'pd/heartbeat-refused': ({ regionId: region, leader, verdict }) => {
     const node = storeNode(leader.storeId);
@@ -102,34 +94,30 @@ export const pdLines = {
     });
     return { ...regionLine(region, [node], parts), glyph: 'refused' };
   },
-  'pd/split-ids-given': ({ regionId: region, ids }) =>
-    regionLine(
-      region,
-      [],
-      rich(
-        'PD allocated {count, plural, one {the id} other {the ids}} {ids} for the split of Region {region}',
-        { count: ids.length, ids: listed(ids.map((each) => String(each.regionId))), region },
-      ),
-    ),
+  'pd/split-ids-given': ({ regionId: region, ids }) => {
+    const parts = rich(
+      'PD allocated {count, plural, one {the id} other {the ids}} {ids} for the split of Region {region}',
+      { count: ids.length, ids: listed(ids.map((each) => String(each.regionId))), region },
+    );
+    return regionLine(region, [], parts);
+  },
   'pd/command-refused': ({ reason }) => ({
-    ...line([], rich('<strong>PD refused.</strong> {reason}', { reason: journalWords(reason) })),
+    ...pdLine([], rich('<strong>PD refused.</strong> {reason}', { reason: journalWords(reason) })),
     glyph: 'refused',
   }),
   'pd/slow-store-evicted': ({ store }) => {
     const node = storeNode(store);
-    return line(
-      [node],
-      rich(
-        '<strong>PD found {store} slow</strong>: its slow score is 100, so it must not lead any Region',
-        { store: nodeName(node) },
-      ),
+    const parts = rich(
+      '<strong>PD found {store} slow</strong>: its slow score is 100, so it must not lead any Region',
+      { store: nodeName(node) },
     );
+    return pdLine([node], parts);
   },
   'pd/slow-store-released': ({ store }) => {
     const node = storeNode(store);
-    return line([node], rich('PD no longer treats {store} as slow', { store: nodeName(node) }));
+    return pdLine([node], rich('PD no longer treats {store} as slow', { store: nodeName(node) }));
   },
-  'pd/config-changed': (config, { world }) => line([], configParts(world, config)),
+  'pd/config-changed': (config, { world }) => pdLine([], configParts(world, config)),
 
   'pd/operator-created': ({ operator: plan }) => ({
     ...regionLine(plan.regionId, nodesOf(plan.steps), planParts(plan, 'you')),
@@ -156,7 +144,7 @@ export const planParts = ({ regionId, steps, reason }: OperatorPlan, actor: Acto
     reason: reasonWords(reason, actor),
   });
 
-const line = (nodes: readonly NodeId[], parts: readonly TextPart[]): EventLine => ({
+const pdLine = (nodes: readonly NodeId[], parts: readonly TextPart[]): EventLine => ({
   glyph: 'pd',
   family: 'pd',
   nodes: [PD_NODE, ...nodes],
@@ -167,10 +155,10 @@ const regionLine = (
   region: RegionId,
   nodes: readonly NodeId[],
   parts: readonly TextPart[],
-): EventLine => namingRegion({ ...line(nodes, parts), region });
+): EventLine => namingRegion({ ...pdLine(nodes, parts), region });
 
 const memberLine = (member: NodeId, parts: readonly TextPart[]): EventLine => ({
-  ...line([], parts),
+  ...pdLine([], parts),
   nodes: [member],
 });
 

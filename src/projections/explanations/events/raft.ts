@@ -17,12 +17,10 @@ import {
 
 export const raftLines = {
   'raft/became-pre-candidate': (_, site) => electionLine(site, 'timer', preVoteParts(site)),
-  'raft/became-candidate': ({ term }, site) =>
-    electionLine(
-      site,
-      'candidate',
-      rich('{store} became a candidate for term {term}', { store: site.name, term }),
-    ),
+  'raft/became-candidate': ({ term }, site) => {
+    const parts = rich('{store} became a candidate for term {term}', { store: site.name, term });
+    return electionLine(site, 'candidate', parts);
+  },
   'raft/became-leader': ({ term }, site) => {
     const { name: store } = site;
     const voters = votersFor(site.replica?.campaign);
@@ -54,22 +52,17 @@ export const raftLines = {
       : rich('{store} refused to vote for {candidate} in term {term}', { store, candidate, term });
     const failedCheck = verdicts.find(({ holds }) => !holds);
     if (failedCheck === undefined) return electionLine(site, 'vote-no', refusal);
-    return electionLine(
-      site,
-      'vote-no',
-      rich('{refusal}: {reason}', { refusal, reason: verdictWords(failedCheck) }),
-    );
+    const parts = rich('{refusal}: {reason}', { refusal, reason: verdictWords(failedCheck) });
+    return electionLine(site, 'vote-no', parts);
   },
-  'raft/vote-ignored': ({ candidate, verdict }, site) =>
-    electionLine(
-      site,
-      'vote-no',
-      rich("{store} ignored {candidate}'s vote request: {reason}", {
-        store: site.name,
-        candidate: peer(site, candidate),
-        reason: verdictWords(verdict),
-      }),
-    ),
+  'raft/vote-ignored': ({ candidate, verdict }, site) => {
+    const parts = rich("{store} ignored {candidate}'s vote request: {reason}", {
+      store: site.name,
+      candidate: peer(site, candidate),
+      reason: verdictWords(verdict),
+    });
+    return electionLine(site, 'vote-no', parts);
+  },
   'raft/vote-received': ({ from, pre, granted }, site) => {
     if (granted) return null;
     const { name: store } = site;
@@ -79,15 +72,13 @@ export const raftLines = {
       : rich('{store} got a refusal from {voter}', { store, voter });
     return electionLine(site, 'vote-no', parts);
   },
-  'raft/campaign-refused': ({ verdict }, site) =>
-    electionLine(
-      site,
-      'refused',
-      rich('{store} cannot start an election: {reason}', {
-        store: site.name,
-        reason: verdictWords(verdict),
-      }),
-    ),
+  'raft/campaign-refused': ({ verdict }, site) => {
+    const parts = rich('{store} cannot start an election: {reason}', {
+      store: site.name,
+      reason: verdictWords(verdict),
+    });
+    return electionLine(site, 'refused', parts);
+  },
   'raft/stale-ignored': ({ from, messageTerm: term, answered }, site) => {
     const { name: store } = site;
     const sender = peer(site, from);
@@ -118,49 +109,41 @@ export const raftLines = {
       rich('{store} deleted {entries}: the leader has others there', { store: site.name, entries }),
     );
   },
-  'raft/append-rejected': ({ verdict }, site) =>
-    replicationLine(
-      site,
-      'conflict',
-      rich('{store} rejected an append: {reason}', {
-        store: site.name,
-        reason: verdictWords(verdict),
-      }),
-    ),
+  'raft/append-rejected': ({ verdict }, site) => {
+    const parts = rich('{store} rejected an append: {reason}', {
+      store: site.name,
+      reason: verdictWords(verdict),
+    });
+    return replicationLine(site, 'conflict', parts);
+  },
   'raft/committed': ({ by, index }, site) => {
     if (by !== 'quorum') return null;
     const entries = entriesWord((site.replica?.commit ?? index - 1) + 1, index);
     const parts = rich('{store} committed {entries}', { store: site.name, entries });
     return replicationLine(site, 'commit', parts, index);
   },
-  'raft/commit-held': ({ index, verdict }, site) =>
-    replicationLine(
-      site,
-      'conflict',
-      rich('{store} cannot commit entry {index} yet: {reason}', {
-        store: site.name,
-        index,
-        reason: verdictWords(verdict),
-      }),
-    ),
-  'raft/proposal-dropped': ({ reason }, site) =>
-    clientLine(
-      site,
-      'refused',
-      rich('{store} rejected the proposal: {reason}', {
-        store: site.name,
-        reason: PROPOSAL_DROPPED[reason](),
-      }),
-    ),
-  'raft/read-index-dropped': ({ reason }, site) =>
-    clientLine(
-      site,
-      'refused',
-      rich('{store} rejected the read: {reason}', {
-        store: site.name,
-        reason: READ_DROPPED[reason](),
-      }),
-    ),
+  'raft/commit-held': ({ index, verdict }, site) => {
+    const parts = rich('{store} cannot commit entry {index} yet: {reason}', {
+      store: site.name,
+      index,
+      reason: verdictWords(verdict),
+    });
+    return replicationLine(site, 'conflict', parts);
+  },
+  'raft/proposal-dropped': ({ reason }, site) => {
+    const parts = rich('{store} rejected the proposal: {reason}', {
+      store: site.name,
+      reason: PROPOSAL_DROPPED[reason](),
+    });
+    return clientLine(site, 'refused', parts);
+  },
+  'raft/read-index-dropped': ({ reason }, site) => {
+    const parts = rich('{store} rejected the read: {reason}', {
+      store: site.name,
+      reason: READ_DROPPED[reason](),
+    });
+    return clientLine(site, 'refused', parts);
+  },
 } satisfies LinesTable<'raft'>;
 
 const PROPOSAL_DROPPED = {
@@ -183,7 +166,7 @@ const READ_DROPPED = {
 const peer = ({ world, replica }: EventContext, id: PeerId): string =>
   peerName(world, replica?.region ?? 1, id);
 
-/** Describes the start of a pre-vote. Mentions the leader's silence only if an election timeout, not a command, caused it. */
+/** Describes the start of a pre-vote. It mentions the leader's silence only if an election timeout was the cause. */
 function preVoteParts({ name: store, replica, at }: EventContext): TextPart[] {
   if (replica?.timer?.setAt !== at || replica.timer.before >= at)
     return rich('{store} started a pre-vote', { store });

@@ -30,16 +30,13 @@ export const raftstoreLines = {
     );
     return lineOf(site, 'start', 'faults', parts);
   },
-  'raftstore/start-refused': ({ reason }, site) =>
-    lineOf(
-      site,
-      'bug',
-      'faults',
-      rich('<strong>{store} refused to start</strong>: {reason}', {
-        store: site.name,
-        reason: journalWords(reason),
-      }),
-    ),
+  'raftstore/start-refused': ({ reason }, site) => {
+    const parts = rich('<strong>{store} refused to start</strong>: {reason}', {
+      store: site.name,
+      reason: journalWords(reason),
+    });
+    return lineOf(site, 'bug', 'faults', parts);
+  },
   'raftstore/hibernated': ({ region }, site) => {
     const parts = rich('{store} hibernated Region {region}: it is idle', {
       store: site.name,
@@ -68,58 +65,51 @@ export const raftstoreLines = {
     const method = readMethodOf(path, stateIn(site.world, { store: site.node, region }));
     return clientLine(site, 'read', READS[method](site.name, nodeName(client), readIndex));
   },
-  'raftstore/request-refused': ({ client, error, region }, site) =>
-    clientLine(
-      site,
-      'refused',
-      rich("{store} rejected {client}'s request: {reason}", {
-        store: site.name,
-        client: nodeName(client),
-        reason: regionErrorWords(error, stateIn(site.world, { store: site.node, region })),
-      }),
-    ),
+  'raftstore/request-refused': ({ client, error, region }, site) => {
+    const parts = rich("{store} rejected {client}'s request: {reason}", {
+      store: site.name,
+      client: nodeName(client),
+      reason: regionErrorWords(error, stateIn(site.world, { store: site.node, region })),
+    });
+    return clientLine(site, 'refused', parts);
+  },
 
-  'raftstore/log-compacted': ({ index }, site) =>
-    replicationLine(
-      site,
-      'append',
-      rich('{store} compacted its log up to entry {index}', { store: site.name, index }),
-    ),
-  'raftstore/slow-leader-resigning': (_, site) =>
-    replicationLine(
-      site,
-      'append',
-      rich('{store} began to hand over its leadership, because PD has found it slow', {
-        store: site.name,
-      }),
-    ),
+  'raftstore/log-compacted': ({ index }, site) => {
+    const parts = rich('{store} compacted its log up to entry {index}', {
+      store: site.name,
+      index,
+    });
+    return replicationLine(site, 'append', parts);
+  },
+  'raftstore/slow-leader-resigning': (_, site) => {
+    const parts = rich('{store} began to hand over its leadership, because PD has found it slow', {
+      store: site.name,
+    });
+    return replicationLine(site, 'append', parts);
+  },
 
   'raftstore/region-changed': ({ to }, site) => {
     const members = series(
       to.peers.map(({ storeId, role }) => ROLES[role](nodeName(storeNode(storeId)))),
     );
-    return replicationLine(
-      site,
-      'commit',
-      rich('{store} applied the new members: {members}', { store: site.name, members }),
-    );
+    const parts = rich('{store} applied the new members: {members}', { store: site.name, members });
+    return replicationLine(site, 'commit', parts);
   },
-  'raftstore/peer-created': ({ region }, site) =>
-    regionLine(
-      site,
-      'start',
-      rich('{store} created an empty replica of Region {region}', { store: site.name, region }),
-    ),
-  'raftstore/peer-destroyed': ({ region, reason }, site) =>
-    regionLine(
-      site,
-      'refused',
-      rich('{store} deleted its replica of Region {region}: {reason}', {
-        store: site.name,
-        region,
-        reason: DESTROY_REASONS[reason](),
-      }),
-    ),
+  'raftstore/peer-created': ({ region }, site) => {
+    const parts = rich('{store} created an empty replica of Region {region}', {
+      store: site.name,
+      region,
+    });
+    return regionLine(site, 'start', parts);
+  },
+  'raftstore/peer-destroyed': ({ region, reason }, site) => {
+    const parts = rich('{store} deleted its replica of Region {region}: {reason}', {
+      store: site.name,
+      region,
+      reason: DESTROY_REASONS[reason](),
+    });
+    return regionLine(site, 'refused', parts);
+  },
   'raftstore/leader-missing': ({ region, state, asked }, site) => {
     const { name: store } = site;
     const peers = asked.map((id) => nodeName(storeNode(id)));
@@ -140,27 +130,21 @@ export const raftstoreLines = {
   'raftstore/split-asked': ({ region, why }, site) =>
     regionLine(site, 'append', SPLITS[why](site.name, region)),
   'raftstore/region-split': ({ region, regions }, site) => {
-    const parts = listed(regions.map(({ id }) => String(id)));
-    return regionLine(
-      site,
-      'commit',
-      rich('{store} split Region {region} into Regions {parts}', {
-        store: site.name,
-        region,
-        parts,
-      }),
-    );
+    const parts = rich('{store} split Region {region} into Regions {parts}', {
+      store: site.name,
+      region,
+      parts: listed(regions.map(({ id }) => String(id))),
+    });
+    return regionLine(site, 'commit', parts);
   },
-  'raftstore/merge-prepared': ({ region, target }, site) =>
-    regionLine(
-      site,
-      'commit',
-      rich('{store} froze Region {region} to merge it into Region {target}', {
-        store: site.name,
-        region,
-        target: target.id,
-      }),
-    ),
+  'raftstore/merge-prepared': ({ region, target }, site) => {
+    const parts = rich('{store} froze Region {region} to merge it into Region {target}', {
+      store: site.name,
+      region,
+      target: target.id,
+    });
+    return regionLine(site, 'commit', parts);
+  },
   'raftstore/merge-catching-up': ({ region, target, missing, commit }, site) => {
     const { name: store } = site;
     const parts =
@@ -175,35 +159,32 @@ export const raftstoreLines = {
           );
     return regionLine(site, 'append', parts);
   },
-  'raftstore/region-merged': ({ region, source }, site) =>
-    regionLine(
-      site,
-      'commit',
-      rich('{store} merged Region {source} into Region {region}', {
-        store: site.name,
-        source: source.id,
-        region,
-      }),
-    ),
-  'raftstore/merge-doubted': ({ region, target }, site) =>
-    regionLine(
-      site,
-      'refused',
-      rich('{store} asked to roll back the merge of Region {region}: Region {target} has changed', {
+  'raftstore/region-merged': ({ region, source }, site) => {
+    const parts = rich('{store} merged Region {source} into Region {region}', {
+      store: site.name,
+      source: source.id,
+      region,
+    });
+    return regionLine(site, 'commit', parts);
+  },
+  'raftstore/merge-doubted': ({ region, target }, site) => {
+    const parts = rich(
+      '{store} asked to roll back the merge of Region {region}: Region {target} has changed',
+      {
         store: site.name,
         region,
         target,
-      }),
-    ),
-  'raftstore/merge-rolled-back': ({ region }, site) =>
-    regionLine(
-      site,
-      'commit',
-      rich('{store} rolled back the merge: Region {region} is serving again', {
-        store: site.name,
-        region,
-      }),
-    ),
+      },
+    );
+    return regionLine(site, 'refused', parts);
+  },
+  'raftstore/merge-rolled-back': ({ region }, site) => {
+    const parts = rich('{store} rolled back the merge: Region {region} is serving again', {
+      store: site.name,
+      region,
+    });
+    return regionLine(site, 'commit', parts);
+  },
 } satisfies LinesTable<'raftstore'>;
 
 const WAKE_REASONS = {

@@ -1,5 +1,5 @@
-// The events that deliberately have no line in the event list, because they only update the picture or because a command
-// or another event already covers them.
+// The events that deliberately have no line in the event list, because they only update the picture or because a
+// command or another event already covers them.
 
 export type SilentEvent =
   | 'client/load-started'

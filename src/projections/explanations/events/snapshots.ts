@@ -6,21 +6,20 @@ import { verdictWords } from '../../topics/rules/rule-words.ts';
 import { replicationLine, type LinesTable } from './lines-table.ts';
 
 export const snapshotLines = {
-  'raftstore/snapshot-generated': ({ index }, site) =>
-    replicationLine(
-      site,
-      'append',
-      rich('{store} generated a snapshot up to entry {index}', { store: site.name, index }),
-    ),
-  'raftstore/snapshot-sending': ({ chunks }, site) =>
-    replicationLine(
-      site,
-      'append',
-      rich(
-        '{store} started to send the snapshot in {chunks, plural, one {# chunk} other {# chunks}}',
-        { store: site.name, chunks },
-      ),
-    ),
+  'raftstore/snapshot-generated': ({ index }, site) => {
+    const parts = rich('{store} generated a snapshot up to entry {index}', {
+      store: site.name,
+      index,
+    });
+    return replicationLine(site, 'append', parts);
+  },
+  'raftstore/snapshot-sending': ({ chunks }, site) => {
+    const parts = rich(
+      '{store} started to send the snapshot in {chunks, plural, one {# chunk} other {# chunks}}',
+      { store: site.name, chunks },
+    );
+    return replicationLine(site, 'append', parts);
+  },
   'raftstore/snapshot-receiving': ({ index, chunk, chunks }, site) => {
     // List only the start and end of the transfer. The chunks in between are shown only as messages.
     if (chunk > 0 && chunk < chunks) return null;
@@ -40,24 +39,23 @@ export const snapshotLines = {
         : rich('{store} discarded an incomplete snapshot: {reason}', { store, reason });
     return replicationLine(site, 'refused', parts);
   },
-  'raftstore/snapshot-refused': ({ index, verdict }, site) =>
-    replicationLine(
-      site,
-      'refused',
-      rich('{store} rejected the snapshot up to entry {index}: {reason}', {
-        store: site.name,
-        index,
-        reason: verdictWords(verdict),
-      }),
-    ),
+  'raftstore/snapshot-refused': ({ index, verdict }, site) => {
+    const parts = rich('{store} rejected the snapshot up to entry {index}: {reason}', {
+      store: site.name,
+      index,
+      reason: verdictWords(verdict),
+    });
+    return replicationLine(site, 'refused', parts);
+  },
   'raftstore/snapshot-installing': ({ stage }, site) =>
     replicationLine(site, 'append', STAGES[stage](site.name)),
-  'raftstore/snapshot-installed': ({ index }, site) =>
-    replicationLine(
-      site,
-      'commit',
-      rich('{store} installed the snapshot up to entry {index}', { store: site.name, index }),
-    ),
+  'raftstore/snapshot-installed': ({ index }, site) => {
+    const parts = rich('{store} installed the snapshot up to entry {index}', {
+      store: site.name,
+      index,
+    });
+    return replicationLine(site, 'commit', parts);
+  },
 } satisfies LinesTable<'raftstore'>;
 
 const STAGES = {

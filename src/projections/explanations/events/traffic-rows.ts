@@ -7,11 +7,12 @@ import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { ItemOf } from '../../state/activity.ts';
 import { counted, nodeNames } from '../../state/format.ts';
 
+/** Describes how the workload changed. It names the change only if exactly one option differs. */
 export function changeText(actor: string, earlier: Load | undefined, load: Load): string {
   if (earlier === undefined) return t('{actor} started the traffic.', { actor });
   const old = trafficOptions(earlier);
   const { reads, keys, path } = trafficOptions(load);
-  const [only, more] = [
+  const changes = [
     load.rate > earlier.rate && t('{actor} raised the traffic.', { actor }),
     load.rate < earlier.rate && t('{actor} lowered the traffic.', { actor }),
     reads !== old.reads &&
@@ -30,8 +31,9 @@ export function changeText(actor: string, earlier: Load | undefined, load: Load)
         actor,
         path,
       }),
-  ].filter(Boolean);
-  return only && !more ? only : t('{actor} changed the traffic.', { actor });
+  ].filter((change) => change !== false);
+  const [first, second] = changes;
+  return first && !second ? first : t('{actor} changed the traffic.', { actor });
 }
 
 export function turnText({ isBehind, full, isAll }: ItemOf<'traffic'>): string {

@@ -1,5 +1,5 @@
-// Builds the event list's lines for transactions and their locks. A store's lines come from the leader: rejections appear
-// immediately, and everything else once it is applied.
+// Builds the event list's lines for transactions and their locks. A store's lines come from the leader: rejections
+// appear immediately, and everything else once it is applied.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
@@ -16,27 +16,21 @@ import { operationLine, clientLine, type LinesTable, type EventContext } from '.
 import { txnErrorWords } from '../../topics/transactions/progress-words.ts';
 
 export const transactionLines = {
-  'client/txn-begun': ({ op, name: txn, startTs }, site) =>
-    operationLine(
-      site,
-      op,
-      'answer',
-      rich('{client} began {txn} at timestamp {ts}', {
-        client: site.name,
-        txn,
-        ts: tsWord(site.world, startTs),
-      }),
-    ),
-  'client/read-ts-chosen': ({ op, startTs, readTs }, site) =>
-    operationLine(
-      site,
-      op,
-      'client',
-      rich('{txn} got the fresh timestamp {ts} for this read', {
-        txn: txnName(site.world, startTs),
-        ts: tsWord(site.world, readTs),
-      }),
-    ),
+  'client/txn-begun': ({ op, name: txn, startTs }, site) => {
+    const parts = rich('{client} began {txn} at timestamp {ts}', {
+      client: site.name,
+      txn,
+      ts: tsWord(site.world, startTs),
+    });
+    return operationLine(site, op, 'answer', parts);
+  },
+  'client/read-ts-chosen': ({ op, startTs, readTs }, site) => {
+    const parts = rich('{txn} got the fresh timestamp {ts} for this read', {
+      txn: txnName(site.world, startTs),
+      ts: tsWord(site.world, readTs),
+    });
+    return operationLine(site, op, 'client', parts);
+  },
   'client/commit-held': ({ op, step }, site) => {
     const parts = rich('{client} paused {moment}', {
       client: site.name,
@@ -78,27 +72,21 @@ export const transactionLines = {
         : rich('{txn} will commit in two phases: {reason}', { txn, reason });
     return operationLine(site, op, 'client', parts);
   },
-  'client/txn-locking': ({ op, startTs, keys }, site) =>
-    operationLine(
-      site,
-      op,
-      'client',
-      rich('{txn} asked for the lock on {keys}', {
-        txn: txnName(site.world, startTs),
-        keys: keysWord(keys),
-      }),
-    ),
-  'client/txn-committing': ({ op, startTs, commitTs, primary }, site) =>
-    operationLine(
-      site,
-      op,
-      'commit',
-      rich('{txn} sent the commit of its primary {primary} at timestamp {ts}', {
-        txn: txnName(site.world, startTs),
-        primary: shown(primary),
-        ts: tsWord(site.world, commitTs),
-      }),
-    ),
+  'client/txn-locking': ({ op, startTs, keys }, site) => {
+    const parts = rich('{txn} asked for the lock on {keys}', {
+      txn: txnName(site.world, startTs),
+      keys: keysWord(keys),
+    });
+    return operationLine(site, op, 'client', parts);
+  },
+  'client/txn-committing': ({ op, startTs, commitTs, primary }, site) => {
+    const parts = rich('{txn} sent the commit of its primary {primary} at timestamp {ts}', {
+      txn: txnName(site.world, startTs),
+      primary: shown(primary),
+      ts: tsWord(site.world, commitTs),
+    });
+    return operationLine(site, op, 'commit', parts);
+  },
   'client/txn-cleaning': ({ op, startTs, commitTs, keys: all }, site) => {
     const txn = txnName(site.world, startTs);
     const keys = keysWord(all);
@@ -145,27 +133,23 @@ export const transactionLines = {
           });
     return clientLine(site, 'commit', parts);
   },
-  'txn/committed': ({ startTs, keys, commitTs }, site) =>
-    clientLine(
-      site,
-      'commit',
-      rich('{store} committed {keys} of {txn} at timestamp {ts}', {
-        store: site.name,
-        keys: keysWord(keys),
-        txn: txnName(site.world, startTs),
-        ts: tsWord(site.world, commitTs),
-      }),
-    ),
-  'txn/rolled-back': ({ startTs, keys }, site) =>
-    clientLine(
-      site,
-      'conflict',
-      rich('{store} rolled back {keys} of {txn}', {
-        store: site.name,
-        keys: keysWord(keys),
-        txn: txnName(site.world, startTs),
-      }),
-    ),
+  'txn/committed': ({ startTs, keys, commitTs }, site) => {
+    const parts = rich('{store} committed {keys} of {txn} at timestamp {ts}', {
+      store: site.name,
+      keys: keysWord(keys),
+      txn: txnName(site.world, startTs),
+      ts: tsWord(site.world, commitTs),
+    });
+    return clientLine(site, 'commit', parts);
+  },
+  'txn/rolled-back': ({ startTs, keys }, site) => {
+    const parts = rich('{store} rolled back {keys} of {txn}', {
+      store: site.name,
+      keys: keysWord(keys),
+      txn: txnName(site.world, startTs),
+    });
+    return clientLine(site, 'conflict', parts);
+  },
   'txn/prewrite-rejected': rejected((txn) => t('the prewrite of {txn}', { txn })),
   'txn/commit-rejected': rejected((txn) => t('the commit of {txn}', { txn })),
   'txn/rollback-rejected': rejected((txn) => t('the rollback of {txn}', { txn })),
@@ -194,51 +178,43 @@ export const transactionLines = {
       : rich('{store} rolled back {keys}: {reason}', { store, keys, reason });
     return clientLine(site, 'commit', parts);
   },
-  'txn/secondaries-checked': ({ startTs, keys, status }, site) =>
-    clientLine(
-      site,
-      'client',
-      rich(
-        '{store} checked {keys} for {txn}’s async commit: {status, select, Locked {still locked} Committed {committed} other {not locked}}',
-        { store: site.name, keys: keysWord(keys), txn: txnName(site.world, startTs), status },
-      ),
-    ),
-  'txn/lock-wait-started': ({ startTs, key, lockTs }, site) =>
-    clientLine(
-      site,
-      'refused',
-      rich('{store} keeps {txn} waiting: {holder} holds the lock on {key}', {
+  'txn/secondaries-checked': ({ startTs, keys, status }, site) => {
+    const parts = rich(
+      '{store} checked {keys} for {txn}’s async commit: {status, select, Locked {still locked} Committed {committed} other {not locked}}',
+      { store: site.name, keys: keysWord(keys), txn: txnName(site.world, startTs), status },
+    );
+    return clientLine(site, 'client', parts);
+  },
+  'txn/lock-wait-started': ({ startTs, key, lockTs }, site) => {
+    const parts = rich('{store} keeps {txn} waiting: {holder} holds the lock on {key}', {
+      store: site.name,
+      txn: txnName(site.world, startTs),
+      holder: txnName(site.world, lockTs),
+      key: shown(key),
+    });
+    return clientLine(site, 'refused', parts);
+  },
+  'txn/deadlock-found': ({ startTs, lockTs, key }, site) => {
+    const parts = rich(
+      '{store} found a deadlock and refused the lock to {txn}: {holder} holds {key} and waits for {txn}',
+      {
         store: site.name,
         txn: txnName(site.world, startTs),
         holder: txnName(site.world, lockTs),
         key: shown(key),
-      }),
-    ),
-  'txn/deadlock-found': ({ startTs, lockTs, key }, site) =>
-    clientLine(
-      site,
-      'conflict',
-      rich(
-        '{store} found a deadlock and refused the lock to {txn}: {holder} holds {key} and waits for {txn}',
-        {
-          store: site.name,
-          txn: txnName(site.world, startTs),
-          holder: txnName(site.world, lockTs),
-          key: shown(key),
-        },
-      ),
-    ),
-  'mvcc/read-blocked': ({ readTs, lockTs, key }, site) =>
-    clientLine(
-      site,
-      'refused',
-      rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
-        store: site.name,
-        ts: tsWord(site.world, readTs),
-        key: shown(key),
-        holder: txnName(site.world, lockTs),
-      }),
-    ),
+      },
+    );
+    return clientLine(site, 'conflict', parts);
+  },
+  'mvcc/read-blocked': ({ readTs, lockTs, key }, site) => {
+    const parts = rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
+      store: site.name,
+      ts: tsWord(site.world, readTs),
+      key: shown(key),
+      holder: txnName(site.world, lockTs),
+    });
+    return clientLine(site, 'refused', parts);
+  },
 } satisfies LinesTable<'raftstore' | 'client' | 'txn' | 'mvcc'>;
 
 /** Explains the evidence that led a client to commit or roll back another transaction's lock. */
@@ -295,8 +271,8 @@ function settledParts(site: EventContext, event: EventOfType<'client/lock-settle
         key,
       });
     case 'pushed':
-      // For a latest-value read, which has no start timestamp, the store reports that it pushed the commit timestamp, but
-      // leaves the lock unchanged.
+      // For a latest-value read, which has no start timestamp, the store reports that it pushed the commit timestamp,
+      // but leaves the lock unchanged.
       if (event.startTs === 0)
         return rich('{holder} is undecided, so {finder} reads past its lock on {key}', {
           holder,

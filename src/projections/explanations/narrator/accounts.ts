@@ -13,7 +13,7 @@ import { narrateStopped } from './cluster-problems.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
-/** Narrates the current transfer on these keys rather than the last command, because challenges issue many unrelated commands. */
+/** Narrates the current transfer on these keys. In a challenge, the last command is often about something else. */
 export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Wording | null {
   const bank = bankOf(world, at, keys);
   const focus = transferInFocus(bank);

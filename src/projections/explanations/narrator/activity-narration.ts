@@ -15,11 +15,11 @@ import type { Operation } from '../../state/clients.ts';
 /** The number of characters that fill three lines of the side panel. */
 export const LONGEST_HEADLINE = 56;
 
-const fits = (sentence: string): boolean => sentence.length <= LONGEST_HEADLINE;
-
-/** Uses the sentence as the headline if it fits. Otherwise `summary` is the headline, and the sentence opens the explanation. */
+/** Uses the sentence as the headline if it fits. Otherwise it uses `summary`, and moves the sentence to the detail. */
 export const fitHeadline = (sentence: string, summary: string, then: string | null): Wording =>
-  fits(sentence) ? { what: sentence, then } : { what: summary, then: paragraph([sentence, then]) };
+  sentence.length <= LONGEST_HEADLINE
+    ? { what: sentence, then }
+    : { what: summary, then: paragraph([sentence, then]) };
 
 export function narrateLoad(world: World): Narration | null {
   const loaded = Object.values(world.clients).find((client) => client.load !== null);
@@ -41,6 +41,7 @@ export function narrateItem(world: World, item: ActivityItem): Narration {
   return narrating('news', 'rest', itemClaims(item))(what, then);
 }
 
+/** Finds the activity item that reports the end of an operation. */
 export const answerItem = (
   world: World,
   { client, endedAt }: Operation,

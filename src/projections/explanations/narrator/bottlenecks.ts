@@ -33,7 +33,7 @@ export function sendingWords(load: Load): Wording {
   };
 }
 
-/** Describes what limits the traffic. Returns null if the traffic is stopped or still being measured, or just after an outage. */
+/** Describes what limits the traffic. Returns null while it is stopped or being measured, and just after an outage. */
 export function narrateDiagnosis(world: World, verdict: LoadVerdict, load: Load): Narration | null {
   const { held: bottleneck, before } = verdict;
   const { limit } = bottleneck;
@@ -157,11 +157,8 @@ function keepingUp(world: World, { held: bottleneck, before }: LoadVerdict, load
       paragraph([t('Each replica has the key, so each can answer.'), gain]),
     );
   const hasGrown = count > activeStoreCount(before);
-  if (
-    count < 2 ||
-    bottleneck.regions.length < 2 ||
-    (!hasGrown && bottleneck.regions.length <= before.regions.length)
-  )
+  const hasMoreRegions = bottleneck.regions.length > before.regions.length;
+  if (count < 2 || bottleneck.regions.length < 2 || (!hasGrown && !hasMoreRegions))
     return narrateAs(
       t('The cluster keeps up.'),
       paragraph([gain, otherFaultsSentence(world, bottleneck)]),

@@ -10,7 +10,7 @@ import { txnOf } from '../../topics/transactions/transaction.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
 import type { Wording } from './narration.ts';
 
-/** Describes a transaction's write. Returns null unless the operation, or the step that contains it, is a successful write. */
+/** Describes a transaction's write. Returns null unless the operation, or its step, is a successful write. */
 export function writeWords(world: World, clientOp: Operation): Wording | null {
   const step = stepAround(world, clientOp.op);
   const { request } = step?.asked.op === clientOp.op ? step : clientOp;

@@ -74,7 +74,7 @@ export const problemsOf = untilChange((world): RegionProblems => {
   return problems;
 });
 
-/** Checks whether a Region has just been split off and has yet to elect its first leader, which is not a problem to report. */
+/** Checks whether a Region was just split off and has not elected its first leader yet, which is normal. */
 const isJustSplitOff = (world: StableWorld, id: RegionId): boolean =>
   lastLeadership(world, id) === null && world.timeline.splits.some(({ made }) => made === id);
 
@@ -132,10 +132,8 @@ export function narrateStopped(world: World): Narration | null {
     ...regionClaims(idsOf(regions), 'stopped'),
     ...outClaims(world, missing),
   ]);
-  if (
-    mapRegions(world).length === 1 &&
-    missing.every((node) => world.nodes[node]?.status === 'down')
-  )
+  const areAllDown = missing.every((node) => world.nodes[node]?.status === 'down');
+  if (mapRegions(world).length === 1 && areAllDown)
     return narrateAs(
       t('{down} of {voters} {count, plural, one {is} other {are}} down.', {
         down: capital(counted(missing.length)),

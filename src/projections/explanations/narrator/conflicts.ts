@@ -53,10 +53,10 @@ export function conflictStory(
   clientOp: Operation,
   storyOf: (each: Operation) => Story | null,
 ): Story | null {
-  const before = world.deeds.list.findLast(
+  const rivalCommand = world.deeds.list.findLast(
     ({ command }) => command.type === 'request' && command.client !== clientOp.client,
   );
-  const rival = operation(world, before?.op ?? -1);
+  const rival = operation(world, rivalCommand?.op ?? -1);
   if (rival === null || (rival.endedAt ?? Infinity) <= clientOp.startedAt) return null;
   const shared = accountsOf(rival).filter((key) => accountsOf(clientOp).includes(key));
   if (shared.length === 0) return null;

@@ -137,7 +137,7 @@ function afterFault(world: World, issued: UserCommand, fault: CommandFault): Nar
   return takenOver(world, issued.at) ?? storesOut(world);
 }
 
-function needLeaders(world: World): string {
+function leaderNeededSentence(world: World): string {
   const ids = problemsOf(world).vacant.map(({ id }) => id);
   return t('{regions} {count, plural, one {needs} other {need}} a leader.', {
     regions: regionsName(ids),
@@ -165,10 +165,8 @@ export function narrateElections(world: World, issued: UserCommand | undefined):
   if (first === undefined) return null;
   const since = issued?.at ?? 0;
   const missing = missingStores(world);
-  const claims = regionClaims(
-    leaderless.map(({ id }) => id),
-    'vacant',
-  );
+  const vacantIds = leaderless.map(({ id }) => id);
+  const claims = regionClaims(vacantIds, 'vacant');
   const pace = leaderless.some(({ status }) => status.kind === 'electing') ? 'watch' : 'wait';
   if (world.timeline.campaigns.some(({ at, store }) => at >= since && !missing.includes(store)))
     return narrating('electing', pace, [...claims, { type: 'campaigned', since }])(
@@ -191,7 +189,7 @@ export function narrateElections(world: World, issued: UserCommand | undefined):
   const old = lastLeadership(world, first.id)?.store;
   if (old === undefined || !missing.includes(old))
     return narrateAs(
-      needLeaders(world),
+      leaderNeededSentence(world),
       t('The first store whose election timer runs out will ask for votes.'),
     );
   const { what, then } = lostLeaderWords(world, first.id, old);
@@ -207,12 +205,8 @@ function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
     .map(({ store }) => store)
     .filter((store) => world.nodes[store]?.status === 'up');
   const reachable = running.filter((store) => store !== old && passes(world, old, store));
-  if (
-    !isMany &&
-    running.includes(old) &&
-    reachable.length > 0 &&
-    !reachesMajority(world, region, old)
-  )
+  const isCutOff = running.includes(old) && !reachesMajority(world, region, old);
+  if (!isMany && isCutOff && reachable.length > 0)
     return {
       what: t('{store} is cut off from the majority.', { store: nodeName(old) }),
       then: t('{stores} can still hear it, but a leader needs answers from a majority.', {
@@ -296,13 +290,13 @@ function takenOver(world: World, since: Micros): Narration | null {
   );
 }
 
-function enoughSentence(world: World, only: Availability): string | null {
-  const leader = leaderOf(world, only.region.id)?.store ?? '';
+function quorumSentence(world: World, availability: Availability): string | null {
+  const leader = leaderOf(world, availability.region.id)?.store ?? '';
   // Do not claim that enough stores work if the leader is impaired, for example by a bad disk, because no store will
   // replace it.
-  if (!only.working.includes(leader)) return null;
-  const working = counted(only.working.length);
-  const voters = counted(only.voters.length);
+  if (!availability.working.includes(leader)) return null;
+  const working = counted(availability.working.length);
+  const voters = counted(availability.voters.length);
   for (const node of [leader, pdNode(world)]) {
     const cut = Object.values(world.nodes).filter(
       ({ id, kind }) => kind === 'client' && !canTalk(world, id, node),
@@ -325,12 +319,10 @@ function storesOut(world: World): Narration {
   const { what, then } = fitHeadline(
     missingVoterSentence(world, missing),
     t('Several stores are out.'),
-    (only && enoughSentence(world, only)) ?? t('Every Region still has a majority.'),
+    (only && quorumSentence(world, only)) ?? t('Every Region still has a majority.'),
   );
-  const working = regionClaims(
-    regions.map(({ id }) => id),
-    'working',
-  );
+  const ids = regions.map(({ id }) => id);
+  const working = regionClaims(ids, 'working');
   return narrating('store-out', 'rest', [...outClaims(world, missing), ...working])(what, then);
 }
 
@@ -374,8 +366,9 @@ function repaired(world: World, node: NodeId | null): Narration | null {
   const up = servers.filter(({ status }) => status === 'up').map(({ id }) => id);
   const claims = up.map((id): Claim => ({ type: 'node', node: id, is: 'up' }));
   const isFullyUp = up.length === servers.length && !hasCuts(world);
-  if (node === null ? !isFullyUp : !up.includes(node) || world.nodes[node]?.generation !== 1)
-    return null;
+  const isRepaired =
+    node === null ? isFullyUp : up.includes(node) && world.nodes[node]?.generation === 1;
+  if (!isRepaired) return null;
   const what =
     node === null
       ? t('The network is whole again.')

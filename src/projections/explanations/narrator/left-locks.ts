@@ -1,5 +1,5 @@
-// Narrates a request that runs into a lock left by a dead client or a paused commit, and then checks the primary for the
-// outcome.
+// Narrates a request that runs into a lock left by a dead client or a paused commit, and then checks the primary for
+// the outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';

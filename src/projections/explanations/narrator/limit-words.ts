@@ -15,14 +15,15 @@ import type { Wording } from './narration.ts';
 
 export function requestKindOf(load: Load): 'write' | 'read' | 'request' {
   const { reads } = trafficOptions(load);
-  return reads === 0 ? 'write' : reads === 100 ? 'read' : 'request';
+  if (reads === 0) return 'write';
+  return reads === 100 ? 'read' : 'request';
 }
 
 /** Rounds a high rate to a multiple of five, so that measurement noise does not look like a change in capacity. */
 export const roundRate = (rate: number): number =>
   rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5);
 
-/** The text for a bottleneck. `then` ends with the cluster's throughput, and `aside` says what would or would not help. */
+/** The text for a bottleneck. `then` ends with the throughput, and `aside` says what would or would not help. */
 export type LimitWords = Wording & { readonly aside?: string | null };
 
 const withThroughput = (
@@ -98,17 +99,7 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
         ),
       };
     case 'all-full':
-      return withThroughput(
-        bottleneck,
-        t('Every store is busy.'),
-        kind === 'read'
-          ? t('A read is not copied, so each store adds its full speed.')
-          : (world.pd.maxReplicas ?? 1) > 1
-            ? t(
-                'The leaders share the writes, but followers must still copy each one. So a store adds only part of its speed.',
-              )
-            : null,
-      );
+      return withThroughput(bottleneck, t('Every store is busy.'), allFullReason(world, kind));
     case 'uneven': {
       const { what, then } = unevenWords(limit);
       return withThroughput(bottleneck, what, then, balanceSentence(world, limit));
@@ -143,6 +134,14 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
       );
     }
   }
+}
+
+function allFullReason(world: World, kind: ReturnType<typeof requestKindOf>): string | null {
+  if (kind === 'read') return t('A read is not copied, so each store adds its full speed.');
+  if ((world.pd.maxReplicas ?? 1) <= 1) return null;
+  return t(
+    'The leaders share the writes, but followers must still copy each one. So a store adds only part of its speed.',
+  );
 }
 
 /** Checks whether a store spends much of its time serving requests that have already timed out at the client. */
@@ -240,12 +239,11 @@ function outageWords(world: World, limit: RateLimit & { type: 'outage' }): Wordi
       ),
     };
   // Check again that a Region is stalled, because the diagnosis can be a second old and an election may have finished.
-  return stalledRegions(world).length === 0
-    ? null
-    : {
-        what: t('Requests can’t reach a working leader.'),
-        then: t('A Region’s requests wait until its leader can answer them.'),
-      };
+  if (stalledRegions(world).length === 0) return null;
+  return {
+    what: t('Requests can’t reach a working leader.'),
+    then: t('A Region’s requests wait until its leader can answer them.'),
+  };
 }
 
 function unevenWords({ most, least }: RateLimit & { type: 'uneven' }): Wording {

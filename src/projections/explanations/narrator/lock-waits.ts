@@ -40,6 +40,7 @@ export function lockWait(world: World, txn: TrackedTxn): Narration {
   );
 }
 
+/** Explains what will end the wait of `txn` for a lock that `other` holds. */
 export function waitEnd(world: World, txn: string, other: TrackedTxn): string {
   const { name: holder, path, committedAt, heldAt, pessimistic } = other;
   // Exclude async commit, which looks unfinished to others until its primary is committed or its lock expires.

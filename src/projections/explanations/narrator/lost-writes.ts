@@ -51,7 +51,7 @@ function narrateStranded(world: World, issued: UserCommand): Narration | null {
   return null;
 }
 
-/** Adjusts a request's narration if one of its uncommitted log entries is stuck on a deposed leader that is still running. */
+/** Adjusts a request's narration if a deposed leader that is still running holds one of its uncommitted entries. */
 export function withLostWrite(world: World, issued: UserCommand, story: Story): Story {
   const clientOp = operation(world, issued.op ?? -1);
   if (clientOp === null || clientOp.abandoned) return story;

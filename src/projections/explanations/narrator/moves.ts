@@ -33,8 +33,8 @@ export function narrateMoves(operators: readonly OperatorState[]): Narration | n
 }
 
 /**
- * Narrates the current step of the first replica move after `since`. Later moves are skipped because they look the same.
- * Returns null until the learner exists, so that the headline can give PD's reason first.
+ * Narrates the current step of the first replica move after `since`. Later moves are skipped because they look the
+ * same. Returns null until the learner exists, so that the headline can give PD's reason first.
  */
 export function moveStep(world: World, since: Micros): Narration | null {
   const [move] = [...world.pd.ended, ...operatorsOf(world)]

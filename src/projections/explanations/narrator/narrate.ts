@@ -1,6 +1,6 @@
-// The entry point of the narrator, which writes the headline about what the cluster is doing. It describes the result of
-// the user's last action, or what that action is waiting for. Only a violated invariant, a lost majority or lost data
-// takes priority.
+// The entry point of the narrator, which writes the headline about what the cluster is doing. It describes the result
+// of the user's last action, or what that action is waiting for. Only a violated invariant, a lost majority or lost
+// data takes priority.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -57,7 +57,7 @@ export function narrate(
         faultStory(world, last)));
   return (
     narrateTie(world) ??
-    (story ? (changeAfter(world, at, story) ?? story.narration) : latest(world, at))
+    (story ? (changeAfter(world, at, story) ?? story.narration) : fallbackNarration(world, at))
   );
 }
 
@@ -111,29 +111,31 @@ function changeAfter(world: World, at: Micros, { narration, until }: Story): Nar
 const HEADLINE_TIME: Micros = 3_000_000;
 
 /** The fallback headline, for when there is no last command or it has no dedicated narration. */
-function latest(world: World, at: Micros): Narration {
+function fallbackNarration(world: World, at: Micros): Narration {
   const last = world.deeds.list.at(-1);
-  const running = narrateLoad(world);
+  const loadNarration = narrateLoad(world);
   // Under a workload, PD makes many short moves, so follow one step by step only if the user asked for it.
-  const isFollowed = running === null || last?.command.type === 'pd';
+  const isFollowed = loadNarration === null || last?.command.type === 'pd';
   const busy =
     (isFollowed ? moveStep(world, last?.at ?? 0) : null) ??
-    (running === null ? (narrateMoves(operatorsOf(world)) ?? narrateElections(world, last)) : null);
+    (loadNarration === null
+      ? (narrateMoves(operatorsOf(world)) ?? narrateElections(world, last))
+      : null);
   if (busy !== null) return busy;
   const item = world.history.findLast((each) => {
     if (each.type === 'single' && each.single.type === 'setup') return false;
     // Skip rejected votes and prewrites, which are intermediate steps rather than outcomes.
     if (each.type === 'vote-refused' || each.type === 'prewrite-rejected') return false;
-    if (running === null) return last !== undefined || changesRegions(each);
+    if (loadNarration === null) return last !== undefined || changesRegions(each);
     const isNotable =
       changesRegions(each) || (each.type === 'single' && last?.command.type !== 'load');
     return isNotable && each.at >= Math.max(at - HEADLINE_TIME, last?.at ?? 0);
   });
-  if (item === undefined) return running ?? narrateStatus(world);
+  if (item === undefined) return loadNarration ?? narrateStatus(world);
   if (item.type !== 'single' || item.single.type !== 'command') return narrateItem(world, item);
   const { command } = item.single.given;
   const what = effectOf(world, command);
-  if (what === null) return running ?? narrateStatus(world);
+  if (what === null) return loadNarration ?? narrateStatus(world);
   return narrating('news', 'rest', [{ type: 'given', command: command.type, at: item.at }])(
     what,
     explanationOf(world, item),

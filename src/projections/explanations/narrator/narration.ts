@@ -1,5 +1,5 @@
-// Defines the output of the narrator, which writes the headline about what the cluster is doing. Each headline comes with
-// claims (its facts as structured data), so that no code has to parse a sentence.
+// Defines the output of the narrator, which writes the headline about what the cluster is doing. Each headline comes
+// with claims (its facts as structured data), so that no code has to parse a sentence.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -78,7 +78,7 @@ export type Claim = Readonly<
   /** This version of the key is committed, although its lock may not have been resolved yet. */
   | ({ type: 'version'; key: Bytes } & ReadVersion)
   | { type: 'met'; startTs: number; key: Bytes; holder: number }
-  /** The operation ran into the lock of transaction `holder`, and `status` is what it has learned about that transaction. */
+  /** The operation ran into a lock of transaction `holder`. `status` is what it learned about that transaction. */
   | { type: 'asked'; op: number; holder: number; status: LockEncounter['status'] }
   | { type: 'tie'; region: RegionId; term: number; stores: readonly NodeId[] }
   | ({ type: 'gap' } & LeaderlessPeriod)
@@ -120,7 +120,7 @@ export interface Narration extends Wording {
 /** The narration of one user action. */
 export interface Story {
   readonly narration: Narration;
-  /** When the narrated action ended, or Infinity while it is ongoing. Faults before this time are narrated as part of it. */
+  /** When the action ended, or Infinity while it is ongoing. Faults before this time are narrated as part of it. */
   readonly until: Micros;
 }
 
@@ -136,7 +136,7 @@ export const withClaims = (narration: Narration, claims: readonly Claim[]): Narr
   claims: [...narration.claims, ...claims],
 });
 
-/** Returns the facts (claims) that mark a headline as repeating this activity item, so that the list can hide the item. */
+/** Returns the claims that mark a headline as repeating this activity item, so that the list can hide the item. */
 export function itemClaims(item: ActivityItem | undefined): Claim[] {
   if (item === undefined) return [];
   const event = item.type === 'single' ? item.single.type : item.type;

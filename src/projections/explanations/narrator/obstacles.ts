@@ -31,16 +31,12 @@ export function leaderAwaited(world: World, region: RegionId, what: string): Nar
   const old = missingStores(world).filter(
     (store) => store === lastLeadership(world, region)?.store,
   );
-  return narrating('unled', 'wait', [
-    ...regionClaims([region], 'vacant'),
-    ...outClaims(world, old),
-  ])(
-    what,
-    paragraph([
-      old.length === 0 ? null : missingVoterSentence(world, old),
-      t('Every request needs a leader, so the stores have to elect one first.'),
-    ]),
-  );
+  const claims = [...regionClaims([region], 'vacant'), ...outClaims(world, old)];
+  const then = paragraph([
+    old.length === 0 ? null : missingVoterSentence(world, old),
+    t('Every request needs a leader, so the stores have to elect one first.'),
+  ]);
+  return narrating('unled', 'wait', claims)(what, then);
 }
 
 /** Narrates a client that is paused or cannot reach the leader of one of these Regions. */
@@ -71,7 +67,7 @@ export function pdCutOff(world: World, client: NodeId): Narration | null {
   return narrating('blocked', 'wait', claims)(t('{client} can’t reach PD.', { client }));
 }
 
-/** Adds a note about any stores that the user took out after `since`, and whether the work can continue without them. */
+/** Adds a note about any stores that the user took out after `since`, and whether work can go on without them. */
 export function withFaultNote(world: World, since: Micros, narration: Narration): Narration {
   const faults = world.deeds.list
     .filter((issued) => issued.at >= since && isFault(issued))

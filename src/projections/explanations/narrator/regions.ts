@@ -41,7 +41,7 @@ export const isSplit = ({ command }: UserCommand): boolean =>
   (command.type === 'pd' && command.request.type === 'split-region') ||
   (command.type === 'admin' && command.request.type === 'split');
 
-const inLog = (region: RegionId, index: number): Narration =>
+const narrateSplitEntry = (region: RegionId, index: number): Narration =>
   narrating('splitting', 'watch', [{ type: 'entry', region, index, savedBy: [] }])(
     t('The split is an entry in the log.'),
     t('It is copied like any write. Each store then divides its keys at the same place.'),
@@ -50,10 +50,8 @@ const inLog = (region: RegionId, index: number): Narration =>
 /** Uses the command's key to find the Region being split, in case PD has restarted and forgotten the operator. */
 function regionNamed(world: World, { at, command }: UserCommand): RegionId | undefined {
   if (command.type !== 'pd' || command.request.type !== 'split-region') return undefined;
-  const {
-    keys: [key],
-    space,
-  } = command.request;
+  const { keys, space } = command.request;
+  const [key] = keys;
   const isRefused = world.history.some(
     (each) => each.at === at && each.type === 'single' && each.topic === 'refusal',
   );
@@ -64,13 +62,13 @@ function regionNamed(world: World, { at, command }: UserCommand): RegionId | und
 export function splitStory(world: World, at: Micros, issued: UserCommand): Story | null {
   const { command } = issued;
   const { pd } = world;
-  const order = [...pd.ended, ...operatorsOf(world)].find(
+  const operator = [...pd.ended, ...operatorsOf(world)].find(
     ({ createdAt, plan }) => createdAt >= issued.at && plan.kinds.includes('split'),
   );
   const region =
     command.type === 'admin'
       ? command.region
-      : (order?.plan.regionId ?? regionNamed(world, issued));
+      : (operator?.plan.regionId ?? regionNamed(world, issued));
   if (region === undefined) return null;
   const split = world.timeline.splits.find((each) => each.at > issued.at && each.region === region);
   if (split !== undefined) return afterSplit(world, issued, split);
@@ -84,7 +82,7 @@ export function splitStory(world: World, at: Micros, issued: UserCommand): Story
     .filter(({ index }) => index >= leader.applied && index > earlier)
     .find(({ content }) => content.type === 'admin' && content.command === 'batch-split');
   if (entry !== undefined)
-    return ongoing(withFaultNote(world, issued.at, inLog(region, entry.index)));
+    return ongoing(withFaultNote(world, issued.at, narrateSplitEntry(region, entry.index)));
   const powerCut = world.deeds.list.findLast((each) => each.command.type === 'power-cut');
   if (powerCut !== undefined && powerCut.action > issued.action) {
     const narration = narrating('undone', 'rest', [
@@ -97,8 +95,8 @@ export function splitStory(world: World, at: Micros, issued: UserCommand): Story
     return { narration, until: powerCut.at + 1 };
   }
   const isFresh = at - issued.at < REACTION_TIME;
-  if (order === undefined ? !isFresh : order.endedAt !== null && order.status !== 'SUCCESS')
-    return null;
+  if (operator === undefined && !isFresh) return null;
+  if (operator && operator.endedAt !== null && operator.status !== 'SUCCESS') return null;
   const narrateAs = narrating('split-asked', isFresh ? 'watch' : 'wait', commandClaims);
   const narration = narrateAs(
     t('The leader is asked to split its keys.'),
@@ -123,16 +121,16 @@ function afterSplit(
     { type: 'event', event: 'splits', at },
   ];
   const countSentence = t('Now there are {number} Regions.', { number: counted(count) });
-  const done = (what: string): Narration =>
-    narrating(
-      'split',
-      'rest',
-      claims,
-    )(what, t('A Region is a range of keys with its own log and elections. No key had to move.'));
+  const reason = t(
+    'A Region is a range of keys with its own log and elections. No key had to move.',
+  );
+  const done = (what: string): Narration => narrating('split', 'rest', claims)(what, reason);
   if (count > 2 && until !== Infinity) return { narration: done(countSentence), until };
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
-  const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
-  const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
+  const operators = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
+  const move = operators.find(({ plan }) =>
+    plan.steps.every(({ type }) => type === 'TransferLeader'),
+  );
   // Keep the same headline after the split until PD has spread the two leaders or has had enough time to do so.
   const narrateAs = narrating('moving', 'wait', claims);
   const spreading = narrateAs(
@@ -197,16 +195,11 @@ export function joinStory(
   }
   const narrateAs = narrating('joined', at < until ? 'wait' : 'rest', claims);
   const outage = pdOutage(world);
-  if (outage !== null)
-    return ongoing(
-      withClaims(
-        narrateAs(
-          t('{store} waits for PD.', { store }),
-          t('Each store has to register with PD first.'),
-        ),
-        outage.claims,
-      ),
-    );
+  if (outage !== null) {
+    const what = t('{store} waits for PD.', { store });
+    const then = t('Each store has to register with PD first.');
+    return ongoing(withClaims(narrateAs(what, then), outage.claims));
+  }
   const narration =
     at < until
       ? narrateAs(
@@ -217,7 +210,7 @@ export function joinStory(
   return { narration, until };
 }
 
-/** Narrates PD replacing a down store's replicas. Recently finished operators count too, so the headline does not flicker. */
+/** Narrates PD replacing a down store's replicas. Recently finished operators count too, to avoid flicker. */
 export function narrateRepairs(world: World, at: Micros, since: Micros): Narration | null {
   const recent = world.pd.ended.filter(
     ({ status, endedAt }) => status === 'SUCCESS' && at - (endedAt ?? 0) < REACTION_TIME,

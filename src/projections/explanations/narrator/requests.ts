@@ -1,4 +1,4 @@
-// Narrates a client's request up to its response. A request inside a transaction is narrated as part of that transaction.
+// Narrates a client's request up to its response. A request in a transaction is narrated as part of that transaction.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
@@ -46,18 +46,15 @@ export function requestStory(world: World, at: Micros, issued: UserCommand): Sto
   if (clientOp === null) return null;
   const { op, outcome, abandoned } = clientOp;
   const story =
-    conflictStory(world, clientOp, (each) => inTransaction(world, at, each)) ??
+    conflictStory(world, clientOp, (each) => storyInTransaction(world, at, each)) ??
     leftLockStory(world, at, clientOp) ??
     staleReadStory(world, clientOp) ??
     statementStory(world, clientOp) ??
-    inTransaction(world, at, clientOp) ??
+    storyInTransaction(world, at, clientOp) ??
     simpleRequestStory(world, clientOp, issued);
-  const claim: Claim = {
-    type: 'op',
-    op,
-    is: outcome?.status ?? (abandoned ? 'abandoned' : 'open'),
-  };
   if (story === null) return null;
+  const is = outcome?.status ?? (abandoned ? 'abandoned' : 'open');
+  const claim: Claim = { type: 'op', op, is };
   const holder = txnOf(world, clientOp.txnTs ?? -1);
   const adjusted = withLostWrite(world, issued, story);
   const { narration, until } = withUnblocked(world, holder, issued, adjusted);
@@ -97,7 +94,7 @@ function withUnblocked(
   return { ...story, narration: { ...narration, then } };
 }
 
-/** Returns the activity item that this headline repeats, if any. A transfer's item is kept, as it adds the new balances. */
+/** Returns the activity item that this headline repeats. A transfer's item is exempt, as it adds the new balances. */
 function duplicateItem(
   world: World,
   clientOp: Operation,
@@ -136,7 +133,7 @@ function txnOfRequest(world: World, clientOp: Operation): TrackedTxn | undefined
 }
 
 /** Narrates a request as part of its transaction. Returns null if its own response is more informative, as for a read. */
-function inTransaction(world: World, at: Micros, clientOp: Operation): Story | null {
+function storyInTransaction(world: World, at: Micros, clientOp: Operation): Story | null {
   const { request, outcome, endedAt } = clientOp;
   const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);
   const txn = txnOfRequest(world, clientOp);
@@ -154,7 +151,7 @@ function inTransaction(world: World, at: Micros, clientOp: Operation): Story | n
 
 function simpleRequestStory(world: World, clientOp: Operation, issued: UserCommand): Story | null {
   const { client, endedAt, outcome, request } = clientOp;
-  if (endedAt === null) return ongoing(underWay(world, clientOp, issued));
+  if (endedAt === null) return ongoing(narratePending(world, clientOp, issued));
   if (outcome === null) {
     const narration = narrating('abandoned', 'rest', [
       { type: 'died', node: client, since: issued.at },
@@ -167,13 +164,8 @@ function simpleRequestStory(world: World, clientOp: Operation, issued: UserComma
     return { narration, until: endedAt + 1 };
   }
   const { entry, savedBy = [] } = issued;
-  if (
-    request.type === 'put' &&
-    outcome.status === 'ok' &&
-    entry &&
-    savedBy.length > 1 &&
-    isSound(world)
-  ) {
+  const isWritten = request.type === 'put' && outcome.status === 'ok';
+  if (isWritten && entry && savedBy.length > 1 && isSound(world)) {
     const narration = narrating('written', 'rest', [{ type: 'entry', ...entry, savedBy }])(
       t('A write counts once most disks have it.'),
       paragraph([
@@ -189,7 +181,7 @@ function simpleRequestStory(world: World, clientOp: Operation, issued: UserComma
     : null;
 }
 
-function underWay(
+function narratePending(
   world: World,
   clientOp: Operation,
   { entry, queuedCall }: UserCommand,
@@ -237,20 +229,12 @@ function underWay(
     );
   const key = shown(request.key);
   const { to, calls } = clientOp;
-  if (
-    to !== null &&
-    to === leader?.store &&
-    queuedCall === calls.at(-1) &&
-    world.traffic.queues[to]
-  )
-    return withFaultNote(
-      world,
-      startedAt,
-      narrating('sending', pace)(
-        t('{key} is in {store}’s queue.', { key, store: nodeName(to) }),
-        t('A store serves one request at a time, in the order of their arrival.'),
-      ),
-    );
+  const isQueued = to !== null && queuedCall === calls.at(-1) && world.traffic.queues[to];
+  if (isQueued && to === leader?.store) {
+    const what = t('{key} is in {store}’s queue.', { key, store: nodeName(to) });
+    const then = t('A store serves one request at a time, in the order of their arrival.');
+    return withFaultNote(world, startedAt, narrating('sending', pace)(what, then));
+  }
   const narration =
     entry?.region === region && entry.term === leader?.term
       ? narrating('copying', pace, [

@@ -10,18 +10,19 @@ import { slowParts } from '../../topics/traffic/slow-parts.ts';
 import type { Wording } from './narration.ts';
 
 export function slowedWords(world: World, faults: SlowParts): Wording {
-  const { disks, links } = faults;
-  return {
-    what:
-      links.length === 0
-        ? t('{count, plural, one {A slow disk holds} other {Slow disks hold}} requests up.', {
-            count: disks.length,
-          })
-        : disks.length === 0
-          ? t('The network holds requests up.')
-          : t('Disks and the network hold requests up.'),
-    then: t('Requests wait for {parts}.', { parts: partNames(world, faults) }),
-  };
+  const then = t('Requests wait for {parts}.', { parts: partNames(world, faults) });
+  return { what: slowedHeadline(faults), then };
+}
+
+function slowedHeadline({ disks, links }: SlowParts): string {
+  const count = disks.length;
+  if (links.length === 0)
+    return t('{count, plural, one {A slow disk holds} other {Slow disks hold}} requests up.', {
+      count,
+    });
+  return count === 0
+    ? t('The network holds requests up.')
+    : t('Disks and the network hold requests up.');
 }
 
 /** Mentions faults that are not the bottleneck. A fault can add a lot of latency without limiting throughput. */

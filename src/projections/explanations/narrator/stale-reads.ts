@@ -16,7 +16,7 @@ export function staleReadStory(world: World, clientOp: Operation): Story | null 
   const { client, request, outcome, startedAt, endedAt, readTs = Infinity } = clientOp;
   if (!isStaleRead(request)) return null;
   if (endedAt === null) {
-    const narration = underWay(world, clientOp);
+    const narration = narratePending(world, clientOp);
     return narration && ongoing(narration);
   }
   if (outcome?.status !== 'ok') return null;
@@ -48,7 +48,7 @@ export function staleReadStory(world: World, clientOp: Operation): Story | null 
 const safeTsReason = (): string =>
   t('A replica has every commit up to its safe-ts, so it need not ask anyone.');
 
-function underWay(world: World, clientOp: Operation): Narration | null {
+function narratePending(world: World, clientOp: Operation): Narration | null {
   const { client, waiting, tries = [] } = clientOp;
   const last = tries.at(-1);
   if (last === undefined || waiting !== null || silentNode(world, clientOp) !== null) return null;

@@ -37,13 +37,13 @@ import {
 } from './narration.ts';
 import { isLeaderless, pdOutage } from './cluster-problems.ts';
 
-/** Narrates a single statement. Returns null for a commit, lock wait or deadlock, which the transaction's narration covers. */
+/** Narrates a single statement. Returns null for a commit, lock wait or deadlock, which `txnStory` covers. */
 export function statementStory(world: World, clientOp: Operation): Story | null {
   const { request, outcome, endedAt } = clientOp;
   if (endedAt === null) {
     const step = stepAround(world, clientOp.op);
     const isStatement = request.type !== 'commit' && !txnOf(world, clientOp.txnTs ?? -1)?.waits;
-    return step && isStatement ? ongoing(underWay(world, step)) : null;
+    return step && isStatement ? ongoing(narratePending(world, step)) : null;
   }
   const words = resultWords(world, clientOp);
   if (words === null) return null;
@@ -59,7 +59,7 @@ const readClaims = ({ reading }: Operation): Claim[] =>
     [version ?? [], newer ?? []].flat().map((each): Claim => ({ type: 'version', key, ...each })),
   );
 
-function underWay(world: World, step: IssuedStep): Narration {
+function narratePending(world: World, step: IssuedStep): Narration {
   const { client, request, region, waiting, pdCall } = step.asked;
   const { what, then } = fitHeadline(
     t('{client} is waiting to {operation}.', { client: step.group, operation: txnStepWords(step) }),
@@ -84,7 +84,7 @@ function underWay(world: World, step: IssuedStep): Narration {
   );
 }
 
-/** Describes a statement's result. Returns null if the transaction's narration or the plain response is more informative. */
+/** Describes a statement's result. Returns null if `txnStory` or the plain response is more informative. */
 export function resultWords(world: World, clientOp: Operation): Wording | null {
   const { request, outcome } = clientOp;
   if (outcome === null || request.type === 'move') return null;
@@ -162,15 +162,14 @@ function failureWords(
       ),
     };
   }
-  return (
-    step && {
-      what: t('{txn} could not {operation}.', { txn, operation: txnStepWords(step) }),
-      then:
-        why?.type === 'gave-up'
-          ? asSentence(capital(reason))
-          : t('That is because {reason}.', { reason }),
-    }
-  );
+  if (step === null) return null;
+  return {
+    what: t('{txn} could not {operation}.', { txn, operation: txnStepWords(step) }),
+    then:
+      why?.type === 'gave-up'
+        ? asSentence(capital(reason))
+        : t('That is because {reason}.', { reason }),
+  };
 }
 
 /** Describes the outcome of a step that was waiting for `holder`'s lock and was unblocked at or after `since`. */

@@ -38,7 +38,7 @@ export function narrateTraffic(
   if (ALARMS.includes(usual.kind)) return usual;
   const traffic = trafficLoad(world);
   const last = world.deeds.list.at(-1);
-  if (traffic === null) return stopped(world, last) ?? usual;
+  if (traffic === null) return narrateStoppedTraffic(world, last) ?? usual;
   const { client } = traffic;
   if (isPaused(world, client)) {
     const narrateAs = narrating('traffic', 'rest', outClaims(world, [client]));
@@ -51,7 +51,7 @@ export function narrateTraffic(
   if (work !== null && !isOver) return work.narration;
   const verdict = currentVerdict(world);
   return (
-    election(world) ??
+    narrateElection(world) ??
     recentEvent(world, at, last, usual) ??
     (verdict && narrateDiagnosis(world, verdict, traffic.load)) ??
     beforeDiagnosis(world, traffic, last)
@@ -62,7 +62,7 @@ export function narrateTraffic(
 const idleSince = (world: World, until: Micros): Micros =>
   until === Infinity ? (newestItem(world.history, 'single')?.at ?? 0) : until;
 
-function stopped(world: World, last: UserCommand | undefined): Narration | null {
+function narrateStoppedTraffic(world: World, last: UserCommand | undefined): Narration | null {
   const { lastLoad, seconds } = world.traffic;
   if (!lastLoad || !last || Object.values(world.clients).some(({ load }) => load)) return null;
   const { client } = lastLoad;
@@ -81,7 +81,7 @@ function stopped(world: World, last: UserCommand | undefined): Narration | null 
 }
 
 /** Describes an election in one sentence, because at real-time speed its individual steps pass too quickly to read. */
-function election(world: World): Narration | null {
+function narrateElection(world: World): Narration | null {
   const missing = missingStores(world);
   const leaderless = problemsOf(world).vacant.flatMap(({ id }) =>
     missing.includes(lastLeadership(world, id)?.store ?? '') ? id : [],

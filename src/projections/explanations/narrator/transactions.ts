@@ -62,7 +62,9 @@ export function txnStory(world: World, at: Micros, txn: TrackedTxn): Story {
     at < endedAt + CLEANUP_TIME;
   const isDead = hasLeftLocks(world, txn);
   const isBusy = !isDead && !txn.heldAt && (openOp !== undefined || isCleaning);
-  let narration = isTorn(txn) ? torn(txn) : isDead ? leftBehind(world, at, txn) : step(world, work);
+  let narration: Narration;
+  if (isTorn(txn)) narration = narrateTorn(txn);
+  else narration = isDead ? leftBehind(world, at, txn) : narrateState(world, work);
   if (txn.heldAt) narration = leaderLostWhileHeld(world, work) ?? heldCommit(world, at, txn);
   else if (!isBusy) narration = { ...narration, pace: 'rest' };
   else if (narration.pace === 'rest') narration = { ...narration, pace: 'watch' };
@@ -109,10 +111,13 @@ export function narrateBegin(world: World, { client, request, startedAt }: Opera
     isTransfer,
     txn: null,
   };
-  return withBlocker(world, work, opening(work, isTransfer && request.pessimistic === true));
+  return withBlocker(world, work, narrateOpening(work, isTransfer && request.pessimistic === true));
 }
 
-const opening = ({ client, keys, isTransfer }: TxnInProgress, locksFirst: boolean): Narration =>
+const narrateOpening = (
+  { client, keys, isTransfer }: TxnInProgress,
+  locksFirst: boolean,
+): Narration =>
   isTransfer
     ? narrating('reading', 'watch')(
         locksFirst
@@ -130,10 +135,9 @@ const opening = ({ client, keys, isTransfer }: TxnInProgress, locksFirst: boolea
 function withBlocker(world: World, work: TxnInProgress, narration: Narration): Narration {
   const { client, keys, txn, since } = work;
   const outage = pdOutage(world) ?? pdCutOff(world, client);
-  if (
-    outage !== null &&
-    (txn === null || txn.phase === 'open' || (txn.path === '2pc' && txn.commitTs === null))
-  ) {
+  const needsTimestamp =
+    txn === null || txn.phase === 'open' || (txn.path === '2pc' && txn.commitTs === null);
+  if (outage !== null && needsTimestamp) {
     const then = t('Nothing has changed yet. {client} can’t commit without a timestamp from PD.', {
       client,
     });
@@ -159,7 +163,7 @@ function withHarmlessFaults(world: World, since: Micros, narration: Narration): 
   return withClaims({ ...narration, then }, outage.claims);
 }
 
-function torn(txn: TrackedTxn): Narration {
+function narrateTorn(txn: TrackedTxn): Narration {
   const committed = keysEnded(txn, 'committed');
   return narrating('torn', 'rest')(
     t('Only part of {txn} took effect.', { txn: txn.name }),
@@ -170,7 +174,7 @@ function torn(txn: TrackedTxn): Narration {
   );
 }
 
-function step(world: World, work: StartedTxn): Narration {
+function narrateState(world: World, work: StartedTxn): Narration {
   const { txn, client, isTransfer } = work;
   const { name } = txn;
   const primary = primaryOf(txn);
@@ -185,9 +189,9 @@ function step(world: World, work: StartedTxn): Narration {
     case 'committing': {
       // Another client has rolled the transaction back, and its own client does not know yet.
       if (keysEnded(txn, 'rolled-back').length > 0)
-        return undone(world, { ...work, openOp: undefined });
+        return narrateUndone(world, { ...work, openOp: undefined });
       const stage = isIdle(world, txn) ? undefined : currentStage(world, txn);
-      return stage === undefined ? opened(world, txn) : inStage(world, work, stage);
+      return stage === undefined ? narrateOpen(world, txn) : narrateStage(world, work, stage);
     }
     case 'waiting':
       return lockWait(world, txn);
@@ -204,7 +208,7 @@ function step(world: World, work: StartedTxn): Narration {
           ),
       );
     case 'done':
-      return finished(world, work);
+      return narrateFinished(world, work);
     case 'deadlocked':
       return deadlocked(world, txn);
     case 'undetermined':
@@ -219,11 +223,11 @@ function step(world: World, work: StartedTxn): Narration {
     case 'failed':
     case 'rolled-back':
     case 'abandoned':
-      return undone(world, work);
+      return narrateUndone(world, work);
   }
 }
 
-function opened(world: World, txn: TrackedTxn): Narration {
+function narrateOpen(world: World, txn: TrackedTxn): Narration {
   const narrateAs = narrating('open', 'watch');
   const { name } = txn;
   if (txn.buffer.length > 0)
@@ -239,10 +243,10 @@ function opened(world: World, txn: TrackedTxn): Narration {
       t('{txn} holds the lock on {keys}.', { txn: name, keys: keysWord(lockedKeys(txn)) }),
       t('Other writers have to wait until it ends.'),
     );
-  return snapshot(world, txn, [...new Set(txn.reads.map(({ key }) => key))]);
+  return narrateSnapshot(world, txn, [...new Set(txn.reads.map(({ key }) => key))]);
 }
 
-function snapshot(world: World, txn: TrackedTxn, read: TxnStage['keys']): Narration {
+function narrateSnapshot(world: World, txn: TrackedTxn, read: TxnStage['keys']): Narration {
   const { name } = txn;
   return narrating('open', 'watch')(
     read.length > 0
@@ -256,20 +260,20 @@ function snapshot(world: World, txn: TrackedTxn, read: TxnStage['keys']): Narrat
 }
 
 /** Narrates a stage before the commit point. */
-function inStage(world: World, work: StartedTxn, stage: TxnStage): Narration {
+function narrateStage(world: World, work: StartedTxn, stage: TxnStage): Narration {
   const { txn, client, isTransfer } = work;
   const narrateAs = narrating('locking', 'watch');
   const keys = keysWord(stage.keys);
   const locks = t('{client} locks {keys}.', { client, keys });
   switch (stage.kind) {
     case 'read':
-      return txn.move ? opening(work, false) : snapshot(world, txn, stage.keys);
+      return txn.move ? narrateOpening(work, false) : narrateSnapshot(world, txn, stage.keys);
     case 'lock':
       return txn.move
-        ? opening(work, true)
+        ? narrateOpening(work, true)
         : narrateAs(locks, t('Other writers have to wait until it ends.'));
     case 'rollback':
-      return undone(world, { ...work, openOp: undefined });
+      return narrateUndone(world, { ...work, openOp: undefined });
     case 'one-phase':
       return narrateAs(
         t('{client} commits {keys} in one phase.', { client, keys }),
@@ -328,7 +332,7 @@ export function lockEncounterWords(world: World, { op, client }: Operation): str
   return null;
 }
 
-function undone(world: World, { txn, client, openOp }: StartedTxn): Narration {
+function narrateUndone(world: World, { txn, client, openOp }: StartedTxn): Narration {
   const { conflict, startTs, name } = txn;
   const claims: Claim[] =
     conflict === null
@@ -365,7 +369,7 @@ function undone(world: World, { txn, client, openOp }: StartedTxn): Narration {
   );
 }
 
-function finished(world: World, work: StartedTxn): Narration {
+function narrateFinished(world: World, work: StartedTxn): Narration {
   const { txn, client, isTransfer, since } = work;
   const { startTs, commitTs, buffer } = txn;
   // Mention the transaction's name only if the user ran it step by step, since otherwise they have never seen that name.
@@ -375,18 +379,15 @@ function finished(world: World, work: StartedTxn): Narration {
   let what = t('{txn} is committed.', { txn: txn.name });
   if (isBalanced) what = t('Both changed. No money is lost.');
   if (value !== null)
-    what = !isByHand
-      ? t('{key} = {value} is committed.', { key: shown(key), value: shown(value) })
-      : t('{txn} committed {key} = {value}.', {
+    what = isByHand
+      ? t('{txn} committed {key} = {value}.', {
           txn: txn.name,
           key: shown(key),
           value: shown(value),
-        });
-  const narrateAs = narrating(
-    'finished',
-    'rest',
-    isBalanced ? [{ type: 'txn', startTs, is: 'balanced' }] : [],
-  );
+        })
+      : t('{key} = {value} is committed.', { key: shown(key), value: shown(value) });
+  const balanceClaims: Claim[] = isBalanced ? [{ type: 'txn', startTs, is: 'balanced' }] : [];
+  const narrateAs = narrating('finished', 'rest', balanceClaims);
   if (buffer.length === 0)
     return narrateAs(
       what,
@@ -400,22 +401,19 @@ function finished(world: World, work: StartedTxn): Narration {
     orphans.filter(({ wasLocked, heir, old }) => wasLocked && heir?.store !== old),
   );
   const helper = txn.met.findLast(({ status }) => status === 'committed')?.client;
-  if (successors.length > 0)
-    return withClaims(
-      narrateAs(
-        what,
-        t(
-          '{count, plural, one {{stores} had the lock too. It became the leader} other {{stores} had the locks too. They became the leaders}}, and {client} finished the {isTransfer, select, true {transfer} other {transaction}} there.',
-          {
-            stores: nodeNames(successors),
-            count: successors.length,
-            client: helper ?? client,
-            isTransfer,
-          },
-        ),
-      ),
-      orphans.flatMap(({ claims }) => claims),
+  if (successors.length > 0) {
+    const reason = t(
+      '{count, plural, one {{stores} had the lock too. It became the leader} other {{stores} had the locks too. They became the leaders}}, and {client} finished the {isTransfer, select, true {transfer} other {transaction}} there.',
+      {
+        stores: nodeNames(successors),
+        count: successors.length,
+        client: helper ?? client,
+        isTransfer,
+      },
     );
+    const orphanClaims = orphans.flatMap(({ claims }) => claims);
+    return withClaims(narrateAs(what, reason), orphanClaims);
+  }
   const then = t(
     'It took effect at one moment, timestamp {commitTs}. Transactions that begin later see it, and older snapshots do not.',
     { commitTs: tsWord(world, commitTs) },

@@ -1,5 +1,5 @@
-// Builds the story: the list in the UI that recounts a run, with one row per user action (however many commands it took)
-// and one per outcome.
+// Builds the story: the list in the UI that recounts a run, with one row per user action (however many commands it
+// took) and one per outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isUserIssuable, type Command } from '../../../sim/command.ts';
@@ -154,10 +154,9 @@ function actionText(steps: readonly ActionCommand[], perspective: Perspective): 
     command.type === 'request' ? [command.request] : [],
   );
   const count = steps.filter(({ command }) => command.type === 'campaign').length;
-  if (
-    steps.length > 1 &&
-    steps.every(({ command }) => command.type === 'join' && command.node.startsWith('s'))
-  )
+  const addsStore = ({ command }: ActionCommand) =>
+    command.type === 'join' && command.node.startsWith('s');
+  if (steps.length > 1 && steps.every(addsStore))
     return t('{actor} added {number} stores.', { actor, number: counted(steps.length) });
   const sentenceOf = ({ command, item }: ActionCommand): string => {
     // Name the client for these requests, because their wording refers to that client's own transaction.

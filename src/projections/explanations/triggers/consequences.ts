@@ -1,5 +1,5 @@
-// Collects the first few event list lines that a command caused, directly or indirectly. Each journal record is examined
-// once as it arrives, and the search stops after a few lines or a time limit.
+// Collects the first few event list lines that a command caused, directly or indirectly. Each journal record is
+// examined once as it arrives, and the search stops after a few lines or a time limit.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { causeNumber, lineOfRecord, type EventIndex } from './triggers.ts';
@@ -20,7 +20,7 @@ export class Consequences {
   done = false;
   readonly #first: number;
   #next: number;
-  #began: Micros | null = null;
+  #startedAt: Micros | null = null;
   /** The numbers of the command's record and of the records found to follow from it. */
   readonly #reached = new Set<number>();
 
@@ -40,17 +40,17 @@ export class Consequences {
       const record = kept[this.#next - first];
       if (record === undefined) break;
       this.#next += 1;
-      this.#began ??= record.at;
+      this.#startedAt ??= record.at;
       const cause = causeNumber(index, record);
       const follows = cause !== null && this.#reached.has(cause);
-      if (follows || record.n === this.#first) this.#take(index, record.n);
-      const late = record.at - this.#began > MAX_TIME || this.#next - this.#first > MAX_RECORDS;
+      if (follows || record.n === this.#first) this.#collect(index, record.n);
+      const late = record.at - this.#startedAt > MAX_TIME || this.#next - this.#first > MAX_RECORDS;
       if (late || this.lines.length === MAX_LINES) this.done = true;
     }
     return this.lines.length + (this.own === null ? 0 : 1) > before;
   }
 
-  #take({ lines, kept }: EventIndex, n: number): void {
+  #collect({ lines, kept }: EventIndex, n: number): void {
     this.#reached.add(n);
     const line = lineOfRecord(lines, n);
     // Ignore heartbeat lines, because they summarize messages that have other causes too.

@@ -42,26 +42,27 @@ export function lineOfRecord(lines: readonly ListLine[], n: number): ListLine | 
 
 function areSiblings(kept: EventIndex['kept'], a: JournalRecord, b: JournalRecord): boolean {
   if (a.id.node !== b.id.node) return false;
-  const [one, other] = [a, b].map((record) => ownCause(record, (n) => recordOf(kept, n)));
-  return !!one && !!other && sameId(one, other);
+  const causeOfA = ownCause(a, (n) => recordOf(kept, n));
+  const causeOfB = ownCause(b, (n) => recordOf(kept, n));
+  return !!causeOfA && !!causeOfB && sameId(causeOfA, causeOfB);
 }
 
 /**
  * Returns the record's line. If it has none, returns a line that the same node produced while handling the same input.
  * For example, a vote response maps to the vote.
  */
-function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): ListLine | null {
+function nearestLineOf({ lines, kept }: EventIndex, record: JournalRecord): ListLine | null {
   const own = lineOfRecord(lines, record.n);
   if (own !== null || record.cause === null) return own;
-  const events: ListLine[] = [];
+  const siblingLines: ListLine[] = [];
   for (const step of [-1, 1])
     for (let offset = 1; offset <= MAX_SIBLINGS; offset++) {
       const other = recordOf(kept, record.n + step * offset);
       if (other?.at !== record.at) break;
       const line = areSiblings(kept, other, record) ? lineOfRecord(lines, other.n) : null;
-      if (line !== null) events.push(line);
+      if (line !== null) siblingLines.push(line);
     }
-  const sorted = events.toSorted((a, b) => a.n - b.n);
+  const sorted = siblingLines.toSorted((a, b) => a.n - b.n);
   // Prefer an election line, because a message sent after a vote or an election is a result of that event.
   return sorted.findLast(({ family }) => family === 'elections') ?? sorted.at(-1) ?? null;
 }
@@ -91,7 +92,7 @@ export function triggerOf(events: EventIndex, line: ListLine): ListLine | null {
   for (let step = 0; step < MAX_STEPS && record?.cause; step++) {
     const n = causeNumber(events, record);
     record = n === null ? undefined : recordOf(kept, n);
-    const owner = record === undefined ? null : ownerOf(events, record);
+    const owner = record === undefined ? null : nearestLineOf(events, record);
     if (owner !== null && owner !== line) return owner;
   }
   return null;
@@ -100,16 +101,16 @@ export function triggerOf(events: EventIndex, line: ListLine): ListLine | null {
 /** The lines that this one triggered directly, in order. */
 export function triggeredBy(events: EventIndex, line: ListLine): ListLine[] {
   const { kept } = events;
-  const own = recordOf(kept, line.n);
-  if (own === undefined) return [];
+  const lineRecord = recordOf(kept, line.n);
+  if (lineRecord === undefined) return [];
   const reached = new Set([line.n]);
   const found = new Map<string, ListLine>();
   const from = Math.max(0, line.n - MAX_SIBLINGS - (kept[0]?.n ?? 0));
   for (const record of kept.slice(from, from + MAX_RECORDS)) {
     const cause = causeNumber(events, record);
     const follows = cause !== null && reached.has(cause);
-    if (!follows && !areSiblings(kept, record, own)) continue;
-    const owner = ownerOf(events, record);
+    if (!follows && !areSiblings(kept, record, lineRecord)) continue;
+    const owner = nearestLineOf(events, record);
     if (owner === line || (follows && owner === null)) reached.add(record.n);
     // If a node produced several lines for one input, list only the first, which counts as the trigger of the rest.
     const input = `${record.id.node} ${cause}`;

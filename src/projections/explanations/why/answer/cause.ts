@@ -71,8 +71,8 @@ export type CauseKind =
 type Detail = string | number;
 
 /**
- * One node in the tree behind a “Why?” answer: a sentence, its journal record, and its own causes. Only a root may lack a
- * record, because the present state alone can answer a question.
+ * One node in the tree behind a “Why?” answer: a sentence, its journal record, and its own causes. Only a root may lack
+ * a record, because the present state alone can answer a question.
  */
 export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly kind: CauseKind;
@@ -176,14 +176,8 @@ export function verdictAnswer(
   // Omit the finding if the rule was disabled, because it would wrongly suggest that the rule was satisfied.
   if (decision.override?.type === 'switch' && !COUNTING_RULES.includes(verdict.rule))
     return { ...answer(record, asSentence(statement)), decision };
-  const root = answer(
-    record,
-    t('{statement}: {finding}.', {
-      statement,
-      finding: findingWords(query.world, record, verdict),
-    }),
-  );
-  return { ...root, decision };
+  const finding = findingWords(query.world, record, verdict);
+  return { ...answer(record, t('{statement}: {finding}.', { statement, finding })), decision };
 }
 
 /** Describes what a verdict found. As elsewhere, timestamps are shown by their position among those that PD issued. */

@@ -62,11 +62,11 @@ export function chainOf(
   const visible = all.filter((each) => kept.includes(each));
   const steps = visible.map(({ cause, path }): ChainStep => {
     const { kind, sentence, record, act, decision } = cause;
+    const chance = CHANCE_KINDS.some((each) => each === kind) ? 'chance' : null;
     return {
       depth: path.length,
       sentence,
-      origin:
-        kind === 'action' ? kind : CHANCE_KINDS.some((each) => each === kind) ? 'chance' : null,
+      origin: kind === 'action' ? kind : chance,
       decision: decision ?? null,
       heading: headingOf(query, cause),
       record: record.id,

@@ -58,7 +58,7 @@ export type WhyClaim =
       readonly n: number;
       readonly role: Peer['role'] | null;
     }
-  /** The store served this operation's read using method `way`. If the operation succeeded, its client used that response. */
+  /** The store served this operation's read by the method `way`. If the operation succeeded, it used that response. */
   | {
       readonly type: 'served';
       readonly op: number;
@@ -153,38 +153,28 @@ export type WhyClaim =
       readonly by: 'lock' | 'commit' | 'record';
     }
   /** The operation began at `from`. At `to`, it ended, lost its client or was still pending. */
-  | { readonly type: 'took'; readonly op: number; readonly from: Micros; readonly to: Micros }
-  /** The operation spent this interval in a single wait. For a `queue` wait, `behind` is the operation that was running. */
-  | {
+  | ({ readonly type: 'took'; readonly op: number } & Interval)
+  /** The operation spent this interval in a single wait. For a `queue` wait, `behind` is the running operation. */
+  | ({
       readonly type: 'waited';
       readonly op: number;
       readonly wait: WaitReason;
-      readonly from: Micros;
-      readonly to: Micros;
       readonly region: RegionId | null;
       readonly key: Bytes | null;
       readonly behind: number | null;
-    }
+    } & Interval)
   /** `isSo` says whether the operation's response had to wait for a log entry to reach a majority. */
   | { readonly type: 'replicated'; readonly op: number; readonly isSo: boolean }
   /** The operation ran normally: none of its calls failed, and no fault or lock delayed it. */
   | { readonly type: 'calm'; readonly op: number }
   /** The store has led the Region since `since`, in this term. */
-  | {
-      readonly type: 'leads';
-      readonly region: RegionId;
-      readonly store: NodeId;
-      readonly term: number;
-      readonly since: Micros | null;
-    }
+  | ({ readonly type: 'leads'; readonly term: number; readonly since: Micros | null } & ReplicaRef)
   /** The Region had no leader during this interval. If `isWorking` is set, it may have had one that committed nothing. */
-  | {
+  | ({
       readonly type: 'leaderless';
       readonly region: RegionId;
-      readonly from: Micros;
-      readonly to: Micros;
       readonly isWorking: boolean;
-    }
+    } & Interval)
   /** The node has had this status since `since`, and has not run since then. */
   | {
       readonly type: 'down';
@@ -201,38 +191,27 @@ export type WhyClaim =
       readonly at: Micros | null;
     }
   /** At time `at`, the store answered or ignored the latest vote or pre-vote request that it got from this candidate. */
-  | {
+  | ({
       readonly type: 'voted';
-      readonly region: RegionId;
-      readonly store: NodeId;
       readonly candidate: PeerId;
       readonly term: number;
       readonly isGranted: boolean;
       readonly at: Micros;
-    }
+    } & ReplicaRef)
   /** The command at this journal position is a cause of something that was in progress during this interval. */
-  | {
-      readonly type: 'caused';
-      readonly command: number;
-      readonly from: Micros;
-      readonly to: Micros;
-    }
+  | ({ readonly type: 'caused'; readonly command: number } & Interval)
   /** PD considers this store the Region's leader, based on a heartbeat that it accepted at `since`. */
-  | {
-      readonly type: 'pd-routes';
-      readonly region: RegionId;
-      readonly store: NodeId;
-      readonly since: Micros;
-    }
+  | ({ readonly type: 'pd-routes'; readonly since: Micros } & ReplicaRef)
   /**
-   * PD creates no operator for the Region before the instant of the next change. A change is a command, or one of the records
-   * `pd/store-changed`, `pd/store-measured`, `pd/region-learned`, `pd/region-measured`, `pd/schedulers-changed`, `pd/state-loaded`,
-   * or a `pd/operator-created` for another Region. The two operators of a merge do not count as changes for each other.
+   * PD creates no operator for the Region before the instant of the next change. A change is a command, or one of the
+   * records `pd/store-changed`, `pd/store-measured`, `pd/region-learned`, `pd/region-measured`,
+   * `pd/schedulers-changed`, `pd/state-loaded`, or a `pd/operator-created` for another Region. The two operators of a
+   * merge do not count as changes for each other.
    */
   | { readonly type: 'pd-idle'; readonly region: RegionId }
   /** PD will create an operator for some Region within 15 s, unless a change as defined for `pd-idle` comes first. */
   | { readonly type: 'pd-due'; readonly region: RegionId }
-  /** This member is running, was the last to become PD's leader, and has not stepped down. Null means that PD has no leader. */
+  /** This member is running, was the last to become PD's leader, and has not stepped down. Null if PD has no leader. */
   | { readonly type: 'pd-leads'; readonly member: NodeId | null }
   /** The answer says that the records show no reason, or that they have been discarded. */
   | { readonly type: 'cannot-tell'; readonly isKept: boolean };

@@ -1,5 +1,5 @@
-// Describes a user's command or a PD operator for a “Why?” answer. The worker thread uses the second person (“You killed
-// S1”), and the page rewords the text if a lesson issued the command.
+// Describes a user's command or a PD operator for a “Why?” answer. The worker thread uses the second person (“You
+// killed S1”), and the page rewords the text if a lesson issued the command.
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
@@ -52,7 +52,7 @@ export function withRole(clause: string, { standing }: IssuedCommand): string {
   return standing?.type === 'pd-leader' ? t('{action}, PD’s leader', { action: clause }) : clause;
 }
 
-/** Describes the replay that the “What if you had not?” button runs. It never names a rule, which a lesson may keep secret. */
+/** Describes the replay behind “What if you had not?”. It never names a rule, because a lesson may keep it secret. */
 export function replayWords(issued: IssuedCommand): string {
   const { command } = issued;
   if (command.type === 'mutate') return t('Replay this with the rule in force');

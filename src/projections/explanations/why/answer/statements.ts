@@ -85,10 +85,11 @@ const snapshot: Statement<'raft/snapshot-sent' | 'raft/snapshot-postponed'> = (
     follower: pastPeerName(query, region, to),
   });
 
+type AcceptedType =
+  `txn/${'prewritten' | 'keys-locked' | 'committed' | 'rolled-back' | 'locks-resolved'}`;
+
 const accepted =
-  (
-    action: string,
-  ): Statement<`txn/${'prewritten' | 'keys-locked' | 'committed' | 'rolled-back' | 'locks-resolved'}`> =>
+  (action: string): Statement<AcceptedType> =>
   ({ keys, startTs }, store, { world }) =>
     t(
       '{store} {action, select, prewrite {prewrote} lock {locked} commit {committed} rollback {rolled back} other {resolved}} {keys} for transaction {txn}',

@@ -1,5 +1,5 @@
-// Defines the summary, which is the short answer to a “Why?” question: one sentence, a trace of where the time went, and
-// at most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
+// Defines the summary, which is the short answer to a “Why?” question: one sentence, a trace of where the time went,
+// and at most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { RegionId, Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -190,8 +190,8 @@ export const isRepeat = (
 ): boolean => item.isInBrief === true || item.sentence === reasonSentence(reason);
 
 /**
- * Whether a step tells the reader nothing new except when it happened. That is the case if it repeats the summary, or if
- * it is the only step and shows the command that the summary blames.
+ * Whether a step tells the reader nothing new except when it happened. That is the case if it repeats the summary, or
+ * if it is the only step and shows the command that the summary blames.
  */
 export const isOnlyMoment = (summary: WhySummary, step: SummaryStep): boolean =>
   isRepeat(summary, step) ||

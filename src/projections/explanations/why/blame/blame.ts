@@ -72,13 +72,13 @@ export function blameOn(
   const effect = effectAlong(query, path);
   if (cause.kind === 'action') {
     const causes = others.map((each) => each.cause);
-    const own = commandRoot(query, cause, region);
+    const blamed = commandRoot(query, cause, region);
     const killed = killedWith(cause, causes);
-    const root = own.kind === 'command' && killed.length > 1 ? { ...own, killed } : own;
+    const root = blamed.kind === 'command' && killed.length > 1 ? { ...blamed, killed } : blamed;
     const more = others.length + 1 - Math.max(1, killed.length);
     const because = preVoteClause(query, suspect);
     const [store = ''] = nodesNamed(commandOfCause(cause));
-    const isLeader = own.kind === 'command' && own.given.standing?.type === 'leader';
+    const isLeader = blamed.kind === 'command' && blamed.given.standing?.type === 'leader';
     const step =
       isLeader && region !== null
         ? withClaims(base.step, ledClaim({ store, region }, cause.record.at))
@@ -87,8 +87,8 @@ export function blameOn(
   }
   const complete = completeReason(query, cause);
   if (complete !== null) return { ...base, reason: complete, isComplete: true };
-  const off = cause.kind === 'split-vote' && switchedOff(query, cause.record.at, 'mut:D3');
-  if (off) return { ...base, reason: reasonOf(off.root, effect), step: off.steps[0] ?? null };
+  const rule = cause.kind === 'split-vote' && switchedOff(query, cause.record.at, 'mut:D3');
+  if (rule) return { ...base, reason: reasonOf(rule.root, effect), step: rule.steps[0] ?? null };
   const clause = chanceWords(query, cause);
   // The default effect of an election mentions the split vote, and so does `clause`. Avoid saying it twice.
   const won = cause.kind === 'split-vote' && path[0]?.kind === 'elected' ? path[0].record : null;
@@ -155,8 +155,8 @@ export function withEffect({ reason, isComplete }: Blame, effect: string | null)
 }
 
 /**
- * Adds an unusually long election timeout to the reason that a Region had no leader. If the reason blames only chance or
- * nothing at all, the timeout setting becomes its root cause.
+ * Adds an unusually long election timeout to the reason that a Region had no leader. If the reason blames only chance
+ * or nothing at all, the timeout setting becomes its root cause.
  */
 export function withLongTimeout(query: Query, reason: SummaryReason, at: number): SummaryReason {
   const name = longTimeout(query, at);

@@ -15,8 +15,8 @@ import { answer, type AnswerRoot } from '../answer/cause.ts';
 import { ruleOffWords } from '../../../topics/commands/settings.ts';
 
 /**
- * Returns a decision that the blamed rule change affected, or just the rule if the journal has no such decision. Returns
- * null if the summary blames no rule.
+ * Returns a decision that the blamed rule change affected, or just the rule if the journal has no such decision.
+ * Returns null if the summary blames no rule.
  */
 export function blamedDecision(
   query: Query,

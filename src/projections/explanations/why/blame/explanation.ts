@@ -126,22 +126,23 @@ function ruleBehind(
   history: readonly SummaryStep[],
 ): Omit<WhySummary, 'trace' | 'remarks'> | null {
   const harm = concerns === undefined ? null : judgedHarm(query, concerns);
-  const judged = harm && culpritFor(query, harm);
+  const violationCulprit = harm && culpritFor(query, harm);
   const stuck = since === undefined ? null : { from: since, to: query.world.at };
   const blocking = stuck && deviationIn(query, stuck, ({ event }) => !event.said);
-  const own =
+  const atRecord =
     record &&
     (deviationIn(query, instantAt(record.at), ({ id }) => id.node === record.id.node) ??
       (isOverturned(record) ? switchedOff(query, record.at) : null));
-  const culprit = judged ?? blocking ?? own;
+  const culprit = violationCulprit ?? blocking ?? atRecord;
   if (culprit === null) return null;
   // Use `effect` for the last step, because the answer's sentence would quote TiKV's rule, which was overridden.
-  const result = judged ? harm : !blocking && record && effect ? { record, effect } : null;
+  const recordEffect = !blocking && record && effect ? { record, effect } : null;
+  const result = violationCulprit ? harm : recordEffect;
   const end = result && harmStep(result);
   const [root = null, ...deviations] = culprit.steps;
   const turns = [...deviations, ...history.toReversed()].filter(({ n }) => n > (root?.n ?? -1));
   return {
-    question: judged ? t('What went wrong here?') : question,
+    question: violationCulprit ? t('What went wrong here?') : question,
     reason: { ...reasonOf(culprit.root, result?.effect ?? effect), more: culprit.more },
     ...chosenSteps({ root, symptom: deviations[0] ?? end, turns, end }),
   };

@@ -49,8 +49,9 @@ export const harmStep = ({ record, effect }: Harm): SummaryStep =>
 /** Describes the first invariant violation that passes `test`, ignoring any found after the moment in question. */
 export function judgedHarm(query: Query, test: (violation: Violation) => boolean): Harm | null {
   const found = query.violations?.find((each) => each.record < query.world.records && test(each));
-  const record = found === undefined ? null : query.records.numbered(found.record);
-  const effect = found === undefined ? null : violationClause(found.name);
+  if (found === undefined) return null;
+  const record = query.records.numbered(found.record);
+  const effect = violationClause(found.name);
   return record === null || effect === null ? null : { effect, record };
 }
 

@@ -131,8 +131,8 @@ function endsFault(fault: CommandFault, later: CommandFault | null): boolean {
 }
 
 /**
- * Builds a testable claim that a command caused something. The interval starts at the oldest cause on the path, because a
- * command's effect may be indirect, for example through an earlier election.
+ * Builds a testable claim that a command caused something. The interval starts at the oldest cause on the path, because
+ * a command's effect may be indirect, for example through an earlier election.
  */
 export const causedBy = ({ cause, path }: Suspect, { from, to }: Interval): WhyClaim => ({
   type: 'caused',

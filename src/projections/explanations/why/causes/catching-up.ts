@@ -205,13 +205,14 @@ export function whyBehind(
  */
 export function whyMembership(query: Query, member: ReplicaRef, at: Micros): Cause[] {
   const { store, region } = member;
-  const ever = { from: 0, to: at };
-  const changes = during(query, 'raftstore/region-changed', ever, having({ region })).toSorted(
+  const wholeRun = { from: 0, to: at };
+  const changes = during(query, 'raftstore/region-changed', wholeRun, having({ region })).toSorted(
     (a, b) => a.event.index - b.event.index,
   );
   const roles = changes.map(
     ({ event }) => event.to.peers.find(({ storeId }) => storeNode(storeId) === store)?.role,
   );
+  // Find the change that began the store's current state: being a learner if it is one, or else being a member or not.
   const matches = roles.map((role) => (roles.at(-1) === 'Learner' ? role === 'Learner' : !!role));
   const changeIndex = matches.lastIndexOf(!matches.at(-1)) + 1;
   const change = changes[changeIndex];
