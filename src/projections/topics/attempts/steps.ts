@@ -14,7 +14,7 @@ export type LogPosition = Pick<TxnLogEntry, 'n' | 'at'>;
 
 export interface QueuedOp extends Pick<LoggedOf<'client/op-started'>, 'op' | 'request'> {
   readonly n: number;
-  /** The first operation of this step. After an Undo, the client may reject that operation and still run the others. */
+  /** The number of this step's first operation. After an Undo, the client may reject it and still run the others. */
   readonly press: number;
   /** The step that the user issued. Null if Loom ran the operation to prepare the cluster, and undefined for a plain request. */
   readonly mark: StepMark | null | undefined;
@@ -102,21 +102,21 @@ export function answerStep(
 /** Infers steps from a client's events, for a bank transfer or an external program, neither of which issues statements. */
 export function implyStep(attempt: TxnAttempt, position: LogPosition, event: ClientEvent): void {
   const last = attempt.steps.at(-1);
-  const next: typeof addStep = (...args) => {
+  const startNext: typeof addStep = (...args) => {
     if (last !== undefined) last.endN ??= position.n;
     addStep(...args);
   };
   if (event.type === 'client/txn-buffered' && last?.does !== 'commit') {
     const { op, key, value } = event;
     const does = value === null ? 'delete' : 'write';
-    next(attempt, position, { does, op, keys: [key], value, endN: position.n });
+    startNext(attempt, position, { does, op, keys: [key], value, endN: position.n });
   } else if (event.type === 'client/txn-locking') {
     const isRetry = last?.does === 'lock' && event.keys.every((key) => last.keys.includes(key));
-    if (!isRetry) next(attempt, position, { does: 'lock', op: event.op, keys: event.keys });
+    if (!isRetry) startNext(attempt, position, { does: 'lock', op: event.op, keys: event.keys });
   } else if (event.type === 'client/txn-prewriting' && last?.does !== 'commit')
-    next(attempt, position, { does: 'commit', op: event.op });
+    startNext(attempt, position, { does: 'commit', op: event.op });
   else if (event.type === 'client/txn-ended' && last?.does !== 'commit')
-    next(attempt, position, { does: 'rollback', op: event.op });
+    startNext(attempt, position, { does: 'rollback', op: event.op });
 }
 
 export function followStep(
@@ -140,19 +140,19 @@ function noteLock(
   lock: Pick<StepPart, 'n' | 'at' | 'key' | 'lockTs'>,
   event: ClientEvent | WaitEvent,
 ): void {
-  const same = parts.filter(({ lockTs }) => lockTs === lock.lockTs);
-  const met = same.findLast(({ type, key }) => type === 'met' && key === lock.key);
+  const earlierParts = parts.filter(({ lockTs }) => lockTs === lock.lockTs);
+  const encounter = earlierParts.findLast(({ type, key }) => type === 'met' && key === lock.key);
   if (event.type === 'txn/deadlock-found')
     parts.push({ ...lock, type: 'deadlock', circle: event.waitChain });
   else if (event.type === 'client/lock-settled') {
     const { status, commitTs } = event;
-    if (same.some((part) => part.type === 'asked' && part.status === status)) return;
-    const key = (met?.type === 'met' ? met.primary : undefined) ?? lock.key;
+    if (earlierParts.some((part) => part.type === 'asked' && part.status === status)) return;
+    const key = (encounter?.type === 'met' ? encounter.primary : undefined) ?? lock.key;
     parts.push({ ...lock, key, type: 'asked', status, commitTs });
   } else {
-    const named = 'primary' in event && { primary: event.primary };
-    if (met === undefined) parts.push({ ...lock, type: 'met', ...named });
-    else Object.assign(met, named);
+    const primaryField = 'primary' in event && { primary: event.primary };
+    if (encounter === undefined) parts.push({ ...lock, type: 'met', ...primaryField });
+    else Object.assign(encounter, primaryField);
   }
 }
 

@@ -50,21 +50,21 @@ function outcomeOf(world: World, attempt: TxnAttempt): WorkUnit['status'] {
 export function unitsOf(world: World): WorkUnit[] {
   const { attempts, incidents } = txnHistoryOf(world);
   const units: WorkUnit[] = [];
-  const newest = new Map<NodeId, WorkUnit>();
+  const newestByClient = new Map<NodeId, WorkUnit>();
   for (const attempt of attempts) {
     const { client, name, n, mark } = attempt;
     const mode = modeOf(attempt);
     const isSetup = attempt.origin === 'setup' || hasSetupName(attempt);
-    const before = newest.get(client);
-    const isOpenNoTxn = before?.mode === 'none' && before.status === 'open';
-    const continues = isOpenNoTxn && mode === 'none' && before.name === name;
+    const previous = newestByClient.get(client);
+    const isOpenNoTxn = previous?.mode === 'none' && previous.status === 'open';
+    const continues = isOpenNoTxn && mode === 'none' && previous.name === name;
     const unit: WorkUnit = continues
-      ? before
+      ? previous
       : { name, client, mode, isSetup, attempts: [], n, endN: Infinity, status: 'open' };
     if (!continues) units.push(unit);
     if (!isSetup && name !== '') {
-      if (isOpenNoTxn && !continues) Object.assign(before, { status: 'committed', endN: n - 1 });
-      newest.set(client, unit);
+      if (isOpenNoTxn && !continues) Object.assign(previous, { status: 'committed', endN: n - 1 });
+      newestByClient.set(client, unit);
     }
     unit.attempts.push(attempt);
     if (mode !== 'none' || mark?.does === 'commit' || mark?.does === 'rollback')

@@ -5,12 +5,12 @@ import { listed, shown } from '../../state/format.ts';
 import type { Anomaly } from './anomalies.ts';
 import { JUDGED_MAX, type SerialVerdict } from './verdict.ts';
 
-type Words = readonly [what: string, why: string];
+type Words = readonly [headline: string, reason: string];
 
 export function verdictWords(verdict: SerialVerdict): Words {
   if (verdict.type === 'wrong') {
-    const [what, why] = anomalyWords(verdict.anomaly);
-    return [what, paragraph([why, t('No serial order gives this result.')])];
+    const [headline, reason] = anomalyWords(verdict.anomaly);
+    return [headline, paragraph([reason, t('No serial order gives this result.')])];
   }
   if (verdict.type === 'unjudged')
     return [

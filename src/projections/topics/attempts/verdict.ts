@@ -96,6 +96,7 @@ export function valueAt(world: World, key: Bytes, ts: number): Bytes | null {
   return visible.toSorted((a, b) => a.commitTs - b.commitTs).at(-1)?.value ?? null;
 }
 
+/** Finds an order in which running the transactions one at a time turns `values` into `end`, or returns null. */
 function serialOrder(
   remaining: readonly WorkUnit[],
   accesses: readonly KeyAccess[],
@@ -105,9 +106,9 @@ function serialOrder(
   if (remaining.length === 0)
     return [...end].every(([key, value]) => values.get(key) === value) ? [] : null;
   for (const first of remaining) {
-    const own = accesses.filter(({ unit }) => unit === first);
+    const firstAccesses = accesses.filter(({ unit }) => unit === first);
     const others = remaining.filter((unit) => unit !== first);
-    const after = runAlone(own, values);
+    const after = runAlone(firstAccesses, values);
     const rest = after && serialOrder(others, accesses, after, end);
     if (rest !== null) return [first, ...rest];
   }

@@ -20,9 +20,10 @@ export function transferOf(world: World, { buffer, startTs }: TrackedTxn): Trans
   const changes = buffer.map(([key, value]) => {
     const versions = versionsOfKey(world, key);
     const before = versions === null ? null : settledRead(world, versions, startTs).value;
-    return isNumber(before) && isNumber(value) ? { key, by: Number(value) - Number(before) } : null;
+    if (!isNumber(before) || !isNumber(value)) return null;
+    return { key, delta: Number(value) - Number(before) };
   });
-  const [debit, credit] = changes.toSorted((a, b) => (a?.by ?? 0) - (b?.by ?? 0));
-  if (!debit || !credit || credit.by <= 0 || debit.by + credit.by !== 0) return null;
-  return { amount: credit.by, from: debit.key, to: credit.key };
+  const [debit, credit] = changes.toSorted((a, b) => (a?.delta ?? 0) - (b?.delta ?? 0));
+  if (!debit || !credit || credit.delta <= 0 || debit.delta + credit.delta !== 0) return null;
+  return { amount: credit.delta, from: debit.key, to: credit.key };
 }

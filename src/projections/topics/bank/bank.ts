@@ -8,7 +8,7 @@ import type { Operation } from '../../state/clients.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { regionOfKey, versionsOfKey } from '../transactions/key-lookup.ts';
 import { isBalance, type KeyVersions, type TrackedTxn, isVersion } from '../../state/mvcc.ts';
-import { canDecide, storesOf } from '../cluster/selectors.ts';
+import { canDecide, isAlive, storesOf } from '../cluster/selectors.ts';
 import {
   asksPrimary,
   missesCommit,
@@ -31,7 +31,7 @@ export interface BankAccount {
   /** True if a new read would miss a commit, because a safety rule is switched off. */
   readonly isMisread: boolean;
   readonly state: AccountState;
-  /** The transaction behind this state. */
+  /** The transaction that put the account into this state. */
   readonly txn: TrackedTxn | null;
   /** Depending on the state, the value pending in the lock, the value before the commit, or the value that was rolled back. */
   readonly other: Bytes | null;
@@ -208,10 +208,10 @@ function tellersOf(world: World, transfers: readonly TrackedTxn[]): Teller[] {
   const clients = [...new Set([...busy, ...Object.keys(world.clients)])].slice(0, TELLERS);
   return clients.toSorted().map((client) => {
     const node = world.nodes[client];
-    const dead = node !== undefined && node.status !== 'up' && node.status !== 'paused';
+    const isDead = node !== undefined && !isAlive(world, client);
     return {
       client,
-      deadSince: dead ? node.since : null,
+      deadSince: isDead ? node.since : null,
       op: world.clients[client]?.open.at(-1) ?? null,
     };
   });

@@ -24,11 +24,9 @@ export function totalsOf(bank: Bank): Totals | null {
   const sum = (field: 'stored' | 'read'): string =>
     `${accounts.map((account) => account[field]).join(' + ')} = ${bank[field]}`;
   const unknown = outage?.type === 'race' ? t('uncertain') : t('no answer');
-  return {
-    stored: sum('stored'),
-    read: read === null ? unknown : sum('read'),
-    verdict: read === null || isWrong ? 'bad' : stored === read ? 'same' : 'differ',
-  };
+  const sums = { stored: sum('stored'), read: read === null ? unknown : sum('read') };
+  if (read === null || isWrong) return { ...sums, verdict: 'bad' };
+  return { ...sums, verdict: stored === read ? 'same' : 'differ' };
 }
 
 /**

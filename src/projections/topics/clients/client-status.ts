@@ -26,9 +26,9 @@ export function clientStatus(world: World, client: NodeId): ClientStatus {
     return { type: 'busy' };
   const [lock] = blockingLocks(world, client);
   if (lock !== undefined) return { type: 'blocked', key: lock.key, lockTs: lock.lockTs };
-  const held = world.transactions.list.findLast((txn) => txn.client === client && txn.heldAt);
-  return held?.heldAt
-    ? { type: 'held', startTs: held.startTs, step: held.heldAt }
+  const pausedTxn = world.transactions.list.findLast((txn) => txn.client === client && txn.heldAt);
+  return pausedTxn?.heldAt
+    ? { type: 'held', startTs: pausedTxn.startTs, step: pausedTxn.heldAt }
     : { type: 'idle' };
 }
 
@@ -60,11 +60,11 @@ export function busyOperations(world: World, client: NodeId): Operation[] {
   for (const operation of open) {
     const isStatement = txn?.endedAt === null && txn.lastOp === operation.op;
     const encountered = locks.filter(({ by }) => by.op === operation.op);
-    const waits =
+    const isWaiting =
       encountered.length > 0
         ? encountered.every((lock) => blocks(world, lock))
         : isStatement && txn.heldAt;
-    if (!waits) busy.push(operation);
+    if (!isWaiting) busy.push(operation);
     else if (isStatement) break;
   }
   return busy;

@@ -14,6 +14,7 @@ import { isRecovering, type AppliedEntry } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
 import { canDecide, isAlive, leaderOf, votingReplicas } from '../cluster/selectors.ts';
 import { canTalk } from '../cluster/reach.ts';
+import { txnOf } from '../transactions/transaction.ts';
 
 /** Returns the hidden cause of an outcome, if any. `world` is the state when the operation ends. */
 export function hiddenCauseOf(
@@ -61,7 +62,7 @@ export function blockingCauseOf(
     const isFinished = run.stages.at(-1)?.stage === 'Finished';
     if (needsRecovery && !isFinished) return { type: 'recovery', hasFailed: isOver };
   }
-  if (region === null || to === null || !mayBeDisk(error)) return null;
+  if (region === null || to === null || !mayBeCausedByDisk(error)) return null;
   const stores = canTalk(world, client, to) ? hungDisks(world, region) : [];
   return stores.length === 0 ? null : { type: 'hung-disk', stores };
 }
@@ -75,7 +76,7 @@ const CHANGE_ERRORS: readonly string[] = [
   'NotLeader',
 ];
 
-const mayBeDisk = (error: CallError | null): boolean =>
+const mayBeCausedByDisk = (error: CallError | null): boolean =>
   error === null ||
   error.type === 'timed-out' ||
   (error.type === 'refused' && CHANGE_ERRORS.includes(error.error));
@@ -113,33 +114,17 @@ function lostRead(world: World, request: ClientRequest): HiddenCause | null {
   }
 }
 
+/** Finds the first of these keys whose last write was lost in an unsafe recovery. */
 function lostWriteOf(world: World, space: KeySpace, keys: readonly Bytes[]): HiddenCause | null {
   for (const key of keys) {
-    const loss = lostWrite(world, space, key);
+    const loss = lastIfLost(world, boundOf(space, key), ({ before, content }) =>
+      space === 'raw'
+        ? before.some(([each]) => each === key)
+        : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
+    );
     if (loss !== null) return { type: 'lost-write', key, loss };
   }
   return null;
-}
-
-/** The last write to a key, if an unsafe recovery lost it. */
-const lostWrite = (world: World, space: KeySpace, key: Bytes): LostEntry | null =>
-  lastIfLost(world, boundOf(space, key), ({ before, content }) =>
-    space === 'raw'
-      ? before.some(([each]) => each === key)
-      : content.type === 'txn' && content.does === 'commit' && content.keys.includes(key),
-  );
-
-/** A transaction's last lock on a key, if a recovery lost it. */
-function lostLockOn(world: World, key: Bytes, startTs: number | 'max'): LostEntry | null {
-  return lastIfLost(
-    world,
-    boundOf('txn', key),
-    ({ content }) =>
-      content.type === 'txn' &&
-      (content.does === 'prewrite' || content.does === 'lock') &&
-      content.keys.includes(key) &&
-      content.startTs === startTs,
-  );
 }
 
 /**
@@ -152,8 +137,7 @@ function lostLock(world: World, error: PlainTxnError): HiddenCause | null {
     error.kind === 'PessimisticLockNotFound' ||
     (error.kind === 'WriteConflict' && error.reason === 'SelfRolledBack');
   if (!isGone) return null;
-  const txn = world.transactions.list.findLast(({ startTs }) => startTs === error.startTs);
-  return firstLostLock(world, error.startTs, [error.key, ...keysOf(txn)]);
+  return firstLostLock(world, error.startTs, [error.key, ...keysOf(txnOf(world, error.startTs))]);
 }
 
 function lostLockOfCommit(world: World, { client, request }: Operation): HiddenCause | null {
@@ -163,15 +147,21 @@ function lostLockOfCommit(world: World, { client, request }: Operation): HiddenC
   return txn === undefined ? null : firstLostLock(world, txn.startTs, keysOf(txn));
 }
 
-const keysOf = (txn: TrackedTxn | undefined): Bytes[] => (txn?.keys ?? []).map(({ key }) => key);
+const keysOf = (txn: TrackedTxn | null): Bytes[] => (txn?.keys ?? []).map(({ key }) => key);
 
+/** Finds the first of these keys on which an unsafe recovery lost the transaction's last lock. */
 function firstLostLock(
   world: World,
   startTs: number | 'max',
   keys: readonly Bytes[],
 ): HiddenCause | null {
   for (const key of keys) {
-    const loss = lostLockOn(world, key, startTs);
+    const locksKey = ({ content }: AppliedEntry): boolean =>
+      content.type === 'txn' &&
+      (content.does === 'prewrite' || content.does === 'lock') &&
+      content.keys.includes(key) &&
+      content.startTs === startTs;
+    const loss = lastIfLost(world, boundOf('txn', key), locksKey);
     if (loss !== null) return { type: 'lost-lock', key, loss };
   }
   return null;

@@ -22,10 +22,11 @@ export function areQueuesSteady(world: World, locks: readonly BlockingLock[]): b
   const trip = slowestTrip(world, locks);
   const round = WAIT_FOR_LOCK_TIMEOUT + TRIPS_TO_QUEUE * trip;
   const newest = Math.min(...ages);
-  return newest <= trip + JUST_AFTER && oldest - newest <= round - round / ages.length;
+  return newest <= trip + FRESH_FOR && oldest - newest <= round - round / ages.length;
 }
 
-const JUST_AFTER: Micros = 60_000;
+/** How long after a waiter has requeued, in addition to one network trip, it still counts as freshly queued. */
+const FRESH_FOR: Micros = 60_000;
 
 function slowestTrip(world: World, locks: readonly BlockingLock[]): Micros {
   const links = Object.values(world.links).filter(({ to }) => locks.some(({ by }) => by.to === to));

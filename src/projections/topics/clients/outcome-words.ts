@@ -67,7 +67,7 @@ export function endedDetail(ended: OperationResult): string | null {
     );
   const [note, ...more] = [
     fallback === undefined ? null : fallbackNote(request, fallback),
-    idleWaitNote(request, outcome.result),
+    ignoredWaitFlagNote(request, outcome.result),
     cause && hiddenCauseStatement(cause),
     ended.isLockLost ? lostLockNote(request) : null,
     isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
@@ -110,15 +110,16 @@ function fallbackNote(request: ClientRequest, fallback: ReadFallback): string {
     isStale &&
     !isSamePath &&
     (why === 'not-ready' || why === 'locked' || fallback.asked === fallback.store);
+  const servedAs = isOrdinary ? 'ordinary' : 'whole';
   const note = t(
     '{store} served {how, select, part {a part of this read} ordinary {it as an ordinary read} other {this read}}, because {reason}',
-    { store, how: rest === null ? (isOrdinary ? 'ordinary' : 'whole') : 'part', reason },
+    { store, how: rest === null ? servedAs : 'part', reason },
   );
   return statements(note, rest);
 }
 
 /** Warns that `--wait` and `--nowait` have no effect in an optimistic transaction, whose lock results have no values. */
-function idleWaitNote(request: ClientRequest, result: ClientResult): string | null {
+function ignoredWaitFlagNote(request: ClientRequest, result: ClientResult): string | null {
   if (request.type !== 'lock' || request.wait === null) return null;
   if (result.type !== 'lock' || result.values.length > 0) return null;
   return t(

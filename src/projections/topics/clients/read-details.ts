@@ -37,8 +37,13 @@ export function readDetailsOf(
   return { ...moment, keys: keys.slice(0, KEYS_EXPLAINED) };
 }
 
-export const relevanceOf = ({ source, pending, newer }: KeyReadDetails): number =>
-  [true, source === 'own', pending, source === 'lock', newer].findLastIndex(Boolean);
+/** Ranks how much a key's read needs explaining. Zero means that it simply returned the newest version. */
+export function relevanceOf({ source, pending, newer }: KeyReadDetails): number {
+  if (newer) return 4;
+  if (source === 'lock') return 3;
+  if (pending) return 2;
+  return source === 'own' ? 1 : 0;
+}
 
 type Answer = readonly [key: Bytes, value: Bytes | null];
 
@@ -89,7 +94,7 @@ function keyDetails(
   const latest = isOvertaken ? previous : newest;
   const version = ts === null ? latest : (all.find(({ commitTs }) => commitTs <= ts) ?? null);
   if ((version?.value ?? null) !== value) return null;
-  const hasAsked = txnOf(world, version?.startTs ?? -1)?.met.some(
+  const hasCheckedPrimary = txnOf(world, version?.startTs ?? -1)?.met.some(
     (met) => met.op === op && met.key === key && met.status === 'committed',
   );
   const lock = inLock === null && rows?.lock?.startTs !== txnTs ? rows?.lock : null;
@@ -101,7 +106,7 @@ function keyDetails(
   return {
     key,
     value,
-    source: version !== null && (hasAsked || version === inLock) ? 'lock' : 'version',
+    source: version !== null && (hasCheckedPrimary || version === inLock) ? 'lock' : 'version',
     version,
     newer: newest === version || (newest?.value ?? value) === null ? null : newest,
     pending: pending ? { startTs: pending.startTs, isLocked: Boolean(lock) } : null,

@@ -1,7 +1,7 @@
 // Describes client requests and workloads in words.
 
 import { assertNever } from '../../../base/assert.ts';
-import type { Bytes } from '../../../base/bytes.ts';
+import type { Bytes, BytesRange } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
@@ -106,11 +106,7 @@ export const keysOrCount = (keys: readonly Bytes[]): string =>
     : keysWord(keys);
 
 /** Describes a range, as in `all raw keys from a up to m`. */
-export function keyRangeWords(range: {
-  readonly from: Bytes;
-  readonly to: Bytes;
-  readonly space?: string;
-}): string {
+export function keyRangeWords(range: BytesRange & { readonly space?: string }): string {
   const keys = range.space === 'txn' ? t('all transactional keys') : t('all raw keys');
   const from = shown(range.from);
   const to = shown(range.to);

@@ -58,8 +58,8 @@ export function stepAround(world: World, op: number | null): IssuedStep | null {
   const main = firstOf(MAIN_REQUESTS[issued.step.does]) ?? all.at(-1);
   if (main === undefined) return null;
   const { request } = main;
-  const worker = isBuffering(request) ? firstOf(['commit', 'lock']) : undefined;
-  const asked = all.find(({ outcome }) => outcome?.status !== 'ok') ?? worker ?? main;
+  const storeOperation = isBuffering(request) ? firstOf(['commit', 'lock']) : undefined;
+  const asked = all.find(({ outcome }) => outcome?.status !== 'ok') ?? storeOperation ?? main;
   return { ...issued.step, request, asked };
 }
 

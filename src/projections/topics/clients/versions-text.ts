@@ -1,6 +1,6 @@
 // Formats a key's versions and lock, transactions and snapshot reads for the console.
 
-import type { Bytes } from '../../../base/bytes.ts';
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { valueIn } from './other-key-space.ts';
 import { isEmptyKey, valueOf, versionsOn, type LockRow, type TxnPhase } from '../../state/mvcc.ts';
@@ -64,7 +64,7 @@ export function mvccText(world: World, key: Bytes): string {
       startTs,
     });
   });
-  const long = values.map(({ startTs, value }) =>
+  const longValues = values.map(({ startTs, value }) =>
     t('{value}, start {startTs}', { value: shown(value), startTs: tsWord(world, startTs) }),
   );
   const raw = valueIn(world, 'raw', key);
@@ -72,7 +72,10 @@ export function mvccText(world: World, key: Bytes): string {
     t('{key} in Region {region}, on {store}', { key: shown(key), region, store: nodeName(store) }),
     ...section('LOCK', [lock === null ? t('none') : lockRowWords(world, lock)]),
     ...section('WRITE', rows.length === 0 ? [t('none')] : rows),
-    ...section('DEFAULT', long.length === 0 ? [t('none: short values are in WRITE')] : long),
+    ...section(
+      'DEFAULT',
+      longValues.length === 0 ? [t('none: short values are in WRITE')] : longValues,
+    ),
     ...(raw === null ? [] : [rawKeyNote(key, raw)]),
   ].join('\n');
 }
@@ -83,7 +86,7 @@ const section = (head: string, rows: readonly string[]): string[] =>
 /** Returns the output of the console command `locks`. */
 export function locksText(world: World, from: Bytes, to: Bytes): string {
   const rows = versionsNow(world).flatMap(({ key, lock }) =>
-    lock !== null && key >= from && (to === '' || key < to)
+    lock !== null && isInRange(key, { from, to })
       ? t('{key}: {lock}', { key: shown(key), lock: lockRowWords(world, lock) })
       : [],
   );

@@ -15,8 +15,9 @@ export type EventCategory =
 
 interface Source {
   readonly type: LoomEvent['type'];
-  /** A predicate on the event `e`, or null to match every event of this type. `holds` is the same test as a function. */
+  /** A predicate on the event `e` in Loom's expression language, or null to match every event of this type. */
   readonly when: string | null;
+  /** The same predicate as a function. */
   readonly holds: (event: LoomEvent) => boolean;
 }
 
@@ -96,7 +97,7 @@ export const EVENT_CATEGORIES: readonly CategoryInfo[] = [
   },
 ];
 
-const BY_TYPE = new Map<string, { readonly id: EventCategory; readonly source: Source }>(
+const BY_TYPE = new Map(
   EVENT_CATEGORIES.flatMap(({ id, sources }) =>
     sources.map((source) => [source.type, { id, source }] as const),
   ),

@@ -26,5 +26,6 @@ export type MemberRole = 'leader' | 'follower' | 'candidate' | 'elected';
 export function memberRole({ pd: { group } }: Pick<PdWorld, 'pd'>, member: NodeId): MemberRole {
   if (group.leader === member) return 'leader';
   const role = group.roles[member]?.role ?? 'Follower';
-  return role === 'Leader' ? 'elected' : role === 'Follower' ? 'follower' : 'candidate';
+  if (role === 'Leader') return 'elected';
+  return role === 'Follower' ? 'follower' : 'candidate';
 }

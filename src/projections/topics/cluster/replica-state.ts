@@ -34,13 +34,13 @@ export function stateIn(
 ): ReplicaState {
   const node = nodes[store];
   const replica = replicas[store]?.[region];
-  const own = replica?.described?.peers.find(({ id }) => id === replica.peer);
+  const peer = replica?.described?.peers.find(({ id }) => id === replica.peer);
   return stateFrom({
     isDown: node?.status !== 'up' && node?.status !== 'paused',
     isStarting: node?.isStarting === true,
     role: replica?.role ?? null,
     hasData: replica?.initialized === true,
-    isLearner: own?.role === 'Learner',
+    isLearner: peer?.role === 'Learner',
     isTransferring: replica?.isTransferring === true,
   });
 }

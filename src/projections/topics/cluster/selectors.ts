@@ -115,9 +115,8 @@ export const commitOf = (world: World, region: RegionId): number =>
 export const termSpans = (world: StableWorld, region: RegionId): readonly TermSpan[] =>
   world.timeline.terms[region] ?? [];
 
-export function openOperations(world: World): Operation[] {
-  return Object.values(world.clients).flatMap((client) => client.open);
-}
+export const openOperations = (world: World): Operation[] =>
+  Object.values(world.clients).flatMap((client) => client.open);
 
 /** Returns the default name for the next transaction: `C` after `B`, and `A2` after `Z`. */
 export function nextTransaction(world: World, skipped = 0): string {

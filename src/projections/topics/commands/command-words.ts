@@ -77,8 +77,8 @@ export const earlierMark = (world: LaterWorld, at: Micros, command: Command): Co
 function glyphOf(issued: IssuedCommand): EventLine['glyph'] {
   const kind = markKind(issued.command, issued);
   if (kind !== 'mend') return kind === 'fault' ? 'fault' : 'start';
-  const starts = ['power', 'pause', 'rule'].includes(faultOf(issued.command)?.kind ?? '');
-  return starts ? 'start' : 'heal';
+  const isStartIcon = ['power', 'pause', 'rule'].includes(faultOf(issued.command)?.kind ?? '');
+  return isStartIcon ? 'start' : 'heal';
 }
 
 function lineOf(issued: IssuedCommand, context: LineFacts): EventLine | null {

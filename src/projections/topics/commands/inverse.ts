@@ -107,9 +107,9 @@ function linksOf(command: Command, { nodes, links }: World): LinkState[] {
 
 /** Returns the commands that restore the links that `command` cuts. If no other link was cut, a single `heal` is enough. */
 function undoCuts(command: Command, world: World, node: NodeId | null = null): Command[] {
-  const fresh = linksOf(command, world).filter(({ cut }) => !cut);
-  if (fresh.length > 1 && !hasCuts(world)) return [{ type: 'heal', node }];
-  return fresh.map(({ from, to }) => ({ type: 'mend', from, to }));
+  const newlyCut = linksOf(command, world).filter(({ cut }) => !cut);
+  if (newlyCut.length > 1 && !hasCuts(world)) return [{ type: 'heal', node }];
+  return newlyCut.map(({ from, to }) => ({ type: 'mend', from, to }));
 }
 
 function undoHeal(command: Command, world: World): Command[] {

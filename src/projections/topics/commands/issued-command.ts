@@ -43,7 +43,7 @@ export function issuedEarlier(
 export const withMark = (issued: IssuedCommand, { mark }: Marked): IssuedCommand =>
   isUnseen({ mark }) ? { ...issued, isSetup: true } : issued;
 
-/** Names who issued the command, for the start of a sentence. */
+/** Returns the name of whoever issued the command, worded to start a sentence. */
 // Untranslated: this is a name.
 export const issuerOf = (issued: IssuedCommand, { actor }: Perspective): string =>
   issued.isSetup ? 'Loom' : actorSubject(actor);

@@ -201,10 +201,7 @@ export const networkCommands: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   drop: {
-    line: ({ message: sent }, facts) =>
-      messageLine(sent, facts, (actor, message) =>
-        t('{actor} dropped {message}', { actor, message }),
-      ),
+    line: lineAbout((actor, message) => t('{actor} dropped {message}', { actor, message })),
     mark: () => t('drop'),
     icon: null,
     clause: 'bold',
@@ -226,10 +223,7 @@ export const networkCommands: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   duplicate: {
-    line: ({ message: sent }, facts) =>
-      messageLine(sent, facts, (actor, message) =>
-        t('{actor} duplicated {message}', { actor, message }),
-      ),
+    line: lineAbout((actor, message) => t('{actor} duplicated {message}', { actor, message })),
     mark: () => t('duplicate'),
     icon: null,
     ...LINE_ONLY,
@@ -246,19 +240,13 @@ export const networkCommands: WordsTable<NetworkCommand['type']> = {
     ...LINE_ONLY,
   },
   deliver: {
-    line: ({ message: sent }, facts) =>
-      messageLine(sent, facts, (actor, message) =>
-        t('{actor} delivered {message}', { actor, message }),
-      ),
+    line: lineAbout((actor, message) => t('{actor} delivered {message}', { actor, message })),
     mark: () => t('deliver'),
     icon: null,
     ...LINE_ONLY,
   },
   hold: {
-    line: ({ message: sent }, facts) =>
-      messageLine(sent, facts, (actor, message) =>
-        t('{actor} held back {message}', { actor, message }),
-      ),
+    line: lineAbout((actor, message) => t('{actor} held back {message}', { actor, message })),
     mark: () => t('hold'),
     icon: null,
     ...LINE_ONLY,
@@ -312,11 +300,15 @@ function withEnds(action: string, ends: LinkPattern, world: WithPds): TextPart[]
     : rich('<strong>{action}</strong> from {from} to {to}', { action, from, to });
 }
 
-function messageLine(
-  sent: RecordId,
-  facts: LineFacts,
-  clauseOf: (actor: string, message: string) => string,
-): CommandLine {
+type MessageClause = (actor: string, message: string) => string;
+
+/** Creates the `line` function for a command whose only argument is a message. */
+function lineAbout(clauseOf: MessageClause) {
+  return (command: { readonly message: RecordId }, facts: LineFacts): CommandLine =>
+    messageLine(command.message, facts, clauseOf);
+}
+
+function messageLine(sent: RecordId, facts: LineFacts, clauseOf: MessageClause): CommandLine {
   const { actor, flight } = facts;
   if (flight === null) {
     const clause = clauseOf(actor, t('a message of {node}', { node: nameIn(facts, sent.node) }));

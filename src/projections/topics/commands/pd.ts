@@ -42,14 +42,14 @@ interface RequestWords {
 }
 
 /** Selects the `PdCommand` variant whose `type` includes `Type`. */
-type Of<Type, Request = PdCommand> = Request extends { readonly type: infer Types }
+type RequestOfType<Type, Request = PdCommand> = Request extends { readonly type: infer Types }
   ? Type extends Types
     ? Request
     : never
   : never;
 
 type RequestTable = {
-  readonly [Type in PdCommand['type']]: (request: Of<Type>) => RequestWords;
+  readonly [Type in PdCommand['type']]: (request: RequestOfType<Type>) => RequestWords;
 };
 
 const name = (id: StoreId): string => nodeName(storeNode(id));
@@ -219,7 +219,7 @@ const REQUESTS: RequestTable = {
 const wordsOf = (request: PdCommand): RequestWords =>
   (REQUESTS[request.type] as (request: PdCommand) => RequestWords)(request);
 
-function splitWords({ region, keys: [bytes] }: Of<'split-region'>): string {
+function splitWords({ region, keys: [bytes] }: RequestOfType<'split-region'>): string {
   if (bytes === undefined)
     return region === null ? t('split the Region') : t('split Region {region}', { region });
   const key = printable(bytes);
@@ -228,7 +228,7 @@ function splitWords({ region, keys: [bytes] }: Of<'split-region'>): string {
     : t('split Region {region} at {key}', { region, key });
 }
 
-function limitWords({ store, limit, rate }: Of<'store-limit'>): string {
+function limitWords({ store, limit, rate }: RequestOfType<'store-limit'>): string {
   const replicas =
     rate === null
       ? t('any number of replicas')

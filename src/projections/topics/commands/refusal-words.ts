@@ -35,11 +35,11 @@ const TASKS: Readonly<Record<NodeTask, () => string>> = {
 
 const nameOf = (node: NodeId): string => node.toUpperCase();
 const idOf = ({ node, n }: RecordId): string => `${node}#${n}`;
-const resumeIt = (node: NodeId): string | null =>
+const resumeAdvice = (node: NodeId): string | null =>
   advice('resume', t('Resume it with: resume {node}', { node }));
-const startIt = (node: NodeId): string | null =>
+const restartAdvice = (node: NodeId): string | null =>
   advice('restart', t('Start it with: restart {node}', { node }));
-const killIt = (node: NodeId): string | null =>
+const killAdvice = (node: NodeId): string | null =>
   advice('kill', t('Kill it first with: kill {node}', { node }));
 
 const WORDS: Table = {
@@ -61,11 +61,11 @@ const WORDS: Table = {
   ],
   'node-paused': ({ node, task }) => [
     t('{node} is paused, so it cannot {task}.', { node: nameOf(node), task: TASKS[task]() }),
-    resumeIt(node),
+    resumeAdvice(node),
   ],
   'node-down': ({ node, task }) => [
     t('{node} is down, so it cannot {task}.', { node: nameOf(node), task: TASKS[task]() }),
-    startIt(node),
+    restartAdvice(node),
   ],
   'node-destroyed': ({ node, task }) => [
     t('{node} is destroyed, so it cannot {task}.', { node: nameOf(node), task: TASKS[task]() }),
@@ -82,15 +82,15 @@ const WORDS: Table = {
   'no-power': noPowerWords,
   'already-running': ({ node }) => [
     t('{node} is already running.', { node: nameOf(node) }),
-    killIt(node),
+    killAdvice(node),
   ],
   'not-down': ({ node }) => [
     t('{node} is paused, not down.', { node: nameOf(node) }),
-    killIt(node),
+    killAdvice(node),
   ],
   'already-paused': ({ node }) => [
     t('{node} is already paused.', { node: nameOf(node) }),
-    resumeIt(node),
+    resumeAdvice(node),
   ],
   'not-paused': ({ node }) => [t('{node} is not paused.', { node: nameOf(node) })],
   'already-destroyed': ({ node }) => [t('{node} is already destroyed.', { node: nameOf(node) })],
@@ -248,7 +248,7 @@ function noPowerWords({ node, isDestroyed, fault }: RefusalOf<'no-power'>): Word
           '{name} is {isDestroyed, select, true {destroyed} other {already down}}: it cannot be paused.',
           { name, isDestroyed },
         );
-  return isDestroyed ? [problem] : [problem, startIt(node)];
+  return isDestroyed ? [problem] : [problem, restartAdvice(node)];
 }
 
 /** Looks up a refusal's wording. Without the cast, the compiler cannot tell that the entry matches the refusal's kind. */

@@ -37,7 +37,7 @@ export interface LineFacts extends Circumstances, CommandNames {
 /** The facts that a command's short label needs besides the command itself. */
 export type MarkFacts = WithPds & Pick<Circumstances, 'restoresLinks'>;
 
-/** A command's line in the event list. The icon defaults to the fault's, and the nodes to those that the command names. */
+/** A command's line in the event list. By default, its icon follows from the fault, and its nodes from the command. */
 export type CommandLine = TextPart[] | (Partial<EventLine> & Pick<EventLine, 'parts'>);
 
 /** The icons of commands, in priority order. A button that issues several commands uses the first icon that applies. */

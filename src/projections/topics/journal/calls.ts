@@ -32,9 +32,9 @@ export const needsNoLeader = ({ event: { message } }: SendRecord): boolean =>
 /** Returns the calls that a client began during `span`, oldest first. */
 export function callsOf(query: Query, client: NodeId, span: Interval): RpcCall[] {
   const calls = new Map<number | null, RpcCall>();
-  const isOurs = ({ event }: SendRecord): boolean =>
+  const isCallOrReply = ({ event }: SendRecord): boolean =>
     (event.from === client || event.to === client) && 'id' in event.message;
-  for (const sent of during(query, 'network/sent', span, isOurs)) {
+  for (const sent of during(query, 'network/sent', span, isCallOrReply)) {
     const { from, message } = sent.event;
     const call = calls.get(callId(sent));
     if (from !== client) {
@@ -53,11 +53,11 @@ export function deliveryOf(
   sent: SendRecord,
   until: Micros,
 ): RecordOf<'network/delivered' | 'network/lost'> | null {
-  const isOurs = ({ event }: RecordOf<'network/delivered' | 'network/lost'>): boolean =>
+  const isForMessage = ({ event }: RecordOf<'network/delivered' | 'network/lost'>): boolean =>
     sameId(event.sent, sent.id);
   const within = (span: Interval) =>
-    during(query, 'network/delivered', span, isOurs)[0] ??
-    during(query, 'network/lost', span, isOurs)[0];
+    during(query, 'network/delivered', span, isForMessage)[0] ??
+    during(query, 'network/lost', span, isForMessage)[0];
   // Most messages arrive or get lost at the scheduled instant, so look there before searching the whole span.
   const due = Math.min(until, sent.event.arrivesAt ?? sent.event.lostAt ?? until);
   return within({ from: due, to: due }) ?? within({ from: sent.at, to: until }) ?? null;

@@ -17,7 +17,7 @@ export interface JournalFact {
   readonly values: readonly string[];
 }
 
-/** A placeholder matches a name, a number or a list of them. If it matched any text, it could swallow part of another message. */
+/** Matches a placeholder: a name, a number or a list of them. A looser pattern might also match other messages. */
 const NAMES = /(\S+(?:(?:,| and) \S+)*)/.source;
 
 /** These kinds have a placeholder for a key, an expression or other free text. */

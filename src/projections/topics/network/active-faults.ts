@@ -6,8 +6,7 @@ import type { HoldFilter } from '../../../sim/network.ts';
 import { nodeRank, type NodeId } from '../../../tikv/ids.ts';
 import type { LinkState, NodeState } from '../../state/cluster.ts';
 import { flightCount } from '../../state/flights.ts';
-import { newLink } from '../../state/world.ts';
-import { linkKey, type World } from '../../state/world.ts';
+import { linkKey, newLink, type World } from '../../state/world.ts';
 import { behaveAlike } from './link.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { bringsBack } from '../../../sim/commands/fault.ts';
@@ -16,7 +15,7 @@ import { hasCuts } from '../cluster/reach.ts';
 /** One direction of a link, or both if they are in the same state. */
 export type LinkPair = readonly [link: LinkState, back?: LinkState];
 
-/** `trap`: a client is set to die in its next commit. `hold`: a filter that holds messages back. */
+/** A `trap` is a client that is set to die in its next commit. A `hold` is a filter that holds messages back. */
 export type Fault =
   | { readonly type: 'down' | 'destroyed' | 'paused' | 'trap' | 'isolated'; readonly node: NodeId }
   | {
@@ -119,16 +118,12 @@ function cuts(world: World, nodes: readonly NodeState[]): ActiveFault[] {
     (link) => link.cut && !alone.includes(link.from) && !alone.includes(link.to),
   );
   const pairs = inPairs(others);
-  if (pairs.length > LINKS_LISTED)
-    return [
-      ...isolated,
-      active({ type: 'many-cuts', count: others.length }, { type: 'heal', node: null }),
-    ];
   const repair = ({ from, to }: LinkState): Command => ({ type: 'mend', from, to });
-  return [
-    ...isolated,
-    ...pairs.map((pair) => active({ type: 'cut', pair }, ...linksOf(pair).map(repair))),
-  ];
+  const cutLinks =
+    pairs.length > LINKS_LISTED
+      ? [active({ type: 'many-cuts', count: others.length }, { type: 'heal', node: null })]
+      : pairs.map((pair) => active({ type: 'cut', pair }, ...linksOf(pair).map(repair)));
+  return [...isolated, ...cutLinks];
 }
 
 function inPairs(links: readonly LinkState[]): LinkPair[] {

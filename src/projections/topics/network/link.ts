@@ -4,9 +4,8 @@ import type { Command } from '../../../sim/command.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { LinkState } from '../../state/cluster.ts';
-import { newLink } from '../../state/world.ts';
 import { isAlive } from '../cluster/selectors.ts';
-import { linkKey, type World } from '../../state/world.ts';
+import { linkKey, newLink, type World } from '../../state/world.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { linksAmong } from '../../../sim/commands/fault.ts';
 
@@ -33,13 +32,18 @@ function linkSquare(world: World, from: NodeId, to: NodeId, now: Micros): LinkSq
   const defaults = newLink(world, from, to);
   const link = world.links[linkKey(from, to)] ?? defaults;
   const gone = [from, to].find((node) => !isAlive(world, node));
-  const state = from === to ? 'self' : link.cut ? 'cut' : gone === undefined ? 'open' : 'down';
+  const state = from === to ? 'self' : stateOf(link, gone !== undefined);
   const slow = link.latency > defaults.latency || link.jitter > defaults.jitter;
   const lossy = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
   const rate = rateOf(link, now);
   const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
   const properties = { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
   return { from, to, state, slow, lossy, rate, gone: gone ?? null, properties };
+}
+
+function stateOf({ cut }: LinkState, isEndDown: boolean): LinkSquare['state'] {
+  if (cut) return 'cut';
+  return isEndDown ? 'down' : 'open';
 }
 
 function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): number {

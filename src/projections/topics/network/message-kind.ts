@@ -56,11 +56,10 @@ export function traitsOf(message: NodeMessage): MessageTraits {
       return { ...DEFAULTS, kind: 'client-answer', region: message.regionId || null, sign };
     }
     case 'check-leader':
-      return { ...DEFAULTS, kind: 'check-leader' };
+    case 'health-check':
+      return { ...DEFAULTS, kind: message.type };
     case 'check-leader-response':
       return { ...DEFAULTS, kind: 'check-leader-answer' };
-    case 'health-check':
-      return { ...DEFAULTS, kind: 'health-check' };
     case 'health-check-response':
       return { ...DEFAULTS, kind: 'health-check-answer' };
     case 'pd-request':
@@ -104,7 +103,7 @@ const EXTRA_KINDS: Readonly<Record<PeerExtra, MessageKind>> = {
   'snapshot-precheck-refused': 'append-answer',
 };
 
-const signOf = (yes: boolean): '+' | '−' => (yes ? '+' : '−');
+const signOf = (isAccepted: boolean): '+' | '−' => (isAccepted ? '+' : '−');
 
 type RaftTraits = Pick<MessageTraits, 'kind'> & Partial<Pick<MessageTraits, 'beads' | 'sign'>>;
 

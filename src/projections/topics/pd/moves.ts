@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { regionsOverlap } from '../../../tikv/raftstore/region.ts';
-import { listed, nodeName } from '../../state/format.ts';
+import { listed, nodeName, nodeNames } from '../../state/format.ts';
 import type { MoveMark, SplitMark } from '../../state/timeline.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { mapped, rangeName } from '../cluster/region-map.ts';
@@ -107,6 +107,6 @@ function countedWords(by: MoveMark['by'], moves: readonly MoveMark[]): string {
   return t('{by, select, pd {PD} other {You}} moved {counts} of busy Regions to {stores}.', {
     by,
     counts: listed(counts.filter((words) => words !== false)),
-    stores: listed([...new Set(moves.map(({ to }) => to))].toSorted().map(nodeName)),
+    stores: nodeNames([...new Set(moves.map(({ to }) => to))].toSorted()),
   });
 }

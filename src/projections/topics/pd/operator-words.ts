@@ -150,21 +150,22 @@ const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
       'the Regions on {from} count as {fromSize, plural, one {# byte} other {# bytes}} and those on {to} as {toSize, number}',
       { from: store(from), fromSize, to: store(to), toSize },
     ),
-  flow: ({ flow, dimension, rate, from, fromRate, to, toRate }) =>
-    dimension === 'queries'
+  flow: ({ flow, dimension, rate, from, fromRate, to, toRate }) => {
+    if (dimension === 'queries')
+      return t(
+        'it is hot: it takes {rate, number} of the {fromRate, plural, one {# read} other {# reads}} that {from} serves a second, and {to} serves only {toRate, number}',
+        { rate, fromRate, from: store(from), to: store(to), toRate },
+      );
+    return flow === 'write'
       ? t(
-          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# read} other {# reads}} that {from} serves a second, and {to} serves only {toRate, number}',
+          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} writes a second, and {to} writes only {toRate, number}',
           { rate, fromRate, from: store(from), to: store(to), toRate },
         )
-      : flow === 'write'
-        ? t(
-            'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} writes a second, and {to} writes only {toRate, number}',
-            { rate, fromRate, from: store(from), to: store(to), toRate },
-          )
-        : t(
-            'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} reads a second, and {to} reads only {toRate, number}',
-            { rate, fromRate, from: store(from), to: store(to), toRate },
-          ),
+      : t(
+          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} reads a second, and {to} reads only {toRate, number}',
+          { rate, fromRate, from: store(from), to: store(to), toRate },
+        );
+  },
   'too-few': ({ have, want }) =>
     t('it has {have} of {want, plural, one {# replica} other {# replicas}}', { have, want }),
   'too-many': ({ have, want }) =>
@@ -248,10 +249,10 @@ export function encodedRangeWords({ startKey, endKey }: KeyRange): string {
     : t('keys from {from} up to {to}', { from, to: keyText(endKey) });
 }
 
-type Waiting = ReturnType<typeof storesAwaitingSpace>[number];
+type StoreAwaitingSpace = ReturnType<typeof storesAwaitingSpace>[number];
 
 /** Explains that PD has nowhere to move a store's replicas, and suggests adding a store. */
-export const noSpaceWords = ({ store: { node, state }, regions }: Waiting): string =>
+export const noSpaceWords = ({ store: { node, state }, regions }: StoreAwaitingSpace): string =>
   paragraph([
     state === 'Offline'
       ? t(

@@ -15,8 +15,6 @@ import type { NodeStatus } from '../../state/cluster.ts';
 import { nameIn } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-const noPdLeader = (): string => t('PD has no leader. No timestamps or new orders.');
-
 const STEP_DOWN_REASONS: Readonly<Record<StepDownReason, () => string>> = {
   'lease-expired': () => t('no majority renewed its lease in time'),
   'lost-raft': () => t('it is no longer the group’s Raft leader'),
@@ -86,21 +84,21 @@ export const memberWords = (world: StableWorld, member: NodeId): string =>
   STATE_LABELS[memberState(world, member)]();
 
 /** Says who leads PD and whether it can survive another failure, or what PD is waiting for if it has no leader. */
-export function groupWords(world: StableWorld): readonly [what: string, then: string] {
+export function groupWords(world: StableWorld): readonly [status: string, outlook: string] {
   const leader = pdLeader(world);
-  if (leader === null) return [noPdLeader(), leaderlessWords(world)];
+  if (leader === null)
+    return [t('PD has no leader. No timestamps or new orders.'), leaderlessWords(world)];
   const name = nameIn(world, leader);
   const members = pdMembers(world);
   const working = members.filter(
     (member) => world.nodes[member]?.status === 'up' && canTalk(world, leader, member),
   ).length;
-  const outlook =
-    working * 2 < members.length
-      ? t('It cannot reach a majority, so its lease is running out.')
-      : (working - 1) * 2 > members.length
-        ? t('If {leader} fails, the others elect a new leader.', { leader: name })
-        : t('If one more member fails, PD stops.');
-  return [t('{leader} leads PD.', { leader: name }), outlook];
+  const status = t('{leader} leads PD.', { leader: name });
+  if (working * 2 < members.length)
+    return [status, t('It cannot reach a majority, so its lease is running out.')];
+  return (working - 1) * 2 > members.length
+    ? [status, t('If {leader} fails, the others elect a new leader.', { leader: name })]
+    : [status, t('If one more member fails, PD stops.')];
 }
 
 const MEMBER_SENTENCES: Readonly<Record<MemberState, (member: string) => string>> = {

@@ -1,6 +1,6 @@
 // Reports how a cluster has distributed its raw keys, which Regions its latest scan visited, and where later writes went.
 
-import type { Bytes } from '../../../base/bytes.ts';
+import type { Bytes, BytesRange } from '../../../base/bytes.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
 import type { World } from '../../state/world.ts';
@@ -19,10 +19,7 @@ export interface PlacedRegion {
   readonly written: readonly Bytes[];
 }
 
-export interface ScanRange {
-  readonly from: Bytes;
-  /** Empty if the range is unbounded. */
-  readonly to: Bytes;
+export interface ScanRange extends BytesRange {
   readonly limit: number;
 }
 

@@ -25,12 +25,13 @@ import { subjectOf } from './wire-words.ts';
 export interface CallExplanation {
   /** The heading, such as `One commit, four requests.` */
   readonly head: string;
+  /** The explanation below the heading. */
   readonly say: string;
   /** The start timestamp as the program sees it. Null outside a playground's transactions. */
   readonly stamp: string | null;
 }
 
-/** `isRecorded` means that the calls come from a saved run, so no more will come. */
+/** Explains a call. Set `isRecorded` if the calls come from a saved run, in which an open call will never finish. */
 export function explainCall(
   world: World,
   log: CallLog,
@@ -138,18 +139,14 @@ function failureWords(world: World, log: CallLog, call: ApiCall): string {
   const retries = call.requests.filter(({ isRetry }) => isRetry);
   const isDeadEnd = leaderNamed(first) !== undefined;
   const last = (isDeadEnd ? decidingRequests(call)[0] : retries.at(-1))?.exchange;
-  if (status === 'error')
-    return paragraph([
-      cause,
-      asSentence(symptom),
-      t('Your program’s {call} failed.', { call: call.name }),
-    ]);
-  if (last === undefined)
-    return paragraph([
-      cause,
-      asSentence(symptom),
-      status === 'ok' ? null : t('The client has not tried again.'),
-    ]);
+  if (status === 'error') {
+    const outcome = t('Your program’s {call} failed.', { call: call.name });
+    return paragraph([cause, asSentence(symptom), outcome]);
+  }
+  if (last === undefined) {
+    const outcome = status === 'ok' ? null : t('The client has not tried again.');
+    return paragraph([cause, asSentence(symptom), outcome]);
+  }
   const store = nodeName(last.to);
   const elected = lastNote(
     log,

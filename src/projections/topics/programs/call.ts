@@ -35,7 +35,7 @@ export interface CallNote {
   readonly at: Micros;
   readonly node: NodeId;
   readonly what: 'leads' | 'killed' | 'restarted' | 'paused' | 'resumed';
-  /** Set for `leads`. `isNews` is true if the program last contacted a different store. */
+  /** Set only if `what` is `leads`. `isNews` is true if the program last contacted a different store. */
   readonly region?: { readonly id: RegionId; readonly isNews: boolean };
 }
 
@@ -48,7 +48,7 @@ export const asksEveryStore = ({ name }: ApiCall): boolean => name === 'unsafe-d
 export const decidingRequests = ({ requests }: ApiCall): CallRequest[] =>
   requests.filter(({ part, isRetried }) => (part === 'call' || part === 'start-ts') && !isRetried);
 
-/** An async commit is decided once every key has a lock with a min_commit_ts. */
+/** Checks whether a `commit` call has succeeded. An async commit succeeds once every key's lock has a min_commit_ts. */
 export function isCommitted(call: ApiCall): boolean {
   const locked = new Set<string>();
   let needed = Infinity;
@@ -67,7 +67,7 @@ export function isCommitted(call: ApiCall): boolean {
   return locked.size >= needed;
 }
 
-/** `retry` means that the call's last request failed, and the client has not sent another one. */
+/** Returns a call's status. `retry` means that its last request failed, and the client has not sent another one. */
 export function callStatusOf(call: ApiCall): RequestStatus {
   if (call.name === 'commit' && isCommitted(call)) return 'ok';
   const statuses = decidingRequests(call).map(({ exchange }) => requestStatusOf(exchange));

@@ -49,12 +49,12 @@ const NAMES: Readonly<Partial<Record<string, string>>> = {
 const ON_OTHER_LOCKS = /^(?:check-|resolve-lock|cleanup)/;
 const NOT_API_CALLS = /^(?:txn-heart-beat|scan-lock|gc|mvcc-)/;
 
-const NODE_NOTES: Readonly<Partial<Record<string, CallNote['what']>>> = {
+const NODE_NOTES = {
   'node/killed': 'killed',
   'node/booted': 'restarted',
   'node/paused': 'paused',
   'node/resumed': 'resumed',
-};
+} as const;
 
 /** The events that a `CallLog` reads. */
 export const CALL_EVENTS = [
@@ -87,8 +87,10 @@ export class CallLog {
   calls = 0;
   /** Incremented on every change. */
   version = 0;
+  /** The duration at which a call counts as slow. */
+  slow: Micros = SLOW;
   #ids = 0;
-  #slow = SLOW;
+  /** The simulated client that forwards the program's requests. Null until it has sent one. */
   #relay: NodeId | null = null;
   readonly #open = new Map<number, { readonly request: CallRequest; call: ApiCall | null }>();
   /** Completed Tso requests, keyed by each timestamp they returned. */
@@ -105,26 +107,21 @@ export class CallLog {
   /** The store that the program last contacted for each Region. */
   readonly #contacted = new Map<RegionId, NodeId>();
 
-  /** The duration at which a call counts as slow. */
-  get slow(): Micros {
-    return this.#slow;
-  }
-
   /** Scales the slow-call threshold with link latency, which is much higher in a lesson than in a playground. */
   setLatency(latency: Micros): void {
-    this.#slow = Math.max(SLOW, 20 * latency);
+    this.slow = Math.max(SLOW, 20 * latency);
   }
 
   take({ event, at, id }: JournalRecord): void {
     switch (event.type) {
       case 'client/outside-sent':
         this.#relay = id.node;
-        return this.#sent(exchangeOf(event, at));
+        return this.#onSent(exchangeOf(event, at));
       case 'client/outside-answered':
       case 'client/outside-unanswered':
-        return this.#ended(event, at);
+        return this.#onEnded(event, at);
       case 'raft/became-leader':
-        return this.#elected(event.region, id.node, at);
+        return this.#onElected(event.region, id.node, at);
       case 'node/killed':
       case 'node/booted':
       case 'node/paused':
@@ -132,19 +129,18 @@ export class CallLog {
         if (event.type === 'node/killed' && event.node === this.#relay) this.#abandon(at);
         if (event.type === 'node/killed') this.#killed.add(event.node);
         if (event.type === 'node/booted') this.#killed.delete(event.node);
-        const what = NODE_NOTES[event.type];
-        const isNew = event.type === 'node/booted' && event.incarnation <= 1;
-        if (what !== undefined && !isNew) this.#note({ at, node: event.node, what });
+        const isFirstBoot = event.type === 'node/booted' && event.incarnation <= 1;
+        if (!isFirstBoot) this.#note({ at, node: event.node, what: NODE_NOTES[event.type] });
         return;
       }
       default:
     }
   }
 
-  #sent(exchange: ProgramRpc): void {
+  #onSent(exchange: ProgramRpc): void {
     const { message } = exchange;
     this.version += 1;
-    const placed = message.type === 'pd-request' ? null : this.#place(exchange, message);
+    const placed = message.type === 'pd-request' ? null : this.#assignToCall(exchange, message);
     const request = placed?.request ?? newRequest(exchange, 'lookup');
     this.#open.set(exchange.op, { request, call: placed?.call ?? null });
     if (placed !== null) return;
@@ -152,7 +148,7 @@ export class CallLog {
   }
 
   /** Assigns the request to a call. Returns null if it belongs to none. */
-  #place(
+  #assignToCall(
     exchange: ProgramRpc,
     message: StoreMessage,
   ): { call: ApiCall; request: CallRequest } | null {
@@ -195,11 +191,11 @@ export class CallLog {
     const keys = requestKeys(next.message);
     for (const other of this.others.filter((each) => this.#deadEnds.has(each)).toReversed()) {
       const [key] = requestKeys(other.exchange.message);
-      const isOwn =
+      const isSameTarget =
         key === undefined
           ? requestRegion(other.exchange) === requestRegion(next)
           : keys.includes(key);
-      if (!isOwn) continue;
+      if (!isSameTarget) continue;
       if ((later?.exchange ?? next).sentAt - other.exchange.sentAt > RETRY_WITHIN) return;
       other.isRetried = true;
       if (later !== undefined) later.isRetry = true;
@@ -209,11 +205,11 @@ export class CallLog {
   }
 
   #callFor(name: string, startTs: number | null, exchange: ProgramRpc): ApiCall {
-    const isWhole = name === 'commit' || name === 'rollback' || name.startsWith('batch-');
+    const spansKeys = name === 'commit' || name === 'rollback' || name.startsWith('batch-');
     const [key = ''] = requestKeys(exchange.message);
     const value = requestWrites(exchange.message)[0]?.[1]?.slice(0, 64) ?? '';
     const signature =
-      isWhole && startTs !== null ? `${startTs} ${name}` : `${startTs} ${name} ${key} ${value}`;
+      spansKeys && startTs !== null ? `${startTs} ${name}` : `${startTs} ${name} ${key} ${value}`;
     const last = this.#last.get(signature);
     if (last !== undefined && continuesCall(last, exchange)) return last;
     if (startTs !== null) this.#begin(startTs);
@@ -256,28 +252,28 @@ export class CallLog {
     call.at = Math.min(call.at, sentAt);
     if (index < 0) return;
     this.items.splice(index, 1);
-    this.#list(call);
+    this.#insertItem(call);
   }
 
   #newCall(name: string, startTs: number | null, at: Micros): ApiCall {
     const id = ++this.#ids;
     const call: ApiCall = { type: 'call', id, name, startTs, at, requests: [], dropped: 0 };
     this.calls += 1;
-    this.#list(call);
+    this.#insertItem(call);
     return call;
   }
 
-  #list(item: CallItem): void {
+  #insertItem(item: CallItem): void {
     const { items } = this;
     items.splice(items.findLastIndex(({ at }) => at <= item.at) + 1, 0, item);
     if (items.length < CALLS_KEPT + 2 * PROBLEMS_KEPT) return;
     const isWorthKeeping = (old: CallItem): boolean =>
-      old.type === 'note' || hasProblem(old) || callDuration(old, item.at) >= this.#slow;
+      old.type === 'note' || hasProblem(old) || callDuration(old, item.at) >= this.slow;
     const old = items.slice(0, -CALLS_KEPT).filter(isWorthKeeping);
     this.items = [...old.slice(-PROBLEMS_KEPT), ...items.slice(-CALLS_KEPT)];
   }
 
-  #ended(event: RequestEndEvent, at: Micros): void {
+  #onEnded(event: RequestEndEvent, at: Micros): void {
     const { request, call = null } = this.#open.get(event.op) ?? {};
     if (request === undefined) return;
     this.#open.delete(event.op);
@@ -303,7 +299,7 @@ export class CallLog {
     this.#open.clear();
   }
 
-  #elected(id: RegionId, node: NodeId, at: Micros): void {
+  #onElected(id: RegionId, node: NodeId, at: Micros): void {
     const contacted = this.#contacted.get(id);
     const before = this.#leaders.get(id) ?? contacted;
     this.#leaders.set(id, node);
@@ -314,7 +310,7 @@ export class CallLog {
   #note(note: Omit<CallNote, 'type' | 'id'>): void {
     if (this.#relay === null) return;
     this.version += 1;
-    this.#list({ type: 'note', id: ++this.#ids, ...note });
+    this.#insertItem({ type: 'note', id: ++this.#ids, ...note });
   }
 }
 
@@ -339,10 +335,10 @@ function continuesCall(call: ApiCall, next: ProgramRpc): boolean {
 
 function isRepeatedBy({ exchange, isRetried }: CallRequest, next: ProgramRpc): boolean {
   if (isRetried || exchange.rpc !== next.rpc) return false;
-  const quiet = next.sentAt - (exchange.endedAt ?? exchange.sentAt);
+  const elapsed = next.sentAt - (exchange.endedAt ?? exchange.sentAt);
   const status = requestStatusOf(exchange);
   const isDue =
-    status === 'retry' ? quiet <= RETRY_WITHIN : status === 'open' && quiet >= CLIENT_TIMEOUT;
+    status === 'retry' ? elapsed <= RETRY_WITHIN : status === 'open' && elapsed >= CLIENT_TIMEOUT;
   const [key] = requestKeys(next.message);
   return isDue && (key === undefined || requestKeys(exchange.message).includes(key));
 }

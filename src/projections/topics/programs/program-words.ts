@@ -28,8 +28,10 @@ import { responseWords, subjectOf, writesOf } from './wire-words.ts';
 
 /** Returns the call's keys or pairs, such as `ann` or `ann = 70, bob = 130`. */
 export function callSubject({ requests }: ApiCall): string {
-  const own = requests.flatMap(({ part, exchange }) => (part === 'call' ? exchange.message : []));
-  return writesOf(own) || subjectOf(own);
+  const messages = requests.flatMap(({ part, exchange }) =>
+    part === 'call' ? exchange.message : [],
+  );
+  return writesOf(messages) || subjectOf(messages);
 }
 
 export function callAnswer(world: World, call: ApiCall): string {

@@ -22,6 +22,7 @@ export function entryState(world: World, replica: Replica, index: number): Entry
   return index <= replica.persistedIndex ? 'disk' : 'memory';
 }
 
+/** Scores how up to date a log is: by its last term first, and then by its last index. */
 const newness = ({ log }: Replica): number => (log.entries.at(-1)?.term ?? 0) * 1e9 + log.lastIndex;
 
 /** Returns the entry at an index from the most up-to-date log that has one, or null if none does. */

@@ -74,7 +74,9 @@ export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastSta
   const { store, region } = member;
   const { at, n } = typeof limit === 'number' ? { at: limit, n: null } : limit;
   const isOurs = isOf(member);
-  const life = latest(LIFECYCLE.map((type) => last(query, type, limit, having({ node: store }))));
+  const lifecycleEvent = latest(
+    LIFECYCLE.map((type) => last(query, type, limit, having({ node: store }))),
+  );
   const opened = last(query, 'raftstore/store-started', limit, having({}, store));
   const started = lastStart(query, member, limit);
   const [created = null, destroyed = null] = PEER_LIFECYCLE.map((type) =>
@@ -82,17 +84,21 @@ export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastSta
   );
   const origin = latest([started, created]);
   // The replica may have been created before the oldest record that the journal still holds.
-  const isOld = origin === null && destroyed === null && (life?.n ?? -1) < query.records.wholeFrom;
+  const isOld =
+    origin === null && destroyed === null && (lifecycleEvent?.n ?? -1) < query.records.wholeFrom;
   const current = query.world.replicas[store]?.[region];
-  const exists = isOld ? current !== undefined : isAfter(origin, destroyed, life);
+  const exists = isOld ? current !== undefined : isAfter(origin, destroyed, lifecycleEvent);
   const change = lastRole(query, member, limit);
   const role = change === null ? roleOnTimeline(query, member, at) : ROLE_AFTER[change.event.type];
+  // A restarted or recreated replica is a follower, whatever role it had before.
+  const isRoleCurrent = change === null || isAfter(change, lifecycleEvent, destroyed);
+  const currentRole = isRoleCurrent ? role : 'follower';
   const transfer = last(query, 'raft/transfer-started', limit, isOurs);
   const peers = regionAt(query, member, limit)?.peers ?? [];
   const state = stateFrom({
-    isDown: life !== null && life.event.type !== 'node/booted',
-    isStarting: isAfter(life, opened),
-    role: exists ? (change === null || isAfter(change, life, destroyed) ? role : 'follower') : null,
+    isDown: lifecycleEvent !== null && lifecycleEvent.event.type !== 'node/booted',
+    isStarting: isAfter(lifecycleEvent, opened),
+    role: exists ? currentRole : null,
     hasData: isOld ? current?.initialized === true : origin === started && peers.length > 0,
     isLearner: peers.some((peer) => storeNode(peer.storeId) === store && peer.role === 'Learner'),
     isTransferring: isAfter(transfer, change, last(query, 'raft/transfer-aborted', limit, isOurs)),

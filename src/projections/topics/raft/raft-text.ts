@@ -17,13 +17,13 @@ import { capital, clock, listed, nodeName, series, shown } from '../../state/for
 import { ageWords, isStaleRead } from '../transactions/staleness.ts';
 import { roleLabel } from './replica-words.ts';
 
-const unknown = (region: RegionId): string =>
+const noReplicaText = (region: RegionId): string =>
   t('No store has a replica of Region {region}.', { region });
 
 /** The output of `raft region REGION`: the Raft group's state on every store. tikv-ctl prints this for only one store. */
 export function raftRegionText(world: World, region: RegionId): string {
   const replicas = replicasOf(world, region);
-  if (replicas.length === 0) return unknown(region);
+  if (replicas.length === 0) return noReplicaText(region);
   const known = world.regions[region]?.region;
   const leader = leaderOf(world, region);
   return [
@@ -90,7 +90,7 @@ const ENTRIES_LISTED = 12;
 /** The output of `raft log REGION [INDEX]`: one entry or the newest ones, with their state on each store. */
 export function raftLogText(world: World, region: RegionId, index: number | null): string {
   const replicas = replicasOf(world, region);
-  if (replicas.length === 0) return unknown(region);
+  if (replicas.length === 0) return noReplicaText(region);
   const last = Math.max(...replicas.map(({ log }) => log.lastIndex));
   const first = Math.min(...replicas.map(({ log }) => log.firstIndex));
   const from = index ?? Math.max(first, last - ENTRIES_LISTED + 1);

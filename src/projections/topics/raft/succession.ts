@@ -38,6 +38,7 @@ function keysOf({ content }: LogEntry): readonly Bytes[] {
   return 'key' in content ? [content.key] : [];
 }
 
+/** Returns the uncommitted writes that a former leader has and its successor lacks, or null if there are none. */
 export function strandedOn(
   world: World,
   { store, region, log, commit }: Replica,

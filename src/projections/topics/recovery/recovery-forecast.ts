@@ -132,7 +132,7 @@ function forecastRegion(
     const { client, endedAt, op } = by;
     return [{ space: 'raw', key, value, client, confirmedAt: endedAt ?? 0, op, txn: null }];
   });
-  const isUnnamed = ({ content }: AppliedEntry): boolean => {
+  const isUntrackedTxnWrite = ({ content }: AppliedEntry): boolean => {
     if (content.type === 'delete-range') return content.space === 'txn';
     return (
       content.type === 'txn' &&
@@ -159,7 +159,7 @@ function forecastRegion(
     appearing: appearingIn(world, pending, reverts).filter(isInside),
     hasMore:
       writes.some(({ by }) => by === undefined) ||
-      entries.some(isUnnamed) ||
+      entries.some(isUntrackedTxnWrite) ||
       Object.values(world.recovery.dropped).some((place) => lacksWithin(region, log, place)),
   };
 }

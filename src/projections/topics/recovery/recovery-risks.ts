@@ -67,7 +67,7 @@ export function isCatchingUp(world: World, keys: Region, failed: readonly StoreI
         heldAt === null && doomed === null && survivesWithKeys(to, region),
     );
   const isLoading = Object.values(world.replicas)
-    .flatMap((held) => Object.values(held))
+    .flatMap((byRegion) => Object.values(byRegion))
     .filter(({ store, region }) => survivesWithKeys(store, region))
     .some(
       (replica) =>

@@ -130,10 +130,10 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
     mergesInto: null,
     isSalvaged: false,
   });
-  const complete = chosen.map((own): RecoveredRange => {
-    const { region } = own;
+  const complete = chosen.map((choice): RecoveredRange => {
+    const { region } = choice;
     const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
-    if (target === undefined) return rangeFrom(own, region, region);
+    if (target === undefined) return rangeFrom(choice, region, region);
     // CommitMerge carries the source's log up to PrepareMerge. After that, the source's keys depend on the target's log.
     const { id } = target.region;
     return { ...rangeFrom(target, region, { ...afterPrepare(region), id }), mergesInto: id };
@@ -148,8 +148,8 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
       const leading = chosen.find((each) => each.region.id === region.id);
       if (mayCatchUp && leading !== undefined)
         return { ...rangeFrom(leading, region, holder.region), holder: storeNode(holder.store) };
-      const own = { region, best: holder, tail: tailOf(world, holder) };
-      return { ...rangeFrom(own, region, holder.region), isSalvaged: true };
+      const choice = { region, best: holder, tail: tailOf(world, holder) };
+      return { ...rangeFrom(choice, region, holder.region), isSalvaged: true };
     }),
   );
   const empty = holes.map((hole): RecoveredRange => {
@@ -158,8 +158,10 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
   });
   // Any keys not covered above still belong to a chosen survivor, which has yet to apply the split that moves them.
   const placed = [...complete, ...salvaged, ...empty].map(({ region }) => region);
-  const unsplit = chosen.flatMap((own) =>
-    partsOutside(own.best.region, placed).map((part) => rangeFrom(own, part, own.best.region)),
+  const unsplit = chosen.flatMap((choice) =>
+    partsOutside(choice.best.region, placed).map((part) =>
+      rangeFrom(choice, part, choice.best.region),
+    ),
   );
   return [...needed, ...salvaged, ...unsplit, ...empty].toSorted((a, b) =>
     a.region.startKey < b.region.startKey ? -1 : 1,

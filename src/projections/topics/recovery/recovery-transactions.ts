@@ -33,12 +33,12 @@ export interface TxnForecast {
 }
 
 /** A key's state within one transaction, ordered from least to most final. */
-const MARKS = ['none', 'pessimistic', 'prewritten', 'rolled-back', 'committed'] as const;
-type Mark = (typeof MARKS)[number];
+const STAGES = ['none', 'pessimistic', 'prewritten', 'rolled-back', 'committed'] as const;
+type KeyStage = (typeof STAGES)[number];
 
 type TxnContent = Extract<EntryContent, { type: 'txn' }>;
 
-const MARK_OF: Readonly<Record<TxnContent['does'], Mark>> = {
+const STAGE_AFTER: Readonly<Record<TxnContent['does'], KeyStage>> = {
   lock: 'pessimistic',
   prewrite: 'prewritten',
   push: 'prewritten',
@@ -48,14 +48,14 @@ const MARK_OF: Readonly<Record<TxnContent['does'], Mark>> = {
   collect: 'none',
 };
 
-const rank = (mark: Mark): number => MARKS.indexOf(mark);
+const rank = (stage: KeyStage): number => STAGES.indexOf(stage);
 
 interface KeyState {
   readonly key: Bytes;
   /** The key's state before the recovery, as applied by any replica. */
-  readonly before: Mark;
+  readonly before: KeyStage;
   /** The key's state on the surviving replicas after the recovery. */
-  readonly after: Mark;
+  readonly after: KeyStage;
   /** True if the survivors never received the key's lock. False if they received it and their log later releases it. */
   readonly lacksLock: boolean;
   /** True if GC has removed the key's commit record, so the key no longer shows that the transaction committed. */
@@ -91,25 +91,25 @@ function stateOf(
   );
   const surviving = onKey.filter((entry) => range === undefined || !lacks(range.log, entry));
   const known = txn.keys.find((each) => each.key === key);
-  const markAfter = (contents: readonly EntryContent[], first: Mark): Mark =>
-    withRollbackMarks(contents, txn, key).reduce((mark, content): Mark => {
-      if (content.type !== 'txn' || !content.keys.includes(key)) return mark;
-      if (content.does === 'unlock') return mark === 'pessimistic' ? 'none' : mark;
-      const next = MARK_OF[content.does];
-      return content.startTs === txn.startTs && rank(next) > rank(mark) ? next : mark;
+  const stageAfter = (contents: readonly EntryContent[], first: KeyStage): KeyStage =>
+    withOverlappedRollbacks(contents, txn, key).reduce((stage, content): KeyStage => {
+      if (content.type !== 'txn' || !content.keys.includes(key)) return stage;
+      if (content.does === 'unlock') return stage === 'pessimistic' ? 'none' : stage;
+      const next = STAGE_AFTER[content.does];
+      return content.startTs === txn.startTs && rank(next) > rank(stage) ? next : stage;
     }, first);
-  const first = forgottenMark(world, txn, key);
+  const first = initialStage(world, txn, key);
   const contents = (some: readonly AppliedEntry[]) => some.map(({ content }) => content);
-  const before = markAfter(contents(onKey), first);
+  const before = stageAfter(contents(onKey), first);
   const firstKept = range?.log === null ? 'none' : first;
-  const kept = markAfter(contents(surviving), firstKept);
-  const after = markAfter([...contents(surviving), ...(range?.pending ?? [])], firstKept);
+  const kept = stageAfter(contents(surviving), firstKept);
+  const after = stageAfter([...contents(surviving), ...(range?.pending ?? [])], firstKept);
   // If the client has not heard about a rollback, it still believes that it holds the prewrite lock.
-  const isRollbackUnheard =
+  const isRollbackUnknown =
     txn.endedAt === null &&
     before === 'rolled-back' &&
     answerTo(world, txn, 'prewrite', key) !== 'none';
-  const lock = isRollbackUnheard ? 'prewritten' : before;
+  const lock = isRollbackUnknown ? 'prewritten' : before;
   const wasLocked = lock === 'pessimistic' || lock === 'prewritten';
   return {
     key,
@@ -124,7 +124,7 @@ function stateOf(
  * Relabels overlapped rollbacks. When a rollback's start_ts equals another transaction's commit_ts, TiKV rewrites that
  * commit record with a rollback flag, so the log entry looks like a second commit.
  */
-function withRollbackMarks(
+function withOverlappedRollbacks(
   contents: readonly EntryContent[],
   { startTs }: TrackedTxn,
   key: Bytes,
@@ -138,7 +138,7 @@ function withRollbackMarks(
 }
 
 /** Infers the key's state in this transaction just before the oldest applied entry that Loom still tracks. */
-function forgottenMark({ recovery }: World, txn: TrackedTxn, key: Bytes): Mark {
+function initialStage({ recovery }: World, txn: TrackedTxn, key: Bytes): KeyStage {
   const since = recovery.applied[0]?.at ?? Infinity;
   const known = txn.keys.find((each) => each.key === key);
   if (known === undefined) return 'none';
@@ -228,11 +228,11 @@ function harmTo(world: World, txn: TrackedTxn, states: readonly KeyState[]): Txn
   if (written.length > 0 && kept.length === written.length) return null;
   const withoutLock = states.filter(({ lacksLock }) => lacksLock);
   // Ignore a lost lock whose prewrite is still unacknowledged, because the committing client will resend it.
-  const isCountedOn = ({ key, before }: KeyState): boolean =>
+  const isReliedOn = ({ key, before }: KeyState): boolean =>
     status !== 'committing' ||
     before === 'pessimistic' ||
     answerTo(world, txn, 'prewrite', key) !== 'none';
-  const lostLocks = withoutLock.filter(isCountedOn).map(({ key }) => key);
+  const lostLocks = withoutLock.filter(isReliedOn).map(({ key }) => key);
   const isRolledBack = states.some(
     ({ before, after }) => (txn.endedAt === null ? after : before) === 'rolled-back',
   );
@@ -258,7 +258,7 @@ function outcomesIn(
   const isAlive =
     (node?.status === 'up' || node?.status === 'paused') && node.bootedAt <= txn.begunAt;
   const isOpen = txn.endedAt === null;
-  const isMoving = isOpen || isUnderWay(world, txn);
+  const isInProgress = isOpen || isUnderWay(world, txn);
   const hasAck = (does: TxnCall['does'], key: Bytes) => answerTo(world, txn, does, key) === 'heard';
   const primary = states.find(({ key }) => key === txn.primary);
   const isPrimaryGone =
@@ -275,7 +275,7 @@ function outcomesIn(
       txn.buffer.some(([written]) => written === key) &&
       answerTo(world, txn, 'prewrite', key) === 'none',
   );
-  const mayContinue = isMoving && !isDoomed && !isBarred;
+  const mayContinue = isInProgress && !isDoomed && !isBarred;
   const isKnownCommitted = txn.isSeenCommitted || (txn.checked ?? 'missing') !== 'missing';
   const mayStillCommit = (key: Bytes): boolean =>
     txn.phase === 'committed' && isAlive && !hasAck('commit', key);

@@ -103,8 +103,8 @@ function lostLines(lost: readonly LostWrite[]): string[] {
   ];
 }
 
-function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
-  const { region, survivor, mergesInto: target, lost, unconfirmed, hasMore } = own;
+function regionLine(forecast: RecoveryForecast, regionForecast: RegionForecast): string {
+  const { region, survivor, mergesInto: target, lost, unconfirmed, hasMore } = regionForecast;
   const isEverything = region.startKey + region.endKey === '';
   const keys = isEverything ? t('all keys') : encodedRangeWords(region);
   if (survivor === null && isEverything)
@@ -113,7 +113,7 @@ function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
     return t('No replica is left for {keys}, so PD will create an empty Region.', { keys });
   const { id } = region;
   const store = nodeName(survivor);
-  if (own.isSalvaged)
+  if (regionForecast.isSalvaged)
     return capital(
       t('{keys} will get a new Region from {store}’s outdated replica of Region {id}.', {
         keys,
@@ -144,8 +144,8 @@ function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
       });
 }
 
-function regionLines(forecast: RecoveryForecast, own: RegionForecast): string[] {
-  const { lost, unconfirmed, appearing, hasMore } = own;
+function regionLines(forecast: RecoveryForecast, regionForecast: RegionForecast): string[] {
+  const { lost, unconfirmed, appearing, hasMore } = regionForecast;
   const details = [
     ...lostLines(lost),
     ...(hasMore ? [t('It also lacks writes that Loom can no longer name.')] : []),
@@ -160,7 +160,7 @@ function regionLines(forecast: RecoveryForecast, own: RegionForecast): string[] 
       }),
     ),
   ];
-  return [regionLine(forecast, own), ...details.map(indented)];
+  return [regionLine(forecast, regionForecast), ...details.map(indented)];
 }
 
 export function forecastText(forecast: RecoveryForecast): string {
@@ -173,10 +173,10 @@ export function forecastText(forecast: RecoveryForecast): string {
       ? []
       : [t('Other Regions keep their majority, but will roll back locks whose commit is lost.')]),
     ...lostLines(lostElsewhere).map(indented),
-    ...transactions.flatMap((txn) => {
-      const harm = harmWords(txn);
-      return harm === null ? [] : [paragraph(harm)];
-    }),
+    ...transactions
+      .map(harmWords)
+      .filter((harm) => harm !== null)
+      .map(paragraph),
   ].join('\n');
 }
 

@@ -38,22 +38,15 @@ export interface ImpliedVerdict {
   readonly assumesRule?: true;
 }
 
+type Facts = ImpliedVerdict['facts'];
 type Reader<Type extends LoomEvent['type']> = (
   query: Query,
   record: RecordOf<Type>,
 ) => ImpliedVerdict | null;
-type OfReplica = JournalRecord & { readonly event: { readonly region: number } };
+type ReplicaRecord = JournalRecord & { readonly event: { readonly region: number } };
 
-const yes = (rule: string, facts: ImpliedVerdict['facts']): ImpliedVerdict => ({
-  rule,
-  holds: true,
-  facts,
-});
-const no = (rule: string, facts: ImpliedVerdict['facts']): ImpliedVerdict => ({
-  rule,
-  holds: false,
-  facts,
-});
+const yes = (rule: string, facts: Facts): ImpliedVerdict => ({ rule, holds: true, facts });
+const no = (rule: string, facts: Facts): ImpliedVerdict => ({ rule, holds: false, facts });
 
 const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/became-pre-candidate': electionTimeout,
@@ -117,16 +110,19 @@ export function impliedVerdict(query: Query, record: JournalRecord): ImpliedVerd
   return read?.(query, record) ?? null;
 }
 
-const replicaOf = ({ id, event }: OfReplica): ReplicaRef => ({
+const replicaOf = ({ id, event }: ReplicaRecord): ReplicaRef => ({
   store: id.node,
   region: event.region,
 });
 
 /** Whether the replica has been running without a restart from `earlier` up to `record`. */
-const isSinceStart = (query: Query, earlier: JournalRecord, record: OfReplica): boolean =>
+const isSinceStart = (query: Query, earlier: JournalRecord, record: ReplicaRecord): boolean =>
   earlier.n > (lastStart(query, replicaOf(record), record)?.n ?? -1);
 
-function timerSetRightBefore(query: Query, record: OfReplica): RecordOf<'raft/timeout-set'> | null {
+function timerSetRightBefore(
+  query: Query,
+  record: ReplicaRecord,
+): RecordOf<'raft/timeout-set'> | null {
   const set = last(query, 'raft/timeout-set', record, isOf(replicaOf(record)));
   return set?.n === record.n - 1 && isSameInput(set, record) ? set : null;
 }
@@ -135,7 +131,7 @@ function timerSetRightBefore(query: Query, record: OfReplica): RecordOf<'raft/ti
  * Infers that an election timeout caused this campaign. An expired timer restarts just before the campaign begins, so
  * without that restart the campaign had another cause, and this returns null.
  */
-function electionTimeout(query: Query, record: OfReplica): ImpliedVerdict | null {
+function electionTimeout(query: Query, record: ReplicaRecord): ImpliedVerdict | null {
   const restarted = timerSetRightBefore(query, record);
   if (restarted === null) return null;
   const isOurs = isOf(replicaOf(record));
@@ -150,7 +146,7 @@ function electionTimeout(query: Query, record: OfReplica): ImpliedVerdict | null
 }
 
 /** Returns the Region's voters at this record, or null if they are unknown or the configuration is joint. */
-function votersAt(query: Query, record: OfReplica): Peer[] | null {
+function votersAt(query: Query, record: ReplicaRecord): Peer[] | null {
   const replica = replicaOf(record);
   const region = lastStart(query, replica, record) && regionAt(query, replica, record);
   return !region || isJoint(membersOf(region))
@@ -180,31 +176,24 @@ function winningVotes(query: Query, won: RecordOf<'raft/became-leader'>): Implie
  * Infers that an entry failed the majority check. A leader runs that check whenever it learns of a new copy. If the
  * entry is from the leader's own term and stays uncommitted, there must have been too few copies.
  */
-function tooFewCopies(query: Query, record: OfReplica, index: number): ImpliedVerdict | null {
+function tooFewCopies(query: Query, record: ReplicaRecord, index: number): ImpliedVerdict | null {
   const replica = replicaOf(record);
   const isOurs = isOf(replica);
   const won = lastRole(query, replica, record);
   if (won?.event.type !== 'raft/became-leader' || index <= won.event.lastIndex) return null;
-  if (
-    won.n < query.records.wholeFrom ||
-    (last(query, 'raft/committed', record.at, isOurs)?.event.index ?? 0) >= index
-  )
-    return null;
+  if (won.n < query.records.wholeFrom) return null;
+  if ((last(query, 'raft/committed', record.at, isOurs)?.event.index ?? 0) >= index) return null;
   const voters = votersAt(query, record);
   if (voters === null) return null;
   // If the leader may have counted its own copy before it was on disk, the count cannot be inferred from the journal.
-  const appended = last(
-    query,
-    'raft/appended',
-    record,
-    (each) => isOurs(each) && each.event.from <= index,
-  );
-  if (
-    [appended ?? won, record].some(({ n }) => overrideAt(query, leaderCountsPersisted, n) !== null)
-  )
-    return null;
+  const startsByIndex = (each: RecordOf<'raft/appended'>) =>
+    isOurs(each) && each.event.from <= index;
+  const appended = last(query, 'raft/appended', record, startsByIndex);
+  const isOverridden = ({ n }: JournalRecord) =>
+    overrideAt(query, leaderCountsPersisted, n) !== null;
+  if ([appended ?? won, record].some(isOverridden)) return null;
   const hasEntry = ({ id: peer, storeId }: Peer): boolean => {
-    const isSoFar = (each: OfReplica): boolean => isOurs(each) && each.n <= record.n;
+    const isSoFar = (each: ReplicaRecord): boolean => isOurs(each) && each.n <= record.n;
     const report =
       storeNode(storeId) === replica.store
         ? last(query, 'raft/persisted', record.at, isSoFar)
@@ -252,9 +241,9 @@ function compactedLog(
   const leader = replicaOf(record);
   const follower = regionAt(query, leader, record)?.peers.find(({ id }) => id === peer);
   if (follower === undefined) return null;
-  const isTheirs = isOf({ store: storeNode(follower.storeId), region });
-  const requested = last(query, 'raft/snapshot-requested', record, isTheirs);
-  const restored = last(query, 'raft/snapshot-restored', record, isTheirs);
+  const isOfFollower = isOf({ store: storeNode(follower.storeId), region });
+  const requested = last(query, 'raft/snapshot-requested', record, isOfFollower);
+  const restored = last(query, 'raft/snapshot-restored', record, isOfFollower);
   if (requested !== null && requested.n > (restored?.n ?? -1)) return null;
   // A leader reports a follower's progress after the other events of the same step, and only if it has changed.
   const isOfPeer = having({ region, peer }, leader.store);
@@ -271,7 +260,7 @@ function compactedLog(
 }
 
 /** Returns the replica's first log index at this record, or null if it is unknown or changed in the same step. */
-function firstIndexAt(query: Query, record: OfReplica): number | null {
+function firstIndexAt(query: Query, record: ReplicaRecord): number | null {
   const replica = replicaOf(record);
   const change = latest<
     RecordOf<'raftstore/peer-started' | 'raftstore/log-compacted' | 'raftstore/snapshot-installed'>
@@ -381,15 +370,13 @@ function refusal(
   // A leader also answers NotLeader during a transfer, and for requests that are pending when it steps down. The error
   // comes from this rule only if the replica was not the leader when the request arrived.
   const role = lastRole(query, replicaOf(record), record);
-  return isOnArrival &&
-    role !== null &&
-    role.event.type !== 'raft/became-leader' &&
-    role.at < record.at
-    ? no('raftstore/leader-only', { isLeader: false, isReplicaRead: false, isStaleRead: false })
-    : null;
+  const wasNotLeader =
+    role !== null && role.event.type !== 'raft/became-leader' && role.at < record.at;
+  if (!isOnArrival || !wasNotLeader) return null;
+  return no('raftstore/leader-only', { isLeader: false, isReplicaRead: false, isStaleRead: false });
 }
 
-function staleReadFacts(sent: SendRecord | null, safeTs: number): ImpliedVerdict['facts'] {
+function staleReadFacts(sent: SendRecord | null, safeTs: number): Facts {
   const message = sent?.event.message;
   return message?.type === 'txn-request' && 'version' in message.request
     ? { readTs: message.request.version, safeTs }

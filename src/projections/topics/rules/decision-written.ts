@@ -39,10 +39,10 @@ export function answersBehind(
     n < record.n && id.node === record.id.node && event.rule === name && agrees(event, verdict);
   // A store records a transaction's command only after the write has finished. The rules were evaluated in an earlier
   // step, so search backward for that step.
-  const asking = record.event.type.startsWith('txn/')
+  const evaluatedAt = record.event.type.startsWith('txn/')
     ? last(query, 'node/rule-asked', record, isCandidate)
     : record;
-  const answers = recordsIn(asking && inputOf(query, asking), 'node/rule-asked')
+  const answers = recordsIn(evaluatedAt && inputOf(query, evaluatedAt), 'node/rule-asked')
     .filter(isCandidate)
     .map(({ event }) => [JSON.stringify(event.facts), event] as const);
   return [...new Map(answers).values()];

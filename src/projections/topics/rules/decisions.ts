@@ -42,16 +42,9 @@ export function decisionOf(query: Query, record: JournalRecord, verdict: Verdict
   const override = switchBehind(query, record, verdict, rule);
   // An exercise leaves edge cases to the built-in rule, so credit the student's expression only if `written` is set.
   const written = 'written' in verdict.facts ? writtenDecision(query, record, verdict, rule) : null;
-  const { holds } = verdict;
-  return (
-    written ?? {
-      rule: rule.id,
-      record: record.n,
-      override,
-      holds,
-      values: valuesOf(verdict) ?? noValuesNeeded(rule, override),
-    }
-  );
+  if (written !== null) return written;
+  const values = valuesOf(verdict) ?? noValuesNeeded(rule, override);
+  return { rule: rule.id, record: record.n, override, holds: verdict.holds, values };
 }
 
 /**
@@ -129,9 +122,8 @@ export function impliedDecision(query: Query, record: JournalRecord): Decision |
   if (override?.type === 'written')
     return writtenDecision(query, record, { rule: id, holds, facts: values ?? {} }, rule);
   // If the rule was overridden, the rejection may have come from a different check, so infer nothing.
-  return override !== null && !holds
-    ? null
-    : { rule: id, record: record.n, override, holds, values };
+  if (override !== null && !holds) return null;
+  return { rule: id, record: record.n, override, holds, values };
 }
 
 /** Returns the decisions that a record contains, followed by the one that it implies, if any. */

@@ -15,104 +15,107 @@ export interface RecordEvidence {
   readonly index: number | null;
 }
 
-const of = (words: string, index: number | null = null): RecordEvidence => ({ words, index });
-
-/** Uses `world` only to name transactions and timestamps, so it may be newer than the record. */
+/** Describes a record. `world` only names transactions and timestamps, so it may be newer than the record. */
 export function evidenceOf(world: World, { id, event }: JournalRecord): RecordEvidence {
-  const store = nodeName(id.node);
+  const node = nodeName(id.node);
+  const words =
+    nodeWords(event, node) ??
+    transactionWords(world, event, node) ??
+    regionWords(event, node) ??
+    // For any other event, fall back to its type name.
+    t('{node}: {label}', { node, label: event.type.replaceAll(/[/-]/g, ' ') });
+  return { words, index: entryIndexOf(event) };
+}
+
+function entryIndexOf(event: LoomEvent): number | null {
+  switch (event.type) {
+    case 'raft/appended':
+    case 'raft/truncated':
+      return event.from;
+    case 'raft/committed':
+    case 'raft/persisted':
+    case 'raftstore/persisted':
+    case 'raftstore/applied':
+    case 'raftstore/proposed':
+      return event.index;
+    case 'raftstore/peer-started':
+      return event.lastIndex;
+    default:
+      return null;
+  }
+}
+
+function nodeWords(event: LoomEvent, store: string): string | null {
   switch (event.type) {
     case 'pd/became-leader':
     case 'raft/became-leader':
-      return of(t('{store} became the leader of term {term}', { store, term: event.term }));
+      return t('{store} became the leader of term {term}', { store, term: event.term });
     case 'raft/became-candidate':
-      return of(t('{store} became a candidate for term {term}', { store, term: event.term }));
+      return t('{store} became a candidate for term {term}', { store, term: event.term });
     case 'raft/became-follower':
-      return of(t('{store} became a follower in term {term}', { store, term: event.term }));
+      return t('{store} became a follower in term {term}', { store, term: event.term });
     case 'raft/voted':
       return event.granted
-        ? of(t('{store} voted in term {term}', { store, term: event.term }))
-        : of(t('{store} refused to vote in term {term}', { store, term: event.term }));
+        ? t('{store} voted in term {term}', { store, term: event.term })
+        : t('{store} refused to vote in term {term}', { store, term: event.term });
     case 'raft/appended': {
       const entries = entriesWord(event.from, event.entries.at(-1)?.index ?? event.from);
-      return of(t('{store} appended {entries} to its log', { store, entries }), event.from);
+      return t('{store} appended {entries} to its log', { store, entries });
     }
     case 'raft/truncated':
-      return of(
-        t('{store} deleted its log from entry {index, number} on', { store, index: event.from }),
-        event.from,
-      );
+      return t('{store} deleted its log from entry {index, number} on', {
+        store,
+        index: event.from,
+      });
     case 'raft/committed':
-      return of(
-        t('{store} committed up to entry {index, number}', { store, index: event.index }),
-        event.index,
-      );
+      return t('{store} committed up to entry {index, number}', { store, index: event.index });
     case 'raft/persisted':
     case 'raftstore/persisted':
-      return of(
-        t('{store} had entry {index, number} on disk', { store, index: event.index }),
-        event.index,
-      );
+      return t('{store} had entry {index, number} on disk', { store, index: event.index });
     case 'raftstore/applied':
-      return of(
-        t('{store} applied entry {index, number}', { store, index: event.index }),
-        event.index,
-      );
+      return t('{store} applied entry {index, number}', { store, index: event.index });
     case 'raftstore/proposed': {
       const { index, client } = event;
-      return of(
-        t('{store} proposed entry {index, number} for {client}', { store, index, client }),
-        index,
-      );
+      return t('{store} proposed entry {index, number} for {client}', { store, index, client });
     }
-    case 'raftstore/peer-started': {
-      const { term, lastIndex: index } = event;
-      return of(
-        t('{store} started with term {term} and its log up to entry {index, number}', {
-          store,
-          term,
-          index,
-        }),
-        index,
-      );
-    }
+    case 'raftstore/peer-started':
+      return t('{store} started with term {term} and its log up to entry {index, number}', {
+        store,
+        term: event.term,
+        index: event.lastIndex,
+      });
     case 'raftstore/hard-state-written':
-      return of(
-        t('{store} started to write term {term} and its vote to disk', { store, term: event.term }),
-      );
+      return t('{store} started to write term {term} and its vote to disk', {
+        store,
+        term: event.term,
+      });
     case 'raftstore/lease-changed':
-      return of(LEASES[event.state](store));
+      return LEASES[event.state](store);
     case 'raftstore/read-served': {
       const { client, readIndex: index } = event;
-      return of(
-        t("{store} answered {client}'s read at entry {index, number}", { store, client, index }),
-      );
+      return t("{store} answered {client}'s read at entry {index, number}", {
+        store,
+        client,
+        index,
+      });
     }
     case 'raft/conf-changed':
-      return of(
-        t('{store} switched to {count, plural, one {# voter} other {# voters}}', {
-          store,
-          count: event.confState.voters.length,
-        }),
-      );
+      return t('{store} switched to {count, plural, one {# voter} other {# voters}}', {
+        store,
+        count: event.confState.voters.length,
+      });
     case 'network/sent':
-      return of(
-        t('{from} sent to {to}: {label}', {
-          from: nodeName(event.from),
-          to: nodeName(event.to),
-          label: messageLabel(event.message),
-        }),
-      );
+      return t('{from} sent to {to}: {label}', {
+        from: nodeName(event.from),
+        to: nodeName(event.to),
+        label: messageLabel(event.message),
+      });
     case 'node/killed':
-      return of(t('{node} lost its power', { node: nodeName(event.node) }));
+      return t('{node} lost its power', { node: nodeName(event.node) });
     case 'disk/durable':
-      return of(t('{node} finished a disk write', { node: store }));
+      return t('{node} finished a disk write', { node: store });
     default:
-      return of(
-        transactionWords(world, event, store) ??
-          regionWords(event, store) ??
-          // For any other event, fall back to its type name.
-          t('{node}: {label}', { node: store, label: event.type.replaceAll(/[/-]/g, ' ') }),
-      );
+      return null;
   }
 }
 

@@ -27,12 +27,8 @@ export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
         messageTerm: f('messageTerm'),
       }),
   },
-  'raft/check-quorum': {
-    rule: () =>
-      t(
-        'A leader steps down unless it has heard from a majority during the last election timeout.',
-      ),
-  },
+  'raft/check-quorum': () =>
+    t('A leader steps down unless it has heard from a majority during the last election timeout.'),
   'raft/vote-stickiness': {
     rule: () => t('A store that has just heard from its leader ignores vote requests.'),
     found: (f, holds) =>
@@ -182,10 +178,8 @@ export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
             term: f('term'),
           }),
   },
-  'raft/read-index-by-peer': {
-    rule: () =>
-      t('A leader keeps the reads of different replicas apart, even if their ids are equal.'),
-  },
+  'raft/read-index-by-peer': () =>
+    t('A leader keeps the reads of different replicas apart, even if their ids are equal.'),
   'raft/read-index-quorum': {
     rule: () =>
       t('A leader answers a read only after a majority has confirmed that it is still the leader.'),

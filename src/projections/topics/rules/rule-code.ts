@@ -89,11 +89,11 @@ export function shownCode(
   const tokens = [...predicate.text.matchAll(TOKEN)].map(({ 0: text, groups = {} }) => {
     const { timed, name = timed, member } = groups;
     const fact = name !== undefined && predicate.facts.includes(name) ? name : null;
-    const whole = fact === null ? undefined : values?.[fact];
-    if (timed !== undefined && typeof whole === 'number')
-      return { text, fact, value: physicalOf(whole), isTimestamp: false };
+    const factValue = fact === null ? undefined : values?.[fact];
+    if (timed !== undefined && typeof factValue === 'number')
+      return { text, fact, value: physicalOf(factValue), isTimestamp: false };
     const isTimestamp = fact !== null && member !== '.length' && factIs('isTimestamp', code, fact);
-    return { text, fact, value: memberOf(whole, member), isTimestamp };
+    return { text, fact, value: memberOf(factValue, member), isTimestamp };
   });
   const timestamps = tokens
     .flatMap(({ value, isTimestamp }) => (isTimestamp ? value : []))
@@ -103,6 +103,7 @@ export function shownCode(
       !COMPUTES.test(text) && (isTimestamp || typeof value !== 'number'),
   );
   const numbers = onlyCompares && transactions ? numbered(timestamps, transactions) : null;
+  const timestampStyle = numbers === null ? 'full' : 'numbered';
   return {
     pieces: tokens.map(({ text, fact, value, isTimestamp }) => ({
       text,
@@ -110,7 +111,7 @@ export function shownCode(
       value: value === undefined ? null : valueText(value, isTimestamp, numbers),
     })),
     result: values === null ? null : decision.holds,
-    timestamps: timestamps.length === 0 ? null : numbers === null ? 'full' : 'numbered',
+    timestamps: timestamps.length === 0 ? null : timestampStyle,
   };
 }
 
@@ -139,10 +140,12 @@ export const factIs = (
   fact: string,
 ): boolean => facts.find(({ name }) => name === fact)?.[kind] ?? facts.some((each) => each[kind]);
 
-function memberOf(whole: Plain | undefined, member: string | undefined): Plain | undefined {
-  if (member === undefined) return whole;
-  if (typeof whole !== 'string' && !Array.isArray(whole)) return undefined;
-  return member === '.length' ? whole.length : (whole[Number(member.slice(1, -1))] as Plain);
+function memberOf(factValue: Plain | undefined, member: string | undefined): Plain | undefined {
+  if (member === undefined) return factValue;
+  if (typeof factValue !== 'string' && !Array.isArray(factValue)) return undefined;
+  return member === '.length'
+    ? factValue.length
+    : (factValue[Number(member.slice(1, -1))] as Plain);
 }
 
 type Numbers = ReadonlyMap<number, string | null>;

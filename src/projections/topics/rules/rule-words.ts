@@ -20,12 +20,10 @@ const RULES: Readonly<Record<string, RuleWords>> = {
   ...CLIENT_RULES,
 };
 
-const factText = (name: string, value: Plain | undefined): string =>
-  value === 'max' && /^ts$|Ts$/.test(name)
-    ? 'TS_MAX'
-    : typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean'
-      ? String(value)
-      : '?';
+function factText(name: string, value: Plain | undefined): string {
+  if (value === 'max' && /^ts$|Ts$/.test(name)) return 'TS_MAX';
+  return value === undefined || typeof value === 'object' ? '?' : `${value}`;
+}
 
 /** Describes what a verdict found, as a clause without a period: `it has already voted in this term`. */
 export function verdictWords(verdict: Verdict): string {
@@ -36,16 +34,17 @@ export function verdictWords(verdict: Verdict): string {
       reason: inQuotes(journalWords(written)),
     });
   const words = RULES[verdict.rule];
-  return words?.found === undefined
-    ? verdict.rule
-    : words.found((name) => factText(name, verdict.facts[name]), verdict.holds);
+  if (typeof words !== 'object') return verdict.rule;
+  return words.found((name) => factText(name, verdict.facts[name]), verdict.holds);
 }
 
-export const hasFinding = (rule: string): boolean => RULES[rule]?.found !== undefined;
+export const hasFinding = (rule: string): boolean => typeof RULES[rule] === 'object';
 
 /** Returns the sentence that states the rule, or the rule's id if there is no such sentence. */
 export function ruleWords(rule: string): string {
-  return RULES[rule]?.rule() ?? rule;
+  const words = RULES[rule];
+  if (words === undefined) return rule;
+  return typeof words === 'object' ? words.rule() : words();
 }
 
 export const KNOWN_RULES: readonly string[] = Object.keys(RULES);

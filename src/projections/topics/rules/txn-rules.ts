@@ -132,18 +132,14 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
             readTs: f('readTs'),
           }),
   },
-  'mvcc/gc-fence-passed': {
-    rule: () =>
-      t(
-        'A read ignores a record once its GC fence is reached, because a newer version replaced the record at that timestamp.',
-      ),
-  },
-  'txn/amend-allowed': {
-    rule: () =>
-      t(
-        'A prewrite may continue without its lost pessimistic lock only if nobody has written the key since the transaction began.',
-      ),
-  },
+  'mvcc/gc-fence-passed': () =>
+    t(
+      'A read ignores a record once its GC fence is reached, because a newer version replaced the record at that timestamp.',
+    ),
+  'txn/amend-allowed': () =>
+    t(
+      'A prewrite may continue without its lost pessimistic lock only if nobody has written the key since the transaction began.',
+    ),
   'txn/deadlock': {
     rule: () =>
       t('A transaction must not wait for one that is waiting for it, directly or through others.'),
@@ -152,15 +148,11 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
         ? t('the chain of waits led back to the transaction that was about to wait')
         : t('the chain of waits led to a different transaction'),
   },
-  'txn/async-all-locked': {
-    rule: () => t('An async commit is committed once all its keys are locked.'),
-  },
-  'txn/gc-removes-version': {
-    rule: () =>
-      t(
-        'Garbage collection keeps each key’s value at the safe point and removes its older versions.',
-      ),
-  },
+  'txn/async-all-locked': () => t('An async commit is committed once all its keys are locked.'),
+  'txn/gc-removes-version': () =>
+    t(
+      'Garbage collection keeps each key’s value at the safe point and removes its older versions.',
+    ),
   'txn/resolved-before-gc': {
     rule: () =>
       t(

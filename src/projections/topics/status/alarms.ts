@@ -90,12 +90,8 @@ function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Repl
   let worst = leader;
   for (const store of stores) {
     const replica = world.replicas[store]?.[id];
-    if (
-      replica?.initialized &&
-      replica.log.lastIndex < worst.log.lastIndex &&
-      isAlive(world, store)
-    )
-      worst = replica;
+    if (!replica?.initialized || replica.log.lastIndex >= worst.log.lastIndex) continue;
+    if (isAlive(world, store)) worst = replica;
   }
   const behind = leader.log.lastIndex - worst.log.lastIndex;
   if (behind < LAG_ALARM_THRESHOLD) return null;

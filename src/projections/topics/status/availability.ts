@@ -68,11 +68,12 @@ export const shortfallsOf = untilChange((world): Shortfalls => {
     const cacheKey = `${faults}/${incoming.join()}/${outgoing.join()}`;
     let cached = cache.get(region);
     if (cached?.[0] !== cacheKey) {
-      const now = availabilityOf(world, region);
-      const hasSpare = now.working.every(
+      const current = availabilityOf(world, region);
+      const hasSpare = current.working.every(
         (store) => availabilityOf(world, region, store).hasMajority,
       );
-      cached = [cacheKey, now, now.hasMajority ? (hasSpare ? 'reduced' : 'noSpare') : 'stopped'];
+      const severityWithMajority = hasSpare ? 'reduced' : 'noSpare';
+      cached = [cacheKey, current, current.hasMajority ? severityWithMajority : 'stopped'];
       cache.set(region, cached);
     }
     const [, each, severity] = cached;

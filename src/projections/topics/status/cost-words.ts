@@ -273,15 +273,15 @@ function retireEffect(world: StableWorld, store: NodeId): Effect {
       points: [],
       note: problem,
     };
-  const held = mapRegions(world).filter(({ stores }) => stores.includes(store));
+  const hosted = mapRegions(world).filter(({ stores }) => stores.includes(store));
   const free = activeStores(world).filter(({ node }) => reaches(world, pdNode(world), node));
-  const waiting = held.filter(
+  const waiting = hosted.filter(
     (region) =>
       !availabilityOf(world, region).hasMajority ||
       (region.stores.length <= (world.pd.maxReplicas ?? 0) &&
         free.every(({ node }) => region.stores.includes(node))),
   ).length;
-  const moved = held.length - waiting;
+  const moved = hosted.length - waiting;
   const points: CostPoint[] = [];
   if (waiting > 0)
     points.push({
@@ -295,15 +295,17 @@ function retireEffect(world: StableWorld, store: NodeId): Effect {
         store: name,
       }),
     });
+  const movedWords =
+    moved > 0
+      ? t('PD moves its {moved, plural, one {# replica} other {# replicas}}.', { moved })
+      : t('it leaves at once, because it is empty.');
   const result =
     waiting > 0
       ? t(
           '{waiting, number} of its {held, plural, one {# replica} other {# replicas}} can’t move yet.',
-          { waiting, held: held.length },
+          { waiting, held: hosted.length },
         )
-      : moved > 0
-        ? t('PD moves its {moved, plural, one {# replica} other {# replicas}}.', { moved })
-        : t('it leaves at once, because it is empty.');
+      : movedWords;
   const brief =
     waiting > 0
       ? t('{waiting, plural, one {# replica} other {# replicas}} could not move yet', { waiting })

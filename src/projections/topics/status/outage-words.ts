@@ -63,5 +63,5 @@ const IMPAIRED: Readonly<Record<Impairment, (store: string) => string>> = {
 export const impairedSentence = ({ leader, impairment }: StatusOfKind<'impaired'>): string =>
   IMPAIRED[impairment](nodeName(leader.store));
 
-/** Meant to follow a sentence that names the force leader or its Region. */
+/** Explains the effect of a force leader. The previous sentence must name that leader or its Region. */
 export const forcedSentence = (): string => t('It serves no requests until the recovery ends.');

@@ -28,11 +28,11 @@ export function callSpan(query: Query, call: RpcCall, { to, isOpen, error }: Cal
   const isReceived =
     reply !== null && deliveryOf(query, reply, to)?.event.type === 'network/delivered';
   const failure = error ?? (isReceived ? refusalIn(reply) : null);
-  const isOurs = having({ client, request: callId(sent) });
+  const isForCall = having({ client, request: callId(sent) });
   const refusal =
     failure === null || error !== undefined
       ? undefined
-      : recordsIn(reply && inputOf(query, reply), 'raftstore/request-refused').find(isOurs);
+      : recordsIn(reply && inputOf(query, reply), 'raftstore/request-refused').find(isForCall);
 
   const facts: SpanFacts = {
     ...('context' in message && { region: message.context.regionId }),
@@ -126,10 +126,10 @@ function stopOf(query: Query, node: NodeId, arrival: Timepoint, to: Micros): Tim
 
 /** If the node was paused just before `at`, returns the start of that pause. */
 export function pauseAt(query: Query, node: NodeId, at: Micros): Timepoint | null {
-  const isOurs = having({ node });
-  const pause = last(query, 'node/paused', at - 1, isOurs);
+  const isOnNode = having({ node });
+  const pause = last(query, 'node/paused', at - 1, isOnNode);
   const isOver = (['node/resumed', 'node/killed', 'node/destroyed'] as const).some(
-    (type) => (last(query, type, at - 1, isOurs)?.n ?? -1) > (pause?.n ?? -1),
+    (type) => (last(query, type, at - 1, isOnNode)?.n ?? -1) > (pause?.n ?? -1),
   );
   return isOver ? null : pause;
 }

@@ -56,13 +56,13 @@ export interface OpLifetime {
 
 /** Finds when an operation started and how it ended. Returns null if the journal no longer has all of its records. */
 export function lifetimeOf(query: Query, op: number): OpLifetime | null {
-  const isOurs = having({ op });
-  const started = newest(query, 'client/op-started', isOurs);
+  const isForOp = having({ op });
+  const started = newest(query, 'client/op-started', isForOp);
   // Give up if the journal may have dropped records since the start, because a gap would look like a lost message.
   if (started === null || started.n < query.records.wholeFrom) return null;
   const client = started.id.node;
   const since = { from: started.at, to: query.world.at };
-  const [ended = null] = during(query, 'client/op-ended', since, isOurs);
+  const [ended = null] = during(query, 'client/op-ended', since, isForOp);
   const [death = null] = deathsIn(query, client, since).filter(
     ({ n }) => ended === null && n > started.n,
   );
@@ -84,19 +84,19 @@ export function criticalPathOf(query: Query, lifetime: OpLifetime): CriticalPath
   const calls = callsOf(query, client, replySpan).filter(
     ({ sent }) => sent.at <= to && !isRoutine(sent),
   );
-  const own = calls.filter(({ sent }) => routeOf(query, sent)?.event.op === op);
+  const storeCalls = calls.filter(({ sent }) => routeOf(query, sent)?.event.op === op);
   const queue = queueOf(query, lifetime);
   const begun = queue.length === 0 ? started.at : queue.at(-1)?.end?.at;
   if (begun === undefined) return { queue, legs: [], others: [] };
 
-  const walk = { asked: query, op, begun, calls, own };
+  const walk = { query, op, begun, calls, storeCalls };
   // A client can be set to die at a given commit step. In that case, the path ends at that step.
   const [trap = null] = during(query, 'client/trap-met', { from: to, to }, having({ op }));
   const final = ended ?? trap;
   const open = final === null ? (heldLeg(walk, null) ?? openLeg(walk, lifetime)) : null;
   const input = open?.start ?? (final && inputOf(query, final));
   const legs = [...legsTo(walk, input), ...(open === null ? [] : [open])];
-  const others = own.filter(
+  const others = storeCalls.filter(
     (call) => !legs.some((leg) => leg.type === 'call' && leg.call === call),
   );
   return { queue, legs, others };
@@ -158,14 +158,16 @@ function isInTransaction(query: Query, record: JournalRecord, later: ReadonlySet
   return latest([...edges, booted])?.event.type === 'client/txn-begun';
 }
 
+/** The context for tracing one operation's critical path backward through the journal. */
 interface Walk {
-  readonly asked: Query;
+  readonly query: Query;
   readonly op: number;
   /** When the operation left the queue. */
   readonly begun: Micros;
-  /** `calls` is every RPC that the client made. `own` is the subset that this operation sent to stores. */
+  /** Every RPC that the client made. */
   readonly calls: readonly RpcCall[];
-  readonly own: readonly RpcCall[];
+  /** The RPCs that this operation sent to stores. */
+  readonly storeCalls: readonly RpcCall[];
 }
 
 /** Returns the chain of calls and sleeps that led up to `end`, oldest first. */
@@ -180,33 +182,33 @@ function legsTo(walk: Walk, end: InputRecords | null): PathLeg[] {
 }
 
 /** Checks whether this step of the path includes a sleep other than a backoff, on its own or after a response. */
-function hasSlept({ asked }: Walk, leg: PathLeg): boolean {
+function hasSlept({ query }: Walk, leg: PathLeg): boolean {
   if (leg.type !== 'call' || leg.end === null) return leg.type === 'rest';
   const [{ at, id }] = leg.end;
-  return isAnswered(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
+  return isAnswered(query, leg.call, at - 1) && pauseAt(query, id.node, at) === null;
 }
 
 /** If a step-by-step commit was waiting for `continue` at `end` (or now, if `end` is null), returns that wait. */
-function heldLeg({ asked, op }: Walk, end: InputRecords | null): PathLeg | null {
-  const limit = end?.[0] ?? asked.world.at;
-  const isOurs = (each: JournalRecord): boolean =>
+function heldLeg({ query, op }: Walk, end: InputRecords | null): PathLeg | null {
+  const limit = end?.[0] ?? query.world.at;
+  const isForOp = (each: JournalRecord): boolean =>
     isTagged(each, op) && each.n < (end?.[0].n ?? Infinity);
-  const held = last(asked, 'client/commit-held', limit, isOurs);
+  const held = last(query, 'client/commit-held', limit, isForOp);
   if (held === null) return null;
-  const continued = last(asked, 'client/commit-continued', limit, isOurs);
-  return held.n > (continued?.n ?? -1) ? { type: 'held', start: inputOf(asked, held), end } : null;
+  const continued = last(query, 'client/commit-continued', limit, isForOp);
+  return held.n > (continued?.n ?? -1) ? { type: 'held', start: inputOf(query, held), end } : null;
 }
 
-function callLeg({ asked }: Walk, call: RpcCall, end: InputRecords | null): PathLeg {
-  return { type: 'call', call, start: inputOf(asked, call.sent), end };
+function callLeg({ query }: Walk, call: RpcCall, end: InputRecords | null): PathLeg {
+  return { type: 'call', call, start: inputOf(query, call.sent), end };
 }
 
 /** Returns the call or sleep that the client was waiting for until `end`, or null if it cannot be determined. */
 function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
-  const { asked, op, begun, calls, own } = walk;
+  const { query, op, begun, calls, storeCalls } = walk;
   const held = heldLeg(walk, end);
   if (held !== null) return held;
-  const trigger = triggerOf(asked, end, begun);
+  const trigger = triggerOf(query, end, begun);
   if (trigger === null) return null;
   if (trigger.event.type === 'network/sent') {
     const id = callId({ ...trigger, event: trigger.event });
@@ -215,16 +217,16 @@ function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
   }
   if (trigger.id.node !== end[0].id.node) return null;
   // A timer woke the client. `trigger` is the first of the records that the client wrote when it set that timer.
-  const start = inputOf(asked, trigger);
+  const start = inputOf(query, trigger);
   const backoff = recordsIn(start, 'client/backed-off').find(having({ op }));
   if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
   const silent = calls.filter(
     (call) =>
       start.some(({ n }) => n === call.sent.n) &&
-      (own.includes(call) || isPdNode(call.sent.event.to)) &&
+      (storeCalls.includes(call) || isPdNode(call.sent.event.to)) &&
       // A response that arrives exactly at the timeout is too late.
-      (!isAnswered(asked, call, end[0].at - 1) ||
-        pauseAt(asked, trigger.id.node, end[0].at) !== null),
+      (!isAnswered(query, call, end[0].at - 1) ||
+        pauseAt(query, trigger.id.node, end[0].at) !== null),
   );
   const node = failureIn(end, op)?.node;
   const call = silent.find(({ sent }) => sent.event.to === node) ?? silent[0];
@@ -261,28 +263,28 @@ const CLEANUP: readonly string[] = [
  * are chosen only if there is nothing else, because they usually run in the background.
  */
 function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
-  const { asked, op, begun, calls, own } = walk;
-  const now = pauseAt(asked, client, to)?.at ?? to;
-  const backoffs = during(asked, 'client/backed-off', { from: begun, to }, having({ op }));
+  const { query, op, begun, calls, storeCalls } = walk;
+  const now = pauseAt(query, client, to)?.at ?? to;
+  const backoffs = during(query, 'client/backed-off', { from: begun, to }, having({ op }));
   const givenUp = new Set(
     backoffs.flatMap((backoff) => {
-      const leg = legBefore(walk, inputOf(asked, backoff));
+      const leg = legBefore(walk, inputOf(query, backoff));
       return leg?.type === 'call' ? [leg.call] : [];
     }),
   );
-  const ours = calls.filter((call) => own.includes(call) || isPdCallFor(walk, call));
+  const opCalls = calls.filter((call) => storeCalls.includes(call) || isPdCallFor(walk, call));
   // When a bank transfer restarts its transaction, it stops waiting for the calls of the previous attempt.
   const restart = backoffs.findLast(({ event }) => event.kind === 'txnRestart')?.n ?? -1;
   const backoffLeg = (backoff: BackedOff): PathLeg => ({
     type: 'backoff',
     backoff,
-    start: inputOf(asked, backoff),
+    start: inputOf(query, backoff),
     end: null,
   });
   const waiting = [
-    ...ours
+    ...opCalls
       .filter(
-        (call) => call.sent.n > restart && !givenUp.has(call) && !isAnswered(asked, call, now),
+        (call) => call.sent.n > restart && !givenUp.has(call) && !isAnswered(query, call, now),
       )
       .map((call) => callLeg(walk, call, null)),
     ...backoffs.filter(({ at, event }) => at + microsOf(event.waitMs) > now).map(backoffLeg),
@@ -299,7 +301,7 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
   const found = work.find(isAwake) ?? work[0] ?? waiting[0];
   if (found !== undefined) return found;
   // If nothing is outstanding, the client must be sleeping. Fall back to its most recent call or backoff.
-  const call = ours.at(-1);
+  const call = opCalls.at(-1);
   const backoff = backoffs.at(-1);
   if (backoff !== undefined && backoff.n > (call?.sent.n ?? -1)) return backoffLeg(backoff);
   return call === undefined ? null : callLeg(walk, call, null);
@@ -309,9 +311,9 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
  * Checks whether this is a PD call made for the operation. A queued operation may start without writing a record, so also
  * accept a call that traces back to the end of the previous operation.
  */
-const isPdCallFor = ({ asked, op, begun }: Walk, { sent }: RpcCall): boolean =>
+const isPdCallFor = ({ query, op, begun }: Walk, { sent }: RpcCall): boolean =>
   isPdNode(sent.event.to) &&
-  originOf(asked, sent).some(
+  originOf(query, sent).some(
     (each) => isTagged(each, op) || (each.at === begun && each.event.type === 'client/op-ended'),
   );
 

@@ -47,8 +47,8 @@ function rowsOf(query: Query, call: RpcCall, next: number | null, { to }: Interv
   const delivery = deliveryOf(query, reply ?? sent, Math.min(timeout, to));
   const isReceived = reply !== null && delivery?.event.type === 'network/delivered';
   const end = isReceived ? delivery.at : Math.min(timeout, to, next ?? to);
-  const error =
-    isReceived || end === to ? undefined : end === timeout ? 'timed-out' : 'unreachable';
+  const failure = end === timeout ? 'timed-out' : 'unreachable';
+  const error = isReceived || end === to ? undefined : failure;
   const span = callSpan(query, call, { to: end, isOpen: false, error });
   if (span.kind !== 'failed') return [{ span }];
   const client = sent.event.from;

@@ -14,11 +14,11 @@ export const keyWritten = ({ event: { message } }: SendRecord): Bytes | null =>
     ? message.request.key
     : null;
 
-/** Returns the other writes to the same key that reached the store before `own` and were still unanswered at `at`. */
-export function writesAhead(query: Query, own: SendRecord, at: Micros): SendRecord[] {
-  const key = keyWritten(own);
+/** Returns the writes to the same key that reached the store before `request` and were still unanswered at `at`. */
+export function writesAhead(query: Query, request: SendRecord, at: Micros): SendRecord[] {
+  const key = keyWritten(request);
   if (key === null) return [];
-  const store = own.event.to;
+  const store = request.event.to;
   const booted = last(query, 'node/booted', at, having({ node: store }))?.at ?? 0;
   const timeout = microsOf(query.world.settings['client.rpc-timeout']);
   const answers = new Map<string, boolean>();
@@ -30,20 +30,20 @@ export function writesAhead(query: Query, own: SendRecord, at: Micros): SendReco
     const { from, to, message } = sent.event;
     if (from === store && message.type === 'kv-response')
       answers.set(`${to} ${message.id}`, message.result.ok);
-    else if (to === store && sent.n !== own.n && keyWritten(sent) === key) {
+    else if (to === store && sent.n !== request.n && keyWritten(sent) === key) {
       const isDone = answers.get(`${from} ${callId(sent)}`);
       if (isDone === undefined) open.unshift(sent);
       else if (isDone) since = Math.max(since, sent.at);
     }
     return sent.at < since - timeout;
   });
-  const ownArrival = deliveryOf(query, own, at)?.n ?? -1;
+  const requestArrival = deliveryOf(query, request, at)?.n ?? -1;
   return open.filter((sent) => {
     const delivery = deliveryOf(query, sent, at);
     return (
       delivery?.event.type === 'network/delivered' &&
       booted <= delivery.at &&
-      delivery.n < ownArrival
+      delivery.n < requestArrival
     );
   });
 }

@@ -52,6 +52,7 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
     (span) => span.to > span.from,
   );
   const span = { from: started.at, to };
+  const unfinished = isOpen ? 'open' : 'abandoned';
   return {
     title: t('{client}: {operation}', {
       client: nodeName(client),
@@ -60,7 +61,7 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
     op,
     client,
     ...span,
-    end: ended !== null ? 'ended' : isOpen ? 'open' : 'abandoned',
+    end: ended === null ? unfinished : 'ended',
     spans: [
       ...critical.map((each) => (isOpen && each.to === to ? { ...each, isOpen } : each)),
       ...[...others].map((call) => otherSpan(query, lifetime, call)),
@@ -103,12 +104,14 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
     return [{ span: waitSpan(first, to, { wait: 'held', nodes: [client], name }) }];
   const isOpen = leg.end === null && lifetime.death === null;
   const pause = pauseAt(query, client, to);
-  const due = dueOf(query, leg, to);
+  const wakeUp = wakeUpOf(query, leg, to);
   const error =
-    leg.type === 'call' ? (failureIn(leg.end, op)?.type ?? silenceOf(query, leg, due)) : undefined;
+    leg.type === 'call'
+      ? (failureIn(leg.end, op)?.type ?? inferredErrorOf(query, leg, wakeUp))
+      : undefined;
   // A paused client does not handle a response or an expired timer until it resumes.
-  const pausedFrom = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
-  const received = leg.type === 'call' && error === undefined ? due : null;
+  const pausedFrom = pause === null ? to : Math.max(first.at, pause.at, wakeUp?.at ?? 0);
+  const received = leg.type === 'call' && error === undefined ? wakeUp : null;
   const end = received?.at ?? pausedFrom;
   const sleep = (since: Timepoint, until: Micros): TraceSpan =>
     waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
@@ -134,16 +137,17 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
       facts,
     });
     const isLock = ['txnLock', 'txnLockFast', 'txnNotFound'].includes(kind);
-    const backoff = kind === 'txnRestart' ? 'restart' : isLock ? 'lock' : 'error';
+    const retryReason = isLock ? 'lock' : 'error';
+    const backoff = kind === 'txnRestart' ? 'restart' : retryReason;
     return [{ span, backoff, isAsking: isLock }, ...tails];
   }
-  const own = callSpan(query, leg.call, { to: end, isOpen: isOpen && end === to, error });
+  const rpcSpan = callSpan(query, leg.call, { to: end, isOpen: isOpen && end === to, error });
   const met = recordsIn(leg.end, 'client/lock-met').find(having({ op }));
   const lock = met && { lock: { key: met.event.key, startTs: met.event.lockTs }, record: met.n };
-  const labeled = labelTimestamp(query, op, own, leg);
+  const labeled = labelTimestamp(query, op, rpcSpan, leg);
   const span = withSiblings(query, lifetime, { ...leg, span: labeled }, others);
   const isAsking = LOCK_WAIT_KINDS.includes(callKind(leg.call.sent.event.message));
-  const coming = own.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
+  const coming = rpcSpan.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
   return [{ span, met: lock, isAsking, coming }, ...tails];
 }
 
@@ -151,7 +155,7 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
  * Infers from an unanswered call's duration whether it timed out or the store was unreachable. The journal does not
  * always say, because a read that has exhausted its backoff budget tries the next replica without recording the failure.
  */
-function silenceOf(
+function inferredErrorOf(
   { world }: Query,
   { start, end, call }: PathLeg & { type: 'call' },
   received: Timepoint | null,
@@ -168,7 +172,7 @@ const LOCK_WAIT_KINDS: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 
  * Returns the moment at which the client could stop waiting. For a call, that is the arrival of the reply, or null if
  * none arrived by `to`. For a backoff, it is the end of the sleep, capped at `to`.
  */
-function dueOf(query: Query, leg: PathLeg, to: Micros): Timepoint | null {
+function wakeUpOf(query: Query, leg: PathLeg, to: Micros): Timepoint | null {
   if (leg.type === 'backoff') {
     const { at, n, event } = leg.backoff;
     return { at: Math.min(to, at + microsOf(event.waitMs)), n };

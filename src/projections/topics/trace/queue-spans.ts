@@ -26,7 +26,10 @@ export function frontOf(query: Query, queued: QueuedRecord): QueuedRecord | Queu
   return before && turnAfter(query, before);
 }
 
-/** Returns when the CPU started on the request. Behind replication work, this is null until the request is done. */
+/**
+ * Returns when the CPU started on the request. If the request had to wait behind replication work, this is null until
+ * the request has been served.
+ */
 export function serviceStartOf(query: Query, queued: QueuedRecord): Micros | null {
   const turn = turnAfter(query, queued);
   const front = frontOf(query, queued);

@@ -11,6 +11,7 @@ import type { SendRecord } from '../journal/calls.ts';
 type Refused = RecordOf<'raftstore/request-refused'>;
 
 export interface RefusalFacts {
+  /** The replica's state when it rejected the call. */
   readonly was: PastState;
   /**
    * The real cause, or null if the error name says it all. `lagging`: the client's Region info was newer than the

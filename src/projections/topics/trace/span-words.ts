@@ -116,11 +116,11 @@ function hasSplit(
   const { result } = answer;
   if (typeof result !== 'object' || !('error' in result) || result.error.type !== 'EpochNotMatch')
     return false;
-  const [own, sibling] = result.error.currentRegions;
+  const [region, sibling] = result.error.currentRegions;
   return (
     sibling !== undefined &&
-    own?.epoch.version === sibling.epoch.version &&
-    own.epoch.version > request.context.regionEpoch.version
+    region?.epoch.version === sibling.epoch.version &&
+    region.epoch.version > request.context.regionEpoch.version
   );
 }
 

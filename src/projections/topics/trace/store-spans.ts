@@ -92,7 +92,7 @@ const hopsOf = (query: Query, { end, from }: Stage, work: TracedWork): TraceSpan
   end === null ? [] : hopsTo(query, end, from, work);
 
 /** Shortens a stage so that it ends when its first hop (a message or disk write) begins. */
-const before = (hops: readonly Interval[], stage: Stage): Stage => ({
+const untilFirstHop = (hops: readonly Interval[], stage: Stage): Stage => ({
   ...stage,
   to: hops[0]?.from ?? stage.to,
 });
@@ -153,14 +153,15 @@ const raftIn = (message: NodeMessage, region: RegionId) =>
 function replicationSpans(
   query: Query,
   call: CallAtStore,
-  whole: Stage,
+  fullStage: Stage,
   index: number,
 ): TraceSpan[] {
   const { store, region } = call;
-  const committed = during(query, 'raft/committed', whole, isOf(call)).find(
+  const committed = during(query, 'raft/committed', fullStage, isOf(call)).find(
     ({ event }) => event.index >= index,
   );
-  const [stage, rest] = committed === undefined ? [whole] : splitStage(query, whole, committed);
+  const [stage, rest] =
+    committed === undefined ? [fullStage] : splitStage(query, fullStage, committed);
   const labelOf = (message: NodeMessage, receiver: string): string | null => {
     const raft = raftIn(message, region);
     if (raft?.msgType === 'MsgAppend' && (raft.entries.at(-1)?.index ?? 0) >= index)
@@ -176,7 +177,7 @@ function replicationSpans(
   const installs = during(query, 'raftstore/snapshot-installed', stage, isAwaited);
   const wait = installs.length > 0 && awaited !== store ? 'snapshot' : 'majority';
   return [
-    ...waitSpans(query, call, before(hops, stage), wait),
+    ...waitSpans(query, call, untilFirstHop(hops, stage), wait),
     ...hops,
     ...(rest === undefined ? [] : waitSpans(query, call, rest, 'apply')),
   ].map((span) => ({ ...span, facts: { ...span.facts, region, index } }));
@@ -190,19 +191,20 @@ const CONFIRMING: Readonly<Record<string, () => string>> = {
 };
 
 /** Returns the spans before a read, in which the store takes the latches, gets a read index and applies up to it. */
-function readSpans(query: Query, call: CallAtStore, whole: Stage): TraceSpan[] {
+function readSpans(query: Query, call: CallAtStore, fullStage: Stage): TraceSpan[] {
   const { store, region } = call;
   const labelOf = (message: NodeMessage): string | null =>
     CONFIRMING[raftIn(message, region)?.msgType ?? '']?.() ?? null;
   const work = { kind: 'confirm', facts: { region }, labelOf } as const;
-  const [served] = recordsIn(whole.end, 'raftstore/read-served');
+  const [served] = recordsIn(fullStage.end, 'raftstore/read-served');
   const confirmed =
-    served === undefined || hopsOf(query, whole, work).length > 0
+    served === undefined || hopsOf(query, fullStage, work).length > 0
       ? undefined
-      : during(query, 'raft/read-index-confirmed', whole, having({ region })).find(
+      : during(query, 'raft/read-index-confirmed', fullStage, having({ region })).find(
           ({ event }) => event.index === served.event.readIndex,
         );
-  const [stage, rest] = confirmed === undefined ? [whole] : splitStage(query, whole, confirmed);
+  const [stage, rest] =
+    confirmed === undefined ? [fullStage] : splitStage(query, fullStage, confirmed);
   const hops = hopsOf(query, stage, work);
   const others = [...new Set(hops.flatMap(({ nodes }) => nodes))].filter((node) => node !== store);
   const was = stateAt(query, call, hops[0]?.from ?? stage.from);
@@ -214,7 +216,7 @@ function readSpans(query: Query, call: CallAtStore, whole: Stage): TraceSpan[] {
       };
   const where = t('with {stores}', { stores: nodeNames(others) });
   return [
-    ...waitSpans(query, call, before(hops, stage), heldBy(query, call, stage)),
+    ...waitSpans(query, call, untilFirstHop(hops, stage), waitReasonOf(query, call, stage)),
     ...(hops.length === 0
       ? []
       : [groupOf(hops, { kind: 'confirm', where, nodes: [store], facts: { was }, ...fields })]),
@@ -223,7 +225,7 @@ function readSpans(query: Query, call: CallAtStore, whole: Stage): TraceSpan[] {
 }
 
 /** Infers what a call waited for before the store read or proposed it, from the records at the start of the stage. */
-function heldBy(query: Query, call: CallAtStore, stage: Stage): WaitReason {
+function waitReasonOf(query: Query, call: CallAtStore, stage: Stage): WaitReason {
   const { sent, store, begun } = call;
   const instant = { from: stage.from, to: stage.from };
   const isForCall = (record: JournalRecord): boolean => {
@@ -262,12 +264,12 @@ function lockWaitIn(input: InputRecords, { event: { message } }: SendRecord) {
 function lockWaitSpans(
   query: Query,
   call: CallAtStore,
-  whole: Stage,
+  fullStage: Stage,
   started: RecordOf<'txn/lock-wait-started'>,
 ): TraceSpan[] {
   const { key, lockTs, token } = started.event;
-  const ended = during(query, 'txn/lock-wait-ended', whole, isOf(call)).find(having({ token }));
-  const [stage, rest] = ended === undefined ? [whole] : splitStage(query, whole, ended);
+  const ended = during(query, 'txn/lock-wait-ended', fullStage, isOf(call)).find(having({ token }));
+  const [stage, rest] = ended === undefined ? [fullStage] : splitStage(query, fullStage, ended);
   const facts = { region: call.region, lock: { key, startTs: Number(lockTs) }, record: started.n };
   const label = t('Wait for the lock on {key}', { key: shown(key) });
   const where = t('held by {txn}', { txn: txnName(query.world, lockTs) });

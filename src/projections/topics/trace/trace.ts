@@ -6,7 +6,7 @@ import type { IssuedCommand } from '../../state/acts.ts';
 import type { PastState } from '../raft/past-state.ts';
 import type { RefusalFacts } from './refusal-facts.ts';
 
-/** The reason why the client, or a store on its behalf, waited instead of making progress. `full` means a full disk. */
+/** The reason why the client, or a store on its behalf, waited instead of making progress. */
 export type WaitReason =
   /** The client or the node that it called was paused. */
   | 'paused'
@@ -43,6 +43,7 @@ export type WaitReason =
   | 'lock'
   /** This attempt of the transaction hit a conflict and was discarded. */
   | 'conflict'
+  /** A disk was full. */
   | 'full'
   | 'merge'
   | 'recovery'

@@ -34,8 +34,8 @@ export function operationsOf(query: Query, startTs: number): OpLifetime[] {
       ? ['commit', 'rollback'].includes(event.request.type)
       : event.op === ended.event.op,
   );
-  const own = end < 0 ? later : later.slice(0, end + 1);
-  return [first, ...own.flatMap(({ event }) => lifetimeOf(query, event.op) ?? [])];
+  const statements = end < 0 ? later : later.slice(0, end + 1);
+  return [first, ...statements.flatMap(({ event }) => lifetimeOf(query, event.op) ?? [])];
 }
 
 type Traced = OpLifetime & { readonly trace: Trace };
@@ -64,25 +64,26 @@ export function transactionTrace(
     const children = trace.spans.flatMap((span) =>
       span.isDeciding ? within([span], { from: at, to: trace.to }) : [span],
     );
-    const label = capital(requestWords(lifetime.started.event.request));
-    const where = t('operation {op}', { op: lifetime.op });
     const to = Math.max(at, trace.to);
-    const fields = {
-      label,
-      where,
-      isOpen: trace.end === 'open',
-      nodes: [client],
-      facts: { op: lifetime.op },
-      children,
-    };
-    spans.push(newSpan({ at, n: lifetime.started.n }, to, { kind: 'operation', ...fields }));
+    spans.push(
+      newSpan({ at, n: lifetime.started.n }, to, {
+        kind: 'operation',
+        label: capital(requestWords(lifetime.started.event.request)),
+        where: t('operation {op}', { op: lifetime.op }),
+        isOpen: trace.end === 'open',
+        nodes: [client],
+        facts: { op: lifetime.op },
+        children,
+      }),
+    );
     at = to;
   }
   const isEnded = newest(query, 'client/txn-ended', having({ startTs })) !== null;
   const since = { from: at, to: query.world.at };
   const deaths = deathsIn(query, client, since).filter(({ n }) => n > final.started.n);
   const to = isEnded ? at : Math.min(since.to, ...deaths.map((death) => death.at));
-  const end = isEnded ? 'ended' : deaths.length > 0 ? 'abandoned' : 'open';
+  const unfinished = deaths.length > 0 ? 'abandoned' : 'open';
+  const end = isEnded ? 'ended' : unfinished;
   const idle = idleUntil(to, (final.ended ?? final.started).n);
   spans.push(...idle.map((span) => ({ ...span, isOpen: end === 'open' })));
   const txn = 'name' in started.event.request ? (started.event.request.name ?? '') : '';

@@ -90,6 +90,7 @@ const BY_ERROR: Readonly<Partial<Record<string, WaitReason>>> = {
   'pd-refused': 'pd',
 };
 
+/** The waits that remain the reason for the retries while the client tries other stores to find the leader. */
 const DETOURS: readonly WaitReason[] = ['answer', 'transfer', 'room'];
 const UNANSWERED: readonly string[] = ['timed-out', 'unreachable'];
 const LEADERLESS: readonly string[] = [
@@ -118,8 +119,8 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
   const keys = new Map<PathRow, string | null>();
   for (const [i, row] of rows.entries()) {
     const before = rows[i - 1];
-    const isAfter = before !== undefined && keys.get(before) !== null;
-    const continues = isAfter && (row.span.kind === 'lookup' || isDoomed(row, before));
+    const followsRetry = before !== undefined && keys.get(before) !== null;
+    const continues = followsRetry && (row.span.kind === 'lookup' || isDoomed(row, before));
     keys.set(row, isRetry(row) || continues ? 'retry' : null);
   }
   return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
@@ -169,7 +170,7 @@ interface RetryReason {
 function reasonFor(query: Query, call: TraceSpan, previous: RetryReason | null): RetryReason {
   const { nodes } = call;
   // If the call timed out in a store's queue, that queue is also the reason for the retries.
-  const queued = call.facts.error === 'timed-out' ? queueOutlasted(call) : undefined;
+  const queued = call.facts.error === 'timed-out' ? dominantQueueOf(call) : undefined;
   const facts = queued === undefined ? call.facts : { ...call.facts, queued };
   const { was } = facts;
   const sent = query.records.numbered(call.n) as SendRecord | null;
@@ -180,13 +181,14 @@ function reasonFor(query: Query, call: TraceSpan, previous: RetryReason | null):
   const span = error === 'timed-out' ? instantAt(call.to) : call;
   if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(query, region, span))
     return { wait: 'leader', facts };
-  const isOnTheWay =
+  const isUnreachableFollower =
     error === 'unreachable' &&
     region !== undefined &&
     !nodes.includes(lastWinner(query, region, call.from)?.id.node ?? '');
   // After a failure, the client tries the other stores in turn to find the leader. If one of them is unreachable but is
   // not the leader, the original failure remains the reason for the wait.
-  if (previous !== null && DETOURS.includes(previous.wait) && isOnTheWay) return previous;
+  if (previous !== null && DETOURS.includes(previous.wait) && isUnreachableFollower)
+    return previous;
   if (UNANSWERED.includes(error)) return { wait: nodes.some(isPdNode) ? 'pd' : 'answer', facts };
   // The original failure also remains the reason if a follower only redirects the client to a leader that is silent,
   // busy or transferring leadership.
@@ -198,7 +200,7 @@ function reasonFor(query: Query, call: TraceSpan, previous: RetryReason | null):
 }
 
 /** Returns the number of the call's `cpu/queued` record if it spent most of its time queued, not counting lock waits. */
-function queueOutlasted(call: TraceSpan): number | undefined {
+function dominantQueueOf(call: TraceSpan): number | undefined {
   const queued = call.children.filter(({ facts }) => facts.queued !== undefined);
   const locked = call.children.filter(({ cost }) => cost === 'lock');
   return 2 * timeOf(queued) > lengthOf(call) - timeOf(locked) ? queued[0]?.facts.queued : undefined;
@@ -218,7 +220,7 @@ function lacksLeader(query: Query, region: RegionId, { from, to }: Interval): bo
 const isLedAt = (query: Query, region: RegionId, at: Micros): boolean =>
   last(query, 'raft/committed', at, having({ region, by: 'quorum' })) !== null;
 
-const lockIn = ({ children }: TraceSpan): number =>
+const lockWaitIndex = ({ children }: TraceSpan): number =>
   children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
 
 const isSameLock = (a: SpanFacts, b: SpanFacts): boolean => equalPlain(a.lock, b.lock);
@@ -235,24 +237,25 @@ const firstEncounter = (earlier: SpanFacts | null, encounter: SpanFacts): SpanFa
  * last, and includes the status checks and retries in between.
  */
 function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
-  let held: SpanFacts | null = null;
+  let awaited: SpanFacts | null = null;
   const withLock = rows.map((row): RowWithLock => {
     const { span, met = null, isAsking } = row;
-    const index = lockIn(span);
+    const index = lockWaitIndex(span);
     const encounter = span.children[index]?.facts ?? met;
-    const before = held;
+    const before = awaited;
     if (encounter === null) {
-      held = isAsking ? before : null;
+      awaited = isAsking ? before : null;
       // Leave a group of retries unchanged, because its time is already attributed to another wait.
-      return held === null || span.kind === 'retries'
-        ? { row, lock: held }
-        : { row: { ...row, span: attributeTo(span, 'lock', held, 'latch') }, lock: held };
+      return awaited === null || span.kind === 'retries'
+        ? { row, lock: awaited }
+        : { row: { ...row, span: attributeTo(span, 'lock', awaited, 'latch') }, lock: awaited };
     }
     const lock = firstEncounter(before, encounter);
-    held = met && firstEncounter(lock, met);
+    awaited = met && firstEncounter(lock, met);
     const children = span.children.map((child, i) => {
       if (i === index) return { ...child, facts: lock };
-      if (index >= 0 && i > index) return held === null ? child : attributeTo(child, 'lock', held);
+      if (index >= 0 && i > index)
+        return awaited === null ? child : attributeTo(child, 'lock', awaited);
       // The lock's owner holds the key's latch while it commits, so a latch wait counts as a lock wait.
       return before === null ? child : attributeTo(child, 'lock', before, 'latch');
     });
