@@ -1,5 +1,5 @@
-// Folds journal records into the activity list, from which the on-screen narration is written. Cluster events of the same
-// kind are merged, but never across a user action, so that causes stay before their effects.
+// Folds journal records into the activity list, from which the on-screen narration is written. Cluster events of the
+// same kind are merged, but never across a user action, so that causes stay before their effects.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { isSplitByLoad } from '../state/cluster.ts';
@@ -60,6 +60,7 @@ export function mergeableItem<Type extends ActivityItem['type']>(
   return found?.type === type ? (found as ItemOf<Type>) : undefined;
 }
 
+/** Appends an event that is listed on its own. An exact repeat of the newest item only raises that item's count. */
 function putSingle(world: World, at: Micros, topic: ActivityTopic, single: SingleEvent): void {
   const newest = world.history.at(-1);
   const isRepeat = newest?.type === 'single' && equalPlain(newest.single, single);
@@ -191,12 +192,8 @@ export function noteMerge(
   if (event.type === 'raftstore/merge-rolled-back')
     return putSingle(world, at, 'merge-rolled-back', { type: 'merge-rolled-back', region: to.id });
   const after = Object.keys(world.regions).length - 1;
-  putActivity(
-    world,
-    at,
-    { type: 'merges', source: event.source.id, target, after },
-    mergeableItem(world, 'merges'),
-  );
+  const earlier = mergeableItem(world, 'merges');
+  putActivity(world, at, { type: 'merges', source: event.source.id, target, after }, earlier);
 }
 
 /** Adds a notable PD event to the activity list. Call before updating `world`. */

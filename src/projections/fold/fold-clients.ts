@@ -1,5 +1,5 @@
-// Applies (“folds”) client events to the `World`, the UI's model of the cluster: each client's Region cache, operations
-// and RPC calls. `own` returns a writable copy of a part of the `World`.
+// Folds client events into the `World`: each client's Region cache, operations and RPC calls. `own` returns a writable
+// copy of a part of the `World`.
 
 import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -76,9 +76,9 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
       client.trap = event.step;
       return;
     case 'client/op-started':
-      return start(world, client, at, event);
+      return startOperation(world, client, at, event);
     case 'client/op-ended':
-      return end(world, client, at, event);
+      return endOperation(world, client, at, event);
     case 'client/routed':
       client.routed = { at, ops: [...routedAt(client, at), event.op] };
       return foldAttempt(world, node, at, event);
@@ -116,11 +116,12 @@ function foldAttempt(
     operation.waiting = { kind, error, since: at, until: at + microsOf(waitMs) };
     if (error.type !== 'unreachable' && error.type !== 'timed-out') return;
     const silent = operation.tries?.findLast(({ store }) => store === error.node);
-    if (silent !== undefined) updateTry(operation, silent.call, { failure: { type: error.type } });
+    if (silent !== undefined)
+      updateAttempt(operation, silent.call, { failure: { type: error.type } });
   }
 }
 
-function updateTry(
+function updateAttempt(
   operation: Writable<Operation>,
   call: number,
   changes: Partial<CallAttempt>,
@@ -132,7 +133,7 @@ function updateTry(
 /** Updates the record of one call, in whichever of the client's open operations made that call. */
 function updateCall(world: World, node: NodeId, call: number, changes: Partial<CallAttempt>): void {
   const operation = ownOperation(world, node, ({ calls }) => calls.includes(call));
-  if (operation !== undefined) updateTry(operation, call, changes);
+  if (operation !== undefined) updateAttempt(operation, call, changes);
 }
 
 /** Returns a mutable copy of the first open operation that matches. */
@@ -152,7 +153,7 @@ export function foldStatement(world: World, node: NodeId, op: number, txnTs: num
   if (operation !== undefined) operation.txnTs = txnTs;
 }
 
-function start(
+function startOperation(
   world: World,
   client: Writable<ClientState>,
   at: Micros,
@@ -196,7 +197,7 @@ export function missingLockOf(
   return isLost ? { isLockLost: true } : {};
 }
 
-function end(
+function endOperation(
   world: World,
   client: Writable<ClientState>,
   at: Micros,
@@ -228,6 +229,7 @@ function end(
 }
 
 export function foldLookup(world: World, at: Micros, node: NodeId): void {
+  // Check first, because `ownClient` copies the table of clients even if the node is not a client.
   if (world.clients[node] === undefined) return;
   const client = ownClient(world, node);
   if (client !== undefined) client.askedPdAt = at;
@@ -277,7 +279,7 @@ export function foldCall(
   operation.tries = [...(operation.tries ?? []), attempt].slice(-CALLS_KEPT);
 }
 
-/** Records a read's call to a store. A read may call several Regions at once, so each call takes one entry from `routed`. */
+/** Records a read's call to a store. A read may call several Regions at once, so each call uses one `routed` entry. */
 function foldRead(
   world: World,
   client: Writable<ClientState>,
@@ -341,13 +343,13 @@ function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
   if (isRoutineCall(id) || (call.type !== 'tso' && call.type !== 'get-region')) return;
   const wants = call.type === 'tso' ? 'timestamp' : 'region';
   const open = world.clients[node]?.open ?? [];
-  const asking = open.filter(({ to, pdCall }) => to === null || pdCall !== undefined);
+  const candidates = open.filter(({ to, pdCall }) => to === null || pdCall !== undefined);
   const caller =
-    asking.find(({ pdCall }) => pdCall?.id === id) ??
+    candidates.find(({ pdCall }) => pdCall?.id === id) ??
     open.find((each) => isAllAnswered(world, each)) ??
-    asking.findLast(({ pdCall }) => pdCall === undefined) ??
-    asking.find(({ pdCall, waiting }) => waiting !== null && pdCall?.wants === wants) ??
-    asking.find(({ pdCall }) => pdCall?.wants !== wants);
+    candidates.findLast(({ pdCall }) => pdCall === undefined) ??
+    candidates.find(({ pdCall, waiting }) => waiting !== null && pdCall?.wants === wants) ??
+    candidates.find(({ pdCall }) => pdCall?.wants !== wants);
   if (caller === undefined) return;
   const operation = ownOperation(world, node, ({ op }) => op === caller.op);
   if (operation !== undefined) operation.pdCall = { id, wants };
@@ -397,7 +399,7 @@ export function foldServed(
   const operation = ownOperation(world, client, ({ calls }) => calls.includes(call));
   if (operation === undefined) return;
   operation.served = { store, path };
-  updateTry(operation, call, { readIndex });
+  updateAttempt(operation, call, { readIndex });
   const { request, scanned = [] } = operation;
   if ((request.type === 'scan' || request.type === 'txn-scan') && !scanned.includes(region))
     operation.scanned = [...scanned, region];

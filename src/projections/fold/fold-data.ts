@@ -104,7 +104,7 @@ function apply(world: World, region: Writable<RegionState>, content: EntryConten
   }
 }
 
-/** Returns the Region's data with `writes` applied. Uses a single pass, because inserting each key would shift the array. */
+/** Returns the Region's data with `writes` applied. It merges in one pass, as each insert would shift the array. */
 function withWrites(
   region: RegionState,
   writes: ReadonlyMap<string, string | null>,
@@ -129,8 +129,8 @@ function setData(
   value: string | null,
 ): void {
   const index = keyIndexOf(region, key);
-  const known = region.data[index]?.[0] === key ? 1 : 0;
+  const deleteCount = region.data[index]?.[0] === key ? 1 : 0;
   const data = own(world, region, 'data');
-  if (value === null) data.splice(index, known);
-  else data.splice(index, known, [key, value]);
+  if (value === null) data.splice(index, deleteCount);
+  else data.splice(index, deleteCount, [key, value]);
 }

@@ -1,5 +1,5 @@
-// Tracks ranges removed by UnsafeDestroyRange, which bypasses the Raft log and so is not replayed after a power loss. The
-// removed rows are kept until the deletion is on disk, so that they can be restored.
+// Tracks ranges removed by UnsafeDestroyRange, which bypasses the Raft log and so is not replayed after a power loss.
+// The removed rows are kept until the deletion is on disk, so that they can be restored.
 
 import { isInRange, type BytesRange } from '../../base/bytes.ts';
 import { UNSYNCED_AFTER } from '../../sim/disk.ts';
@@ -12,8 +12,8 @@ import { foldRangeGone, restoreRows } from './fold-mvcc.ts';
 
 type DiskEvent = EventOfType<`disk/${string}`>;
 
-function setDestroyed(world: World, destroyed: readonly DestroyedRows[]): void {
-  own(world, world, 'transactions').destroyed = [...destroyed];
+function setDestroyed(world: World, destroyed: DestroyedRows[]): void {
+  own(world, world, 'transactions').destroyed = destroyed;
 }
 
 const isUnsynced = ({ durableAt }: DestroyedRows, at: Micros): boolean =>
@@ -47,8 +47,8 @@ export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event:
 }
 
 /**
- * Restores the rows of unsynced range deletions after a power loss. If two deletions cover the same key, the earlier one
- * has the row that is actually on disk.
+ * Restores the rows of unsynced range deletions after a power loss. If two deletions cover the same key, the earlier
+ * one has the row that is actually on disk.
  */
 export function foldDestroyLost(world: World, at: Micros, store: NodeId): void {
   const { destroyed } = world.transactions;

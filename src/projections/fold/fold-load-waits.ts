@@ -1,6 +1,6 @@
-// Measures where a raw workload's operations spend their time, like a sampling profiler. It follows each call through its
-// stages and, about 16 times a second, records what every open operation is waiting for. Operations that later fail or
-// never end are therefore counted too.
+// Measures where a raw workload's operations spend their time, like a sampling profiler. It follows each call through
+// its stages and, about 16 times a second, records what every open operation is waiting for. Operations that later fail
+// or never end are therefore counted too.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
@@ -14,7 +14,7 @@ import type { RegionSamples } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { currentWaits } from '../topics/traffic/current-waits.ts';
 
-/** Deliberately not a multiple of any workload's request interval, so that samples catch requests at different stages. */
+/** This is not a multiple of any workload's request interval, so that samples catch requests at different stages. */
 const SAMPLE_INTERVAL: Micros = 61_803;
 
 function advance(world: World, node: NodeId, call: number, progress: CallProgress): void {
@@ -27,7 +27,7 @@ function advance(world: World, node: NodeId, call: number, progress: CallProgres
   if (operation !== undefined) operation.progress = progress;
 }
 
-/** Updates a call's stage when its request or response is sent. Must run after `foldCall`, which registers new calls. */
+/** Updates a call's stage when its request or response is sent. Call after `foldCall`, which registers new calls. */
 export function followMessage(world: World, event: EventOfType<'network/sent'>): void {
   const { from, to, message, arrivesAt } = event;
   if (message.type === 'kv-request')

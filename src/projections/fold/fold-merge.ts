@@ -11,23 +11,26 @@ import { own } from '../state/copy-on-write.ts';
 import { entryAt } from '../state/log-window.ts';
 import { addMark, type MergeMark } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
-
-const ownMerges = (world: World) => own(world, own(world, world, 'timeline'), 'merges');
+import { ownMarks } from './fold-timeline.ts';
 
 /** Updates this source Region's most recent merge, unless it has ended. */
-function updateMerge(world: World, source: RegionId, how: (mark: MergeMark) => Partial<MergeMark>) {
+function updateMerge(
+  world: World,
+  source: RegionId,
+  change: (mark: MergeMark) => Partial<MergeMark>,
+) {
   const { merges } = world.timeline;
   const index = merges.findLastIndex((mark) => mark.source.id === source);
   const mark = merges[index];
-  if (mark?.endedAt === null) ownMerges(world)[index] = { ...mark, ...how(mark) };
+  if (mark?.endedAt === null) ownMarks(world, 'merges')[index] = { ...mark, ...change(mark) };
 }
 
-function begin(
+function beginMerge(
   world: World,
   at: Micros,
   known: Pick<MergeMark, 'source' | 'target'> & Partial<MergeMark>,
 ) {
-  addMark(ownMerges(world), {
+  addMark(ownMarks(world, 'merges'), {
     at,
     reason: null,
     moves: [],
@@ -43,6 +46,11 @@ function begin(
 const isOpen = ({ timeline }: World, source: RegionId): boolean =>
   timeline.merges.findLast((mark) => mark.source.id === source)?.endedAt === null;
 
+/** Ends the source Region's merge, unless the Region is already frozen. */
+function cancelMerge(world: World, at: Micros, source: RegionId): void {
+  updateMerge(world, source, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
+}
+
 /** Tracks the progress of PD's merge operators. Must be called before the PD event is applied to the `World`. */
 export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
   if (!('operator' in event)) return;
@@ -55,23 +63,21 @@ export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
   const { from: source, to: target } = merge;
   const { steps, reason } = plan;
   if (event.type === 'pd/operator-created') {
-    // PD may order the same merge again. End the earlier attempt, unless it has already frozen the source Region.
-    updateMerge(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
+    // PD may order the same merge again, so cancel any earlier attempt.
+    cancelMerge(world, at, source.id);
     if (isOpen(world, source.id) || world.regions[source.id] === undefined) return;
     const peersOnlyIn = (a: Region, b: Region) =>
       a.peers.filter(({ storeId }) => b.peers.every((peer) => peer.storeId !== storeId));
     const successors = peersOnlyIn(target, source);
     const moves = peersOnlyIn(source, target).flatMap(({ storeId }, i) => {
       const successor = successors[i];
-      return successor === undefined
-        ? []
-        : [{ from: storeNode(storeId), to: storeNode(successor.storeId) }];
+      return successor ? { from: storeNode(storeId), to: storeNode(successor.storeId) } : [];
     });
-    begin(world, at, { source, target, reason, moves, linedUpAt: steps.length > 1 ? null : at });
+    const linedUpAt = steps.length > 1 ? null : at;
+    beginMerge(world, at, { source, target, reason, moves, linedUpAt });
   } else if (event.type === 'pd/operator-step-finished' && event.step === steps.length - 2)
     updateMerge(world, source.id, () => ({ linedUpAt: at }));
-  else if (event.type === 'pd/operator-ended')
-    updateMerge(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
+  else if (event.type === 'pd/operator-ended') cancelMerge(world, at, source.id);
 }
 
 /** Ends the merges whose source Region is not frozen yet, because PD loses its operators when it restarts. */
@@ -81,7 +87,7 @@ export function dropMergeOrders(world: World, at: Micros): void {
       updateMerge(world, source.id, () => ({ endedAt: at }));
 }
 
-/** Advances a merge when the first store applies each step. Must be called before the event is applied to the `World`. */
+/** Advances a merge when the first store applies each step. Call this before the event is applied to the `World`. */
 export function foldMerge(world: World, at: Micros, store: NodeId, event: RaftstoreEvent): void {
   switch (event.type) {
     case 'raftstore/merge-prepared':
@@ -112,10 +118,10 @@ export function foldMerge(world: World, at: Micros, store: NodeId, event: Raftst
       return absorb(world, at, region);
     }
     case 'raftstore/peer-destroyed':
-      return leave(world, at, store, event.region);
+      return noteReplicaGone(world, at, store, event.region);
     case 'raftstore/store-started':
       for (const { region } of Object.values(world.replicas[store] ?? {}))
-        if (!event.regions.includes(region)) leave(world, at, store, region);
+        if (!event.regions.includes(region)) noteReplicaGone(world, at, store, region);
       return;
     default:
   }
@@ -125,7 +131,7 @@ const hasNewerVersion = ({ regions }: World, { id, epoch }: Region): boolean =>
   epoch.version > (regions[id]?.region.epoch.version ?? Infinity);
 
 function freeze(world: World, at: Micros, source: Region, target: Region): void {
-  if (!isOpen(world, source.id)) begin(world, at, { source, target });
+  if (!isOpen(world, source.id)) beginMerge(world, at, { source, target });
   updateMerge(world, source.id, ({ linedUpAt }) => ({
     source,
     target,
@@ -155,7 +161,7 @@ function absorb(world: World, at: Micros, region: Region): void {
 }
 
 /** Ends the merge if this store held the last replica of the source Region. */
-function leave(world: World, at: Micros, store: NodeId, region: RegionId): void {
+function noteReplicaGone(world: World, at: Micros, store: NodeId, region: RegionId): void {
   if (world.regions[region] !== undefined) return;
   const remains = Object.entries(world.replicas).some(
     ([other, replicas]) => other !== store && replicas[region]?.initialized === true,
@@ -163,7 +169,7 @@ function leave(world: World, at: Micros, store: NodeId, region: RegionId): void 
   if (!remains) updateMerge(world, region, () => ({ endedAt: at }));
 }
 
-/** Checks whether a Region has been merged into another. A store that missed the merge may still start a replica of it. */
+/** Whether a Region has been merged into another. A store that missed the merge may still start a replica of it. */
 export const isMergedAway = ({ regions, timeline }: World, region: Region): boolean =>
   timeline.merges.some(({ source, mergedAt }) => source.id === region.id && mergedAt !== null) ||
   Object.values(regions).some(

@@ -1,14 +1,14 @@
 // Records each leader or replica move on the timeline while a workload runs, and measures how much load it shifts.
 
 import { SECOND, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import { own } from '../state/copy-on-write.ts';
 import { operatorOn, transfersTo, type OperatorState } from '../state/pd.ts';
 import { addMark, type MoveMark } from '../state/timeline.ts';
 import type { SecondCounts } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { mapRegions } from '../topics/cluster/region-map.ts';
+import { ownMarks } from './fold-timeline.ts';
 
-/** How long to measure a Region's load after it moves. Earlier counts can't be used, because a newly split Region has none. */
+/** How long to measure a Region's load after it moves. Earlier counts won't do, as a newly split Region has none. */
 const MEASURED_SECONDS = 5;
 
 type Move = Pick<MoveMark, 'at' | 'part' | 'from' | 'to' | 'by'>;
@@ -16,7 +16,7 @@ type Move = Pick<MoveMark, 'at' | 'part' | 'from' | 'to' | 'by'>;
 function markMove(world: World, id: RegionId, move: Move): void {
   const region = world.regions[id]?.region;
   if (region === undefined || world.traffic.demand.rate === 0) return;
-  const moves = own(world, own(world, world, 'timeline'), 'moves');
+  const moves = ownMarks(world, 'moves');
   addMark(moves, { ...move, region, seconds: 0, requests: 0, allRequests: 0, regions: 0 });
 }
 
@@ -42,7 +42,7 @@ export function markLeaderMove(world: World, at: Micros, region: RegionId, to: N
   if (isByUser) markMove(world, region, { ...move, by: 'user' });
 }
 
-/** Records a replica move if the operator has just removed the old peer, which is when the load leaves the old store. */
+/** Records a replica move if the operator has just removed the old peer, which is when the load leaves its store. */
 export function markReplicaMove(world: World, at: Micros, operator: OperatorState): void {
   const { steps, regionId } = operator.plan;
   const step = steps[operator.step - 1];
@@ -63,7 +63,7 @@ export function measureMoves(world: World, counts: SecondCounts): void {
   for (const [i, move] of moves.slice(first).entries()) {
     if (move.at > begin) return;
     const replicas = Object.values(counts.stores).flatMap((store) => Object.values(store.replicas));
-    own(world, own(world, world, 'timeline'), 'moves')[first + i] = {
+    ownMarks(world, 'moves')[first + i] = {
       ...move,
       seconds: move.seconds + 1,
       requests: move.requests + requestsOf(world, move, counts),
@@ -74,8 +74,8 @@ export function measureMoves(world: World, counts: SecondCounts): void {
 }
 
 /**
- * Counts the requests that a move shifted to the new store. A leader handles all of its Region's requests, and a follower
- * only the writes and any reads that it serves itself.
+ * Counts the requests that a move shifted to the new store. A leader handles all of its Region's requests, and a
+ * follower only the writes and any reads that it serves itself.
  */
 function requestsOf(
   world: World,

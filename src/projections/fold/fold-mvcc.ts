@@ -1,5 +1,5 @@
-// Applies MVCC events to the `World`: the versions and locks that each store has applied, and the timestamps that PD has
-// issued.
+// Applies MVCC events to the `World`: the versions and locks that each store has applied, and the timestamps that PD
+// has issued.
 
 import { isInRange, type Bytes, type BytesRange } from '../../base/bytes.ts';
 import type { EventOfType } from '../../sim/record.ts';
@@ -24,7 +24,7 @@ import { noteChange, noVersions, ownStored, ownVersions, storeRow } from './stor
 import { own, type Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 
-/** Stores a row under index `applied + 1`, because a store reports an entry's rows before reporting the entry as applied. */
+/** Stores a row under index `applied + 1`, because a store reports an entry's rows before it reports applying it. */
 function applyRow(world: World, node: NodeId, region: RegionId, row: KeyVersions): void {
   const replica = world.replicas[node]?.[region];
   noteChange(world, replica, (replica?.applied ?? 0) + 1, storeRow(world, node, row));
@@ -45,7 +45,7 @@ export function foldRangeGone(
   }
 }
 
-/** Restores rows that turned out to still be on disk. They replace whatever the store has since applied to their keys. */
+/** Restores rows that turned out to still be on disk. They replace any later changes to their keys. */
 export function restoreRows(world: World, node: NodeId, rows: readonly KeyVersions[]): void {
   const stored = ownStored(world, node);
   for (const row of rows) storeRow(world, node, row);
@@ -57,7 +57,7 @@ export function restoreRows(world: World, node: NodeId, rows: readonly KeyVersio
 /** Applies a store's change to a key's versions. Other transaction events are ignored. */
 export function foldVersions(world: World, at: Micros, node: NodeId, event: RegionTxnEvent): void {
   if (event.type === 'mvcc/range-deleted') return foldRangeGone(world, at, node, event);
-  if (!CHANGES.includes(event.type) || !('key' in event)) return;
+  if (!ROW_EVENTS.includes(event.type) || !('key' in event)) return;
   const { region, key } = event;
   const found = rowByKey(world.transactions.versions[node] ?? [], key);
   const versions: Writable<KeyVersions> = found === undefined ? noVersions(key) : { ...found };
@@ -139,7 +139,7 @@ function noteCollected(
     .slice(0, COLLECTED_KEPT);
 }
 
-const CHANGES: readonly string[] = [
+const ROW_EVENTS: readonly string[] = [
   'mvcc/lock-written',
   'mvcc/lock-removed',
   'mvcc/write-written',
@@ -148,6 +148,7 @@ const CHANGES: readonly string[] = [
   'mvcc/value-removed',
 ];
 
+/** Inserts or replaces a row, keeping the list sorted newest first and within `VERSIONS_KEPT`. */
 function putRow<Name extends 'writes' | 'values'>(
   versions: Writable<KeyVersions>,
   name: Name,
@@ -165,7 +166,7 @@ function putRow<Name extends 'writes' | 'values'>(
   versions[name] = others as KeyVersions[Name];
 }
 
-/** Numbers the timestamps in the order that PD issued them, because Loom displays that number instead of the timestamp. */
+/** Numbers the timestamps in the order that PD issued them. Loom displays that number instead of the timestamp. */
 export function foldTimestamps(world: World, event: PdEvent): void {
   if (event.type !== 'pd/tso-given' || event.isRoutine) return;
   const given = own(world, own(world, world, 'transactions'), 'given');
@@ -214,11 +215,7 @@ export function foldSplitVersions(
     const encoded = encodeKey(key);
     return regions.find((part) => regionHolds(part, encoded))?.id ?? region;
   };
-  const all = world.transactions.versions[node] ?? [];
-  if (all.some((rows) => rows.region === region))
-    ownVersions(world)[node] = all.map((rows) =>
-      rows.region === region ? { ...rows, region: partOf(rows.key) } : rows,
-    );
+  reassignRows(world, node, region, partOf);
   for (const part of skipped) foldRemoved(world, node, part);
 }
 
@@ -228,9 +225,18 @@ export function foldMergedVersions(
   node: NodeId,
   { region, source }: EventOfType<'raftstore/region-merged'>,
 ): void {
+  reassignRows(world, node, source.id, () => region);
+}
+
+function reassignRows(
+  world: World,
+  node: NodeId,
+  from: RegionId,
+  to: (key: Bytes) => RegionId,
+): void {
   const all = world.transactions.versions[node] ?? [];
-  if (all.some((rows) => rows.region === source.id))
+  if (all.some((rows) => rows.region === from))
     ownVersions(world)[node] = all.map((rows) =>
-      rows.region === source.id ? { ...rows, region } : rows,
+      rows.region === from ? { ...rows, region: to(rows.key) } : rows,
     );
 }

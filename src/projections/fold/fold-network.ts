@@ -1,5 +1,5 @@
-// Applies network events to the `World`: the state of each link, the messages in flight and their expected delivery, and
-// lost messages.
+// Applies network events to the `World`: the state of each link, the messages in flight and their expected delivery,
+// and lost messages. A message in flight is a `Flight`, and it is `doomed` if it is going to be lost.
 
 import type { LossReason } from '../../sim/event.ts';
 import { idText } from '../../sim/record-id.ts';
@@ -46,21 +46,21 @@ export function foldNetwork(world: World, at: Micros, _by: NodeId, event: Networ
       return reschedule(world, at, event);
     case 'network/cut':
     case 'network/healed': {
-      const link = linkOf(world, event.from, event.to);
+      const link = ownLink(world, event.from, event.to);
       link.cut = event.type === 'network/cut';
       link.cutSince = link.cut ? at : null;
       return markStores(world, at);
     }
     case 'network/link-set': {
       const { type: _, ...settings } = event;
-      const link = Object.assign(linkOf(world, event.from, event.to), settings);
+      const link = Object.assign(ownLink(world, event.from, event.to), settings);
       link.hasOwnTiming = !sameTiming(link, newLink(world, link.from, link.to));
       retime(world, link);
     }
   }
 }
 
-function linkOf(world: World, from: NodeId, to: NodeId): Writable<LinkState> {
+function ownLink(world: World, from: NodeId, to: NodeId): Writable<LinkState> {
   const key = linkKey(from, to);
   const known = world.links[key];
   if (known !== undefined && owns(world, known)) return known;
@@ -69,6 +69,7 @@ function linkOf(world: World, from: NodeId, to: NodeId): Writable<LinkState> {
   return own(world, links, key);
 }
 
+/** Gives a link the timing of its zones, unless it has its own, and notes whether it differs from a normal link. */
 function retime(world: World, link: Writable<LinkState>): void {
   const usual = newLink(world, link.from, link.to);
   if (!link.hasOwnTiming) Object.assign(link, { latency: usual.latency, jitter: usual.jitter });
@@ -79,13 +80,13 @@ function retime(world: World, link: Writable<LinkState>): void {
 export function foldGeography(world: Writable<World>, geography: Geography): void {
   if (geography === world.geography) return;
   world.geography = geography;
-  for (const { from, to } of Object.values(world.links)) retime(world, linkOf(world, from, to));
+  for (const { from, to } of Object.values(world.links)) retime(world, ownLink(world, from, to));
 }
 
 export function foldSend(world: World, at: Micros, id: RecordId, event: SentEvent): void {
   const { from, to, message, arrivesAt, lostAt } = event;
   const traits = traitsOf(message);
-  const link = linkOf(world, from, to);
+  const link = ownLink(world, from, to);
   link.sent += 1;
   if (message.type === 'txn-request') foldTxnRequest(world, message);
   else if (message.type === 'txn-response') logAnswer(world, from, to, message);
@@ -182,7 +183,7 @@ function reschedule(world: World, at: Micros, event: RescheduledEvent): void {
   const after = event.arrivesAt ?? event.lostAt;
   const later = (after ?? 0) >= (before ?? 0);
   // A message that the user delivers manually will no longer be lost on its link.
-  const saved = event.lostAt === null && flight.doomed?.reason !== 'receiver-down';
+  const isRescued = event.lostAt === null && flight.doomed?.reason !== 'receiver-down';
   putFlight(world, {
     ...flight,
     moved: flight.heldAt !== null ? 'released' : later ? 'delayed' : 'hurried',
@@ -190,7 +191,7 @@ function reschedule(world: World, at: Micros, event: RescheduledEvent): void {
     heldAt: null,
     arrivesAt: event.arrivesAt,
     lostAt: event.lostAt,
-    doomed: saved ? null : flight.doomed,
+    doomed: isRescued ? null : flight.doomed,
   });
 }
 
@@ -217,7 +218,7 @@ function countRate(link: Writable<LinkState>, at: Micros): void {
 function deliver(world: World, at: Micros, sent: RecordId): void {
   const flight = takeFlight(world, at, sent);
   if (flight === null) return;
-  linkOf(world, flight.from, flight.to).delivered += 1;
+  ownLink(world, flight.from, flight.to).delivered += 1;
   if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').arrived += 1;
   if (world.nodes[flight.to]?.status !== 'paused') return receive(world, at, flight);
   const node = ownNode(world, flight.to);
@@ -247,7 +248,7 @@ export function receive(world: World, at: Micros, flight: Flight): void {
 function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): void {
   const flight = takeFlight(world, at, sent);
   if (flight === null) return;
-  linkOf(world, flight.from, flight.to).lost += 1;
+  ownLink(world, flight.from, flight.to).lost += 1;
   foldPendingLoss(world, at, flight);
   if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').lost += 1;
   const doomed = flight.doomed ?? { reason, since: at };
@@ -268,13 +269,14 @@ function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   return first;
 }
 
-/** Marks the messages in flight to a downed node as doomed. They are lost on arrival unless the node is back by then. */
+/** Marks the messages in flight to a downed node as doomed. They are lost on arrival unless it is back by then. */
 export function doomFlightsTo(world: World, node: NodeId, at: Micros): void {
   for (const flight of world.flights)
     if (flight.to === node && flight.doomed === null)
       putFlight(world, { ...flight, doomed: { reason: 'receiver-down', since: at } });
 }
 
+/** Reverses `doomFlightsTo` once the node is back. */
 export function saveFlightsTo(world: World, node: NodeId): void {
   for (const flight of world.flights)
     if (flight.to === node && flight.doomed?.reason === 'receiver-down')

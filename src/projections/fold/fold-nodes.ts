@@ -155,7 +155,7 @@ function powerOff(world: World, node: Writable<NodeState>, status: NodeStatus, a
   for (const { op } of ended) endWrite(world, op, { endedAt: at, outcome: 'abandoned' });
 }
 
-/** Makes a replica a follower with no known leader when its store boots, and reverts its term and vote to those on disk. */
+/** Makes a replica a leaderless follower when its store boots, and reverts its term and vote to those on disk. */
 function resetOnBoot(replica: Writable<Replica>, at: Micros): void {
   if (replica.role !== 'follower') replica.since = at;
   const { term, vote } = replica.disk;

@@ -14,13 +14,13 @@ export function foldPdGroup(world: World, at: Micros, node: NodeId, event: PdEve
   const { group } = world.pd;
   if (event.type === 'pd/member-changed') {
     const roles = { ...group.roles, [node]: { role: event.role, term: event.term } };
-    change(world, { roles, heir: group.heir === node ? null : group.heir });
-  } else if (event.type === 'pd/lease-awaited') change(world, { heir: node });
+    updateGroup(world, { roles, heir: group.heir === node ? null : group.heir });
+  } else if (event.type === 'pd/lease-awaited') updateGroup(world, { heir: node });
   else if (event.type === 'pd/became-leader') {
-    change(world, { leader: node, last: node, since: at, why: null, heir: null });
+    updateGroup(world, { leader: node, last: node, since: at, why: null, heir: null });
     foldPdDown(world);
   } else if (event.type === 'pd/stepped-down' && group.leader === node)
-    change(world, { leader: null, since: at, why: event.why });
+    updateGroup(world, { leader: null, since: at, why: event.why });
   else if (event.type === 'pd/state-loaded') foldLoaded(world, at, event);
 }
 
@@ -28,11 +28,11 @@ export function foldPdGroup(world: World, at: Micros, node: NodeId, event: PdEve
 export function foldMemberLost(world: World, at: Micros, node: NodeId): void {
   const { leader, heir, roles } = world.pd.group;
   const { [node]: _, ...others } = roles;
-  change(world, { roles: others, heir: heir === node ? null : heir });
-  if (leader === node) change(world, { leader: null, since: at });
+  updateGroup(world, { roles: others, heir: heir === node ? null : heir });
+  if (leader === node) updateGroup(world, { leader: null, since: at });
 }
 
-function change(world: World, changes: Partial<PdGroupState>): void {
+function updateGroup(world: World, changes: Partial<PdGroupState>): void {
   own(world, world, 'pd').group = { ...world.pd.group, ...changes };
 }
 

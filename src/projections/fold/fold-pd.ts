@@ -127,7 +127,10 @@ export function foldOrder(
   if (state !== undefined) state.rejected = refused === null ? null : { store, reason: refused };
 }
 
-/** Records that PD's order failed after the leader accepted it: the target declined leadership, or the split was not proposed. */
+/**
+ * Records that PD's order failed after the leader accepted it: the target declined leadership, or the split was not
+ * proposed.
+ */
 export function foldLateRefusal(
   world: World,
   store: NodeId,
@@ -142,13 +145,14 @@ export function foldLateRefusal(
   if (isOrdered) foldOrder(world, store, { region, refused: reason });
 }
 
+/** Records an unsynced configuration change, so that it can be reverted if PD loses power. */
 function noteConfig(world: World, pd: Writable<PdState>): void {
   const { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits } = pd;
   const before = { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits };
   own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
-/** Records an unsynced change if the store's labels or membership changed. Liveness is ignored, as PD does not persist it. */
+/** Records an unsynced change if the store's labels or membership changed. PD does not persist liveness. */
 function noteStore(world: World, pd: Writable<PdState>, store: StoreInfo): void {
   const before = pd.stores[store.id];
   const stored = ({ state, labels }: StoreInfo) => [
@@ -175,7 +179,7 @@ export function foldPdDisk(world: World, event: SimEvent): void {
     pd.unsynced = unsynced.filter(({ write }) => write === null || write > event.write);
 }
 
-/** Treats writes that finished before PD was killed as durable. They survive even if PD was paused and never saw them finish. */
+/** Treats writes that finished before PD was killed as durable, even if PD was paused and never saw them finish. */
 export function foldPdKilled(world: World, at: Micros): void {
   const pd = own(world, world, 'pd');
   pd.unsynced = pd.unsynced.filter(({ durableAt }) => durableAt === null || durableAt > at);

@@ -1,5 +1,5 @@
-// Tracks the pending calls, backoffs and lock waits of clients' transactions. No event reports that a client has finished
-// its background work, so that is derived from its messages.
+// Tracks the pending calls, backoffs and lock waits of clients' transactions. No event reports that a client has
+// finished its background work, so that is derived from its messages.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
@@ -18,7 +18,7 @@ import { txnOf } from '../topics/transactions/transaction.ts';
 import { routedAt } from './fold-clients.ts';
 
 /** Updates a client's pending work, and drops the calls, backoffs and lock waits that have expired or ended. */
-function update(
+function updatePending(
   world: Writable<World>,
   at: Micros,
   node: NodeId,
@@ -51,7 +51,9 @@ export function foldPendingCall(
     const timesOutAt = at + Math.max(minTimeout, microsOf(world.settings['client.rpc-timeout']));
     const call = { call: message.id, to, op, request, sentAt: at, timesOutAt };
     // Replace any call with the same ID, because a lookup keeps its ID when it is retried at another PD member.
-    update(world, at, from, { calls: [...calls.filter((each) => each.call !== message.id), call] });
+    updatePending(world, at, from, {
+      calls: [...calls.filter((each) => each.call !== message.id), call],
+    });
   };
   if (message.type === 'pd-request') {
     const caller = active?.at === at ? active : backoffs.find(({ until }) => until === at);
@@ -63,7 +65,7 @@ export function foldPendingCall(
     add(op, message.request);
 }
 
-/** Returns the locks that block a client after a response. The response supersedes what was known about the requested keys. */
+/** Returns the locks that block a client after a response, which supersedes what was known about its keys. */
 function locksAfter(
   known: readonly BlockingLock[],
   by: PendingCall,
@@ -88,20 +90,20 @@ export function foldPendingAnswer(world: World, at: Micros, { to, message }: Fli
   if (answered === undefined) return;
   const errors =
     message.type === 'txn-response' && message.result.ok ? errorsIn(message.result.response) : [];
-  update(world, at, to, {
+  updatePending(world, at, to, {
     calls: calls.filter(({ call }) => call !== message.id),
     locks: locksAfter(locks, answered, errors),
     active: { op: answered.op, at },
   });
 }
 
-/** Stops tracking a dead client's call once the request or its response is lost. Until then, the call may still change a key. */
+/** Stops tracking a dead client's call once its request or response is lost. Until then, it may still change a key. */
 export function foldPendingLoss(world: World, at: Micros, { from, to, message }: Flight): void {
   const client = world.clients[from] === undefined ? to : from;
   if (!('id' in message) || isAlive(world, client)) return;
   const { calls } = pendingOf(world, client);
   if (calls.length > 0)
-    update(world, at, client, { calls: calls.filter(({ call }) => call !== message.id) });
+    updatePending(world, at, client, { calls: calls.filter(({ call }) => call !== message.id) });
 }
 
 export function foldLockQueued(
@@ -120,7 +122,7 @@ export function foldLockQueued(
   );
   if (by === undefined) return;
   const queued: BlockingLock = { key, lockTs: Number(lockTs), by, found: 'alive', queuedAt: at };
-  update(world, at, client, { locks: [...locksAfter(locks, by, []), queued] });
+  updatePending(world, at, client, { locks: [...locksAfter(locks, by, []), queued] });
 }
 
 type Step = EventOfType<'client/txn-cleaning' | 'client/lock-settled' | 'client/backed-off'>;
@@ -128,13 +130,13 @@ type Step = EventOfType<'client/txn-cleaning' | 'client/lock-settled' | 'client/
 export function foldPending(world: World, at: Micros, node: NodeId, event: Step): void {
   if (isLoadOp(event.op)) return;
   const active = { op: event.op, at };
-  if (event.type === 'client/txn-cleaning') return update(world, at, node, { active });
+  if (event.type === 'client/txn-cleaning') return updatePending(world, at, node, { active });
   if (event.type === 'client/backed-off') return backOff(world, at, node, event);
   const locks = pendingOf(world, node).locks.flatMap((lock): BlockingLock[] => {
     if (lock.by.op !== event.op || lock.key !== event.key) return [lock];
     return event.status === 'alive' ? [{ ...lock, found: 'alive' }] : [];
   });
-  update(world, at, node, { locks, active });
+  updatePending(world, at, node, { locks, active });
 }
 
 function backOff(
@@ -149,7 +151,7 @@ function backOff(
   // cluster, not for a lock.
   const found = kind === 'txnNotFound' ? 'no-primary' : null;
   if (locks.some(({ by }) => by.op === op))
-    update(world, at, node, {
+    updatePending(world, at, node, {
       locks: locks.map((lock) => (lock.by.op === op ? { ...lock, found } : lock)),
     });
   if (found !== null) return;
@@ -160,7 +162,7 @@ function backOff(
       (kind === 'pdRPC' ? call.request === null : call.to === error.node),
   );
   if (failed === undefined && active?.at !== at) return;
-  update(world, at, node, {
+  updatePending(world, at, node, {
     calls: calls.filter((call) => call !== failed),
     backoffs: [...backoffs, { op, until: at + microsOf(waitMs) }],
   });

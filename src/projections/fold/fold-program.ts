@@ -48,14 +48,14 @@ export function foldProgram(
     world.program ??= { client: node, open: [], newest, transactions: 0 };
     const program = Object.assign(ownProgram(world), { client: node, newest });
     own(world, program, 'open').push(newest);
-    begin(world, at, node, newest);
+    beginTxn(world, at, node, newest);
     for (const each of eventsOnSend(world, newest)) report(world, at, node, each);
     return;
   }
-  const place = world.program?.open.findIndex(({ op }) => op === event.op) ?? -1;
-  if (place < 0) return;
+  const index = world.program?.open.findIndex(({ op }) => op === event.op) ?? -1;
+  if (index < 0) return;
   const program = ownProgram(world);
-  const [sent] = own(world, program, 'open').splice(place, 1);
+  const [sent] = own(world, program, 'open').splice(index, 1);
   if (sent === undefined) return;
   const ended = endedBy(sent, event, at);
   if (program.newest.op === ended.op) program.newest = ended;
@@ -82,7 +82,7 @@ function logRead(world: World, node: NodeId, exchange: ProgramRpc): void {
     log(world, node, { type: 'program-read', startTs, values });
 }
 
-/** Abandons an external program's open calls when the client that relays them goes down, because no response will come. */
+/** Abandons an external program's open calls when the client that relays them goes down, as no response will come. */
 export function foldProgramCut(world: World, at: Micros, node: NodeId): void {
   if (world.program?.client !== node) return;
   const program = Object.assign(ownProgram(world), { open: [] });
@@ -90,7 +90,7 @@ export function foldProgramCut(world: World, at: Micros, node: NodeId): void {
     program.newest = { ...program.newest, endedAt: at, silence: 'abandoned' };
 }
 
-function begin(world: World, at: Micros, node: NodeId, { op, message }: ProgramRpc): void {
+function beginTxn(world: World, at: Micros, node: NodeId, { op, message }: ProgramRpc): void {
   if (message.type !== 'txn-request') return;
   const { request } = message;
   if (request.type !== 'prewrite' && request.type !== 'acquire-pessimistic-lock') return;
@@ -134,6 +134,7 @@ function eventsOnSend(world: World, { op, message }: ProgramRpc): ClientEvent[] 
   }
 }
 
+/** The status that Loom's own client reports in `client/lock-settled` for each answer to CheckTxnStatus. */
 const SETTLED = {
   Uncommitted: 'alive',
   LockNotExistDoNothing: 'alive',

@@ -159,7 +159,7 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
       return;
     case 'raft/became-pre-candidate':
     case 'raft/became-candidate':
-      return campaign(world, at, replica, event);
+      return startCampaign(world, at, replica, event);
     case 'raft/became-leader':
       changeRole(world, replica, 'leader', at);
       replica.leaderId = replica.peer;
@@ -247,10 +247,11 @@ function changeRole(world: World, replica: Writable<Replica>, role: Role, at: Mi
   updateDeadline(world, replica);
 }
 
+/** Whether taking on `role` means that the replica won this campaign. A pre-vote is won by becoming a candidate. */
 const wonBy = (before: Campaign, role: Role): boolean =>
   role === 'leader' || (before.kind === 'pre-vote' && role === 'candidate');
 
-function campaign(
+function startCampaign(
   world: World,
   at: Micros,
   replica: Writable<Replica>,

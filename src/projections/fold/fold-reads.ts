@@ -25,7 +25,7 @@ export const isFollowed = ({ op, request }: Operation): boolean =>
 const readsAny = (keys: readonly Bytes[], call: ReadCall): boolean =>
   call.keys.some((key) => keys.includes(key));
 
-/** Appends a call. For each store and set of keys, only the first and last calls are kept, so retries do not grow the list. */
+/** Appends a call. Only the first and last call per store and set of keys are kept, so retries don't grow the list. */
 export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[] {
   const [, repeated] = reads.filter(
     ({ store, keys }) => store === next.store && keys.every((key) => next.keys.includes(key)),
@@ -35,7 +35,7 @@ export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[]
 
 type ServedBy = Partial<Pick<Operation, 'served' | 'used' | 'fallback'>>;
 
-/** Finds which stores served a successful read. A read retries until it has every key, so each key's last call counts. */
+/** Finds the stores that served a read. A read retries until it has every key, so a key's last call counts. */
 export function creditFor(world: World, operation: Operation): ServedBy {
   const { reads = [] } = operation;
   const lastCalls = new Map(reads.flatMap((call) => call.keys.map((key) => [key, call])));
@@ -68,7 +68,7 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): ReadFal
   const asked = read.store === null ? (calls[0] ?? used).store : storeNode(read.store);
   if (asked === store && (path === read.type || read.type === 'replica')) return null;
   const askedCall = calls.find((each) => each.store === asked);
-  const because = (why: ReadFallback['why']): ReadFallback => ({
+  const fallback = (why: ReadFallback['why']): ReadFallback => ({
     store,
     region,
     asked,
@@ -76,13 +76,13 @@ function fallbackOf(world: World, operation: Operation, used: ReadCall): ReadFal
     ...(path === read.type && { isSamePath: true }),
   });
   // If the requested store did serve a stale read, it is a leader that used its lease because its safe-ts was too old.
-  if (askedCall === used) return used.isStale ? because('not-ready') : null;
-  if (askedCall?.error?.type === 'DataIsNotReady') return because('not-ready');
-  if (askedCall?.hasMetLock) return because('locked');
+  if (askedCall === used) return used.isStale ? fallback('not-ready') : null;
+  if (askedCall?.error?.type === 'DataIsNotReady') return fallback('not-ready');
+  if (askedCall?.hasMetLock) return fallback('locked');
   const state = askedCall?.state ?? (world.replicas[asked]?.[region] ? null : 'absent');
-  if (state === 'starting' || state === 'empty') return because(state);
-  if (state === 'absent') return because('no-replica');
+  if (state === 'starting' || state === 'empty') return fallback(state);
+  if (state === 'absent') return fallback('no-replica');
   const known = world.clients[operation.client]?.cache[region]?.region.peers;
   const isUnknown = !askedCall && known?.every(({ storeId }) => storeNode(storeId) !== asked);
-  return because(isUnknown ? 'uncached' : 'unavailable');
+  return fallback(isUnknown ? 'uncached' : 'unavailable');
 }

@@ -69,7 +69,7 @@ export function foldForced(world: World, store: NodeId, region: RegionId): void 
   if (replica !== undefined) replica.forcedTerm = replica.term;
 }
 
-/** Saves an outdated replica's unapplied entries for later salvage. Must be called before the replica and its log are removed. */
+/** Saves an outdated replica's unapplied entries for later salvage. Call this before the replica is removed. */
 export function foldOutdated(world: World, store: NodeId, region: RegionId): void {
   const replica = world.replicas[store]?.[region];
   if (replica === undefined || !isRecovering(world.recovery)) return;
@@ -92,8 +92,8 @@ export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent
     if (known !== undefined) own(world, world, 'regions')[region.id] = { ...known, region };
     return;
   }
-  // Stop tracking stores that are catching up on this Region. New entries will reuse the missed indexes, so applying them
-  // would be mistaken for catching up.
+  // Stop tracking stores that are catching up on this Region. New entries will reuse the missed indexes, so applying
+  // them would be mistaken for catching up.
   world.returning = world.returning.filter(({ lacks }) =>
     lacks.every((lack) => lack.region !== region.id),
   );
@@ -130,16 +130,18 @@ function revertToSurvivor(
   const known = world.regions[region.id];
   const survivor = survivorIn(event);
   // A merge source's entries are never lost, whatever their version, because the survivor's CommitMerge carries them.
-  const isCarried = ({ region: of }: AppliedEntry): boolean =>
+  const isCarried = ({ region: origin }: AppliedEntry): boolean =>
     event.type === 'raftstore/leader-forced' &&
-    of.id !== region.id &&
-    sources.some((each) => regionsOverlap(each, of) && of.epoch.version <= each.epoch.version);
+    origin.id !== region.id &&
+    sources.some(
+      (each) => regionsOverlap(each, origin) && origin.epoch.version <= each.epoch.version,
+    );
   const isLost = (entry: AppliedEntry) => lacksWithin(region, survivor, entry) && !isCarried(entry);
   const lost = world.recovery.applied.filter(isLost);
   const isComplete = !Object.values(world.recovery.dropped).some((entry) =>
     lacksWithin(region, survivor, entry),
   );
-  // Match by ID as well as by range. After a lost merge and split, the Region with this ID may not overlap the survivor.
+  // Match by ID as well as by range. After a lost merge and split, the Region with this ID may not overlap `region`.
   const parts = Object.values(world.regions).filter(
     (part) => part === known || regionsOverlap(part.region, region),
   );
@@ -157,7 +159,7 @@ function revertToSurvivor(
   for (const part of parts) {
     delete regions[part.region.id];
     if (covers(region, part.region) || part.region.id === region.id) continue;
-    const rest = without(part.region, region);
+    const rest = withoutRange(part.region, region);
     const stays = ([key]: readonly [Bytes, Bytes]) => regionHolds(rest, boundOf('raw', key));
     regions[rest.id] = { ...part, region: rest, data: part.data.filter(stays) };
     unplaced = unplaced.filter((pair) => !stays(pair));
@@ -200,8 +202,8 @@ function survivorIn(event: LossEvent): SurvivingLog {
     : null;
 }
 
-/** Returns `region` minus the range of `taken`. The remainder exists until its own surviving replica becomes a force leader. */
-const without = (region: Region, taken: Region): Region =>
+/** Returns `region` minus the range of `taken`. The rest exists until its own survivor becomes a force leader. */
+const withoutRange = (region: Region, taken: Region): Region =>
   region.startKey < taken.startKey
     ? { ...region, endKey: taken.startKey }
     : { ...region, startKey: taken.endKey };

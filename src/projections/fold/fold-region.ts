@@ -143,13 +143,13 @@ export function foldReplica(
       return;
     case 'raftstore/snapshot-installed':
       replica.members = membersOf(event.to);
-      return install(world, replica, event);
+      return installSnapshot(world, replica, event);
     default:
       return;
   }
 }
 
-function install(
+function installSnapshot(
   world: World,
   replica: Writable<Replica>,
   { index, term, to }: Extract<RaftstoreEvent, { type: 'raftstore/snapshot-installed' }>,

@@ -21,7 +21,7 @@ export function foldMarked(world: World, op: number, request: ClientRequest, mar
     samples.converted = withKeys(samples.converted, [request.key]);
 }
 
-/** Marks sample keys as converted once their raw copies are deleted, so a conversion cut short by a reload can resume. */
+/** Marks sample keys as converted once their raw copies are deleted, so a conversion can resume after a reload. */
 export function foldConverted(world: World, client: NodeId): void {
   const request = world.clients[client]?.ended.at(-1)?.request;
   if (request?.type !== 'batch-delete') return;
@@ -31,7 +31,7 @@ export function foldConverted(world: World, client: NodeId): void {
   samples.converted = withKeys(samples.converted, keys);
 }
 
-/** Unmarks a converted key after a raw write, so that the cluster picture shows both its raw and transactional copies. */
+/** Unmarks a converted key after a raw write, so that the cluster picture shows its raw and transactional copies. */
 export function foldRawDuplicates(world: World, request: ClientRequest): void {
   const { converted } = world.samples;
   if (converted.length === 0) return;

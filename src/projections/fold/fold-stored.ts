@@ -33,7 +33,7 @@ export function foldApplied(
   if (refused === true || described === null) return;
   // Fall back to the Region's applied entries, because a replica that is catching up may get more entries than its log
   // window holds.
-  const content = (
+  const entry =
     entryAt(log, index) ??
     world.recovery.applied.findLast(
       (each) =>
@@ -41,8 +41,8 @@ export function foldApplied(
         each.term === term &&
         each.region.id === region &&
         world.regions[region]?.whole,
-    )
-  )?.content;
+    );
+  const content = entry?.content;
   if (content === undefined || content.type === 'delete-range') {
     const range = content === undefined ? described : boundsOf(content.space, content);
     for (const { key } of rawRowsIn(ownStored(world, store).raw, range))
@@ -129,7 +129,7 @@ export function foldRestarted(
   for (let i = changes.length - 1; i >= 0; i--) {
     const change = changes[i]!;
     if (change.peer === peer && change.index <= applied) return;
-    // Also revert newer Regions' changes to these keys, because a disk that fakes its syncs can lose a split or a merge.
+    // Also revert newer Regions' changes to these keys, because a disk that fakes syncs can lose a split or a merge.
     const isLater =
       change.region.epoch.version > region.epoch.version &&
       regionHolds(region, boundOfRow(change.before));
@@ -139,7 +139,7 @@ export function foldRestarted(
   }
 }
 
-/** Adds a Region that unsafe recovery created on this store. The journal does not say which transactional rows were salvaged. */
+/** Adds a Region that unsafe recovery created here. The journal does not say which transactional rows it salvaged. */
 export function foldRecovered(
   world: World,
   store: NodeId,

@@ -1,4 +1,4 @@
-// Records what the timeline shows: terms with their leaders, campaigns, writes, faults and splits. Each item is a `mark`.
+// Records what the timeline shows: terms and their leaders, campaigns, writes, faults and splits. Each is a `mark`.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -24,7 +24,7 @@ import { statusInCluster } from '../topics/cluster/store-status.ts';
 type SplitEvent = EventOfType<'raftstore/region-split'>;
 type Marks = Exclude<keyof Timeline, 'terms' | 'stores'>;
 
-const ownMarks = <Name extends Marks>(world: World, name: Name): Writable<Timeline[Name]> =>
+export const ownMarks = <Name extends Marks>(world: World, name: Name): Writable<Timeline[Name]> =>
   own(world, own(world, world, 'timeline'), name);
 
 /** Applies `change` to a term's span, creating the span if no replica has reached that term before. */

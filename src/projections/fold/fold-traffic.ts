@@ -48,7 +48,7 @@ function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Writab
   return own(world, replicas, region);
 }
 
-/** Finalizes the statistics of every second that has ended by `at`. Must be called before applying an event at that time. */
+/** Finalizes the statistics of every second that has ended by `at`. Call this before applying an event at `at`. */
 export function finishSeconds(world: Writable<World>, at: Micros): void {
   // If the cluster was restored from saved disks, its history does not start at time 0.
   if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));
@@ -107,6 +107,7 @@ export function foldDemand(world: World, at: Micros): void {
   traffic.lastLoad = trafficLoad(world) ?? traffic.lastLoad;
 }
 
+/** Sets the length of a store's queue, after adding the time spent at the previous length to this second's total. */
 export function foldQueue(world: World, at: Micros, store: NodeId, length: number): void {
   const queues = own(world, own(world, world, 'traffic'), 'queues');
   const before = queues[store];

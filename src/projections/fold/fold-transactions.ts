@@ -52,7 +52,7 @@ export function foldTransactions(world: World, at: Micros, node: NodeId, event: 
     return foldAnswered(world, at, node, event.request);
   }
   if (!('startTs' in event)) return;
-  if (event.type === 'client/txn-begun') return begin(world, at, node, event);
+  if (event.type === 'client/txn-begun') return beginTxn(world, at, node, event);
   if (event.type === 'client/lock-met' || event.type === 'client/lock-settled')
     noteLock(world, at, node, event);
   const txn = ownTxn(world, event.startTs);
@@ -65,7 +65,7 @@ const isStatement = (request: ClientRequest): boolean =>
     ? request.at === null && request.read?.type !== 'stale'
     : !isRaw(request) && !['gc', 'begin', 'move'].includes(request.type);
 
-/** Links a transaction to its next statement. A client runs statements in order, so the oldest open one is the current one. */
+/** Links a transaction to its next statement. A client runs statements in order, so that is the oldest open one. */
 function startNextStatement(world: World, client: NodeId, request: ClientRequest): void {
   if (request.type !== 'begin' && !isStatement(request)) return;
   const index = world.transactions.list.findLastIndex((each) => each.client === client);
@@ -82,7 +82,7 @@ function startNextStatement(world: World, client: NodeId, request: ClientRequest
 
 type LockEvent = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
-/** Records that a client ran into a lock. The holder keeps this, since the client may be reading outside a transaction. */
+/** Records that a client ran into a lock. It is kept on the holder, as the client may be outside a transaction. */
 function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): void {
   const holder = ownTxn(world, event.lockTs);
   if (holder === undefined) return;
@@ -96,7 +96,7 @@ function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): v
     holder.met = holder.met.with(index, { ...before, status, at });
 }
 
-function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
+function beginTxn(world: World, at: Micros, client: NodeId, event: Begun): void {
   const { op, name, startTs, mode } = event;
   const request = world.clients[client]?.open.find((each) => each.op === op)?.request;
   const list = ownList(world);
@@ -150,10 +150,10 @@ function advanceTxn(txn: Writable<TrackedTxn>, at: Micros, event: ClientEvent): 
     }
     case 'client/txn-locking':
       txn.primary = event.primary;
-      noteAsked(txn, at, event.keys);
+      noteLockRequest(txn, at, event.keys);
       return;
     case 'client/txn-prewriting':
-      noteAsked(txn, at, event.keys);
+      noteLockRequest(txn, at, event.keys);
       Object.assign(txn, { phase: 'prewriting', primary: event.primary, path: event.path });
       return;
     case 'client/read-ts-chosen':
@@ -195,7 +195,7 @@ function advanceTxn(txn: Writable<TrackedTxn>, at: Micros, event: ClientEvent): 
   }
 }
 
-function noteAsked(txn: Writable<TrackedTxn>, at: Micros, keys: readonly Bytes[]): void {
+function noteLockRequest(txn: Writable<TrackedTxn>, at: Micros, keys: readonly Bytes[]): void {
   txn.asked = [...txn.asked, { at, keys }].slice(-STEPS_KEPT);
 }
 
@@ -283,17 +283,14 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
       const before = keyOf(txn, key);
       if (before?.end === 'committed' || before?.end === 'rolled-back') return;
       const end = event.writeType === 'Rollback' ? 'rolled-back' : 'committed';
-      const lockedAt = before?.lockedAt ?? null;
-      const expiresAt = before?.expiresAt ?? null;
-      const kept = before?.minCommitTs !== undefined && { minCommitTs: before.minCommitTs };
-      put(world, txn, {
+      putKey(world, txn, {
         key,
         region,
-        lockedAt,
-        expiresAt,
+        lockedAt: before?.lockedAt ?? null,
+        expiresAt: before?.expiresAt ?? null,
         endedAt: before?.endedAt ?? at,
         end,
-        ...kept,
+        ...(before?.minCommitTs !== undefined && { minCommitTs: before.minCommitTs }),
         ...(before?.isPrewritten && { isPrewritten: true }),
         ...(before?.earlier && { earlier: before.earlier }),
       });
@@ -322,11 +319,13 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
     }
     case 'txn/deadlock-found': {
       const txn = ownTxn(world, event.startTs);
-      const cycle = event.waitChain.map(({ txn: startTs, waitForTxn: lockTs, key }) => {
-        return { startTs, lockTs, key };
-      });
-      const { key, lockTs } = event;
-      if (txn !== undefined) txn.deadlock = { at, key, lockTs: Number(lockTs), circle: cycle };
+      if (txn === undefined) return;
+      const cycle = event.waitChain.map((wait) => ({
+        startTs: wait.txn,
+        lockTs: wait.waitForTxn,
+        key: wait.key,
+      }));
+      txn.deadlock = { at, key: event.key, lockTs: Number(event.lockTs), circle: cycle };
       return;
     }
     case 'txn/prewrite-rejected': {
@@ -370,22 +369,17 @@ function lockKey(
   };
   if (before !== undefined && before.lockedAt !== null && before.endedAt === null) {
     // The client is renewing the lock, or turning a pessimistic lock into a prewrite.
-    put(world, txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });
-  } else {
-    const held = before === undefined ? [] : locksIn(before).slice(-STEPS_KEPT);
-    // If the key is locked again, keep the outcome of the earlier lock, because its write record is still on the key.
-    const end = held.length > 0 && before?.end !== 'unlocked' ? (before?.end ?? null) : null;
-    const earlier = held.length > 0 && { earlier: held };
-    put(world, txn, {
-      key,
-      region,
-      lockedAt: at,
-      expiresAt,
-      endedAt: null,
-      end,
+    putKey(world, txn, {
+      ...before,
       ...kind,
-      ...earlier,
+      expiresAt: Math.max(before.expiresAt ?? 0, expiresAt),
     });
+  } else {
+    const earlier = before === undefined ? [] : locksIn(before).slice(-STEPS_KEPT);
+    // If the key is locked again, keep the outcome of the earlier lock, because its write record is still on the key.
+    const end = earlier.length > 0 && before?.end !== 'unlocked' ? (before?.end ?? null) : null;
+    const lock = { key, region, lockedAt: at, expiresAt, endedAt: null, end, ...kind };
+    putKey(world, txn, earlier.length > 0 ? { ...lock, earlier } : lock);
     if (txn.waits?.key === key) endWait(txn, at);
   }
   // An async commit counts as committed once its last key is prewritten, unless a key has been rolled back by then.
@@ -419,22 +413,22 @@ export function foldUnlocked(
   { key, startTs }: { key: Bytes; startTs: number | 'max' },
   { store, region }: { store: NodeId; region?: RegionId | undefined },
 ): void {
-  const held = txnOf(world, startTs);
-  const row = held && keyOf(held, key);
+  const holder = txnOf(world, startTs);
+  const row = holder && keyOf(holder, key);
   if (row?.endedAt !== null) return;
   // Ignore a lagging replica that is removing an earlier lock, if the key has since been locked again.
   if (row.earlier && region !== undefined && !appliesFirst(world, store, region)) return;
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
   if (before !== undefined)
-    put(world, txn, { ...before, endedAt: at, end: before.end ?? 'unlocked' });
+    putKey(world, txn, { ...before, endedAt: at, end: before.end ?? 'unlocked' });
 }
 
 /** Notes that garbage collection removed this transaction's write record on the key. */
 export function foldCollected(world: World, at: Micros, key: Bytes, startTs: number | 'max'): void {
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
-  if (before?.end === 'committed') put(world, txn, { collectedAt: at, ...before });
+  if (before?.end === 'committed') putKey(world, txn, { collectedAt: at, ...before });
 }
 
 /** Records a client's prewrite or commit request, which replaces any earlier one of its kind for the same keys. */
@@ -477,8 +471,8 @@ const keyOf = ({ keys }: Pick<TrackedTxn, 'keys'>, key: Bytes): TxnKey | undefin
   rowByKey(keys, key);
 
 /**
- * Checks whether to track a key. An external program's transaction can have any number of keys, so beyond the limit only
- * its primary and buffered keys are added.
+ * Checks whether to track a key. An external program's transaction can have any number of keys, so beyond the limit
+ * only its primary and buffered keys are added.
  */
 function isTracked(txn: TrackedTxn, key: Bytes): boolean {
   const { keys, primary, buffer } = txn;
@@ -486,7 +480,7 @@ function isTracked(txn: TrackedTxn, key: Bytes): boolean {
   return buffer[countWhile(buffer, ([each]) => each < key)]?.[0] === key;
 }
 
-function put(world: World, txn: Writable<TrackedTxn> | undefined, row: TxnKey): void {
+function putKey(world: World, txn: Writable<TrackedTxn> | undefined, row: TxnKey): void {
   if (txn !== undefined && isTracked(txn, row.key)) setRow(own(world, txn, 'keys'), row);
 }
 

@@ -1,5 +1,5 @@
-// Adds a run's key moments to the activity list: a tied election, a rejected vote or prewrite, a discarded write, a store
-// that has caught up, and locks that are taken or resolved.
+// Adds a run's key moments to the activity list: a tied election, a rejected vote or prewrite, a discarded write, a
+// store that has caught up, and locks that are taken or resolved.
 
 import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
@@ -69,7 +69,7 @@ const stillLacking = (
       world.regions[region]?.region.peers.some(({ storeId }) => storeNode(storeId) === store),
   );
 
-/** Records what each store must catch up on after a restart or a healed link. Must be called before the command is applied. */
+/** Records what each store must catch up on after a restart or a healed link. Call before applying the command. */
 export function noteRepair(world: Writable<World>, since: Micros, command: Command): void {
   const fault = faultOf(command);
   if (fault === null || !bringsBack(fault)) return;
@@ -128,7 +128,7 @@ export function noteCaughtUp(world: Writable<World>, at: Micros, store: NodeId):
 const isUserOp = ({ deeds }: World, op: number): boolean =>
   deeds.list.some((issued) => issued.op === op);
 
-/** Lists a transaction's prewrite locks once they are in the `World`. Pessimistic locks are reported by their requests. */
+/** Lists a transaction's prewrite locks once they are in the `World`. A pessimistic lock is listed by its request. */
 export function noteLocked(world: World, at: Micros, startTs: number): void {
   const txn = txnOf(world, startTs);
   if (txn?.phase !== 'prewriting' || txn.pessimistic || txn.keys.length < txn.buffer.length) return;

@@ -4,7 +4,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { isUnseen, type Mark } from '../../sim/mark.ts';
-import type { LoomEvent } from '../../sim/record.ts';
+import type { EventOfType, LoomEvent } from '../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
@@ -20,7 +20,6 @@ import { rowByKey } from './keyed-rows.ts';
 import { faultOf } from '../../sim/commands/all.ts';
 import { affectsService, soleTargetOf } from '../../sim/commands/fault.ts';
 
-type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
 
 /** Old entries are dropped in batches of this size, because each removal shifts the rest of the array. */
@@ -28,8 +27,10 @@ const TRIM_BATCH = 100;
 /** The maximum number of old entries that are kept for open transactions. */
 const MAX_SPARED = 400;
 
+const ownLog = (world: World) => own(world, own(world, world, 'transactions'), 'log');
+
 export function log(world: World, node: NodeId, event: LoggedEvent): void {
-  const entries = own(world, own(world, world, 'transactions'), 'log');
+  const entries = ownLog(world);
   entries.push({ n: world.records - 1, at: world.at, node, event });
   if (entries.length > LOGGED_KEPT + TRIM_BATCH) trim(world, entries);
 }
@@ -71,20 +72,16 @@ function logOnce(world: World, node: NodeId, event: LoggedEvent): void {
 const isTransactional = (request: ClientRequest): boolean =>
   !isRaw(request) && !isStaleRead(request) && request.type !== 'gc';
 
-const logOperation: Logger<EventOf<'client/op-started' | 'client/op-ended'>> = (
-  world,
-  node,
-  event,
-) => {
+function logOperation(world: World, node: NodeId, event: EventOfType<`client/op-${string}`>): void {
   if (isTransactional(event.request)) log(world, node, event);
-};
+}
 
 const logDeath: Logger<{ readonly node: NodeId }> = (world, _by, { node }) => {
   if (node in world.clients && world.transactions.log.length > 0)
     log(world, node, { type: 'client-died' });
 };
 
-const logResolved: Logger<Pick<EventOf<'txn/locks-resolved'>, 'keys' | 'startTs'>> = (
+const logResolved: Logger<Pick<EventOfType<'txn/locks-resolved'>, 'keys' | 'startTs'>> = (
   world,
   node,
   { keys, startTs },
@@ -99,11 +96,11 @@ function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: Re
 const rowsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
   rowByKey(world.transactions.versions[node] ?? [], key);
 
-/** Returns the value that a lock or write record stores. A long value has its own row, which may be reported after the lock. */
+/** Returns the value that a lock or write record stores. A long value has its own row, which may be reported later. */
 function valueIn(
   world: World,
   node: NodeId,
-  event: EventOf<'mvcc/lock-written' | 'mvcc/write-written'>,
+  event: EventOfType<'mvcc/lock-written' | 'mvcc/write-written'>,
 ): { readonly value?: Bytes | null } {
   const { key, startTs, shortValue } = event;
   const type = 'lockType' in event ? event.lockType : event.writeType;
@@ -115,7 +112,7 @@ function valueIn(
   return { value: value ?? '' };
 }
 
-export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOf<Type>> } = {
+export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOfType<Type>> } = {
   'client/op-started': logOperation,
   'client/op-ended': logOperation,
   'client/txn-begun': log,
@@ -203,21 +200,14 @@ export function logAnswer(
   if (entries.at(-1)?.at !== world.at || !result.ok || result.response.type === 'refused') return;
   const index = entries.findLastIndex(({ event }) => event.type !== 'txn/lock-wait-ended');
   const last = entries[index];
-  if (
-    last?.event.type === 'resolved' &&
-    last.node === store &&
-    last.at === world.at &&
-    last.event.by === null
-  )
-    own(world, own(world, world, 'transactions'), 'log').splice(index, 1, {
-      ...last,
-      event: { ...last.event, by: client },
-    });
+  if (last?.event.type !== 'resolved' || last.event.by !== null) return;
+  if (last.node === store && last.at === world.at)
+    ownLog(world)[index] = { ...last, event: { ...last.event, by: client } };
 }
 
 export function logCommand(
   world: World,
-  { command, op }: EventOf<'command/given'>,
+  { command, op }: EventOfType<'command/given'>,
   mark?: Mark,
 ): void {
   const isHidden = isUnseen({ mark });

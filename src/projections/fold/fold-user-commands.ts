@@ -48,6 +48,7 @@ export function foldProposed(
   amend(world, issued, { entry, earlier });
 }
 
+/** Tracks whether the call of a user's request is waiting in a store's queue. */
 export function foldQueued(world: Writable<World>, event: CpuEvent): void {
   if (event.type === 'cpu/copied') return;
   const { type, client, request } = event;
@@ -58,6 +59,7 @@ export function foldQueued(world: Writable<World>, event: CpuEvent): void {
   if (issued) amend(world, issued, { queuedCall: type === 'cpu/queued' ? request : null });
 }
 
+/** Records which voters have the operation's log entry on disk. */
 export function foldSaved(world: Writable<World>, op: number): void {
   const issued = world.deeds.list.find((each) => each.op === op);
   if (issued?.entry === undefined) return;

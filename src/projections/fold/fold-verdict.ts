@@ -29,7 +29,10 @@ const comparedParts = (world: World, diagnosis: Bottleneck): unknown[] => [
   slowParts(world, diagnosis.waits) !== null,
 ];
 
-/** Keeps a diagnosis naming the same stores for as long as it holds, because equally busy stores take turns being the busiest. */
+/**
+ * Keeps a diagnosis naming the same stores for as long as it holds, because equally busy stores take turns being the
+ * busiest.
+ */
 function stabilized(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): Bottleneck {
   // The last Region in key order stays the bottleneck wherever PD moves it.
   if (limit.type === 'last-region' && fresh.limit.type === 'moving')
@@ -63,11 +66,8 @@ export function foldVerdict(world: Writable<World>): void {
       return void (world.verdict = { ...current, doubts, outageAt });
   }
   const last = old?.last ?? null;
-  const before = current
-    ? current.before
-    : last?.wanted === world.traffic.demand.rate
-      ? last
-      : null;
+  const lastAtSameRate = last?.wanted === world.traffic.demand.rate ? last : null;
+  const before = current ? current.before : lastAtSameRate;
   world.verdict = {
     held: fresh,
     doubts: 0,

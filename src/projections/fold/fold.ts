@@ -132,13 +132,10 @@ function foldSent(
   followMessage(world, event);
 }
 
+type NodeLoss = EventOfType<'node/killed' | 'node/destroyed' | 'node/panicked'>;
+
 /** Handles the events in which a node dies and loses its in-memory state. */
-const onNodeLost: Fold<EventOfType<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
-  world,
-  at,
-  _node,
-  event,
-) => {
+const onNodeLost: Fold<NodeLoss> = (world, at, _node, event) => {
   const { type, node } = event;
   foldNode(world, at, node, event);
   foldDestroyLost(world, at, node);
@@ -456,7 +453,7 @@ const FOLDS: {
   'pd/region-answered': (world, at, _node, { to }) => foldLookup(world, at, to),
 };
 
-/** `FOLDS` as a map, with `LOGGERS` added. The compiler cannot tell that each handler accepts its event, hence the cast. */
+/** `FOLDS` as a map, plus `LOGGERS`. The compiler cannot tell that each handler accepts its event, hence the cast. */
 const BY_TYPE = new Map(Object.entries(FOLDS)) as Map<string, Fold<LoomEvent>>;
 
 for (const [type, log] of Object.entries(LOGGERS) as [string, Logger<LoomEvent>][]) {

@@ -1,5 +1,4 @@
-// Event types that do not change the `World` (the UI's model of the cluster). The event list and the “Why?” explanations
-// read them straight from the journal.
+// Event types that do not change the `World`. The event list and the “Why?” explanations read them from the journal.
 
 export type IgnoredEvent =
   | 'client/store-avoided'

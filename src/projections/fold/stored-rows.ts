@@ -18,6 +18,7 @@ import {
 import type { World } from '../state/world.ts';
 import { removeRow, rowByKey, setRow } from './keyed-rows.ts';
 
+/** A store's raw rows are kept in sorted pages of at most this many rows. */
 const PAGE_MAX = 64;
 
 /** A store's change history is trimmed by age (`CHANGES_TTL`), but its length stays within these limits. */
@@ -48,6 +49,7 @@ export const noVersions = (key: Bytes): KeyVersions => ({
 
 export const noValue = (key: Bytes): RawRow => ({ key, value: null, changedAt: 0 });
 
+/** Marks a key range in which Loom does not know all of the store's rows. */
 export function addGap(world: World, store: NodeId, gap: Bounds): void {
   const stored = ownStored(world, store);
   if (!stored.gaps.some((each) => covers(each, gap))) stored.gaps = [...stored.gaps, gap];
@@ -86,7 +88,7 @@ function storeRaw(world: World, store: NodeId, row: RawRow): StoredRow {
   return count === 0 ? noValue(key) : old[index]!;
 }
 
-/** Saves a row's previous value, so that it can be restored if the replica restarts with an applied index below `index`. */
+/** Saves a row's previous value, to be restored if the replica restarts with an applied index below `index`. */
 export function noteChange(
   world: World,
   replica: Replica | undefined,

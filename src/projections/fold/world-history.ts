@@ -1,5 +1,5 @@
-// Rebuilds the `World` (the UI's model of the cluster) as it was after any retained journal record, by replaying
-// records from the nearest earlier keyframe. A keyframe is a cheap copy of the world, saved periodically.
+// Rebuilds the `World` as it was after any retained journal record, by replaying records from the nearest earlier
+// keyframe. A keyframe is a cheap copy of the world, saved periodically.
 
 import { countWhile } from '../../base/sorted.ts';
 import { assert, must } from '../../base/assert.ts';

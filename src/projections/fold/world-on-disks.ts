@@ -1,5 +1,5 @@
-// Builds the initial `World` for a cluster restored from saved disks. The journal records only changes, so without this,
-// the data already on those disks would be missing from every view.
+// Builds the initial `World` for a cluster restored from saved disks. The journal records only changes, so without
+// this, the data already on those disks would be missing from every view.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -32,8 +32,8 @@ export function worldOnDisks(disks: readonly (readonly [NodeId, DiskImage])[] = 
     }
     const events = eventsOfDisk(shownPart(disk));
     for (const event of events) {
-      const home = regions.find(({ region }) => regionHolds(region, encodeKey(event.key)))?.region;
-      if (home !== undefined) foldVersions(world, 0, node, { ...event, region: home.id });
+      const owner = regions.find(({ region }) => regionHolds(region, encodeKey(event.key)))?.region;
+      if (owner !== undefined) foldVersions(world, 0, node, { ...event, region: owner.id });
     }
     if (new Set(events.map(({ key }) => key)).size >= KEYS_KEPT) addGap(world, node, TXN_KEYS);
   }
@@ -48,7 +48,7 @@ function rowsBetween(rows: Rows, from: Bytes, to: Bytes): Rows {
   return rows.slice(below(from), to === '' ? rows.length : below(to));
 }
 
-/** Trims a disk image to the number of transactional keys that a `World` keeps. Locked keys come first, then the highest keys. */
+/** Trims a disk image to as many transactional keys as a `World` keeps: locked keys first, then the highest keys. */
 function shownPart(disk: DiskImage): DiskImage {
   const locks = bytesOn(disk, 'cf_lock').slice(-KEYS_KEPT);
   const writes = bytesOn(disk, 'cf_write');

@@ -84,7 +84,7 @@ import { decisionBehind } from './causes/rule-decisions.ts';
 
 export function whyMessage(query: Query, id: RecordId): Explanation {
   const sent = withId(query, 'network/sent', query.world.at, id);
-  if (sent === null) return unknown(query, t('Message {id}', { id: idText(id) }));
+  if (sent === null) return explainUnknown(query, t('Message {id}', { id: idText(id) }));
   const since = { from: sent.at, to: query.world.at };
   const [lost] = during(query, 'network/lost', since, (each) => sameId(each.event.sent, id));
   return whyRecord(query, lost ?? sent);
@@ -92,10 +92,10 @@ export function whyMessage(query: Query, id: RecordId): Explanation {
 
 export function whyEvent(query: Query, n: number): Explanation {
   const record = query.records.numbered(n);
-  return record === null ? unknown(query, t('Event {n}', { n })) : whyRecord(query, record);
+  return record === null ? explainUnknown(query, t('Event {n}', { n })) : whyRecord(query, record);
 }
 
-function unknown(query: Query, name: string): Explanation {
+function explainUnknown(query: Query, name: string): Explanation {
   const sentence = t('{name} is unknown. It never existed, or it is too old to be kept.', { name });
   return explainTopic(query, {
     question: t('Why did this happen?'),
@@ -111,8 +111,8 @@ function whyRecord(query: Query, record: JournalRecord): Explanation {
     const read = operationOfCall(query, event.client, event.request, record);
     if (read !== null) return whyOperation(query, read);
   }
-  const own = causesOf(query, record);
-  const causes = own.length > 0 ? own : triggerCauses(query, record);
+  const specific = causesOf(query, record);
+  const causes = specific.length > 0 ? specific : triggerCauses(query, record);
   const ruleAnswer = event.type === 'node/rule-asked' ? null : decisionBehind(query, record);
   // If a rule decided this event or this reply's content, cite the rule instead of the triggering message.
   const isDecided = ruleAnswer !== null && ruleAnswer.sentence !== '';
@@ -134,10 +134,10 @@ function rootOf(query: Query, record: JournalRecord, causes: readonly Cause[]): 
   const { id, event, cause: trigger } = record;
   if (event.type === 'node/rule-asked') return writtenAnswer({ ...record, event });
   if (event.type === 'network/sent' && causes.length > 0)
-    return { ...sending(query, { ...record, event }), because: () => [] };
+    return { ...sendCause(query, { ...record, event }), because: () => [] };
   // Leave the sentence empty, because the question already names the event.
   if (causes.length > 0) return answer(record, '');
-  // No cause was found. Say that the node acted on its own schedule only if the trigger was a local event, not a message.
+  // No cause was found. Say that the node acted on its own schedule only if the trigger was local, not a message.
   const isSelfTriggered =
     id.node !== WORLD &&
     trigger?.node === id.node &&
@@ -211,7 +211,7 @@ type CauseFinder<Type extends LoomEvent['type']> = (
   query: Query,
   record: RecordOf<Type>,
 ) => Cause[];
-type OfRegion = JournalRecord & { readonly event: { readonly region: number } };
+type RegionRecord = JournalRecord & { readonly event: { readonly region: number } };
 
 export function causesOf(query: Query, record: JournalRecord): Cause[] {
   const { event, at } = record;
@@ -222,33 +222,40 @@ export function causesOf(query: Query, record: JournalRecord): Cause[] {
   return startTs === null ? triggerCauses(query, record) : whyLocked(query, startTs, instantAt(at));
 }
 
-const ordered = (query: Query, record: OfRegion): Cause[] =>
+const orderCauses = (query: Query, record: RegionRecord): Cause[] =>
   whyOrdered(query, record.event.region, record);
 
-function committed(query: Query, { at, event }: OfRegion & { event: EntryRef }): Cause[] {
+function commitCauses(query: Query, { at, event }: RegionRecord & { event: EntryRef }): Cause[] {
   const entry = { region: event.region, index: event.index };
   return [...commitOf(query, entry, at), ...sourceOf(query, entry, at)];
 }
 
 /** Explains why the replica on `store` lacked entries. `store` defaults to the node that wrote the record. */
-function behind(query: Query, { id, at, event: { region } }: OfRegion, store = id.node): Cause[] {
+function lagCauses(
+  query: Query,
+  { id, at, event: { region } }: RegionRecord,
+  store = id.node,
+): Cause[] {
   return whyBehind(query, { store, region }, lastElection(query, region, at)?.id.node ?? null, at);
 }
 
-const diverged = (query: Query, record: OfRegion): Cause[] => [
+const divergenceCauses = (query: Query, record: RegionRecord): Cause[] => [
   ...whyLeader(query, record.event.region, record.at),
-  ...behind(query, record),
+  ...lagCauses(query, record),
 ];
 
-function snapshotFor(query: Query, record: OfRegion & { event: { to: number } }): Cause[] {
+function snapshotCauses(query: Query, record: RegionRecord & { event: { to: number } }): Cause[] {
   const { id, at, event } = record;
   const known = regionAt(query, { store: id.node, region: event.region }, at);
   const store = storeOfPeer(known, event.to);
-  return store === null ? [] : behind(query, record, store);
+  return store === null ? [] : lagCauses(query, record, store);
 }
 
-const membership = (query: Query, { id, at, event: { region } }: OfRegion): Cause[] =>
+const membershipCauses = (query: Query, { id, at, event: { region } }: RegionRecord): Cause[] =>
   whyMembership(query, { store: id.node, region }, at);
+
+const pdOutageCauses = (query: Query, { at }: JournalRecord): Cause[] =>
+  pdOutages(query, instantAt(at));
 
 const SAFE_TS_RULES: Readonly<Record<string, string>> = {
   merge: 'resolved-ts/merge-takes-minimum',
@@ -275,13 +282,13 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: CauseFinder<Type> } = {
     sourceOf(query, { region, index: from }, at),
   'raftstore/proposed': (query, { at, event }) => sourceOf(query, event, at),
   'raftstore/admin-proposed': (query, { at, event }) => sourceOf(query, event, at),
-  'raft/committed': committed,
-  'raftstore/applied': committed,
-  'raft/truncated': diverged,
-  'raft/append-rejected': diverged,
+  'raft/committed': commitCauses,
+  'raftstore/applied': commitCauses,
+  'raft/truncated': divergenceCauses,
+  'raft/append-rejected': divergenceCauses,
   'raftstore/request-refused': (query, record) => [refusalCause(query, [record])],
 
-  'resolved-ts/resolved': (query, record) => [roundBlocker(query, record) ?? resolving(record)],
+  'resolved-ts/resolved': (query, record) => [roundBlocker(query, record) ?? roundCause(record)],
   'resolved-ts/stalled': (query, record) => [roundBlocker(query, record) ?? []].flat(),
   'raftstore/safe-ts-changed': (query, record) => {
     const sentence = t(
@@ -295,24 +302,24 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: CauseFinder<Type> } = {
     return [{ ...cause('routine', record, sentence, because), decision }];
   },
 
-  'raft/snapshot-sent': snapshotFor,
-  'raftstore/snapshot-generating': snapshotFor,
-  'raftstore/snapshot-generated': snapshotFor,
-  'raftstore/snapshot-sending': snapshotFor,
-  'raft/snapshot-restored': behind,
-  'raftstore/snapshot-receiving': behind,
-  'raftstore/snapshot-installing': behind,
-  'raftstore/snapshot-installed': behind,
+  'raft/snapshot-sent': snapshotCauses,
+  'raftstore/snapshot-generating': snapshotCauses,
+  'raftstore/snapshot-generated': snapshotCauses,
+  'raftstore/snapshot-sending': snapshotCauses,
+  'raft/snapshot-restored': lagCauses,
+  'raftstore/snapshot-receiving': lagCauses,
+  'raftstore/snapshot-installing': lagCauses,
+  'raftstore/snapshot-installed': lagCauses,
 
-  'raftstore/order-received': ordered,
-  'raftstore/region-changed': ordered,
+  'raftstore/order-received': orderCauses,
+  'raftstore/region-changed': orderCauses,
   'raftstore/split-asked': whySplitRequested,
-  'raftstore/region-split': ordered,
-  'raftstore/peer-created': membership,
+  'raftstore/region-split': orderCauses,
+  'raftstore/peer-created': membershipCauses,
   'raftstore/peer-destroyed': (query, record) => {
     const { region, reason } = record.event;
     if (reason === 'merged') return whyMerged(query, region, record);
-    return reason === 'outdated' ? whyRecovering(query, record) : membership(query, record);
+    return reason === 'outdated' ? whyRecovering(query, record) : membershipCauses(query, record);
   },
   'raftstore/merge-prepared': (query, record) => whyFrozen(query, record.event.region, record),
   'raftstore/merge-catching-up': (query, record) => whyMerged(query, record.event.region, record),
@@ -331,9 +338,9 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: CauseFinder<Type> } = {
 
   'pd/became-leader': (query, record) => [pdElection(query, record)],
   'pd/stepped-down': (query, record) => [pdStepDown(query, record)],
-  'pd/lease-awaited': (query, { at }) => pdOutages(query, instantAt(at)),
-  'pd/member-changed': (query, { at }) => pdOutages(query, instantAt(at)),
-  'pd/campaign-yielded': (query, { at }) => pdOutages(query, instantAt(at)),
+  'pd/lease-awaited': pdOutageCauses,
+  'pd/member-changed': pdOutageCauses,
+  'pd/campaign-yielded': pdOutageCauses,
   'pd/region-learned': (query, { at, event }) => whyLeader(query, event.region.id, at),
   'pd/store-changed': (query, { at, event: { store } }) =>
     isSilent(store.state) ? unheardByPd(query, store.id, { at }) : [],
@@ -354,7 +361,8 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: CauseFinder<Type> } = {
 function triggerCauses(query: Query, record: JournalRecord): Cause[] {
   const { id, at } = record;
   const [first] = inputOf(query, record);
-  if (first.event.type === 'disk/durable') return synced(query, { ...first, event: first.event });
+  if (first.event.type === 'disk/durable')
+    return syncCauses(query, { ...first, event: first.event });
   const trigger = ownCause(record, (n) => query.records.numbered(n));
   const sent = withId(query, 'network/sent', record, trigger);
   if (sent === null) return commandBehind(query, record).filter((each) => each.record.at === at);
@@ -366,10 +374,10 @@ function triggerCauses(query: Query, record: JournalRecord): Cause[] {
     trigger !== record.cause ||
     arrivals.some(({ event }) => sameId(event.sent, sent.id)) ||
     (resumptions.length > 0 && sent.event.to === id.node);
-  return isInput ? [sending(query, sent)] : [];
+  return isInput ? [sendCause(query, sent)] : [];
 }
 
-function synced(query: Query, durable: RecordOf<'disk/durable'>): Cause[] {
+function syncCauses(query: Query, durable: RecordOf<'disk/durable'>): Cause[] {
   const { id, at, event } = durable;
   const isWrite = having({ queue: event.queue, write: event.write }, id.node);
   const started = last(query, 'disk/write-started', durable, isWrite);
@@ -380,7 +388,7 @@ function synced(query: Query, durable: RecordOf<'disk/durable'>): Cause[] {
   return [cause('synced', durable, sentence, () => triggerCauses(query, started))];
 }
 
-function sending(query: Query, sent: SendRecord): Cause {
+function sendCause(query: Query, sent: SendRecord): Cause {
   const from = nameIn(query.world, sent.event.from);
   const to = nameIn(query.world, sent.event.to);
   const message = rpcName(sent.event.message);
@@ -388,7 +396,7 @@ function sending(query: Query, sent: SendRecord): Cause {
   return cause('sent', sent, sentence, () => whySent(query, sent));
 }
 
-function resolving(record: JournalRecord): Cause {
+function roundCause(record: JournalRecord): Cause {
   const { node } = record.id;
   const sentence = t(
     '{isClient, select, true {{node} asks PD on a timer, so that its stale reads need no trip to PD.} other {In each round, {node} gets a timestamp from PD and has a majority confirm that it leads, so that safe-ts can advance.}}',
@@ -415,7 +423,7 @@ function whySent(query: Query, sent: SendRecord): Cause[] {
     content.type === 'check-leader' ||
     (content.type === 'pd-request' && isRoutineCall(content.id))
   )
-    return [resolving(sent)];
+    return [roundCause(sent)];
   const op = content.type === 'raft' ? null : operationOfMessage(query, sent);
   const trigger = triggerCauses(query, sent);
   if (op !== null) return [...(from.startsWith('c') ? [] : trigger), ...requestOf(query, op)];
@@ -437,7 +445,7 @@ function whySent(query: Query, sent: SendRecord): Cause[] {
     return commitOf(query, { region, index: raft.commit }, sent.at);
   if (raft.msgType === 'MsgRequestVote' || raft.msgType === 'MsgRequestPreVote')
     return lastCampaign(query, { store: from, region }, sent);
-  // If a heartbeat has a trigger, such as a read to confirm, report the trigger instead of calling the heartbeat routine.
+  // If a heartbeat has a trigger, such as a read to confirm, report that instead of calling the heartbeat routine.
   if (raft.msgType !== 'MsgHeartbeat' || trigger.length > 0) return trigger;
   const sentence = t(
     '{store} sends heartbeats as the leader, so that the others do not start an election.',
@@ -456,7 +464,7 @@ function deliveryCauses(
   const { event, at } = record;
   const sent = withId(query, 'network/sent', record, event.sent);
   if (sent === null) return [];
-  if (event.type === 'network/delivered') return [sending(query, sent)];
+  if (event.type === 'network/delivered') return [sendCause(query, sent)];
   switch (event.reason) {
     case 'cut':
       // The link was cut either when the message was sent or while it was in flight.

@@ -15,7 +15,7 @@ import type { WhySubject } from './answer/subject.ts';
 import { nodesNamed } from './blame/suspects.ts';
 import { transactionNamed } from './clients/transaction.ts';
 
-/** The operation or transaction to trace. If `startTs` is omitted, the newest transaction with the given name is used. */
+/** The operation or transaction to trace. Without `startTs`, the newest transaction with the given name is used. */
 export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }> & {
   readonly startTs?: number;
 };
@@ -49,20 +49,20 @@ export function harmlessFaultWords(
 ): string[] {
   const leaves = trace.end === 'ended' ? leavesOf(trace) : [];
   return trace.marks.flatMap(({ given, at }) => {
-    // Skip faults injected before the last delay ended. Such a fault may have slowed one follower, forcing the operation
-    // to wait for another.
+    // Skip faults injected before the last delay ended. Such a fault may have slowed one follower, forcing the
+    // operation to wait for another.
     if (at < (trace.delayedUntil ?? 0)) return [];
-    const hit = nodesNamed(given.command);
+    const affected = nodesNamed(given.command);
     const later = leaves.filter(({ to }) => to > at);
     const isUntouched = later.every(
       ({ cost, nodes }) =>
         ['network', 'disk', 'cpu', 'idle'].includes(cost) &&
-        !nodes.some((node) => hit.includes(node)),
+        !nodes.some((node) => affected.includes(node)),
     );
-    if (hit.length === 0 || later.length === 0 || !isUntouched) return [];
+    if (affected.length === 0 || later.length === 0 || !isUntouched) return [];
     return t('{action} meanwhile, but the answer was no longer waiting for {nodes}.', {
       action: commandClause(given, perspectiveAt(at, given.command)),
-      nodes: namesIn(given, hit),
+      nodes: namesIn(given, affected),
     });
   });
 }

@@ -266,17 +266,14 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
     const question = t('Why is {store} held up?', { store });
     return { question, answer: root, causes: blockers, grounds: blockers };
   }
-  // A link fault alone does not prove that the follower is cut off, because heartbeats may still get through a link that
-  // is slow or loses only some messages.
+  // A link fault alone does not prove that the follower is cut off, because heartbeats may still get through a link
+  // that is slow or loses only some messages.
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
     (silence.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(query) / 2);
   const question = t(
     'Why is {store} {role, select, empty {waiting for its data} learner {a learner} other {a follower}}?',
-    {
-      store,
-      role,
-    },
+    { store, role },
   );
   if (!isCutOff) return { question, answer: root, causes, isWell: true };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
@@ -310,16 +307,14 @@ function followerState(query: Query, replica: Replica): AnswerRoot {
   const learner = t('{store} is a learner, so it cannot start an election.', { store });
   if (stateIn(world, replica) === 'learner') return answer(null, paragraph([learner, known]));
   const refused = newest(query, 'raft/campaign-refused', isOf(replica));
-  if (refused?.event.term === term && refused.at >= (heardAt ?? 0))
-    return verdictAnswer(
-      query,
-      refused,
-      t('{store} cannot start an election', { store }),
-      refused.event.verdict,
-    );
-  const left =
+  if (refused?.event.term === term && refused.at >= (heardAt ?? 0)) {
+    const statement = t('{store} cannot start an election', { store });
+    return verdictAnswer(query, refused, statement, refused.event.verdict);
+  }
+  const timeLeft =
     timer === null || sleep.asleep || !replica.initialized ? -1 : timer.endsAt - world.at;
-  const next = left < 0 ? null : t('It will ask for votes in {time}.', { time: duration(left) });
+  const next =
+    timeLeft < 0 ? null : t('It will ask for votes in {time}.', { time: duration(timeLeft) });
   const decision = next === null ? null : ruleStatus(query, 'raft/election-timeout');
   const heading = t('{store}’s election timer is running.', { store });
   return { ...answer(null, paragraph([known, next])), decision, heading };

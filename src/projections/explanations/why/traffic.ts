@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { RateLimit } from '../../state/bottleneck.ts';
-import { instantAt, lastCommand, type Query } from '../../topics/journal/search.ts';
+import { instantAt, type Query } from '../../topics/journal/search.ts';
 import { bottleneckOf, currentVerdict } from '../../topics/traffic/bottleneck.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { breakdownOf } from '../../topics/traffic/wait-breakdown.ts';
@@ -19,18 +19,19 @@ import {
   SLOW_DISK,
   activeLinkFaults,
 } from './causes/obstacles.ts';
+import { lastLoadCommand } from './causes/requests.ts';
 
 export function whyTraffic(query: Query): Explanation {
   const { world } = query;
-  const fresh = bottleneckOf(world);
+  const measured = bottleneckOf(world);
   // Use the diagnosis on screen, not the latest measurement, so that the explanation matches the headline.
   const verdict = currentVerdict(world);
   const load = trafficLoad(world)?.load;
-  const shown = verdict && load ? verdict.held : fresh;
-  const { limit } = shown;
+  const displayed = verdict && load ? verdict.held : measured;
+  const { limit } = displayed;
   const words =
-    verdict && load ? narrateDiagnosis(world, verdict, load) : narrateBottleneck(world, fresh);
-  const { waits } = fresh.waits.length > 0 ? fresh : shown;
+    verdict && load ? narrateDiagnosis(world, verdict, load) : narrateBottleneck(world, measured);
+  const { waits } = measured.waits.length > 0 ? measured : displayed;
   const headline =
     words?.what ??
     (limit.type === 'stopped'
@@ -86,12 +87,8 @@ function causesOf(query: Query, limit: RateLimit): Cause[] {
           ]),
       ];
     default:
-      return Object.values(world.clients).flatMap(({ node, load }) =>
-        load === null
-          ? []
-          : commandCause(
-              lastCommand(query, world.at, (each) => each.type === 'load' && each.client === node),
-            ),
-      );
+      return Object.values(world.clients)
+        .filter(({ load }) => load !== null)
+        .flatMap(({ node }) => commandCause(lastLoadCommand(query, world.at, node)));
   }
 }

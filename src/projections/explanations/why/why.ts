@@ -1,6 +1,5 @@
 // The entry point for “Why?” questions. The search builds a tree of causes. The roots form the answer and name the
-// deciding protocol rule, and the rest becomes the chain of steps below the answer. Rule verdicts are read from the
-// journal (the engine's event log).
+// deciding protocol rule, and the rest becomes the chain of steps below the answer.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';

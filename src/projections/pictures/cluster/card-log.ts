@@ -20,7 +20,7 @@ const HOUSEKEEPING: readonly string[] = ['compact-log', 'compute-hash', 'verify-
 const isHousekeeping = ({ content }: LogEntry): boolean =>
   content.type === 'admin' && HOUSEKEEPING.includes(content.command);
 
-/** Chooses the log indexes to show. All replicas of a Region get the same ones, so that entries line up across cards. */
+/** Chooses the log indexes to show. A Region's replicas all get the same ones, so that entries line up across cards. */
 function shownIndexes(
   world: World,
   group: readonly Replica[],
@@ -50,8 +50,8 @@ function shownIndexes(
 }
 
 /**
- * Returns the log cells for a replica's card. With `isBrief`, consecutive entries that Loom wrote to prepare the cluster
- * share one cell, and housekeeping entries appear only if there is room.
+ * Returns the log cells for a replica's card. With `isBrief`, consecutive entries that Loom wrote to prepare the
+ * cluster share one cell, and housekeeping entries appear only if there is room.
  */
 export function cardLog(
   world: World,

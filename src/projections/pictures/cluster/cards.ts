@@ -55,7 +55,7 @@ export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly isAfterSplit: boolean;
   /** The placeholder to show if there is no value, such as “missing” on a replica that lags behind. */
   readonly instead: string | null;
-  /** The tile's prominence. Pictures about a transaction enlarge the leader's tile, and shrink and fade a follower's. */
+  /** The tile's prominence. Transaction pictures enlarge the leader's tile, and shrink and fade a follower's. */
   readonly emphasis?: 'strong' | 'weak';
   readonly outcome: WriteOutcome | null;
   /** Whether to show only the new value, rather than `old→new`, for a write that is committed but not yet applied. */
@@ -66,7 +66,7 @@ export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly check?: string | null;
 }
 
-/** One replica's card in the cluster diagram. It can span several adjacent expanded rows, and its bounds cover them all. */
+/** One replica's card in the cluster picture. It can span several adjacent open rows, and its bounds cover them all. */
 export interface CardModel extends Bounds {
   readonly store: NodeId;
   readonly region: RegionId;
@@ -88,7 +88,7 @@ export interface CardModel extends Bounds {
   /** The leader that sent the snapshot, once it has fully arrived and is being installed. */
   readonly snapshotFrom: NodeId | null;
   readonly log: readonly LogCell[];
-  /** A warning that the replica needs entries that are no longer in the leader's log, or null if there is no warning. */
+  /** A warning that the replica needs entries that are no longer in the leader's log, or null. */
   readonly gap: string | null;
   readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly TileModel[] }[];
 }
@@ -138,8 +138,9 @@ export interface CardOptions {
   /** The encoded keys that clients are using. They take priority over idle keys when a card cannot show them all. */
   readonly inUse: readonly Bytes[];
   readonly detail: CardDetail;
+  /** Whether tiles show committed writes differently until they are applied. The default is true. */
   readonly marksNews?: boolean;
-  /** Hides the warnings on writes that will be lost, because they would reveal the answer to a later question in the lesson. */
+  /** Hides the warnings on writes that will be lost, which would give away the answer to a later lesson question. */
   readonly hidesDoom?: boolean;
   /** Shows only the replica's state, with no notes. Set while a lesson asks a question written for another picture. */
   readonly isBare?: boolean;
@@ -171,11 +172,11 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
         return subdued({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
       });
       const part = { row: row.startKey, tiles };
-      const at = cards.findLastIndex((card) => card.store === store);
-      const above = cards[at];
+      const aboveIndex = cards.findLastIndex((card) => card.store === store);
+      const above = cards[aboveIndex];
       const { startKey, endKey } = row;
       if (above?.region === replica.region && above.endKey === startKey)
-        cards[at] = { ...above, endKey, parts: [...above.parts, part] };
+        cards[aboveIndex] = { ...above, endKey, parts: [...above.parts, part] };
       else cards.push({ ...cardBaseOf(world, replica, options), startKey, endKey, parts: [part] });
     }
   }
@@ -187,14 +188,17 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
  * has, so that the user can see that it was lost.
  */
 function listedKeys(world: World, row: RangeRow, { tiles, detail, chosen }: CardOptions) {
-  const held = tiles === 0 ? [] : keysIn(world, row);
-  const bound = chosen.find((it) => regionHolds(row, it) && held.every((key) => key.bound !== it));
+  const storedKeys = tiles === 0 ? [] : keysIn(world, row);
+  const bound = chosen.find(
+    (it) => regionHolds(row, it) && storedKeys.every((key) => key.bound !== it),
+  );
   const name = bound && detail === 'plain' && row.space === null && keyOfBound(bound);
-  if (!name) return held;
+  if (!name) return storedKeys;
   const lost = { ...name, bound, isLocked: false, isChanging: false, changedAt: 0 };
-  return [...held, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
+  return [...storedKeys, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
 }
 
+/** Removes the details that `options` hides from a tile. */
 function subdued(tile: TileModel, options: CardOptions): TileModel {
   const { marksNews = true, hidesDoom, isBare } = options;
   const { state, outcome, lock } = tile;
@@ -208,10 +212,9 @@ function subdued(tile: TileModel, options: CardOptions): TileModel {
 function splitKeys(world: World, region: RegionId): readonly Bytes[] {
   const state = world.regions[region];
   // A pending split counts only in the epoch and term in which it was requested. A new leader does not know about it.
-  return state?.splitAsked?.version === state?.region.epoch.version &&
-    state?.splitAsked?.term === newestTerm(world, region)
-    ? (state?.splitAsked?.keys ?? [])
-    : [];
+  if (state?.splitAsked === undefined) return [];
+  const { version, term, keys } = state.splitAsked;
+  return version === state.region.epoch.version && term === newestTerm(world, region) ? keys : [];
 }
 
 function keysThatFit(
@@ -223,6 +226,7 @@ function keysThatFit(
   if (all.length <= tiles) return all;
   const afterCuts = cuts.map((cut) => all.findIndex(({ bound }) => bound >= cut));
   const ranked = all.map((key, place) => {
+    // A key's rank is the position of the first of these conditions that it meets.
     const reasons = [
       chosen.includes(key.bound),
       key.isLocked,
@@ -375,6 +379,10 @@ function notesOf(
   const isLeaving = isRemoved || leavingStore(world, region) === store;
   const isOld = terms.some((other) => other > term);
   const count = lagOf(replica, leaderOf(world, region));
+  const showsTerm =
+    hasNumbers ||
+    detail === 'logs' ||
+    (detail === 'usual' && terms.some((other) => other !== term));
   return [
     campaign !== null &&
       t('needs {count, plural, one {# more vote} other {# more votes}}', {
@@ -384,10 +392,7 @@ function notesOf(
     rangeNote(world, replica),
     detail === 'logs' && hasSteppedDown(world, replica) && t('was the leader'),
     isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
-    (hasNumbers ||
-      detail === 'logs' ||
-      (detail === 'usual' && terms.some((other) => other !== term))) &&
-      (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
+    showsTerm && (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
     count >= LAG_ALARM_THRESHOLD && t('{count} behind', { count }),
     hasNumbers &&
       votedFor !== null &&
@@ -408,7 +413,7 @@ const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): st
     ? t('log {first}–{index}', { first, index })
     : t('log to {index}', { index });
 
-/** The number of votes that a candidate still needs. In a joint configuration, this is the larger of the two shortfalls. */
+/** The number of votes that a candidate still needs. In a joint configuration, it is the larger of two shortfalls. */
 function votesMissing({ votes, majorities }: Campaign): number {
   const won = votes.filter(({ answer }) => answer === 'own' || answer === 'granted');
   const missing = majorities.map(

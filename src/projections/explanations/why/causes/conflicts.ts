@@ -122,9 +122,10 @@ export function whyDiscarded(query: Query, kind: string | undefined, end: Journa
   return decided?.record ? [{ ...decided, kind: 'conflict', record: decided.record }] : [];
 }
 
-type Kind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;
+type ConflictKind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;
 
-const PRECEDED_BY: Readonly<Partial<Record<Kind, 'lock' | 'commit' | 'record'>>> = {
+/** What another transaction had left on the key, for each kind of conflict. */
+const PRECEDED_BY: Readonly<Partial<Record<ConflictKind, 'lock' | 'commit' | 'record'>>> = {
   LockTsMismatch: 'lock',
   LockMissingAmendFail: 'record',
   NonLockKeyConflict: 'commit',

@@ -12,6 +12,7 @@ import { diskFaults, SLOW_DISK } from './obstacles.ts';
 import { mergesOf, whyOrdered } from './scheduling.ts';
 import {
   during,
+  having,
   isOf,
   last,
   type Query,
@@ -20,7 +21,7 @@ import {
 } from '../../../topics/journal/search.ts';
 
 /** The admin commands that change a Region, and what each is called in a sentence. */
-const CHANGES: Readonly<Record<string, () => string>> = {
+const CHANGE_NAMES: Readonly<Record<string, () => string>> = {
   'batch-split': () => t('the split'),
   'change-peer': () => t('the membership change'),
   'prepare-merge': () => 'PrepareMerge',
@@ -53,7 +54,7 @@ function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] 
   const createdN = last(query, 'raftstore/peer-created', span.to, isOf(member))?.n ?? -1;
   const proposed = during(query, 'raftstore/admin-proposed', ever, ({ n }) => n > createdN).find(
     ({ event }) =>
-      event.region === region && event.command in CHANGES && endOf(event.index) > span.from,
+      event.region === region && event.command in CHANGE_NAMES && endOf(event.index) > span.from,
   );
   if (proposed === undefined) return [];
   const { index, command } = proposed.event;
@@ -67,7 +68,7 @@ function changeWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] 
     '{store} could not finish {change} in Region {region}{isOwn, select, true {, because it had to wait for its disk} other {}}.',
     {
       store: nodeName(store),
-      change: CHANGES[command]?.() ?? command,
+      change: CHANGE_NAMES[command]?.() ?? command,
       region,
       isOwn: diskCauses.length > 0,
     },
@@ -110,9 +111,8 @@ export function regionWaits(query: Query, region: RegionId, span: Interval): Cau
  * source replica on its own store is frozen.
  */
 function mergeWaits(query: Query, source: RegionId, span: Interval): Cause[] {
-  const isSource = ({ event }: { event: { region: RegionId } }): boolean => event.region === source;
-  const frozen = last(query, 'raftstore/merge-prepared', span.to, isSource);
-  const thawed = last(query, 'raftstore/merge-rolled-back', span.from, isSource);
+  const frozen = last(query, 'raftstore/merge-prepared', span.to, having({ region: source }));
+  const thawed = last(query, 'raftstore/merge-rolled-back', span.from, having({ region: source }));
   if (frozen === null || (thawed?.event.index ?? -1) > frozen.event.index) return [];
   const target = frozen.event.target.id;
   const store = lastElection(query, target, span.to)?.id.node;
@@ -147,7 +147,7 @@ export function operatorWaits(query: Query, operator: OperatorState): Cause[] {
   ];
 }
 
-/** Like `diskWaits`, but also blames a slow disk when no change is in progress, since the replica must keep up with the log. */
+/** Like `diskWaits`, but also blames a slow disk when no change is in progress, since it slows down replication. */
 function replicaWaits(query: Query, member: ReplicaRef, span: Interval): Cause[] {
   const waits = diskWaits(query, member, span);
   const disk = diskFaults(query, member.store, span, SLOW_DISK);

@@ -12,7 +12,7 @@ import { answer, ofKind, type AnswerRoot } from '../answer/cause.ts';
 import { lastCampaign, lastElection, whyLeader } from './elections.ts';
 import { voteDecision } from './rule-decisions.ts';
 
-/** Returns the latest vote rejection, or else the timeout that starts a campaign. Returns null if no election is due. */
+/** Returns the latest vote rejection, or else the timeout that starts a campaign. Null if no election is due. */
 export function electionDecision(query: Query, region: RegionId): AnswerRoot | null {
   const { world } = query;
   const isLeaderless = leaderOf(world, region) === null;
@@ -21,7 +21,7 @@ export function electionDecision(query: Query, region: RegionId): AnswerRoot | n
     return state === 'candidate' || (isLeaderless && state === 'follower');
   });
   const won = lastElection(query, region, world.at);
-  // Find the newest campaign still in progress. A campaign ends when any store wins or its candidate hears from a leader.
+  // Find the newest campaign in progress. A campaign ends when any store wins or the candidate hears from a leader.
   const [ongoingCampaign] = voters
     .flatMap((replica) =>
       lastCampaign(query, replica, world.at).filter(
@@ -31,15 +31,13 @@ export function electionDecision(query: Query, region: RegionId): AnswerRoot | n
     .filter(({ record }) => record.n > (won?.n ?? -1))
     .toSorted((a, b) => b.record.n - a.record.n);
   if (ongoingCampaign === undefined) {
-    const isCounting =
-      isLeaderless && voters.some(({ timer, sleep }) => timer !== null && !sleep.asleep);
-    return isCounting
-      ? {
-          ...answer(null, ''),
-          decision: ruleStatus(query, 'raft/election-timeout'),
-          heading: t('The followers’ election timers are running.'),
-        }
-      : null;
+    const isTimerRunning = voters.some(({ timer, sleep }) => timer !== null && !sleep.asleep);
+    if (!isLeaderless || !isTimerRunning) return null;
+    return {
+      ...answer(null, ''),
+      decision: ruleStatus(query, 'raft/election-timeout'),
+      heading: t('The followers’ election timers are running.'),
+    };
   }
   const refusal = newest(query, 'raft/voted', having({ region, granted: false }));
   if (refusal !== null && refusal.n > ongoingCampaign.record.n) return voteDecision(query, refusal);

@@ -48,7 +48,7 @@ export type ElectionWin = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
 type StepDown = RecordOf<'raft/became-follower'>;
 
-const memberOf = ({ id, event }: ElectionWin | Campaign | StepDown): ReplicaRef => ({
+const replicaOf = ({ id, event }: ElectionWin | Campaign | StepDown): ReplicaRef => ({
   store: id.node,
   region: event.region,
 });
@@ -70,7 +70,7 @@ export function withReferencePeriod(query: Query, { from, to }: Interval) {
 }
 
 export function electionCause(query: Query, won: ElectionWin): Cause {
-  const member = memberOf(won);
+  const member = replicaOf(won);
   const forced = last(query, 'raftstore/leader-forced', won, isOf(member));
   if (forced?.at === won.at) return forcedLeadership(query, forced);
   const { region, term } = won.event;
@@ -82,11 +82,11 @@ export function electionCause(query: Query, won: ElectionWin): Cause {
     '{store} became the leader{isOneOfMany, select, true { of Region {region}} other {}} in term {term}{count, plural, =0 {} one {, with the vote of {voters}} other {, with the votes of {voters}}}.',
     { store, isOneOfMany: hasManyRegions(query.world), region, term, count, voters },
   );
-  const before = lastElection(query, region, won);
-  const span = { from: before?.at ?? 0, to: won.at };
+  const previousWin = lastElection(query, region, won);
+  const span = { from: previousWin?.at ?? 0, to: won.at };
   const rounds = unwonRounds(query, region, term, span);
   const ties = splitVotes(query, rounds, span);
-  const isFirst = before === null && rounds.length === 0 && hasFullHistory(query);
+  const isFirst = previousWin === null && rounds.length === 0 && hasFullHistory(query);
   const effect = t(
     '{node} won {which, select, first {the Region’s first election} tied {the election after a split vote} other {the election in term {term}}}',
     { node: store, which: isFirst ? 'first' : ties.length > 0 ? 'tied' : 'later', term },
@@ -106,14 +106,14 @@ export function electionCause(query: Query, won: ElectionWin): Cause {
 
 /** The other stores whose votes the winner had counted when it won. */
 export function votersOf(query: Query, won: ElectionWin): NodeId[] {
-  const member = memberOf(won);
+  const member = replicaOf(won);
   const from = last(query, 'raft/became-candidate', won, isOf(member))?.at ?? 0;
-  const known = regionAt(query, member, won.at);
+  const region = regionAt(query, member, won.at);
   return during(query, 'raft/vote-received', { from, to: won.at }, isOf(member))
     .filter(
       ({ n, event }) => n < won.n && event.term === won.event.term && event.granted && !event.pre,
     )
-    .flatMap(({ event }) => storeOfPeer(known, event.from) ?? [])
+    .flatMap(({ event }) => storeOfPeer(region, event.from) ?? [])
     .filter((store) => store !== member.store);
 }
 
@@ -136,12 +136,12 @@ function firstRound(query: Query, campaign: Campaign): Campaign {
   const isSecond =
     campaign.event.type === 'raft/became-candidate' &&
     raftTrigger(query, campaign) === 'MsgRequestPreVoteResponse';
-  const first = last(query, 'raft/became-pre-candidate', campaign, isOf(memberOf(campaign)));
+  const first = last(query, 'raft/became-pre-candidate', campaign, isOf(replicaOf(campaign)));
   return isSecond && first !== null ? first : campaign;
 }
 
 /** The command that forced a store to start this election immediately, if any. */
-function orderFor(query: Query, campaign: Campaign): Cause[] {
+function campaignCommand(query: Query, campaign: Campaign): Cause[] {
   const issued = withId(query, 'command/given', campaign, campaign.cause);
   const isOrder = issued?.event.command.type === 'campaign' && issued.at === campaign.at;
   return isOrder ? commandCause(issued) : [];
@@ -160,7 +160,7 @@ type ReasonAndCauses = readonly [reason: string, because: Cause['because'], ...c
 
 /** Explains an election that had a special trigger, such as a leader transfer. Returns null for an ordinary timeout. */
 function specialTrigger(query: Query, campaign: Campaign): ReasonAndCauses | null {
-  const member = memberOf(campaign);
+  const member = replicaOf(campaign);
   const { store, region } = member;
   if (raftTrigger(query, campaign) === 'MsgTimeoutNow') {
     const leader = campaign.cause?.node ?? store;
@@ -169,7 +169,7 @@ function specialTrigger(query: Query, campaign: Campaign): ReasonAndCauses | nul
     if (started === null) return [reason, () => []];
     return [reason, () => whyTransfer(query, started), wasClaim(stateAtRecord(query, started))];
   }
-  const ordered = orderFor(query, campaign);
+  const ordered = campaignCommand(query, campaign);
   if (ordered.length > 0) return [t('it was told to'), () => ordered];
   const released = forceEndedAt(query, member, campaign.at);
   if (released !== null) return [t('its forced leadership had ended'), () => [released]];
@@ -194,28 +194,31 @@ function specialTrigger(query: Query, campaign: Campaign): ReasonAndCauses | nul
 }
 
 function timedOut(query: Query, campaign: Campaign): ReasonAndCauses {
-  const member = memberOf(campaign);
-  const heard = lastHeard(query, member, campaign);
+  const member = replicaOf(campaign);
+  const lastMessage = lastLeaderMessage(query, member, campaign);
   const won = lastElection(query, member.region, campaign);
-  const isOwn = won?.id.node === member.store;
-  const since = Math.max(won?.at ?? 0, isOwn ? 0 : (heard?.at ?? 0));
+  const wasLeader = won?.id.node === member.store;
+  const since = Math.max(won?.at ?? 0, wasLeader ? 0 : (lastMessage?.at ?? 0));
   const span = { from: since, to: campaign.at };
   const because = (): Cause[] => {
-    const old = won?.id.node ?? heard?.event.sent.node;
-    const lost = won === null ? [] : leaderLost(query, won, isOwn ? instantAt(campaign.at) : span);
-    const silent = lost.length > 0 || !old ? lost : whyUnheard(query, old, member, span);
+    const oldLeader = won?.id.node ?? lastMessage?.event.sent.node;
+    const lost =
+      won === null ? [] : leaderLost(query, won, wasLeader ? instantAt(campaign.at) : span);
+    const silent =
+      lost.length > 0 || !oldLeader ? lost : whyLeaderSilent(query, oldLeader, member, span);
     return [...silent, ...whyNow(query, campaign, since)];
   };
-  if (heard === null || heard.at < since) return [t('it had heard from no leader'), because];
-  const time = duration(campaign.at - heard.at);
-  const leader = nodeName(heard.event.sent.node);
+  if (lastMessage === null || lastMessage.at < since)
+    return [t('it had heard from no leader'), because];
+  const time = duration(campaign.at - lastMessage.at);
+  const leader = nodeName(lastMessage.event.sent.node);
   const store = nodeName(member.store);
   const lastContact = t('The last heartbeat or entry from {leader} reached {store}.', {
     leader,
     store,
   });
   const reason = t('it had heard from no leader for {time}', { time });
-  return [reason, () => [cause('fact', heard, lastContact), ...because()]];
+  return [reason, () => [cause('fact', lastMessage, lastContact), ...because()]];
 }
 
 export function whyTransfer(query: Query, started: RecordOf<'raft/transfer-started'>): Cause[] {
@@ -260,7 +263,7 @@ export const splitOff = (query: Query, region: RegionId, at: Micros) =>
   )[0] ?? null;
 
 /** Finds the last heartbeat or append that reached this store. Both reset its election timer. */
-function lastHeard(query: Query, { store, region }: ReplicaRef, before: JournalRecord) {
+function lastLeaderMessage(query: Query, { store, region }: ReplicaRef, before: JournalRecord) {
   return last(query, 'network/delivered', before, (arrival) => {
     if (arrival.event.to !== store || !arrival.event.sent.node.startsWith('s')) return false;
     const message = withId(query, 'network/sent', arrival, arrival.event.sent)?.event.message;
@@ -274,7 +277,7 @@ function lastHeard(query: Query, { store, region }: ReplicaRef, before: JournalR
 }
 
 /** Explains why a store heard nothing from a leader that had not stepped down. */
-function whyUnheard(
+function whyLeaderSilent(
   query: Query,
   leader: NodeId,
   { store, region }: ReplicaRef,
@@ -289,7 +292,7 @@ function whyUnheard(
 
 /** Explains why the earlier campaigns after `since` failed, and why this store was the next to campaign. */
 function whyNow(query: Query, campaign: Campaign, since: Micros): Cause[] {
-  const member = memberOf(campaign);
+  const member = replicaOf(campaign);
   const span = { from: since, to: campaign.at };
   const [first = campaign] = during(query, campaign.event.type, span, isOf(member));
   const lost =
@@ -340,11 +343,11 @@ function splitVotes(query: Query, rounds: readonly Round[], span: Interval): Cau
     const { term } = first.event;
     if (second === undefined) return [];
     const instant = { ...instantAt(second.at), whole: span };
-    if (tied.some((rival) => noMajority(query, memberOf(rival), instant, 'votes').length > 0))
+    if (tied.some((rival) => noMajority(query, replicaOf(rival), instant, 'votes').length > 0))
       return [];
     const ordered = tied
       .map((rival) => firstRound(query, rival))
-      .flatMap((rival) => orderFor(query, rival)[0] ?? whyFirst(query, rival, span.from))
+      .flatMap((rival) => campaignCommand(query, rival)[0] ?? whyFirst(query, rival, span.from))
       .filter(({ kind }) => kind === 'action');
     const isChance = ordered.length < tied.length;
     const sentence = t(
@@ -361,9 +364,9 @@ function splitVotes(query: Query, rounds: readonly Round[], span: Interval): Cau
 
 /** Explains why this store started an election before any other store did. */
 function whyFirst(query: Query, campaign: Campaign, since: Micros): Cause[] {
-  const { store, region } = memberOf(campaign);
-  const set = last(query, 'raft/timeout-set', campaign.at - 1, isOf({ store, region }));
-  if (set === null) return [];
+  const { store, region } = replicaOf(campaign);
+  const timeoutSet = last(query, 'raft/timeout-set', campaign.at - 1, isOf({ store, region }));
+  if (timeoutSet === null) return [];
   const issued = lastCommand(
     query,
     campaign,
@@ -373,22 +376,22 @@ function whyFirst(query: Query, campaign: Campaign, since: Micros): Cause[] {
       each.timers.some(([node]) => node === store),
   );
   // If a user set the timeout and the store has not picked a random one since, the user's command is the cause.
-  if (issued !== null && set.at <= issued.at) return commandCause(issued);
+  if (issued !== null && timeoutSet.at <= issued.at) return commandCause(issued);
   const sentence = t('By chance, {store}’s election timeout was {ticks} ticks.', {
     store: nodeName(store),
-    ticks: set.event.randomizedElectionTimeout,
+    ticks: timeoutSet.event.randomizedElectionTimeout,
   });
-  return [cause('timeout-drawn', set.at < since ? campaign : set, sentence)];
+  return [cause('timeout-drawn', timeoutSet.at < since ? campaign : timeoutSet, sentence)];
 }
 
 /** Finds the record that ended the leadership gained in `won`. Returns undefined if it had not ended by `to`. */
 function leadershipEnd(query: Query, won: ElectionWin, to: Micros): JournalRecord | undefined {
-  const member = memberOf(won);
-  const term = { from: won.at, to };
+  const member = replicaOf(won);
+  const tenure = { from: won.at, to };
   return [
-    ...stopsOf(query, member.store, term).filter(({ event }) => event.type !== 'node/paused'),
-    ...during(query, 'raft/became-follower', term, isOf(member)),
-    ...during(query, 'raftstore/peer-destroyed', term, isOf(member)),
+    ...stopsOf(query, member.store, tenure).filter(({ event }) => event.type !== 'node/paused'),
+    ...during(query, 'raft/became-follower', tenure, isOf(member)),
+    ...during(query, 'raftstore/peer-destroyed', tenure, isOf(member)),
   ]
     .filter(({ n }) => n > won.n)
     .toSorted((a, b) => a.n - b.n)[0];
@@ -397,9 +400,9 @@ function leadershipEnd(query: Query, won: ElectionWin, to: Micros): JournalRecor
 export const ledUntil = (query: Query, won: ElectionWin, to: Micros): Micros | null =>
   leadershipEnd(query, won, to)?.at ?? null;
 
-/** Explains why the leader elected in `won` was not leading during part of `span`. Returns nothing if it led throughout. */
+/** Explains why the leader elected in `won` was not leading during part of `span`. Empty if it led throughout. */
 export function leaderLost(query: Query, won: ElectionWin, span: Interval): Cause[] {
-  const member = memberOf(won);
+  const member = replicaOf(won);
   const { store, region } = member;
   const ended = leadershipEnd(query, won, span.to);
   const until = ended?.at ?? span.to;
@@ -421,10 +424,10 @@ export function leaderLost(query: Query, won: ElectionWin, span: Interval): Caus
 /** Explains why a leader or a candidate became a follower. */
 export function stepDown(query: Query, record: StepDown): Cause {
   const store = nodeName(record.id.node);
-  const released = forceEndedAt(query, memberOf(record), record.at);
+  const released = forceEndedAt(query, replicaOf(record), record.at);
   if (released !== null) return released;
   const [reason, because, rule] = whyFollower(query, record) ?? [];
-  const after = stateAt(query, memberOf(record), record.at);
+  const after = stateAt(query, replicaOf(record), record.at);
   const { state } = after;
   const sentence =
     reason === undefined
@@ -454,7 +457,7 @@ function whyFollower(
   query: Query,
   record: StepDown,
 ): readonly [reason: string, because: Cause['because'], rule?: string] | null {
-  const member = memberOf(record);
+  const member = replicaOf(record);
   const { region, term, leader } = record.event;
   const before = lastRole(query, member, record)?.event;
   const isSameTerm = before?.term === term && leader === 0;
@@ -463,10 +466,8 @@ function whyFollower(
     const won = last(query, 'raft/became-leader', record, having({ region, term }));
     const campaign = last(query, 'raft/became-candidate', record, having({ region, term }));
     const reason = t('{sender} told it of term {term}', { sender: nodeName(trigger.from), term });
-    return [
-      reason,
-      () => (won ? [electionCause(query, won)] : campaign ? [campaignCause(query, campaign)] : []),
-    ];
+    if (won) return [reason, () => [electionCause(query, won)]];
+    return [reason, () => (campaign ? [campaignCause(query, campaign)] : [])];
   }
   const instant = instantAt(record.at);
   if (during(query, 'raft/vote-received', instant, isOf(member)).length > 0)
@@ -500,7 +501,7 @@ export function whyLeader(query: Query, region: RegionId, at: Micros): Cause[] {
   const recovery = recoveryOf(query, region, instantAt(at));
   if (campaign === null || campaign.n < (won?.n ?? -1)) return [...lost, ...recovery];
   const round = withReferencePeriod(query, { from: campaign.at, to: at });
-  const failing = noMajority(query, memberOf(campaign), round, 'votes');
+  const failing = noMajority(query, replicaOf(campaign), round, 'votes');
   return [...(won === null ? [campaignCause(query, campaign)] : lost), ...failing, ...recovery];
 }
 

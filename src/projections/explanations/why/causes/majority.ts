@@ -6,6 +6,7 @@ import { storeNode, type Micros, type NodeId, type RegionId } from '../../../../
 import type { Peer } from '../../../../tikv/raftstore/region.ts';
 import {
   during,
+  instantAt,
   isOf,
   last,
   latest,
@@ -29,8 +30,8 @@ import { regionAt, stateAt } from '../../../topics/raft/past-state.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
 /** What a store needs from a majority: the log up to an index, Raft responses, CheckLeader confirmations, or votes. */
-type Need = Logged | 'answers' | 'confirmations' | 'votes';
-type Logged = Readonly<Record<'index', number>>;
+type Need = LogPosition | 'answers' | 'confirmations' | 'votes';
+type LogPosition = { readonly index: number };
 
 /** Returns a predicate that matches the requests and responses for `need`, such as a Region's vote messages. */
 export const messagesFor =
@@ -49,8 +50,8 @@ function needOf(query: Query, member: ReplicaRef, span: Interval): Need {
   const isMember = isOf(member);
   const before = Math.max(span.from, span.to - 1);
   if (stateAt(query, member, before).state === 'candidate') return 'votes';
-  const instant = { from: span.to, to: span.to };
-  if (during(query, 'raft/read-index-confirmed', instant, isMember).length > 0) return 'answers';
+  if (during(query, 'raft/read-index-confirmed', instantAt(span.to), isMember).length > 0)
+    return 'answers';
   const committed = last(query, 'raft/committed', span.to, isMember);
   if (committed?.at === span.to && span.from < span.to) return { index: committed.event.index };
   const index = lastIndexAt(query, member, span.to);
@@ -91,7 +92,7 @@ export function acknowledgment(
   query: Query,
   leader: ReplicaRef,
   peer: Peer,
-  span: Interval & Logged,
+  span: Interval & LogPosition,
 ) {
   const isMember = isOf(leader);
   return storeNode(peer.storeId) === leader.store
@@ -120,18 +121,18 @@ export function noMajority(
   const delayed = delaysFrom(span.from);
   // First blame the voters that the store was still waiting for at the end of `span`. If there are too few of those to
   // block a majority, also blame slow voters that answered earlier.
-  const awaited = blocking(delayed, (_, voter) => voter.isAwaited);
-  const blockers = awaited.length > 0 ? awaited : blocking(delayed, () => true);
+  const awaited = blockingVoters(delayed, (_, voter) => voter.isAwaited);
+  const blockers = awaited.length > 0 ? awaited : blockingVoters(delayed, () => true);
   // If a single fault was enough to block the majority from the start of the wait past its midpoint, blame only it.
   const late = blockers.length === 0 ? [] : delaysFrom(Math.floor((span.from + span.to) / 2));
   const isEnough = ({ record }: Cause): boolean =>
-    record.at <= span.from && blocking(late, (each) => each.record === record).length > 0;
+    record.at <= span.from && blockingVoters(late, (each) => each.record === record).length > 0;
   const all = blockers.flatMap((each) => each.causes);
   const causes = all.some(isEnough) ? all.filter(isEnough) : all;
   const record = latest(causes.map((each) => each.record));
   if (record === null) return [];
   const blamed = blockers.filter((each) => each.causes.some((one) => causes.includes(one)));
-  const others = othersIn(blamed, store);
+  const others = otherStores(blamed, store);
   const isOwnToo = others.length > 0 && others.length < blamed.length;
   const sentence = t(
     '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}{isOwnToo, select, true { Its own disk was behind too.} other {}}',
@@ -159,20 +160,20 @@ interface DelayedVoter {
   readonly causes: readonly Cause[];
 }
 
-const othersIn = (blockers: readonly { peer: Peer }[], store: NodeId): NodeId[] =>
+const otherStores = (blockers: readonly { peer: Peer }[], store: NodeId): NodeId[] =>
   blockers.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
 
 /**
  * Returns the voters affected by a fault, if the remaining voters are not a majority. In a joint configuration, the old
  * and new voter sets are checked separately.
  */
-function blocking(
+function blockingVoters(
   delayed: readonly DelayedVoter[],
-  counts: (cause: Cause, voter: DelayedVoter) => boolean,
+  isRelevant: (cause: Cause, voter: DelayedVoter) => boolean,
 ): DelayedVoter[] {
   const sides = (['IncomingVoter', 'DemotingVoter'] as const).flatMap((side) => {
     const voters = delayed.filter(({ peer: { role } }) => role === 'Voter' || role === side);
-    const blockers = voters.filter((voter) => voter.causes.some((each) => counts(each, voter)));
+    const blockers = voters.filter((voter) => voter.causes.some((each) => isRelevant(each, voter)));
     return 2 * (voters.length - blockers.length) > voters.length ? [] : blockers;
   });
   return [...new Set(sides)];
@@ -198,7 +199,7 @@ function noSurvivors(
     return causes.length === 0 ? [] : [{ peer, causes }];
   });
   if (blockers.length === 0) return [];
-  const others = othersIn(blockers, store);
+  const others = otherStores(blockers, store);
   const sentence = t(
     '{count, plural, =0 {{store} had to wait for its own disk during the unsafe recovery.} other {{store} needed every surviving voter for the unsafe recovery, and had to wait for {others}.}}',
     { count: others.length, store: nodeName(store), others: nodeNames(others) },
@@ -209,7 +210,6 @@ function noSurvivors(
 
 /** Says in the present tense that a store is waiting for other voters. Returns undefined for any other cause. */
 export function shortfallWords({ kind, details: [store, ...others] }: Cause): string | undefined {
-  return kind !== 'no-majority' || others.length === 0
-    ? undefined
-    : t('{store} is waiting for a majority', { store: nodeName(String(store)) });
+  if (kind !== 'no-majority' || others.length === 0) return undefined;
+  return t('{store} is waiting for a majority', { store: nodeName(String(store)) });
 }

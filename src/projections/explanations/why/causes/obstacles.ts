@@ -24,9 +24,8 @@ import {
   type Interval,
 } from '../../../topics/journal/search.ts';
 import { culpritOf } from '../../../topics/rules/written-words.ts';
-import { newLink } from '../../../state/world.ts';
+import { newLink, type World } from '../../../state/world.ts';
 import type { IssuedCommand } from '../../../state/acts.ts';
-import type { World } from '../../../state/world.ts';
 import { withZonesAt } from './past-zones.ts';
 
 /** Turns a command's record into a cause, worded as on the timeline: `You killed S1`. */
@@ -50,12 +49,13 @@ export const commandBehind = (query: Query, record: JournalRecord): Cause[] =>
 export type NodeStop = RecordOf<'node/killed' | 'node/destroyed' | 'node/paused' | 'node/panicked'>;
 
 /** Whether a fault began before a wait ended. For a span of a single instant, a fault at that instant counts. */
-const isInTime = ({ at }: JournalRecord, { from, to }: Interval): boolean => at < to || from === to;
+const beganBeforeEnd = ({ at }: JournalRecord, { from, to }: Interval): boolean =>
+  at < to || from === to;
 
 /** Explains why a node was not running at some point in `span`. */
 export const outages = (query: Query, node: NodeId, span: Interval): Cause[] =>
   stopsOf(query, node, span)
-    .filter((record) => isInTime(record, span))
+    .filter((record) => beganBeforeEnd(record, span))
     .flatMap((record) => whyStopped(query, record, node));
 
 /** Returns the records of a node's stops during `span`, oldest first, including an earlier stop still in effect. */
@@ -86,12 +86,18 @@ export function whyStopped(query: Query, record: JournalRecord, node: NodeId): C
   return [cause('stopped', record, t('{node} died.', { node: name }), () => commandCause(plan))];
 }
 
+/** Explains the stop from which a node came back at `at`, by restarting or resuming. */
+export const whyLastStopped = (query: Query, node: NodeId, at: Micros): Cause[] =>
+  stopsOf(query, node, { from: at - 1, to: at })
+    .slice(-1)
+    .flatMap((stop) => whyStopped(query, stop, node));
+
 export interface LinkDirection {
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
-const isOn = ({ from, to }: LinkDirection) => having({ from, to });
+const isOnLink = ({ from, to }: LinkDirection) => having({ from, to });
 
 /** A predicate that selects the messages that a wait depended on. */
 export type MessageFilter = (sent: SendRecord) => boolean;
@@ -117,19 +123,19 @@ export const whySilent = (query: Query, node: NodeId, other: NodeId, span: WaitS
 ];
 
 /** A delay explains a wait only if it is at least a tenth as long as the wait. */
-function matters(delay: Micros, span: WaitSpan): boolean {
+function isSignificant(delay: Micros, span: WaitSpan): boolean {
   const { from, to } = span.whole ?? span;
   return 10 * delay >= to - from;
 }
 
 /** Finds the commands that cut this link. A cut counts if it lasted the whole span, or if it caused a lost message. */
 export function cuts(query: Query, direction: LinkDirection, span: Interval): Cause[] {
-  const before = last(query, 'network/healed', span.from, isOn(direction));
-  return during(query, 'network/cut', { from: before?.at ?? 0, to: span.to }, isOn(direction))
-    .filter((cut) => cut.n > (before?.n ?? -1) && isInTime(cut, span))
+  const before = last(query, 'network/healed', span.from, isOnLink(direction));
+  return during(query, 'network/cut', { from: before?.at ?? 0, to: span.to }, isOnLink(direction))
+    .filter((cut) => cut.n > (before?.n ?? -1) && beganBeforeEnd(cut, span))
     .filter((cut) => {
       const since = { from: Math.max(cut.at, span.from), to: span.to };
-      const healed = during(query, 'network/healed', since, isOn(direction)).find(
+      const healed = during(query, 'network/healed', since, isOnLink(direction)).find(
         ({ n }) => n > cut.n,
       );
       if (cut.at <= span.from && healed === undefined) return true;
@@ -159,19 +165,20 @@ function isAwaited(query: Query, delivery: DeliveryRecord, { awaited }: WaitSpan
   return !sent || awaited(sent);
 }
 
-const lostBy = (
+const lostMessages = (
   query: Query,
   direction: LinkDirection,
   span: WaitSpan,
   reason: LossReason,
 ): DeliveryRecord[] =>
   during(query, 'network/lost', span, isSentOn(direction)).filter(
-    (lost) => lost.event.reason === reason && isInTime(lost, span) && isAwaited(query, lost, span),
+    (lost) =>
+      lost.event.reason === reason && beganBeforeEnd(lost, span) && isAwaited(query, lost, span),
   );
 
 /** Finds the commands that dropped, held or delayed awaited messages during `span`. */
 function interference(query: Query, direction: LinkDirection, span: WaitSpan): Cause[] {
-  const dropped = lostBy(query, direction, span, 'dropped').map((lost) =>
+  const dropped = lostMessages(query, direction, span, 'dropped').map((lost) =>
     lastCommand(query, lost, ({ type }) => type.startsWith('drop')),
   );
   const stalls = stallsOn(query, direction, span).filter((stall) => isAwaited(query, stall, span));
@@ -191,7 +198,7 @@ function stallsOn(query: Query, direction: LinkDirection, span: Interval): Deliv
   const stalls = [
     ...during(query, 'network/held', ever, isSentOn(direction)),
     ...moved.filter((each) => stallCommandOf(query, each)?.event.command.type === 'delay'),
-  ].filter((stall) => isInTime(stall, span));
+  ].filter((stall) => beganBeforeEnd(stall, span));
   if (stalls.length === 0) return [];
   // Use each message's last record before the span to tell whether it was still in flight when the span began.
   const before = { from: 0, to: span.from };
@@ -206,11 +213,12 @@ function stallsOn(query: Query, direction: LinkDirection, span: Interval): Deliv
   });
 }
 
+/** Whether a newer message of the same kind and Region had arrived by `at`, overtaking the stalled message. */
 function isOvertaken(query: Query, stall: DeliveryRecord, at: Micros): boolean {
   const old = sentOf(query, stall);
   if (old === null) return false;
   const { message } = old.event;
-  return during(query, 'network/sent', { from: stall.at, to: at }, isOn(old.event)).some(
+  return during(query, 'network/sent', { from: stall.at, to: at }, isOnLink(old.event)).some(
     ({ n, event }) =>
       n > stall.n &&
       (event.arrivesAt ?? Infinity) <= at &&
@@ -227,8 +235,8 @@ export function stallCommandOf(
   query: Query,
   stall: DeliveryRecord,
 ): RecordOf<'command/given'> | null {
-  const own = withId(query, 'command/given', stall, stall.cause);
-  if (own !== null) return own;
+  const direct = withId(query, 'command/given', stall, stall.cause);
+  if (direct !== null) return direct;
   const sent = sentOf(query, stall);
   return lastCommand(
     query,
@@ -237,8 +245,9 @@ export function stallCommandOf(
   );
 }
 
+/** Returns a cause for the awaited messages that the link lost at random during `span`. */
 export function losses(query: Query, direction: LinkDirection, span: WaitSpan): Cause[] {
-  const lost = lostBy(query, direction, span, 'chance');
+  const lost = lostMessages(query, direction, span, 'chance');
   const [first] = lost;
   if (first === undefined) return [];
   const count = lost.length;
@@ -251,7 +260,7 @@ export function losses(query: Query, direction: LinkDirection, span: WaitSpan): 
       isWait: span.awaited !== undefined,
     },
   );
-  const set = settingOf(query, direction, first.at, 'lossPerMillion');
+  const set = lastLinkChange(query, direction, first.at, 'lossPerMillion');
   const loss = cause(['messages-lost', count], first, sentence, () =>
     set ? commandBehind(query, set) : [],
   );
@@ -261,7 +270,7 @@ export function losses(query: Query, direction: LinkDirection, span: WaitSpan): 
 /** Finds the commands that currently make a link lose or hold messages, even if no message is affected right now. */
 export function activeLinkFaults(query: Query, direction: LinkDirection): Cause[] {
   const { at, holds } = query.world;
-  const set = settingOf(query, direction, at, 'lossPerMillion');
+  const set = lastLinkChange(query, direction, at, 'lossPerMillion');
   const held = holds
     .filter(
       ({ from, to }) =>
@@ -281,26 +290,28 @@ const SLOW_FACTOR = 2;
 
 function slowness(query: Query, direction: LinkDirection, span: WaitSpan): Cause[] {
   const usual = newLink(withZonesAt(query, span.from), direction.from, direction.to).latency;
-  const changes = during(query, 'network/link-set', span, isOn(direction)).map(({ at }) => at);
+  const changes = during(query, 'network/link-set', span, isOnLink(direction)).map(({ at }) => at);
   const sets = [span.from, ...changes].flatMap(
-    (at) => settingOf(query, direction, at, 'latency') ?? [],
+    (at) => lastLinkChange(query, direction, at, 'latency') ?? [],
   );
-  return [...new Set(sets)]
-    .filter(({ event: { latency } }) => latency >= SLOW_FACTOR * usual && matters(latency, span))
-    .flatMap((set) => (isInTime(set, span) ? commandBehind(query, set) : []));
+  return [...new Set(sets)].flatMap((set) => {
+    const { latency } = set.event;
+    const isSlow = latency >= SLOW_FACTOR * usual && isSignificant(latency, span);
+    return isSlow && beganBeforeEnd(set, span) ? commandBehind(query, set) : [];
+  });
 }
 
 /**
  * Finds the record that set a link's `field` to the value that it had at `at`. This need not be the newest record,
  * because each record also repeats the values that did not change.
  */
-function settingOf(
+function lastLinkChange(
   query: Query,
   direction: LinkDirection,
   at: Micros,
   field: 'latency' | 'lossPerMillion',
 ): RecordOf<'network/link-set'> | null {
-  const sets = during(query, 'network/link-set', { from: 0, to: at }, isOn(direction));
+  const sets = during(query, 'network/link-set', { from: 0, to: at }, isOnLink(direction));
   const value = sets.at(-1)?.event[field];
   return sets[sets.findLastIndex(({ event }) => event[field] !== value) + 1] ?? null;
 }
@@ -316,17 +327,14 @@ export function diskFaults(
   kinds: readonly DiskFault['type'][],
 ): Cause[] {
   const isOnNode = having({ node });
-  return [
-    last(query, 'disk/fault-set', span.from, isOnNode),
-    ...during(query, 'disk/fault-set', { ...span, from: span.from + 1 }, isOnNode),
-  ].flatMap((set) =>
-    set !== null &&
-    isInTime(set, span) &&
-    kinds.includes(set.event.fault.type) &&
-    (set.event.fault.type !== 'slow' || matters(set.event.fault.by, span))
-      ? commandBehind(query, set)
-      : [],
-  );
+  const earlier = last(query, 'disk/fault-set', span.from, isOnNode);
+  const later = during(query, 'disk/fault-set', { ...span, from: span.from + 1 }, isOnNode);
+  return [earlier, ...later].flatMap((set) => {
+    if (set === null || !beganBeforeEnd(set, span)) return [];
+    const { fault } = set.event;
+    if (fault.type === 'slow' && !isSignificant(fault.by, span)) return [];
+    return kinds.includes(fault.type) ? commandBehind(query, set) : [];
+  });
 }
 
 /** Finds the command that changed a node's clock during `span`, or that started a drift that was still active. */

@@ -18,6 +18,7 @@ import {
 } from './obstacles.ts';
 import {
   during,
+  having,
   instantAt,
   present,
   last,
@@ -48,8 +49,8 @@ export function pdStepDown(query: Query, record: RecordOf<'pd/stepped-down'>): C
     if (why === 'resigned') return commandBehind(query, record);
     const { at } = record;
     if (why === 'slow-disk') return diskFaults(query, node, instantAt(at), SLOW_DISK);
-    // Search far enough back to find the fault. A lease expires after a full lease period without a majority, and another
-    // member campaigns after up to two election timeouts of silence.
+    // Search far enough back to find the fault. A lease expires after a full lease period without a majority, and
+    // another member campaigns after up to two election timeouts of silence.
     const lease = leaseOf(query.world.settings);
     const span = { from: at - (why === 'lease-expired' ? lease : 2 * lease), to: at };
     const downtime = outages(query, node, span);
@@ -71,7 +72,7 @@ export function pdStepDown(query: Query, record: RecordOf<'pd/stepped-down'>): C
 function endOf(query: Query, elected: Elected, { from, to }: Interval): Cause[] {
   const { node } = elected.id;
   const span = { from: elected.at, to };
-  const [stopped] = during(query, 'pd/stepped-down', span, ({ id }) => id.node === node);
+  const [stopped] = during(query, 'pd/stepped-down', span, having({}, node));
   const death = stopsOf(query, node, span).find(({ event }) => event.type !== 'node/paused');
   if (stopped !== undefined && stopped.n < (death?.n ?? Infinity))
     return [pdStepDown(query, stopped)];
@@ -89,7 +90,7 @@ export function pdElection(query: Query, record: Elected): Cause {
     return cause('pd-chance', record, first);
   }
   const span = { from: before.at, to: record.at };
-  const awaited = during(query, 'pd/lease-awaited', span, ({ id }) => id.node === node);
+  const awaited = during(query, 'pd/lease-awaited', span, having({}, node));
   const waits = awaited.slice(-1).map((wait) => {
     const sentence = t(
       '{member} had to wait after its election, because the lease of {holder} could still be valid. It took over {time} later.',
@@ -113,11 +114,11 @@ export function pdElection(query: Query, record: Elected): Cause {
 /** Explains why the current leader of the PD group was elected, or why the group has no leader. */
 export function pdLeadership(query: Query): Cause[] {
   const elected = last(query, 'pd/became-leader', query.world.at);
-  const isOver = query.world.pd.group.leader === null || elected === null;
-  return isOver ? pdOutages(query, present(query)) : [pdElection(query, elected)];
+  const isLeaderless = query.world.pd.group.leader === null || elected === null;
+  return isLeaderless ? pdOutages(query, present(query)) : [pdElection(query, elected)];
 }
 
-/** Returns the causes of any PD outage during `span`, such as the loss of its leader or of a majority of its members. */
+/** Explains any PD outage during `span`, such as the loss of its leader or of a majority of its members. */
 export function pdOutages(query: Query, span: Interval): Cause[] {
   if (!isPdGroup(query.world)) return outages(query, PD_NODE, span);
   const down = pdMembers(query.world).map((member) => outages(query, member, span));

@@ -1,5 +1,5 @@
-// Explains why a store was slow to serve a request: other requests were ahead in its queue or at the key's latch, or the
-// store was busy copying log entries.
+// Explains why a store was slow to serve a request: other requests were ahead in its queue or at the key's latch, or
+// the store was busy copying log entries.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -33,19 +33,20 @@ import { commandCause } from './obstacles.ts';
 import { operationOfCall, requestOf } from './requests.ts';
 
 /** Counts how often each id occurs. The most frequent id comes first. */
-function sharesOf(ids: readonly number[]): RequestShare[] {
-  const counts = new Map<number, number>();
+export function sharesOf<Id>(ids: readonly Id[]): { id: Id; count: number }[] {
+  const counts = new Map<Id, number>();
   for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
   return [...counts].map(([id, count]) => ({ id, count })).toSorted((a, b) => b.count - a.count);
 }
 
-const loadClient = ({ act }: Cause): NodeId | null =>
+const loadClientOf = ({ act }: Cause): NodeId | null =>
   act?.type === 'command' && act.given.command.type === 'load' ? act.given.command.client : null;
 
 interface Senders {
   /** The (up to three) commands that caused the most calls, in descending order. */
   readonly commands: readonly Cause[];
   /** The number of calls that came from the first of `commands` if that is a `load` command, and otherwise null. */
+  /** Says how many of the calls that `load` command sent. */
   readonly load: RequestShare | null;
   readonly sentence: string | null;
 }
@@ -59,12 +60,12 @@ function sendersOf(query: Query, calls: readonly SendRecord[], total: number): S
     requestOf(query, routeOf(query, sent)?.event.op ?? null, sent),
   );
   // On a tie, rank a `load` command first, because it keeps filling the queue.
-  all.sort((a, b) => Number(loadClient(b) !== null) - Number(loadClient(a) !== null));
-  const isKept = all.length === total || query.records.wholeFrom === 0;
-  const shares = isKept ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
+  all.sort((a, b) => Number(loadClientOf(b) !== null) - Number(loadClientOf(a) !== null));
+  const isComplete = all.length === total || query.records.wholeFrom === 0;
+  const shares = isComplete ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
   const commands = shares.flatMap(({ id }) => all.find(({ record }) => record.n === id) ?? []);
   const [load] = shares;
-  const client = commands[0] && loadClient(commands[0]);
+  const client = commands[0] && loadClientOf(commands[0]);
   if (load === undefined || !client) return { commands, load: null, sentence: null };
   const sentence = t('{client}’s load sent {part}.', {
     client: nodeName(client),
@@ -94,6 +95,7 @@ function requestsAhead(query: Query, record: JournalRecord, count: number): Caus
   if (count === 0) return [];
   const store = record.id.node;
   const queue: QueuedRecord[] = [];
+  // Use `last` to walk backward, collecting this store's records until there are `count` of them.
   last(
     query,
     'cpu/queued',
@@ -143,8 +145,8 @@ export function fullQueue(query: Query, refused: JournalRecord): Cause[] {
 export function whyQueued(query: Query, queued: QueuedRecord, wait: Interval): Cause[] {
   const store = queued.id.node;
   const backlog = requestsAhead(query, queued, queued.event.length - 1);
-  const isHere = having({}, store);
-  const served = during(query, 'cpu/served', wait, isHere);
+  const isOnStore = having({}, store);
+  const served = during(query, 'cpu/served', wait, isOnStore);
   // A request that is still being served has no `cpu/served` record yet. So an unfinished wait is measured only up to
   // the last request that the store finished.
   const turn = turnAfter(query, queued);
@@ -153,16 +155,17 @@ export function whyQueued(query: Query, queued: QueuedRecord, wait: Interval): C
   const to = isWhole ? wait.to : (served.at(-1)?.at ?? from);
   // If the store's clock was off during the wait, its recorded CPU times are unreliable, so do not split the wait into
   // serving and replicating.
-  const lost = timeLost(query, turn ?? served.at(-1));
-  if (lost !== 0)
-    return 4 * lost < lengthOf(wait) ? backlog : [...slowClock(query, queued, wait), ...backlog];
+  const clockError = clockErrorOf(query, turn ?? served.at(-1));
+  if (clockError !== 0 && 4 * clockError < lengthOf(wait)) return backlog;
+  if (clockError !== 0) return [...slowClock(query, queued, wait), ...backlog];
   // A processor is never idle while requests are queued. Any time that it did not spend serving requests was therefore
   // spent copying log entries from other stores.
   const time = served.reduce(
     (rest, { at, event }) => rest - Math.min(event.cost, at - from),
     to - from,
   );
-  const copied = last(query, 'cpu/copied', Math.min(to, frontOf(query, queued)?.at ?? to), isHere);
+  const frontAt = Math.min(to, frontOf(query, queued)?.at ?? to);
+  const copied = last(query, 'cpu/copied', frontAt, isOnStore);
   if (time < 1000 || copied === null || copied.at + BACKLOG_MAX <= from) return backlog;
   const sentence = t(
     '{store} spent {isWhole, select, true {} other {at least }}{time} of the wait copying other stores’ writes.',
@@ -195,7 +198,7 @@ export function timedOutInQueue(query: Query, place: number): Cause[] {
 }
 
 /** Returns a request's actual time in the queue minus the time that the store measured with its own clock. */
-function timeLost(query: Query, turn: QueueTurn | undefined): Micros {
+function clockErrorOf(query: Query, turn: QueueTurn | undefined): Micros {
   if (turn === undefined) return 0;
   const { client, request, waited } = turn.event;
   const queued = last(query, 'cpu/queued', turn, having({ client, request }));
@@ -230,7 +233,7 @@ export function writersOf(query: Query, copied: RecordOf<'cpu/copied'>): Cause[]
   return requestOf(query, operationOfCall(query, client, request, proposed), proposed);
 }
 
-/** Describes the writes ahead of a raw write at its key's latch when `record` was written, if there were two or more. */
+/** Describes the writes ahead of a raw write at its key's latch when `record` was written, if there were several. */
 export function latchQueue(
   query: Query,
   sent: SendRecord | null,

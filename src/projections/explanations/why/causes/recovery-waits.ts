@@ -48,13 +48,13 @@ function withDelays(query: Query, region: RegionId, stage: StageRecord, span?: I
   const all = during(query, 'pd/recovery-stage', { from: 0, to: stage.at });
   const stages = all.slice(0, all.indexOf(stage) + 1);
   const lastGood = stages.findLastIndex(({ event }) => event.error === null);
-  // This stage is assumed to have failed when the next one started.
+  // Assume that the last stage without an error failed when the next stage started.
   const at = stages[lastGood + 1]?.at ?? span?.to ?? stage.at;
-  const because = (): Cause[] => stageDelays(query, region, stages[lastGood] ?? stage, at);
-  return { ...base, because: () => [...because(), ...base.because()] };
+  const delays = (): Cause[] => stageDelays(query, region, stages[lastGood] ?? stage, at);
+  return { ...base, because: () => [...delays(), ...base.because()] };
 }
 
-/** Finds what delayed a recovery stage: a surviving store that had not reported, or a force leader waiting for its voters. */
+/** Finds what delayed a recovery stage: a survivor that had not reported, or a force leader waiting for voters. */
 function stageDelays(query: Query, region: RegionId, stage: StageRecord, at: number): Cause[] {
   const failed = stage.event.failed.map(storeNode);
   const survivors = Object.values(query.world.pd.stores).filter(

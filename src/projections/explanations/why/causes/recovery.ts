@@ -1,5 +1,5 @@
-// Explains the effects of an unsafe recovery: why a surviving store becomes or stops being a force leader, and why a key
-// lost its value or its lock.
+// Explains the effects of an unsafe recovery: why a surviving store becomes or stops being a force leader, and why a
+// key lost its value or its lock.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -98,18 +98,18 @@ export const lastPlanFor = (query: Query, region: RegionId, limit: Limit): Stage
     }),
   );
 
-/** Explains that an unsafe recovery lost a log entry. `did` is what the entry did to the key in question, if any. */
+/** Explains that an unsafe recovery lost a log entry. `change` is what the entry did to the key in question, if any. */
 export function whyLost(
   query: Query,
   loss: LostEntry,
-  did: { readonly does: 'write' | 'lock'; readonly key: Bytes } | null,
+  change: { readonly does: 'write' | 'lock'; readonly key: Bytes } | null,
 ): Cause[] {
   const { region, index, at } = loss;
   const stage = last(query, 'pd/recovery-stage', at);
   if (stage === null) return [];
   const effect = t(
     'an unsafe recovery lost entry {index} of Region {region}, which {does, select, write {wrote {key}} lock {locked {key}} other {had been committed}}, because no surviving replica had it',
-    { index, region, does: did?.does ?? 'commit', key: shown(did?.key ?? '') },
+    { index, region, does: change?.does ?? 'commit', key: shown(change?.key ?? '') },
   );
   const because = (): Cause[] => [...deletedCopy(query, loss, stage), ...whyBegun(query, stage)];
   return [effectCause(['lost-entry', region, index], stage, effect, because)];

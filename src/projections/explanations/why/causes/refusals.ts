@@ -7,6 +7,7 @@ import { callErrorWords } from '../../../topics/clients/failure-words.ts';
 import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
 import {
   having,
+  instantAt,
   last,
   type Query,
   type ReplicaRef,
@@ -104,6 +105,7 @@ export function lostRoute(query: Query, calls: readonly TraceSpan[]): Cause[] {
   return [withClaims(cause('fact', dropped, sentence), wasClaim(facts.was))];
 }
 
+/** Words the reason for a rejection. `hidden` is the store's real reason, if the error does not reveal it. */
 function reasonWords(query: Query, refused: RefusalRecord, hidden: RefusalFacts['hidden']): string {
   const { error } = refused.event;
   if (hidden === 'lagging') return t('it had not caught up with a change of the Region');
@@ -124,10 +126,10 @@ function reasonWords(query: Query, refused: RefusalRecord, hidden: RefusalFacts[
   return isReplicaRead(query, refused) ? t('it knew no leader to ask') : t('it was not the leader');
 }
 
-/** Combines one store's rejections of the same kind into a single cause. `alike` must not be empty. */
-export function refusalCause(query: Query, alike: readonly RefusalRecord[]): Cause {
-  const first = alike[0]!;
-  const final = alike.at(-1)!;
+/** Combines one store's rejections of the same kind into a single cause. `refusals` must not be empty. */
+export function refusalCause(query: Query, refusals: readonly RefusalRecord[]): Cause {
+  const first = refusals[0]!;
+  const final = refusals.at(-1)!;
   const { error, region } = first.event;
   const store = first.id.node;
   const member = { store, region };
@@ -136,10 +138,10 @@ export function refusalCause(query: Query, alike: readonly RefusalRecord[]): Cau
   const reason = reasonWords(query, first, hidden);
   const sentence = t(
     '{store} rejected the request{count, plural, =1 {} =2 { twice} other { {number} times}}: {reason}.',
-    { store: nodeName(store), count: alike.length, number: counted(alike.length), reason },
+    { store: nodeName(store), count: refusals.length, number: counted(refusals.length), reason },
   );
   const because = (): Cause[] => {
-    const instant = { from: final.at, to: final.at };
+    const instant = instantAt(final.at);
     const sent = requestFor(query, first);
 
     if (hidden === 'crowded') return fullQueue(query, first);
@@ -188,7 +190,7 @@ export function refusalCause(query: Query, alike: readonly RefusalRecord[]): Cau
         return [];
     }
   };
-  const refused = cause(['refused', alike.length], first, sentence, because);
+  const refused = cause(['refused', refusals.length], first, sentence, because);
   return withClaims(
     hidden === 'expired' || hidden === 'latched'
       ? { ...refused, decision: ruleStatus(query, 'raftstore/deadline-exceeded', first) }
@@ -206,8 +208,7 @@ function whyNotLeader(
   const won = lastElection(query, region, at);
   const leader = won?.id.node ?? store;
   // A store that is cut off from the leader cannot redirect the client to it, so the cut is also a cause.
-  const cut =
-    leader === store ? [] : cuts(query, { from: leader, to: store }, { from: at, to: at });
+  const cut = leader === store ? [] : cuts(query, { from: leader, to: store }, instantAt(at));
   // A follower can serve a replica read if it can reach the leader, so blame only the cut link, not the election.
   if (cut.length > 0 && isReplicaRead(query, refused)) return cut;
   return [...whyLeaderless(query, region, at), ...cut];

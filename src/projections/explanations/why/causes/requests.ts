@@ -47,6 +47,9 @@ export const handlingRecords = <
     });
   });
 
+export const lastLoadCommand = (query: Query, limit: Limit, client: NodeId) =>
+  lastCommand(query, limit, (each) => each.type === 'load' && each.client === client);
+
 /** Finds the command that started an operation. For an operation of a workload, that is the `load` command. */
 export function requestOf(
   query: Query,
@@ -56,14 +59,12 @@ export function requestOf(
   const started =
     op === null ? null : last(query, 'client/op-started', before, ({ event }) => event.op === op);
   if (started === null) return [];
-  const client = started.id.node;
-  return commandCause(
-    isLoadOp(started.event.op)
-      ? lastCommand(query, started, (each) => each.type === 'load' && each.client === client)
-      : last(query, 'command/given', started.at, ({ event }) => event.op === op),
-  );
+  if (isLoadOp(started.event.op))
+    return commandCause(lastLoadCommand(query, started, started.id.node));
+  return commandCause(last(query, 'command/given', started.at, ({ event }) => event.op === op));
 }
 
+/** Finds the operation for which `client` made the call with this id. Returns null for a routine background call. */
 export function operationOfCall(
   query: Query,
   client: NodeId,
@@ -72,10 +73,10 @@ export function operationOfCall(
 ): number | null {
   const sent = callSent(query, client, call, before);
   if (sent === null || isRoutineCall(call)) return null;
-  const named = isPdNode(sent.event.to) ? originOf(query, sent).at(-1) : routeOf(query, sent);
+  const origin = isPdNode(sent.event.to) ? originOf(query, sent).at(-1) : routeOf(query, sent);
   // Ignore an `op-ended` record. It belongs to the previous operation, which ended just as this one began.
-  return named && 'op' in named.event && named.event.type !== 'client/op-ended'
-    ? named.event.op
+  return origin && 'op' in origin.event && origin.event.type !== 'client/op-ended'
+    ? origin.event.op
     : null;
 }
 

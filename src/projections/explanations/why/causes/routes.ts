@@ -6,7 +6,7 @@ import type { JournalRecord } from '../../../../sim/record.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { regionHolds } from '../../../../tikv/raftstore/region.ts';
 import { pdNode } from '../../../topics/cluster/pd-group.ts';
-import { last, type Query } from '../../../topics/journal/search.ts';
+import { instantAt, last, type Query } from '../../../topics/journal/search.ts';
 import { nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import { cause, type Cause, withClaims } from '../answer/cause.ts';
@@ -18,7 +18,7 @@ import { whyRecovering } from './recovery.ts';
 import { requestsOf } from './requests.ts';
 import { ledClaim } from '../answer/claims.ts';
 
-/** Explains a Region lookup among these calls that failed because PD knew no Region for the key. Returns nothing otherwise. */
+/** Explains the last Region lookup among these calls that failed because PD knew no Region for the key, if any. */
 export function routeGaps(query: Query, calls: readonly TraceSpan[]): Cause[] {
   const failed = calls.filter(({ facts }) => facts.error === 'no-region');
   const [sent] = requestsOf(query, failed.slice(-1));
@@ -56,7 +56,7 @@ function whyGap(query: Query, key: Bytes, before: JournalRecord): Cause[] {
 /** Explains why a Region's leader had not yet reported the Region's current state to PD. */
 export function whyUnreported(query: Query, region: RegionId, before: JournalRecord): Cause[] {
   const { at } = before;
-  const instant = { from: at, to: at };
+  const instant = instantAt(at);
   const won = lastElection(query, region, at);
   if (won === null || leaderLost(query, won, instant).length > 0) {
     const sentence = t('Region {region} had no leader, and only a leader reports a Region to PD.', {
@@ -83,10 +83,10 @@ export function whyUnreported(query: Query, region: RegionId, before: JournalRec
 
 /** Returns a cause if PD was still routing clients to a Region that had already been merged away. */
 export function staleRoute(query: Query, id: RegionId, before: JournalRecord): Cause[] {
-  const merged = mergesOf(query, id, before.at).findLast(({ n }) => n < before.n) ?? null;
-  const answer =
-    merged && last(query, 'pd/region-answered', before, ({ event }) => event.region?.id === id);
-  if (merged === null || answer === null || answer.n < merged.n) return [];
+  const merged = mergesOf(query, id, before.at).findLast(({ n }) => n < before.n);
+  if (merged === undefined) return [];
+  const answer = last(query, 'pd/region-answered', before, ({ event }) => event.region?.id === id);
+  if (answer === null || answer.n < merged.n) return [];
   const sentence = t(
     'PD still sent clients to Region {region}, because it had not heard of the merge.',
     { region: id },

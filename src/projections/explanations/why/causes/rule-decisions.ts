@@ -55,7 +55,7 @@ const isObstacle = (verdict: Verdict): boolean =>
  * The events in which a store simply carried out a request. Their verdicts only record checks made along the way, so
  * they are not presented as the reason for the event.
  */
-const REQUESTED: readonly JournalRecord['event']['type'][] = [
+const COMPLETED_REQUESTS: readonly JournalRecord['event']['type'][] = [
   'raft/transfer-started',
   'txn/prewritten',
   'txn/keys-locked',
@@ -72,7 +72,7 @@ export function decisionAnswer(query: Query, record: JournalRecord): AnswerRoot 
   const verdict = mainVerdict(record);
   if (verdict === undefined) return impliedAnswer(query, record);
   const ruleAnswer = verdictAnswer(query, record, statementOf(query, record), verdict);
-  const isReason = hasFinding(verdict.rule) && !REQUESTED.includes(event.type);
+  const isReason = hasFinding(verdict.rule) && !COMPLETED_REQUESTS.includes(event.type);
   return isReason ? ruleAnswer : { ...ruleAnswer, sentence: '' };
 }
 
@@ -198,18 +198,19 @@ export function obstaclesTo(
   const outcome = ended?.event.outcome;
   const error =
     outcome?.status === 'failed' && outcome.why.type === 'txn-refused' ? outcome.why.error : null;
-  const lost = error !== null && 'startTs' in error ? expiryOf(query, error.startTs, to) : null;
+  const ownExpiry =
+    error !== null && 'startTs' in error ? expiryOf(query, error.startTs, to) : null;
   const settled = during(query, 'client/lock-settled', span, having({ op })).findLast(({ event }) =>
     ['rolled-back', 'unlocked'].includes(event.status),
   );
-  const removed = settled && expiryOf(query, settled.event.lockTs, settled);
-  const unknown = ended && impliedAnswer(query, ended);
+  const otherExpiry = settled && expiryOf(query, settled.event.lockTs, settled);
+  const implied = ended && impliedAnswer(query, ended);
   // If the operation failed, report the real reason, such as a deadlock, and not a lock that it ran into earlier.
   const blocked =
     outcome !== undefined && outcome.status !== 'ok'
       ? null
       : (ruleAnswers.findLast(isBlockedWrite) ?? lockWaitOf(query, op, span));
-  return [unknown, lost, ...obstacles, removed, blocked].flatMap((root) => root ?? []);
+  return [implied, ownExpiry, ...obstacles, otherExpiry, blocked].flatMap((root) => root ?? []);
 }
 
 export const isBlockedWrite = ({ decision }: AnswerRoot): boolean =>
@@ -221,11 +222,6 @@ export const isBlockedWrite = ({ decision }: AnswerRoot): boolean =>
  */
 function lockWaitOf(query: Query, op: number, span: Interval): AnswerRoot | null {
   const startTs = during(query, 'client/txn-locking', span, having({ op })).at(-1)?.event.startTs;
-  const wait = during(
-    query,
-    'txn/lock-wait-started',
-    span,
-    ({ event }) => event.startTs === startTs,
-  ).at(-1);
+  const wait = during(query, 'txn/lock-wait-started', span, having({ startTs })).at(-1);
   return wait === undefined ? null : impliedAnswer(query, wait);
 }

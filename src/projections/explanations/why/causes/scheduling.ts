@@ -77,10 +77,9 @@ export function whyOrdered(query: Query, region: RegionId, record: JournalRecord
   if (record === null) return [];
   const { event } = record;
   const planned = (test: (plan: OperatorPlan) => boolean): Cause[] => {
-    const matches = (plan: OperatorPlan): boolean => plan.regionId === region && test(plan);
-    const created = last(query, 'pd/operator-created', record, (each) =>
-      matches(each.event.operator),
-    );
+    const matches = ({ event: { operator } }: RecordOf<'pd/operator-created'>): boolean =>
+      operator.regionId === region && test(operator);
+    const created = last(query, 'pd/operator-created', record, matches);
     return created === null ? [] : [operatorCause(query, created)];
   };
   if (event.type.startsWith('pd/operator-') && 'operator' in event)
@@ -168,16 +167,17 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
       return whyUneven(query, region, reason, at);
     case 'too-few':
     case 'too-many': {
-      // Either the configured replica count changed, or a membership change left the Region with a different count. Blame
-      // whichever came later.
+      // Either the configured replica count changed, or a membership change left the Region with a different count.
+      // Blame whichever came later.
       const isDefault = ruleCommands(({ role }) => role !== 'learner').length === 0;
-      const set = isDefault ? whySet(query, at, 'replication.max-replicas') : [];
-      const wanted = [...ruleCommands(() => true), ...set];
+      const settingChange = isDefault ? whySet(query, at, 'replication.max-replicas') : [];
+      const configChanges = [...ruleCommands(() => true), ...settingChange];
       const healthy = reports().findLast(({ peers }) => peers.length === reason.want);
       const change =
         healthy && changes().find(({ event }) => event.to.epoch.confVer > healthy.epoch.confVer);
-      const isLater = change !== undefined && wanted.every(({ record }) => record.n < change.n);
-      return isLater ? whyOrdered(query, region, change) : wanted;
+      const isLater =
+        change !== undefined && configChanges.every(({ record }) => record.n < change.n);
+      return isLater ? whyOrdered(query, region, change) : configChanges;
     }
     case 'small':
       return whySet(query, at, 'schedule.max-merge-region-keys');
@@ -249,11 +249,11 @@ function whyAskedToSplit(query: Query, region: RegionId, proposed: JournalRecord
 
 export function whySplitRequested(
   query: Query,
-  wanted: RecordOf<'raftstore/split-asked'>,
+  request: RecordOf<'raftstore/split-asked'>,
 ): Cause[] {
-  const { node } = wanted.id;
-  const { region, why, size, count, qps = 0 } = wanted.event;
-  if (why === 'command' || why === 'half') return whyOrdered(query, region, wanted);
+  const { node } = request.id;
+  const { region, why, size, count, qps = 0 } = request.event;
+  if (why === 'command' || why === 'half') return whyOrdered(query, region, request);
   const sentence =
     why === 'load'
       ? t(
@@ -264,7 +264,7 @@ export function whySplitRequested(
           'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# key} other {# keys}}}}, so {store} asked to split it.',
           { region, why, size, count, store: nodeName(node) },
         );
-  return [withDecision(query, cause('grown', wanted, sentence))];
+  return [withDecision(query, cause('grown', request, sentence))];
 }
 
 /** Explains why the source Region of a merge froze: its last PrepareMerge before `before`, and who ordered it. */
@@ -332,12 +332,13 @@ export function whyChanged(query: Query, region: RegionId, before: JournalRecord
   return [effectCause('region-changed', change, effect, () => because(query, region, change))];
 }
 
-type Applied = JournalRecord & { readonly event: { region: RegionId; index: number } };
+type AppliedChange = JournalRecord & { readonly event: { region: RegionId; index: number } };
 
 /** Finds the first replica's record of a change. Every replica reports it, but the first shows when it happened. */
-function firstOf<Change extends Applied>(query: Query, own: Change) {
-  const { type, region, index } = own.event;
-  return (query.records.ofType(type) as readonly Change[]).find(having({ region, index })) ?? own;
+function firstOf<Change extends AppliedChange>(query: Query, record: Change) {
+  const { type, region, index } = record.event;
+  const changes = query.records.ofType(type) as readonly Change[];
+  return changes.find(having({ region, index })) ?? record;
 }
 
 function frozenCause(query: Query, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {

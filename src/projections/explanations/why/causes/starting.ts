@@ -6,14 +6,7 @@ import { nodeName } from '../../../state/format.ts';
 import { pdNode } from '../../../topics/cluster/pd-group.ts';
 import { having, last, type Query } from '../../../topics/journal/search.ts';
 import { cause, type Cause } from '../answer/cause.ts';
-import {
-  commandBehind,
-  diskFaults,
-  whySilent,
-  SLOW_DISK,
-  stopsOf,
-  whyStopped,
-} from './obstacles.ts';
+import { commandBehind, diskFaults, whySilent, SLOW_DISK, whyLastStopped } from './obstacles.ts';
 import { pdOutages } from './pd-leadership.ts';
 
 export function whyStarting(query: Query, store: NodeId, at: Micros): Cause[] {
@@ -27,9 +20,7 @@ export function whyStarting(query: Query, store: NodeId, at: Micros): Cause[] {
       ...whySilent(query, store, pd, span),
       ...[store, pd].flatMap((node) => diskFaults(query, node, span, SLOW_DISK)),
     ];
-    const stops = stopsOf(query, store, { from: booted.at - 1, to: booted.at })
-      .slice(-1)
-      .flatMap((stop) => whyStopped(query, stop, store));
+    const stops = whyLastStopped(query, store, booted.at);
     return [...(delays.length > 0 ? delays : stops), ...commandBehind(query, booted)];
   };
   const sentence = t('{store} started, and had to register with PD before opening its replicas.', {

@@ -36,7 +36,7 @@ export function whyFailed(query: Query, { op, ended, causes, delays }: TracedOp)
     const does = hiddenCause.type === 'lost-lock' ? 'lock' : 'write';
     return whyLost(query, hiddenCause.loss, { does, key: hiddenCause.key });
   }
-  if (ended?.event.outcome.status !== 'failed') return ended ? heldSafePoint(query, ended) : [];
+  if (ended?.event.outcome.status !== 'failed') return ended ? safePointBlocker(query, ended) : [];
   const { why } = ended.event.outcome;
   switch (why.type) {
     case 'no-transaction':
@@ -50,7 +50,7 @@ export function whyFailed(query: Query, { op, ended, causes, delays }: TracedOp)
       return ofKind([...delays.map((each) => each.cause), ...causes], 'locked').slice(-1);
     case 'txn-refused': {
       const { error } = why;
-      if (error.kind === 'Deadlock') return waitsIn(query, error, ended);
+      if (error.kind === 'Deadlock') return deadlockWaits(query, error, ended);
       const first = cameFirst(query, error, ended);
       return first.length > 0 || !('startTs' in error)
         ? first
@@ -74,12 +74,12 @@ function whyCollected(query: Query, safePoint: number, before: JournalRecord): C
  * Finds the open transaction that held back a garbage collection. PD puts the safe point just below the oldest start
  * timestamp that it knows of, so that transaction started at the safe point plus one.
  */
-function heldSafePoint(query: Query, ended: Ended): Cause[] {
+function safePointBlocker(query: Query, ended: Ended): Cause[] {
   const { request, outcome } = ended.event;
   if (request.type !== 'gc' || request.safePoint !== null) return [];
   if (outcome.status !== 'ok' || outcome.result.type !== 'gc') return [];
   const startTs = outcome.result.safePoint + 1;
-  const begun = last(query, 'client/txn-begun', ended, ({ event }) => event.startTs === startTs);
+  const begun = last(query, 'client/txn-begun', ended, having({ startTs }));
   if (begun === null) return [];
   const { name: txn, op } = begun.event;
   const sentence = t(
@@ -113,8 +113,8 @@ function whyNoTransaction(query: Query, ended: Ended): Cause[] {
 }
 
 /** Describes the other transactions' waits in a deadlock. The rejected request would have completed the cycle. */
-function waitsIn(query: Query, { waitChain }: Deadlock, ended: JournalRecord): Cause[] {
-  // Pair each transaction with the key that it holds and the previous one wants. The last one's request was rejected.
+function deadlockWaits(query: Query, { waitChain }: Deadlock, ended: JournalRecord): Cause[] {
+  // Pair each transaction with the key that it holds, which the previous transaction in the cycle is waiting for.
   const cycle = waitChain.map((wait, i) => ({
     wait,
     txn: txnLabel(query.world, wait.txn),
@@ -124,12 +124,8 @@ function waitsIn(query: Query, { waitChain }: Deadlock, ended: JournalRecord): C
     .map(({ txn, key }) => t('{txn} held {key}', { txn, key }))
     .reduce((before, next) => t('{before}; {next}', { before, next }));
   const effect = t('there was a deadlock: {holdings}', { holdings });
-  const found = last(
-    query,
-    'txn/deadlock-found',
-    ended,
-    ({ event }) => event.startTs === waitChain.at(-1)?.txn,
-  );
+  const rejectedTs = waitChain.at(-1)?.txn;
+  const found = last(query, 'txn/deadlock-found', ended, having({ startTs: rejectedTs }));
   const decision = found && impliedDecision(query, found);
   return cycle.slice(0, -1).map(({ wait: { txn: startTs, key: wanted }, txn, key }) => {
     const waiting = last(query, 'txn/lock-wait-started', ended, having({ startTs, key: wanted }));

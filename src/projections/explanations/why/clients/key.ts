@@ -1,6 +1,6 @@
-// Explains a key's value or lock for a “Why?” answer, by finding the log entry that wrote it and the request behind that
-// entry. The clients' records are not enough: an answered request may have changed nothing, and an unanswered one may
-// have taken effect.
+// Explains a key's value or lock for a “Why?” answer, by finding the log entry that wrote it and the request behind
+// that entry. The clients' records are not enough: an answered request may have changed nothing, and an unanswered one
+// may have taken effect.
 
 import { isInRange, type Bytes } from '../../../../base/bytes.ts';
 import { countWhile } from '../../../../base/sorted.ts';
@@ -56,7 +56,7 @@ interface KeyHistory {
   readonly locks: readonly LockChange[];
 }
 
-/** Explains a key's value or lock. Without `space`, the transactional key comes first, then any raw key of that name. */
+/** Explains a key's value or lock. Without `space`, the transactional key comes first, then any such raw key. */
 export function whyKey(query: Query, key: Bytes, space?: 'raw'): Explanation {
   const raw = keyHistoryOf(query, 'raw', key);
   const txn = space === 'raw' ? null : keyHistoryOf(query, 'txn', key);
@@ -85,9 +85,10 @@ const keyHistoryOf = (query: Query, space: KeySpace, key: Bytes): KeyHistory => 
  * Scores a key's activity, so that `whyKey` can choose between the raw and the transactional key of that name. The
  * score is 2 if the key was written or is locked, 1 if a write was only attempted, and 0 otherwise.
  */
-function activityOf(query: Query, found: KeyHistory): number {
-  if (found.writes.length > 0 || (found.stored?.value ?? lockIn(found)) !== null) return 2;
-  return attemptOn(query, found) === null ? 0 : 1;
+function activityOf(query: Query, keyHistory: KeyHistory): number {
+  if (keyHistory.writes.length > 0 || (keyHistory.stored?.value ?? lockIn(keyHistory)) !== null)
+    return 2;
+  return attemptOn(query, keyHistory) === null ? 0 : 1;
 }
 
 /** Finds the last request that tried to write a value to the key, whether or not it succeeded. */
@@ -108,25 +109,26 @@ const surviving = <Each extends Change>(changes: readonly Each[]): Each[] =>
 const lockIn = ({ stored, locks }: KeyHistory): LockRow | null =>
   (stored ?? surviving(locks).at(-1))?.lock ?? null;
 
-function valueTopic(query: Query, found: KeyHistory): WhyTopic {
-  const { space, key, stored } = found;
-  const write = surviving(found.writes).at(-1);
-  const isKnown = write !== undefined || isOnRecord(query, space, key);
+function valueTopic(query: Query, keyHistory: KeyHistory): WhyTopic {
+  const { space, key, stored } = keyHistory;
+  const write = surviving(keyHistory.writes).at(-1);
+  const isKnown = write !== undefined || hasCompleteHistory(query, space, key);
+  // For both `logged` and `value`, null means that the key has no value, and undefined means that it is unknown.
   const logged = write === undefined ? (isKnown ? null : undefined) : write.value;
-  const destroyed = logged === null ? null : destroyedOrigin(query, found, write);
+  const destroyed = logged === null ? null : destroyedOrigin(query, keyHistory, write);
   const isUndone = write !== undefined && isEntryLost(query.world, write.applied.event);
   const value = stored !== null ? stored.value : destroyed || isUndone ? undefined : logged;
   const isLogged = value !== undefined && value === logged && !isUndone;
   const recorded =
-    write === undefined ? unwritten(query, found) : loggedOrigin(query, found, write);
+    write === undefined ? unwritten(query, keyHistory) : loggedOrigin(query, keyHistory, write);
   const origin = isLogged ? recorded : (destroyed ?? unknownOrigin(query, key, write));
-  const lost = lostCauses(query, found);
+  const lost = lostCauses(query, keyHistory);
   // If an unsafe recovery lost the key's only write, do not also say that no write has taken effect.
   const showsOrigin = lost.length === 0 || write !== undefined;
-  const wasLocked = found.locks.length > 0;
+  const wasLocked = keyHistory.locks.length > 0;
   const name = shown(key);
   const sentence = paragraph([
-    value === undefined ? null : valueWords(found, value),
+    value === undefined ? null : valueWords(keyHistory, value),
     wasLocked ? t('{key} is not locked.', { key: name }) : null,
     showsOrigin ? (origin.remark ?? null) : null,
   ]);
@@ -191,10 +193,10 @@ function gcAnswers(query: Query, { space, key }: KeyHistory): AnswerRoot[] {
 /** Explains how an unsafe recovery lost the key's last write or its lock. The result is empty if neither was lost. */
 function lostCauses(query: Query, { key, writes, locks }: KeyHistory): Cause[] {
   const write = writes.at(-1);
-  const held = locks.at(-1);
+  const lockChange = locks.at(-1);
   if (write?.loss) return whyLost(query, write.loss, { does: 'write', key });
-  const isLast = held?.lock && held.applied.n > (write?.applied.n ?? -1);
-  return isLast && held.loss ? whyLost(query, held.loss, { does: 'lock', key }) : [];
+  const isLast = lockChange?.lock && lockChange.applied.n > (write?.applied.n ?? -1);
+  return isLast && lockChange.loss ? whyLost(query, lockChange.loss, { does: 'lock', key }) : [];
 }
 
 /** The origin of a key's value. */
@@ -209,20 +211,20 @@ interface Origin {
 
 const NOT_KEPT: WhyClaim = { type: 'cannot-tell', isKept: false };
 
-function unwritten(query: Query, found: KeyHistory): Origin {
-  const attempt = attemptOn(query, found)?.event;
+function unwritten(query: Query, keyHistory: KeyHistory): Origin {
+  const attempt = attemptOn(query, keyHistory)?.event;
   const remark = attempt
     ? t('Operation {op} asked to {request}, but that has not taken effect.', {
         op: attempt.op,
         request: requestWords(attempt.request),
       })
     : t('No write to it has taken effect.');
-  const { space, key } = found;
+  const { space, key } = keyHistory;
   return { causes: [], claims: [{ type: 'unwritten', space, key }], remark };
 }
 
-function loggedOrigin(query: Query, found: KeyHistory, write: KeyWrite): Origin {
-  const { space, key, locks, writes } = found;
+function loggedOrigin(query: Query, keyHistory: KeyHistory, write: KeyWrite): Origin {
+  const { space, key, locks, writes } = keyHistory;
   const { applied, value = null } = write;
   const { region, index } = applied.event;
   const startTs = write.startTs === null ? null : Number(write.startTs);
@@ -277,8 +279,8 @@ function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWr
  * Attributes a missing value to a store destroying its key range after the key's last write. Returns null if no store
  * did, or if the up-to-date replica still has a value.
  */
-function destroyedOrigin(query: Query, found: KeyHistory, write?: KeyWrite): Origin | null {
-  const { space, key, stored } = found;
+function destroyedOrigin(query: Query, keyHistory: KeyHistory, write?: KeyWrite): Origin | null {
+  const { space, key, stored } = keyHistory;
   if (space === 'raw' || typeof stored?.value === 'string') return null;
   const since = allOf(query, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
   const all = since.filter(({ event }) => isInRange(key, event));
@@ -314,13 +316,13 @@ function unknownOrigin(query: Query, key: Bytes, write: KeyWrite | undefined): O
  */
 function startingCommandOf(query: Query, op: number | null): Cause[] {
   if (op === null) return [];
-  const passed = newest(query, 'client/outside-sent', having({ op }));
-  return passed === null ? requestOf(query, op) : commandBehind(query, passed);
+  const forwarded = newest(query, 'client/outside-sent', having({ op }));
+  return forwarded === null ? requestOf(query, op) : commandBehind(query, forwarded);
 }
 
 /**
- * Returns the log entries through which a transaction took the key's latest lock: the one that created the lock, and any
- * prewrite that replaced it. If `end` is given, only earlier entries are considered.
+ * Returns the log entries through which a transaction took the key's latest lock: the one that created the lock, and
+ * any prewrite that replaced it. If `end` is given, only earlier entries are considered.
  */
 function lockingEntries(
   locks: readonly LockChange[],
@@ -355,11 +357,11 @@ function lockCause(query: Query, key: Bytes, change: LockChange): Cause {
   );
 }
 
-function lockTopic(query: Query, found: KeyHistory, lock: LockRow): WhyTopic {
+function lockTopic(query: Query, keyHistory: KeyHistory, lock: LockRow): WhyTopic {
   const { world } = query;
-  const { key } = found;
+  const { key } = keyHistory;
   const { startTs } = lock;
-  const changes = lockingEntries(surviving(found.locks), startTs);
+  const changes = lockingEntries(surviving(keyHistory.locks), startTs);
   const taken = changes.filter((change) => lockingOpOf(query, change) !== null);
   const type = lock.lockType === 'Pessimistic' ? 'client/txn-locking' : 'client/txn-prewriting';
   const lockRequests = allOf(query, type, having({ startTs })).filter(({ event }) =>
@@ -395,11 +397,11 @@ function lockTopic(query: Query, found: KeyHistory, lock: LockRow): WhyTopic {
  * Describes the state of a lock's primary. That is what matters, because heartbeats renew only the primary lock, and a
  * client that finds a secondary lock checks the primary.
  */
-function primaryWords(world: World, key: Bytes, own: LockRow): string {
-  const { startTs } = own;
-  const primary = shown(own.primary);
-  const stored = storedKey(world, 'txn', own.primary);
-  const lock = key === own.primary ? own : stored?.lock;
+function primaryWords(world: World, key: Bytes, keyLock: LockRow): string {
+  const { startTs } = keyLock;
+  const primary = shown(keyLock.primary);
+  const stored = storedKey(world, 'txn', keyLock.primary);
+  const lock = key === keyLock.primary ? keyLock : stored?.lock;
   const time = lock?.startTs === startTs ? timeToExpiry(world, lock) : undefined;
   if (time) return t('Its primary is {primary}, whose lock expires in {time}.', { primary, time });
   const written = stored?.writes.find((write) => write.startTs === startTs)?.writeType;
@@ -415,9 +417,9 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
  * Describes the last read that the key's lock blocked, and any check that found the transaction's lock expired. If the
  * key is no longer locked, its most recent lock is used.
  */
-function blockedRead(query: Query, found: KeyHistory): AnswerRoot[] {
-  const { key, locks } = found;
-  const lockTs = (lockIn(found) ?? locks.findLast(({ lock }) => lock !== null)?.lock)?.startTs;
+function blockedRead(query: Query, keyHistory: KeyHistory): AnswerRoot[] {
+  const { key, locks } = keyHistory;
+  const lockTs = (lockIn(keyHistory) ?? locks.findLast(({ lock }) => lock !== null)?.lock)?.startTs;
   if (lockTs === undefined) return [];
   const blocked = allOf(query, 'mvcc/read-blocked', having({ key, lockTs })).at(-1);
   return [
@@ -498,11 +500,11 @@ function txnWrites(query: Query, key: Bytes): Omit<KeyWrite, 'loss'>[] {
   const rows = allOf(query, 'mvcc/write-written', having({ key, gcFence: null }));
   const versions = rows.filter(({ event }) => ['Put', 'Delete'].includes(event.writeType));
   const values = allOf(query, 'mvcc/value-written', having({ key }));
-  const long = new Map(values.map(({ event }) => [event.startTs, event.value]));
+  const longValues = new Map(values.map(({ event }) => [event.startTs, event.value]));
   return withEntries(query, [...versions, ...rangeDeletes(query, key)], ({ event }) => {
     if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
     const { writeType, shortValue, startTs } = event;
-    const value = writeType === 'Put' ? (shortValue ?? long.get(startTs)) : null;
+    const value = writeType === 'Put' ? (shortValue ?? longValues.get(startTs)) : null;
     return { value, startTs, isRange: false };
   });
 }
@@ -602,7 +604,8 @@ function valueWrittenBy(request: ClientRequest, key: Bytes): Bytes | null | unde
   if (request.type === 'batch-delete') return request.keys.includes(key) ? null : undefined;
   if (request.type === 'delete-range') return isInRange(key, request) ? null : undefined;
   if (!('key' in request) || request.key !== key) return undefined;
-  return 'value' in request ? request.value : request.type.endsWith('delete') ? null : undefined;
+  if ('value' in request) return request.value;
+  return request.type.endsWith('delete') ? null : undefined;
 }
 
 /** Infers which operation made a write whose messages were dropped. Returns null unless exactly one matches. */
@@ -626,14 +629,14 @@ function inferOperation(
  * Whether the journal has the key's complete write history since the cluster was bootstrapped. Only then does finding
  * no write prove that the key was never written.
  */
-function isOnRecord(query: Query, space: KeySpace, key: Bytes): boolean {
+function hasCompleteHistory(query: Query, space: KeySpace, key: Bytes): boolean {
   if (!hasFullHistory(query) || allOf(query, 'raftstore/store-bootstrapped').length === 0)
     return false;
   // The journal drops old records type by type, starting with the most frequent. So check that the `entries-taken`
   // records still go back to the first election.
   const taken = allOf(query, 'raftstore/entries-taken');
   if (taken[0]?.at !== allOf(query, 'raft/became-leader')[0]?.at) return false;
-  const named = taken
+  const entriesWithKey = taken
     .flatMap(({ event }) => event.entries)
     .filter(({ content }) =>
       space === 'raw'
@@ -649,7 +652,9 @@ function isOnRecord(query: Query, space: KeySpace, key: Bytes): boolean {
   // A commit may write just a Lock record, which leaves the value unchanged. Count write records of every type, so that
   // such a commit is not mistaken for a gap in the journal.
   const rows = allOf(query, 'mvcc/write-written', having({ key }));
-  const seen = withEntries(query, rows, () => ({})).map((row) => row.applied.event.digest);
-  const ran = new Set(applied.map(({ event }) => event.digest));
-  return named.every(({ digest }) => isFromStart && (!ran.has(digest) || seen.includes(digest)));
+  const written = withEntries(query, rows, () => ({})).map((row) => row.applied.event.digest);
+  const digests = new Set(applied.map(({ event }) => event.digest));
+  const isMissing = (digest: Applied['event']['digest']) =>
+    digests.has(digest) && !written.includes(digest);
+  return entriesWithKey.every(({ digest }) => isFromStart && !isMissing(digest));
 }

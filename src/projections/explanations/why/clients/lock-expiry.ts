@@ -35,10 +35,8 @@ export function whyExpired(query: Query, startTs: number, found: JournalRecord):
   const heldUp = (span: Interval): Cause[] => ofKind(whyLocked(query, startTs, span), 'held-up');
   const until = { from: 0, to: found.at };
   const [locking] = during(query, 'client/txn-locking', until, having({ startTs }));
-  const [first = null] = locking
-    ? [locking]
-    : during(query, 'client/txn-prewriting', until, having({ startTs }));
-  if (first === null) return [];
+  const first = locking ?? during(query, 'client/txn-prewriting', until, having({ startTs }))[0];
+  if (first === undefined) return [];
   const client = first.id.node;
   const span = { from: renewalOf(query, startTs, found)?.at ?? first.at, to: found.at };
   if (deathsIn(query, client, { ...span, from: first.at }).length > 0)
@@ -47,14 +45,15 @@ export function whyExpired(query: Query, startTs: number, found: JournalRecord):
   const unrenewed = locking
     ? [...lateHeartbeats(query, locking, span), ...tooOld(query, startTs, found)]
     : [];
-  const findings = [
-    () => (unrenewed.length > 0 ? [...unrenewed, ...longPauses(query, client, span)] : []),
+  if (unrenewed.length > 0) return [...unrenewed, ...longPauses(query, client, span)];
+  const finders = [
     () => heldUp(instantAt(found.at)),
     () => longPauses(query, client, span),
     () => fastClock(query, found, span),
     () => heldUp(span),
   ];
-  return findings.reduce<Cause[]>((causes, find) => (causes.length > 0 ? causes : find()), []);
+  // Use the first finder that returns any causes.
+  return finders.reduce<Cause[]>((causes, find) => (causes.length > 0 ? causes : find()), []);
 }
 
 /** Finds when the last successful heartbeat was first sent, which is roughly when the lock's current TTL began. */

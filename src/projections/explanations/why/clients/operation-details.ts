@@ -41,8 +41,8 @@ export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
   const claims = servers.map((store): WhyClaim => ({ type: 'served', op, store, way: null }));
   // The sentence may mention a rejection that is not on the operation's critical path. Add a claim about the rejecting
   // replica's state, so that tests can check that part of the sentence too.
-  const isAsked = having({ client, region: fallback?.region }, fallback?.asked);
-  for (const refused of during(query, 'raftstore/request-refused', trace, isAsked))
+  const isFromFirstStore = having({ client, region: fallback?.region }, fallback?.asked);
+  for (const refused of during(query, 'raftstore/request-refused', trace, isFromFirstStore))
     claims.push(wasClaim(stateAtRecord(query, refused)));
   return [
     { ...root, claims },
@@ -54,8 +54,8 @@ export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
 }
 
 /**
- * Returns the causes in which to look for the rule responsible for a delay. If the delay was a wait for replication, they
- * also include how the store served the operation.
+ * Returns the causes in which to look for the rule responsible for a delay. If the delay was a wait for replication,
+ * they also include how the store served the operation.
  */
 export function reasonsOf(query: Query, traced: TracedOp, delay: Delay): AnswerRoot[] {
   const { cost, cause, node, nodes, client, facts } = delay;
@@ -77,6 +77,7 @@ function awaitedElection(query: Query, { op, ended }: TracedOp): AnswerRoot[] {
 const spanLabel = ({ label, where }: TraceSpan): string =>
   where === '' ? label : t('{label} ({where})', { label, where });
 
+/** Describes an operation that has not ended: what it requested, and what it is waiting for. */
 function openWords({ world }: Query, traced: TracedOp, found: Operation | null): string {
   const { op, started, death, trace, calls } = traced;
   const backoff = found?.waiting ?? null;

@@ -1,5 +1,5 @@
-// Checks whether an operation suffered a `Harm` (a broken guarantee), for the “Why?” explanation: a confirmed write that
-// was lost, a stale value, or an invariant violation.
+// Checks whether an operation suffered a `Harm` (a broken guarantee), for the “Why?” explanation: a confirmed write
+// that was lost, a stale value, or an invariant violation.
 
 import { t } from '../../../../language/translate.ts';
 import { sameId } from '../../../../sim/record-id.ts';
@@ -24,9 +24,9 @@ interface OperationHarm extends Harm {
 
 export function harmTo(query: Query, traced: TracedOp): OperationHarm | null {
   const { ended } = traced;
-  const own =
+  const direct =
     ended === null ? null : (lostWrite(query, traced, ended) ?? oldValue(query, traced, ended));
-  if (own !== null) return own;
+  if (direct !== null) return direct;
   const judged = violationFor(query, traced) ?? servedWrongly(query, traced);
   return judged && { ...judged, question: null };
 }
@@ -56,14 +56,15 @@ function oldValue(query: Query, { trace: span }: TracedOp, ended: Ended): Operat
   const put = written?.event.request;
   if (written?.event.outcome.status !== 'ok' || put?.type !== 'put') return null;
   if (put.value === outcome.result.value) return null;
-  const since = last(query, 'client/op-started', written, having({ op: written.event.op }))?.at;
-  const isOver = (op: number): boolean =>
-    last(query, 'client/op-ended', since ?? 0, having({ op }))?.event.outcome.status === 'ok';
+  const putAt = last(query, 'client/op-started', written, having({ op: written.event.op }))?.at;
+  const succeededEarlier = (op: number): boolean =>
+    last(query, 'client/op-ended', putAt ?? 0, having({ op }))?.event.outcome.status === 'ok';
   const rivals = during(
     query,
     'client/op-started',
     { from: 0, to: span.to },
-    ({ event }) => event.op !== written.event.op && mayWrite(event.request) && !isOver(event.op),
+    ({ event }) =>
+      event.op !== written.event.op && mayWrite(event.request) && !succeededEarlier(event.op),
   );
   if (rivals.length > 0) return null;
   const client = nodeName(ended.id.node);
@@ -103,6 +104,7 @@ function violationFor(query: Query, traced: TracedOp): Harm | null {
   });
 }
 
+/** Returns the start timestamp of the transaction that the operation began or ran in, or null if there is none. */
 function transactionOf(
   query: Query,
   { op, client, trace: span, started }: TracedOp,

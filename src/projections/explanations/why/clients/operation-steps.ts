@@ -15,6 +15,7 @@ import { treeOf } from '../answer/chain.ts';
 import { servingsOf } from './servers.ts';
 import { wasClaim } from '../answer/claims.ts';
 
+/** What a store says in the summary when it rejects a request, by error type or by underlying reason. */
 const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   NotLeader: () => t('“I am not the leader.”'),
   transferring: () => t('“I am handing over.”'),
@@ -43,11 +44,12 @@ export function symptomOf(
   const restart =
     delay.cost === 'conflict' ? query.records.numbered(delay.facts.record ?? -1) : null;
   if (restart !== null) return stepOf({ ...delay.cause, record: restart });
-  const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
-  const isRetried = own.some(({ kind }) => kind === 'failed');
+  const overlapping = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
+  const isRetried = overlapping.some(({ kind }) => kind === 'failed');
   // Prefer a call that was rejected or timed out, because it is more informative than an unreachable store.
   const call =
-    own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
+    overlapping.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ??
+    overlapping[0];
   const sent = query.records.numbered(call?.n ?? -1);
   const isContention = delay.cost === 'lock' || delay.cost === 'conflict';
   if (call === undefined || sent === null || !isRetried || isContention) return stepOf(delay.cause);
@@ -61,7 +63,7 @@ export function symptomOf(
     ? (REPLIES[hidden ?? error]?.() ?? t('“Not now.”'))
     : t('No answer (context: from a store)');
   const exchange = { from: id, to, isAnswered, isRefused: true, words };
-  const isRepeated = own.length > 1;
+  const isRepeated = overlapping.length > 1;
   const sentence = isAnswered
     ? t(
         '{node} turned {client} away{isRepeated, select, true {, and {client} kept retrying} other {}}.',
@@ -112,16 +114,17 @@ export function turningPointsOf(
   traced: TracedOp,
   delay: Delay | null,
 ): SummaryStep[] {
-  const own = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
+  const delayCauses = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
   const others = [...traced.delays.map((each) => each.cause), ...traced.causes].filter(
     ({ kind }) => kind !== 'committed' || !delay?.gap,
   );
-  const turns = [own, others].flatMap((causes) =>
+  const turns = [delayCauses, others].flatMap((causes) =>
     TURNING_POINTS.flatMap((kind) => causes.find((cause) => cause.kind === kind) ?? []),
   );
   return [...turns.map(stepOf), ...lockEnd(query, traced, delay)];
 }
 
+/** Returns the step in which a wait for a lock ended, if there is one. */
 function lockEnd(query: Query, { op, client }: TracedOp, delay: Delay | null): SummaryStep[] {
   const key = delay?.facts.lock?.key;
   if (delay === null || key === undefined) return [];

@@ -122,7 +122,7 @@ function withShift(query: Query, traced: TracedOp, finding: OpFinding | null): O
   if (finding !== null)
     return { ...finding, roots, remarks: [...(finding.remarks ?? []), shift.sentence] };
   return {
-    ...decidedBy(query, traced, shift),
+    ...findingFromCause(query, traced, shift),
     question: t('Which moment did this read see?'),
     roots,
   };
@@ -133,14 +133,14 @@ function explainDetour(query: Query, traced: TracedOp): OpFinding | null {
   const detour = detourOf(query, traced);
   return (
     detour && {
-      ...decidedBy(query, traced, detour),
+      ...findingFromCause(query, traced, detour),
       turns: [servedStep(query, traced)],
       roots: [answer(null, '', () => [detour])],
     }
   );
 }
 
-function decidedBy(query: Query, { to }: TracedOp, cause: Cause): OpFinding {
+function findingFromCause(query: Query, { to }: TracedOp, cause: Cause): OpFinding {
   const found = blameAmong(query, [cause], null);
   const blame = found?.reason.root.kind === 'command' ? found : null;
   const clause = cause.effect ?? withoutPeriod(cause.sentence);
@@ -195,7 +195,7 @@ function explainUnknown(query: Query, op: number): Explanation {
   });
 }
 
-const KINDS: readonly (readonly [RegExp, string])[] = [
+const REQUEST_KINDS: readonly (readonly [RegExp, string])[] = [
   [/put|delete|cas|insert/, 'write'],
   [/get|scan|read/, 'read'],
   [/commit/, 'commit'],
@@ -203,7 +203,7 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 ];
 
 const kindOf = ({ type }: ClientRequest): string =>
-  KINDS.find(([types]) => types.test(type))?.[1] ?? 'request';
+  REQUEST_KINDS.find(([types]) => types.test(type))?.[1] ?? 'request';
 
 function questionOf({ started, ended, death, trace }: TracedOp): string {
   const operation = t(
@@ -265,8 +265,8 @@ function explainHarm(query: Query, traced: TracedOp): OpFinding | null {
 }
 
 /**
- * Explains an operation that died with its client, failed with an error, or did less than was asked. Returns null if the
- * operation merely timed out.
+ * Explains an operation that died with its client, failed with an error, or did less than was asked. Returns null if
+ * the operation merely timed out.
  */
 function explainFailure(query: Query, traced: TracedOp): OpFinding | null {
   const { ended, death, client } = traced;
@@ -280,7 +280,7 @@ function explainFailure(query: Query, traced: TracedOp): OpFinding | null {
     found && !isFault(commandOfCause(found.suspect.cause)) ? ofKind(causes, 'locked') : [];
   const blame = lock ? ordinaryBlame(query, lock, regionOf(traced)) : found;
   const request = requestStep(query, traced);
-  if (blame === null) return ended && { reason: ownFailure(query, ended), root: request };
+  if (blame === null) return ended && { reason: localFailure(query, ended), root: request };
   const { suspect, others, step } = blame;
   const path = suspect.path.filter(({ kind }) => kind !== 'held-up' && kind !== 'waited');
   const turns = [...path, ...others].map(stepOf);
@@ -308,7 +308,7 @@ function explainFailure(query: Query, traced: TracedOp): OpFinding | null {
 }
 
 /** Returns the reason for a failure that has no outside cause, such as a write that is too large. */
-function ownFailure(query: Query, { id, at, event }: RecordOf<'client/op-ended'>): SummaryReason {
+function localFailure(query: Query, { id, at, event }: RecordOf<'client/op-ended'>): SummaryReason {
   const { request, outcome } = event;
   if (outcome.status === 'failed' && outcome.why.type === 'entry-too-large')
     return reasonOf(
@@ -345,14 +345,14 @@ function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
     deviation === null
       ? delayReason(query, traced, delay, { blame, effect })
       : { ...reasonOf(deviation.root, effect), more: suspects.length };
-  const own = blame?.reason.root.kind === 'chance' ? null : (blame?.step ?? null);
-  const root = deviation?.steps[0] ?? own;
+  const blamedStep = blame?.reason.root.kind === 'chance' ? null : (blame?.step ?? null);
+  const root = deviation?.steps[0] ?? blamedStep;
   // List the commands that repaired the faults. Skip those issued after the wait ended, which cannot have helped.
   const repairs = suspects
     .flatMap(({ cause }) => namedCause(query.world, repairOf(query, cause)))
     .filter(({ record }) => record.at <= (gap ?? delay).to);
   const turns = [
-    ...(deviation === null ? [] : [...deviation.steps, own]),
+    ...(deviation === null ? [] : [...deviation.steps, blamedStep]),
     ...(gap === null ? [] : tieSteps([delay.cause])),
     ...[...suspects.slice(1, 2).map(({ cause }) => cause), ...repairs].map((each) => stepOf(each)),
     ...turningPointsOf(query, traced, delay).filter(({ n }) => n > (root?.n ?? -1)),
@@ -403,8 +403,7 @@ function delayReason(
   { blame, effect }: { readonly blame: Blame | null; readonly effect: string },
 ): SummaryReason | null {
   const isByChance = blame === null || blame.reason.root.kind === 'chance';
-  const isNew =
-    last(query, 'raft/became-leader', from, () => true) === null && hasFullHistory(query);
+  const isNew = last(query, 'raft/became-leader', from) === null && hasFullHistory(query);
   if (isNew && isByChance && cost !== 'backoff') {
     const startup = simpleReason(t('The cluster had only just started'));
     return withLongTimeout(query, { ...startup, effect }, at);
@@ -439,7 +438,7 @@ function explainUndelayed(query: Query, traced: TracedOp): OpFinding {
   }
   const shares = timeShares(query, traced);
   if (ended !== null && ended.event.outcome.status !== 'ok')
-    return { ...shares, reason: ownFailure(query, ended), remarks: [] };
+    return { ...shares, reason: localFailure(query, ended), remarks: [] };
   const isClean =
     shares.reason.root.kind === 'none' &&
     delays.length === 0 &&
@@ -456,16 +455,17 @@ function explainUndelayed(query: Query, traced: TracedOp): OpFinding {
   return { ...shares, reason: simpleReason(clause), remarks: [], claims };
 }
 
+/** The setting that determines each kind of cost. */
 const SETTING_OF: Readonly<
   Partial<Record<Delay['cost'], 'network.latency' | 'disk.fsync' | 'cpu.request-time'>>
 > = { network: 'network.latency', disk: 'disk.fsync', cpu: 'cpu.request-time' };
 
-/** Explains an operation by what took the most time. If an unusually high setting made that part slow, blames the setting. */
+/** Explains an operation by what took the most time, and blames a setting if an unusually high value caused that. */
 function timeShares(query: Query, traced: TracedOp): OpFinding {
   const { client, trace } = traced;
   const [largest] = partsOf(trace).toSorted((a, b) => b.time - a.time);
   const setting = largest && SETTING_OF[largest.cost];
-  const isSet =
+  const isSettingToBlame =
     setting !== undefined &&
     settingAt(query, setting, trace.from) > 0 &&
     isRaised(query, setting, trace.from) &&
@@ -475,7 +475,7 @@ function timeShares(query: Query, traced: TracedOp): OpFinding {
     { client: nodeName(client), time: seconds(largest?.time ?? 0), cost: largest?.cost ?? '' },
   );
   return {
-    reason: isSet
+    reason: isSettingToBlame
       ? reasonOf(settingRoot(query, setting, trace.from), effect)
       : simpleReason(shareWords(trace)),
     remarks: roundTripWords(trace),

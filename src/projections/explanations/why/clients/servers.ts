@@ -54,9 +54,11 @@ export function howRead(
   isPart: boolean,
 ): AnswerRoot {
   const { readIndex: index, region } = read.event;
+  const store = nodeName(read.id.node);
+  const time = clock(read.at);
   const statement = t(
     '{store} answered {isPart, select, true {for Region {region}} other {it}} at {time} with everything up to entry {index}, {way, select, stale {as a stale read, without asking any other node} local {from its lease, which ends before its followers’ election timeouts do} follower {as a follower, after its leader had told it how far to apply} learner {as a learner, after its leader had told it how far to apply} other {after checking that it was still the leader}}',
-    { store: nodeName(read.id.node), isPart, region, time: clock(read.at), index, way },
+    { store, isPart, region, time, index, way },
   );
   const confirmed =
     way === 'confirmed'
@@ -69,8 +71,8 @@ export function howRead(
   // its leadership. Use a sentence that mentions neither.
   if (decision?.override && way !== 'stale') {
     const sentence = t('{store} answered at {time} with everything up to entry {index}.', {
-      store: nodeName(read.id.node),
-      time: clock(read.at),
+      store,
+      time,
       index,
     });
     return withClaims({ ...answer(read, sentence), decision }, claim);
@@ -79,7 +81,7 @@ export function howRead(
   return withClaims({ ...root, decision }, claim);
 }
 
-/** Explains why a replica read skipped a replica: either the replica was not ready, or the client was avoiding its store. */
+/** Explains why a replica read skipped a replica: the replica was not ready, or the client was avoiding its store. */
 export function detourOf(query: Query, traced: TracedOp): Cause | null {
   const { client, started, calls, causes } = traced;
   const { request } = started.event;
@@ -111,14 +113,9 @@ export function avoidance(
 ): Cause {
   const client = avoided.id.node;
   const store = storeNode(avoided.event.store);
-  const effect = t('{client} was avoiding {store}, which had stopped answering it', {
-    client: nodeName(client),
-    store: nodeName(store),
-  });
-  const sentence = t('{client} began to avoid {store}, which had stopped answering it.', {
-    client: nodeName(client),
-    store: nodeName(store),
-  });
+  const names = { client: nodeName(client), store: nodeName(store) };
+  const effect = t('{client} was avoiding {store}, which had stopped answering it', names);
+  const sentence = t('{client} began to avoid {store}, which had stopped answering it.', names);
   const because = (): Cause[] => whySilent(query, client, store, { from: avoided.at, to: at });
   return {
     ...cause('fact', avoided, sentence, because),

@@ -57,13 +57,11 @@ export function roundTripWords(trace: Trace): string[] {
   const wasted = calls.filter(
     ({ kind }, i) => kind === 'failed' || (kind === 'lookup' && calls[i - 1]?.kind === 'failed'),
   ).length;
+  const client = nodeName(trace.client);
   const count = counted(calls.length);
-  const trips = t('{client} made {count} round trips in a row.', {
-    client: nodeName(trace.client),
-    count,
-  });
+  const trips = t('{client} made {count} round trips in a row.', { client, count });
   const errors = calls.flatMap(({ facts }) => facts.hidden ?? facts.error ?? []);
-  if (wasted === 0 || !errors.every((error) => OUTDATED.has(error))) return [trips];
+  if (wasted === 0 || !errors.every((error) => CACHE_ERRORS.has(error))) return [trips];
   const words = t(
     '{count, plural, =1 {One was} =2 {Two were} other {# were}} needed only because its map of Regions was out of date.',
     { count: wasted },
@@ -71,7 +69,7 @@ export function roundTripWords(trace: Trace): string[] {
   return [trips, words];
 }
 
-const OUTDATED = new Set(['EpochNotMatch', 'NotLeader', 'KeyNotInRegion', 'RegionNotFound']);
+const CACHE_ERRORS = new Set(['EpochNotMatch', 'NotLeader', 'KeyNotInRegion', 'RegionNotFound']);
 
 export const hasReplicated = ({ trace }: TracedOp): boolean =>
   leavesOf(trace).some(({ facts }) => facts.index !== undefined);

@@ -23,8 +23,8 @@ export const transactionNamed = ({ world }: Query, name: string): TrackedTxn | u
 
 export function whyTransaction(query: Query, name: string): Explanation {
   const txn = transactionNamed(query, name);
-  // Check first for a transaction that is still waiting for its start timestamp, because until then `txn` may be an older
-  // transaction with the same name.
+  // Check first for a transaction that is still waiting for its start timestamp, because until then `txn` may be an
+  // older transaction with the same name.
   const beginning = Object.values(query.world.clients)
     .flatMap(({ open }) => open.slice(0, 1))
     .find(
@@ -44,7 +44,7 @@ export function whyTransaction(query: Query, name: string): Explanation {
   const { whole, step } = found;
   const { request } = step.started.event;
   const ended = newest(query, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
-  // Ignore commits made after this transaction ended. They belong to a bank transfer's retry, which is a new transaction.
+  // Ignore commits made after this transaction ended. They belong to a bank transfer's retry, a new transaction.
   const root = answer(ended, stateWords(query, txn, step), () =>
     journeyCauses(query, whole).filter(
       ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
@@ -56,20 +56,21 @@ export function whyTransaction(query: Query, name: string): Explanation {
   const status = step.ended?.event.outcome.status;
   if (status === 'ok' && ended === null)
     return { ...whyInactive(query, txn), roots: [...roots, ...lastRead(query, txn)] };
-  const ofStep = whyJourney(query, step);
+  const stepExplanation = whyJourney(query, step);
   const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
   const isHarmed =
-    step.delays.length === 0 && !['none', 'setting'].includes(ofStep.brief.reason.root.kind);
+    step.delays.length === 0 &&
+    !['none', 'setting'].includes(stepExplanation.brief.reason.root.kind);
   if (!isEventful && !isHarmed) return { ...whyTook(query, whole), roots };
   const scope = t(
     'This is about {client}’s request to {operation}, and not about the whole transaction.',
     { client: nodeName(txn.client), operation: requestWords(request) },
   );
-  const remarks = [...ofStep.brief.remarks, ...(txn.phase === 'failed' ? [] : [scope])];
-  return { ...ofStep, brief: { ...ofStep.brief, remarks }, roots };
+  const remarks = [...stepExplanation.brief.remarks, ...(txn.phase === 'failed' ? [] : [scope])];
+  return { ...stepExplanation, brief: { ...stepExplanation.brief, remarks }, roots };
 }
 
-/** Explains a transaction that has no request to examine, because its client is dead or idle or its records are gone. */
+/** Explains a transaction with no request to examine, because its client is dead or idle or its records are gone. */
 function whyInactive(query: Query, txn: TrackedTxn): Explanation {
   const { name, phase, startTs, begunAt } = txn;
   const client = nodeName(txn.client);
@@ -107,9 +108,13 @@ function lastRead({ world }: Query, { lastOp }: TrackedTxn): AnswerRoot[] {
   return [answer(null, paragraph([readSentence(world, read), readReason(world, read)]))];
 }
 
-/** Returns the rule decisions that made the transaction fail or commit, or else those that delayed its latest request. */
+/** Returns the rule decisions that made the transaction fail or commit, or else those that delayed its last request. */
 function decisionsOn(query: Query, { phase, startTs }: TrackedTxn, step: TracedOp): AnswerRoot[] {
-  if (phase === 'committed') return commitDecision(step);
+  if (phase === 'committed')
+    return ofKind(step.causes, 'committed').map(({ record, decision = null }) => ({
+      ...answer(record, ''),
+      decision,
+    }));
   if (phase !== 'failed') return obstaclesTo(query, step);
   // Find the rejection by this attempt's start timestamp, because a bank transfer may have been retried since.
   const types = ['txn/prewrite-rejected', 'txn/commit-rejected'] as const;
@@ -127,12 +132,6 @@ function decisionsOn(query: Query, { phase, startTs }: TrackedTxn, step: TracedO
     refused && decisionAnswer(query, refused),
   ].flatMap((root) => root ?? []);
 }
-
-const commitDecision = ({ causes }: TracedOp): AnswerRoot[] =>
-  ofKind(causes, 'committed').map(({ record, decision = null }) => ({
-    ...answer(record, ''),
-    decision,
-  }));
 
 /** Describes a transaction's phase and locks. If it belongs to a transfer that started over, also names the retry. */
 function stateWords(query: Query, txn: TrackedTxn, step: TracedOp | null): string {

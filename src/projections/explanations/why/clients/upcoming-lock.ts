@@ -9,7 +9,7 @@ import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { requestsOf } from '../causes/requests.ts';
 import type { TracedOp } from '../waits/delays.ts';
 
-/** Returns a warning if the operation does not know yet that another transaction holds the key that it is trying to lock. */
+/** Returns a warning if the operation is about to find its key locked by another transaction. */
 export function upcomingLockWords(query: Query, { trace, calls, delays }: TracedOp): string | null {
   if (trace.end !== 'open' || delays.some(({ cost }) => cost === 'lock')) return null;
   const { world } = query;

@@ -1,11 +1,11 @@
-// Reorders the “Why?” explanation of a transaction's request, so that what it read, wrote or conflicted with comes before
-// how long it took. That opening text is called the `lead`.
+// Reorders the “Why?” explanation of a transaction's request, so that what it read, wrote or conflicted with comes
+// before how long it took. That opening text is called the `lead`.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
 import { seconds } from '../../../state/format.ts';
 import { operation } from '../../../topics/cluster/selectors.ts';
-import { last, type Query } from '../../../topics/journal/search.ts';
+import { having, last, type Query } from '../../../topics/journal/search.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
 import { impliedDecision, ruleStatus } from '../../../topics/rules/decisions.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';
@@ -60,8 +60,8 @@ export function withValue(query: Query, traced: TracedOp, usual: Explanation): E
 const textOf = ({ what, then }: Wording): string => paragraph([what, then]);
 
 /**
- * Describes the result of a request. Returns null for a commit or a wait, which is better explained by its timing, unless
- * the user is running the transaction step by step.
+ * Describes the result of a request. Returns null for a commit or a wait, which is better explained by its timing,
+ * unless the user is running the transaction step by step.
  */
 function stepWords(world: World, found: Operation): Wording | null {
   const { op, request, outcome, txnTs = -1 } = found;
@@ -85,10 +85,10 @@ function refusalWords(world: World, found: Operation, { effect }: SummaryReason)
   if (error.kind === 'Deadlock' && refused?.deadlock?.key === error.lockKey)
     return textOf(deadlocked(world, refused));
   const words = resultWords(world, found);
-  const own = words ?? { what: endedSentence(found.client, { ...found, outcome }), then: null };
+  const wording = words ?? { what: endedSentence(found.client, { ...found, outcome }), then: null };
   return error.kind === 'AlreadyExist' && effect !== null
-    ? paragraph([own.what, t('That is because {reason}.', { reason: effect })])
-    : textOf(own);
+    ? paragraph([wording.what, t('That is because {reason}.', { reason: effect })])
+    : textOf(wording);
 }
 
 /** Returns the client whose request is the root cause, or null if the root cause is not a request. */
@@ -130,16 +130,11 @@ function withLead(
   };
 }
 
-/** Finds the MVCC visibility decision for a read. If the client had cached the value, uses the earlier read's decision. */
+/** Finds the MVCC visibility decision for a read. For a cached value, it uses the earlier read's decision. */
 function visibility(query: Query, { ended }: TracedOp, { reading }: Operation): Decision | null {
   const [first] = reading?.keys ?? [];
   if (ended === null || reading === undefined || first?.source === 'own') return null;
   const readTs = reading.basis === 'latest' ? 'max' : reading.ts;
-  const read = last(
-    query,
-    'mvcc/key-read',
-    ended,
-    ({ event }) => event.key === first?.key && event.readTs === readTs,
-  );
+  const read = last(query, 'mvcc/key-read', ended, having({ key: first?.key, readTs }));
   return (read && impliedDecision(query, read)) ?? ruleStatus(query, 'mvcc/version-visible', ended);
 }

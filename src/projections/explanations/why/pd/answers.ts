@@ -1,5 +1,5 @@
-// Answers questions about PD: where it routes a Region's clients, why it is or is not moving the Region, and what role a
-// PD member has.
+// Answers questions about PD: where it routes a Region's clients, why it is or is not moving the Region, and what role
+// a PD member has.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -18,7 +18,7 @@ import { asSentence } from '../../../topics/wording/line.ts';
 import { answer, verdictAnswer, type AnswerRoot } from '../answer/cause.ts';
 import { operatorWaits, regionWaits } from '../causes/disk-waits.ts';
 import { whyLeader } from '../causes/elections.ts';
-import { explainTopic, type Explanation, type WhyTopic } from '../blame/explanation.ts';
+import { explainTopic, type Explanation } from '../blame/explanation.ts';
 import { whySilent } from '../causes/obstacles.ts';
 import {
   finding,
@@ -45,22 +45,21 @@ export function whyMember(query: Query, member: NodeId): Explanation {
   };
   const down = whyDown(query, member);
   if (down !== null) return { ...down, roots: [...down.roots, group] };
-  const topic: WhyTopic = {
+  return explainTopic(query, {
     answer: group,
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
     ...(leader === null
       ? { question: t('Why does PD have no leader?'), effect: t('no other member has taken over') }
       : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }) }),
-  };
-  const own = answer(null, memberSentence(world, member));
-  return explainTopic(query, { ...topic, roots: [own, group] });
+    roots: [answer(null, memberSentence(world, member)), group],
+  });
 }
 
 export function whyRoute(query: Query, region: RegionId): Explanation {
   const { world } = query;
   const route = knownRoute(query, region);
   const running = pdLeader(world) === null ? null : operatorOn(world.pd, region);
-  const first = halted(query, region) ?? (running && moving(query, running));
+  const first = haltFinding(query, region) ?? (running && operatorFinding(query, running));
   const { findings, claims } = first
     ? { findings: [first], claims: [] }
     : explainInaction(query, region);
@@ -163,15 +162,16 @@ function abandonedOperator(query: Query, region: RegionId): AnswerRoot | null {
 
 // ---- conditions that precede PD's checkers and schedulers ----------------------------------------------------
 
-function halted(query: Query, region: RegionId): PdFinding | null {
+function haltFinding(query: Query, region: RegionId): PdFinding | null {
   const { world } = query;
   const now = present(query);
   if (pdLeader(world) === null)
     return blockedFinding(t('nothing moves until PD is back'), pdOutages(query, now));
   if (isRecovering(world.recovery)) {
-    const own = recoveryOf(query, region, now);
+    const recoveryWaits = recoveryOf(query, region, now);
     const stage = last(query, 'pd/recovery-stage', world.at);
-    const causes = own.length > 0 || stage === null ? own : [stageCause(query, stage)];
+    const causes =
+      recoveryWaits.length > 0 || stage === null ? recoveryWaits : [stageCause(query, stage)];
     return blockedFinding(t('PD moves nothing until the unsafe recovery is over'), causes);
   }
   if (!isReported(world, region)) {
@@ -190,7 +190,7 @@ function halted(query: Query, region: RegionId): PdFinding | null {
     : null;
 }
 
-function moving(query: Query, operator: OperatorState): PdFinding {
+function operatorFinding(query: Query, operator: OperatorState): PdFinding {
   const { world } = query;
   const { plan, step, stepsAt, createdAt } = operator;
   const leader = leaderOf(world, plan.regionId)?.store;

@@ -1,5 +1,5 @@
-// Describes what blocks PD from moving a Region (its filters, limits and schedulers), with the commands and faults behind
-// each blocker.
+// Describes what blocks PD from moving a Region (its filters, limits and schedulers), with the commands and faults
+// behind each blocker.
 
 import { t } from '../../../../language/translate.ts';
 import type { SettingName } from '../../../../tikv/config.ts';
@@ -36,13 +36,13 @@ export interface FilterVerdict {
 
 export const storeNames = (stores: readonly StoreId[]): string => nodeNames(stores.map(storeNode));
 
-/** Returns one blocker for each reason that PD's filters rejected a store. `rules` are the placement rules that they applied. */
+/** Returns one blocker for each reason that PD's filters rejected a store under these placement rules. */
 export function blockersOf(
   probe: PdProbe,
   verdicts: readonly FilterVerdict[],
   rules: readonly PlacementRule[] = probe.view.rulesOf(probe.known),
 ): PdBlocker[] {
-  const byKind = new Map<Kind, Set<StoreId>>();
+  const byKind = new Map<BlockerKind, Set<StoreId>>();
   for (const { store, bar } of verdicts) {
     const kind = bar === null ? null : kindOf(probe, bar, store);
     if (kind !== null) byKind.set(kind, (byKind.get(kind) ?? new Set()).add(store));
@@ -58,15 +58,15 @@ export function blockersOf(
 }
 
 /** The reason that a store was rejected. `deleted` is a special case of `absent`, and `slow` of `evicted`. */
-type Kind = Bar | 'deleted' | 'slow';
+type BlockerKind = Bar | 'deleted' | 'slow';
 
-function kindOf({ view }: PdProbe, bar: Bar, id: StoreId): Kind {
+function kindOf({ view }: PdProbe, bar: Bar, id: StoreId): BlockerKind {
   const store = view.stores.get(id);
   if (bar === 'absent' && store !== undefined && !isMember(store)) return 'deleted';
   return bar === 'evicted' && view.isSlow(id) ? 'slow' : bar;
 }
 
-const CLAUSES: Readonly<Record<Kind, (stores: string, count: number) => string>> = {
+const CLAUSES: Readonly<Record<BlockerKind, (stores: string, count: number) => string>> = {
   absent: (stores) => t('PD gets no heartbeats from {stores}', { stores }),
   deleted: (stores, count) =>
     t('{stores} {count, plural, one {is} other {are}} deleted', { stores, count }),
@@ -102,7 +102,7 @@ const CLAUSES: Readonly<Record<Kind, (stores: string, count: number) => string>>
   pinned: () => t('the Region’s keys are pinned'),
 };
 
-function causesOf({ query, view, known }: PdProbe, kind: Kind, store: StoreId): Cause[] {
+function causesOf({ query, view, known }: PdProbe, kind: BlockerKind, store: StoreId): Cause[] {
   const { at, pd } = query.world;
   const node = storeNode(store);
   const now = present(query);
@@ -115,7 +115,7 @@ function causesOf({ query, view, known }: PdProbe, kind: Kind, store: StoreId): 
     case 'deleted':
       return whyConfigured(query, at, { type: 'delete-store', store });
     case 'full': {
-      // Search for disk faults since the store's last report, because PD relies on that report and it may be out of date.
+      // Search for disk faults since the store's last report, because PD relies on that possibly outdated report.
       const reportedAt = last(query, 'pd/store-measured', at, having({ store }))?.at ?? at;
       const filled = diskFaults(query, node, { from: reportedAt, to: at }, ['full', 'almost-full']);
       return filled.length > 0 ? filled : whySet(query, at, 'raftstore.capacity');
@@ -179,7 +179,7 @@ export function slotBlocker(probe: PdProbe, kind: LimitedKind): PdBlocker[] {
   return [limit === 0 ? settingBlocker(probe, setting) : blocker(taken)];
 }
 
-/** Returns a blocker if the scheduler is paused or removed. PD reports when a pause ends, so no time check is needed. */
+/** Returns a blocker if the scheduler is paused or removed. There is no time check, as PD reports a pause's end. */
 export function schedulerBlocker({ query }: PdProbe, name: SchedulerName): PdBlocker[] {
   const { pd, at } = query.world;
   const scheduler = pd.schedulers.find((each) => each.name === name);

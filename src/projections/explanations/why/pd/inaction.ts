@@ -88,7 +88,7 @@ const causesOf = (blockers: readonly PdBlocker[]): Cause[] =>
   blockers.flatMap(({ causes }) => causes);
 
 /** Builds a finding that PD wants to act (`need`) but cannot (`statement`). Returns nothing if `blockers` is empty. */
-function barred(
+function barredFindings(
   need: PdBlocker,
   statement: string,
   blockers: readonly PdBlocker[],
@@ -100,10 +100,14 @@ function barred(
 }
 
 /**
- * Builds a finding that PD sees no move that would improve the balance. Blockers in `gates`, such as a paused scheduler,
- * are mentioned only as an aside.
+ * Builds a finding that PD sees no move that would improve the balance. Blockers in `gates`, such as a paused
+ * scheduler, are mentioned only as an aside.
  */
-function even(evidence: string, statement: string, gates: readonly PdBlocker[]): PdFinding[] {
+function evenFindings(
+  evidence: string,
+  statement: string,
+  gates: readonly PdBlocker[],
+): PdFinding[] {
   const reason = t('{statement}, because {because}', { statement, because: evidence });
   const besides =
     gates.length === 0 ? null : t('Besides, {hindrances}', { hindrances: clausesOf(gates) });
@@ -122,7 +126,10 @@ const successorsOf = (
     bar: barToLeadingByRule(probe.view, probe.known, peer),
   }));
 
-const unwell = ({ known }: PdProbe, peers: readonly Peer[] = known.region.peers): FilterVerdict[] =>
+const unwellVerdicts = (
+  { known }: PdProbe,
+  peers: readonly Peer[] = known.region.peers,
+): FilterVerdict[] =>
   peers
     .filter((peer) => isUnwell(known, peer))
     .map(({ storeId: store }) => ({ store, bar: 'unwell' }));
@@ -138,29 +145,29 @@ export function explainInaction(
   if (probe === null) return { findings: [], claims: [] };
   const { view, known } = probe;
   const repair = checkerPlan(probe, view);
-  const offered = new OneRegionView(probe);
-  const moves = query.world.pd.schedulers.flatMap(({ name: word, stores, pausedUntil }) => {
-    const name = pausedUntil === null ? schedulerNamed(word) : null;
-    return (name && look({ name, stores }, offered)) ?? [];
+  const oneRegionView = new OneRegionView(probe);
+  const moves = query.world.pd.schedulers.flatMap(({ name: rawName, stores, pausedUntil }) => {
+    const name = pausedUntil === null ? schedulerNamed(rawName) : null;
+    return (name && look({ name, stores }, oneRegionView)) ?? [];
   });
   const movesReplica = moves.map(({ kinds }) => kinds.includes('region'));
   const isFree = view.isFree(known);
   const findings = [
-    ...(repair === null ? [] : [due(probe, repair, false)]),
+    ...(repair === null ? [] : [dueFinding(probe, repair, false)]),
     ...repairs(probe, repair !== null),
-    ...moves.map((move) => due(probe, move, true)),
+    ...moves.map((move) => dueFinding(probe, move, true)),
     ...(isFree && !movesReplica.includes(true) ? replicaBalance(probe) : []),
     ...(isFree && !movesReplica.includes(false) ? leaderBalance(probe) : []),
     ...(view.isHot(known) && moves.length === 0 ? hotRegionBalance(probe) : []),
     ...(repair === null ? laterMerge(probe) : []),
   ];
-  // Don't claim that PD will stay idle if a deleted store has gone silent. PD will mark it down without a journal record.
+  // Don't claim that PD will stay idle if a deleted store is silent. PD will mark it down without a journal record.
   const deleted = view.stores.all().filter(({ membership }) => membership !== 'Serving');
-  const isFading = deleted.some(
+  const isGoingDown = deleted.some(
     ({ id, liveness }) => liveness !== 'Down' && silentSince(query, storeNode(id)) !== null,
   );
   const isBusy = view.operators.size > 0 || findings.some(({ state }) => state === 'due');
-  return { findings, claims: isBusy || isFading ? [] : [{ type: 'pd-idle', region }] };
+  return { findings, claims: isBusy || isGoingDown ? [] : [{ type: 'pd-idle', region }] };
 }
 
 // ---- what PD would do ----------------------------------------------------------------------------------------
@@ -179,10 +186,11 @@ export function recentlyAbandoned({ world }: Query, region: RegionId): OperatorS
   return ended !== undefined && ended.why !== null && (ended.endedAt ?? 0) > since ? ended : null;
 }
 
-function due(
+/** Builds a finding that PD would act on `plan` now, with caveats about any PD state that Loom cannot see. */
+function dueFinding(
   { query, view, known, region }: PdProbe,
   plan: Proposal,
-  isChosen: boolean,
+  isFromScheduler: boolean,
 ): PdFinding {
   const { pd, at } = query.world;
   const operation = planWords(plan.regionId, plan.steps);
@@ -212,7 +220,7 @@ function due(
         })
       : t('PD would now {operation}, but has not started yet', { operation });
   const reason = t('Its reason is that {reason}', { reason: reasonWords(plan.reason) });
-  const choice = isChosen ? t('It may pick another Region first') : null;
+  const choice = isFromScheduler ? t('It may pick another Region first') : null;
   return finding('due', [effect, ...caveats, reason, choice], {
     causes: limited.flatMap(([store, limit]) =>
       whyConfigured(query, at, { type: 'store-limit', store, limit }),
@@ -250,14 +258,15 @@ function repairs(probe: PdProbe, isDue: boolean): PdFinding[] {
       'Region {region} cannot leave its joint configuration, because no voter can take over the leadership',
       { region },
     );
-    return isDue ? [] : [blockedFinding(effect, causesOf(blockersOf(probe, unwell(probe))))];
+    if (isDue) return [];
+    return [blockedFinding(effect, causesOf(blockersOf(probe, unwellVerdicts(probe))))];
   }
   const { rules } = view.fitOf(known);
   const found = [
     ...(isDue ? [] : switchedOff(probe)),
     ...rules.flatMap((fit) => missingReplica(probe, fit)),
     ...rules.flatMap((fit) => fit.peers.flatMap((peer) => lostReplica(probe, fit, peer))),
-    ...(isDue ? [] : [...rules.flatMap((fit) => wrongRoles(probe, fit)), ...extras(probe)]),
+    ...(isDue ? [] : [...rules.flatMap((fit) => wrongRoles(probe, fit)), ...extraReplicas(probe)]),
   ];
   const isHealthy =
     view.isReplicated(known) && !known.region.peers.some((peer) => isLost(probe, peer));
@@ -281,13 +290,13 @@ const REPAIR_SETTINGS = {
 } as const;
 
 /**
- * Finds the settings that block a repair. It relaxes all repair settings, then restores each in turn to see whether PD's
- * plan changes.
+ * Finds the settings that block a repair. It relaxes all repair settings, then restores each in turn to see whether
+ * PD's plan changes.
  */
 function switchedOff(probe: PdProbe): PdFinding[] {
   const { query, parts, known, region } = probe;
-  const planWith = (kept: object): Proposal | null => {
-    const settings = { ...parts.settings, ...REPAIR_SETTINGS, ...kept };
+  const planWith = (overrides: object): Proposal | null => {
+    const settings = { ...parts.settings, ...REPAIR_SETTINGS, ...overrides };
     return checkRegion(new ClusterView({ ...parts, settings }), known);
   };
   const plan = planWith({});
@@ -300,12 +309,12 @@ function switchedOff(probe: PdProbe): PdFinding[] {
   const reason = reasonWords(plan.reason);
   const need = t('Region {region} needs a repair, because {reason}', { region, reason });
   const statement = t('PD does not {operation}', { operation: planWords(region, plan.steps) });
-  return barred(blocker(need, whyPlanned(query, plan, parts.now)), statement, blockers);
+  return barredFindings(blocker(need, whyPlanned(query, plan, parts.now)), statement, blockers);
 }
 
 /**
- * Explains why no store can take another replica for the placement rule, or returns nothing if one can. `without` is the
- * store that is losing its replica.
+ * Explains why no store can take another replica for the placement rule, or returns nothing if one can. `without` is
+ * the store that is losing its replica.
  */
 function noTarget(
   probe: PdProbe,
@@ -320,15 +329,16 @@ function noTarget(
     .filter(({ store, bar }) => bar !== 'holds' && store.membership !== 'Removed')
     .map(({ store, bar }) => ({ store: store.id, bar }));
   if (verdicts.some(passes)) {
-    // A target store exists, so the move is blocked only if it removes the leader and no other store is eligible to lead.
+    // A target store exists, so the move is blocked only if it removes the leader and no other store can lead.
     const successors = without === known.leader?.storeId ? successorsOf(probe) : [];
     const isStuck = !successors.some(passes) && checkRegion(view, known) === null;
-    return isStuck ? barred(need, statement, blockersOf(probe, successors)) : [];
+    return isStuck ? barredFindings(need, statement, blockersOf(probe, successors)) : [];
   }
   const blockers = blockersOf(probe, verdicts, [fit.rule]);
-  if (verdicts.some(({ bar }) => bar !== 'absent')) return barred(need, statement, blockers);
+  if (verdicts.some(({ bar }) => bar !== 'absent'))
+    return barredFindings(need, statement, blockers);
   const none = blocker(t('every running store in the cluster already has one'));
-  return barred(need, statement, [none, ...blockers], t('Add a store'));
+  return barredFindings(need, statement, [none, ...blockers], t('Add a store'));
 }
 
 function missingReplica(probe: PdProbe, fit: RuleFit): PdFinding[] {
@@ -372,7 +382,7 @@ function lostReplica(probe: PdProbe, fit: RuleFit, peer: Peer): PdFinding[] {
   const statement = t('PD cannot move the replica off {store}', { store });
   if (isLost(probe, peer)) return noTarget(probe, fit, { need, statement, without: id });
   if (liveness === 'Down')
-    return barred(need, statement, [blocker(t('its leader has not reported it as down'))]);
+    return barredFindings(need, statement, [blocker(t('its leader has not reported it as down'))]);
   if (liveness === 'Connected' && silentSince(query, storeNode(id)) === null) return [];
   const time = duration(microsOf(view.settings['pd.max-store-down-time']));
   const sentence = t(
@@ -390,17 +400,17 @@ function wrongRoles(probe: PdProbe, { rule, misfits }: RuleFit): PdFinding[] {
   const { name, causes } = namedRule(probe, rule);
   return misfits.flatMap((peer) => {
     const store = storeNames([peer.storeId]);
-    const own = rule.role === 'leader' ? [peer] : [];
-    const successors = peer.id === probe.known.leader?.id ? followersOf(probe) : own;
+    const wantedLeaders = rule.role === 'leader' ? [peer] : [];
+    const successors = peer.id === probe.known.leader?.id ? followersOf(probe) : wantedLeaders;
     const verdicts =
-      peer.role === 'Learner' ? unwell(probe, [peer]) : successorsOf(probe, successors);
+      peer.role === 'Learner' ? unwellVerdicts(probe, [peer]) : successorsOf(probe, successors);
     if (verdicts.some(passes)) return [];
     const clause = t('The replica on {store} does not have the role that {rule} gives it', {
       store,
       rule: name,
     });
     const statement = t('PD cannot change the role of the replica on {store}', { store });
-    return barred({ clause, causes }, statement, blockersOf(probe, verdicts));
+    return barredFindings({ clause, causes }, statement, blockersOf(probe, verdicts));
   });
 }
 
@@ -408,7 +418,7 @@ function wrongRoles(probe: PdProbe, { rule, misfits }: RuleFit): PdFinding[] {
  * Explains why PD does not remove replicas that match no placement rule. Returns nothing while a rule is unsatisfied,
  * because the explanation for that rule covers them.
  */
-function extras(probe: PdProbe): PdFinding[] {
+function extraReplicas(probe: PdProbe): PdFinding[] {
   const { view, known } = probe;
   const { rules, orphans } = view.fitOf(known);
   if (orphans.length === 0 || !rules.every(isMet)) return [];
@@ -416,12 +426,12 @@ function extras(probe: PdProbe): PdFinding[] {
   const silent = wanted
     .filter(({ storeId }) => view.isSilent(storeId))
     .map(({ storeId: store }): FilterVerdict => ({ store, bar: 'absent' }));
-  const sick = [...silent, ...unwell(probe, wanted)];
+  const unhealthy = [...silent, ...unwellVerdicts(probe, wanted)];
   const leads = orphans.some(({ id }) => id === known.leader?.id);
-  const blockers = blockersOf(probe, sick.length === 0 && leads ? successorsOf(probe) : sick);
+  const verdicts = unhealthy.length === 0 && leads ? successorsOf(probe) : unhealthy;
   const stores = storeNames(orphans.map(({ storeId }) => storeId));
   const need = blocker(t('No placement rule wants a replica on {stores}', { stores }));
-  return barred(need, t('PD removes no replica'), blockers);
+  return barredFindings(need, t('PD removes no replica'), blockersOf(probe, verdicts));
 }
 
 // ---- balance -------------------------------------------------------------------------------------------------
@@ -430,8 +440,8 @@ function extras(probe: PdProbe): PdFinding[] {
  * Returns the filter results for a Region that PD will not move. If unhealthy replicas are the reason, their stores are
  * named instead of `store`.
  */
-const onRegion = (probe: PdProbe, bar: Bar | null, store: StoreId): FilterVerdict[] =>
-  bar === 'unwell' ? unwell(probe) : [{ store, bar }];
+const regionVerdicts = (probe: PdProbe, bar: Bar | null, store: StoreId): FilterVerdict[] =>
+  bar === 'unwell' ? unwellVerdicts(probe) : [{ store, bar }];
 
 const noSuccessor = (): PdBlocker => blocker(t('no other store could lead'));
 
@@ -452,10 +462,10 @@ function replicaBalance(probe: PdProbe): PdFinding[] {
       ? t('no store without a replica holds less by more than a Region’s size')
       : t('every running store in the cluster already has one');
     const statement = t('PD is not moving a replica of Region {region} for balance', { region });
-    return even(evidence, statement, gates);
+    return evenFindings(evidence, statement, gates);
   }
   const verdicts = wanted.map(({ from, to }) => [
-    ...onRegion(probe, balance.barToMoving(view, known, from.id), from.id),
+    ...regionVerdicts(probe, balance.barToMoving(view, known, from.id), from.id),
     { store: from.id, bar: barToGivingPeers(view, from) },
     { store: to.id, bar: balance.barToTaking(view, known, from.id, to) },
   ]);
@@ -471,7 +481,7 @@ function replicaBalance(probe: PdProbe): PdFinding[] {
     to: storesAt('to'),
   });
   const statement = t('PD cannot move a replica of Region {region}', { region });
-  return barred(blocker(need), statement, blockers);
+  return barredFindings(blocker(need), statement, blockers);
 }
 
 function leaderBalance(probe: PdProbe): PdFinding[] {
@@ -481,12 +491,12 @@ function leaderBalance(probe: PdProbe): PdFinding[] {
   const from = source.id;
   const store = storeNames([from]);
   const followers = followersOf(probe);
-  const targets = (peers: readonly Peer[]): FilterVerdict[] =>
-    peers.map((peer) => ({
-      store: peer.storeId,
-      bar: balance.barToLeading(view, known, from, peer),
-    }));
-  const cannot = (
+
+  const verdictOf = (peer: Peer): FilterVerdict => ({
+    store: peer.storeId,
+    bar: balance.barToLeading(view, known, from, peer),
+  });
+  const cannotMove = (
     needs: PdBlocker[],
     gates: PdBlocker[],
     verdicts: FilterVerdict[],
@@ -494,21 +504,21 @@ function leaderBalance(probe: PdProbe): PdFinding[] {
     const blockers = [...gates, ...blockersOf(probe, verdicts)];
     const statement = t('PD cannot move the leader of Region {region}', { region });
     return needs.flatMap((need) =>
-      barred(need, statement, blockers.length > 0 ? blockers : [noSuccessor()]),
+      barredFindings(need, statement, blockers.length > 0 ? blockers : [noSuccessor()]),
     );
   };
   if (view.isEvicted(from)) {
     const name = view.isSlow(from) ? 'evict-slow-store-scheduler' : 'evict-leader-scheduler';
     const needs = blockersOf(probe, [{ store: from, bar: 'evicted' }]);
-    return cannot(needs, schedulerBlocker(probe, name), targets(followers));
+    return cannotMove(needs, schedulerBlocker(probe, name), followers.map(verdictOf));
   }
   const grants = followers
     .filter(({ storeId }) => view.isGranted(storeId) && !view.isGranted(from))
     .flatMap(({ storeId: id }) =>
-      cannot(
+      cannotMove(
         blockersOf(probe, [{ store: id, bar: 'granted' }]),
         schedulerBlocker(probe, 'grant-leader-scheduler'),
-        onRegion(probe, balance.barToGranting(view, known, id), id),
+        regionVerdicts(probe, balance.barToGranting(view, known, id), id),
       ),
     );
   const gates = [
@@ -522,7 +532,10 @@ function leaderBalance(probe: PdProbe): PdFinding[] {
       '{store} leads at most {tolerance, plural, one {# Region} other {# Regions}} more than the other replicas’ stores',
       { store, tolerance },
     );
-    return [...grants, ...even(evidence, t('PD is not moving the leader for balance'), gates)];
+    return [
+      ...grants,
+      ...evenFindings(evidence, t('PD is not moving the leader for balance'), gates),
+    ];
   }
   const stores = storeNames(wanted.map(({ storeId }) => storeId));
   const need = t(
@@ -531,22 +544,23 @@ function leaderBalance(probe: PdProbe): PdFinding[] {
   );
   const verdicts = [
     { store: from, bar: barToGivingLeaders(view, source) },
-    ...onRegion(probe, balance.barToBalancing(view, known), from),
-    ...targets(wanted),
+    ...regionVerdicts(probe, balance.barToBalancing(view, known), from),
+    ...wanted.map(verdictOf),
   ];
-  return [...grants, ...cannot([blocker(need)], gates, verdicts)];
+  return [...grants, ...cannotMove([blocker(need)], gates, verdicts)];
 }
 
 function hotRegionBalance(probe: PdProbe): PdFinding[] {
   const { view, known, region } = probe;
   const bar = balance.barToBalancing(view, known);
+  const verdicts = bar === 'hot' ? [] : regionVerdicts(probe, bar, known.leader?.storeId ?? 0);
   const blockers = [
     ...schedulerBlocker(probe, 'balance-hot-region-scheduler'),
     ...slotBlocker(probe, 'hot-region'),
-    ...blockersOf(probe, bar === 'hot' ? [] : onRegion(probe, bar, known.leader?.storeId ?? 0)),
+    ...blockersOf(probe, verdicts),
   ];
   const none = blocker(t('no move that its filters allow would relieve the busiest store'));
   const need = blocker(t('Region {region} is hot', { region }));
   const statement = t('PD does not spread the load of Region {region}', { region });
-  return barred(need, statement, blockers.length > 0 ? blockers : [none]);
+  return barredFindings(need, statement, blockers.length > 0 ? blockers : [none]);
 }

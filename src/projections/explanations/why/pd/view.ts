@@ -1,6 +1,5 @@
-// Rebuilds PD's view of the cluster from the `World` (the UI's model of the cluster), so that the “Why?” explanation can
-// run PD's real checkers and schedulers. The view has its own random numbers, IDs and store limit tokens, so using it has
-// no side effects.
+// Rebuilds PD's view of the cluster from the `World`, so that a “Why?” explanation can run PD's real checkers and
+// schedulers. The view has its own random numbers, IDs and store limit tokens, so using it has no side effects.
 
 import { newRng } from '../../../../base/rng.ts';
 import { microsOf, type Settings } from '../../../../tikv/config.ts';
@@ -102,6 +101,7 @@ const storeTimeoutsIn = (settings: Settings): LivenessTimeouts => ({
 const startOfPd = (world: World): Micros =>
   isPdGroup(world) ? world.pd.group.since : (world.nodes[pdNode(world)]?.bootedAt ?? 0);
 
+/** Returns when PD last allocated ids for a split involving the Region, or when PD started if that is later. */
 function splitAt(query: Query, region: RegionId): Micros {
   const allocated = newest(
     query,

@@ -1,5 +1,5 @@
-// Explains why an entry is in the log, and why it is or is not committed: which stores acknowledged it, and what delayed
-// the others.
+// Explains why an entry is in the log, and why it is or is not committed: which stores acknowledged it, and what
+// delayed the others.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -125,7 +125,7 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
   const termRule = { ...answer(committed, decision?.override ? '' : uncounted), decision };
   const claims = [{ type: 'committed', region, index, store: id.node, at }] as const;
   const topic = { ...inLog, roots: older === null ? [root] : [root, termRule], claims, until: at };
-  const effect = isChanged(decisions)
+  const effect = isOverridden(decisions)
     ? t('{node} committed {entry}', { node: nodeName(id.node), entry: name })
     : t(
         '{store} committed it {isOwn, select, true {once a majority had it on disk} other {only along with entry {own}, which is from its own term}}',
@@ -135,8 +135,8 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
 }
 
 /**
- * Explains an uncommitted entry that has no known obstacle. The wait counts as normal only if the entry is recent and the
- * store that appended it is still the leader. Otherwise the explanation says that the cause is unknown.
+ * Explains an uncommitted entry that has no known obstacle. The wait counts as normal only if the entry is recent and
+ * the store that appended it is still the leader. Otherwise the explanation says that the cause is unknown.
  */
 function unblockedTopic(
   query: Query,
@@ -159,7 +159,7 @@ function unblockedTopic(
   return { answer: root, plain };
 }
 
-/** Whether the entry is committed. It checks the journal too, since a restart can lose a store's latest commit index. */
+/** Whether the entry is committed. It checks the journal too, since a restart can lose the latest commit index. */
 const isCommitted = (query: Query, entry: EntryRef): boolean =>
   replicasOf(query.world, entry.region).some(({ commit }) => commit >= entry.index) ||
   historyOf(query, entry, query.world.at).committed !== null;
@@ -169,24 +169,22 @@ export function entryProgress(query: Query, entry: EntryRef): AnswerRoot {
   const { index, region } = entry;
   const replicas = replicasOf(query.world, region).toSorted((a, b) => b.commit - a.commit);
   const leader = leaderOf(query.world, region);
-  const [best] = leader === null ? replicas : [leader];
-  if (best === undefined)
+  const [newestReplica] = leader === null ? replicas : [leader];
+  if (newestReplica === undefined)
     return answer(null, t('No store has a replica of Region {region}.', { region }));
   const first = RAFT_INIT_LOG_INDEX + 1;
   if (index < first) return answer(null, t('A Region’s log begins with entry {first}.', { first }));
-  const holder = [best, ...replicas].find(({ log }) => log.lastIndex >= index);
-  if (holder === undefined) return absent(query, best, entry);
-  return isCommitted(query, entry) ? commitState(query, entry) : uncommitted(query, holder, entry);
+  const holder = [newestReplica, ...replicas].find(({ log }) => log.lastIndex >= index);
+  if (holder === undefined) return absentAnswer(query, newestReplica, entry);
+  if (isCommitted(query, entry)) return committedAnswer(query, entry);
+  return uncommittedAnswer(query, holder, entry);
 }
 
-function absent(
-  query: Query,
-  { store, log: { lastIndex } }: Replica,
-  target: EntryRef,
-): AnswerRoot {
+function absentAnswer(query: Query, replica: Replica, target: EntryRef): AnswerRoot {
+  const { lastIndex } = replica.log;
   const { region, index } = target;
   const entry = entryName(query, target);
-  const cut = newest(
+  const truncation = newest(
     query,
     'raft/truncated',
     ({ id, at, event }) =>
@@ -194,28 +192,24 @@ function absent(
       event.from <= index &&
       lastIndexAt(query, { store: id.node, region }, at - 1) >= index,
   );
-  const name = nodeName(cut?.id.node ?? store);
+  const store = nodeName(truncation?.id.node ?? replica.store);
   const sentence =
-    cut === null
-      ? t('There is no {entry}: {store}’s log ends at {lastIndex}.', {
-          entry,
-          store: name,
-          lastIndex,
-        })
+    truncation === null
+      ? t('There is no {entry}: {store}’s log ends at {lastIndex}.', { entry, store, lastIndex })
       : t(
           '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
-          { store: name, entry },
+          { store, entry },
         );
-  const decision = cut && ruleStatus(query, 'raft/append-truncate', cut);
-  const shortSentence = t('{store} deleted {entry}.', { store: name, entry });
+  const decision = truncation && ruleStatus(query, 'raft/append-truncate', truncation);
+  const shortSentence = t('{store} deleted {entry}.', { store, entry });
   return {
-    ...answer(cut, decision?.override ? shortSentence : sentence),
+    ...answer(truncation, decision?.override ? shortSentence : sentence),
     decision,
     heading: shortSentence,
   };
 }
 
-function commitState(query: Query, target: EntryRef): AnswerRoot {
+function committedAnswer(query: Query, target: EntryRef): AnswerRoot {
   const entry = entryName(query, target);
   const { committed } = historyOf(query, target, query.world.at);
   if (committed === null)
@@ -230,27 +224,24 @@ function commitState(query: Query, target: EntryRef): AnswerRoot {
   return verdictAnswer(query, committed, statement, decisiveVerdict(verdicts, true));
 }
 
-function uncommitted(query: Query, best: Replica, target: EntryRef): AnswerRoot {
+function uncommittedAnswer(query: Query, holder: Replica, target: EntryRef): AnswerRoot {
   const { world } = query;
   const { region, index } = target;
   const entry = capital(entryName(query, target));
   // Check whether the leader is holding back the commit because the entry is from an earlier term.
-  const held = best.role === 'leader' ? newest(query, 'raft/commit-held', isOf(best)) : null;
-  if (held !== null && held.at >= best.since && held.event.index >= index)
-    return verdictAnswer(
-      query,
-      held,
-      t('{entry} is not committed, although a majority has it', { entry }),
-      held.event.verdict,
-    );
-  const term = entryAt(best.log, index)?.term ?? 0;
+  const held = holder.role === 'leader' ? newest(query, 'raft/commit-held', isOf(holder)) : null;
+  if (held !== null && held.at >= holder.since && held.event.index >= index) {
+    const statement = t('{entry} is not committed, although a majority has it', { entry });
+    return verdictAnswer(query, held, statement, held.event.verdict);
+  }
+  const term = entryAt(holder.log, index)?.term ?? 0;
   const holders = replicasOf(world, region)
     .filter(
       ({ persistedIndex, log }) => persistedIndex >= index && entryAt(log, index)?.term === term,
     )
     .map(({ store }) => store);
   const needed = neededWords(majoritiesOf(membersIn(world, region)));
-  const decision = lastCount(query, best, index) ?? ruleStatus(query, 'raft/commit-quorum');
+  const decision = lastQuorumCheck(query, holder, index) ?? ruleStatus(query, 'raft/commit-quorum');
   const copies =
     decision.override !== null
       ? t(
@@ -261,7 +252,7 @@ function uncommitted(query: Query, best: Replica, target: EntryRef): AnswerRoot 
           '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk, and needs} other {the disk of {stores}, and the leader must hear that from}} {needed}.',
           { entry, term, count: holders.length, stores: nodeNames(holders), needed },
         );
-  const sentence = paragraph([copies, missingWords(world, best, index)]);
+  const sentence = paragraph([copies, missingWords(world, holder, index)]);
   const leader = leaderOf(world, region);
   const claims = leader === null ? [] : [ledClaim(leader, world.at)];
   const heading = t('{entry} is not committed yet.', { entry });
@@ -269,7 +260,7 @@ function uncommitted(query: Query, best: Replica, target: EntryRef): AnswerRoot 
 }
 
 /** Returns the leader's last failed quorum check for this entry, or null if there is none. */
-function lastCount(query: Query, replica: Replica, index: number): Decision | null {
+function lastQuorumCheck(query: Query, replica: Replica, index: number): Decision | null {
   if (replica.role !== 'leader') return null;
   const { store, region, since } = replica;
   const span = { from: since, to: query.world.at };
@@ -319,10 +310,10 @@ function lastAppend(query: Query, { region, index, term }: EntryRef, at: Micros)
     if (record.event.region !== region || !entry || entry.term !== (term ?? entry.term))
       return false;
     const won = last(query, 'raft/became-leader', record.at, having({ region, term: entry.term }));
-    // If the election has been dropped from the journal, check the trigger instead: only followers append on a MsgAppend.
+    // If the journal has dropped the election, check the trigger instead: only followers append on a MsgAppend.
     if (won === null) return raftTrigger(query, record) !== 'MsgAppend';
-    // Check that the store was still the leader. A leader that crashed before persisting an entry may append it again as
-    // a follower.
+    // Check that the store was still the leader. A leader that crashed before persisting an entry may append it again
+    // as a follower.
     return (
       won.id.node === record.id.node && (ledUntil(query, won, record.at) ?? record.at) === record.at
     );
@@ -349,7 +340,7 @@ function olderTerm(appended: Appended | null, { event }: Committed): number | nu
 }
 
 /** Whether any of these rules was switched off or replaced. If so, Raft's usual reason for a commit may not apply. */
-const isChanged = (decisions: readonly Decision[]): boolean =>
+const isOverridden = (decisions: readonly Decision[]): boolean =>
   decisions.some(({ override }) => override !== null);
 
 /** Explains how an entry was committed, or what has kept it from being committed up to `at`. */
@@ -373,12 +364,10 @@ export function commitOf(query: Query, entry: EntryRef, at: Micros): Cause[] {
   ];
   const name = entryName(query, entry);
   if (isReplaced) {
-    const store = nodeName(appended.id.node);
-    const rival = nodeName(successor.id.node);
     const effect = t('{store} could not commit {entry} before {rival} replaced it', {
-      store,
+      store: nodeName(appended.id.node),
       entry: name,
-      rival,
+      rival: nodeName(successor.id.node),
     });
     return [effectCause(['replaced', index], appended, effect, delays)];
   }
@@ -387,19 +376,19 @@ export function commitOf(query: Query, entry: EntryRef, at: Micros): Cause[] {
     return found.length > 0 || won !== null ? found : whyLeader(query, region, at);
   }
   const isOlder = olderTerm(appended, committed) !== null;
-  const own = isOlder ? committed.event.index : index;
+  const quorumIndex = isOlder ? committed.event.index : index;
   const by = isOlder ? 'term' : committed.event.by;
   const decisions = decisionsIn(query, committed);
   const verdict = decisiveVerdict(committed.event.verdicts, true);
   const decision = decisions.find(({ rule }) => rule === verdict?.rule) ?? null;
-  const sentence = isChanged(decisions)
+  const sentence = isOverridden(decisions)
     ? asSentence(t('{node} committed {entry}', { node: nodeName(committed.id.node), entry: name }))
     : t(
         '{store} committed {entry}, because {by, select, force {an unsafe recovery let it do so without a majority} term {a majority had entry {own} from its own term on disk} other {a majority had it on disk}}.',
-        { store: nodeName(committed.id.node), entry: name, by, own },
+        { store: nodeName(committed.id.node), entry: name, by, own: quorumIndex },
       );
   const because = (): Cause[] => [
-    ...acknowledgments(query, own, appended.at, committed),
+    ...acknowledgments(query, quorumIndex, appended.at, committed),
     ...delays(),
     ...(by === 'force' ? whyRecovering(query, committed) : []),
   ];
@@ -426,11 +415,11 @@ export function sourceOf(query: Query, target: EntryRef, at: Micros): Cause[] {
   const appended = lastAppend(query, target, at);
   if (appended === null) return [];
   const { region, index } = target;
-  const isOurs = isOf({ store: appended.id.node, region });
+  const isEntry = having({ region, index }, appended.id.node);
   const store = nodeName(appended.id.node);
   const entry = entryName(query, target);
   const instant = instantAt(appended.at);
-  const proposed = during(query, 'raftstore/proposed', instant, isOurs).find(having({ index }));
+  const [proposed] = during(query, 'raftstore/proposed', instant, isEntry);
   if (proposed !== undefined) {
     const { client, request } = proposed.event;
     const effect = t('{store} appended {entry} for {client}', {
@@ -441,14 +430,14 @@ export function sourceOf(query: Query, target: EntryRef, at: Micros): Cause[] {
     const op = operationOfCall(query, client, request, proposed);
     return [effectCause('fact', proposed, effect, () => requestOf(query, op))];
   }
-  const admin = during(query, 'raftstore/admin-proposed', instant, isOurs).find(having({ index }));
+  const [admin] = during(query, 'raftstore/admin-proposed', instant, isEntry);
   if (admin !== undefined) {
     const { command } = admin.event;
     const effect = t('{store} appended {entry}, a {command} command', { store, entry, command });
     const ordered = /compact/i.test(command) ? null : admin;
     return [effectCause('fact', admin, effect, () => whyOrdered(query, region, ordered))];
   }
-  const [won] = during(query, 'raft/became-leader', instant, isOurs);
+  const [won] = during(query, 'raft/became-leader', instant, having({ region }, appended.id.node));
   const topic = ['fact', index] as const;
   if (won === undefined)
     return [cause(topic, appended, t('{store} appended {entry}.', { store, entry }))];

@@ -72,19 +72,19 @@ export function regionEnd(query: Query, region: RegionId): Cause | null {
     split?.event.regions.find(({ id }) => id === region) ??
     newest(query, 'raftstore/peer-started', ({ event }) => event.region.id === region)?.event
       .region;
-  const [taken] = (
+  const [takeover] = (
     ['raftstore/leader-forced', 'raftstore/region-recreated', 'raftstore/region-salvaged'] as const
   )
     .flatMap((type) => during(query, type, since, ({ event }) => event.region !== region))
     .filter(({ event }) => keys !== undefined && regionsOverlap(event.described, keys))
     .toSorted((a, b) => a.n - b.n);
-  if (taken === undefined) return null;
-  const successor = taken.event.region;
+  if (takeover === undefined) return null;
+  const successor = takeover.event.region;
   const effect = t(
     'the unsafe recovery gave up Region {region}, and gave its keys to Region {heir}',
     { region, heir: successor },
   );
-  return effectCause(['fact', region], taken, effect, () => whyRecovering(query, taken));
+  return effectCause(['fact', region], takeover, effect, () => whyRecovering(query, takeover));
 }
 
 function firstGap(query: Query, region: RegionId, next: ElectionWin | null): LeaderGap | null {
@@ -116,8 +116,8 @@ function gapAfter(query: Query, won: ElectionWin, next: ElectionWin | null): Lea
   // A leader may keep committing for a while over a slow or lossy link. The gap cannot start before its last commit.
   const lastCommitAt = last(query, 'raft/committed', end, isOf({ store: leader, region }))?.at ?? 0;
   const from = Math.max(won.at, lastCommitAt, ...faults.map(({ record }) => record.at));
-  const isOwn = faults.some((fault) => nodesNamed(commandOfCause(fault)).includes(leader));
-  return { ...gap, kind: isOwn ? 'disabled' : 'alone', from };
+  const hitsLeader = faults.some((fault) => nodesNamed(commandOfCause(fault)).includes(leader));
+  return { ...gap, kind: hitsLeader ? 'disabled' : 'alone', from };
 }
 
 /** Returns the faults among `causes` that had already stopped the leader from working before it lost its leadership. */
@@ -129,12 +129,12 @@ function disablingFaults(
 ): Cause[] {
   const member = { store: won.id.node, region: won.event.region };
   const before = { from: Math.max(won.at, end - electionTimeout(query)), to: end - 1 };
-  const inForce = [
+  const activeFaults = [
     ...outages(query, member.store, { ...before, from: before.to }),
     ...noMajority(query, member, before, 'answers'),
   ];
   const blamed = new Set(treeOf(causes).map(({ cause }) => cause.record));
-  return disturbances(treeOf(inForce)).flatMap(({ cause }) =>
+  return disturbances(treeOf(activeFaults)).flatMap(({ cause }) =>
     blamed.has(cause.record) ? cause : [],
   );
 }

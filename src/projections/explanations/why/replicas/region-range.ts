@@ -10,9 +10,10 @@ import { during, having, newest, type Query } from '../../../topics/journal/sear
 import { keysIn } from '../../../topics/network/message-kind.ts';
 import { answer } from '../answer/cause.ts';
 import type { Explanation } from '../blame/explanation.ts';
+import { sharesOf } from '../causes/queueing.ts';
 import { mergeCause, mergesOf } from '../causes/scheduling.ts';
 
-/** Extends the explanation of a Region's leader with the Region's last merge and anything that keeps it from splitting. */
+/** Extends the explanation of a Region's leader with the Region's last merge and whatever keeps it from splitting. */
 export function withRange(query: Query, region: RegionId, usual: Explanation): Explanation {
   if (query.world.regions[region] === undefined) return usual;
   const merged = lastMerge(query, region);
@@ -35,7 +36,7 @@ export function withRange(query: Query, region: RegionId, usual: Explanation): E
   };
 }
 
-/** The first record of the merge that gave the Region its current range, or null if it has split since or never merged. */
+/** Finds the first record of the merge that gave the Region its range. Null if it has split since or never merged. */
 function lastMerge(query: Query, region: RegionId) {
   const merged = newest(query, 'raftstore/region-merged', having({ region }));
   if (merged === null) return null;
@@ -45,11 +46,12 @@ function lastMerge(query: Query, region: RegionId) {
   return mergesOf(query, merged.event.source.id, merged.at)[0] ?? merged;
 }
 
-/** How many seconds of recent reads to examine. At most `SAMPLE_MAX` of those reads are used to search for a split key. */
-const SECONDS = 3;
+/** How many seconds of recent reads to examine. */
+const WINDOW_SECONDS = 3;
+/** The maximum number of those reads that are used to search for a split key. */
 const SAMPLE_MAX = 200;
 
-/** Explains why a Region with enough reads for a load-based split has no usable split key. Returns null in all other cases. */
+/** Explains why a Region with enough reads for a load-based split has no usable split key. Otherwise returns null. */
 function unsplitWords(query: Query, region: RegionId): string | null {
   const threshold = query.world.settings['split.qps-threshold'];
   if (threshold === 0) return null;
@@ -57,13 +59,11 @@ function unsplitWords(query: Query, region: RegionId): string | null {
   const ranges = reads.flatMap(({ event: { message } }) =>
     'context' in message ? rangesRead(message) : [],
   );
-  const rate = Math.floor(ranges.length / SECONDS);
+  const rate = Math.floor(ranges.length / WINDOW_SECONDS);
   const step = Math.ceil(ranges.length / SAMPLE_MAX);
   if (rate < threshold || splitKey(ranges.filter((_, i) => i % step === 0)) !== null) return null;
-  const counts = new Map<string, number>();
-  for (const key of reads.flatMap(({ event }) => keysIn(event.message)))
-    counts.set(key, (counts.get(key) ?? 0) + 1);
-  const [[key, count] = ['', 0]] = [...counts].toSorted((a, b) => b[1] - a[1]);
+  const [hottest] = sharesOf(reads.flatMap(({ event }) => keysIn(event.message)));
+  const { id: key = '', count = 0 } = hottest ?? {};
   const share = Math.round((100 * count) / ranges.length);
   return t(
     'Region {region} serves {rate, number} reads a second, which is enough for a split by load. But {isOneKey, select, true {{share}% of them are for {key}, and a split cannot divide one key} other {no key would divide them evenly}}.',
@@ -76,7 +76,7 @@ function unsplitWords(query: Query, region: RegionId): string | null {
 function recentReads(query: Query, region: RegionId): SendRecord[] {
   const { world } = query;
   const store = leaderOf(world, region)?.store ?? '';
-  const span = { from: world.at - SECONDS * SECOND, to: world.at };
+  const span = { from: world.at - WINDOW_SECONDS * SECOND, to: world.at };
   const served = new Set(
     during(query, 'raftstore/read-served', span, having({ region }, store)).map(
       ({ event }) => `${event.client} ${event.request}`,

@@ -24,22 +24,19 @@ export function withProcessor(
 ): Explanation {
   const { busy = 0, serving = 0, copying = 0 } = measureTraffic(query.world, 1).stores[store] ?? {};
   if (percentOf(busy) === 0) return role;
+  const name = nodeName(store);
   const to = query.world.traffic.current.second * SECOND;
   const second = { from: to - SECOND, to: to - 1 };
-  const isHere = having({}, store);
-  const copied = during(query, 'cpu/copied', second, isHere);
+  const isOnStore = having({}, store);
+  const copied = during(query, 'cpu/copied', second, isOnStore);
   const costs = new Map<RegionId, number>();
-  for (const { event } of [...during(query, 'cpu/served', second, isHere), ...copied])
+  for (const { event } of [...during(query, 'cpu/served', second, isOnStore), ...copied])
     costs.set(event.region, (costs.get(event.region) ?? 0) + event.cost);
   const region = [...costs].toSorted((a, b) => b[1] - a[1])[0]?.[0] ?? null;
   const sentence = paragraph([
     t(
       '{store} spent {serving}% of the last second serving requests, and {copying}% copying other stores’ writes.',
-      {
-        store: nodeName(store),
-        serving: percentOf(serving),
-        copying: percentOf(busy) - percentOf(serving),
-      },
+      { store: name, serving: percentOf(serving), copying: percentOf(busy) - percentOf(serving) },
     ),
     region === null
       ? null
@@ -60,17 +57,14 @@ export function withProcessor(
   if (busy < FULL || isPressing) return { ...role, roots: [...role.roots, shares] };
 
   const because = (): readonly Cause[] => {
-    const queued = during(query, 'cpu/queued', second, isHere);
+    const queued = during(query, 'cpu/queued', second, isOnStore);
     const { commands } = sendersOfQueued(query, queued, queued.length);
     const writers = copied.slice(-1).flatMap((each) => writersOf(query, each));
     return copying > serving ? [...writers, ...commands] : [...commands, ...writers];
   };
-  const effect = t('{store}’s processor is {busy}% busy', {
-    store: nodeName(store),
-    busy: percentOf(busy),
-  });
+  const effect = t('{store}’s processor is {busy}% busy', { store: name, busy: percentOf(busy) });
   const { brief, roots, claims } = explainTopic(query, {
-    question: t('Why is {store} busy?', { store: nodeName(store) }),
+    question: t('Why is {store} busy?', { store: name }),
     answer: { ...shares, sentence: '', because },
     effect,
     plain: effect,

@@ -3,7 +3,7 @@
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { missingVoterWords } from '../../../topics/status/outage-words.ts';
-import { newest, present, type Query } from '../../../topics/journal/search.ts';
+import { having, newest, present, type Query } from '../../../topics/journal/search.ts';
 import { clock, duration, nameIn, nodeName } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
 import { linkKey, type World } from '../../../state/world.ts';
@@ -51,7 +51,7 @@ export function whyDown(query: Query, id: NodeId): Explanation | null {
 function stopWords(query: Query, { event, at, cause }: NodeStop): string {
   const node = nameIn(query.world, event.node);
   const time = clock(at);
-  const trap = newest(query, 'client/trap-met', ({ id }) => id.node === event.node);
+  const trap = newest(query, 'client/trap-met', having({}, event.node));
   const moment = trap !== null && cause?.n === trap.id.n ? commitMoment(trap.event.step) : null;
   if (moment !== null) return t('{node} was killed {moment}, at {time}.', { node, moment, time });
   const how = event.type === 'node/killed' ? event.why : event.type.slice('node/'.length);
@@ -82,18 +82,16 @@ export function whyLink(query: Query, direction: LinkDirection): Explanation {
   const { world } = query;
   const from = nameIn(world, direction.from);
   const to = nameIn(world, direction.to);
+  const now = present(query);
   if (world.links[linkKey(direction.from, direction.to)]?.cut === true) {
-    const cut = cuts(query, direction, present(query));
+    const cut = cuts(query, direction, now);
     return explainTopic(query, {
       question: t('Why is the link from {from} to {to} cut?', { from, to }),
       answer: answer(null, t('The link from {from} to {to} is cut.', { from, to }), () => cut),
       effect: t('no message gets from {from} to {to}', { from, to }),
     });
   }
-  const faults = [
-    ...linkFaults(query, direction, present(query)),
-    ...activeLinkFaults(query, direction),
-  ];
+  const faults = [...linkFaults(query, direction, now), ...activeLinkFaults(query, direction)];
   const sentence =
     faults.length > 0
       ? t('The link from {from} to {to} is impaired.', { from, to })

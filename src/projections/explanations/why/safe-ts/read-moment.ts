@@ -29,8 +29,8 @@ export interface ReadShift {
 const timeIn = (ts: number): Micros => microsOf(physicalOf(ts));
 
 /**
- * Converts the read's timestamp to simulated time by extrapolating from the closest earlier timestamp that PD issued. The
- * result is capped at the time when PD first issued a higher timestamp.
+ * Converts the read's timestamp to simulated time by extrapolating from the closest earlier timestamp that PD issued.
+ * The result is capped at the time when PD first issued a higher timestamp.
  */
 function momentOf(query: Query, chosen: StaleTsRecord): Micros | null {
   const { readTs } = chosen.event;
@@ -61,16 +61,9 @@ export function shiftOf(
   if (chosen === null || moment === null) return null;
   const { readTs } = chosen.event;
   const ago = microsOf(request.read.agoMs);
-  // Check whether this is the read's second timestamp. A bounded-staleness read computes its bound at the start, and may
-  // then pick a safe-ts or PD's last timestamp. If that pick is in the future, it picks again like an ordinary stale
-  // read.
-  const isSecond =
-    last(
-      query,
-      'client/stale-ts-chosen',
-      chosen,
-      (each) => each.event.op === op && each.n < chosen.n,
-    ) !== null;
+  // Check whether this is the read's second timestamp. A bounded-staleness read computes its bound at the start, and
+  // may then pick a safe-ts or PD's last timestamp. If that is in the future, it picks again like a plain stale read.
+  const isSecond = last(query, 'client/stale-ts-chosen', chosen, having({ op })) !== null;
   const isBound = request.read.isBound && !isSecond;
   const at = isBound && moment < chosen.at - ago ? started.at : chosen.at;
   const wanted = Math.max(0, at - ago);
@@ -89,19 +82,19 @@ export function shiftOf(
   );
   if (tsoResponse === null) return null;
   const arrivedAt = deliveryOf(query, tsoResponse, at)?.at ?? at;
-  const by = moment - wanted;
-  const byClient =
+  const shift = moment - wanted;
+  const clientShift =
     timeIn(readTs) - Math.max(0, timeIn(timestampIn(tsoResponse) ?? 0) + at - arrivedAt - ago);
   // Exclude the timestamp's travel time to the client, which is network latency rather than clock skew.
-  const byPd = by - byClient + Math.min(wanted, arrivedAt - tsoResponse.at);
+  const pdShift = shift - clientShift + Math.min(wanted, arrivedAt - tsoResponse.at);
   // PD's timestamps advance in steps. Allow one step of error for the timestamp that the client received, and one for
   // the timestamp that `momentOf` used.
   const slack = 2 * microsOf(settingAt(query, 'pd.tso-update-physical-interval', at));
   const [share, node] =
-    (byClient - byPd) * by > 0 ? [byClient, client] : [byPd, tsoResponse.id.node];
-  if (Math.abs(by) <= slack || share * Math.sign(by) <= slack) return null;
+    (clientShift - pdShift) * shift > 0 ? [clientShift, client] : [pdShift, tsoResponse.id.node];
+  if (Math.abs(shift) <= slack || share * Math.sign(shift) <= slack) return null;
   const since = Math.min(wanted, moment, tsoResponse.at);
-  const found = shiftCause(query, chosen, { node, by, since });
+  const found = shiftCause(query, chosen, { node, shift, since });
   return found && { wanted, cause: found };
 }
 
@@ -122,43 +115,41 @@ function lastsUntil(query: Query, change: JournalRecord, offset: Micros, since: 
 function shiftCause(
   query: Query,
   chosen: StaleTsRecord,
-  { node, by, since }: { readonly node: NodeId; readonly by: Micros; readonly since: Micros },
+  { node, shift, since }: { readonly node: NodeId; readonly shift: Micros; readonly since: Micros },
 ): Cause | null {
-  const set = last(query, 'node/clock-set', chosen, having({ node }));
+  const clockSet = last(query, 'node/clock-set', chosen, having({ node }));
   // A PD that restarts or takes over continues from the last saved timestamp limit, which is ahead of its clock.
   const start = latest([
     last(query, 'node/booted', chosen, ({ event }) => event.node === node && event.incarnation > 1),
     last(query, 'pd/became-leader', chosen, having({}, node)),
   ]);
-  const { offset = 0, ppm = 0 } = set?.event ?? {};
+  const { offset = 0, ppm = 0 } = clockSet?.event ?? {};
   const hasJumped = start !== null && last(query, 'pd/tso-given', start) !== null;
-  const changes = [set, hasJumped ? start : null].filter(
+  const changes = [clockSet, hasJumped ? start : null].filter(
     (each) => each !== null && lastsUntil(query, each, offset, since),
   );
   // When a paused PD resumes, it answers the waiting calls with timestamps from before the pause.
   const resumed =
     during(query, 'node/resumed', { from: since, to: chosen.at }, having({ node })).at(-1) ?? null;
-  const record = node === chosen.id.node ? set : (latest(changes) ?? (ppm === 0 ? resumed : set));
+  const record =
+    node === chosen.id.node ? clockSet : (latest(changes) ?? (ppm === 0 ? resumed : clockSet));
   if (record === null) return null;
   const effect = t(
     '{what, select, clock {the clock of {node}} pause {the old timestamps that {node} issued as it resumed} other {the jump in timestamps when {node} took over}} put the read {time} {isLater, select, true {later} other {earlier}} than the moment that it asked for',
     {
-      what: record === set ? 'clock' : record === resumed ? 'pause' : 'jump',
+      what: record === clockSet ? 'clock' : record === resumed ? 'pause' : 'jump',
       node: nameIn(query.world, node),
-      time: duration(Math.abs(by)),
-      isLater: by > 0,
+      time: duration(Math.abs(shift)),
+      isLater: shift > 0,
     },
   );
   const before = { from: record.at - 1, to: record.at };
-  const because = (): Cause[] =>
-    record === resumed
-      ? outages(query, node, before)
-      : [
-          ...(set !== null && (record === set || set.event.offset !== 0)
-            ? commandBehind(query, set)
-            : []),
-          ...(record === set ? [] : pdOutages(query, before)),
-        ];
-  const claim = { type: 'shifted', chosen: chosen.n, node, by } as const;
+  const because = (): Cause[] => {
+    if (record === resumed) return outages(query, node, before);
+    if (record === clockSet) return commandBehind(query, clockSet);
+    const skew = clockSet !== null && offset !== 0 ? commandBehind(query, clockSet) : [];
+    return [...skew, ...pdOutages(query, before)];
+  };
+  const claim = { type: 'shifted', chosen: chosen.n, node, by: shift } as const;
   return withClaims(effectCause(['fact', 'shift'], chosen, effect, because), claim);
 }

@@ -1,5 +1,5 @@
-// Explains why a leader's resolved-ts fell behind: a lock held it back, or a round (one attempt to advance it) failed or
-// never began.
+// Explains why a leader's resolved-ts fell behind: a lock held it back, or a round (one attempt to advance it) failed
+// or never began.
 
 import { t } from '../../../../language/translate.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -39,7 +39,7 @@ const INTERVAL = 'resolved-ts.advance-ts-interval';
 const ROUNDS = ['resolved-ts/resolved', 'resolved-ts/stalled'] as const;
 type Round = RecordOf<(typeof ROUNDS)[number]>;
 
-/** Something that held back a replica's safe-ts. `effect` is in the past tense, so it can explain an earlier read too. */
+/** Something that held back a replica's safe-ts. `effect` is in the past tense, so it also fits an earlier read. */
 export type SafeTsBlocker = Cause & { readonly hold: HoldKind };
 
 export const safeTsBlocker = (
@@ -92,13 +92,10 @@ export function leaderBlocker(query: Query, region: RegionId, at: Micros): SafeT
   ];
   if (lost !== undefined) {
     const effect = t('Region {region} had no working leader to resolve a timestamp', { region });
-    const isOver = election !== null && leaderLost(query, election, instantAt(at)).length === 0;
-    return safeTsBlocker(
-      'no-leader',
-      lost.record,
-      effect,
-      isOver || !election ? [lost] : whyLeader(query, region, at),
-    );
+    const isLeadingAgain =
+      election !== null && leaderLost(query, election, instantAt(at)).length === 0;
+    const causes = isLeadingAgain || !election ? [lost] : whyLeader(query, region, at);
+    return safeTsBlocker('no-leader', lost.record, effect, causes);
   }
   const check = lastCheck(query, member, at - trip - 1);
   const since = latest([
@@ -109,13 +106,10 @@ export function leaderBlocker(query: Query, region: RegionId, at: Micros): SafeT
   ])!;
   if (!isRecent(since)) return pdBlocker(query, store, since, at);
   if (since === check) return majorityBlocker(query, member, check, at);
+  if (since !== election) return null;
   const effect = t('{leader} had only just become the leader', { leader });
-  return since === election
-    ? withClaims(
-        safeTsBlocker('new-leader', election, effect, whyLeader(query, region, at)),
-        ledClaim(member, election.at),
-      )
-    : null;
+  const blocker = safeTsBlocker('new-leader', election, effect, whyLeader(query, region, at));
+  return withClaims(blocker, ledClaim(member, election.at));
 }
 
 /** Finds a fault that slowed a round. Over slow links, rounds start on time but finish with an old timestamp. */
@@ -147,11 +141,8 @@ function majorityBlocker(
 
 function pdBlocker(query: Query, store: NodeId, since: Cause['record'], to: Micros): SafeTsBlocker {
   const pd = last(query, 'pd/became-leader', to)?.id.node ?? pdNode(query.world);
-  const wait = {
-    from: since.at,
-    to,
-    awaited: (sent: SendRecord) => isRoutineCall(callId(sent) ?? 0),
-  };
+  const awaited = (sent: SendRecord) => isRoutineCall(callId(sent) ?? 0);
+  const wait = { from: since.at, to, awaited };
   const causes = [
     ...pdOutages(query, wait),
     ...whySilent(query, store, pd, wait),
@@ -178,10 +169,8 @@ export function roundBlocker(query: Query, round: Round): SafeTsBlocker | null {
     { isInMemory, txn, key: shown(key), leader: nodeName(id.node) },
   );
   const from = last(query, 'client/txn-prewriting', round, having({ startTs }))?.at ?? at;
-  return withDecision(
-    query,
-    safeTsBlocker('lock', round, effect, whyLocked(query, startTs, { from, to: at }, key)),
-  );
+  const causes = whyLocked(query, startTs, { from, to: at }, key);
+  return withDecision(query, safeTsBlocker('lock', round, effect, causes));
 }
 
 const STALL_RULES: Readonly<Partial<Record<Stall['type'], string>>> = {
@@ -210,9 +199,8 @@ function stallBlocker(query: Query, round: Round, why: Stall): SafeTsBlocker {
       'new-leader': () => [...noMajority(query, member, now), ...whyLeader(query, region, at)],
     };
     const blocker = safeTsBlocker(why.type, round, effect, causes[why.type]());
-    return why.type === 'changed'
-      ? blocker
-      : withClaims({ ...blocker, decision }, ledClaim(member, at));
+    if (why.type === 'changed') return blocker;
+    return withClaims({ ...blocker, decision }, ledClaim(member, at));
   }
   const from = lastCheck(query, member, round)?.at ?? at;
   const wait = { from, to: at, awaited: messagesFor(region, 'confirmations') };

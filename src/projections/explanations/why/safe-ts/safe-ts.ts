@@ -1,6 +1,6 @@
-// Explains why a replica's safe-ts lags, and why it was too old for a stale read. A safe-ts advances in three steps: the
-// leader resolves a timestamp, CheckLeader delivers it, and the replica applies the entry that goes with it. The search
-// checks these steps in reverse order.
+// Explains why a replica's safe-ts lags, and why it was too old for a stale read. A safe-ts advances in three steps:
+// the leader resolves a timestamp, CheckLeader delivers it, and the replica applies the entry that goes with it. The
+// search checks these steps in reverse order.
 
 import { t } from '../../../../language/translate.ts';
 import { idText } from '../../../../sim/record-id.ts';
@@ -34,8 +34,7 @@ import {
   diskFaults,
   FULL_DISK,
   linkFaults,
-  stopsOf,
-  whyStopped,
+  whyLastStopped,
 } from '../causes/obstacles.ts';
 import { operationOfCall } from '../causes/requests.ts';
 import {
@@ -105,13 +104,10 @@ function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
       configChange && safeTsBlocker('off', configChange, offWords(), commandCause(configChange))
     );
   const [start] = lag.past.state === 'starting' ? whyStarting(query, store, to) : [];
-  if (start !== undefined)
-    return safeTsBlocker(
-      'starting',
-      start.record,
-      t('{store} was still starting', { store: name }),
-      [start],
-    );
+  if (start !== undefined) {
+    const effect = t('{store} was still starting', { store: name });
+    return safeTsBlocker('starting', start.record, effect, [start]);
+  }
   const installing = last(query, 'raftstore/snapshot-installing', to, isOf(lag));
   const installed = last(query, 'raftstore/snapshot-installed', to, isOf(lag));
   const created = last(query, 'raftstore/peer-created', to, isOf(lag));
@@ -123,12 +119,8 @@ function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
     );
     return safeTsBlocker('snapshot', empty, effect, whyLagging(query, lag));
   }
-  const change = last(
-    query,
-    'raftstore/region-changed',
-    to,
-    having({ region }, lastRound(query, region, to)?.id.node),
-  );
+  const leader = lastRound(query, region, to)?.id.node;
+  const change = last(query, 'raftstore/region-changed', to, having({ region }, leader));
   if (
     change?.event.to.peers.every(({ storeId }) => storeNode(storeId) !== store) &&
     change.n > (lag.started?.n ?? -1)
@@ -136,13 +128,14 @@ function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
     const effect = t('{store} had been removed from Region {region}', { store: name, region });
     return safeTsBlocker('removed', change, effect, whyOrdered(query, region, change));
   }
-  const isFor = (sent: SendRecord): boolean =>
+  const isCheckForReplica = (sent: SendRecord): boolean =>
     sent.event.to === store && !!leaderInfoIn(sent, region);
   const uptime = { from: Math.max(lag.from, lag.started?.at ?? 0), to };
-  const checks = during(query, 'network/sent', uptime, isFor);
+  const checks = during(query, 'network/sent', uptime, isCheckForReplica);
   const arrivals = during(query, 'network/delivered', uptime, having({ to: store }));
   const arrived = new Set(arrivals.map(({ event: { sent } }) => idText(sent)));
   const received = checks.filter(({ id }) => arrived.has(idText(id)));
+  const missing = checks.filter(({ n }) => n > (received.at(-1)?.n ?? -1));
   const { interval, trip } = roundTimingAt(query, to);
   // A follower's safe-ts reflects the leader's state when it sent the last CheckLeader, so examine the leader at that
   // moment. If the next CheckLeader is overdue, examine the leader at `to` instead.
@@ -151,11 +144,7 @@ function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
   );
   return (
     unapplied(query, lag, received) ??
-    undelivered(
-      query,
-      lag,
-      checks.filter(({ n }) => n > (received.at(-1)?.n ?? -1)),
-    ) ??
+    undelivered(query, lag, missing) ??
     (safeTs === 0 ? freshStart(query, lag) : null) ??
     leaderBlocker(query, region, source?.at ?? to) ??
     (lag.isLate ? (freshStart(query, lag) ?? slowRound(query, lag)) : null)
@@ -216,10 +205,9 @@ function freshStart(query: Query, lag: Lag): SafeTsBlocker | null {
   if (record === null || to - record.at > lag.usual) return null;
   const split = splitOff(query, region, to);
   const booted = last(query, 'node/booted', record, having({ node: store })) ?? record;
-  const back = record === resumed ? resumed : booted;
-  const stops = stopsOf(query, store, { from: back.at - 1, to: back.at })
-    .slice(-1)
-    .flatMap((stop) => whyStopped(query, stop, store));
+  const recovered = record === resumed ? resumed : booted;
+  const stops = whyLastStopped(query, store, recovered.at);
+  // Each entry pairs a kind of event with its causes, or with a falsy value if it does not apply. The first match wins.
   const reasons = [
     ['on', record === configChange && []],
     ['merge', record === merged && [mergeCause(query, merged)]],
@@ -255,8 +243,8 @@ function lockRemarks(query: Query, { event, id, at }: JournalRecord): string[] {
     .slice(0, MAX_KEYS)
     .map(wordOf)
     .join(' ');
-  // Untranslated: this is a console line. It suggests a stale read, because a plain read of one key would skip a primary
-  // lock instead of resolving it.
+  // Untranslated: this is a console line. It suggests a stale read, because a plain read of one key would skip a
+  // primary lock instead of resolving it.
   const line = `${client ?? 'c1'}: read ${keys} --stale 0s`;
   const outlook = isInMemory
     ? t('Until its prewrite is applied, such a lock holds back every Region that its store leads.')
@@ -369,7 +357,10 @@ export function whySafeTs(query: Query, member: ReplicaRef): Explanation | null 
   return { brief: { question, reason, remarks, trace: null, ...chosen }, roots, claims };
 }
 
-/** Explains a stale read newer than the safe-ts, which a replica refused or a leader served under its lease. Else null. */
+/**
+ * Explains a stale read that was newer than the safe-ts, so that a replica refused it or a leader served it under its
+ * lease. Returns null for any other operation.
+ */
 export function missedSafeTs(query: Query, journey: TracedOp) {
   const { op, client, trace, started } = journey;
   if (!isStaleRead(started.event.request)) return null;
@@ -393,9 +384,10 @@ export function missedSafeTs(query: Query, journey: TracedOp) {
   const { id, at, event } = miss;
   const member = { store: id.node, region: event.region };
   const changed = last(query, 'raftstore/safe-ts-changed', miss, isOf(member));
-  const isKept = changed !== null && changed.n > (lastStart(query, member, at)?.n ?? -1);
+  const isSinceStart = changed !== null && changed.n > (lastStart(query, member, at)?.n ?? -1);
   const refusal = 'error' in event && 'safeTs' in event.error ? event.error : null;
-  const lag = lagOf(query, member, miss, refusal?.safeTs ?? (isKept ? changed.event.safeTs : 0));
+  const safeTs = refusal?.safeTs ?? (isSinceStart ? changed.event.safeTs : 0);
+  const lag = lagOf(query, member, miss, safeTs);
   const shortfall = 1000 * (physicalOf(chosen.event.readTs) - physicalOf(lag.safeTs));
   const store = nodeName(id.node);
   const statement = t(

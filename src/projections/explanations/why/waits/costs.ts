@@ -14,8 +14,8 @@ import {
   isFault,
   isWork,
   nodesNamed,
+  type Suspect,
 } from '../blame/suspects.ts';
-import type { Suspect } from '../blame/suspects.ts';
 import { treeOf } from '../answer/chain.ts';
 
 interface CostliestDelay {
@@ -32,8 +32,11 @@ export function groupByTime<Item extends Pick<Delay, 'from' | 'to'>>(
   keyOf: (item: Item) => unknown,
 ): [Item, ...Item[]][] {
   const groups = new Map<unknown, [Item, ...Item[]]>();
-  for (const item of items)
-    if (groups.get(keyOf(item))?.push(item) === undefined) groups.set(keyOf(item), [item]);
+  for (const item of items) {
+    const group = groups.get(keyOf(item));
+    if (group) group.push(item);
+    else groups.set(keyOf(item), [item]);
+  }
   return [...groups.values()].toSorted((a, b) => timeOf(b) - timeOf(a));
 }
 
@@ -57,10 +60,10 @@ function suspectsOf(delay: Delay): Suspect[] {
       path.slice(0, i).some((outer) => 2 * took < (outer.took ?? 0)),
     );
   const all = disturbances(treeOf([delay.cause]).filter((each) => !isMinor(each)));
-  const isOwn = ({ path, cause }: Suspect): boolean =>
+  const isOnSlowHop = ({ path, cause }: Suspect): boolean =>
     path.length === 1 &&
     nodesNamed(commandOfCause(cause)).some((node) => delay.nodes.includes(node));
-  const first = (isHop(delay) ? all.find(isOwn) : undefined) ?? all[0];
+  const first = (isHop(delay) ? all.find(isOnSlowHop) : undefined) ?? all[0];
   return first === undefined ? [] : [first, ...otherSuspects(first, all)];
 }
 
@@ -108,7 +111,7 @@ function narrowToRival(
   return { ...(longestOf(most, suspects) ?? costliest), rivals: others.length };
 }
 
-/** Finds the cause of a wait when nothing disrupted the cluster: another request, a setting, a PD operator, or chance. */
+/** Finds the cause of a wait when nothing disrupted the cluster: another request, a setting, an operator or chance. */
 export function ordinaryBlame(query: Query, wait: Cause, region: number | null): Blame | null {
   const direct = wait.because().filter((each) => isWork(commandOfCause(each)));
   return blameAmong(query, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
@@ -130,8 +133,8 @@ function attributeDelays(delays: readonly Delay[]): CostliestDelay | null {
   if (longest === null || topCharges === undefined) return longest;
   const [{ suspect }] = topCharges;
   const waits = topCharges.map(({ delay }) => delay);
-  // Avoid blaming a minor command when a long wait has another cause. To be blamed, a fault must cost at least a quarter
-  // as much time as the longest wait, and any other command at least as much as that wait.
+  // Avoid blaming a minor command when a long wait has another cause. To be blamed, a fault must cost at least a
+  // quarter as much time as the longest wait, and any other command at least as much as that wait.
   const weight = isFault(commandOfCause(suspect.cause)) ? 4 * timeOf(topCharges) : timeOf(waits);
   // If the longest delay is a discarded transaction attempt, subtract the waits inside it before comparing.
   const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;

@@ -45,8 +45,9 @@ const AWAITED: Readonly<Partial<Record<SpanCost, (name: string) => string>>> = {
 export function delayEffect({ world }: Query, segment: PathSegment, time: string): string {
   const { cost, nodes, facts, isOpen } = segment;
   const client = nameIn(world, segment.client);
-  const node = (cost === 'paused' ? nodes[0] : undefined) ?? segment.node;
-  if (cost === 'paused' && node === segment.client)
+  const nodeId = (cost === 'paused' ? nodes[0] : undefined) ?? segment.node;
+  const node = nameIn(world, nodeId);
+  if (cost === 'paused' && nodeId === segment.client)
     return t('{client} did nothing for {time}', { client, time });
   if (cost === 'backoff')
     return t('{client} paused for {time}, as its protocol requires', { client, time });
@@ -68,19 +69,15 @@ export function delayEffect({ world }: Query, segment: PathSegment, time: string
   if (facts.hidden === 'expired' || facts.hidden === 'latched')
     return t(
       '{client} spent {time} on retrying, after {node} had dropped its request as too late',
-      {
-        client,
-        time,
-        node: nameIn(world, node),
-      },
+      { client, time, node },
     );
   if (cost === 'store' && facts.error !== undefined)
     return t('{client} lost {time} while {node} was not ready for the request', {
       client,
       time,
-      node: nameIn(world, node),
+      node,
     });
-  const name = facts.lock === undefined ? nameIn(world, node) : shown(facts.lock.key);
+  const name = facts.lock === undefined ? node : shown(facts.lock.key);
   return t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {
     client,
     isOver: !isOpen,

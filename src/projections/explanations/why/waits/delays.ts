@@ -170,7 +170,7 @@ function longestUsual(query: Query, isDisk: boolean, at: Micros): Micros {
 }
 
 /** These waits can last a round trip even in a healthy cluster, for example when one message overtakes another. */
-const ORDINARY: readonly LeafSpan['cost'][] = [
+const ORDINARY_WAITS: readonly LeafSpan['cost'][] = [
   'majority',
   'apply',
   'latch',
@@ -195,13 +195,16 @@ function delayOf(
   // Ignore a disk write of normal duration. Messages need further checks: the limit is based on the slowest link, so a
   // message on a faster link may be delayed and still be under it.
   if (cost === 'disk' && isUsual) return null;
-  const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
+  const segmentCalls = calls.filter(
+    (call) => call.n === facts.record || (call.from < to && call.to > from),
+  );
   const [gap = null] = cost === 'leader' ? leaderGaps(query, facts.region ?? 0, segment) : [];
   let found: readonly Cause[] | undefined;
   const because = (): readonly Cause[] =>
-    (found ??= pruneCauses(reasonsFor(query, segment, own, gap), to));
+    (found ??= pruneCauses(reasonsFor(query, segment, segmentCalls, gap), to));
   const roundTrip = 2 * (longestUsual(query, false, from) + longestUsual(query, true, from));
-  const isShort = ORDINARY.includes(cost) && to - from <= roundTrip && facts.error === undefined;
+  const isShort =
+    ORDINARY_WAITS.includes(cost) && to - from <= roundTrip && facts.error === undefined;
   // A short wait or a disk write counts as a delay only if a cause is found for it. Even on a healthy disk, a write can
   // take longer because it waits for the previous one.
   if ((isShort || isUsual || cost === 'disk') && because().length === 0) return null;
@@ -231,7 +234,7 @@ function reasonsFor(
   const span = { from, to };
   const need = index === undefined ? 'answers' : { index };
   // A call may have been sent before the wait began, for example if it timed out.
-  const called = {
+  const callSpan = {
     from: Math.min(from, calls[0]?.from ?? from),
     to,
     awaited: ofCalls(query, calls),
@@ -240,15 +243,15 @@ function reasonsFor(
     case 'network':
     case 'disk': {
       const awaited = ({ n }: SendRecord): boolean => n === facts.record;
-      const own =
+      const faults =
         cost === 'disk'
           ? diskFaults(query, first, span, SLOW_DISK)
           : linkFaults(query, { from: first, to: second }, { from, to, awaited });
-      if (own.length === 0) return [];
-      if (nodes.includes(client)) return withDetour(query, calls, own);
-      if (facts.region === undefined) return own;
+      if (faults.length === 0) return [];
+      if (nodes.includes(client)) return withDetour(query, calls, faults);
+      if (facts.region === undefined) return faults;
       // Also explain what delayed the other followers, since one slow follower matters only if none was faster.
-      return [...own, ...noMajority(query, { store, region }, span, need)];
+      return [...faults, ...noMajority(query, { store, region }, span, need)];
     }
     case 'held':
       return [];
@@ -279,9 +282,9 @@ function reasonsFor(
       ];
     case 'answer': {
       if (facts.queued !== undefined) return timedOutInQueue(query, facts.queued);
-      const silent = whySilent(query, client, store, called);
+      const silent = whySilent(query, client, store, callSpan);
       if (silent.length > 0) return withDetour(query, calls, silent);
-      return awaitedPeers(query, { store, region }, { from: called.from, to });
+      return awaitedPeers(query, { store, region }, { from: callSpan.from, to });
     }
     case 'pd': {
       // Check every PD member that the client called, because it may have tried a former PD leader first.
@@ -290,10 +293,10 @@ function reasonsFor(
         ...requestsOf(query, calls).map(({ event }) => event.to),
       ];
       const faults = [...new Set(members.filter(isPdNode))].flatMap((pd) => [
-        ...whySilent(query, client, pd, called),
-        ...diskFaults(query, pd, called, SLOW_DISK),
+        ...whySilent(query, client, pd, callSpan),
+        ...diskFaults(query, pd, callSpan, SLOW_DISK),
       ]);
-      return [...pdOutages(query, called), ...faults];
+      return [...pdOutages(query, callSpan), ...faults];
     }
     case 'majority':
     case 'snapshot':
@@ -332,29 +335,29 @@ function reasonsFor(
 }
 
 /**
- * Explains a failed retry at a store that is not the leader. A client that cannot reach the leader tries the other stores
- * in turn. If its link to the leader is still cut, blames the cut instead of the other store's faults (`own`), because
- * the retry could not have succeeded anyway.
+ * Explains a failed retry at a store that is not the leader. A client that cannot reach the leader tries the other
+ * stores in turn. If its link to the leader is still cut, this blames the cut instead of the other store's `faults`,
+ * because the retry could not have succeeded anyway.
  */
-function withDetour(query: Query, calls: readonly TraceSpan[], own: Cause[]): Cause[] {
+function withDetour(query: Query, calls: readonly TraceSpan[], faults: Cause[]): Cause[] {
   const [sent] = requestsOf(query, calls);
   const route = sent && !needsNoLeader(sent) && routeOf(query, sent);
-  if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return own;
+  if (!route || route.event.attempt === 1 || calls[0]?.kind !== 'failed') return faults;
   const won = lastElection(query, route.event.regionId, route);
-  if (won === null || won.id.node === route.event.to) return own;
+  if (won === null || won.id.node === route.event.to) return faults;
   const client = route.id.node;
   const leader = won.id.node;
   const end = instantAt(calls[0].to);
   const cut = cutsBetween(query, client, leader, end);
   if (cut.length === 0 || lastElection(query, won.event.region, end.to) !== won) {
     const start = instantAt(route.at);
-    return [...own, ...leaderLost(query, won, start), ...whySilent(query, client, leader, start)];
+    return faults.concat(leaderLost(query, won, start), whySilent(query, client, leader, start));
   }
   const sentence = t('The leader was still out of reach when this call to another store ended.');
   return [cause('fact', route, sentence, () => cut)];
 }
 
-/** Removes commands issued at or after `to`, and old faults that matter only because PD later rebalanced the cluster. */
+/** Removes commands issued at or after `to`, and old faults that matter only because PD later rebalanced. */
 export function pruneCauses(causes: readonly Cause[], to: Micros): Cause[] {
   return causes.flatMap((each) => {
     const { kind, record, act } = each;
@@ -403,7 +406,7 @@ function latchHolder(query: Query, store: NodeId, { to, facts, isOpen }: PathSeg
     from === store && 'result' in message && regionOf(message) === facts.region;
   const [only, ...others] = isOpen ? [] : during(query, 'network/sent', { from: to, to }, isAnswer);
   if (only === undefined || others.length > 0) return [];
-  // Skip transaction heartbeats, which would be wrongly attributed to the request that took the transaction's first lock.
+  // Skip transaction heartbeats, which would be attributed to the request that took the transaction's first lock.
   const call = callSent(query, only.event.to, callId(only), only);
   return call === null || isRoutine(call) ? [] : requestOf(query, operationOfMessage(query, only));
 }
@@ -451,16 +454,16 @@ function lockCause(
 function locksRefused(query: Query, lifetime: OpLifetime, delays: readonly Delay[]): Cause[] {
   const { op, started, to } = lifetime;
   const span = { from: started.at, to };
-  const [locking] = during(query, 'client/txn-locking', span, ({ event }) => event.op === op);
+  const [locking] = during(query, 'client/txn-locking', span, having({ op }));
   const startTs = locking?.event.startTs;
   const [encounter] = [
-    ...during(query, 'txn/deadlock-found', span, ({ event }) => event.startTs === startTs),
-    ...during(query, 'client/lock-met', span, ({ event }) => event.op === op),
+    ...during(query, 'txn/deadlock-found', span, having({ startTs })),
+    ...during(query, 'client/lock-met', span, having({ op })),
   ];
   if (encounter === undefined || delays.some(({ cost }) => cost === 'lock')) return [];
   const { key, lockTs } = encounter.event;
   const because = (): Cause[] =>
-    ofKind(whyLocked(query, lockTs, { from: encounter.at, to: encounter.at }, key), 'action');
+    ofKind(whyLocked(query, lockTs, instantAt(encounter.at), key), 'action');
   return [lockCause(query, encounter, { key, startTs: Number(lockTs) }, because)];
 }
 
@@ -497,12 +500,8 @@ function stuckCleanups(query: Query, ops: readonly number[], span: Interval): Ca
   const calls = trace?.spans.filter(({ from, to }) => from >= trace.to && to > span.from) ?? [];
   return calls.flatMap((call) => {
     const [client = '', store = ''] = call.nodes;
-    const wait = {
-      from: call.from,
-      to: Math.min(call.to, span.to),
-      awaited: ofCalls(query, [call]),
-    };
-    return whySilent(query, client, store, wait);
+    const wait = { from: call.from, to: Math.min(call.to, span.to) };
+    return whySilent(query, client, store, { ...wait, awaited: ofCalls(query, [call]) });
   });
 }
 
@@ -515,13 +514,15 @@ function lockingOf(query: Query, startTs: number | 'max', at: Micros, key?: Byte
   if (locking === null || prewriting === null) return locking ?? prewriting;
   // A prewrite normally just replaces the pessimistic lock, so the earlier request is the one that took the lock. If
   // another client removed that lock in between, the prewrite took a new one.
-  const isOurs = having({ startTs, key: key ?? '' });
-  const taken = last(query, 'mvcc/lock-written', prewriting, isOurs);
-  const isThere = ({ n, id }: JournalRecord): boolean => id.node === taken?.id.node && n > taken.n;
-  const again = last(query, 'mvcc/lock-written', at, (each) => isOurs(each) && isThere(each));
-  const isGone = (each: RecordOf<'mvcc/lock-removed'>) => isThere(each) && each.event.key === key;
-  const since = { from: locking.at, to: (again ?? prewriting).at };
-  return during(query, 'mvcc/lock-removed', since, isGone).length > 0 ? prewriting : locking;
+  const isLock = having({ startTs, key: key ?? '' });
+  const taken = last(query, 'mvcc/lock-written', prewriting, isLock);
+  // Matches the records that the same store wrote after it took the lock.
+  const isLater = ({ n, id }: JournalRecord): boolean => id.node === taken?.id.node && n > taken.n;
+  const rewritten = last(query, 'mvcc/lock-written', at, (each) => isLock(each) && isLater(each));
+  const isRemoval = (each: RecordOf<'mvcc/lock-removed'>) =>
+    isLater(each) && each.event.key === key;
+  const since = { from: locking.at, to: (rewritten ?? prewriting).at };
+  return during(query, 'mvcc/lock-removed', since, isRemoval).length > 0 ? prewriting : locking;
 }
 
 /**

@@ -15,6 +15,7 @@ export interface PathSegment extends LeafSpan {
   readonly node: NodeId;
 }
 
+/** Whether the span is a single message or disk write, as opposed to a wait. */
 export const isHop = ({ cost }: LeafSpan): boolean => cost === 'network' || cost === 'disk';
 
 /** Returns the ten longest waits. The limit leaves room in the list of causes to explain each one. */
@@ -44,8 +45,8 @@ const continues = (before: PathSegment, next: PathSegment): boolean =>
   before.facts.lock?.startTs === next.facts.lock?.startTs;
 
 /**
- * Drops the waits inside a discarded transaction attempt, which counts as a single segment. Its messages and disk writes
- * are kept, so that a slow one is still explained.
+ * Drops the waits inside a discarded transaction attempt, which counts as a single segment. Its messages and disk
+ * writes are kept, so that a slow one is still explained.
  */
 function outsideAttempt(leaf: LeafSpan): LeafSpan[] {
   if (leaf.cost !== 'conflict') return [leaf];
