@@ -172,7 +172,10 @@ export type ActivityFacts =
       /** The number of replicas per store, if balancing has evened them out. */
       readonly each: number | null;
     }
-  /** The cluster fell behind its traffic, or caught up again. `isAll` means that every working store is saturated (`full`). */
+  /**
+   * The cluster fell behind its traffic, or caught up again. `full` lists the saturated stores, and `isAll` means that
+   * every working store is among them.
+   */
   | {
       readonly type: 'traffic';
       readonly isBehind: boolean;

@@ -122,7 +122,7 @@ export interface ReadCall {
 export type HiddenCause =
   /** An unsafe recovery lost one of the transaction's locks, or the last write to a key that the operation read. */
   | { readonly type: 'lost-lock' | 'lost-write'; readonly key: Bytes; readonly loss: LostEntry }
-  /** The operation's Region was in an unsafe recovery. `hasFailed` means that the recovery ended without giving it a leader. */
+  /** The operation's Region was in an unsafe recovery. With `hasFailed`, the recovery left it without a leader. */
   | { readonly type: 'recovery'; readonly hasFailed: boolean }
   | { readonly type: 'hung-disk'; readonly stores: readonly NodeId[] };
 
@@ -210,12 +210,7 @@ export interface Operation {
   /** For a scan, the Regions that have served part of it, in order. */
   readonly scanned?: readonly RegionId[];
   /** The backoff before the next retry: its reason, start and end. */
-  readonly waiting: {
-    kind: BackoffKind;
-    error: CallError;
-    since: Micros;
-    until: Micros;
-  } | null;
+  readonly waiting: { kind: BackoffKind; error: CallError; since: Micros; until: Micros } | null;
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome | null;
   /** For each key that was read, its value in the other key space (raw or transactional) when the operation ends. */

@@ -75,7 +75,7 @@ export interface RegionState {
   /** The data as of entry `applied`, as [key, value] pairs of user bytes sorted by key. */
   readonly applied: number;
   readonly data: readonly (readonly [string, string])[];
-  /** Whether the Region's entire history has been applied. False if the recording starts from disks that already held data. */
+  /** Whether the Region's entire history was applied. False if the recording starts from disks that hold data. */
   readonly whole: boolean;
   /** The encoded keys at which the leader last requested a split, and the epoch's version at that time. */
   readonly splitAsked?: {

@@ -24,14 +24,11 @@ export function keepWorld(world: World): World {
   return kept;
 }
 
-const shallowCopy = (part: object): object =>
-  Array.isArray(part) ? [...(part as unknown[])] : { ...part };
-
 /** Whether the part, and therefore everything that contains it, may be mutated in place. */
 export const owns = (world: World, part: object): boolean => copies.get(world)?.has(part) ?? true;
 
 function ownCopy<Part extends object>(world: World, part: Part): Part {
-  const copy = shallowCopy(part);
+  const copy = Array.isArray(part) ? [...(part as unknown[])] : { ...part };
   copies.get(world)?.add(copy);
   return copy as Part;
 }
@@ -68,7 +65,6 @@ export function ownNode(world: World, id: NodeId): Writable<NodeState> | undefin
 export const ownClient = (world: World, id: NodeId): Writable<ClientState> | undefined =>
   ownEntry(world, own(world, world, 'clients'), id);
 
-/** Returns a replica for mutation. */
 export function ownReplica(
   world: World,
   store: NodeId,
@@ -80,7 +76,7 @@ export function ownReplica(
   return ofStore === undefined ? undefined : ownEntry(world, ofStore, region);
 }
 
-/** Returns all of a store's replicas for mutation. */
+/** Like `ownReplica`, for all of a store's replicas. */
 export function ownReplicas(world: World, store: NodeId): Writable<Replica>[] {
   return Object.values(world.replicas[store] ?? {})
     .map(({ region }) => ownReplica(world, store, region))

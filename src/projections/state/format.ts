@@ -89,9 +89,9 @@ export function duration(micros: Micros): string {
   if (ms < 1000) return `${ms}${NBSP}ms`;
   const tenths = Math.round(ms / 100);
   if (tenths < 1200) return `${Math.floor(tenths / 10)}.${tenths % 10}${NBSP}s`;
-  const whole = Math.round(ms / 1000);
-  const minutes = `${Math.floor(whole / 60)}${NBSP}min`;
-  return whole % 60 === 0 ? minutes : `${minutes} ${whole % 60}${NBSP}s`;
+  const wholeSeconds = Math.round(ms / 1000);
+  const minutes = `${Math.floor(wholeSeconds / 60)}${NBSP}min`;
+  return wholeSeconds % 60 === 0 ? minutes : `${minutes} ${wholeSeconds % 60}${NBSP}s`;
 }
 
 /** Adds thousands separators, as in `12,405`. */

@@ -49,7 +49,7 @@ export interface Flight {
   readonly leg: FlightLeg;
   /** For a duplicate, the id of the original flight. */
   readonly twinOf: string | null;
-  /** The arrival time. Null while the message is held, or if it was lost when sent, in which case it travels until `lostAt`. */
+  /** The arrival time. Null while the message is held, or if it is lost, in which case it travels until `lostAt`. */
   readonly arrivesAt: Micros | null;
   readonly lostAt: Micros | null;
   /** The user's last change to the message's timing. */

@@ -31,7 +31,7 @@ export interface KeyVersions {
   readonly values: readonly ValueRow[];
   /** The versions that garbage collection has removed from this store, newest first. */
   readonly collected: readonly CollectedVersion[];
-  /** The number of old versions dropped to stay within `VERSIONS_KEPT`. What a read at their timestamps would see is unknown. */
+  /** How many old versions were dropped to stay within `VERSIONS_KEPT`. Reads at their timestamps are unknown. */
   readonly dropped: number;
   readonly changedAt: Micros;
 }
@@ -47,7 +47,7 @@ export interface CollectedVersion {
 export const isEmptyKey = ({ lock, writes, dropped }: KeyVersions): boolean =>
   lock === null && writes.length === 0 && dropped === 0;
 
-/** Checks whether a write record is a Put or a Delete. Other records only mark a rollback, or a lock that changed nothing. */
+/** Whether a write record is a Put or a Delete. Other records mark a rollback or a lock that changed nothing. */
 export const isVersion = ({ writeType }: WriteRow): boolean =>
   writeType === 'Put' || writeType === 'Delete';
 
@@ -256,7 +256,7 @@ export interface DestroyedRows {
   readonly rows: readonly KeyVersions[];
   /** The number of the disk write, once it has begun. */
   readonly write: number | null;
-  /** When the deletion becomes durable, or null until the disk acknowledges it. A disk that fakes syncs does so too early. */
+  /** When the deletion becomes durable, or null until the disk acknowledges it. A lying disk acknowledges early. */
   readonly durableAt: Micros | null;
 }
 
@@ -303,22 +303,26 @@ export function timestampNear({ given }: Transactions, n: number): number {
   return given[n - first.n]?.timestamp ?? last.timestamp;
 }
 
+/** The newest timestamp that PD has issued, up to and including `ts`. */
+const issuedUpTo = ({ given }: Transactions, ts: number): IssuedTimestamp | undefined =>
+  given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
+
 /**
  * Returns a timestamp's position as a number, for drawing. A commit timestamp that a store calculated falls between two
  * that PD issued, and each gets a distinct position.
  */
-export function tsPosition({ given }: Transactions, ts: PlainTs): number | null {
+export function tsPosition(transactions: Transactions, ts: PlainTs): number | null {
   if (ts === 'max') return null;
-  const at = given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
+  const at = issuedUpTo(transactions, ts);
   if (at === undefined) return null;
-  const beyond = ts - at.timestamp;
-  return at.n + Math.min(beyond, 1000) / (Math.min(beyond, 1000) + 1);
+  const beyond = Math.min(ts - at.timestamp, 1000);
+  return at.n + beyond / (beyond + 1);
 }
 
 /** This timestamp's position among those PD has issued; `12½` means between the 12th and the 13th. Null if unknown. */
-export function ordinalOf({ given }: Transactions, ts: PlainTs): string | null {
+export function ordinalOf(transactions: Transactions, ts: PlainTs): string | null {
   if (ts === 'max') return t('the newest');
-  const at = given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
+  const at = issuedUpTo(transactions, ts);
   if (at === undefined) return null;
   return at.timestamp === ts ? `${at.n}` : `${at.n}½`;
 }

@@ -54,7 +54,7 @@ export interface PdState {
   /** The latest timestamp issued, and the number issued so far. */
   readonly timestamp: number;
   readonly given: number;
-  /** Reads before this timestamp are refused, since garbage collection may delete their data. Zero if there is no safe point. */
+  /** The garbage collection safe point, or 0. Older reads are refused, because their data may have been deleted. */
   readonly safePoint: number;
   /** The highest `min-resolved-ts` so far. */
   readonly minResolvedTs: number;
@@ -144,10 +144,8 @@ export const movesOf = ({
 /** Checks whether the operator's current step is a leader transfer with this store as a possible target. */
 export function transfersTo({ plan, step }: OperatorState, store: NodeId): boolean {
   const next = plan.steps[step];
-  return (
-    next?.type === 'TransferLeader' &&
-    (next.toStores ?? [next.toStore]).map(storeNode).includes(store)
-  );
+  if (next?.type !== 'TransferLeader') return false;
+  return (next.toStores ?? [next.toStore]).map(storeNode).includes(store);
 }
 
 /**
@@ -173,12 +171,8 @@ export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: n
     const stuck = Object.values(pd.regions).filter(({ region: { id, peers } }) => {
       const isOn = (wanted: StoreId) => peers.some(({ storeId }) => storeId === wanted);
       const isExtra = peers.length > (pd.maxReplicas ?? peers.length);
-      return (
-        isOn(store.id) &&
-        !isExtra &&
-        up.every((each) => isOn(each.id)) &&
-        operatorOn(pd, id) === null
-      );
+      const isOnAll = up.every((each) => isOn(each.id));
+      return isOn(store.id) && !isExtra && isOnAll && operatorOn(pd, id) === null;
     });
     return stuck.length > 0 ? { store, regions: stuck.length } : [];
   });

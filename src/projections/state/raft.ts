@@ -53,7 +53,7 @@ export interface Replica {
   readonly leaderId: PeerId;
   readonly leader: NodeId | null;
   readonly timer: ElectionTimer | null;
-  /** Whether the Region is hibernating (no timers or heartbeats), and since when. `since` is 0 if it has never hibernated. */
+  /** Whether the Region is hibernating (no timers or heartbeats), and since when. `since` is 0 if it never has. */
   readonly sleep: { readonly asleep: boolean; readonly since: Micros };
   /** Set only while the replica is requesting votes. */
   readonly campaign: Campaign | null;

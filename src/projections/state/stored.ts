@@ -20,7 +20,7 @@ export type StoredRow = RawRow | KeyVersions;
 /** Sorted rows, split into short non-empty pages. A write replaces one page, so saved worlds share all the others. */
 export type Pages = readonly (readonly RawRow[])[];
 
-/** A change to a row, with its previous value. Applied data is not synced right away, so a restart may revert the change. */
+/** A change to a row, with its previous value. Applied data is not synced at once, so a restart may revert it. */
 export interface RowChange {
   readonly region: Region;
   readonly peer: PeerId;
@@ -37,7 +37,7 @@ export interface AppliedData {
   readonly raw: Pages;
   /** Recent changes that a restart could revert, oldest first. */
   readonly changes: readonly RowChange[];
-  /** The newest entry dropped from `changes`, per Region. If a replica restarts from an earlier one, its rows are unknown. */
+  /** The newest entry dropped from `changes`, per Region. A replica that restarts before it has unknown rows. */
   readonly forgotten: Readonly<Record<RegionId, number>>;
   /** The key ranges in which the store may have keys that are not tracked here. */
   readonly gaps: readonly Bounds[];

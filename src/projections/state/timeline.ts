@@ -83,7 +83,7 @@ export interface MergeMark {
   /** The index of CommitMerge in the target's log. */
   readonly index: number | null;
   readonly mergedAt: Micros | null;
-  /** When the source's last replica was removed. If `mergedAt` is null, the merge was rolled back or never froze its source. */
+  /** When the source's last replica was removed. If `mergedAt` is null, the merge was rolled back or never froze. */
   readonly endedAt: Micros | null;
 }
 

@@ -52,7 +52,7 @@ export interface SecondCounts extends Operations {
   /** How many calls got no answer within `client.rpc-timeout`. */
   readonly timedOut: number;
   readonly stores: Readonly<Record<NodeId, StoreCounts>>;
-  /** Samples of what the open operations were waiting for, by Region. Operations that have no Region yet are under key 0. */
+  /** Samples of what the open operations were waiting for, by Region. Key 0 is for those with no Region yet. */
   readonly samples: Readonly<Record<RegionId, RegionSamples>>;
 }
 
@@ -84,7 +84,7 @@ export interface LoadWait {
   readonly weight: number;
 }
 
-/** One second's samples of what a Region's open operations were waiting for. Each operation has a weight of 1 per sample. */
+/** One second's samples of what a Region's open operations were waiting for. Each operation adds 1 per sample. */
 export interface RegionSamples {
   readonly waits: Readonly<Record<string, LoadWait>>;
   /** The number of samples in which the Region was at its limit of open operations, so that new ones would be skipped. */

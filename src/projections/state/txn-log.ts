@@ -50,7 +50,7 @@ export type LoggedEvent =
   /** All versions and locks of these keys were erased outside any transaction. */
   | { readonly type: 'erased'; readonly from: Bytes; readonly to: Bytes }
   | Incident
-  /** Links an operation to the step that the user issued. If `step` is null, Loom ran the operation to prepare the cluster. */
+  /** Links an operation to the user's step. If `step` is null, Loom ran the operation to prepare the cluster. */
   | { readonly type: 'marked'; readonly op: number; readonly step: StepMark | null }
   /** An external program's events. Such a program has no client operations and may run many transactions at once. */
   | { readonly type: 'program'; readonly event: ClientEvent }

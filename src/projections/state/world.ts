@@ -4,7 +4,7 @@
 
 import { memoizeByText } from '../../base/memoize.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
-import { settingsFrom, type Settings } from '../../tikv/config.ts';
+import { microsOf, settingsFrom, type Settings } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { HoldFilter } from '../../sim/network.ts';
 import type { ClientState } from './clients.ts';
@@ -21,12 +21,11 @@ import type { SampleKeys } from './samples.ts';
 import type { SnapshotRows, AppliedData } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { newTraffic, type Traffic } from './traffic.ts';
-import { microsOf } from '../../tikv/config.ts';
 import { linkTiming, type Geography, type LinkTiming } from '../../sim/geography.ts';
 import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {
-  /** The time of the last record applied to this world. The screen may show a later time, which selectors get separately. */
+  /** The time of the last record applied. The screen may show a later time, which selectors take as `now`. */
   readonly at: Micros;
   /** The number of journal records applied to this world. */
   readonly records: number;

@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { LOAD_TXN } from '../../../tikv/client/load.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
-import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { backOffShort } from '../../topics/clients/failure-words.ts';
 import { operationStatus } from '../../topics/clients/operation-status.ts';
 import { answerWords } from '../../topics/clients/outcome-words.ts';
@@ -52,12 +52,12 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
   };
   // A finished transaction stays on the card for a long time. If the client is now cut off, say that instead.
   const cut = work.startTs !== null && client?.open.length === 0 ? cutWords(world, node) : null;
-  const doing =
-    status === 'up' ? (cut ?? work.doing) : status === 'paused' ? t('is paused') : t('is down');
+  const stopped = status === 'paused' ? t('is paused') : t('is down');
+  const doing = status === 'up' ? (cut ?? work.doing) : stopped;
   // Show “no answer” only for a running client. A paused client may have an answer that it has not read yet.
   const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
   const isLate = now - (client?.open.at(-1)?.startedAt ?? now) >= LATE_AFTER;
-  const asked = client && lastAsked(client);
+  const asked = client && lastDestination(client);
   return {
     ...work,
     ...(asked && { asked }),
@@ -73,7 +73,7 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
  * Returns the store and Region of the client's last request. Requests from a running workload are ignored, because the
  * line drawn from the client to that store could otherwise jump in every frame.
  */
-function lastAsked({ open, ended, load }: ClientState): ClientCard['asked'] {
+function lastDestination({ open, ended, load }: ClientState): ClientCard['asked'] {
   const isRelevant = ({ op, to }: Operation): boolean => to !== null && !(load && isLoadOp(op));
   const last = open.findLast(isRelevant) ?? (load ? undefined : ended.findLast(isRelevant));
   return last?.to && last.region !== null ? { store: last.to, region: last.region } : undefined;
@@ -85,10 +85,10 @@ function workOf(
   now: Micros,
 ): ClientWork | null {
   const isUserOp = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
-  const asked = open.filter(isUserOp);
+  const userOps = open.filter(isUserOp);
   // A transaction's statements run in order, but raw requests run concurrently.
   const operation =
-    asked.find(({ request }) => !isRaw(request)) ?? asked.at(-1) ?? ended.findLast(isUserOp);
+    userOps.find(({ request }) => !isRaw(request)) ?? userOps.at(-1) ?? ended.findLast(isUserOp);
   const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
   const txn = world.transactions.list.findLast(
     ({ client, name, begunAt }) =>
@@ -116,7 +116,7 @@ function workOf(
     : requestWork(world, operation);
 }
 
-/** Whether this is a finished read of a key that a later transaction writes. Its result would look current. */
+/** Whether this is a finished read of a key that a later transaction writes, so that its result could mislead. */
 const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): boolean =>
   request.type === 'read' &&
   transactions.list.some(
@@ -124,9 +124,9 @@ const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): b
       begunAt > (endedAt ?? Infinity) && buffer.some(([key]) => request.keys.includes(key)),
   );
 
-/** How long a workload's oldest open request has waited. Whole seconds keep the card from changing on every frame. */
+/** Shows how long a workload's oldest open request has waited, in whole seconds so that the card does not flicker. */
 function loadStep([oldest]: readonly Operation[], now: Micros): ClientStep {
-  const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
+  const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / SECOND);
   if (seconds < 1) return clientStep(t('waiting less than 1 s'), 'done', t('under 1 s'));
   return clientStep(t('a request has waited {seconds} s', { seconds }), 'blocked', t('waiting'));
 }
@@ -163,11 +163,10 @@ const waitingStep = (node: NodeId): ClientStep =>
 function requestWork(world: World, operation: Operation): ClientWork {
   const { request, client, endedAt } = operation;
   const space = isRaw(request) ? 'raw' : 'txn';
-  const keys = keysNamed(request).map((key) => ({ space, key }) as const);
   const work = {
     ...NO_WORK,
     doing: requestCaption(operation),
-    keys,
+    keys: keysNamed(request).map((key) => ({ space, key }) as const),
     steps: [requestStep(operation)],
   };
   if (endedAt !== null) return work;

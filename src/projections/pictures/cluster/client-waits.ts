@@ -101,7 +101,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
   return stuck?.store ?? null;
 }
 
-/** Returns the node that is not answering a secondary key's commit. Secondaries are committed after the operation has ended. */
+/** Finds the node that is not answering a secondary key's commit, which happens after the operation has ended. */
 export function silentAfterCommit(world: World, txn: TrackedTxn): NodeId | null {
   const { client } = txn;
   const locked = lockedKeys(txn);

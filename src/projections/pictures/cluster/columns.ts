@@ -32,7 +32,7 @@ export interface StoreGroup {
   readonly stores: readonly NodeId[];
   /** Alternative captions for the group, from longest to shortest. */
   readonly captions: readonly string[];
-  /** Says whether this side of a partition can serve reads and writes, long and short. Set only for a single Region. */
+  /** Long and short wordings of whether this side of a partition can read and write. Set only for a single Region. */
   readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
   /** The clients and PD members that can reach this side of a partition, or that are located in this zone. */
   readonly actors?: readonly NodeId[];
@@ -108,8 +108,8 @@ function sideOf(
   const count = regions.filter((region) => holdsMajority(world, region, stores)).length;
   const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
   const partial = t('a majority in {count} of {all} Regions', { count, all: regions.length });
-  const majority =
-    count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : partial;
+  const some = regions.length === 1 ? t('a majority') : partial;
+  const majority = count === 0 ? t('no majority') : some;
   // A majority is counted among a Region's voters, so a store count next to it could mislead. Show the count only if
   // every store is a voter in every Region and all stores on this side can serve.
   const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);

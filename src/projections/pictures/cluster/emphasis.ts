@@ -15,10 +15,10 @@ const weak = (tile: TileModel): TileModel => ({
 const strong = (tile: TileModel): TileModel => ({ ...tile, emphasis: 'strong' });
 
 export function withEmphasis({ rows, cards }: OpenRows): OpenRows {
-  const isCopy = ({ status, region }: CardModel): boolean =>
+  const isFollower = ({ status, region }: CardModel): boolean =>
     status === 'follower' &&
     cards.some((each) => each.region === region && each.status === 'leader');
-  return { rows, cards: cards.map((card) => withTiles(card, isCopy(card) ? weak : strong)) };
+  return { rows, cards: cards.map((card) => withTiles(card, isFollower(card) ? weak : strong)) };
 }
 
 /** Narrows the columns of stores that lead no Region, except during an election, when any store may become the leader. */

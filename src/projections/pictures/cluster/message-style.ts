@@ -18,7 +18,7 @@ import type { MessageStyle, Tone } from './parts.ts';
 import { termSpans } from '../../topics/cluster/selectors.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 
-/** Whether a message is too routine to label: a heartbeat, empty append, periodic PD call, CheckLeader, or a reply to one. */
+/** Whether a message is too routine to label: a heartbeat, empty append, PD report, CheckLeader, or a reply to one. */
 export function isRoutine({ message }: Flight): boolean {
   if (isBackground(message)) return true;
   if (message.type === 'pd-request') return REPORTS.test(message.call.type);
@@ -80,19 +80,17 @@ function simpleStyle(world: World, flight: Flight): MessageStyle | null {
 }
 
 function raftStyle({ msgType, reject }: RaftCoreMessage): MessageStyle | null {
+  const ballot = (yes: string): MessageStyle =>
+    reject ? styleOf(t('no (context: a vote)'), 'fault') : styleOf(yes, 'election');
   switch (msgType) {
     case 'MsgRequestPreVote':
       return styleOf(t('Would you vote?'), 'election');
     case 'MsgRequestVote':
       return styleOf(t('Vote for me?'), 'election');
     case 'MsgRequestPreVoteResponse':
-      return reject
-        ? styleOf(t('no (context: a vote)'), 'fault')
-        : styleOf(t('I would'), 'election');
+      return ballot(t('I would'));
     case 'MsgRequestVoteResponse':
-      return reject
-        ? styleOf(t('no (context: a vote)'), 'fault')
-        : styleOf(t('yes (context: a vote)'), 'election');
+      return ballot(t('yes (context: a vote)'));
     case 'MsgAppendResponse':
       return reject
         ? styleOf(t('Logs don’t match'), 'fault')
@@ -120,7 +118,7 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
   return styleOf(entryLabel(content), locks ? 'lock' : 'replication');
 }
 
-/** The message color for each kind of request. An in-flight commit is not green, because readers cannot see its value yet. */
+/** The color for each kind of request. A commit in flight is not green, because readers cannot see its value yet. */
 const TONES: Readonly<Record<ActionTone, Tone>> = {
   muted: 'plain',
   lock: 'lock',
@@ -128,13 +126,13 @@ const TONES: Readonly<Record<ActionTone, Tone>> = {
   fault: 'fault',
 };
 
+function requestKeys(request: TxnRequest): readonly string[] {
+  if ('key' in request) return [request.key];
+  return request.type === 'batch-get' ? request.keys : keysOf(request);
+}
+
 function txnStyle(request: TxnRequest): MessageStyle {
-  const keys =
-    'key' in request
-      ? [request.key]
-      : request.type === 'batch-get'
-        ? request.keys
-        : keysOf(request);
+  const keys = requestKeys(request);
   const named = keys.length === 0 ? '' : keysLabel(keys);
   if (request.type === 'prewrite' && request.tryOnePc)
     return styleOf(t('commit {keys}', { keys: named }), 'replication');
@@ -178,11 +176,8 @@ function answerStyle(message: KvResponse | TxnKvResponse): MessageStyle | null {
   switch (response.type) {
     case 'get':
     case 'raw-get':
-      return styleOf(
-        response.value === null
-          ? t('not found')
-          : t('= {value}', { value: clipBytes(response.value) }),
-      );
+      if (response.value === null) return styleOf(t('not found'));
+      return styleOf(t('= {value}', { value: clipBytes(response.value) }));
     case 'batch-get':
       return response.pairs.some((pair) => pair.error?.kind === 'KeyIsLocked')
         ? styleOf(t('it is locked'), 'fault')
@@ -204,12 +199,10 @@ function answerStyle(message: KvResponse | TxnKvResponse): MessageStyle | null {
 function pdStyle(message: NodeMessage): MessageStyle | null {
   if (message.type === 'pd-order' && message.order.type === 'ChangePeerV2')
     return message.order.changes.length > 1 ? styleOf(t('Change members')) : null;
-  if (message.type === 'pd-request' && message.call.type === 'put-store')
-    return styleOf(t('Register me'));
-  if (message.type === 'pd-request' && message.call.type === 'tso') return styleOf(t('Timestamp?'));
-  if (message.type === 'pd-request' && message.call.type === 'get-region')
-    return styleOf(t('Which Region?'));
-  return message.type === 'pd-response' && message.answer.type === 'tso'
-    ? styleOf(t('timestamp'))
-    : null;
+  const call = message.type === 'pd-request' ? message.call.type : null;
+  if (call === 'put-store') return styleOf(t('Register me'));
+  if (call === 'tso') return styleOf(t('Timestamp?'));
+  if (call === 'get-region') return styleOf(t('Which Region?'));
+  const isTimestamp = message.type === 'pd-response' && message.answer.type === 'tso';
+  return isTimestamp ? styleOf(t('timestamp')) : null;
 }

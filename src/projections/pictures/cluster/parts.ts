@@ -1,4 +1,4 @@
-// The types that describe the parts of the cluster picture. They have no geometry, so every layout shares them.
+// The types that describe the parts of the cluster picture. They contain no geometry, so every layout can share them.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';

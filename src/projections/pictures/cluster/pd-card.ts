@@ -15,7 +15,7 @@ import { canTalk } from '../../topics/cluster/reach.ts';
 import { evictedStores } from '../../topics/pd/evicted-stores.ts';
 import { canElect, memberWords } from '../../topics/pd/pd-group-words.ts';
 import { nameIn, nodeName, nodeNames } from '../../state/format.ts';
-import { movesOf, storesAwaitingSpace, type OperatorState } from '../../state/pd.ts';
+import { movesOf, storesAwaitingSpace } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import type { PdCard, PdMember, Tone } from './parts.ts';
 
@@ -37,6 +37,7 @@ function memberOf(world: World, node: NodeId): PdMember {
   return { node, name: nameIn(world, node), status, role, words };
 }
 
+/** Describes PD's most urgent activity, and returns the text with its color. */
 function activityOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   const { pd } = world;
   if (pdLeader(world) === null) {
@@ -49,7 +50,11 @@ function activityOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   const [oldest, ...others] = Object.values(pd.operators).filter(
     ({ plan }) => !plan.steps.some((step) => step.type === 'MergeRegion' && step.isPassive),
   );
-  if (oldest !== undefined) return [operatorWords(oldest, others.length), 'replication'];
+  if (oldest !== undefined) {
+    const doing = planLabel(oldest.plan);
+    if (others.length === 0) return [doing, 'replication'];
+    return [t('{doing} (+{others} more)', { doing, others: others.length }), 'replication'];
+  }
   if (pd.refused !== null && now - pd.refused.at < REFUSAL_SHOWN_FOR)
     return [t('refused a command'), 'fault'];
   const stuck = storesAwaitingSpace(pd)[0]?.store.node;
@@ -58,17 +63,8 @@ function activityOf(world: World, node: NodeId, now: Micros): [string, Tone] {
   const evicted = [...evictedStores(world)].map(storeNode);
   if (evicted.length > 0)
     return [t('keeps leaders off {stores}', { stores: nodeNames(evicted) }), 'lock'];
-  return [
-    pd.given === 0
-      ? t('no moves under way')
-      : t('last timestamp: {given, number}', { given: pd.given }),
-    'plain',
-  ];
-}
-
-function operatorWords({ plan }: OperatorState, others: number): string {
-  const doing = planLabel(plan);
-  return others > 0 ? t('{doing} (+{others} more)', { doing, others }) : doing;
+  if (pd.given === 0) return [t('no moves under way'), 'plain'];
+  return [t('last timestamp: {given, number}', { given: pd.given }), 'plain'];
 }
 
 function planLabel(plan: OperatorPlan): string {

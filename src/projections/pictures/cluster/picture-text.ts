@@ -22,10 +22,8 @@ export function storeLines(world: World, { heads, rows }: Overview, region: Regi
     const card = cards.find(({ store }) => store === node);
     const replica = card === undefined ? [t('no replica')] : [card.role, ...card.notes];
     const state = remark === null ? [] : [remark.words];
-    return series([
-      nodeName(node),
-      ...(status === 'up' ? [replica, state] : [state, replica]).flat(),
-    ]);
+    const details = status === 'up' ? [...replica, ...state] : [...state, ...replica];
+    return series([nodeName(node), ...details]);
   });
 }
 

@@ -55,7 +55,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
     const status = regionStatus(world, id);
     const leader = 'leader' in status ? status.leader : null;
     const found =
-      leadRemark(status) ??
+      leadershipRemark(status) ??
       changeRemark(leader, plans.get(id)) ??
       (showsHeat ? heatRemark(world, id) : null) ??
       missingVotersRemark(world, shortfalls.get(id), memoize) ??
@@ -67,7 +67,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
   return remarks;
 }
 
-function leadRemark(status: RegionStatus): RegionRemark | null {
+function leadershipRemark(status: RegionStatus): RegionRemark | null {
   switch (status.kind) {
     case 'no-majority':
     case 'forced':
@@ -87,6 +87,7 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
   }
 }
 
+/** Labels a Region that is merging, splitting or moving a replica. */
 function changeRemark(leader: Replica | null, plan: OperatorPlan | undefined): RegionRemark | null {
   if (leader === null) return null;
   if (leader.mergingInto !== undefined) return remark('frozen', t('frozen'), 'replication');
@@ -142,6 +143,7 @@ function missingVotersRemark(
   });
 }
 
+/** Labels a Region that is at least half full, by key count or by size. */
 function fillRemark(
   { pd, settings, regions }: World,
   id: RegionId,
@@ -150,23 +152,25 @@ function fillRemark(
   const flow = pd.flow[id];
   const state = regions[id];
   if (flow === undefined || state === undefined) return null;
-  const most = settings['coprocessor.region-max-keys'];
+  const maxKeys = settings['coprocessor.region-max-keys'];
   // Show no meter if the limit is one key, because the Region would always be full.
-  if (most === 1) return null;
+  if (maxKeys === 1) return null;
   // Ignore PD's measurements from before a split or a merge, because they describe a different key range.
   const isCurrent = pd.regions[id]?.region.epoch.version === state.region.epoch.version;
   const keys = state.data.length;
   const measured = Math.max(
-    flow.approximateKeys / most,
+    flow.approximateKeys / maxKeys,
     flow.approximateSize / settings['coprocessor.region-max-size'],
   );
-  const share = Math.max(keys / most, isCurrent ? measured : 0);
+  const share = Math.max(keys / maxKeys, isCurrent ? measured : 0);
   if (share < METER_FROM) return null;
   // Count only raw keys. TiKV counts every version of a transactional key, which would not match the keys on screen.
-  if (share === keys / most && keys <= most)
-    return memoize(-keys, () =>
-      remark('filling', t('{keys, number} of {most, number} keys', { keys, most }), 'plain', share),
-    );
+  if (share === keys / maxKeys && keys <= maxKeys)
+    // Negate the count so that its cache key differs from those of the percentages below.
+    return memoize(-keys, () => {
+      const words = t('{keys, number} of {most, number} keys', { keys, most: maxKeys });
+      return remark('filling', words, 'plain', share);
+    });
   const percent = Math.min(100, Math.floor(share * 100));
   return memoize(percent, () =>
     remark('filling', t('{percent}% full', { percent }), 'plain', percent / 100),
@@ -207,14 +211,15 @@ function isolationRemark(world: World, store: NodeId): StoreRemark | null {
   return kind === 'retired' ? remark('retiring', t('retired'), 'plain') : null;
 }
 
-const DISKS: Readonly<Record<Exclude<NodeState['diskFault']['type'], 'none'>, () => StoreRemark>> =
-  {
-    slow: () => remark('disk', t('slow disk'), 'lock'),
-    stuck: () => remark('disk', t('disk stuck'), 'fault'),
-    lying: () => remark('lying', t('lying disk'), 'fault'),
-    'almost-full': () => remark('disk', t('disk almost full'), 'lock'),
-    full: () => remark('disk', t('disk full'), 'fault', 1),
-  };
+type DiskFault = Exclude<NodeState['diskFault']['type'], 'none'>;
+
+const DISKS: Readonly<Record<DiskFault, () => StoreRemark>> = {
+  slow: () => remark('disk', t('slow disk'), 'lock'),
+  stuck: () => remark('disk', t('disk stuck'), 'fault'),
+  lying: () => remark('lying', t('lying disk'), 'fault'),
+  'almost-full': () => remark('disk', t('disk almost full'), 'lock'),
+  full: () => remark('disk', t('disk full'), 'fault', 1),
+};
 
 function clockRemark({ clock: { offset, ppm } }: NodeState): StoreRemark | null {
   if (ppm !== 0) return remark('clock', t('clock skewed'), 'lock');

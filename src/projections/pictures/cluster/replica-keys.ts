@@ -33,25 +33,25 @@ import {
 } from './store-keys.ts';
 
 /** A replica that has data, and whose key range is known. */
-type Holder = Replica & { readonly described: Bounds };
+type ReplicaWithData = Replica & { readonly described: Bounds };
 
 /** Checks whether a replica has data to show. A store whose disk was destroyed has no entry in `stored`. */
-const hasData = (world: StableWorld, replica: Replica): replica is Holder =>
+const hasData = (world: StableWorld, replica: Replica): replica is ReplicaWithData =>
   replica.initialized && replica.described !== null && replica.store in world.stored;
 
-const holdersOf = untilChange((world) =>
+const replicasByStore = untilChange((world) =>
   Object.values(world.replicas).map((replicas) => Object.values(replicas)),
 );
 
-const holdersIn = (world: World, range: Bounds): Holder[] =>
-  holdersOf(world).flatMap((replicas) =>
+const replicasWithDataIn = (world: World, range: Bounds): ReplicaWithData[] =>
+  replicasByStore(world).flatMap((replicas) =>
     replicas.filter(
-      (each): each is Holder =>
+      (each): each is ReplicaWithData =>
         regionsOverlap(each.described ?? range, range) && hasData(world, each),
     ),
   );
 
-/** Whether a replica's data is unknown: it restarted from before the retained changes, and has not caught up yet. */
+/** Whether a replica's data is unknown because it restarted at an index older than the changes that `World` retains. */
 const isUnknown = ({ stored }: World, { store, region, applied }: Replica): boolean =>
   applied < (stored[store]?.forgotten[region] ?? 0);
 
@@ -101,7 +101,7 @@ const appliedKeys = untilInputsChange<readonly ListedKey[]>();
 
 /** Lists, in key order, every key in the range that is applied, locked, pending or just undone on some replica. */
 export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
-  const holders = holdersIn(world, range);
+  const holders = replicasWithDataIn(world, range);
   const [raw = [], txn = []] = (['raw', 'txn'] as const).map((space) => {
     const columns = holders.map(({ store, described }): Column => {
       const rows: StoredRow[] =
@@ -116,7 +116,7 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
   const { converted } = world.samples;
   const listed = raw.filter(({ key }) => !converted.includes(key)).concat(txn);
   for (const holder of holders) {
-    const add = (listing: Listed, isNew: boolean): void => {
+    const add = (listing: Listed, addsIfMissing: boolean): void => {
       const { bound } = listing;
       if (listing.space === 'raw' && converted.includes(listing.key)) return;
       if (!regionHolds(range, bound) || !regionHolds(holder.described, bound)) return;
@@ -128,7 +128,7 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
           isChanging: known.isChanging || listing.isChanging,
           changedAt: Math.max(known.changedAt, listing.changedAt),
         };
-      else if (isNew) listed.splice(place, 0, listing);
+      else if (addsIfMissing) listed.splice(place, 0, listing);
     };
     for (const key of converted) {
       const row = rowOn(world, holder.store, { space: 'raw', key });
@@ -157,7 +157,7 @@ function mergeColumns(columns: readonly Column[]): ListedKey[] {
     if (first === undefined) return listed;
     const key = newListed(spaceOf(first), first.key);
     let exists = false;
-    let seen: Bytes | null | undefined;
+    let previousValue: Bytes | null | undefined;
     for (const cursor of cursors) {
       const { rows, range, isRunning } = cursor.column;
       const row = rows[cursor.place]?.key === first.key ? rows[cursor.place++] : undefined;
@@ -166,8 +166,8 @@ function mergeColumns(columns: readonly Column[]): ListedKey[] {
       key.isLocked ||= lockIn(row) !== null;
       key.changedAt = Math.max(key.changedAt, row?.changedAt ?? 0);
       if (!isRunning || (row === undefined && !regionHolds(range, key.bound))) continue;
-      key.isChanging ||= seen !== undefined && seen !== value;
-      seen = value;
+      key.isChanging ||= previousValue !== undefined && previousValue !== value;
+      previousValue = value;
     }
     if (exists || key.isLocked) listed.push(key);
   }
@@ -175,7 +175,7 @@ function mergeColumns(columns: readonly Column[]): ListedKey[] {
 
 /** Returns false if keys in this range may have been dropped to keep the `World` within its size limits. */
 export const isListComplete = (world: World, range: Bounds): boolean =>
-  !holdersIn(world, range).some(
+  !replicasWithDataIn(world, range).some(
     (holder) =>
       isUnknown(world, holder) ||
       holder.log.firstKept > holder.applied + 1 ||
@@ -187,17 +187,17 @@ export const isListComplete = (world: World, range: Bounds): boolean =>
  * shows the raw value until it has a version, and the conversion is not highlighted.
  */
 export function replicaKey(world: World, replica: Replica, name: MapKey, now: Micros): ReplicaKey {
-  const held = replicaKeyInSpace(world, replica, name, now);
+  const current = replicaKeyInSpace(world, replica, name, now);
   const { space, key } = name;
-  if (space === 'raw' || !world.samples.converted.includes(key)) return held;
+  if (space === 'raw' || !world.samples.converted.includes(key)) return current;
   const isSetup = (startTs: number | 'max'): boolean => txnOf(world, startTs)?.name === SETUP_TXN;
   const version = rowAt(versionsOf(world, replica.store), key)?.writes.find(isVersion);
   if (version !== undefined) {
-    const news = held.state === 'committed' ? version : held.lock;
-    return news && isSetup(news.startTs) ? { state: 'applied', value: held.value } : held;
+    const change = current.state === 'committed' ? version : current.lock;
+    return change && isSetup(change.startTs) ? { state: 'applied', value: current.value } : current;
   }
   const { value } = replicaKeyInSpace(world, replica, { space: 'raw', key }, now);
-  return value === null ? held : { state: 'applied', value };
+  return value === null ? current : { state: 'applied', value };
 }
 
 /** Checks whether the replica covers the key, and its data for that key is still retained. */
@@ -206,7 +206,7 @@ export const isKeyKnown = (world: World, replica: Replica, name: MapKey): boolea
   regionHolds(replica.described, boundOf(name.space, name.key)) &&
   replicaKeyInSpace(world, replica, name, world.at).state !== 'not-kept';
 
-/** Returns a key's state within one key space. Even if the value is no longer retained, `lock` and `next` are set when known. */
+/** Returns a key's state in one key space. `lock` and `next` are set if known, even if the value is not retained. */
 function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Micros): ReplicaKey {
   const { space, key } = name;
   const { store } = replica;
@@ -264,7 +264,10 @@ function isJustCommitted(world: World, store: NodeId, row: StoredRow, now: Micro
       writesIn(content).findLast(([each]) => each === key)?.[1] === row.value
     );
   const { startTs, commitTs } = row.writes.find(isVersion)!;
-  if (!(content?.type === 'txn' && content.startTs === startTs) && !unfinished(world).has(startTs))
+  if (
+    !(content?.type === 'txn' && content.startTs === startTs) &&
+    !unfinishedTxns(world).has(startTs)
+  )
     return false;
   // Don't highlight a commit that is superseded on some store, either by a newer version or by the lock of a transaction
   // past its commit point.
@@ -300,8 +303,8 @@ const locksOf = untilChange((world) => {
 });
 
 /** The transactions that still have a lock on a Region's leader or, if there is none, on its most up-to-date replica. */
-const unfinished = untilChange((world) => {
-  const decides = (store: NodeId, region: RegionId): boolean => {
+const unfinishedTxns = untilChange((world) => {
+  const isAuthoritative = (store: NodeId, region: RegionId): boolean => {
     const leader = leaderOf(world, region);
     if (leader !== null) return leader.store === store;
     const applied = world.replicas[store]?.[region]?.applied ?? 0;
@@ -312,7 +315,7 @@ const unfinished = untilChange((world) => {
   const found = new Set<number | 'max'>();
   for (const { store, locks } of locksOf(world))
     for (const { region, startTs } of locks)
-      if (!found.has(startTs) && decides(store, region)) found.add(startTs);
+      if (!found.has(startTs) && isAuthoritative(store, region)) found.add(startTs);
   return found;
 });
 

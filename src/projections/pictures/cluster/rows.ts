@@ -98,7 +98,7 @@ function rowsOf(world: StableWorld): RangeRow[] {
   });
 }
 
-/** Returns a Region's bounds for use in standalone text. If both key spaces are in use, each bound says which one it is in. */
+/** Returns a Region's bounds as text. If both key spaces are in use, each bound also names its key space. */
 export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, 'from' | 'to'> {
   const { from, to } = mapped(region);
   return replicaTableOf(world).rows[0]?.space
@@ -125,6 +125,6 @@ export const rowNames = ({ startKey, endKey }: Bounds): string[] =>
   [40, 9, 7, 5].flatMap((letters, i) => {
     const from = borderText(startKey, letters);
     const to = borderText(endKey, letters);
-    const whole = rangeName({ from, to });
-    return from === null ? whole : [...(i === 0 ? [whole] : []), t('from {from}', { from })];
+    const fullName = rangeName({ from, to });
+    return from === null ? fullName : [...(i === 0 ? [fullName] : []), t('from {from}', { from })];
   });

@@ -37,14 +37,17 @@ export function untilInputsChange<Result>(): (
   inputs: readonly unknown[],
   compute: () => Result,
 ) => Result {
-  const cache = new Map<string, readonly [readonly unknown[], Result]>();
+  const cache = new Map<string, { inputs: readonly unknown[]; result: Result }>();
   return (name, inputs, compute) => {
     const known = cache.get(name);
-    if (known?.[0].length === inputs.length && known[0].every((each, i) => each === inputs[i]))
-      return known[1];
+    if (
+      known?.inputs.length === inputs.length &&
+      known.inputs.every((each, i) => each === inputs[i])
+    )
+      return known.result;
     if (cache.size > MAX_CACHED) cache.clear();
     const result = compute();
-    cache.set(name, [inputs.slice(), result]);
+    cache.set(name, { inputs: inputs.slice(), result });
     return result;
   };
 }
@@ -146,7 +149,7 @@ const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
   return undone;
 });
 
-/** The raw writes that were last truncated from the replica's log, and the prewrites that its store recently rolled back. */
+/** The raw writes last truncated from the replica's log, and the prewrites that its store recently rolled back. */
 export const undoneOn = forEachUntilChange((world, replica: Replica): BySpace<Undone> => {
   const { store, log } = replica;
   const raw = new Map<Bytes, Undone>();

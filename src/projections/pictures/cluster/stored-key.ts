@@ -10,8 +10,8 @@ import { isKeyKnown } from './replica-keys.ts';
 import { entryAt } from '../../state/log-window.ts';
 import { newestValue, versionsOn, type KeyVersions } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
-import { pageOf, rowAt } from '../../state/stored.ts';
 import type { World } from '../../state/world.ts';
+import { rowOn, valueIn } from './store-keys.ts';
 
 export interface StoredKey extends Pick<KeyVersions, 'lock' | 'writes'> {
   readonly store: NodeId;
@@ -32,9 +32,8 @@ export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey 
   )?.store;
   if (store === undefined) return null;
   if (space === 'raw') {
-    const pages = world.stored[store]?.raw ?? [];
-    const value = rowAt(pages[pageOf(pages, key)] ?? [], key)?.value ?? null;
-    return { store, value, lock: null, writes: [] };
+    const row = rowOn(world, store, { space, key });
+    return { store, value: row ? valueIn(row) : null, lock: null, writes: [] };
   }
   const versions = versionsOn(world.transactions, store, key);
   const { lock = null, writes = [] } = versions ?? {};

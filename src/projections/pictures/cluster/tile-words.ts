@@ -34,17 +34,17 @@ export function spokenTile(tile: TileModel): string {
 /** Returns text such as `ann = 100 → 70, locked by A, primary`. */
 export function tileLine(tile: TileModel): string {
   const { key, state, value, next } = tile;
-  const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
+  const current = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
   const change = next !== undefined && state !== 'undone' ? ` → ${nextWords(next)}` : '';
   const parts = [
-    `${shown(key)} = ${held}${change}`,
+    `${shown(key)} = ${current}${change}`,
     ...lockWords(tile),
     (state === 'memory' || state === 'disk') && t('not applied yet'),
   ];
   return series(parts.filter((part) => typeof part === 'string'));
 }
 
-/** Picks a tile's main value and the smaller one beside it. A write that is sure to commit supplies the main value. */
+/** Picks a tile's large value and the small one beside it. If a write is sure to commit, its value is the large one. */
 export function valuesOf(tile: TileModel): Record<'before' | 'main' | 'after', string> {
   const { state, value, next, instead, outcome, isNextRead, isCalm } = tile;
   if (outcome === 'decided' || isNextRead)

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import type { Micros } from '../../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { isVersion, type KeyVersions, type LockRow } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
@@ -57,7 +57,7 @@ export function txnNotes(
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
 
-/** Returns the notes for a prewrite that is logged but not applied. A one-phase commit takes no lock, so none is mentioned. */
+/** The notes for a prewrite that is logged but not applied. They mention no lock for a one-phase commit. */
 function pendingNotes(world: World, replica: Replica, key: Bytes): TxnNotes {
   const content = pendingOn(world, replica).txn.get(key)?.entry.content;
   const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
@@ -93,7 +93,7 @@ function lockStatus(
     owner === null ||
     !isAlive(world, owner.client) ||
     ['abandoned', 'undetermined'].includes(owner.phase);
-  const seconds = Math.ceil((expiryOf(world, lock) - now) / 1_000_000);
+  const seconds = Math.ceil((expiryOf(world, lock) - now) / SECOND);
   if (seconds > 0 && !isAbandoned) return { news: [locked] };
   // Readers never see a lock that remains only on a lagging replica.
   const isVisible = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;

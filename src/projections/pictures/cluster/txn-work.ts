@@ -116,7 +116,7 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
     const refused = cycle && placeOfLock(world, cycle.key, cycle.lockTs);
     if (refused) waits.push({ kind: 'waits', words: t('deadlock'), step, ...refused });
   }
-  const silent = waits.length === 0 ? silentIn(world, subject) : null;
+  const silent = waits.length === 0 ? silentNodeOf(world, subject) : null;
   if (silent !== null && stages.length > 0) {
     // If a store has finished the previous stage but its response has not arrived, attach the line to that step.
     const isEarlier = stage !== undefined && !takesLocks(stage) && awaitsEarlierStage(txn);
@@ -133,21 +133,18 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   }
   if (txn !== null && waits.length === 0 && !isAlive(world, client))
     waits.push(...leftLocks(world, txn, step));
-  const keys = [...new Set(stages.flatMap((each) => each.keys))].map(
-    (key) => ({ space: 'txn', key }) as const,
-  );
+  const stageKeys = new Set(stages.flatMap((each) => each.keys));
+  const keys = [...stageKeys].map((key) => ({ space: 'txn', key }) as const);
   const isFinishing =
     txn?.phase === 'committed' && steps[step]?.state === 'running' && silent === null;
-  const usual = move === null ? txnCaption(txn) : moveCaption(move, subject);
-  const known = isFinishing ? t('was told “committed”') : usual;
-  const doing =
-    txn?.phase === 'undetermined'
-      ? t('does not know if {txn} committed', { txn: txn.name })
-      : known;
+  let doing = move === null ? txnCaption(txn) : moveCaption(move, subject);
+  if (isFinishing) doing = t('was told “committed”');
+  if (txn?.phase === 'undetermined')
+    doing = t('does not know if {txn} committed', { txn: txn.name });
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
-/** The lines from a dead client's card to the locks that it left behind. More than two would cover the locks. */
+/** Lines from a dead client's card to the locks that it left behind. At most two are drawn, or they hide the locks. */
 const leftLocks = (world: World, txn: TrackedTxn, step: number): WaitLine[] =>
   lockedKeys(txn)
     .slice(0, 2)
@@ -215,7 +212,7 @@ const awaitsEarlierStage = (txn: TrackedTxn | null): boolean =>
 const hasDied = (world: World, { client, txn }: Subject): boolean =>
   !isAlive(world, client) || (world.nodes[client]?.bootedAt ?? 0) > (txn?.begunAt ?? Infinity);
 
-function silentIn(world: World, subject: Subject): NodeId | null {
+function silentNodeOf(world: World, subject: Subject): NodeId | null {
   const { operation, txn } = subject;
   if (operation?.endedAt === null) return silentNode(world, operation);
   const isFinishing = txn?.phase === 'committed' && !hasDied(world, subject);
@@ -242,14 +239,14 @@ function progressOf(world: World, subject: Subject, stage: TxnStage): Progress {
   if (world.nodes[client]?.status === 'paused') return { state: 'blocked' };
   if (!takesLocks(stage) && awaitsEarlierStage(txn)) return { state: 'to-do' };
   const keys = isCommitted ? lockedKeys(txn) : stage.keys;
-  const isStuck = silentIn(world, subject) !== null || lacksLeader(world, keys);
+  const isStuck = silentNodeOf(world, subject) !== null || lacksLeader(world, keys);
   if (isStuck) return { state: 'running', note: t('waiting') };
   return { state: 'running', ...(txn?.phase === 'committed' && { note: t('in the background') }) };
 }
 
 /** The caption for a bank transfer. It names the transaction once there is one, because locks and waits use that name. */
 function moveCaption(move: MoveRequest, { operation, txn }: Subject): string {
-  const amount = move.amount;
+  const { amount } = move;
   const from = clipBytes(move.from);
   const to = clipBytes(move.to);
   const isRunning = operation?.endedAt === null;

@@ -12,7 +12,7 @@ import type { ReplicaKey } from './parts.ts';
 import { replicaKey } from './replica-keys.ts';
 import { pendingOn } from './store-keys.ts';
 
-/** A `decided` write is committed but not yet applied on this replica. A `doomed` one will be overwritten or rolled back. */
+/** A `decided` write is committed but not yet applied here. A `doomed` write will be overwritten or rolled back. */
 export type WriteOutcome = 'decided' | 'doomed';
 
 export function writeOutcomeOf(
@@ -57,7 +57,7 @@ function waitingEntry(
   );
 }
 
-/** Whether a replica's committed log rules out an entry: it has another at that index, or a newer term before it. */
+/** Whether a replica's committed log rules out an entry, by having a different one there or a newer term before it. */
 export function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
   const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
   return index <= commit ? committed !== term : committed > term;

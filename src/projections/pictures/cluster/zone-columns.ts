@@ -32,7 +32,7 @@ function delayBetween(
 }
 
 /** Groups stores into locations by their latencies, for a cluster whose stores have no zone labels. */
-function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
+function inferLocations(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
   const near = all.map((a) =>
     all.filter((b) => linksBetween(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
   );
@@ -49,7 +49,7 @@ export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =
   delayBetween(world, [from], [to]) !== null &&
   linksBetween(world, from, to).every((link) => !link.cut && faultRateWords(link).length === 0);
 
-/** Groups the stores by zone. The clients and PD members in `actors` are included only if at least one of them has a zone. */
+/** Groups the stores by zone. The clients and PD members in `actors` are included only if one of them has a zone. */
 export function zonesOf(world: World, actors: readonly NodeId[] = []): StoreGroup[] {
   const all = storesOf(world);
   const placed = actors.some((node) => zoneOf(world, node) !== null) ? actors : [];
@@ -64,7 +64,7 @@ export function zonesOf(world: World, actors: readonly NodeId[] = []): StoreGrou
     .filter((group) => group.stores.length + group.actors.length > 0);
   return groups[0]?.zone
     ? groups
-    : placesOf(world, all).map((stores) => ({ stores, captions: unlabeled }));
+    : inferLocations(world, all).map((stores) => ({ stores, captions: unlabeled }));
 }
 
 function captionsOf({ geography }: World, zone: string): string[] {
@@ -75,7 +75,7 @@ function captionsOf({ geography }: World, zone: string): string[] {
     : [t('Zone {zone} · {time} within', { zone, time: duration(within.latency) }), ...names];
 }
 
-/** The links between neighboring zones. Of three zones, the outer two are linked too if their link was set or cut. */
+/** The links between neighboring zones. With three zones, the outer two also get a link if it was configured or cut. */
 function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   const named = groups.filter(({ zone }) => zone).length;
   return groups.flatMap(({ zone: b = null, stores }, to) =>
@@ -89,7 +89,10 @@ function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   );
 }
 
-/** Groups the columns by zone. Null if there are no zones, or if a partition crosses them and its sides say more. */
+/**
+ * Groups the columns by zone. Returns null if there are no zones, or if a partition does not follow their borders,
+ * because its sides are then more informative.
+ */
 export function zoneColumns(
   world: World,
   { sides = [] }: StoreColumns,
@@ -99,12 +102,10 @@ export function zoneColumns(
   if (groups.length < 2 && !groups[0]?.zone) return null;
   const isApart = (a: NodeId, b: NodeId): boolean =>
     areCutApart(world, zoneOf(world, a), zoneOf(world, b));
-  const followsBorders = sides.every((side, i) =>
-    sides
-      .slice(i + 1)
-      .flat()
-      .every((a) => side.every((b) => isApart(a, b))),
-  );
+  const followsBorders = sides.every((side, i) => {
+    const laterStores = sides.slice(i + 1).flat();
+    return laterStores.every((a) => side.every((b) => isApart(a, b)));
+  });
   if (!followsBorders) return null;
   const zoneLinks = linksOf(world, groups);
   const faults = faultsOf(world, (from, to) => {

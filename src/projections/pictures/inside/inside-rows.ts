@@ -65,7 +65,7 @@ const DECODERS: Readonly<Record<Cf, (world: World, row: DiskRow) => Decoded>> = 
   default: defaultRow,
 };
 
-/** Describes the change that a lock or write record makes. Only a short value is stored inline, so a long one is not shown. */
+/** Describes the change that a lock or write record makes. A long value is not stored inline, so it is not shown. */
 function changeWords(type: string, shortValue: Bytes | null): string {
   if (type === 'Put') return shortValue === null ? t('long value') : shown(shortValue);
   if (type === 'Rollback') return t('rolled back');

@@ -97,7 +97,8 @@ export function insideOf(world: World, disk: ReplicaDisk): ReplicaInside {
   const stateOf = ({ index, durability }: DiskEntry): InsideEntry['state'] => {
     if (index <= truncated) return 'compacted';
     if (durability !== 'synced') return durability === 'removed' ? 'undone' : 'memory';
-    return index <= applied ? 'applied' : index <= commit ? 'committed' : 'disk';
+    if (index <= applied) return 'applied';
+    return index <= commit ? 'committed' : 'disk';
   };
   const before = (log[0]?.index ?? truncated + 1) - 1;
   return {
@@ -105,10 +106,10 @@ export function insideOf(world: World, disk: ReplicaDisk): ReplicaInside {
     region,
     keys: described && (rowNames(described)[0] ?? null),
     isDown,
-    nothing: nothingWords(world, disk),
-    verdict: nothingWords(world, disk) ?? verdictOf(disk),
+    nothing: emptyMessageOf(world, disk),
+    verdict: emptyMessageOf(world, disk) ?? verdictOf(disk),
     role: roleWords(world, store, replica),
-    waiting: isDown ? downWords(world, disk) : waitingWords(disk),
+    waiting: isDown ? downWords(world, disk) : unsyncedWords(disk),
     vote: voteWords(world, disk, hardState.written),
     isVoteSynced: isVoteSynced(disk),
     progress:
@@ -149,7 +150,7 @@ function verdictOf(disk: ReplicaDisk): string {
     : t('Entry {index} is in {name}’s log, but not in its rows yet.', { index, name });
 }
 
-function nothingWords(world: World, { store, region, described }: ReplicaDisk): string | null {
+function emptyMessageOf(world: World, { store, region, described }: ReplicaDisk): string | null {
   const name = nodeName(store);
   if (storeStatus(world, store).kind === 'destroyed') return t('{name} lost its disk.', { name });
   return described === null && world.replicas[store]?.[region] === undefined
@@ -194,7 +195,7 @@ function downWords(world: World, { store, region, applyState, log }: ReplicaDisk
   ]);
 }
 
-function waitingWords(disk: ReplicaDisk): string {
+function unsyncedWords(disk: ReplicaDisk): string {
   const { entries, rows } = disk.unsynced;
   const items = [
     isVoteSynced(disk) ? [] : t('its term and vote'),
@@ -267,21 +268,23 @@ export function insideSections(inside: ReplicaInside): InsideSection[] {
   const { store, region, keys, nothing, role, waiting, vote, progress, before } = inside;
   const title = t('Inside {name}', { name: nodeName(store) });
   if (nothing !== null) return [[title, '', [nothing]]];
-  const known = (...parts: (string | null)[]): string[] => parts.filter((part) => part !== null);
+  const nonNull = (...parts: (string | null)[]): string[] => parts.filter((part) => part !== null);
   const rowLine = (row: InsideRow): string => {
     const from = row.entry === null ? null : t('entry {index}', { index: row.entry });
-    const facts = known(durabilityWords(row), from);
+    const facts = nonNull(durabilityWords(row), from);
     const suffix = facts.length > 0 ? ` (${series(facts)})` : '';
     return `${row.name} = ${row.says}${suffix}`;
   };
   return [
-    [title, series(known(t('Region {region}', { region }), keys)), []],
-    [t('In memory'), '', known(role, waiting)],
+    [title, series(nonNull(t('Region {region}', { region }), keys)), []],
+    [t('In memory'), '', nonNull(role, waiting)],
     [
       t('Raft log'),
-      series(known(vote, progress)),
+      series(nonNull(vote, progress)),
       [
-        ...known(before && [t('up to {index}', { index: before.index }), before.label].join('  ')),
+        ...nonNull(
+          before && [t('up to {index}', { index: before.index }), before.label].join('  '),
+        ),
         ...inside.log.map(
           (entry) => `${entryCaption(entry)}  ${entry.label}  (${entry.stateWord})`,
         ),
@@ -290,7 +293,7 @@ export function insideSections(inside: ReplicaInside): InsideSection[] {
     ...inside.families.map(({ cf, about, rows, unlisted, logged }): InsideSection => [
       cf,
       about,
-      known(...rows.map(rowLine), unlistedWords(rows.length, unlisted), ...logged.map(rowLine)),
+      nonNull(...rows.map(rowLine), unlistedWords(rows.length, unlisted), ...logged.map(rowLine)),
     ]),
   ];
 }

@@ -71,18 +71,18 @@ export interface ReplicaDisk extends ReplicaQuery {
 const ENTRIES_MAX = 100;
 const ROWS_MAX = 200;
 
-interface States {
+interface StateTypes {
   readonly region_state: RegionLocalState;
   readonly apply_state: RaftApplyState;
   readonly raft_state: RaftLocalState;
 }
 
-const stateIn = <Store extends keyof States>(
+const stateIn = <Store extends keyof StateTypes>(
   image: DiskImage,
   store: Store,
   region: RegionId,
-): States[Store] | null =>
-  (image[store]?.find(([id]) => id === region)?.[1] as States[Store] | undefined) ?? null;
+): StateTypes[Store] | null =>
+  (image[store]?.find(([id]) => id === region)?.[1] as StateTypes[Store] | undefined) ?? null;
 
 const logIn = ({ raft_log: rows = [] }: DiskImage, region: RegionId): Entry[] =>
   rows.flatMap(([key, entry]) =>
@@ -111,6 +111,7 @@ export function replicaDisk(disk: InspectedDisk, query: ReplicaQuery): ReplicaDi
     const from = Math.max(0, Math.min(center - ROWS_MAX / 2, all.length - ROWS_MAX));
     const rows = all.slice(from, from + ROWS_MAX).map((row) => {
       const last = writers.get(cf + row.key);
+      // Credit the entry if it wrote the row's current value, or if it replaced or deleted a removed row's value.
       const isFromEntry =
         last?.value === row.value ? row.durability !== 'removed' : row.durability === 'removed';
       return { ...row, entry: last !== undefined && isFromEntry ? last.index : null };

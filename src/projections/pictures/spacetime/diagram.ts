@@ -60,7 +60,7 @@ export interface LaneChange {
   readonly term: number;
 }
 
-/** The lane state that each event leads to. Every node lifecycle event must be listed, with null if it changes nothing. */
+/** The lane state after each event. Every node lifecycle event must be listed, with null if it changes nothing. */
 const STATES: Record<NodeEventType, LaneState | null> &
   Partial<Record<LoomEvent['type'], LaneState | null>> = {
   'raft/became-follower': 'follower',
@@ -136,8 +136,8 @@ export class Diagram {
 
   #take(record: JournalRecord, world: World): void {
     const { event, n, at } = record;
-    const isOurs = this.#filter(record);
-    if (event.type === 'network/sent') return isOurs ? this.#send(record, event) : undefined;
+    const isInFocus = this.#filter(record);
+    if (event.type === 'network/sent') return isInFocus ? this.#send(record, event) : undefined;
     if ('sent' in event) return this.#follow(record, event);
     if (event.type === 'command/given') {
       if (event.command.type === 'request') return;
@@ -156,9 +156,9 @@ export class Diagram {
       this.changes.get(lane)?.push({ at, region, state, term: 'term' in event ? event.term : 0 });
     }
     const isNodeEvent = event.type.startsWith('node/');
-    const sign = isOurs || isNodeEvent ? markSpecOf(event) : null;
-    if (sign === null) return;
-    const [shape, label] = sign;
+    const spec = isInFocus || isNodeEvent ? markSpecOf(event) : null;
+    if (spec === null) return;
+    const [shape, label] = spec;
     if (!isNodeEvent) this.#extendSpan(at);
     const command = isNodeEvent ? this.#replaceCommand(record) : null;
     this.items.push({ type: 'mark', n, at, label, region, lane, shape, command });
@@ -210,6 +210,7 @@ export class Diagram {
     this.#arrows.set(idText(id), arrow);
   }
 
+  /** Updates a message's arrow when the message is held, rescheduled, delivered or lost. */
   #follow({ n, at }: JournalRecord, event: Extract<LoomEvent, { sent: unknown }>): void {
     const arrow = this.#arrows.get(idText(event.sent));
     if (arrow === undefined || event.type === 'network/duplicated') return;
@@ -238,7 +239,7 @@ export const isItemInPast = (past: CausalPast, item: DiagramItem): boolean =>
     ? isInPast(past, item.lane, item.n)
     : item.end?.lost === false && isInPast(past, item.to, item.end.n);
 
-const rank = (node: NodeId): number => ['c', 'p', 's'].indexOf(node.charAt(0));
+const laneRank = (node: NodeId): number => ['c', 'p', 's'].indexOf(node.charAt(0));
 
 /** Returns the nodes that need a lane, in display order: clients, then PD, then stores. */
 export function lanesOf(items: readonly DiagramItem[], more: readonly NodeId[] = []): NodeId[] {
@@ -246,7 +247,7 @@ export function lanesOf(items: readonly DiagramItem[], more: readonly NodeId[] =
     item.type === 'message' ? [item.from, item.to] : (item.lane ?? []),
   );
   return [...new Set([...used, ...more])].toSorted(
-    (a, b) => rank(a) - rank(b) || a.length - b.length || (a < b ? -1 : 1),
+    (a, b) => laneRank(a) - laneRank(b) || a.length - b.length || (a < b ? -1 : 1),
   );
 }
 

@@ -60,7 +60,7 @@ export interface DiagramLane {
   readonly stints: readonly StatePeriod[];
 }
 
-/** Builds a node's lane. Raft roles are shown only if the diagram covers a single Region, since a store has a role in each. */
+/** Builds a node's lane. A store has a Raft role in each Region, so roles are shown only for a single Region. */
 export function laneIn(
   diagram: Diagram,
   world: World,
@@ -99,5 +99,6 @@ function roleWords(
   if (led.length > 1)
     return t('leads {count, plural, one {# Region} other {# Regions}}', { count: led.length });
   if (region !== undefined) return t('leads R{region}', { region });
-  return node.startsWith('c') ? t('client') : node.startsWith('s') ? t('store') : '';
+  if (node.startsWith('c')) return t('client');
+  return node.startsWith('s') ? t('store') : '';
 }

@@ -67,8 +67,8 @@ class OperationTracker {
   readonly #queues = new Map<NodeId, Set<number>>();
   /** For each client, the operation that an unrouted call sent at time `at` belongs to. */
   readonly #newest = new Map<NodeId, { op: number; at: number }>();
-  /** The latest record of a store's CPU serving a tracked call. Other records from the same simulation step are tracked too. */
-  #turn: JournalRecord | null = null;
+  /** The latest record of a store's CPU serving a tracked call. The rest of that simulation step is tracked too. */
+  #cpuRecord: JournalRecord | null = null;
 
   constructor(ops: readonly number[], startTs: number | null) {
     this.#ops = new Set(ops);
@@ -76,33 +76,33 @@ class OperationTracker {
   }
 
   readonly has: RecordFilter = (record) => {
-    const isOurs = this.#decide(record);
-    if (isOurs) this.#records.add(idText(record.id));
-    return isOurs;
+    const isTracked = this.#decide(record);
+    if (isTracked) this.#records.add(idText(record.id));
+    return isTracked;
   };
 
   #decide(record: JournalRecord): boolean {
     const { event, id } = record;
     if (event.type === 'command/given') return false;
     if (event.type === 'node/killed') this.#queues.delete(event.node);
-    if ('op' in event) return this.#ofClient(record, event.op);
-    if (event.type === 'network/sent') return this.#ofMessage(record, event.to, event.message);
+    if ('op' in event) return this.#checkClientEvent(record, event.op);
+    if (event.type === 'network/sent') return this.#checkMessage(record, event.to, event.message);
     if (event.type === 'raftstore/proposed') {
       if (!this.#calls.has(`${event.client} ${event.request}`)) return false;
       this.#entries.set(event.region, [...(this.#entries.get(event.region) ?? []), event.index]);
       return true;
     }
     if (event.type === 'raftstore/persisted' || event.type === 'raft/committed')
-      return this.#passes(`${event.type} ${id.node}`, event.region, event.index);
+      return this.#advancesPastEntry(`${event.type} ${id.node}`, event.region, event.index);
     if (event.type === 'cpu/served' && this.#calls.has(`${event.client} ${event.request}`))
-      this.#turn = record;
-    if (ELECTION.test(event.type)) return this.#waitsFor(regionOfRecord(record));
+      this.#cpuRecord = record;
+    if (ELECTION.test(event.type)) return this.#hasOpenOpIn(regionOfRecord(record));
     if (event.type === 'raftstore/read-served')
       return this.#calls.has(`${event.client} ${event.request}`);
-    return event.type.startsWith('txn/') && this.#follows(record);
+    return event.type.startsWith('txn/') && this.#isCausedByTracked(record);
   }
 
-  #ofClient({ event, id, at }: JournalRecord, op: number): boolean {
+  #checkClientEvent({ event, id, at }: JournalRecord, op: number): boolean {
     const queue = this.#queues.get(id.node) ?? new Set<number>();
     this.#queues.set(id.node, queue);
     if (event.type === 'client/op-started' && !isRaw(event.request)) {
@@ -134,48 +134,48 @@ class OperationTracker {
     if (type === 'commit' || type === 'rollback') this.#txnClient = null;
   }
 
-  #ofMessage(record: JournalRecord, to: NodeId, message: NodeMessage): boolean {
+  #checkMessage(record: JournalRecord, to: NodeId, message: NodeMessage): boolean {
     const from = record.id.node;
     if (message.type === 'raft') {
       const { regionId: region, message: raft } = message;
       if (!this.#regions.has(region)) return false;
-      const ours = this.#entries.get(region) ?? [];
+      const tracked = this.#entries.get(region) ?? [];
       if (raft.msgType === 'MsgAppend')
-        return raft.entries.some(({ index }) => ours.includes(index));
+        return raft.entries.some(({ index }) => tracked.includes(index));
       if (raft.msgType === 'MsgAppendResponse')
         return raft.reject === true
-          ? this.#follows(record)
-          : this.#passes(`acknowledged-by-${from}`, region, raft.index);
-      if (raft.msgType.includes('Vote')) return this.#waitsFor(region);
-      return this.#follows(record) && traitsOf(message).kind.startsWith('read-index');
+          ? this.#isCausedByTracked(record)
+          : this.#advancesPastEntry(`acknowledged-by-${from}`, region, raft.index);
+      if (raft.msgType.includes('Vote')) return this.#hasOpenOpIn(region);
+      return this.#isCausedByTracked(record) && traitsOf(message).kind.startsWith('read-index');
     }
     if (!('id' in message) || isBackground(message)) return false;
     if (!from.startsWith('c')) return this.#calls.has(`${to} ${message.id}`);
     const newest = this.#newest.get(from);
     const routed = message.type === 'pd-request' ? undefined : this.#routed.get(from)?.shift();
     const op = routed ?? (newest?.at === record.at ? newest.op : undefined);
-    const isOurs = op === undefined ? this.#follows(record) : this.#ops.has(op);
-    if (isOurs) this.#calls.add(`${from} ${message.id}`);
-    return isOurs;
+    const isTracked = op === undefined ? this.#isCausedByTracked(record) : this.#ops.has(op);
+    if (isTracked) this.#calls.add(`${from} ${message.id}`);
+    return isTracked;
   }
 
-  #follows(record: JournalRecord): boolean {
-    if (this.#turn !== null && isSameInput(this.#turn, record)) return true;
+  #isCausedByTracked(record: JournalRecord): boolean {
+    if (this.#cpuRecord !== null && isSameInput(this.#cpuRecord, record)) return true;
     const { cause } = record;
     return cause !== null && this.#records.has(idText(cause));
   }
 
-  #waitsFor(region: RegionId | null): boolean {
+  #hasOpenOpIn(region: RegionId | null): boolean {
     return region !== null && this.#open.size > 0 && this.#regions.has(region);
   }
 
   /** Whether a monotonically increasing index has just passed one of the tracked entries. */
-  #passes(what: string, region: RegionId, index: number): boolean {
-    const ours = this.#entries.get(region);
-    if (ours === undefined) return false;
+  #advancesPastEntry(what: string, region: RegionId, index: number): boolean {
+    const tracked = this.#entries.get(region);
+    if (tracked === undefined) return false;
     const key = `${what} ${region}`;
     const before = this.#reached.get(key) ?? 0;
     this.#reached.set(key, Math.max(before, index));
-    return ours.some((entry) => before < entry && entry <= index);
+    return tracked.some((entry) => before < entry && entry <= index);
   }
 }

@@ -23,7 +23,7 @@ type SpecOf<Type> = (event: EventOfType<Type>) => MarkSpec | null;
 
 export type NodeEventType = Extract<LoomEvent['type'], `node/${string}`>;
 
-/** Every node lifecycle event must be listed, because a lane would be misleading without it. Other event types are optional. */
+/** Node lifecycle events must all be listed, because a lane would mislead without them. Other types are optional. */
 type MarkSpecs = { readonly [Type in NodeEventType]: SpecOf<Type> } & {
   readonly [Type in LoomEvent['type']]?: SpecOf<Type>;
 };
@@ -64,10 +64,10 @@ const MARKS: MarkSpecs = {
   'raft/committed': ({ index, by }) =>
     by === 'quorum' ? ['commit', t('{index} committed', { index })] : null,
   'raftstore/persisted': ({ index }) => ['disk', t('{index} on disk', { index })],
-  'raftstore/read-served': ({ path }) => [
-    'step',
-    path === 'local' ? t('lease read') : path === 'stale' ? t('stale read') : t('reads'),
-  ],
+  'raftstore/read-served': ({ path }) => {
+    if (path === 'local') return ['step', t('lease read')];
+    return ['step', path === 'stale' ? t('stale read') : t('reads')];
+  },
   'raftstore/region-split': () => ['step', t('splits')],
   'raftstore/merge-prepared': () => ['step', t('freezes')],
   'raftstore/region-merged': () => ['step', t('merges')],

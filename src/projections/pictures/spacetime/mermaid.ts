@@ -10,7 +10,7 @@ import { lanesOf, regionsOf, type Diagram, type DiagramItem } from './diagram.ts
 import { excerptOf } from './excerpt.ts';
 import { silencesOf } from './time-axis.ts';
 
-/** The maximum number of items to export. Mermaid rejects text over 50,000 characters, and a slide fills up well before that. */
+/** The maximum number of items to export. Mermaid rejects text over 50,000 characters, and a slide holds far less. */
 const MAX_ITEMS = 240;
 const LONGEST_TEXT = 60;
 const LONGEST_ESCAPED = 150;
@@ -46,7 +46,7 @@ function lineOf(
   return item.end.lost ? arrow('x', t('{label} (lost)', { label: text })) : arrow('>>', text);
 }
 
-/** Returns the Mermaid source for a time range of the diagram. Messages are listed in the order in which they were sent. */
+/** Returns the Mermaid source for a time range of the diagram. Messages are listed in sending order. */
 export function mermaidOf(diagram: Diagram, range: Interval): string {
   const { span, items, omitted } = excerptOf(diagram, range, MAX_ITEMS);
   const used = lanesOf(items);

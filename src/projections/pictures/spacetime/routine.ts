@@ -17,7 +17,7 @@ import {
  */
 const CALL_WINDOW: Micros = 500_000;
 
-/** Recognizes routine messages. It must see messages in journal order, because a response is routine if its request was. */
+/** Recognizes routine messages. It needs them in journal order, because a response is routine if its request was. */
 export class RoutineFilter {
   readonly #reports = new Set<string>();
   readonly #calledAt = new Map<RegionId, Micros>();

@@ -72,6 +72,7 @@ export function axisOf(
   return segments;
 }
 
+/** Maps a value linearly from the range [a, b] to the range [c, d], clamping it to that range. */
 const rescale = (value: number, [a, b]: readonly number[], [c, d]: readonly number[]): number =>
   a === b ? c! : c! + Math.min(1, Math.max(0, (value - a!) / (b! - a!))) * (d! - c!);
 

@@ -31,11 +31,8 @@ export function incidentRows(
     const unitLocks = locks.filter(({ startTs }) =>
       attempts.some((each) => each.startTs === startTs),
     );
-    return {
-      client,
-      from: n,
-      to: Math.max(endN, ...unitLocks.map((lock) => lock.endN ?? Infinity)),
-    };
+    const to = Math.max(endN, ...unitLocks.map((lock) => lock.endN ?? Infinity));
+    return { client, from: n, to };
   });
   const steps = units.flatMap(({ attempts }) => attempts.flatMap((attempt) => attempt.steps));
   return incidents.flatMap(({ n, at, node, event }, index): StepsRow | [] => {
@@ -57,18 +54,14 @@ export function incidentRows(
         incidents.findLast((each) => each.event.type === 'fault')?.n === n &&
         perspectiveAt(at, command).actor === 'you' &&
         !isAutomatic(command);
-      return row({
-        label,
-        tone: isRepair ? 'plain' : 'fault',
-        ...(isNewest && { undo: { at, command } }),
-      });
+      const tone = isRepair ? 'plain' : 'fault';
+      return row({ label, tone, ...(isNewest && { undo: { at, command } }) });
     }
     if (event.type === 'client-died') {
       const before = incidents[index - 1];
       const isReported = before?.event.type === 'fault' && before.node === node && before.at === at;
-      return isReported
-        ? []
-        : row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
+      if (isReported) return [];
+      return row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
     }
     const regionKeys = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
     // Treat a leader change as routine unless it interrupts a step on these keys, because PD moves leaders all the time.
@@ -82,11 +75,10 @@ export function incidentRows(
       );
     if (regionKeys.length === 0 || (isRoutine && incidents[index - 1]?.event.type !== 'fault'))
       return [];
-    return event.type === 'split'
-      ? row({ label: t('The Region of {keys} split', { keys: listed(regionKeys) }) })
-      : row({
-          label: t('{store} now leads {keys}', { store: nodeName(node), keys: listed(regionKeys) }),
-          tone: 'election',
-        });
+    const names = listed(regionKeys);
+    if (event.type === 'split')
+      return row({ label: t('The Region of {keys} split', { keys: names }) });
+    const label = t('{store} now leads {keys}', { store: nodeName(node), keys: names });
+    return row({ label, tone: 'election' });
   });
 }

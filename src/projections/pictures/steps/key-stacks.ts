@@ -72,12 +72,8 @@ export function stackKeys(
     // Of consecutive versions that no table row wrote, keep only the last one and any that were read.
     const kept = all.filter(({ place, isNew, commitTs }, i) => {
       const next = all[i + 1];
-      return (
-        isNew ||
-        next?.place !== place ||
-        next.isNew ||
-        read.some((link) => link.commitTs === commitTs)
-      );
+      const isRead = read.some((link) => link.commitTs === commitTs);
+      return isNew || next?.place !== place || next.isNew || isRead;
     });
     const rowOf = ({ place, isNew }: (typeof kept)[number], i: number): StepsRow | undefined => {
       const gap = gaps[place];
@@ -89,11 +85,8 @@ export function stackKeys(
         n: (steps[place]?.n ?? Number.MAX_SAFE_INTEGER) - 0.5,
       }));
     };
-    return {
-      key,
-      locks,
-      versions: kept.map((version, i) => ({ ...version, row: rowOf(version, i) })),
-    };
+    const withRows = kept.map((version, i) => ({ ...version, row: rowOf(version, i) }));
+    return { key, locks, versions: withRows };
   });
   const rows = gaps.flatMap((gap, place) => [...gap, ...steps.slice(place, place + 1)]);
   const stacks = placed.map(({ key, versions, locks }) => ({
@@ -142,9 +135,8 @@ export function lockExpiry(world: World, key: Bytes): Micros | null {
   if (txn?.pessimistic && txn.endedAt === null) return null;
   const primary = versionsOfKey(world, lock.primary);
   if (primary?.lock?.startTs === lock.startTs) return expiryOf(world, primary.lock);
-  return primary?.writes.some(({ startTs }) => startTs === lock.startTs)
-    ? null
-    : expiryOf(world, lock);
+  const isDecided = primary?.writes.some(({ startTs }) => startTs === lock.startTs);
+  return isDecided ? null : expiryOf(world, lock);
 }
 
 const TENTH: Micros = 100_000;

@@ -47,11 +47,11 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
   const { lockTs } = part;
   const keys = shortList(group.map(({ key }) => shown(key)));
   const holder = txnName(world, lockTs);
-  const isOwn = lockTs === attempt.startTs;
+  const isOwnLock = lockTs === attempt.startTs;
   const links = (type: KeyLink['type']): KeyLink[] =>
     group.map(({ key }) => ({ key, type, lockTs }));
   const commitNote =
-    isOwn && txnOf(world, lockTs)?.committedAt === part.at
+    isOwnLock && txnOf(world, lockTs)?.committedAt === part.at
       ? t('{name} is committed', { name: holder })
       : undefined;
   const isPessimistic = attempt.mode.pessimistic === true;
@@ -67,7 +67,7 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
       };
     case 'committed':
       return {
-        label: isOwn
+        label: isOwnLock
           ? t('Commit {keys} at {ts}', { keys, ts: tsWord(world, part.commitTs) })
           : t('Commit {keys} for {holder}', { keys, holder }),
         note: commitNote,
@@ -76,7 +76,7 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
       };
     case 'unlocked':
       return {
-        label: isOwn
+        label: isOwnLock
           ? t('Unlock {keys}', { keys })
           : t('Roll back {keys} for {holder}', { keys, holder }),
         links: links('unlock'),
@@ -101,17 +101,16 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
         links: links(waits ? 'wait' : 'met'),
       };
     }
-    case 'asked':
-      return {
-        // If the status check rolled back an expired primary, the rollback has its own row. Show only the response here.
-        label: step.parts.some(
-          ({ type, key, n }) => type === 'unlocked' && key === part.key && n < part.n,
-        )
-          ? t('Answer from {key}', { key: keys })
-          : t('Ask {key}', { key: keys }),
-        note: answerWords(context, part),
-        links: links('ask'),
-      };
+    case 'asked': {
+      // If the status check rolled back an expired primary, the rollback has its own row. Show only the response here.
+      const hasRolledBack = step.parts.some(
+        ({ type, key, n }) => type === 'unlocked' && key === part.key && n < part.n,
+      );
+      const label = hasRolledBack
+        ? t('Answer from {key}', { key: keys })
+        : t('Ask {key}', { key: keys });
+      return { label, note: answerWords(context, part), links: links('ask') };
+    }
     case 'deadlock':
       return {
         label: stageNames('lock', true, keys)[0],
@@ -154,10 +153,10 @@ export function plannedRows({ world, attempt, step }: StepContext): StepsRow[] {
   // Split the prewrite of a paused commit in two, because such a commit locks the primary's Region in a separate step.
   const stages = txnStages(world, txn).flatMap(({ kind, keys }) => {
     if (kind !== 'prewrite' || !txn.heldAt) return { kind, keys };
-    const home = regionOfKey(world, txn.primary ?? keys[0] ?? '');
-    return [true, false].map((isHome) => ({
+    const primaryRegion = regionOfKey(world, txn.primary ?? keys[0] ?? '');
+    return [true, false].map((isInPrimary) => ({
       kind,
-      keys: keys.filter((key) => (regionOfKey(world, key) === home) === isHome),
+      keys: keys.filter((key) => (regionOfKey(world, key) === primaryRegion) === isInPrimary),
     }));
   });
   return stages.flatMap(({ kind, keys }) => {
@@ -179,13 +178,7 @@ export function plannedRows({ world, attempt, step }: StepContext): StepsRow[] {
     if (remaining.length === 0) return [];
     const [label] = stageNames(kind, txn.pessimistic, shortList(remaining.map(shown)));
     const note = death === undefined ? t('not sent yet') : t('never sent');
-    return newRow({
-      id: `${step.n}/${kind}/${remaining[0]}`,
-      type: 'planned',
-      n: n + 0.5,
-      label,
-      note,
-      isPart: true,
-    });
+    const id = `${step.n}/${kind}/${remaining[0]}`;
+    return newRow({ id, type: 'planned', n: n + 0.5, label, note, isPart: true });
   });
 }

@@ -34,16 +34,15 @@ function sourceOf(
   if (readTs === null) return { note: t('its own write') };
   const endN = step.endN ?? Infinity;
   const versions = histories.get(key)?.versions.filter(({ n }) => n < endN) ?? [];
+  const parts = attempt.steps.flatMap((each) => each.parts);
   const isDecided = (lockTs: number): boolean =>
-    attempt.steps.some(({ parts }) =>
-      parts.some(
-        (part) =>
-          part.type === 'asked' &&
-          part.n < endN &&
-          part.lockTs === lockTs &&
-          part.commitTs !== null &&
-          part.commitTs <= readTs,
-      ),
+    parts.some(
+      (part) =>
+        part.type === 'asked' &&
+        part.n < endN &&
+        part.lockTs === lockTs &&
+        part.commitTs !== null &&
+        part.commitTs <= readTs,
     );
   const lock = histories
     .get(key)
@@ -83,18 +82,13 @@ export function readAnswer(context: StepContext, values: readonly ReadPair[]): P
   const found = values.flatMap(([key, value]) =>
     value === null ? [] : `${shown(key)} ${shown(value)}`,
   );
-  return {
-    links: sources.flatMap(({ link }) => link ?? []),
-    why,
-    ...(why && { tone: 'replication' }),
-    ...(range === undefined
-      ? {
-          value: shortList(context.step.keys.map((key) => valueWord(byKey.get(key) ?? null))),
-          ...(values.length === 1 && sources[0]?.note && { note: sources[0].note }),
-        }
-      : {
-          note: found.length === 0 ? t('no keys') : shortList(found),
-          bracket: keys.filter((key) => isInRange(key, range)),
-        }),
-  };
+  const links = sources.flatMap(({ link }) => link ?? []);
+  const row: Partial<StepsRow> = { links, why, ...(why && { tone: 'replication' }) };
+  if (range !== undefined) {
+    const note = found.length === 0 ? t('no keys') : shortList(found);
+    return { ...row, note, bracket: keys.filter((key) => isInRange(key, range)) };
+  }
+  const value = shortList(context.step.keys.map((key) => valueWord(byKey.get(key) ?? null)));
+  const note = values.length === 1 && sources[0]?.note;
+  return { ...row, value, ...(note && { note }) };
 }

@@ -15,7 +15,7 @@ export interface StepRows {
   /** The step as one collapsed row, or null if one row cannot show it. */
   readonly folded: StepsRow | null;
   readonly unfolded: readonly StepsRow[];
-  /** Whether the collapsed row says it all, so that detail rows are needed only if another client's row intervenes. */
+  /** Whether the collapsed row is enough, so that detail rows are needed only if another client's row intervenes. */
   readonly isSimple: boolean;
 }
 
@@ -67,8 +67,11 @@ export function stepRows(context: StepContext): StepRows {
 }
 
 function labelOf({ attempt, step }: StepContext): string {
-  const onlyLists = step.does === 'lock' && !attempt.mode.pessimistic && step.ops.length === 1;
-  return onlyLists ? t('Lock {keys}', { keys: shortList(step.keys.map(shown)) }) : stepLabel(step);
+  const isOptimisticLock =
+    step.does === 'lock' && !attempt.mode.pessimistic && step.ops.length === 1;
+  return isOptimisticLock
+    ? t('Lock {keys}', { keys: shortList(step.keys.map(shown)) })
+    : stepLabel(step);
 }
 
 function unfold(
@@ -88,18 +91,11 @@ function unfold(
   const isAgain = step.does === 'read' && !parts.some(({ type }) => type === 'locked');
   const last = rest.at(-1);
   // Merge the result into the row that acquires the lock, because the same response also carries the key's value.
-  if (last?.type === 'locked' && !hasFailed)
-    return [
-      head,
-      ...rest.slice(0, -1),
-      {
-        ...result,
-        n: last.n,
-        isPart: true,
-        changes: last.changes,
-        links: [...last.links, ...result.links],
-      },
-    ];
+  if (last?.type === 'locked' && !hasFailed) {
+    const links = [...last.links, ...result.links];
+    const merged = { ...result, n: last.n, isPart: true, changes: last.changes, links };
+    return [head, ...rest.slice(0, -1), merged];
+  }
   const again: Partial<StepsRow> = { label: t('Read {keys} again', { keys }), tone: 'replication' };
   return [head, ...rest, { ...result, isPart: true, ...(isAgain && !hasFailed && again) }];
 }
@@ -138,7 +134,7 @@ const CAUSES: Partial<Record<ConflictCause, string>> = {
   'rolled-back': 'undone',
 };
 
-/** Describes why a step failed. The text is short, because the headline and the “Why?” explanation give the full reason. */
+/** Describes briefly why a step failed. The headline and the “Why?” explanation give the full reason. */
 function failureOf({ world, attempt, step }: StepContext): Partial<StepsRow> {
   if (step.failure?.status === 'undetermined') return { note: t('outcome unknown') };
   const conflict = step === attempt.steps.at(-1) ? conflictOf(world, attempt) : null;

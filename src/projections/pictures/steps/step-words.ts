@@ -13,10 +13,8 @@ const EXPRESSION_MAX = 40;
 
 export function shortList(words: readonly string[]): string {
   const more = words.length - NAMED_MAX;
-  return series([
-    ...words.slice(0, NAMED_MAX),
-    ...(more > 0 ? [t('and {more} more', { more })] : []),
-  ]);
+  const rest = more > 0 ? [t('and {more} more', { more })] : [];
+  return series([...words.slice(0, NAMED_MAX), ...rest]);
 }
 
 type Labeled = Pick<TxnStep, 'does' | 'keys' | 'value' | 'expression'> & {
@@ -66,9 +64,8 @@ export function stepLabel(step: Labeled): string {
         : t('Scan {range}', { range: `${from && shown(from)}…${to && shown(to)}` });
     }
     case 'commit':
-      return t('Commit');
     case 'rollback':
-      return t('Roll back');
+      return STEP_VERBS[step.does]();
   }
 }
 

@@ -25,7 +25,7 @@ export interface StepsTableOptions {
   readonly keys?: readonly Bytes[];
   /** How many older transactions to show in addition to the newest. */
   readonly older?: number;
-  /** Whether each step is expanded, keyed by `TxnStep.n`. By default, only the newest read that ran into a lock is expanded. */
+  /** Whether each step is expanded, by `TxnStep.n`. By default, only the newest step can be (`isWorthUnfolding`). */
   readonly folds?: Readonly<Record<number, boolean>>;
   /** Shows only the newest group of overlapping transactions, without mentioning that earlier ones are hidden. */
   readonly isNewestOnly?: boolean;
@@ -85,7 +85,7 @@ export function stepsTable(world: World, now: Micros, options: StepsTableOptions
 /** Whether an attempt is a scan from the request form, which borrows an internal transaction's timestamp. */
 const isUserScan = ({ steps }: WorkUnit['attempts'][number]): boolean => steps[0]?.does === 'scan';
 
-/** Ranks the keys to show: first the newest step's, then those that several transactions use, then the most recently used. */
+/** Ranks the keys to show: the newest step's, then those that several transactions use, then the most recent. */
 function rankedKeys(world: World, units: readonly WorkUnit[], wanted: readonly Bytes[]): Bytes[] {
   const uses = units
     .flatMap((unit) =>
@@ -146,7 +146,7 @@ function rowsOf(
   return inOrder([...others, ...chosen]);
 }
 
-/** Whether to expand a step by default. It is expanded if it ran into a lock or is a commit that the user ran step by step. */
+/** Whether to expand a step by default: it ran into a lock, or it is a commit that the user ran step by step. */
 function isWorthUnfolding(world: World, { op, parts }: TxnStep): boolean {
   const request = operation(world, op)?.request;
   return (

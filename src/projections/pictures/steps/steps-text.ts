@@ -14,11 +14,11 @@ export function rowText({ type, txn, client, label, value, note, why }: StepsRow
 }
 
 export function stackText({ key, versions, locks }: KeyStack): string {
-  const held = locks.flatMap(({ to, holder, life }) =>
+  const activeLocks = locks.flatMap(({ to, holder, life }) =>
     to === null ? [t('locked by {holder}', { holder }), life ?? []].flat() : [],
   );
   const values = versions.map(({ value, stamp }) => `${valueWord(value)} ${stamp}`.trim());
-  return `${shown(key)}: ${series([...values, ...held])}`;
+  return `${shown(key)}: ${series([...values, ...activeLocks])}`;
 }
 
 export const rowLines = ({ rows }: StepsTable): string[] =>

@@ -60,7 +60,7 @@ export function figureOf(name: ViewName | DemoView | null): FigureName | null {
 
 export const FIGURE_NAMES: readonly FigureName[] = VIEW_NAMES.filter(isFigure);
 
-/** Checks whether lessons and the Present screen draw this view instead of the cluster diagram, as they do with figures. */
+/** Whether lessons and the Present screen draw this view instead of the cluster diagram, as they do with figures. */
 export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
   viewRowOf(resolveView(name).view).namedIn === 'lessons';
 

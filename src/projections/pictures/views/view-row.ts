@@ -48,7 +48,7 @@ export interface ViewAlias extends NameOptions {
 export interface ViewRow extends NameOptions {
   /** Views in the same family share a surrounding frame. The `cluster` views are zoom levels of one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
-  /** The value of the `?bench=` URL parameter that opens this view. If several views share a value, the first one opens. */
+  /** The value of the `?bench=` URL parameter that opens this view. If several views share it, the first opens. */
   readonly address?: string;
   /** Where Help opens the manual. */
   readonly manual: string;

@@ -14,7 +14,7 @@ const KEYS_VIEW = {
 
 const WITH_TOPIC = { namedIn: 'lessons', isLarge: true, isWhole: true } as const;
 
-/** Builds a figure's registry entry. The rest of its definition stays in `figures/`, to keep it out of the initial bundle. */
+/** Builds a figure's registry entry. The rest of its definition is in `figures/`, outside the initial bundle. */
 const figure = <Name extends string>(name: Name, entry: () => ViewMenuEntry) =>
   ({
     family: 'figure',
@@ -155,10 +155,7 @@ export const VIEWS = {
           rate: () => t('the replicas that serve requests'),
         },
       },
-      transactions: {
-        namedIn: 'demos',
-        about: () => t('the same as `cluster`'),
-      },
+      transactions: { namedIn: 'demos', about: () => t('the same as `cluster`') },
       bank: {
         namedIn: 'lessons',
         about: () => t('the cluster’s accounts'),

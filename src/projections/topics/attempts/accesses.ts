@@ -31,7 +31,7 @@ export function seenBy(
     .map((key) => [key, found.get(key) ?? null]);
 }
 
-/** Returns the timestamp at which a step read a key: null for the transaction's own write, infinite for a standalone read. */
+/** The timestamp at which a step read a key. Null for the transaction's own write, infinite for a standalone read. */
 export function readTsOf(attempt: TxnAttempt, step: TxnStep, key: Bytes): number | null {
   const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
   if (earlier.some(({ isBuffered }) => isBuffered)) return null;

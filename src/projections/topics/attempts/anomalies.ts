@@ -45,7 +45,6 @@ function anomaly(kind: Anomaly['kind'], edges: readonly (readonly KeyAccess[])[]
 export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
   // Only a transaction's last write to a key becomes a version.
   const writes = accesses
-    .filter(({ type, ts }) => type === 'write' && ts !== null)
     .filter(
       (write, _i, all) =>
         write === all.findLast(({ key, ts }) => key === write.key && ts === write.ts),
@@ -125,35 +124,36 @@ function shortestCycles(edges: readonly Edge[]): Edge[][] {
 /** Checks whether a scan missed a key that the other transaction inserted. */
 const isMissed = ([read]: Edge): boolean => read.step.does === 'scan' && read.value === null;
 
+/** Classifies a cycle. `out` leads from the first transaction to the second, and `back` returns to the first. */
 function kindOf(
   [out, back, third]: readonly Edge[],
   accesses: readonly KeyAccess[],
 ): Anomaly['kind'] {
   if (out === undefined || back === undefined || third || out[0].type !== 'read') return 'circle';
   const [read, change] = out;
-  const [theirs, own] = back;
+  const [otherAccess, ownAccess] = back;
   const onKey = accesses.filter(({ unit, key }) => unit === read.unit && key === read.key);
   const writesKey = onKey.some(({ type }) => type === 'write');
-  if (theirs.type === 'read') {
+  if (otherAccess.type === 'read') {
     const isShared = accesses.some(
-      ({ type, unit, key }) => type === 'write' && unit === theirs.unit && key === own.key,
+      ({ type, unit, key }) =>
+        type === 'write' && unit === otherAccess.unit && key === ownAccess.key,
     );
     if (writesKey || isShared) return 'circle';
     return isMissed(out) || isMissed(back) ? 'insert-skew' : 'write-skew';
   }
-  if (own.type === 'write') {
-    if (theirs !== change || own.step.n < read.step.n) return 'circle';
+  if (ownAccess.type === 'write') {
+    if (otherAccess !== change || ownAccess.step.n < read.step.n) return 'circle';
     const hasSeen = onKey.some(
       ({ type, step, ts }) =>
-        type === 'read' && step.n < own.step.n && Number(ts) >= Number(change.ts),
+        type === 'read' && step.n < ownAccess.step.n && Number(ts) >= Number(change.ts),
     );
     return hasSeen ? 'changed-before-write' : 'lost-update';
   }
-  if (own === read) return 'dirty-read';
-  if (own.key !== read.key) return 'read-skew';
-  if (own.value === read.value) return 'circle';
-  const areScans = read.step.does === 'scan' && own.step.does === 'scan';
-  return areScans && (read.value === null || own.value === null)
-    ? 'phantom'
-    : 'non-repeatable-read';
+  if (ownAccess === read) return 'dirty-read';
+  if (ownAccess.key !== read.key) return 'read-skew';
+  if (ownAccess.value === read.value) return 'circle';
+  const areScans = read.step.does === 'scan' && ownAccess.step.does === 'scan';
+  const isPhantom = areScans && (read.value === null || ownAccess.value === null);
+  return isPhantom ? 'phantom' : 'non-repeatable-read';
 }

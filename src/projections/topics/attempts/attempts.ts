@@ -34,7 +34,7 @@ interface Session {
   readonly client: NodeId;
   /** The client's open operations. They run in sequence, so the first is in progress. */
   queue: QueuedOp[];
-  /** Separate sessions for reads outside a transaction, keyed by operation, because those reads do not block the queue. */
+  /** Sessions for reads outside a transaction, by operation. They are separate because they do not block the queue. */
   readonly aside: Map<number, Session>;
   /** The `marked` event that describes the operation about to start. */
   marked: LoggedOf<'marked'> | null;
@@ -105,7 +105,7 @@ function applyEntry(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry
     case 'client/txn-cleaning': {
       const sender = attempts.findLast(({ startTs }) => startTs === event.startTs);
       if (sender !== undefined) sender.finishing = [...sender.finishing, ...event.keys];
-      return follow(session, entry, event);
+      return applyClientEvent(session, entry, event);
     }
     case 'client-died':
       for (const attempt of attempts)
@@ -122,13 +122,13 @@ function applyEntry(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry
       return;
     case 'program':
     case 'program-read':
-      return followProgram(session, entry, event);
+      return applyProgramEvent(session, entry, event);
     default:
-      return follow(session, entry, event);
+      return applyClientEvent(session, entry, event);
   }
 }
 
-const running = ({ last }: Session): TxnAttempt | null => (last?.end === null ? last : null);
+const openAttempt = ({ last }: Session): TxnAttempt | null => (last?.end === null ? last : null);
 
 function finish(attempt: TxnAttempt, { n, at }: LogPosition, end: TxnAttempt['end']): void {
   closeStage(attempt, at);
@@ -138,7 +138,7 @@ function finish(attempt: TxnAttempt, { n, at }: LogPosition, end: TxnAttempt['en
 /** Starts the first operation in the queue. */
 function startNext(session: Session, position: LogPosition): void {
   const isStandalone = ({ request }: QueuedOp): boolean =>
-    request.type === 'read' && (request.at !== null || running(session) === null);
+    request.type === 'read' && (request.at !== null || openAttempt(session) === null);
   for (let [first] = session.queue; first && isStandalone(first); [first] = session.queue) {
     const queue = session.queue.splice(0, 1);
     const readSession: Session = { ...session, queue, aside: new Map(), last: null };
@@ -155,7 +155,7 @@ function start(session: Session, position: LogPosition): void {
   if (queued === undefined) return;
   const { request, mark } = queued;
   const begins = request.type === 'begin' || request.type === 'move';
-  let attempt = running(session);
+  let attempt = openAttempt(session);
   // Skip requests that the client rejects: a statement without an open transaction, or a `begin` inside one.
   if (attempt === null ? !begins && request.type !== 'read' : begins) return;
   if (attempt === null) {
@@ -175,10 +175,10 @@ function start(session: Session, position: LogPosition): void {
   for (const next of session.queue.slice(1)) describeStep(attempt, next);
 }
 
-function follow(session: Session, position: LogPosition, event: ClientEvent): void {
+function applyClientEvent(session: Session, position: LogPosition, event: ClientEvent): void {
   const aside = 'op' in event ? session.aside.get(event.op) : undefined;
-  if (aside !== undefined) return follow(aside, position, event);
-  const attempt = running(session);
+  if (aside !== undefined) return applyClientEvent(aside, position, event);
+  const attempt = openAttempt(session);
   const [first] = session.queue;
   if (event.type === 'client/op-started') {
     const { marked, queue } = session;
@@ -239,7 +239,7 @@ function advance(attempt: TxnAttempt, position: LogPosition, event: ClientEvent)
   }
 }
 
-/** Infers the balance that a bank transfer read from the balance that it writes, because transfers do not report their reads. */
+/** Infers the balance that a bank transfer read from the one that it writes, because transfers report no reads. */
 function readForMove(
   attempt: TxnAttempt,
   { from, amount }: MoveRequest,
@@ -256,7 +256,7 @@ function readForMove(
  * Applies an external program's event. Its attempt counts as open only after its first lock, because a read-only
  * transaction never reports its end.
  */
-function followProgram(
+function applyProgramEvent(
   { client, attempts }: Session,
   position: LogPosition,
   logged: LoggedOf<'program' | 'program-read'>,

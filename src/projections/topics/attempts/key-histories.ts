@@ -32,18 +32,19 @@ export interface KeyHistory {
   readonly locks: HistoryLock[];
 }
 
+/** Applies a lock, commit or unlock to a key's history, and adds it to the step that caused it. */
 export function followKey(
   { versions, locks }: KeyHistory,
   attempts: readonly TxnAttempt[],
   { n, at, event }: TxnLogEntry<KeyEvent>,
 ): void {
   const { key, startTs } = event;
-  const held = locks.findLast((lock) => lock.startTs === startTs && lock.endN === null);
+  const activeLock = locks.findLast((lock) => lock.startTs === startTs && lock.endN === null);
   const owner = attempts.findLast((each) => each.startTs === startTs);
   const part = { n, at, key, lockTs: startTs };
   if (event.type === 'key/locked') {
     const { primary, value, isPrewrite: isPrewritten } = event;
-    if (held) Object.assign(held, { primary, value, isPrewritten });
+    if (activeLock) Object.assign(activeLock, { primary, value, isPrewritten });
     else {
       const isPessimistic = !isPrewritten;
       locks.push({ n, endN: null, startTs, primary, value, isPrewritten, isPessimistic });
@@ -55,8 +56,8 @@ export function followKey(
   } else if (event.type === 'key/committed') {
     const { commitTs, value } = event;
     if (value !== undefined) versions.push({ n, startTs, commitTs, value });
-    endLock(held, owner, attempts, { ...part, type: 'committed', commitTs });
-  } else if (held) endLock(held, owner, attempts, { ...part, type: 'unlocked' });
+    endLock(activeLock, owner, attempts, { ...part, type: 'committed', commitTs });
+  } else if (activeLock) endLock(activeLock, owner, attempts, { ...part, type: 'unlocked' });
 }
 
 function endLock(
@@ -77,12 +78,12 @@ function endLock(
   );
   const endsQuietly =
     part.type === 'committed' || ownerStep?.does === 'rollback' || owner?.end !== 'died';
-  const isOwn =
+  const isReleasedByOwner =
     owner?.origin === 'program' ||
     owner?.finishing.includes(part.key) ||
     (!lock?.isPrewritten && endsQuietly);
   const fallback = lock?.isPrewritten ? undefined : ownerStep;
-  const step = isOwn ? ownerStep : (resolverOf(attempts, part.lockTs) ?? fallback);
+  const step = isReleasedByOwner ? ownerStep : (resolverOf(attempts, part.lockTs) ?? fallback);
   step?.parts.push(part);
 }
 
@@ -91,19 +92,15 @@ function endLock(
  * garbage collection resolves the locks.
  */
 function resolverOf(attempts: readonly TxnAttempt[], holder: number): TxnStep | undefined {
-  const encounters = attempts.flatMap(({ steps }) =>
-    steps.flatMap((step) =>
-      step.parts.flatMap((part) =>
-        part.lockTs === holder &&
-        (part.type === 'asked'
-          ? part.status !== 'alive' && part.status !== 'pushed'
-          : part.type === 'met' && (step.endN === null || step.failure !== null))
-          ? { n: part.n, step }
-          : [],
-      ),
-    ),
-  );
-  return encounters.toSorted((a, b) => a.n - b.n).at(-1)?.step;
+  const isResolving = (step: TxnStep, part: StepPart): boolean =>
+    part.type === 'asked'
+      ? part.status !== 'alive' && part.status !== 'pushed'
+      : part.type === 'met' && (step.endN === null || step.failure !== null);
+  const encounters = attempts
+    .flatMap(({ steps }) => steps)
+    .flatMap((step) => step.parts.map((part) => ({ step, part })))
+    .filter(({ step, part }) => part.lockTs === holder && isResolving(step, part));
+  return encounters.toSorted((a, b) => a.part.n - b.part.n).at(-1)?.step;
 }
 
 /** Attributes a lock's removal to the right client. `endLock` can only guess, because several clients may have tried. */
@@ -121,8 +118,8 @@ export function creditRemover(
     (part.type === 'committed' || part.type === 'unlocked');
   for (const attempt of attempts) {
     // The lock's owner keeps the credit if it sent the request, as it does to release its pessimistic locks.
-    const isOwn = attempt.startTs === startTs && attempt.client === by;
-    if (isOwn && resolver === undefined) continue;
+    const isSentByOwner = attempt.startTs === startTs && attempt.client === by;
+    if (isSentByOwner && resolver === undefined) continue;
     for (const { parts } of attempt.steps)
       for (const part of parts.filter(isRemoval)) {
         parts.splice(parts.indexOf(part), 1);
@@ -162,18 +159,15 @@ export function fullHistory(world: World, key: Bytes, logged: KeyHistory | undef
     .filter(({ commitTs }) => commitTs < (versions[0]?.commitTs ?? Infinity))
     .toSorted((a, b) => a.commitTs - b.commitTs);
   const { lock } = rows;
-  const oldLock: HistoryLock[] =
-    lock === null || logged !== undefined
-      ? []
-      : [
-          {
-            n: -1,
-            endN: null,
-            startTs: Number(lock.startTs),
-            primary: lock.primary,
-            isPrewritten: lock.lockType !== 'Pessimistic',
-            value: lock.shortValue ?? undefined,
-          },
-        ];
-  return { versions: [...older, ...versions], locks: [...oldLock, ...locks] };
+  const allVersions = [...older, ...versions];
+  if (lock === null || logged !== undefined) return { versions: allVersions, locks: [...locks] };
+  const storedLock: HistoryLock = {
+    n: -1,
+    endN: null,
+    startTs: Number(lock.startTs),
+    primary: lock.primary,
+    isPrewritten: lock.lockType !== 'Pessimistic',
+    value: lock.shortValue ?? undefined,
+  };
+  return { versions: allVersions, locks: [storedLock] };
 }

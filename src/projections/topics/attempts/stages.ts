@@ -14,7 +14,8 @@ export function closeStage(attempt: TxnAttempt, at: Micros): void {
   if (stage !== undefined) stage.to = at;
 }
 
-function open(
+/** Closes the open stage and begins the next one. */
+function begin(
   attempt: TxnAttempt,
   at: Micros,
   next: Pick<AttemptStage, 'does'> & Partial<AttemptStage>,
@@ -33,27 +34,28 @@ function open(
 /** Opens a stage when a request starts running. */
 export function startStage(attempt: TxnAttempt, at: Micros, request: ClientRequest): void {
   const { pessimistic } = attempt.mode;
-  if (request.type === 'begin') open(attempt, at, { does: 'begin' });
+  if (request.type === 'begin') begin(attempt, at, { does: 'begin' });
   else if (request.type === 'move')
-    open(attempt, at, { does: pessimistic ? 'lock' : 'read', keys: [request.from, request.to] });
-  else if (request.type === 'read') open(attempt, at, { does: 'read', keys: request.keys });
-  else if (request.type === 'txn-get') open(attempt, at, { does: 'read', keys: [request.key] });
-  else if (request.type === 'txn-scan') open(attempt, at, { does: 'read' });
+    begin(attempt, at, { does: pessimistic ? 'lock' : 'read', keys: [request.from, request.to] });
+  else if (request.type === 'read') begin(attempt, at, { does: 'read', keys: request.keys });
+  else if (request.type === 'txn-get') begin(attempt, at, { does: 'read', keys: [request.key] });
+  else if (request.type === 'txn-scan') begin(attempt, at, { does: 'read' });
   else if (request.type === 'lock' && pessimistic)
-    open(attempt, at, { does: 'lock', keys: request.keys });
-  else if (request.type === 'rollback') open(attempt, at, { does: 'rollback' });
+    begin(attempt, at, { does: 'lock', keys: request.keys });
+  else if (request.type === 'rollback') begin(attempt, at, { does: 'rollback' });
 }
 
+/** Updates the attempt's stages for one of its client's events. */
 export function followStage(attempt: TxnAttempt, at: Micros, event: ClientEvent): void {
   const stage = openStage(attempt);
   if (event.type === 'client/txn-locking' && stage === undefined)
-    open(attempt, at, { does: 'lock', keys: event.keys });
+    begin(attempt, at, { does: 'lock', keys: event.keys });
   else if (event.type === 'client/txn-prewriting')
-    open(attempt, at, { does: event.path === '1pc' ? 'one-phase' : 'prewrite', keys: event.keys });
+    begin(attempt, at, { does: event.path === '1pc' ? 'one-phase' : 'prewrite', keys: event.keys });
   else if (event.type === 'client/txn-committing') {
     if (stage !== undefined) stage.trouble = stage.does === 'commit' ? 'late' : null;
     const { keys, commitTs } = event;
-    open(attempt, at, { does: 'commit', keys, commitTs, values: attempt.writes });
+    begin(attempt, at, { does: 'commit', keys, commitTs, values: attempt.writes });
   } else if (stage === undefined) return;
   else if (event.type === 'client/txn-ended') {
     if (event.status === 'committed') stage.trouble = null;
@@ -63,28 +65,29 @@ export function followStage(attempt: TxnAttempt, at: Micros, event: ClientEvent)
     stage.trouble = 'silence';
   else if (event.type === 'client/lock-met' && stage.does === 'read') {
     stage.does = 'meet';
-    open(attempt, at, { does: 'ask', keys: [event.primary], lockTs: event.lockTs });
+    begin(attempt, at, { does: 'ask', keys: [event.primary], lockTs: event.lockTs });
   } else if (event.type === 'client/lock-settled' && stage.does === 'ask') {
     stage.answer = event.status;
     const keys = attempt.stages.at(-2)?.keys ?? [];
-    if (event.status !== 'alive') open(attempt, at, { does: 'read', keys });
+    if (event.status !== 'alive') begin(attempt, at, { does: 'read', keys });
   }
 }
 
+/** Updates the attempt's stages when a wait for a pessimistic lock starts, ends, or is refused as a deadlock. */
 export function followWait(attempt: TxnAttempt, at: Micros, event: WaitEvent): void {
   const stage = openStage(attempt);
   if (stage === undefined) return;
   if (event.type === 'txn/lock-wait-started') {
     if (stage.does !== 'lock') return;
     stage.does = 'request';
-    open(attempt, at, { does: 'wait', keys: [event.key], lockTs: Number(event.lockTs) });
+    begin(attempt, at, { does: 'wait', keys: [event.key], lockTs: Number(event.lockTs) });
     return;
   }
   const request = attempt.stages.at(-2);
   if (stage.does === 'wait' && stage.from === at && request?.does === 'request') {
     attempt.stages.pop();
     Object.assign(request, { does: 'lock', to: null });
-  } else if (stage.does === 'wait') open(attempt, at, { does: 'lock', keys: request?.keys ?? [] });
+  } else if (stage.does === 'wait') begin(attempt, at, { does: 'lock', keys: request?.keys ?? [] });
   const asking = openStage(attempt);
   if (event.type === 'txn/deadlock-found' && asking !== undefined) asking.trouble = 'deadlock';
 }

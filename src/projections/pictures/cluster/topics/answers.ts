@@ -1,4 +1,4 @@
-// Adapts the cluster picture for lessons about what clients get back. Each shows its newest response in large type.
+// Adapts the cluster picture to lessons about responses. Each client's card shows its newest response in large type.
 
 import { t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
@@ -50,7 +50,7 @@ function withAnswer(world: World, card: ClientCard): ClientCard {
 }
 
 /** Whether there is only one store. The picture then calls it a computer, and avoids cluster terminology. */
-const isAlone = (world: World): boolean => storesOf(world).length === 1;
+const hasOneStore = (world: World): boolean => storesOf(world).length === 1;
 
 export const ANSWERS: PictureTopic = {
   name: 'answers',
@@ -65,17 +65,12 @@ export const ANSWERS: PictureTopic = {
     ),
     clients: usual.clients.map((card) => ({
       ...withAnswer(world, card),
-      ...(isAlone(world) && usual.clients.length === 1 && { name: t('Your app') }),
+      ...(hasOneStore(world) && usual.clients.length === 1 && { name: t('Your app') }),
     })),
   }),
-  rows: (world, _now, usual) =>
-    isAlone(world)
-      ? {
-          ...usual,
-          cards: usual.cards.map((card) => ({
-            ...card,
-            role: card.status === 'down' ? '' : t('computer'),
-          })),
-        }
-      : usual,
+  rows(world, _now, usual) {
+    if (!hasOneStore(world)) return usual;
+    const roleOf = (status: string): string => (status === 'down' ? '' : t('computer'));
+    return { ...usual, cards: usual.cards.map((card) => ({ ...card, role: roleOf(card.status) })) };
+  },
 };

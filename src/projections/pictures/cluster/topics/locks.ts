@@ -32,7 +32,7 @@ const keysOf = ({ buffer, keys }: TrackedTxn): Bytes[] =>
 const minCommitsOf = ({ keys }: TrackedTxn): PlainTs[] =>
   keys.toSorted((a, b) => (a.key < b.key ? -1 : 1)).flatMap(({ minCommitTs }) => minCommitTs ?? []);
 
-function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: Bytes): string[] {
+function primaryLinkWords({ primary, secondaries, useAsyncCommit }: LockRow, key: Bytes): string[] {
   if (primary !== key) return [t('points to {key}', { key: shown(primary) })];
   if (!useAsyncCommit || secondaries.length === 0) return [t('primary')];
   const keys = series(secondaries.map(shown));
@@ -43,6 +43,7 @@ function pointerWords({ primary, secondaries, useAsyncCommit }: LockRow, key: By
   ];
 }
 
+/** Describes the lock, commit record or rollback record that a transaction has left on one replica of a key. */
 function captionOf(
   world: World,
   now: Micros,
@@ -58,7 +59,7 @@ function captionOf(
       minCommit === null
         ? []
         : [`min_commit_ts ${minCommit}`, `commit_ts ≥ ${minCommit}`, `ts ≥ ${minCommit}`];
-    const pointer = pointerWords(row.lock, row.key);
+    const pointer = primaryLinkWords(row.lock, row.key);
     const expired =
       now >= (trackedKey?.expiresAt ?? Infinity)
         ? pointer.map((lock) => t('expired · {lock}', { lock }))
@@ -83,19 +84,18 @@ function captionOf(
   }
   const wasLocked = txn.keys.some(({ key, lockedAt }) => key === row?.key && lockedAt !== null);
   const purpose = wasLocked ? [] : [[t('a late prewrite will fail'), t('prewrites fail')]];
-  // Untranslated: this is TiKV’s identifier.
-  const isRollback = write.writeType === 'Rollback';
-  if (isRollback) {
+  if (write.writeType === 'Rollback') {
     const lines = [[t('Rollback record')], ...purpose];
     return { kind: 'rollback', wasMissing: !wasLocked, lines };
   }
-  // Untranslated: this is TiKV’s identifier.
+  // Untranslated: these are TiKV’s identifiers.
   const field = `commit_ts ${tsWord(world, write.commitTs)}`;
   // Untranslated: this is TiKV’s identifier.
   const both = `start_ts ${tsWord(world, txn.startTs)} → ${field}`;
   return { kind: 'commit', lines: [[t('Commit record')], [both, field]] };
 }
 
+/** Describes what another client found when it checked this key, or returns null if there is nothing to show. */
 function checkOf(txn: TrackedTxn, key: Bytes): string | null {
   const { checkedKeys, met, path, checked, keys } = txn;
   const checker = checkedKeys?.includes(key) === true ? met.at(-1)?.client : undefined;
@@ -200,12 +200,7 @@ export const LOCKS: PictureTopic = {
       return { ...tile, print, check: checkOf(txn, key) };
     };
     // Hide the log, to make room for the results of the reader's lock checks.
-    return {
-      rows,
-      cards: cards.map((card) => ({
-        ...withTiles(card, (tile) => captioned(card, tile)),
-        log: [],
-      })),
-    };
+    const withCaptions = (card: CardModel) => withTiles(card, (tile) => captioned(card, tile));
+    return { rows, cards: cards.map((card) => ({ ...withCaptions(card), log: [] })) };
   },
 };

@@ -13,8 +13,6 @@ import type { PictureTopic } from './topic.ts';
 
 const MAX_CACHED = 5;
 
-const limitOf = ({ settings }: World): number => settings['coprocessor.region-max-keys'];
-
 const cachedBy = ({ clients }: World, client: NodeId): Region[] =>
   Object.values(clients[client]?.cache ?? {})
     .map(({ region }) => region)
@@ -24,7 +22,7 @@ const isStale = ({ regions }: World, { id, epoch }: Region): boolean =>
   regions[id]?.region.epoch.version !== epoch.version;
 
 /** Makes a client's card show its Region cache (called its “map” in the UI) instead of its request. */
-function withMap(world: World, card: ClientCard): ClientCard {
+function withRegionCache(world: World, card: ClientCard): ClientCard {
   const cached = cachedBy(world, card.node);
   if (card.status !== 'up') return card;
   const steps = cached.slice(-MAX_CACHED).map((region): ClientStep => {
@@ -43,7 +41,7 @@ function withMap(world: World, card: ClientCard): ClientCard {
   return { ...card, doing, steps, waits: [], startTs: null };
 }
 
-/** Titles a replica's card with its Region instead of its role, because stores disagree about the Region during a split. */
+/** Titles a replica's card with its Region instead of its role, because stores disagree on Regions during a split. */
 function withRegionTitle(card: CardModel): CardModel {
   const { region, status, role, notes } = card;
   return {
@@ -62,7 +60,7 @@ export const SIZES_WITHOUT_MAPS: PictureTopic = {
     const { regions } = orderedMap(world);
     const sized = rows.map((row) => {
       const count = regions.find(({ id }) => id === row.region)?.entries.length ?? 0;
-      return { ...row, size: { count, limit: limitOf(world) } };
+      return { ...row, size: { count, limit: world.settings['coprocessor.region-max-keys'] } };
     });
     // Show a key only once some replica has applied it, so that the keys on screen match the Region's size.
     const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
@@ -76,6 +74,6 @@ export const SIZES: PictureTopic = {
   ...SIZES_WITHOUT_MAPS,
   overview: (world, usual) => ({
     ...usual,
-    clients: usual.clients.map((card) => withMap(world, card)),
+    clients: usual.clients.map((card) => withRegionCache(world, card)),
   }),
 };

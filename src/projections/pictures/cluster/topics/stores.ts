@@ -9,13 +9,12 @@ import { newestValue } from '../../../state/mvcc.ts';
 import type { Replica } from '../../../state/raft.ts';
 import { rawRowsIn, rowsIn } from '../../../state/stored.ts';
 import type { World } from '../../../state/world.ts';
-import type { CardModel, OpenRows } from '../cards.ts';
 import type { Remark } from '../parts.ts';
 import { isListComplete } from '../replica-keys.ts';
 import { versionsOf } from '../store-keys.ts';
 import type { PictureTopic } from './topic.ts';
 
-/** With more rows than this, they are too thin to show a key count. */
+/** The maximum number of rows that show a key count. With more rows, each one is too thin for the label. */
 const MAX_ROWS = 24;
 
 function keysOn(world: World, store: NodeId, range: Bounds): Remark {
@@ -28,22 +27,10 @@ function keysOn(world: World, store: NodeId, range: Bounds): Remark {
   return { kind: count === 0 ? 'empty' : 'keys', words, tone: 'plain' };
 }
 
-/** Returns a label with the replica's term and vote. Used when there is only one Region, where all key counts would be equal. */
+/** Labels a replica with its term and vote. With only one Region, this is shown because all key counts are equal. */
 function voteOf({ term, votedFor }: Replica): Remark {
   const vote = votedFor === null ? [] : [t('voted for {store}', { store: nodeName(votedFor) })];
   return { kind: 'vote', words: series([t('term {term}', { term }), ...vote]), tone: 'plain' };
-}
-
-function withAmounts(
-  world: World,
-  usual: OpenRows,
-  amountOf: (replica: Replica, card: CardModel) => Remark,
-) {
-  const cards = usual.cards.map((card) => {
-    const replica = world.replicas[card.store]?.[card.region];
-    return replica?.initialized ? { ...card, amount: amountOf(replica, card) } : card;
-  });
-  return { ...usual, cards };
 }
 
 export const STORES: PictureTopic = {
@@ -60,10 +47,13 @@ export const STORES: PictureTopic = {
     );
     return { ...usual, amounts: Object.fromEntries(amounts), remarks: Object.fromEntries(remarks) };
   },
-  rows: (world, _now, usual) =>
-    withAmounts(world, usual, (replica, card) =>
-      hasManyRegions(world) || card.status === 'down'
-        ? keysOn(world, card.store, card)
-        : voteOf(replica),
-    ),
+  rows(world, _now, usual) {
+    const cards = usual.cards.map((card) => {
+      const replica = world.replicas[card.store]?.[card.region];
+      if (!replica?.initialized) return card;
+      const showsKeys = hasManyRegions(world) || card.status === 'down';
+      return { ...card, amount: showsKeys ? keysOn(world, card.store, card) : voteOf(replica) };
+    });
+    return { ...usual, cards };
+  },
 };

@@ -13,10 +13,11 @@ export interface PictureTopic {
   readonly hasNoTiles?: true;
   /** Returns a title and a short description for the picture. If this is omitted, the picture keeps its usual title. */
   heading?(world: World): { readonly title: string; readonly about: string };
-  /** A sentence about the current outcome, which fixed text cannot give because the step's controls change it. */
+  /** Sums up the current outcome. The lesson's fixed text cannot do that, because the step's controls change it. */
   verdict?(world: World): FigureVerdict;
   /** Returns the encoded keys that the picture must always draw as tiles. */
   keys?(world: World): readonly Bytes[];
+  /** `overview` and `rows` receive the picture's default model as `usual`, and return an adjusted copy. */
   overview?(world: World, usual: Overview): Overview;
   rows?(world: World, now: Micros, usual: OpenRows): OpenRows;
 }

@@ -5,7 +5,7 @@ import { rich, t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { canDecide, isAlive, leaderOf } from '../../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../../topics/cluster/region-map.ts';
-import { verdict, type FigureVerdict } from '../../figures/kit/figure.ts';
+import { asFault, asSuccess, verdict, type FigureVerdict } from '../../figures/kit/figure.ts';
 import { duration, nodeNames } from '../../../state/format.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { availabilityOf } from '../../../topics/status/availability.ts';
@@ -39,8 +39,7 @@ function zonesVerdict(world: World): FigureVerdict {
   if (region === undefined) return verdict(rich('There is no Region yet.'));
   const { working, voters, hasMajority } = availabilityOf(world, region);
   const leader = leaderOf(world, region.id)?.store;
-  if (!hasMajority)
-    return verdict(rich('Without a majority, <strong>all writes stop</strong>.'), 'fault');
+  if (!hasMajority) return asFault(rich('Without a majority, <strong>all writes stop</strong>.'));
   if (leader === undefined || !working.includes(leader))
     return verdict(rich('Writes wait for <strong>a new leader</strong>.'), 'election');
   const groups = zonesOf(world);
@@ -53,11 +52,11 @@ function zonesVerdict(world: World): FigureVerdict {
       'One zone holds {count} of {all} replicas. <strong>Losing it stops all writes.</strong>',
       { count, all: voters.length },
     );
-    return verdict(parts, 'fault');
+    return asFault(parts);
   }
   const nearest = nearestMajority(world);
   const farthest = nearest.at(-1) ?? leader;
-  if (farthest === leader) return verdict(rich('The leader alone is a majority.'), 'commit');
+  if (farthest === leader) return asSuccess(rich('The leader alone is a majority.'));
   const there = duration(latencyOf(world, leader, farthest));
   const back = duration(latencyOf(world, farthest, leader));
   const parts = rich(
@@ -68,7 +67,7 @@ function zonesVerdict(world: World): FigureVerdict {
 }
 
 /** Shows each zone's delay from the leader on an arc. Labels between zones would suggest that the delays add up. */
-function seenFromLeader(world: World, usual: Overview): Overview {
+function withDelaysFromLeader(world: World, usual: Overview): Overview {
   const { groups, groupedBy, stripes, faults } = usual;
   const all = Object.keys(stripes);
   const minor = all.filter((store) => !stripes[store]?.some(Boolean));
@@ -102,7 +101,7 @@ export const ZONES: PictureTopic = {
   }),
   verdict: zonesVerdict,
   // Hide replica moves, because their arrows would look like the arcs that show distances.
-  overview: (world, usual) => ({ ...seenFromLeader(world, usual), moves: [] }),
+  overview: (world, usual) => ({ ...withDelaysFromLeader(world, usual), moves: [] }),
   rows: (world, now, { rows, cards }) => ({
     rows,
     cards: cards.map((card) =>

@@ -44,7 +44,7 @@ export const servesWordings = (rate: number): string[] => [
   perSecond(rate),
 ];
 
-/** Labels for the replication rate, longest first. The last is empty, as a bare number would look like requests served. */
+/** Labels for the replication rate, longest first. The last is empty because a bare number would read as requests. */
 export const copiesWordings = (rate: number): string[] => [
   t('copies {rate} a second', { rate }),
   t('copies {rate}/s', { rate }),
@@ -64,7 +64,7 @@ export function workRemarks(
   if (refused > 0)
     return ['ServerIsBusy', t('full')].map((words) => ({ kind: 'refused', words, tone: 'fault' }));
   const parts = [...(served > 0 ? [t('serving')] : []), ...(copied > 0 ? [t('copying')] : [])];
-  const work = parts.length > 0 ? [series(parts)] : afterIdleSecond(current);
+  const work = parts.length > 0 ? [series(parts)] : idleWordings(current);
   const numbers =
     keyWaits.count >= COUNTED
       ? [...keyWaitWordings(keyWaits), waitingWords(keyWaits.count)]
@@ -80,7 +80,7 @@ const LITTLE_WORK: Micros = SECOND / 10;
  * Returns labels for a store that was idle in the last full second. It may have started working since, so this checks
  * the current second's counts before it says “idle”.
  */
-function afterIdleSecond(current: StoreCounts | undefined): string[] {
+function idleWordings(current: StoreCounts | undefined): string[] {
   const { serving = 0, copying = 0 } = current ?? {};
   if (serving + copying === 0) return [t('idle')];
   if (serving + copying < LITTLE_WORK) return [t('nearly idle')];

@@ -59,7 +59,7 @@ export interface ElectionFacts {
 }
 
 const MAX_ROUNDS = 8;
-/** The figure begins this long before a leader was lost, and ends this long after the last change. */
+/** The figure begins `LEAD_IN` before a leader was lost, and ends `TAIL` after the last change. */
 const LEAD_IN: Micros = 300_000;
 const TAIL: Micros = 3_000_000;
 
@@ -76,7 +76,7 @@ const isNotable = (round: VoteRound, isPlain: boolean): boolean =>
     (!isOpen(round) ||
       round.candidacies.some(({ votes }) => votes.some(({ state }) => state === 'refused'))));
 
-function openedOf(rounds: readonly VoteRound[], isPlain: boolean): VoteRound[] {
+function roundsWithBallotsOf(rounds: readonly VoteRound[], isPlain: boolean): VoteRound[] {
   const notable = rounds.filter((round) => isNotable(round, isPlain));
   // Skip a successful pre-vote unless it is the last round, because an earlier failed round is more informative.
   const informative = notable.filter(
@@ -94,10 +94,10 @@ function timersOf(
   spans: ReadonlyMap<NodeId, TimerSpan[]>,
 ): TimerWait[] {
   return (round?.candidacies ?? []).flatMap(({ store, at }) => {
-    const [before, own] = waitsOf(spans.get(store) ?? [])
+    const [before, current] = waitsOf(spans.get(store) ?? [])
       .filter(({ from }) => from <= at)
       .slice(-2);
-    return before?.end === 'ran-out' && before.to === own?.from ? [before] : [];
+    return before?.end === 'ran-out' && before.to === current?.from ? [before] : [];
   });
 }
 
@@ -114,7 +114,7 @@ function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
   return { node: client.node, requests };
 }
 
-/** Selects the rounds to show, the election before them, and the times at which its winner ran into problems. */
+/** Selects the rounds after an election, and finds when that election's winner stopped leading or was cut off. */
 function relevantRounds(
   all: readonly VoteRound[],
   spans: Map<NodeId, TimerSpan[]>,
@@ -122,9 +122,9 @@ function relevantRounds(
 ) {
   const aftermath = (won: VoteRound | undefined) => {
     const [store = ''] = won === undefined ? [] : winnersOf(won);
-    const own = spans.get(store) ?? [];
-    const led = own.findLastIndex((span) => span.kind === 'leads' && span.term === won?.term);
-    const stopped = own.slice(led + 1).find(({ kind }) => kind !== 'asleep' && kind !== 'leads');
+    const lane = spans.get(store) ?? [];
+    const led = lane.findLastIndex((span) => span.kind === 'leads' && span.term === won?.term);
+    const stopped = lane.slice(led + 1).find(({ kind }) => kind !== 'asleep' && kind !== 'leads');
     const former = led < 0 || stopped === undefined ? null : { store, until: stopped.from };
     const cut = cuts.find(({ from }) => won !== undefined && from >= won.to);
     const problems = [former?.until, cut?.from].filter((at) => at !== undefined);
@@ -164,6 +164,7 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
   const newest = world.recovery.applied.findLast(
     (each) => each.region.id === region && each.content.type === 'put',
   )?.content;
+  const showsData = show.includes('only-stores') && newest?.type === 'put';
   return {
     now,
     from,
@@ -178,17 +179,14 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
     })),
     cuts: cuts.filter((cut) => cut.from <= to && (cut.to ?? now) >= from),
     rounds,
-    opened: show.includes('no-ballots') ? [] : openedOf(rounds, show.includes('plain')),
+    opened: show.includes('no-ballots') ? [] : roundsWithBallotsOf(rounds, show.includes('plain')),
     firsts: timersOf(rounds.at(-1), spans),
     leaders,
     former: episode.former,
     hasMajority: regionStatus(world, region).kind !== 'no-majority',
     hasPreVote: world.settings['raftstore.prevote'],
     client: show.includes('client') ? clientOf(world, { from, to }) : null,
-    data:
-      show.includes('only-stores') && newest?.type === 'put'
-        ? dataOf(world, replicas, newest.key)
-        : null,
+    data: showsData ? dataOf(world, replicas, newest.key) : null,
     show,
     highlight,
   };

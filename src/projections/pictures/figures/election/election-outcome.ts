@@ -14,7 +14,7 @@ export type ElectionOutcome =
       readonly votes: number;
       readonly voters: number;
     }
-  /** For `tie-broken`, `time` runs from the first tie to the winning round. For `replaced`, it is the time without a leader. */
+  /** `time` is how long there was no leader (`replaced`), or from the first tie to the winning round (`tie-broken`). */
   | { readonly kind: 'tie-broken' | 'replaced'; readonly store: NodeId; readonly time: Micros }
   /** Another store has reached a higher term, but the leader does not know that yet. */
   | {

@@ -23,7 +23,7 @@ const ORDER: readonly Vote['state'][] = [
   'silent',
 ];
 
-/** Checks whether a vote was granted. Only granted votes are drawn on a candidate's stack, and the rest are listed below it. */
+/** Whether a vote was granted. Granted votes are drawn on a candidate's stack, and the rest are listed below it. */
 export const isGranted = ({ state }: Vote): boolean =>
   state === 'counted' || state === 'on-its-way' || state === 'uncounted';
 

@@ -4,7 +4,7 @@ import { rich, t, type TextPart } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { roleLabel } from '../../../topics/raft/replica-words.ts';
 import { duration, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
-import { verdict, type FigureVerdict } from '../kit/figure.ts';
+import { asFault, asSuccess, verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
 import type { ElectionFacts, ElectionStore } from './election-facts.ts';
 import { ballotsOf, showsDeadlines, showsMajority } from './election-visibility.ts';
@@ -17,6 +17,8 @@ import {
   type Vote,
 } from './vote-rounds.ts';
 
+const asElection = (parts: TextPart[]): FigureVerdict => verdict(parts, 'election');
+
 export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   if (facts.data !== null) return dataVerdict(facts.data);
   const outcome = electionOutcomeOf(facts);
@@ -24,91 +26,78 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   const store = 'store' in outcome ? nodeName(outcome.store) : '';
   const time = 'time' in outcome ? duration(outcome.time) : '';
   const deciders = decidersOf(facts);
-  if (deciders.length > 0 && (outcome.kind === 'elected' || outcome.kind === 'tie-broken'))
-    return verdict(
+  if (deciders.length > 0 && (outcome.kind === 'elected' || outcome.kind === 'tie-broken')) {
+    const voters = nodeNames(deciders);
+    return asElection(
       rich('<strong>{store} leads.</strong> Its request reached {voters} first.', {
         store,
-        voters: nodeNames(deciders),
+        voters,
       }),
-      'election',
     );
+  }
   switch (outcome.kind) {
     case 'empty':
       return verdict(rich('No store holds a replica yet.'));
     case 'rivals':
-      return verdict(
-        rich('<strong>{stores} were elected in the same term.</strong>', { stores }),
-        'fault',
-      );
+      return asFault(rich('<strong>{stores} were elected in the same term.</strong>', { stores }));
     case 'no-majority':
-      return verdict(
-        rich('<strong>Too few stores</strong> can take part in an election.'),
-        'fault',
-      );
+      return asFault(rich('<strong>Too few stores</strong> can take part in an election.'));
     case 'waiting':
-      return verdict(rich('<strong>Nobody leads</strong>, so nobody can read or write.'), 'fault');
+      return asFault(rich('<strong>Nobody leads</strong>, so nobody can read or write.'));
     case 'asking':
-      return verdict(
+      return asElection(
         rich(
           'Nobody leads, and <strong>{stores} {count, plural, one {is} other {are}} asking</strong>.',
           { stores, count: outcome.stores.length },
         ),
-        'election',
       );
     case 'counting':
-      return verdict(
-        rich('{store} has <strong>{votes} of {voters} votes</strong> so far.', {
-          store,
-          votes: outcome.votes,
-          voters: outcome.voters,
-        }),
-        'election',
-      );
-    case 'deposed':
-      return verdict(
-        rich('<strong>{store} has stepped down</strong>, so nobody leads.', { store }),
-        'fault',
-      );
-    case 'tied':
-      return verdict(rich('<strong>The vote is split</strong>, so nobody leads.'), 'fault');
-    case 'refused':
-      return verdict(
-        rich('<strong>{store} did not get enough votes</strong>, so nobody leads.', { store }),
-        'fault',
-      );
-    case 'elected':
-      return verdict(
+    case 'elected': {
+      const { votes, voters } = outcome;
+      if (outcome.kind === 'counting')
+        return asElection(
+          rich('{store} has <strong>{votes} of {voters} votes</strong> so far.', {
+            store,
+            votes,
+            voters,
+          }),
+        );
+      return asElection(
         rich('<strong>{store} leads.</strong> It won with {votes} of {voters} votes.', {
           store,
-          votes: outcome.votes,
-          voters: outcome.voters,
+          votes,
+          voters,
         }),
-        'election',
+      );
+    }
+    case 'deposed':
+      return asFault(
+        rich('<strong>{store} has stepped down</strong>, so nobody leads.', { store }),
+      );
+    case 'tied':
+      return asFault(rich('<strong>The vote is split</strong>, so nobody leads.'));
+    case 'refused':
+      return asFault(
+        rich('<strong>{store} did not get enough votes</strong>, so nobody leads.', { store }),
       );
     case 'tie-broken':
-      return verdict(
-        rich('The tie cost <strong>{time}</strong> and no data.', { time }),
-        'election',
+      return asElection(rich('The tie cost <strong>{time}</strong> and no data.', { time }));
+    case 'replaced': {
+      const parts = rich(
+        '<strong>{store} leads</strong>, after <strong>{time}</strong> without a leader.',
+        { store, time },
       );
-    case 'replaced':
-      return verdict(
-        rich('<strong>{store} leads</strong>, after <strong>{time}</strong> without a leader.', {
-          store,
-          time,
-        }),
-        'election',
-        'fault',
-      );
+      return verdict(parts, 'election', 'fault');
+    }
     case 'outrun':
-      return verdict(
+      return asElection(
         rich(
           '{store} still leads in term {term}, but <strong>{other} is in term {higher}</strong>.',
           { store, term: outcome.term, other: nodeName(outcome.other), higher: outcome.higher },
         ),
-        'election',
       );
     case 'undisturbed':
-      return verdict(rich('<strong>{store} has led the whole time.</strong>', { store }), 'commit');
+      return asSuccess(rich('<strong>{store} has led the whole time.</strong>', { store }));
   }
 }
 

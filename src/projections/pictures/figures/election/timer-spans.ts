@@ -38,7 +38,7 @@ interface Moment {
   isElection?: boolean;
   /** Whether the student changed the timer's length. */
   isSteered?: boolean;
-  /** Why the current span ends. Each value starts a span of that kind, except `gone`, which starts none. */
+  /** Why the current span ends. A new span of this kind starts, unless the value is `gone`. */
   stops?: 'down' | 'paused' | 'asleep' | 'gone';
 }
 
@@ -55,7 +55,7 @@ const STOPS: Partial<Record<JournalRecord['event']['type'], Moment['stops']>> = 
 
 function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros) {
   const all = new Map<NodeId, Moment[]>();
-  const phases = new Map<NodeId, Micros>();
+  const firstTicks = new Map<NodeId, Micros>();
   const momentAt = (store: NodeId, at: Micros): Moment => {
     const moments = all.get(store) ?? [];
     const last = moments.at(-1);
@@ -69,7 +69,7 @@ function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros
     if ('region' in event && event.region !== region) continue;
     switch (event.type) {
       case 'raftstore/store-started':
-        phases.set(id.node, at + event.firstTickIn);
+        firstTicks.set(id.node, at + event.firstTickIn);
         break;
       case 'command/given':
         if (event.command.type !== 'set-timer' || event.command.region !== region) break;
@@ -77,7 +77,7 @@ function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros
         break;
       case 'raft/timeout-set': {
         const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
-        const phase = phases.get(id.node) ?? world.nodes[id.node]?.tickAt ?? at;
+        const phase = firstTicks.get(id.node) ?? world.nodes[id.node]?.tickAt ?? at;
         const deadline =
           phase + (Math.floor((at - phase) / tick) + Math.max(1, ticks - elapsed)) * tick;
         momentAt(id.node, at).timer = { length: ticks * tick, deadline, isReset: elapsed === 0 };
@@ -113,7 +113,7 @@ interface Timing {
 }
 
 /** Ends the newest wait at `at`, and merges it into the store's `follows` span. */
-function follow(spans: TimerSpan[], wait: TimerWait, at: Micros): void {
+function mergeIntoFollowing(spans: TimerSpan[], wait: TimerWait, at: Micros): void {
   spans.pop();
   const before = spans.at(-1);
   if (before?.kind === 'follows' && before.to === wait.from) {
@@ -154,8 +154,8 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
       const hasRunOut = hasCampaigned && at >= wait.deadline - tick / 2;
       wait.end = hasRunOut ? 'ran-out' : next?.kind === 'wait' ? 'reset' : 'stopped';
       const isHeartbeat = wait.isHeard && next?.kind === 'wait' && next.isHeard;
-      if (isHeartbeat && at - wait.from <= gap) follow(spans, wait, at);
-      // A store that loses its election at once keeps the wait that it began as a candidate.
+      if (isHeartbeat && at - wait.from <= gap) mergeIntoFollowing(spans, wait, at);
+      // If a candidate loses its election immediately, extend the wait that it began as a candidate.
       else if (before !== 'follower' && next?.kind === 'wait' && !next.isHeard && !hasCampaigned)
         if (at - wait.from <= 2 * tick) next = { ...next, from: spans.pop()?.from ?? at };
     }
@@ -179,7 +179,8 @@ export function timerSpans(
       const spans = spansFrom(moments, { now, tick, gap });
       const last = spans.at(-1);
       const isFresh = last?.kind === 'wait' && last.isHeard && now - last.from <= gap;
-      if (isFresh && last.end === 'running' && hasLeaderContact(store)) follow(spans, last, now);
+      if (isFresh && last.end === 'running' && hasLeaderContact(store))
+        mergeIntoFollowing(spans, last, now);
       return [store, spans];
     }),
   );

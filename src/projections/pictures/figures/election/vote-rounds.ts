@@ -77,7 +77,7 @@ interface Tally {
   readonly world: World;
   readonly region: RegionId;
   readonly rounds: VoteRound[];
-  /** Each store's newest pre-vote and newest election. Both are kept, because responses can arrive after a round is decided. */
+  /** Each store's newest pre-vote and newest election. Both are kept because responses can arrive late. */
   readonly newest: Map<NodeId, { round: VoteRound; candidacy: Candidacy }[]>;
   readonly members: Map<NodeId, RegionMembers>;
   readonly stores: Map<PeerId, NodeId>;
@@ -86,6 +86,7 @@ interface Tally {
 const storeOf = ({ world, region, stores }: Tally, peer: PeerId): NodeId | null =>
   stores.get(peer) ?? storeOfPeer(world.regions[region]?.region, peer);
 
+/** Records the outcome of a store's newest candidacy, if it is still open. */
 function close({ newest }: Tally, store: NodeId, at: Micros, outcome: 'won' | 'lost'): void {
   const last = newest.get(store)?.at(-1);
   if (last?.candidacy.outcome !== 'open') return;
@@ -151,18 +152,18 @@ function refusalOf(tally: Tally, voter: NodeId, event: Answer): VoteRefusal | nu
 }
 
 function recordAnswer(tally: Tally, voter: NodeId, at: Micros, event: Answer): void {
-  const asked = tally.newest
+  const campaign = tally.newest
     .get(storeOf(tally, event.candidate) ?? '')
     ?.find(({ round }) => round.isPre === event.pre && round.term === event.term);
-  const vote = asked?.candidacy.votes.find((each) => each.voter === voter);
-  if (asked === undefined || vote === undefined || vote.state === 'counted') return;
+  const vote = campaign?.candidacy.votes.find((each) => each.voter === voter);
+  if (campaign === undefined || vote === undefined || vote.state === 'counted') return;
   vote.at = at;
   vote.refusal = refusalOf(tally, voter, event);
   vote.state = vote.refusal === null ? 'uncounted' : 'refused';
-  if (isOpen(asked.round)) asked.round.to = at;
+  if (isOpen(campaign.round)) campaign.round.to = at;
 }
 
-function receive(
+function recordReceivedVote(
   tally: Tally,
   store: NodeId,
   at: Micros,
@@ -184,7 +185,7 @@ function receive(
   votes.splice(countVotes(last.candidacy), 0, { ...vote, state: 'counted', refusal: null });
 }
 
-/** Marks the requests and votes that are still in flight. This includes a granted vote that the voter is still persisting. */
+/** Marks the requests and votes that are still in flight, including a granted vote that is still being persisted. */
 function markInFlight({ world, region, newest }: Tally, now: Micros): void {
   for (const { round, candidacy } of [...newest.values()].flat()) {
     const request = round.isPre ? 'pre-vote' : 'vote';
@@ -199,11 +200,8 @@ function markInFlight({ world, region, newest }: Tally, now: Micros): void {
       );
     for (const vote of candidacy.votes) {
       const { voter, state } = vote;
-      if (
-        state === 'silent' &&
-        world.nodes[voter]?.status === 'up' &&
-        isInFlight(request, candidacy.store, voter)
-      )
+      const isUp = world.nodes[voter]?.status === 'up';
+      if (state === 'silent' && isUp && isInFlight(request, candidacy.store, voter))
         vote.state = 'asked';
       if (state !== 'uncounted') continue;
       const isWriting =
@@ -278,7 +276,7 @@ export function voteRounds({ world, records, now }: FigureRun, region: RegionId)
         recordAnswer(tally, store, at, event);
         break;
       case 'raft/vote-received':
-        receive(tally, store, at, event);
+        recordReceivedVote(tally, store, at, event);
         break;
       default:
     }

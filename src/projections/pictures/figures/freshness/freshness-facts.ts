@@ -27,7 +27,7 @@ export type StaleRead = ReturnType<typeof staleReadOf>;
 export type ReadKind = 'leader' | 'follower' | 'stale';
 
 /** The figure freezes at a read's start for at most this long, to show the state that the read encountered. */
-const HELD_FOR: Micros = 2_000_000;
+const MAX_FREEZE: Micros = 2_000_000;
 /** The figure stays frozen at a read's start until this long after the read has ended. */
 const JUST_ENDED: Micros = 100_000;
 /** A stale read is shown until this long after it has ended. */
@@ -90,10 +90,11 @@ function safeTsSeenBy({ records }: FigureRun, read: StaleRead, replica: Replica)
 const isHeldBack = ({ lock }: KeyVersions): boolean =>
   lock?.lockType === 'Put' || lock?.lockType === 'Delete';
 
-function keyOf(world: World, key: Bytes, held: StaleRead | null) {
+function keyOf(world: World, key: Bytes, frozenRead: StaleRead | null) {
   const rows = versionsOfKey(world, key);
   // Still show a lock that the read rolled back, because it was there when the read began.
-  const encountered = held?.lock?.key === key && held.lock.isRolledBack ? held.lock : null;
+  const encountered =
+    frozenRead?.lock?.key === key && frozenRead.lock.isRolledBack ? frozenRead.lock : null;
   const startTs = (rows && isHeldBack(rows) ? rows.lock : encountered)?.startTs;
   const versions = rows?.writes
     .filter(isVersion)
@@ -109,8 +110,11 @@ function keyOf(world: World, key: Bytes, held: StaleRead | null) {
 const keysRead = ({ request }: Pick<Operation, 'request'>): string =>
   JSON.stringify(request.type === 'read' ? request.keys.toSorted() : []);
 
-/** The latency of the client's newest successful read of each kind, for the same keys. Others may have another leader. */
-function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 'request'>) {
+/**
+ * The latency of the newest successful read of each kind. Only reads with the same client and keys as `like` count,
+ * because other keys may have another leader.
+ */
+function latenciesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 'request'>) {
   const done = reads.filter(
     (each) =>
       each.client === like?.client &&
@@ -127,7 +131,7 @@ function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 
 }
 
 /** Returns the path of a follower read, if it is the newest read and the leader has not changed since. */
-function detourOf(world: World, times: ReturnType<typeof timesOf>) {
+function detourOf(world: World, times: ReturnType<typeof latenciesOf>) {
   const read = times.toSorted((a, b) => a.startedAt - b.startedAt).at(-1);
   if (read?.kind !== 'follower' || read.region === null) return null;
   const leaders = replicasOf(world, read.region).filter(({ role }) => role === 'leader');
@@ -147,7 +151,7 @@ export function freshnessFacts(run: FigureRun, options: FigureOptions) {
   const showsTimes = options.show.includes('times');
   const hasRead = sinceEnd < FORGOTTEN_AFTER && !showsTimes && !options.show.includes('no-read');
   const read = stale && hasRead ? staleReadOf(run, stale) : null;
-  const held = read && sinceEnd < JUST_ENDED && read.took < HELD_FOR ? read : null;
+  const frozenRead = read && sinceEnd < JUST_ENDED && read.took < MAX_FREEZE ? read : null;
   // If a read spans several Regions, show the one in which it fell back to the leader.
   const wanted = read?.request.type === 'read' ? read.request.keys : [];
   const readRegion = stale?.fallback?.region ?? stale?.region;
@@ -159,10 +163,10 @@ export function freshnessFacts(run: FigureRun, options: FigureOptions) {
   const [oldestLock] = rows
     .filter(isHeldBack)
     .toSorted((a, b) => tsOf(a.lock?.startTs ?? 0) - tsOf(b.lock?.startTs ?? 0));
-  const times = timesOf(reads, read ?? reads.at(-1));
+  const times = latenciesOf(reads, read ?? reads.at(-1));
   return {
     isOn: world.settings['resolved-ts.enable'],
-    now: held?.startedAt ?? now,
+    now: frozenRead?.startedAt ?? now,
     read,
     showsTimes,
     /** Whether the lesson step highlights the safe timestamps. If not, they are hidden while a question is pending. */
@@ -170,12 +174,12 @@ export function freshnessFacts(run: FigureRun, options: FigureOptions) {
     times,
     detour: showsTimes ? detourOf(world, times) : null,
     keys: [...new Set([oldestLock?.key ?? [], main ?? []].flat())].map((key) =>
-      keyOf(world, key, held),
+      keyOf(world, key, frozenRead),
     ),
     showsReplicas: !showsTimes && !options.show.includes('no-replicas'),
     replicas: replicasOf(world, region).map((replica) => {
       const { store, role } = replica;
-      const safeTs = held ? safeTsSeenBy(run, held, replica) : replica.safeTs;
+      const safeTs = frozenRead ? safeTsSeenBy(run, frozenRead, replica) : replica.safeTs;
       const isUp = isAlive(world, store);
       const safeUntil = isUp && safeTs > 0 ? momentOf(world, safeTs) : null;
       return { store, isUp, leads: role === 'leader', safeUntil };

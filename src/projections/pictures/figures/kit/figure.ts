@@ -30,6 +30,11 @@ export interface FigureVerdict {
 
 export const verdict = (parts: TextPart[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
+/** Verdicts whose bold part is green, amber or red. */
+export const asSuccess = (parts: TextPart[]): FigureVerdict => verdict(parts, 'commit');
+export const asWarning = (parts: TextPart[]): FigureVerdict => verdict(parts, 'lock');
+export const asFault = (parts: TextPart[]): FigureVerdict => verdict(parts, 'fault');
+
 /** The options that a lesson or the user sets to select what a figure shows. */
 export interface FigureOptions {
   readonly region: RegionId;

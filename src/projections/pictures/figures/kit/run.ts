@@ -24,16 +24,17 @@ const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
   'disk/durable',
 ]);
 
-/** Whether figures need this send event. Nothing else shows PD's lease renewals or a MsgTimeoutNow's time in flight. */
+/** Whether this is a PD lease renewal or a MsgTimeoutNow. Figures can learn their timing only from the send event. */
 function isAboutLease(message: NodeMessage): boolean {
   if (message.type === 'raft') return message.message.msgType === 'MsgTimeoutNow';
   return message.type === 'pd-raft' && (message.message.context ?? '') !== '';
 }
 
-/** Whether a background message was sent but will be lost. Unlike the loss event, the send event has the message. */
+/** Whether this record sends a background message that will be lost. The loss event itself lacks the message. */
 export const isRoutineLoss = ({ event }: JournalRecord): boolean =>
   event.type === 'network/sent' && event.arrivesAt === null && isBackground(event.message);
 
+/** Whether figures need this record. */
 export function isDrawnFrom(record: JournalRecord): boolean {
   const { event } = record;
   if (event.type !== 'network/sent') return !TRAFFIC.has(event.type);

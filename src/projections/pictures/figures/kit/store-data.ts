@@ -7,7 +7,7 @@ import { nodeName, nodeNames, series, shown } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import { replicaKey } from '../../cluster/replica-keys.ts';
-import type { FigureVerdict } from './figure.ts';
+import { asSuccess, asWarning, verdict, type FigureVerdict } from './figure.ts';
 
 export interface StoreValue {
   readonly store: NodeId;
@@ -46,19 +46,18 @@ export function dataVerdict(all: StoreData): FigureVerdict {
     const store = nodeName(only.store);
     const data = dataWords(all, only);
     const parts = rich('{store}’s data: <strong>{data}</strong>.', { store, data });
-    return { parts, hues: [only.value === null ? 'lock' : 'commit'] };
+    return verdict(parts, only.value === null ? 'lock' : 'commit');
   }
-  if (kinds.length <= 1)
-    return {
-      parts: rich('The stores’ data <strong>agrees</strong>: {data}.', { data: kinds[0] ?? '' }),
-      hues: ['commit'],
-    };
+  if (kinds.length <= 1) {
+    const data = kinds[0] ?? '';
+    return asSuccess(rich('The stores’ data <strong>agrees</strong>: {data}.', { data }));
+  }
   const groups = kinds.map((data) => {
     const stores = all.stores.filter((each) => dataWords(all, each) === data);
     return t('{data} on {stores}', { data, stores: nodeNames(stores.map(({ store }) => store)) });
   });
-  return {
-    parts: rich('The stores’ data <strong>differs</strong>: {groups}.', { groups: series(groups) }),
-    hues: ['lock'],
-  };
+  const parts = rich('The stores’ data <strong>differs</strong>: {groups}.', {
+    groups: series(groups),
+  });
+  return asWarning(parts);
 }

@@ -14,7 +14,7 @@ export interface ClientWrite {
   readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
 }
 
-/** One write for each column of the figure. */
+/** The maximum number of writes to look up, which is one for each column of the figure. */
 const MAX_WRITES = 5;
 
 const RESULTS = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;

@@ -11,7 +11,7 @@ export interface RegionLogs {
   readonly world: World;
   readonly region: RegionId;
   readonly logs: readonly ReplicaLog[];
-  /** The newest entries that any replica has applied. They count as committed, no matter what happened to that replica later. */
+  /** The newest entries that any replica has applied. They count as committed even if that replica later failed. */
   readonly applied: readonly FigureEntry[];
 }
 
@@ -36,7 +36,7 @@ export interface EntryOutcome {
     | 'gone';
 }
 
-/** How many recently applied entries to examine. This runs on every frame, and the figure shows only the ends of the logs. */
+/** How many recently applied entries to examine on each frame. The figure shows only the ends of the logs anyway. */
 const MAX_APPLIED = 64;
 
 export function regionLogsOf(
@@ -58,7 +58,10 @@ export const commitIn = ({ logs, applied }: RegionLogs): number =>
     ...logs.map(({ replica, isDestroyed }) => (isDestroyed ? 0 : replica.commit)),
   );
 
-/** The terms of the entries committed at `index`. A recovery or a disabled Raft rule can yield two; the newer wins. */
+/**
+ * The terms of the entries committed at `index`. After a recovery or with a Raft rule disabled, there can be two, and
+ * the newer one counts.
+ */
 function committedTerms({ logs, applied }: RegionLogs, index: number): number[] {
   const known = logs.map((log) => (log.replica.commit >= index ? rememberedAt(log, index) : null));
   return [...known, ...applied].flatMap((entry) => (entry?.index === index ? [entry.term] : []));
@@ -92,7 +95,7 @@ export function entryOutcomeOf(group: RegionLogs, entry: FigureEntry): EntryOutc
   return { entry, disks, hasMajority, kind: kindOf() };
 }
 
-/** The outcome of each distinct entry that the logs have at an index. The committed or most replicated one comes first. */
+/** The outcome of each distinct entry at an index. The committed or most replicated entry comes first. */
 export function outcomesAt(group: RegionLogs, index: number): EntryOutcome[] {
   const entries = group.logs.flatMap((log) => rememberedAt(log, index) ?? []);
   const weight = ({ kind, disks }: EntryOutcome): number =>

@@ -1,4 +1,5 @@
-// Chooses which entries get their own column in the Logs figure, and what each replica has there. The rest share.
+// Chooses the columns of the Logs figure, and what each replica has in them. The most informative entries get their own
+// column, and the entries between them share one.
 
 import { isAlive } from '../../../topics/cluster/selectors.ts';
 import { raftFlightsOf } from '../../../state/flights.ts';
@@ -6,7 +7,7 @@ import { outcomesAt, type EntryOutcome, type RegionLogs } from './entry-outcome.
 import { isSameEntry, rememberedAt, type FigureEntry, type ReplicaLog } from './replica-logs.ts';
 
 export type LogsCell =
-  /** A single entry. It is `gone` if it was only in memory when its store lost power, and `wiped` if its disk was destroyed. */
+  /** One entry. It is `gone` if it was only in memory during a power cut, and `wiped` if its disk was destroyed. */
   | {
       readonly kind: 'disk' | 'memory' | 'gone' | 'wiped' | 'lost' | 'coming' | 'held';
       readonly entry: FigureEntry;
@@ -57,7 +58,11 @@ function columnStarts(
   ].filter((index) => index >= start && index <= end);
 }
 
-function sentTo({ world, region }: RegionLogs, log: ReplicaLog, index: number): LogsCell | null {
+function inFlightCell(
+  { world, region }: RegionLogs,
+  log: ReplicaLog,
+  index: number,
+): LogsCell | null {
   for (const { to, from, message, doomed, heldAt } of raftFlightsOf(world, region)) {
     if (to !== log.store || doomed !== null || message.type !== 'raft') continue;
     // Skip a held message from a dead store, because it would only be a distraction.
@@ -80,13 +85,13 @@ function cellAt(
 ): LogsCell | null {
   if (index < log.first) return { kind: 'compacted' };
   const entry = rememberedAt(log, index);
-  if (entry === null) return log.isDestroyed ? null : sentTo(group, log, index);
+  if (entry === null) return log.isDestroyed ? null : inFlightCell(group, log, index);
   if (log.isDestroyed) return { kind: isSameEntry(entry, lost) ? 'lost' : 'wiped', entry };
   if (index > log.last) return { kind: 'gone', entry };
   return { kind: index > log.lastOnDisk ? 'memory' : 'disk', entry };
 }
 
-function cellOver(log: ReplicaLog, from: number, to: number): LogsCell | null {
+function sharedCell(log: ReplicaLog, from: number, to: number): LogsCell | null {
   if (to < log.first) return { kind: 'compacted' };
   const first = Math.max(from, log.first);
   const last = Math.min(to, log.last);
@@ -107,7 +112,7 @@ export function logColumnsOf(
   return starts.map((from, i) => {
     const to = (starts[i + 1] ?? options.end + 1) - 1;
     const cells = rows.map((log) =>
-      from === to ? cellAt(group, log, from, options.lost) : cellOver(log, from, to),
+      from === to ? cellAt(group, log, from, options.lost) : sharedCell(log, from, to),
     );
     return { from, to, cells, outcome: from === to ? (outcomesAt(group, from)[0] ?? null) : null };
   });

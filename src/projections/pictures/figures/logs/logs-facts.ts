@@ -1,4 +1,4 @@
-// Computes the Logs figure's data: a row per replica, a column per recent entry, and the entry that it is about.
+// Computes the Logs figure's data: a row per replica, a column per recent entry, and the entry to summarize.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -106,7 +106,8 @@ function rowOf(group: RegionLogs, log: ReplicaLog, leader: NodeId | null): LogsR
         flight.doomed === null,
     );
   const isBehind = !log.isDestroyed && last + 1 < leaderFirst;
-  const snapshot = isBehind ? (isSent ? 'coming' : 'needed') : null;
+  const transfer = isSent ? 'coming' : 'needed';
+  const snapshot = isBehind ? transfer : null;
   return { store, status: statusOf(group, log, leader), first, last, isFromSnapshot, snapshot };
 }
 
@@ -147,12 +148,14 @@ function termsIn(columns: readonly LogsColumn[]): number[] {
     cells.flatMap((cell) => {
       if (cell === null || cell.kind === 'compacted') return [];
       if (cell.kind === 'several')
-        return cell.term === null ? [] : { term: cell.term, counts: true };
-      const counts = outcome?.kind !== 'committed' || isSameEntry(cell.entry, outcome.entry);
-      return { term: cell.entry.term, counts };
+        return cell.term === null ? [] : { term: cell.term, isCurrent: true };
+      const isCurrent = outcome?.kind !== 'committed' || isSameEntry(cell.entry, outcome.entry);
+      return { term: cell.entry.term, isCurrent };
     }),
   );
-  const ranked = shown.toSorted((a, b) => Number(b.counts) - Number(a.counts) || b.term - a.term);
+  const ranked = shown.toSorted(
+    (a, b) => Number(b.isCurrent) - Number(a.isCurrent) || b.term - a.term,
+  );
   return [...new Set(ranked.map(({ term }) => term))]
     .slice(0, TERM_COLORS)
     .toSorted((a, b) => a - b);
@@ -180,21 +183,23 @@ export function logsFacts(run: FigureRun, options: FigureOptions): LogsFacts {
     ...group.logs.map(({ replica }) => replica.log.lastIndex),
     ...(writes ?? []).map(({ entry }) => entry.index),
   );
-  const named = highlight.map((ref) => /^entry:(?:s\d+\/)?(\d+)$/.exec(ref)?.[1]).find(Boolean);
+  const markedIndex = highlight
+    .map((ref) => /^entry:(?:s\d+\/)?(\d+)$/.exec(ref)?.[1])
+    .find(Boolean);
   const subject =
     lost ??
-    (named === undefined ? null : subjectAt(group, Number(named), writes ?? [])) ??
+    (markedIndex === undefined ? null : subjectAt(group, Number(markedIndex), writes ?? [])) ??
     newestWrite(group, end, writes ?? []);
   const columnOptions = {
     start: START,
     end,
-    focus: named === undefined ? (lost?.entry.index ?? null) : Number(named),
+    focus: markedIndex === undefined ? (lost?.entry.index ?? null) : Number(markedIndex),
     lost: lost?.entry ?? null,
   };
   const showsWinners = show.includes('winners');
   const stressesTerms = show.includes('terms');
-  const isAlone = show.includes('one-log');
-  const logs = isAlone ? singleLog(group.logs, highlight) : group.logs;
+  const showsOneLog = show.includes('one-log');
+  const logs = showsOneLog ? singleLog(group.logs, highlight) : group.logs;
   const read = showsRead ? readOf(world, logs) : null;
   const replicas = logs.map(({ replica }) => replica);
   const data =
@@ -222,7 +227,7 @@ export function logsFacts(run: FigureRun, options: FigureOptions): LogsFacts {
     writes,
     read,
     data,
-    showsCounts: !showsRead && !isAlone,
+    showsCounts: !showsRead && !showsOneLog,
     link: markedLink(world, highlight),
     // Hide the shared commit marker when showing a read, because a read depends on each store's own commit index.
     showsCommit: !show.includes('no-commit') && !showsRead,

@@ -9,7 +9,7 @@ import {
   nodeNames,
   series,
 } from '../../../state/format.ts';
-import { verdict, type FigureVerdict } from '../kit/figure.ts';
+import { asFault, asSuccess, asWarning, verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
 import type { EntryOutcome } from './entry-outcome.ts';
 import type { LogsCell, LogsColumn } from './logs-columns.ts';
@@ -28,47 +28,39 @@ function outcomeVerdict({ voters, needed }: LogsFacts, outcome: EntryOutcome): F
   const count = disks.length;
   switch (kind) {
     case 'committed':
-      return verdict(
+      return asSuccess(
         rich(
           '{count} of {voters} {voters, plural, one {disk} other {disks}} {count, plural, one {has} other {have}} {write}, and it is <strong>committed</strong>.',
           { count, voters, write },
         ),
-        'commit',
       );
     case 'lost':
-      return verdict(
+      return asFault(
         rich('Although {write} was committed, <strong>it is lost</strong>.', { write }),
-        'fault',
       );
     case 'replaced':
-      return verdict(
+      return asFault(
         rich('Another entry {index} is committed, so <strong>{write} is gone</strong> for good.', {
           index: entry.index,
           write,
         }),
-        'fault',
       );
     case 'old-term':
     case 'uncounted':
-      return verdict(
+      return asWarning(
         rich('A majority has {write}, but <strong>no leader has committed it</strong>.', { write }),
-        'lock',
       );
     case 'minority':
-      return verdict(
+      return asWarning(
         rich(
           'Only {count, plural, one {# disk has} other {# disks have}} {write}. <strong>It takes {needed}</strong> to commit it.',
           { count, write, needed },
         ),
-        'lock',
       );
     case 'memory':
-      return verdict(rich('So far {write} is <strong>only in memory</strong>.', { write }), 'lock');
+      return asWarning(rich('So far {write} is <strong>only in memory</strong>.', { write }));
     case 'gone':
-      return verdict(
-        rich('No disk has {write}, so <strong>it is gone</strong>.', { write }),
-        'fault',
-      );
+      return asFault(rich('No disk has {write}, so <strong>it is gone</strong>.', { write }));
   }
 }
 
@@ -76,29 +68,22 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: EntryOutcome): Figure
   const write = entryName(entry);
   const rivals = listed(rivalsIn(facts).map(nodeName), 'or');
   const { leader, prospects } = facts;
-  if (rivals === '')
-    return kind === 'committed' && prospects.some(({ wins }) => wins)
-      ? verdict(
-          rich('Every store that could win has {write}, so <strong>it is safe</strong>.', {
-            write,
-          }),
-          'commit',
-        )
-      : null;
+  if (rivals === '') {
+    if (kind !== 'committed' || !prospects.some(({ wins }) => wins)) return null;
+    return asSuccess(
+      rich('Every store that could win has {write}, so <strong>it is safe</strong>.', { write }),
+    );
+  }
   const isKeptByLeader = prospects.some(({ store, keeps }) => store === leader && keeps);
   if (kind === 'old-term' && leader !== null && isKeptByLeader)
-    return verdict(
+    return asFault(
       rich('{rivals} could <strong>erase {write}</strong>, so {leader} has not committed it.', {
         rivals,
         write,
         leader: nodeName(leader),
       }),
-      'fault',
     );
-  return verdict(
-    rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }),
-    'fault',
-  );
+  return asFault(rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }));
 }
 
 /**
@@ -113,18 +98,16 @@ function outageVerdict(facts: LogsFacts, outcome: EntryOutcome): FigureVerdict |
     return null;
   const write = entryName(entry);
   if (rivalsIn(facts).length === 0)
-    return verdict(
+    return asSuccess(
       rich('Every store that could lead next has {write}, so <strong>it will survive</strong>.', {
         write,
       }),
-      'commit',
     );
-  return verdict(
+  return asWarning(
     rich(
       'Only {stores} {count, plural, one {has} other {have}} {write}. Whether it survives <strong>depends on who leads next</strong>.',
       { stores: nodeNames(disks), count: disks.length, write },
     ),
-    'lock',
   );
 }
 
@@ -136,16 +119,12 @@ function snapshotVerdict({ store, last, snapshot }: LogsRow): FigureVerdict {
       'replication',
     );
   if (last === 0)
-    return verdict(
-      rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }),
-      'lock',
-    );
-  return verdict(
+    return asWarning(rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }));
+  return asWarning(
     rich('{name} needs entry {index}, and <strong>the leader no longer has it</strong>.', {
       name,
       index: last + 1,
     }),
-    'lock',
   );
 }
 
@@ -174,9 +153,8 @@ export function logsVerdict(facts: LogsFacts): FigureVerdict {
       outcomeVerdict(facts, subject)
     );
   if (facts.columns.length === 0) return verdict(rich('No log has an entry yet.'), 'ink');
-  return verdict(
+  return asSuccess(
     rich('Everything up to entry {commit} is <strong>committed</strong>.', { commit }),
-    'commit',
   );
 }
 
@@ -195,12 +173,11 @@ function cellText(cell: LogsCell, { from, to }: LogsColumn): string {
 function rowsText({ rows, columns }: LogsFacts): string[] {
   const groups = new Map<string, string[]>();
   for (const [i, row] of rows.entries()) {
-    const cells = series(
-      columns.flatMap((column) => {
-        const cell = column.cells[i] ?? null;
-        return cell === null ? [] : [cellText(cell, column)];
-      }),
-    );
+    const texts = columns.flatMap((column) => {
+      const cell = column.cells[i] ?? null;
+      return cell === null ? [] : cellText(cell, column);
+    });
+    const cells = series(texts);
     const name = t('{store} ({status})', { store: nodeName(row.store), status: statusLabel(row) });
     groups.set(cells, [...(groups.get(cells) ?? []), name]);
   }
@@ -228,11 +205,10 @@ function linkText({ link }: LogsFacts): string[] {
 
 export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
   const { columns, commit, writes, prospects, showsWinners } = facts;
+  const showsCommit = columns.length > 0 && facts.showsCommit;
   return [
     ...rowsText(facts),
-    ...(columns.length > 0 && facts.showsCommit
-      ? [t('The commit index is {commit}.', { commit })]
-      : []),
+    ...(showsCommit ? [t('The commit index is {commit}.', { commit })] : []),
     ...linkText(facts),
     ...(facts.data === null ? [] : dataText(facts.data)),
     ...(facts.read === null ? [] : readProgressText(facts.read)),

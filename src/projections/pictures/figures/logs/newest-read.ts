@@ -36,10 +36,8 @@ function newestOf({ clients }: World): Pick<NewestRead, 'operation' | 'key'> {
   if (operation === undefined || !('key' in operation.request))
     return { operation: null, key: null };
   // Copy the operation, because the world mutates it in place and the figure's data must not change.
-  return {
-    operation: { ...operation, tries: (operation.tries ?? []).map((each) => ({ ...each })) },
-    key: operation.request.key,
-  };
+  const tries = (operation.tries ?? []).map((each) => ({ ...each }));
+  return { operation: { ...operation, tries }, key: operation.request.key };
 }
 
 export function regionOfRead(world: World): RegionId | null {
@@ -52,13 +50,9 @@ export function readOf(world: World, logs: readonly ReplicaLog[]): NewestRead {
   const attempt = operation?.request.type === 'get' ? (operation.tries?.at(-1) ?? null) : null;
   const stores = logs.map(({ replica }): ReadStore => {
     const { role, term, commit, log } = replica;
-    return {
-      ...storeValueOf(world, replica, key),
-      isLeader: role === 'leader',
-      term,
-      commit,
-      hasCommittedInTerm: (entryAt(log, commit)?.term ?? term) === term,
-    };
+    const isLeader = role === 'leader';
+    const hasCommittedInTerm = (entryAt(log, commit)?.term ?? term) === term;
+    return { ...storeValueOf(world, replica, key), isLeader, term, commit, hasCommittedInTerm };
   });
   const isIndexOnItsWay = world.flights.some(
     ({ kind, to }) => kind === 'read-index-answer' && to === attempt?.store,

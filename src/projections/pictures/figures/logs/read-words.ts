@@ -28,13 +28,11 @@ export function readHead({ operation, attempt, key: bytes }: NewestRead): string
 export function readSteps({ operation, attempt, stores, isIndexOnItsWay }: NewestRead): ReadStep[] {
   if (operation === null) return [];
   const { client, outcome, setback } = operation;
-  const asked = stores.find(({ store }) => store === attempt?.store);
-  const steps = attempt && asked ? stepsOf(operation, attempt, asked, isIndexOnItsWay) : [];
+  const target = stores.find(({ store }) => store === attempt?.store);
+  const steps = attempt && target ? stepsOf(operation, attempt, target, isIndexOnItsWay) : [];
   if (outcome === null) return steps;
-  const text = t('{client} gets its answer: {answer}', {
-    client,
-    answer: answerWords(outcome, setback),
-  });
+  const answer = answerWords(outcome, setback);
+  const text = t('{client} gets its answer: {answer}', { client, answer });
   return [...steps, { text, state: outcome.status === 'ok' ? 'done' : 'failed' }];
 }
 
@@ -42,7 +40,7 @@ function stepsOf(
   { client, tries = [] }: Operation,
   attempt: CallAttempt,
   replica: ReadStore,
-  isComing: boolean,
+  isIndexOnItsWay: boolean,
 ): ReadStep[] {
   const { failure, readIndex, round, isReplicaRead } = attempt;
   const name = nodeName(replica.store);
@@ -70,7 +68,7 @@ function stepsOf(
     const { applied } = replica;
     if (hasIndex && applied >= readIndex)
       add(t('{name} has applied entry {readIndex}', { name, readIndex }), true);
-    else if (hasIndex && !isComing) {
+    else if (hasIndex && !isIndexOnItsWay) {
       const waiting = t('{name} has applied up to {applied}, and waits for entry {readIndex}', {
         name,
         applied,
@@ -90,10 +88,8 @@ function stepsOf(
           who,
           regionError: regionErrorWords(error, failed.state),
         });
-  const refusal = {
-    text: t('{what}. {client} tries again', { what: capital(what), client }),
-    state: 'failed',
-  } as const;
+  const text = t('{what}. {client} tries again', { what: capital(what), client });
+  const refusal: ReadStep = { text, state: 'failed' };
   return failed === attempt && steps[0]?.state !== 'done'
     ? [...steps, refusal]
     : [refusal, ...steps];
@@ -108,14 +104,13 @@ export function readAnswer({ operation, attempt }: NewestRead): string | null {
 
 export function readVerdict(read: NewestRead): FigureVerdict {
   if (read.key === null) return verdict(rich('No key has been read or written yet.'));
-  if (distinctData(read).length <= 1 && readAnswer(read) !== null && read.attempt !== null)
-    return verdict(
-      rich('{store} answered the read <strong>from its own data</strong>.', {
-        store: nodeName(read.attempt.store),
-      }),
-      'commit',
-    );
-  return dataVerdict(read);
+  if (distinctData(read).length > 1 || readAnswer(read) === null || read.attempt === null)
+    return dataVerdict(read);
+  const store = nodeName(read.attempt.store);
+  return verdict(
+    rich('{store} answered the read <strong>from its own data</strong>.', { store }),
+    'commit',
+  );
 }
 
 export const dataText = (data: StoreData): string[] =>

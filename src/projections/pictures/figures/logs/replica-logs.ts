@@ -29,7 +29,7 @@ export interface ReplicaLog {
 }
 
 /** Finds the compaction or snapshot that last removed the start of a replica's log. Only the journal records this. */
-function lastCut({ records }: FigureRun, { store, region, log }: Replica) {
+function lastTruncation({ records }: FigureRun, { store, region, log }: Replica) {
   for (let i = records.length - 1; i >= 0; i--) {
     const { id, event } = records[i] ?? {};
     const isCut =
@@ -46,7 +46,7 @@ function logOf(run: FigureRun, replica: Replica, isVoter: boolean, start: number
   const isDestroyed = world.nodes[store]?.status === 'destroyed';
   const hasLog = initialized && !isDestroyed;
   const last = hasLog ? lastIndexOf(world, replica) : 0;
-  const cut = hasLog && log.firstIndex > start ? lastCut(run, replica) : null;
+  const cut = hasLog && log.firstIndex > start ? lastTruncation(run, replica) : null;
   return {
     store,
     replica,
@@ -81,11 +81,11 @@ export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): F
 export const isSameEntry = (a: FigureEntry | null, b: FigureEntry | null): boolean =>
   a !== null && a.index === b?.index && a.term === b.term;
 
-/** Whether the log has the entry. A committed entry from before the log's start counts, since only those are compacted. */
+/** Whether the log has the entry. Only committed entries are compacted, so those before the log's start count too. */
 export function holds(log: ReplicaLog, entry: FigureEntry, isCommitted: boolean): boolean {
   if (entry.index > log.last) return false;
-  const own = entryAt(log.replica.log, entry.index);
-  return own === null ? isCommitted : own.term === entry.term;
+  const logged = entryAt(log.replica.log, entry.index);
+  return logged === null ? isCommitted : logged.term === entry.term;
 }
 
 /** Whether a client requested the entry, as opposed to a new leader's empty entry or an admin command. */

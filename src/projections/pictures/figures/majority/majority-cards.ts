@@ -12,11 +12,11 @@ import { lastIndexOf } from '../../../topics/raft/entry-state.ts';
 import { detailedStatusOf, type DetailedStatus } from '../../../topics/raft/replica-status.ts';
 import { hasEntry } from '../../../topics/raft/writes.ts';
 import type { Replica } from '../../../state/raft.ts';
-import { linkKey, type StableWorld } from '../../../state/world.ts';
+import { linkKey } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { LoggedPut } from './majority-groups.ts';
 
-/** A store's newest value for the key. It is `open` if uncommitted, and `missed` if the store lacks the last committed write. */
+/** A store's newest value for the key: `open` if uncommitted, `missed` if the store lacks the last committed write. */
 export interface ValueCopy {
   readonly value: Bytes | null;
   readonly state: 'current' | 'open' | 'missed';
@@ -44,10 +44,7 @@ export interface StoreCard {
   readonly atPd: StoreState | null;
 }
 
-const infoOf = ({ pd }: StableWorld, store: NodeId) =>
-  Object.values(pd.stores).find(({ node }) => node === store);
-
-/** Looks up a key's last applied value in the journal, because a snapshot or a compaction may have removed its log entry. */
+/** Finds a key's last applied value in the journal, because a snapshot or compaction may have removed its entry. */
 function appliedValue(
   { records }: FigureRun,
   { region, applied }: Replica,
@@ -76,16 +73,16 @@ function copyOf(
 ): ValueCopy {
   const { world } = run;
   const last = lastIndexOf(world, replica);
-  const own = replica.log.entries.findLast(
+  const newestPut = replica.log.entries.findLast(
     ({ index, content }) => index <= last && content.type === 'put' && content.key === key,
   );
   const wanted = committed?.key === key ? committed : null;
-  if (own?.content.type === 'put') {
-    const { value } = own.content;
-    const isWanted = own.index === wanted?.index && own.term === wanted.term;
+  if (newestPut?.content.type === 'put') {
+    const { value } = newestPut.content;
+    const isWanted = newestPut.index === wanted?.index && newestPut.term === wanted.term;
     if (isWanted) return { value, state: 'current' };
-    if (own.index < (wanted?.index ?? 0)) return { value, state: 'missed' };
-    return { value, state: hasEntry(world, replica, own) === 'yes' ? 'current' : 'open' };
+    if (newestPut.index < (wanted?.index ?? 0)) return { value, state: 'missed' };
+    return { value, state: hasEntry(world, replica, newestPut) === 'yes' ? 'current' : 'open' };
   }
   if (wanted !== null && replica.applied >= wanted.index)
     return { value: wanted.value, state: 'current' };
@@ -142,16 +139,15 @@ export function cardsOf(
   return stores.map((store) => {
     const { kind } = storeStatus(world, store);
     const replica = kind === 'destroyed' ? undefined : world.replicas[store]?.[region];
-    const standing =
-      replica === undefined
-        ? statusWithoutReplica(run, region, store)
-        : detailedStatusOf(world, replica);
+    const status = replica
+      ? detailedStatusOf(world, replica)
+      : statusWithoutReplica(run, region, store);
     const isLed = leader !== null && leader !== store;
     const unreachable = needed.find((other) => other !== store && !canTalk(world, other, store));
     const hasCopy = replica?.initialized === true && key !== null;
     return {
       store,
-      standing: kind === 'destroyed' ? kind : standing,
+      standing: kind === 'destroyed' ? kind : status,
       isCutOff: kind === 'cut-off',
       cannotReach: kind === 'running' ? (unreachable ?? null) : null,
       reaches: alive.includes(store)
@@ -163,7 +159,7 @@ export function cardsOf(
       copy: hasCopy ? copyOf(run, replica, key, committed) : null,
       zone: zoneOf(world, store),
       delay: isLed ? (world.links[linkKey(leader, store)]?.latency ?? null) : null,
-      atPd: infoOf(world, store)?.state ?? null,
+      atPd: Object.values(world.pd.stores).find(({ node }) => node === store)?.state ?? null,
     };
   });
 }

@@ -25,7 +25,7 @@ export interface VoterCount {
   readonly weakZone: { readonly zone: string; readonly voters: number } | null;
 }
 
-/** Returns the Region with the leader's member list, because after a manual recovery, replicas at the same epoch can disagree. */
+/** Uses the leader's member list for the Region. After a manual recovery, replicas at the same epoch can disagree. */
 function withLeadersMembers(world: StableWorld, region: MappedRegion): MappedRegion {
   const led = leaderOf(world, region.id)?.described ?? null;
   return led?.epoch.confVer === region.region.epoch.confVer ? mapped(led) : region;
@@ -47,20 +47,18 @@ export function voterCountOf(world: StableWorld, newest: MappedRegion): VoterCou
   const zone = zones.find(
     (each) => each !== null && !canDecide(world, region.id, (at) => zoneOf(world, at) !== each),
   );
+  const inZone = zones.filter((each) => each === zone).length;
   return {
     voters: voters.toSorted(),
     sets,
     working: working.length,
     isTorn: voters.filter((store) => canServe(world, store)).length > working.length,
     spare: hasMajority ? Math.min(...margins, dependsOnOne ? 0 : Infinity) : -1,
-    weakZone:
-      typeof zone === 'string'
-        ? { zone, voters: zones.filter((each) => each === zone).length }
-        : null,
+    weakZone: typeof zone === 'string' ? { zone, voters: inZone } : null,
   };
 }
 
-/** Sorts Regions by how many voters they can spare, fewest first. On a tie, those that depend on a single zone come first. */
+/** Sorts Regions by how many voters they can spare, fewest first. On a tie, one that depends on a zone comes first. */
 export const regionsByRisk = untilChange((world): MappedRegion[] =>
   mapRegions(world)
     .map((region) => {
@@ -81,13 +79,12 @@ export interface MemberList {
 export function listsOf(world: World, region: RegionId): MemberList[] {
   const known = replicasOf(world, region)
     .filter(({ store }) => world.nodes[store]?.status !== 'destroyed')
-    .flatMap(({ store, described }) =>
-      described === null
-        ? []
-        : [{ store, age: described.epoch.confVer, voters: mapped(described).voters.toSorted() }],
-    )
-    .filter(({ voters }) => voters.length > 0)
-    .toSorted((a, b) => b.age - a.age);
+    .flatMap(({ store, described }) => {
+      if (described === null) return [];
+      const voters = mapped(described).voters.toSorted();
+      return voters.length > 0 ? { store, voters, confVer: described.epoch.confVer } : [];
+    })
+    .toSorted((a, b) => b.confVer - a.confVer);
   const lists = new Map<string, MemberList>();
   for (const { store, voters } of known) {
     const holders = [...(lists.get(voters.join())?.holders ?? []), store].toSorted();

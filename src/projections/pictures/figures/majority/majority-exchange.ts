@@ -28,12 +28,12 @@ export function exchangeOf(world: World, region: RegionId): StoreExchange | null
     return to.length === 0 ? null : { kind: 'snapshot', from: leader.store, to };
   }
   for (const { store: from, campaign } of replicasOf(world, region)) {
-    const asked = campaign?.votes.filter(({ answer }) => answer !== 'own') ?? [];
-    const isAlone = asked.every(
+    const requests = campaign?.votes.filter(({ answer }) => answer !== 'own') ?? [];
+    const isIsolated = requests.every(
       ({ store, answer }) => answer === 'coming' && !reaches(from, store),
     );
-    if (isAlive(world, from) && asked.length > 0 && isAlone)
-      return { kind: 'votes', from, to: asked.map(({ store }) => store) };
+    if (isAlive(world, from) && requests.length > 0 && isIsolated)
+      return { kind: 'votes', from, to: requests.map(({ store }) => store) };
   }
   return null;
 }

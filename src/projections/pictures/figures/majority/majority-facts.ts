@@ -74,9 +74,9 @@ export interface MajorityFacts {
   readonly leaders: readonly NodeId[];
   /** The last committed write, with the stores that had it on disk when it was committed. */
   readonly saved: SavedGroup | null;
-  /** The stores that elected the leader. Null if the membership has changed since, because the old majority no longer applies. */
+  /** The stores that elected the leader. Null after a membership change, because that majority no longer applies. */
   readonly elected: ElectingGroup | null;
-  /** The stores that both saved the write and then elected the leader. Null in any other order, or if members changed. */
+  /** The stores in both `saved` and `elected`. Null unless the write came first and the members are unchanged. */
   readonly both: readonly NodeId[] | null;
   readonly lists: readonly MemberList[];
   readonly request: LatestRequest | null;

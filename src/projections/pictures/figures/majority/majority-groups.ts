@@ -5,7 +5,7 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { leaderOf, replicasOf } from '../../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
-import type { LogEntry } from '../../../state/raft.ts';
+import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 
@@ -35,21 +35,21 @@ export interface ElectingGroup {
 /** Returns the Region's newest put, ignoring keys that a split has since moved to another Region. */
 export function lastPut(world: World, region: RegionId, isCommitted: boolean): LoggedPut | null {
   const regions = mapRegions(world);
-  const isOwn = ({ content }: LogEntry): boolean =>
+  const isPutInRegion = ({ content }: LogEntry): boolean =>
     content.type === 'put' && regionAt(regions, content.key) === region;
+  const newestOn = ({ log, commit }: Replica) =>
+    log.entries.findLast(
+      (entry) => (!isCommitted || entry.index <= commit) && isPutInRegion(entry),
+    );
   const [newest] = replicasOf(world, region)
-    .flatMap(
-      ({ log, commit }) =>
-        log.entries.findLast((entry) => (!isCommitted || entry.index <= commit) && isOwn(entry)) ??
-        [],
-    )
+    .flatMap((replica) => newestOn(replica) ?? [])
     .toSorted((a, b) => b.term - a.term || b.index - a.index);
   if (newest?.content.type !== 'put') return null;
   const { index, term, content } = newest;
   return { index, term, key: content.key, value: content.value };
 }
 
-/** Finds the stores that had a write on disk when it was committed. Returns null if the journal no longer goes back that far. */
+/** Finds the stores that had a write on disk when it was committed. Null if the journal no longer has the write. */
 export function savedOf(
   { records }: FigureRun,
   region: RegionId,
@@ -85,14 +85,14 @@ export function savedOf(
 export function electedOf({ world, records }: FigureRun, region: RegionId): ElectingGroup | null {
   const leader = leaderOf(world, region);
   if (leader === null) return null;
-  const isOwn = ({ id, event }: JournalRecord, type: string): boolean =>
+  const isLeaderEvent = ({ id, event }: JournalRecord, type: string): boolean =>
     event.type === type && id.node === leader.store && 'region' in event && event.region === region;
-  const place = records.findLastIndex((record) => isOwn(record, 'raft/became-leader'));
-  const from = records.findLastIndex((record) => isOwn(record, 'raft/became-candidate'));
+  const place = records.findLastIndex((record) => isLeaderEvent(record, 'raft/became-leader'));
+  const from = records.findLastIndex((record) => isLeaderEvent(record, 'raft/became-candidate'));
   if (from < 0 || place < from) return null;
   const peers = records
     .slice(from, place)
-    .filter((record) => isOwn(record, 'raft/vote-received'))
+    .filter((record) => isLeaderEvent(record, 'raft/vote-received'))
     .flatMap(({ event }) =>
       event.type === 'raft/vote-received' && event.granted && !event.pre ? [event.from] : [],
     );

@@ -70,14 +70,17 @@ function electedOutline(facts: MajorityFacts): Outline[] {
   return [{ mark: 'elected', hue: 'election', stores, label, sentence }];
 }
 
+/** The newest set of voters is drawn in the election color, and older sets in amber. */
+const voterStyle = (age: number): Pick<Outline, 'mark' | 'hue'> =>
+  age === 0 ? { mark: 'voters', hue: 'election' } : { mark: 'old-voters', hue: 'lock' };
+
 function voterOutlines(facts: MajorityFacts): Outline[] {
   const sets = shows(facts, 'voters') ? (facts.count?.sets ?? []) : [];
   return sets.toReversed().map(({ stores, needed }, i) => {
     const side = sets.length === 1 ? 'only' : i === 0 ? 'new' : 'old';
     const all = counted(stores.length);
     return {
-      mark: i === 0 ? 'voters' : 'old-voters',
-      hue: i === 0 ? 'election' : 'lock',
+      ...voterStyle(i),
       stores,
       label: t(
         '{side, select, new {New: a} old {Old: a} other {A}} majority is {needed} of {all}',
@@ -94,8 +97,7 @@ function voterOutlines(facts: MajorityFacts): Outline[] {
 function listOutlines(facts: MajorityFacts): Outline[] {
   const lists = shows(facts, 'lists') ? facts.lists : [];
   return lists.map(({ voters, holders }, i) => ({
-    mark: i === 0 ? 'voters' : 'old-voters',
-    hue: i === 0 ? 'election' : 'lock',
+    ...voterStyle(i),
     stores: voters,
     label:
       lists.length === 1

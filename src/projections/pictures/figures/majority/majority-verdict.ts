@@ -77,12 +77,10 @@ function marginVerdict(
  * zone only from its label, which can be wrong.
  */
 function zoneVerdict({ weakZone, voters }: VoterCount): FigureVerdict {
-  if (weakZone === null)
-    return verdictWith(
-      t('No zone holds a majority, if the labels are true.'),
-      t('Any one zone may fail.'),
-      'commit',
-    );
+  if (weakZone === null) {
+    const state = t('No zone holds a majority, if the labels are true.');
+    return verdictWith(state, t('Any one zone may fail.'), 'commit');
+  }
   const share = t('Zone {zone} holds {inside} of {all} voters.', {
     zone: weakZone.zone,
     inside: counted(weakZone.voters),
@@ -96,18 +94,14 @@ export function majorityVerdict(facts: MajorityFacts): FigureVerdict {
   if (count === null || count.voters.length === 0)
     return verdict(rich('No store has a replica yet.'));
   const write = request?.type === 'put' && request.isFresh ? request : null;
-  if (facts.isChangeBlocked)
-    return verdictWith(
-      upSentence(count, null),
-      t('Changing the members needs a majority too.'),
-      'fault',
-    );
-  if (overlapOf(facts)?.length === 0)
-    return verdictWith(
-      t('No store is in both groups.'),
-      t('The new leader can lack the write.'),
-      'fault',
-    );
+  if (facts.isChangeBlocked) {
+    const judgment = t('Changing the members needs a majority too.');
+    return verdictWith(upSentence(count, null), judgment, 'fault');
+  }
+  if (overlapOf(facts)?.length === 0) {
+    const judgment = t('The new leader can lack the write.');
+    return verdictWith(t('No store is in both groups.'), judgment, 'fault');
+  }
   if (leaders.length > 1) {
     const rivals = t('{stores} each act as the leader.', { stores: nodeNames(leaders.toSorted()) });
     return verdictWith(rivals, t('A Region should have only one.'), 'fault');

@@ -15,7 +15,7 @@ export interface CardRemark {
   readonly hue: Hue;
 }
 
-/** Early lessons have not introduced pre-vote yet, so a pre-candidate is shown as a candidate. */
+/** A store's status label. A pre-candidate is shown as a candidate, because early lessons do not cover pre-vote. */
 export function statusWord(facts: MajorityFacts, { standing }: StoreCard): string {
   if (standing === 'destroyed') return t('lost');
   if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('tombstone');
@@ -85,10 +85,10 @@ export function moveRemark({ move }: MajorityFacts): CardRemark {
   if (move === null) return { text: t('Moves no replica'), hue: 'cloth' };
   const from = nodeName(move.from ?? '');
   const to = nodeName(move.to ?? '');
-  if (move.from === null) return { text: t('Adds a replica on {to}', { to }), hue: 'replication' };
-  if (move.to === null)
-    return { text: t('Removes the replica on {from}', { from }), hue: 'replication' };
-  return { text: t('Moves a replica from {from} to {to}', { from, to }), hue: 'replication' };
+  const hue = 'replication';
+  if (move.from === null) return { text: t('Adds a replica on {to}', { to }), hue };
+  if (move.to === null) return { text: t('Removes the replica on {from}', { from }), hue };
+  return { text: t('Moves a replica from {from} to {to}', { from, to }), hue };
 }
 
 /** The heading says which Region this is, and what the numbers on the cards mean. */

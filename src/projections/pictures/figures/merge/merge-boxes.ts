@@ -20,7 +20,7 @@ export interface KeyRow {
   readonly isFirst: boolean;
 }
 
-/** The event that began an epoch. After a split, `split` is the part that keeps the Region's id, and `born` is the new part. */
+/** The event that began an epoch. In a split, `split` is the part that keeps the Region's ID, and `born` is new. */
 export type EpochOrigin = 'earlier' | 'split' | 'born' | 'frozen' | 'thawed' | 'merged';
 
 export interface RegionBox {
@@ -94,14 +94,14 @@ function epochSpansOf({ world, records }: FigureRun): EpochSpan[] {
 
 const isOpen = ({ to }: EpochSpan): boolean => to === null;
 
-interface Window {
+interface Extent {
   readonly from: Micros;
   readonly until: Micros;
   readonly range: MergeFocus['range'] | null;
 }
 
 /** Returns the start and end keys of the ranges to draw. */
-function rangesOf(spans: readonly EpochSpan[], range: Window['range'], { region }: FigureOptions) {
+function rangesOf(spans: readonly EpochSpan[], range: Extent['range'], { region }: FigureOptions) {
   const all = [...new Set(spans.map((span) => span.region.startKey))].toSorted();
   const near = all.indexOf(spans.find((span) => span.region.id === region)?.region.startKey ?? '');
   const first = Math.max(0, Math.min(near - 1, all.length - FEW_RANGES));
@@ -136,21 +136,19 @@ function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): 
 export function rowsAndBoxesOf(
   run: FigureRun,
   options: FigureOptions,
-  window: Window,
+  extent: Extent,
   used: readonly Bytes[],
 ) {
   const { world, now } = run;
   const spans = epochSpansOf(run).filter(
-    ({ from, to }) => from <= window.until && (to ?? Infinity) > window.from,
+    ({ from, to }) => from <= extent.until && (to ?? Infinity) > extent.from,
   );
-  const ranges = rangesOf(spans, window.range, options);
+  const ranges = rangesOf(spans, extent.range, options);
   const near = orderedMap(world).regions.filter(({ id }) => {
     const region = world.regions[id]?.region;
-    return (
-      region !== undefined &&
-      ranges.some(
-        (range) => regionHolds(region, range.startKey) || regionHolds(range, region.startKey),
-      )
+    if (region === undefined) return false;
+    return ranges.some(
+      (range) => regionHolds(region, range.startKey) || regionHolds(range, region.startKey),
     );
   });
   const entries = near.flatMap((region) => region.entries);
@@ -164,7 +162,7 @@ export function rowsAndBoxesOf(
     rowsOf(keys[i] ?? [], shares[i] ?? 1, used).map((row) => ({ row, startKey })),
   );
   const boxes = spans.flatMap(({ region, origin, from, to }): RegionBox[] => {
-    const isOwn = ({ startKey }: { startKey: Bytes }) => regionHolds(region, startKey);
+    const isInRegion = ({ startKey }: { startKey: Bytes }) => regionHolds(region, startKey);
     const led = termSpans(world, region.id).findLast(
       ({ leaderFrom, leaderTo }) =>
         (leaderFrom ?? Infinity) <= (to ?? now) &&
@@ -175,10 +173,10 @@ export function rowsAndBoxesOf(
       epoch: region.epoch.version,
       origin,
       bounds: { startKey: region.startKey, endKey: region.endKey },
-      first: rows.findIndex(isOwn),
-      last: rows.findLastIndex(isOwn),
-      from: Math.max(from, window.from),
-      to: to !== null && to <= window.until ? to : null,
+      first: rows.findIndex(isInRegion),
+      last: rows.findLastIndex(isInRegion),
+      from: Math.max(from, extent.from),
+      to: to !== null && to <= extent.until ? to : null,
       leader: led?.leader ?? null,
     };
     return box.first < 0 ? [] : [box];

@@ -55,7 +55,7 @@ export function requestedKeys(request: ClientRequest): Bytes[] {
   return 'key' in request ? [request.key] : [];
 }
 
-/** Selects the operations to draw. Each client's lane fits one at a time, so any that overlap an earlier one are left out. */
+/** Selects the operations to draw. A client's lane fits one at a time, so overlapping ones are left out. */
 function fitIntoLanes(operations: readonly Operation[]): Operation[] {
   const lanes = new Map<NodeId, Operation[]>();
   for (const operation of operations) {
@@ -95,10 +95,10 @@ export function mergeOperationsOf(
         event.type === 'raftstore/request-refused' ||
         event.type === (isRead ? 'raftstore/read-served' : 'raftstore/proposed')
       ) {
-        // An operation lists only its latest calls, so it also gets any call that no other operation lists.
-        const isOwn = calls.includes(event.request) || !others.has(event.request);
+        // An operation lists only its latest calls, so assume that any unlisted call belongs to this operation.
+        const isPartOfOperation = calls.includes(event.request) || !others.has(event.request);
         const answer = 'error' in event ? event.error.type : 'accepted';
-        if (event.client === client && isOwn)
+        if (event.client === client && isPartOfOperation)
           attempts.push({ at, store: id.node, region: event.region, answer });
       }
     }

@@ -52,11 +52,11 @@ function locksOf(world: World, rows: readonly KeyRow[], from: Micros, to: Micros
   return world.transactions.list.flatMap(({ keys }) =>
     keys
       .filter(({ key }) => rows.some((row) => row.key === shown(key)))
-      .flatMap((held) =>
-        locksIn(held)
+      .flatMap((txnKey) =>
+        locksIn(txnKey)
           .filter(({ lockedAt, endedAt }) => lockedAt <= to && (endedAt ?? Infinity) > from)
           .map(({ lockedAt, endedAt }) => ({
-            key: shown(held.key),
+            key: shown(txnKey.key),
             from: Math.max(from, lockedAt),
             to: endedAt,
           })),
@@ -94,15 +94,15 @@ export function mergeFacts(run: FigureRun, options: FigureOptions): MergeFacts {
   const shownOps = mergeOperationsOf(run, operations, regions);
   const ends = [...(subject === null ? [] : [subject.endedAt]), ...shownOps.map(({ to }) => to)];
   const isUnderWay = ends.includes(null);
-  const keptUntil =
+  const leaseEnd =
     subject?.kind === 'merge' && options.show.includes('lease') && subject.lease?.until;
   const to = Math.max(
     from,
     ...ends.map((end) => end ?? now),
     ...boxes.map((box) => box.from),
-    Math.min(now, keptUntil || from),
+    Math.min(now, leaseEnd || from),
   );
-  const asked = splits.findLast(({ at, region }) => at >= from && at <= to && regions.has(region));
+  const split = splits.findLast(({ at, region }) => at >= from && at <= to && regions.has(region));
   const hasSplit = subject?.kind === 'split' || boxes.some(isSplitAfter(from));
   return {
     subject,
@@ -113,7 +113,7 @@ export function mergeFacts(run: FigureRun, options: FigureOptions): MergeFacts {
     boxes,
     errands: shownOps,
     locks: subject === null ? [] : locksOf(world, rows, from, to),
-    splitAskedAt: hasSplit ? (asked?.at ?? null) : null,
+    splitAskedAt: hasSplit ? (split?.at ?? null) : null,
     breach: violationOf(subject, shownOps),
     show: options.show,
   };

@@ -3,7 +3,7 @@
 import { rich, t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { duration, listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
-import { verdict, type FigureVerdict } from '../kit/figure.ts';
+import { asFault, asSuccess, asWarning, verdict, type FigureVerdict } from '../kit/figure.ts';
 import type { RegionBox } from './merge-boxes.ts';
 import type { MergeOp } from './merge-clients.ts';
 import type { MergeFacts } from './merge-facts.ts';
@@ -12,6 +12,8 @@ import type { MergeSubject, SplitSubject } from './merge-subject.ts';
 function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict {
   const { source, target, doubts, voters, stores } = subject;
   const late = stores.filter(({ hasMerged }) => !hasMerged).map(({ store }) => store);
+  const count = doubts.length;
+  const total = voters.length;
   switch (subject.state) {
     case 'lining-up':
       return verdict(
@@ -33,29 +35,27 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict
         return verdict(
           rich(
             '<strong>{count} of {total}</strong> {count, plural, one {has} other {have}} asked, so the rollback is on its way through the log.',
-            { count: doubts.length, total: voters.length },
+            { count, total },
           ),
           'election',
         );
-      return doubts.length === 0 || !hasBallots
-        ? verdict(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lock')
-        : verdict(
-            rich(
-              'Still frozen: <strong>{count} of {total}</strong> replicas {count, plural, one {asks} other {ask}} to roll back.',
-              { count: doubts.length, total: voters.length },
-            ),
-            'election',
-          );
+      if (doubts.length === 0 || !hasBallots)
+        return asWarning(rich('Region {source} is <strong>frozen</strong>.', { source }));
+      return verdict(
+        rich(
+          'Still frozen: <strong>{count} of {total}</strong> replicas {count, plural, one {asks} other {ask}} to roll back.',
+          { count, total },
+        ),
+        'election',
+      );
     case 'merged':
-      return late.length === 0
-        ? verdict(rich('<strong>The merge went through.</strong>'), 'commit')
-        : verdict(
-            rich(
-              'The merge is committed, but <strong>{stores} {count, plural, one {has} other {have}} not applied it</strong>.',
-              { stores: nodeNames(late), count: late.length },
-            ),
-            'lock',
-          );
+      if (late.length === 0) return asSuccess(rich('<strong>The merge went through.</strong>'));
+      return asWarning(
+        rich(
+          'The merge is committed, but <strong>{stores} {count, plural, one {has} other {have}} not applied it</strong>.',
+          { stores: nodeNames(late), count: late.length },
+        ),
+      );
   }
 }
 
@@ -71,33 +71,27 @@ function operationVerdict(operation: MergeOp): FigureVerdict {
   const { client, outcome, request } = operation;
   if (outcome === null)
     return operation.to === null
-      ? verdict(rich('{client} <strong>is waiting</strong>.', { client }), 'lock')
-      : verdict(rich('{client} <strong>lost power</strong>.', { client }), 'fault');
+      ? asWarning(rich('{client} <strong>is waiting</strong>.', { client }))
+      : asFault(rich('{client} <strong>lost power</strong>.', { client }));
   if (outcome.status === 'failed')
-    return verdict(rich('{client}’s request <strong>failed</strong>.', { client }), 'fault');
+    return asFault(rich('{client}’s request <strong>failed</strong>.', { client }));
   if (outcome.status === 'undetermined')
-    return verdict(
-      rich('{client} <strong>does not know the outcome</strong>.', { client }),
-      'lock',
-    );
+    return asWarning(rich('{client} <strong>does not know the outcome</strong>.', { client }));
   const { result } = outcome;
-  if (result.type === 'get' && result.value !== null && 'key' in request)
-    return verdict(
-      rich('{client} read <strong>{key} = {value}</strong>.', {
-        client,
-        key: shown(request.key),
-        value: shown(result.value),
-      }),
-      'commit',
+  if (result.type === 'get' && result.value !== null && 'key' in request) {
+    const key = shown(request.key);
+    const value = shown(result.value);
+    return asSuccess(
+      rich('{client} read <strong>{key} = {value}</strong>.', { client, key, value }),
     );
+  }
   if (operation.isRead)
-    return verdict(rich('{client} <strong>got its answer</strong>.', { client }), 'commit');
-  return verdict(
+    return asSuccess(rich('{client} <strong>got its answer</strong>.', { client }));
+  return asSuccess(
     rich(
       '{count, plural, =0 {{client}’s write is <strong>saved</strong> without a rejection.} one {{client}’s write is <strong>saved</strong> after # rejection.} other {{client}’s write is <strong>saved</strong> after # rejections.}}',
       { client, count: rejectionsOf(operation) },
     ),
-    'commit',
   );
 }
 
@@ -107,25 +101,23 @@ function secondSentence(
   operation: MergeOp | undefined,
 ): FigureVerdict | null {
   if (subject.kind === 'merge' && subject.state === 'merged' && subject.hasRefusedSplit)
-    return verdict(
-      rich('It was in the log first, so <strong>the split was refused</strong>.'),
-      'fault',
-    );
+    return asFault(rich('It was in the log first, so <strong>the split was refused</strong>.'));
   return operation === undefined ? null : operationVerdict(operation);
 }
 
 export function mergeFigureVerdict(facts: MergeFacts): FigureVerdict {
   const { subject, errands, breach, boxes, show } = facts;
-  if (subject === null)
-    return boxes.length === 0
-      ? verdict(rich('There is no Region yet.'))
-      : verdict(
-          rich('{count, plural, one {One Region serves} other {# Regions serve}} these keys.', {
-            count: boxes.length,
-          }),
-        );
-  if (subject.kind === 'merge' && breach !== null)
+  if (subject === null) {
+    const count = boxes.length;
+    if (count === 0) return verdict(rich('There is no Region yet.'));
     return verdict(
+      rich('{count, plural, one {One Region serves} other {# Regions serve}} these keys.', {
+        count,
+      }),
+    );
+  }
+  if (subject.kind === 'merge' && breach !== null)
+    return asFault(
       rich(
         '{isGone, select, true {<strong>{store} answered for Region {region}</strong>, which no longer exists.} other {<strong>{store} answered for Region {region}</strong>, although it was frozen.}}',
         {
@@ -134,7 +126,6 @@ export function mergeFigureVerdict(facts: MergeFacts): FigureVerdict {
           isGone: subject.state === 'merged' && breach.at > (subject.endedAt ?? Infinity),
         },
       ),
-      'fault',
     );
   const first =
     subject.kind === 'merge'
@@ -147,9 +138,9 @@ export function mergeFigureVerdict(facts: MergeFacts): FigureVerdict {
 }
 
 function boxSentence({ rows, from: zero, subject }: MergeFacts, box: RegionBox): string {
-  const own = rows.slice(box.first, box.last + 1);
-  const named = own.flatMap(({ key }) => key ?? []);
-  const count = own.reduce((sum, row) => sum + row.count, 0);
+  const boxRows = rows.slice(box.first, box.last + 1);
+  const named = boxRows.flatMap(({ key }) => key ?? []);
+  const count = boxRows.reduce((sum, row) => sum + row.count, 0);
   const { region, epoch } = box;
   const keys =
     count > 0 && count === named.length
@@ -178,7 +169,7 @@ const operationSentence = (operation: MergeOp): string =>
 
 function mergeSentences(subject: MergeSubject, zero: number, showsLease: boolean): string[] {
   const { source, target, epoch, doubts, lease } = subject;
-  return [
+  const lines = [
     t('PD has ordered Region {source} to join Region {target} at epoch {epoch}.', {
       source,
       target,
@@ -191,15 +182,13 @@ function mergeSentences(subject: MergeSubject, zero: number, showsLease: boolean
         target,
       }),
     ),
-    ...(lease === null || !showsLease
-      ? []
-      : [
-          t('{store} trusts its lease on Region {source} until {time}.', {
-            store: nodeName(lease.store),
-            source,
-            time: duration(lease.until - zero),
-          }),
-        ]),
+  ];
+  if (lease === null || !showsLease) return lines;
+  const store = nodeName(lease.store);
+  const time = duration(lease.until - zero);
+  return [
+    ...lines,
+    t('{store} trusts its lease on Region {source} until {time}.', { store, source, time }),
   ];
 }
 

@@ -28,7 +28,7 @@ export interface MergeSubject {
   /** The target's leader has refused a split, because the merge was already in its log. */
   readonly hasRefusedSplit: boolean;
   readonly stores: readonly { readonly store: NodeId; readonly hasMerged: boolean }[];
-  /** A lease that the source Region's leader kept after the freeze, which can happen only if a safety rule is switched off. */
+  /** A lease that the source Region's leader kept after the freeze. This happens only if a safety rule is disabled. */
   readonly lease: { readonly store: NodeId; readonly until: Micros } | null;
 }
 
@@ -140,19 +140,19 @@ function proposalsIn({ records }: FigureRun, mark: MergeMark) {
   return { isRollingBack, hasRefusedSplit };
 }
 
-/** Finds a source Region lease that outlived the freeze. Such a lease lasts until its store drops it or applies the freeze. */
+/** Finds a source Region lease that outlived the freeze. It lasts until its store drops it or applies the freeze. */
 function survivingLease({ world, records }: FigureRun, source: RegionId, frozenAt: Micros) {
   let lease: MergeSubject['lease'] = null;
   for (const { at, id, event } of records) {
-    const isOwn = 'region' in event && event.region === source;
-    const isLease = isOwn && event.type === 'raftstore/lease-changed';
+    const isOnSource = 'region' in event && event.region === source;
+    const isLease = isOnSource && event.type === 'raftstore/lease-changed';
     if (lease !== null && at > Math.max(frozenAt, lease.until)) break;
     if (isLease && event.state === 'valid' && event.until !== null) {
       if (at <= frozenAt || lease?.store === id.node)
         lease = { store: id.node, until: instantOn(world, id.node, event.until) };
       continue;
     }
-    const ends = isLease || (isOwn && event.type === 'raftstore/merge-prepared');
+    const ends = isLease || (isOnSource && event.type === 'raftstore/merge-prepared');
     const store = event.type === 'node/killed' ? event.node : ends ? id.node : null;
     if (lease !== null && lease.store === store)
       lease = { store, until: Math.min(at, lease.until) };

@@ -11,12 +11,18 @@ import type { Anomaly } from '../../../topics/attempts/anomalies.ts';
 import { unitsOf } from '../../../topics/attempts/units.ts';
 import { verdictOf } from '../../../topics/attempts/verdict.ts';
 import type { AttemptStage } from '../../../topics/attempts/attempt.ts';
-import { isDeadlocked, roundsOf, type RaceAttempt, type AttemptRound } from './rounds.ts';
+import {
+  isDeadlocked,
+  roundsOf,
+  type KeyLane,
+  type RaceAttempt,
+  type AttemptRound,
+} from './rounds.ts';
 
-/** The real status of a transaction whose client does not know it. `committed` means that some keys are still locked. */
+/** The actual status of a transaction whose client does not know it. If `committed`, some keys are still locked. */
 export type RaceTxnStatus = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
 
-/** The client and transaction that the summary line is about. It is the client that can die or miss a response. */
+/** The client and transaction that the summary describes, for example a client that died or missed a response. */
 export type RaceSubject = Pick<RaceAttempt, 'client' | 'actor'>;
 
 /** A round's main outcome. A `torn` transaction is committed on some keys and rolled back on others. */
@@ -77,8 +83,8 @@ function anomalyIn(world: World, { attempts }: AttemptRound): RoundOutcome | nul
   const verdict = verdictOf(world, units);
   // Report the anomaly only if it involves this round, since overlapping transactions can reach into an earlier one.
   const from = attempts[0]?.n ?? Infinity;
-  const isOwn = verdict?.type === 'wrong' && verdict.anomaly.steps.some((n) => n >= from);
-  return isOwn ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
+  const involvesRound = verdict?.type === 'wrong' && verdict.anomaly.steps.some((n) => n >= from);
+  return involvesRound ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
 }
 
 function modeOf({ attempts }: AttemptRound): RaceRound['way'] {
@@ -116,8 +122,8 @@ function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: AttemptRo
     each.stages.some(({ does, lockTs }) => does === 'wait' && lockTs === startTs),
   );
   for (const { locks } of keys.filter((lane) => request.keys.includes(lane.key))) {
-    const held = locks.find(({ from, to }) => from <= at && at <= (to ?? Infinity));
-    const holder = held && waiters.find((each) => each.startTs === held.startTs);
+    const lock = locks.find(({ from, to }) => from <= at && at <= (to ?? Infinity));
+    const holder = lock && waiters.find((each) => each.startTs === lock.startTs);
     if (holder !== undefined) return holder.actor;
   }
   return null;
@@ -129,13 +135,10 @@ function problemOf(world: World, round: AttemptRound): RoundOutcome | null {
   const torn = statuses.findLast(({ status }) => status === 'torn');
   if (torn !== undefined) return { kind: 'torn', client: torn.client, actor: torn.actor };
   const refused = attempts.findLast(isDeadlocked);
-  if (refused !== undefined)
-    return {
-      kind: 'deadlock',
-      actor: refused.actor,
-      hasGivenUp: refused.isWasted,
-      rival: rivalOf(refused, round),
-    };
+  if (refused !== undefined) {
+    const { actor, isWasted } = refused;
+    return { kind: 'deadlock', actor, hasGivenUp: isWasted, rival: rivalOf(refused, round) };
+  }
   for (const { client, actor, stages, end, status, isWasted, writes } of statuses.toReversed()) {
     const key = stages.find(isWaiting)?.keys[0];
     if (key !== undefined) return { kind: 'waiting', actor, key };
@@ -185,6 +188,8 @@ const readBy = ({ stages }: RaceAttempt): ReadPair[] => [
 const actorsOf = (attempts: readonly RaceAttempt[]): string[] =>
   [...new Set(attempts.map(({ actor }) => actor))].toSorted();
 
+const isStillLocked = ({ locks }: KeyLane): boolean => locks.some(({ to }) => to === null);
+
 function resultOf({ attempts, keys }: AttemptRound): RoundOutcome {
   if (attempts.length === 0) return { kind: 'idle' };
   const readers = attempts.filter((each) => each.writes.length === 0 && readBy(each).length > 0);
@@ -195,15 +200,13 @@ function resultOf({ attempts, keys }: AttemptRound): RoundOutcome {
   }
   const committed = attempts.filter(({ isCommitted }) => isCommitted);
   if (committed.length > 0) return { kind: 'committed', actors: actorsOf(committed) };
-  const held = keys
-    .filter(({ locks }) => locks.some(({ to }) => to === null))
-    .map(({ key }) => key);
-  return held.length > 0 ? { kind: 'holding', keys: held } : { kind: 'running' };
+  const locked = keys.filter(isStillLocked).map(({ key }) => key);
+  return locked.length > 0 ? { kind: 'holding', keys: locked } : { kind: 'running' };
 }
 
 /** Returns the values at the end of the round, or nothing while a key is locked, since a lock may hide a newer value. */
 export function finalValues({ keys }: AttemptRound): ReadPair[] {
-  if (keys.some(({ locks }) => locks.some(({ to }) => to === null))) return [];
+  if (keys.some(isStillLocked)) return [];
   return keys.flatMap(({ key, values }) =>
     values.slice(-1).map(({ value }): ReadPair => [key, value]),
   );

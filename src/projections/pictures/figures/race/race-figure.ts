@@ -2,7 +2,7 @@
 
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
-import type { FigureDef, Hue } from '../kit/figure.ts';
+import type { FigureDef } from '../kit/figure.ts';
 import { raceFacts, type RaceFacts } from './race-facts.ts';
 import { raceText } from './race-text.ts';
 import { raceVerdict } from './race-verdict.ts';
@@ -43,10 +43,8 @@ export const RACE: FigureDef<RaceFacts> = {
   facts: raceFacts,
   verdict: raceVerdict,
   text: raceText,
-  hues: ({ rounds }) =>
-    Object.fromEntries(
-      rounds.flatMap(({ keys }) =>
-        keys.map(({ key }): [string, Hue] => [`lock:${textOf(key)}`, 'lock']),
-      ),
-    ),
+  hues({ rounds }) {
+    const lanes = rounds.flatMap(({ keys }) => keys);
+    return Object.fromEntries(lanes.map(({ key }) => [`lock:${textOf(key)}`, 'lock']));
+  },
 };

@@ -14,9 +14,7 @@ export const raceText = ({ rounds, isTimed }: RaceFacts, isSecret: boolean): str
     const clock: Clock = (at) => seconds(Math.max(0, at - round.from));
     const heading = isTimed && !isSecret && round.way !== null ? modeHeading(round.way) : null;
     return [
-      ...(heading === null
-        ? []
-        : [t('{title} ({term}):', { title: heading[0], term: heading[1] })]),
+      ...(heading ? [t('{title} ({term}):', { title: heading[0], term: heading[1] })] : []),
       ...(round.attempts.length === 0 ? [t('No transaction is running.')] : []),
       ...round.attempts.map((attempt) => attemptText(attempt, round, clock)),
       ...round.clients.flatMap((lane) => clientText(lane, clock)),

@@ -4,7 +4,7 @@ import { rich, t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { listed, seconds, shown } from '../../../state/format.ts';
 import { anomalyWords } from '../../../topics/attempts/verdict-words.ts';
-import { verdict, type FigureVerdict } from '../kit/figure.ts';
+import { asFault, asSuccess, asWarning, verdict, type FigureVerdict } from '../kit/figure.ts';
 import {
   finalValues,
   waitsWithoutLock,
@@ -22,9 +22,8 @@ const txnWords = ({ client, actor }: RaceSubject): string =>
 export function raceVerdict({ rounds }: RaceFacts): FigureVerdict {
   const newest = rounds.at(-1);
   if (newest === undefined) return verdict(rich('No transaction has begun yet.'));
-  const [optimistic, pessimistic] = (['optimistic', 'pessimistic'] as const).map((wanted) =>
-    rounds.find(({ way }) => way === wanted),
-  );
+  const optimistic = rounds.find(({ way }) => way === 'optimistic');
+  const pessimistic = rounds.find(({ way }) => way === 'pessimistic');
   return (optimistic && pessimistic && comparison(optimistic, pessimistic)) ?? roundVerdict(newest);
 }
 
@@ -32,11 +31,8 @@ function comparison(optimistic: RaceRound, pessimistic: RaceRound): FigureVerdic
   if (optimistic.last === null || pessimistic.last === null) return null;
   const first = optimistic.outcome.kind;
   const second = pessimistic.outcome.kind;
-  if (
-    first === 'committed' &&
-    second === 'committed' &&
-    optimistic.last.client === pessimistic.last.client
-  )
+  const isSameClient = optimistic.last.client === pessimistic.last.client;
+  if (first === 'committed' && second === 'committed' && isSameClient)
     return verdict(
       rich(
         '{client} takes <strong>{plain}</strong> if it checks at the end, and <strong>{locked}</strong> if it locks first.',
@@ -61,19 +57,17 @@ function comparison(optimistic: RaceRound, pessimistic: RaceRound): FigureVerdic
       'lock',
     );
   if (first === 'wasted' && second === 'committed')
-    return verdict(
+    return asFault(
       rich(
         'Either way, {values} in the end. Only checking at the end <strong>wastes work</strong>.',
         { values },
       ),
-      'fault',
     );
   if (first === 'committed' && second === 'waited')
-    return verdict(
+    return asWarning(
       rich('Either way, {values} in the end. Only locking first causes <strong>a wait</strong>.', {
         values,
       }),
-      'lock',
     );
   return null;
 }
@@ -82,90 +76,78 @@ function roundVerdict(round: RaceRound): FigureVerdict {
   const { outcome } = round;
   const values = pairsWords(finalValues(round));
   const now = values === '' ? '' : t('Now {values}.', { values });
+  const actor = 'actor' in outcome ? outcome.actor : '';
+  const time = 'time' in outcome ? seconds(outcome.time) : '';
   switch (outcome.kind) {
     case 'idle':
-      return verdict(
-        values === ''
-          ? rich('No transaction has begun yet.')
-          : rich('At the start, {values}.', { values }),
-      );
+      if (values === '') return verdict(rich('No transaction has begun yet.'));
+      return verdict(rich('At the start, {values}.', { values }));
     case 'running':
       return verdict(rich('No key has changed yet.'));
     case 'holding':
-      return verdict(
+      return asWarning(
         rich(
           '{keys} {count, plural, one {is} other {are}} <strong>locked</strong>, so no other transaction can change {count, plural, one {it} other {them}}.',
           { keys: listed(outcome.keys.map(shown)), count: outcome.keys.length },
         ),
-        'lock',
       );
     case 'unanswered':
-      return verdict(
+      return asWarning(
         rich('{client} gets <strong>no answer</strong>, and tries again.', {
           client: outcome.client,
         }),
-        'lock',
       );
     case 'torn':
-      return verdict(
+      return asFault(
         rich('<strong>Only a part</strong> of {txn} happened. {now}', {
           txn: txnWords(outcome),
           now,
         }),
-        'fault',
       );
     case 'failed':
-      return verdict(
-        rich('{client} reports <strong>a failure</strong>. {now}', { client: outcome.actor, now }),
-        'fault',
+      return asFault(
+        rich('{client} reports <strong>a failure</strong>. {now}', { client: actor, now }),
       );
-    case 'anomaly':
-      return verdict(
-        rich('<strong>{what}</strong> No serial order fits.', {
-          what: anomalyWords(outcome.anomaly)[0],
-        }),
-        'fault',
-      );
+    case 'anomaly': {
+      const [what] = anomalyWords(outcome.anomaly);
+      return asFault(rich('<strong>{what}</strong> No serial order fits.', { what }));
+    }
     case 'deadlock':
       return afterDeadlock(outcome);
     case 'waiting':
-      return verdict(
+      return asWarning(
         rich('{client} <strong>waits</strong> for the lock on {key}.', {
-          client: outcome.actor,
+          client: actor,
           key: shown(outcome.key),
         }),
-        'lock',
       );
     case 'died':
       return afterDeath(outcome, outcome.outcome, now);
     case 'unknown':
       return afterSilence(outcome.client, outcome.outcome);
     case 'wasted':
-      return verdict(
+      return asFault(
         rich('{client} <strong>throws away {time}</strong> of work. {now}', {
-          client: outcome.actor,
-          time: seconds(outcome.time),
+          client: actor,
+          time,
           now,
         }),
-        'fault',
       );
     case 'waited':
       // A deadlock needs at least two keys. With a single key, there is no need to explain why none occurred.
-      if (round.keys.length > 1 && waitsWithoutLock(outcome.actor, round))
-        return verdict(
+      if (round.keys.length > 1 && waitsWithoutLock(actor, round))
+        return asWarning(
           rich(
             '{client} <strong>waits {time}</strong>, but holds no lock yet. So nobody waits for it: no cycle.',
-            { client: outcome.actor, time: seconds(outcome.time) },
+            { client: actor, time },
           ),
-          'lock',
         );
-      return verdict(
+      return asWarning(
         rich('{client} <strong>waits {time}</strong>, and need not start over. {now}', {
-          client: outcome.actor,
-          time: seconds(outcome.time),
+          client: actor,
+          time,
           now,
         }),
-        'lock',
       );
     case 'read':
       return verdict(
@@ -181,12 +163,11 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         'replication',
       );
     case 'committed':
-      return verdict(
+      return asSuccess(
         rich(
           '{clients} <strong>{count, plural, one {commits} other {commit}}</strong> without a conflict. {now}',
           { clients: listed(outcome.actors), count: outcome.actors.length, now },
         ),
-        'commit',
       );
   }
 }
@@ -194,22 +175,20 @@ function roundVerdict(round: RaceRound): FigureVerdict {
 function afterDeadlock(outcome: Extract<RoundOutcome, { kind: 'deadlock' }>): FigureVerdict {
   const { actor: client, hasGivenUp, rival } = outcome;
   if (hasGivenUp)
-    return verdict(
+    return asSuccess(
       rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
         client,
       }),
-      'commit',
     );
-  return verdict(
-    rival === null
-      ? rich('<strong>Deadlock</strong>: {client} is refused, or it would wait forever.', {
-          client,
-        })
-      : rich(
-          '<strong>Deadlock</strong>: {rival} waits for {client}, and {client} would wait for {rival}. So {client} is refused.',
-          { client, rival },
-        ),
-    'fault',
+  if (rival === null)
+    return asFault(
+      rich('<strong>Deadlock</strong>: {client} is refused, or it would wait forever.', { client }),
+    );
+  return asFault(
+    rich(
+      '<strong>Deadlock</strong>: {rival} waits for {client}, and {client} would wait for {rival}. So {client} is refused.',
+      { client, rival },
+    ),
   );
 }
 
@@ -220,10 +199,7 @@ function afterDeath(subject: RaceSubject, status: RaceTxnStatus, now: string): F
     case 'untouched':
       return verdict(rich('{client} died before it locked anything. {now}', { client, now }));
     case 'locked':
-      return verdict(
-        rich('{client} is dead, and <strong>a lock remains</strong>.', { client }),
-        'lock',
-      );
+      return asWarning(rich('{client} is dead, and <strong>a lock remains</strong>.', { client }));
     case 'committed':
       return verdict(
         rich(
@@ -234,9 +210,9 @@ function afterDeath(subject: RaceSubject, status: RaceTxnStatus, now: string): F
         'lock',
       );
     case 'undone':
-      return verdict(rich('{txn} is <strong>undone</strong>. {now}', { txn, now }), 'fault');
+      return asFault(rich('{txn} is <strong>undone</strong>. {now}', { txn, now }));
     case 'finished':
-      return verdict(rich('{txn} is <strong>complete</strong>. {now}', { txn, now }), 'commit');
+      return asSuccess(rich('{txn} is <strong>complete</strong>. {now}', { txn, now }));
   }
 }
 

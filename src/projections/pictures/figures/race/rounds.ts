@@ -1,7 +1,6 @@
 // Groups transaction attempts into rounds for the Race figure. A round has a lane per client and per contested key.
 
-import type { Bytes } from '../../../../base/bytes.ts';
-import { bytesOf } from '../../../../base/bytes.ts';
+import { bytesOf, type Bytes } from '../../../../base/bytes.ts';
 import { countWhile } from '../../../../base/sorted.ts';
 import { idText } from '../../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -93,7 +92,7 @@ interface Group {
   limit: Micros;
 }
 
-/** Splits the attempts into rounds. A transaction that writes the initial data starts a new round, and is not drawn itself. */
+/** Splits the attempts into rounds. A transaction that writes the initial data starts a round, but is not drawn. */
 function groupsOf(attempts: readonly TxnAttempt[]): Group[] {
   let group: Group = { setup: null, attempts: [], limit: Infinity };
   const groups = [group];
@@ -181,6 +180,7 @@ const touchedBy = ({ stages, writes }: Readonly<TxnAttempt>): Bytes[] => [
   ...writes.map(([key]) => key),
 ];
 
+/** Picks the keys that get a lane, preferring highlighted keys and keys that several clients use. */
 function keysShown(
   world: World,
   attempts: readonly RaceAttempt[],
@@ -205,7 +205,7 @@ function keysShown(
   return (wanted.length > 0 ? wanted.slice(0, KEYS_SHOWN) : known.slice(0, 1)).toSorted();
 }
 
-/** Picks the clients that get a lane. Idle clients pad the list to the minimum, so that lanes do not shift when they start. */
+/** Picks the clients that get a lane. Idle clients fill up the minimum, so that lanes stay put when they start. */
 function clientsShown(world: World, attempts: readonly RaceAttempt[]): NodeId[] {
   const acting = [...new Set(attempts.map(({ client }) => client))].slice(-CLIENTS_SHOWN.most);
   const all = [...new Set([...acting, ...Object.keys(world.clients)])];
@@ -229,8 +229,10 @@ function clientLane(
       else if (event.sent.node === client) losses.push({ at, what: 'request' });
     } else if (event.type === 'client/txn-cleaning' && id.node === client) {
       const { startTs, commitTs } = event;
-      const own = keys.flatMap(({ locks }) => locks.filter((lock) => lock.startTs === startTs));
-      const end = Math.max(...own.map(({ to }) => to ?? Infinity));
+      const txnLocks = keys.flatMap(({ locks }) =>
+        locks.filter((lock) => lock.startTs === startTs),
+      );
+      const end = Math.max(...txnLocks.map(({ to }) => to ?? Infinity));
       if (commitTs === null && end > at)
         cleanups.push({ from: at, to: end === Infinity ? null : end });
     }
@@ -249,8 +251,8 @@ function keyLane(world: World, key: Bytes, { from, limit, now, options }: Span):
   const rows = world.transactions.list.flatMap((txn) =>
     txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
   );
-  const held = rows.flatMap(({ txn, row }) => locksIn(row).map((span) => ({ txn, ...span })));
-  const locks = held.flatMap(({ txn, lockedAt, endedAt, expiresAt }): LaneLock[] => {
+  const lockSpans = rows.flatMap(({ txn, row }) => locksIn(row).map((span) => ({ txn, ...span })));
+  const locks = lockSpans.flatMap(({ txn, lockedAt, endedAt, expiresAt }): LaneLock[] => {
     if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired =
       options.show.includes('expiry') && expiresAt !== null && expiresAt <= (endedAt ?? now);

@@ -29,7 +29,8 @@ export function stageWords(
   const values = series(pairs.map(([, value]) => raceValueWords(value)));
   const keys = series(stage.keys.filter(hasLane).map(shown));
   // If the figure shows only one key, a bar need not name it.
-  const named = (long: string): string[] => (round.keys.length > 1 && keys !== '' ? [long] : []);
+  const ifNamesKeys = (long: string): string[] =>
+    round.keys.length > 1 && keys !== '' ? [long] : [];
   const multiline = (verb: string): string =>
     [verb, ...pairs.map((pair) => pairsWords([pair]))].join('\n');
   const problem = problemWords(stage, attempt, keys);
@@ -41,21 +42,21 @@ export function stageWords(
   if (does === 'ask') return statusCheckWords(stage);
   if (does === 'wait') return waitWords(stage, round);
   if (does === 'request')
-    return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
+    return [...ifNamesKeys(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
   const [long, verb] = stageNames(does, isPessimistic, keys);
   const labelFor = (what: string): string => stageNames(does, isPessimistic, what)[0];
   switch (does) {
     case 'read':
-      if (values === '') return [...named(long), verb];
+      if (values === '') return [...ifNamesKeys(long), verb];
       return [
-        ...named(labelFor(pairsWords(pairs))),
-        ...named(multiline(verb)),
+        ...ifNamesKeys(labelFor(pairsWords(pairs))),
+        ...ifNamesKeys(multiline(verb)),
         round.keys.length > 1 && pairs.length === 1 ? pairsWords(pairs) : labelFor(values),
         [verb, ...pairs.map(([, value]) => raceValueWords(value))].join('\n'),
         values,
       ];
     case 'lock':
-      if (named(long).length > 0 || values === '') return [...named(long), verb];
+      if (ifNamesKeys(long).length > 0 || values === '') return [...ifNamesKeys(long), verb];
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
     case 'prewrite':
       // Call an optimistic prewrite a check, because this figure is about conflicts and the prewrite detects them.
@@ -97,18 +98,12 @@ function problemWords(
         t('Commit refused'),
         t('Refused'),
       ];
-    case 'silence':
-      if (stage.does === 'commit')
-        return [
-          t('Commit: no answer'),
-          t('Commit\nno answer'),
-          t('No answer (context: from a store)'),
-        ];
-      return [
-        t('Tries again and again: no answer'),
-        t('Tries again and again\nno answer'),
-        t('No answer (context: from a store)'),
-      ];
+    case 'silence': {
+      const short = t('No answer (context: from a store)');
+      return stage.does === 'commit'
+        ? [t('Commit: no answer'), t('Commit\nno answer'), short]
+        : [t('Tries again and again: no answer'), t('Tries again and again\nno answer'), short];
+    }
     case 'refused': {
       if (conflict === null) return [t('Fails')];
       const key = shown(conflict.key);
@@ -116,12 +111,8 @@ function problemWords(
         '{cause, select, written {{key} has changed} locked {{key} is locked} unchanged {{key} was locked} committed {{key} was committed} other {{key} was rolled back}}',
         { key, cause: conflict.cause === 'only-locked' ? 'unchanged' : conflict.cause },
       );
-      return [
-        t('Check fails: {reason}', { reason }),
-        [t('Check fails'), reason].join('\n'),
-        t('Check fails'),
-        t('Fails'),
-      ];
+      const fails = t('Check fails');
+      return [t('Check fails: {reason}', { reason }), `${fails}\n${reason}`, fails, t('Fails')];
     }
   }
 }

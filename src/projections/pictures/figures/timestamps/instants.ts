@@ -15,7 +15,7 @@ export function instantsOf(
   const instants: LaneInstant[] = [];
   const leaderSpans = spans.filter(({ kind }) => LEADING.has(kind));
   const peers = world.regions[region]?.region.peers ?? [];
-  const noteCut = (node: NodeId, other: NodeId, at: number): void => {
+  const addCut = (node: NodeId, other: NodeId, at: number): void => {
     const leads = leaderSpans.some(
       (span) => span.node === node && span.from <= at && at <= span.to,
     );
@@ -33,8 +33,8 @@ export function instantsOf(
       instants.push({ node: event.node, kind: 'restart', at, others: [] });
     else if (event.type === 'network/cut') {
       // Only a leader's links matter to its lease.
-      noteCut(event.from, event.to, at);
-      noteCut(event.to, event.from, at);
+      addCut(event.from, event.to, at);
+      addCut(event.to, event.from, at);
     } else if (event.type === 'raft/voted' && event.region === region) {
       const candidate = peers.find((peer) => peer.id === event.candidate);
       // Skip the votes of the first election, because there is no earlier leader whose lease they could affect.

@@ -17,7 +17,7 @@ export interface LaneOperation {
   readonly client: NodeId;
   readonly op: number;
   readonly request: ClientRequest;
-  /** The operation's category. `timestamp` means a `begin`, or any operation that is currently waiting for a timestamp. */
+  /** The operation's category. `timestamp` is a `begin`, or any operation that is waiting for a timestamp. */
   readonly kind: 'read' | 'write' | 'timestamp' | 'other';
   /** The start time. Within a transaction, an operation starts when the previous one ends. */
   readonly from: Micros;
@@ -70,11 +70,9 @@ function pairsOf({ request, outcome }: Operation): OpKeyValue[] {
     case 'put':
     case 'txn-put':
     case 'insert':
-      return [{ key: request.key, value: request.value }];
     case 'cas':
-      return result?.type === 'cas' && !result.succeeded
-        ? []
-        : [{ key: request.key, value: request.value }];
+      if (result?.type === 'cas' && !result.succeeded) return [];
+      return [{ key: request.key, value: request.value }];
     case 'delete':
     case 'txn-delete':
       return [{ key: request.key, value: null }];
@@ -112,8 +110,9 @@ function startedOpsOf({ ended, open }: ClientState): StartedOp[] {
       buffered = [...buffered.filter(({ key }) => key !== pairs[0]?.key), ...pairs];
     } else if (from < Infinity) {
       const pairs = request.type === 'commit' ? buffered : pairsOf(operation);
-      const isOwn = isSequential && buffered.some(({ key }) => key === pairs[0]?.key);
-      started.push({ operation, from, asOf: isOwn ? 0 : isSequential ? begunAt : from, pairs });
+      const readsOwnWrite = isSequential && buffered.some(({ key }) => key === pairs[0]?.key);
+      const snapshotAt = isSequential ? begunAt : from;
+      started.push({ operation, from, asOf: readsOwnWrite ? 0 : snapshotAt, pairs });
     }
   }
   return started;
@@ -156,7 +155,10 @@ function missedBy(
   return newest === undefined ? null : { key: newest.key, value: newest.value };
 }
 
-/** When the operation history becomes complete. Clients keep only their newest operations, and external programs none. */
+/**
+ * Returns the time from which all operations are known. `World` keeps only each client's newest operations, and none of
+ * an external program's.
+ */
 function knownSince({ clients, program }: FigureRun['world']): Micros {
   if (program !== undefined) return Infinity;
   const full = Object.values(clients).filter(({ ended }) => ended.length >= ENDED_KEPT);
@@ -187,7 +189,7 @@ export function laneOperationsOf(
   const writes = started.flat().flatMap(writesOf);
   const known = knownSince(world);
   return started
-    .flatMap((own) => own.slice(-PER_CLIENT))
+    .flatMap((ofClient) => ofClient.slice(-PER_CLIENT))
     .filter(({ operation }) => (operation.endedAt ?? now) >= since)
     .map((each): LaneOperation => {
       const { operation, from, pairs } = each;

@@ -1,6 +1,5 @@
 // Produces the labels for the Timestamps figure's lanes. Each list of alternatives goes from longest to shortest.
 
-import { assertNever } from '../../../../base/assert.ts';
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
@@ -54,8 +53,6 @@ export function spanWords({ kind, from, to, other = '' }: LaneSpan): string[] {
         t('order'),
       ];
     }
-    default:
-      return assertNever(kind);
   }
 }
 
@@ -66,7 +63,7 @@ export function instantWords({ kind, others }: LaneInstant): string[] {
   return [kind === 'died' ? t('dies') : t('restarts')];
 }
 
-/** Alternative labels for an operation, longest first. With `isTerse`, a read's or write's shortest has no verb. */
+/** Alternative labels for an operation, longest first. With `isTerse`, reads and writes add one without a verb. */
 export function laneOpWords(op: LaneOperation, isTerse = false): string[] {
   const { kind, state, pair, request, missed } = op;
   const time = duration(op.to - op.from);
@@ -84,13 +81,9 @@ export function laneOpWords(op: LaneOperation, isTerse = false): string[] {
   if (pair === null) return [operation];
   const words = pairWords(pair);
   const terse = isTerse ? [words] : [];
-  if (kind === 'read')
-    return [
-      ...(missed === null ? [] : [t('reads {pair}: old data', { pair: words })]),
-      t('reads {pair}', { pair: words }),
-      ...terse,
-    ];
-  return [t('writes {pair}', { pair: words }), ...terse];
+  if (kind !== 'read') return [t('writes {pair}', { pair: words }), ...terse];
+  const stale = missed === null ? [] : [t('reads {pair}: old data', { pair: words })];
+  return [...stale, t('reads {pair}', { pair: words }), ...terse];
 }
 
 /** Returns wordings with the outcome on a separate line, for a bar tall enough for two lines. */

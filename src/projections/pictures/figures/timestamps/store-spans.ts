@@ -7,9 +7,9 @@ import type { FigureRun } from '../kit/run.ts';
 import { transitsIn } from './transits.ts';
 import { SpanList, type LaneSpan, type LaneSpanKind } from './spans.ts';
 
-/** When a lease ends, by its holder's clock and in virtual time. */
+/** When a lease ends, by its holder's clock (`local`) and in virtual time (`at`). */
 interface LeaseEnd {
-  readonly own: Micros;
+  readonly local: Micros;
   readonly at: Micros;
 }
 
@@ -29,8 +29,8 @@ function statesOf({ world, records, now }: FigureRun, region: RegionId): LaneSpa
   const spans = new SpanList();
   const clocks = new Map<NodeId, NodeClock>();
   const leaseEnds = new Map<NodeId, LeaseEnd>();
-  const endAt = (node: NodeId, own: Micros, at: Micros): void =>
-    void leaseEnds.set(node, { own, at: instantOf(clocks.get(node) ?? newClock(), own, at) });
+  const setLeaseEnd = (node: NodeId, local: Micros, at: Micros): void =>
+    void leaseEnds.set(node, { local, at: instantOf(clocks.get(node) ?? newClock(), local, at) });
   // Closes the leases that have expired by `at`, because no event reports an expiry.
   const expire = (at: Micros): void => {
     for (const [node, end] of leaseEnds)
@@ -44,10 +44,10 @@ function statesOf({ world, records, now }: FigureRun, region: RegionId): LaneSpa
       setClock(clock, at, event);
       clocks.set(event.node, clock);
       const end = leaseEnds.get(event.node);
-      if (end !== undefined) endAt(event.node, end.own, at);
+      if (end !== undefined) setLeaseEnd(event.node, end.local, at);
     } else if (event.type === 'raftstore/lease-changed' && event.region === region) {
       expire(at);
-      if (event.until !== null) endAt(id.node, event.until, at);
+      if (event.until !== null) setLeaseEnd(id.node, event.until, at);
       if (event.state !== 'none')
         spans.enter(id.node, event.state === 'valid' ? 'lease' : 'suspended', at);
       else if (spans.kindOf(id.node) === 'lease' || spans.kindOf(id.node) === 'suspended')
@@ -63,6 +63,7 @@ function statesOf({ world, records, now }: FigureRun, region: RegionId): LaneSpa
     .filter(({ node }) => world.nodes[node]?.kind === 'store');
 }
 
+/** Returns a span for each MsgTimeoutNow's time in flight, on its receiver's lane. */
 function ordersOf({ records, now }: FigureRun, region: RegionId): LaneSpan[] {
   return transitsIn(records).flatMap(({ from, to, message, sentAt, arrivesAt, lostAt }) => {
     if (message.type !== 'raft' || message.regionId !== region) return [];

@@ -1,9 +1,8 @@
 // The summary line of the Timestamps figure, and the figure's text-only version.
 
-import { assertNever } from '../../../../base/assert.ts';
 import { rich, t } from '../../../../language/translate.ts';
 import { commas, duration, nodeName, nodeNames, seconds } from '../../../state/format.ts';
-import { verdict, type FigureVerdict } from '../kit/figure.ts';
+import { asFault, asSuccess, asWarning, verdict, type FigureVerdict } from '../kit/figure.ts';
 import type { LaneOperation } from './lane-operations.ts';
 import { findingOf, type TsFinding } from './finding.ts';
 import { laneOpWords, instantWords, nameOf, pairWords, spanWords } from './lane-words.ts';
@@ -15,53 +14,48 @@ const valueRead = ({ pair }: LaneOperation): string => (pair === null ? '' : pai
 function readVerdict({ read, rival }: Extract<TsFinding, { kind: 'read' }>): FigureVerdict {
   const { client, store, isLocal } = read;
   const pair = valueRead(read);
-  if (rival !== null) {
-    const parts = rich(
-      '{client} read {pair}. <strong>That is correct:</strong> {rival} was not confirmed when the read began.',
-      { client, pair, rival: pairWords(rival) },
+  if (rival !== null)
+    return asSuccess(
+      rich(
+        '{client} read {pair}. <strong>That is correct:</strong> {rival} was not confirmed when the read began.',
+        { client, pair, rival: pairWords(rival) },
+      ),
     );
-    return verdict(parts, 'commit');
-  }
-
-  const parts =
-    isLocal && store !== null
-      ? rich('{client} read {pair}, and <strong>{store} answered alone.</strong>', {
-          client,
-          pair,
-          store: nodeName(store),
-        })
-      : rich('{client} read <strong>{pair}.</strong>', { client, pair });
-  return verdict(parts, 'commit');
+  if (!isLocal || store === null)
+    return asSuccess(rich('{client} read <strong>{pair}.</strong>', { client, pair }));
+  return asSuccess(
+    rich('{client} read {pair}, and <strong>{store} answered alone.</strong>', {
+      client,
+      pair,
+      store: nodeName(store),
+    }),
+  );
 }
 
-function unansweredVerdict(client: string, store: string | null): FigureVerdict {
-  const parts =
-    store === null
-      ? rich('<strong>{client} has no answer yet.</strong>', { client })
-      : rich('{store} has no lease, so <strong>{client} has no answer yet.</strong>', {
-          store: nodeName(store),
-          client,
-        });
-  return verdict(parts, 'lock');
+function unansweredVerdict(client: string, node: string | null): FigureVerdict {
+  if (node === null)
+    return asWarning(rich('<strong>{client} has no answer yet.</strong>', { client }));
+  const store = nodeName(node);
+  return asWarning(
+    rich('{store} has no lease, so <strong>{client} has no answer yet.</strong>', {
+      store,
+      client,
+    }),
+  );
 }
 
 function leasesVerdict({ holders, left }: Extract<TsFinding, { kind: 'leases' }>): FigureVerdict {
   const stores = nodeNames(holders);
   if (holders.length === 0)
-    return verdict(
+    return asWarning(
       rich('<strong>No store has a lease,</strong> so none may answer a read alone.'),
-      'lock',
     );
   if (holders.length > 1)
-    return verdict(
-      rich('{stores} <strong>have a lease at the same time.</strong>', { stores }),
-      'fault',
-    );
-  const parts = rich('<strong>Only {stores} has a lease,</strong> for another {time}.', {
-    stores,
-    time: duration(left),
-  });
-  return verdict(parts, 'commit');
+    return asFault(rich('{stores} <strong>have a lease at the same time.</strong>', { stores }));
+  const time = duration(left);
+  return asSuccess(
+    rich('<strong>Only {stores} has a lease,</strong> for another {time}.', { stores, time }),
+  );
 }
 
 function noLeaderVerdict(client: string | null): FigureVerdict {
@@ -69,7 +63,7 @@ function noLeaderVerdict(client: string | null): FigureVerdict {
     client === null
       ? rich('PD has no leader, so <strong>nobody gets a timestamp.</strong>')
       : rich('PD has no leader, so <strong>{client} waits for a timestamp.</strong>', { client });
-  return verdict(parts, 'lock');
+  return asWarning(parts);
 }
 
 function risingVerdict(newest: number | null): FigureVerdict {
@@ -77,7 +71,7 @@ function risingVerdict(newest: number | null): FigureVerdict {
   const parts = rich('The newest timestamp is {newest}, <strong>above all before it.</strong>', {
     newest: commas(newest),
   });
-  return verdict(parts, 'commit');
+  return asSuccess(parts);
 }
 
 export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
@@ -91,7 +85,7 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
         '{client} read {pair} after {newer} was confirmed: <strong>old data.</strong>',
         { client: read.client, pair: valueRead(read), newer: pairWords(missed) },
       );
-      return verdict(parts, 'fault');
+      return asFault(parts);
     }
     case 'unanswered':
       return unansweredVerdict(finding.read.client, finding.store);
@@ -124,8 +118,6 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
     }
     case 'rising':
       return risingVerdict(finding.newest);
-    default:
-      return assertNever(finding);
   }
 }
 

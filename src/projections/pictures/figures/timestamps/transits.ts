@@ -1,4 +1,4 @@
-// Works out the send and arrival times of the few messages that a figure retains.
+// Finds the send and arrival times of the few messages whose records figures keep, such as PD's lease heartbeats.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { idText, type RecordId } from '../../../../sim/record-id.ts';
