@@ -1,3 +1,5 @@
+// Tests the message that lists the server's addresses at startup.
+
 import { expect, test } from 'vitest';
 import { describeAddresses } from './addresses.ts';
 
@@ -9,6 +11,6 @@ test('npm start names the address for the class first, and warns of localhost', 
   expect(text).toMatch(/only on this computer:\n +http:\/\/localhost:4173\/$/);
 });
 
-test('npm start says how to let a class in', () => {
+test('npm start explains how to make the server reachable by a class', () => {
   expect(describeAddresses({ local, network: [] }, 'npm start')).toContain('npm start 0.0.0.0');
 });

@@ -12,15 +12,19 @@ const folder = mkdtempSync(join(tmpdir(), 'loom-assign-puzzle-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
-function saved(name: string, text: string): string {
+function saveFile(name: string, text: string): string {
   writeFileSync(join(folder, name), text);
   return join(folder, name);
 }
 
+/** Writes an assignment with the modified custom puzzle and a built-in one, and returns its path. */
 function weekWith(changes: object): string {
-  saved('likes.json', JSON.stringify({ ...CUSTOM_PUZZLE, ...changes }));
+  saveFile('likes.json', JSON.stringify({ ...CUSTOM_PUZZLE, ...changes }));
   const tasks = '[{ puzzle: likes.json }, { puzzle: last-seat }]';
-  return saved('week.yaml', `{ format: loom-assignment/1, id: w, title: Week, tasks: ${tasks} }`);
+  return saveFile(
+    'week.yaml',
+    `{ format: loom-assignment/1, id: w, title: Week, tasks: ${tasks} }`,
+  );
 }
 
 async function printedBy(command: Promise<void>): Promise<string> {
@@ -37,14 +41,14 @@ test('only a puzzle that can be broken and fixed gets a link', async () => {
   await expect(assign({ avoid: ['failure', 'wait'] })).rejects.toThrow(/likes: No combination/);
 });
 
-test('an own puzzle and a built-in one are graded by running their answers', async () => {
+test('a custom puzzle and a built-in one are graded by running their answers', async () => {
   const week = weekWith({});
   const work = { kind: 'puzzle', order: BREAKING_ORDER, fix: LOCKING_FIX } as const;
   const handIn = handInFile(assignmentIn(week), 'Ann Lee', {
     'puzzle:likes': work,
     'puzzle:last-seat': { ...work, fix: { ...LOCKING_FIX, locked: [] } },
   });
-  const printed = await printedBy(gradeAnything([week, saved('ann.json', handIn)]));
+  const printed = await printedBy(gradeAnything([week, saveFile('ann.json', handIn)]));
   expect(printed).toMatch(/Ann Lee,Solved,2 of 2,.*puzzle:likes/);
   expect(printed).toMatch(/Ann Lee,Not solved,1 of 2,.*The fix does not work.*puzzle:last-seat/);
 });

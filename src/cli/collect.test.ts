@@ -14,7 +14,7 @@ import { challengesNamed } from '../testing/fixtures/graded.ts';
 import { gradeClass } from './course.ts';
 import { sceneNamed } from './scenes.ts';
 
-test('a folder with copies, a form, a mail and things that are no runs', async () => {
+test('every file in a folder gets a row, including copies, a form, an email and files without a run', async () => {
   const scene = sceneNamed('two-leaders');
   const { lab } = await playScene(scene);
   for (const line of [...must(scene.challenge?.solution[0], 'a solution'), 'wait 5s'])

@@ -26,31 +26,34 @@ function resultOfBo(table: string) {
   return { result: cells?.[1], note: cells?.[7] };
 }
 
-test.each([[['Bo Kim']], [['Ann Lee', 'Bo Kim']]])('in the folders of %j', async (students) => {
-  const folder = mkdtempSync(join(tmpdir(), 'loom-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const all = join(folder, 'class');
-  const roster = join(folder, 'roster.txt');
-  const saved = join(folder, 'out.csv');
-  for (const [i, student] of students.entries()) {
-    const own = join(all, `${student}_10${i}_assignsubmission_onlinetext`);
-    mkdirSync(own, { recursive: true });
-    writeFileSync(join(own, 'onlinetext.html'), `<p>${link}</p>`);
-  }
-  writeFileSync(roster, 'Ann Lee\nBo Kim');
-  const copied = {
-    result: 'Copied',
-    note: 'The hand-in has the name Ann Lee on it, so it does not count.',
-  };
+test.each([[['Bo Kim']], [['Ann Lee', 'Bo Kim']]])(
+  'the copy is flagged when the folders belong to %j',
+  async (students) => {
+    const folder = mkdtempSync(join(tmpdir(), 'loom-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const all = join(folder, 'class');
+    const roster = join(folder, 'roster.txt');
+    const saved = join(folder, 'out.csv');
+    for (const [i, student] of students.entries()) {
+      const studentFolder = join(all, `${student}_10${i}_assignsubmission_onlinetext`);
+      mkdirSync(studentFolder, { recursive: true });
+      writeFileSync(join(studentFolder, 'onlinetext.html'), `<p>${link}</p>`);
+    }
+    writeFileSync(roster, 'Ann Lee\nBo Kim');
+    const copied = {
+      result: 'Copied',
+      note: 'The hand-in has the name Ann Lee on it, so it does not count.',
+    };
 
-  const plain = await grade(all);
-  expect(resultOfBo(plain.table)).toEqual(copied);
-  expect(plain.summary).toMatch(`: ${students.length - 1} solved, 0 not solved, 1 copied,`);
-  await grade(all, '--out', saved);
-  expect(resultOfBo(readFileSync(saved, 'utf8'))).toEqual(copied);
+    const plain = await grade(all);
+    expect(resultOfBo(plain.table)).toEqual(copied);
+    expect(plain.summary).toMatch(`: ${students.length - 1} solved, 0 not solved, 1 copied,`);
+    await grade(all, '--out', saved);
+    expect(resultOfBo(readFileSync(saved, 'utf8'))).toEqual(copied);
 
-  const withRoster = await grade(all, '--roster', roster, '--out', saved);
-  expect(resultOfBo(withRoster.table)).toEqual(copied);
-  expect(withRoster.summary).toContain('Bo handed in Ann’s work');
-  expect(readFileSync(saved, 'utf8')).toContain('Bo Kim,0,0,0,Copied: from Ann,');
-});
+    const withRoster = await grade(all, '--roster', roster, '--out', saved);
+    expect(resultOfBo(withRoster.table)).toEqual(copied);
+    expect(withRoster.summary).toContain('Bo handed in Ann’s work');
+    expect(readFileSync(saved, 'utf8')).toContain('Bo Kim,0,0,0,Copied: from Ann,');
+  },
+);

@@ -53,7 +53,7 @@ import { entriesOf, markerOf } from '../testing/fixtures/graded.ts';
 import { checkAny, gradeAnything, gradeClass } from './course.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-course-'));
-const saved = (name: string, content: string | Uint8Array): string => {
+const saveFile = (name: string, content: string | Uint8Array): string => {
   writeFileSync(join(folder, name), content);
   return join(folder, name);
 };
@@ -61,7 +61,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
 const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);
-const own = assignmentWith([
+const customAssignment = assignmentWith([
   { challenge: { ...twoLeaders, id: 'mine' } },
   { lesson: { ...caseLostWrite, id: 'my-case' } },
 ]);
@@ -78,21 +78,21 @@ beforeAll(async () => {
 });
 
 /** One grader for all tests, so that the assignment's lesson is played only once. */
-const weekMarker = markerOf(week);
+const weekGrader = markerOf(week);
 
-const marked = (
+const gradeTexts = (
   assignment: Assignment,
   texts: Record<string, string>,
   judges = judgesOf(__BUILD_ID__),
 ) =>
-  entriesOf(assignment === week ? weekMarker : new WorkGrader(assignment, LIBRARY, judges), texts);
+  entriesOf(assignment === week ? weekGrader : new WorkGrader(assignment, LIBRARY, judges), texts);
 
-const looksIn = ({ looks, short }: Gradebook) =>
+const reviewNotesIn = ({ looks, short }: Gradebook) =>
   looks.map(({ concern }) => reviewWords(concern, short));
-const titlesIn = (book: Gradebook) => looksIn(book).map(({ title }) => title);
+const titlesIn = (book: Gradebook) => reviewNotesIn(book).map(({ title }) => title);
 
-test('a link for students has no solution, wrong way, reason or hidden answer, and still plays', async () => {
-  const { scene } = challengeOf(own);
+test('a link for students omits solutions, wrong attempts, explanations and hidden answers, and still plays', async () => {
+  const { scene } = challengeOf(customAssignment);
   const { solution, because } = must(scene.challenge, 'a challenge');
   const ask = must(caseLostWrite.script.at(-1), 'a step');
   const secrets = [
@@ -107,7 +107,7 @@ test('a link for students has no solution, wrong way, reason or hidden answer, a
     ask.expect?.[0],
     ask.ask?.options[0]?.why,
   ].map((secret) => must(secret as string, 'a secret'));
-  const links = [writeAssignmentLink(own), writeSceneLink(scene)].map((made) =>
+  const links = [writeAssignmentLink(customAssignment), writeSceneLink(scene)].map((made) =>
     made.ok ? made.fragment : '',
   );
   for (const link of links) {
@@ -125,10 +125,10 @@ test('a link for students has no solution, wrong way, reason or hidden answer, a
   expect(steps.at(-1)).toMatchObject({ ok: true, id: 'who', answer: null });
 });
 
-test('the teacher’s file reads back whole, and a mistake in it is named with its line', () => {
-  expect(readAssignmentText(writeAssignmentText(own), LIBRARY)).toEqual({
+test('the teacher’s file round-trips, and errors in it are reported with line numbers', () => {
+  expect(readAssignmentText(writeAssignmentText(customAssignment), LIBRARY)).toEqual({
     ok: true,
-    assignment: own,
+    assignment: customAssignment,
   });
   const reasonOf = (rest: string) => {
     const read = readAssignmentText(`format: loom-assignment/1\nid: a\n${rest}`, LIBRARY);
@@ -180,7 +180,7 @@ test('a built-in challenge that fails with some seeds needs a fixed one, whateve
   }
 });
 
-test('a challenge whose solution depends on the seed is told to fix it', async () => {
+test('the check asks for a fixed seed if a challenge’s solution depends on the seed', async () => {
   expect(await checkTask(week, challengeOf(week), ['Ann Lee'])).toEqual([
     { ok: true, says: 'solved with each of 1 seed' },
   ]);
@@ -192,10 +192,14 @@ test('a challenge whose solution depends on the seed is told to fix it', async (
 });
 
 test.each(['moodle', 'canvas'] as const)(
-  'in a %s download all that was planted is found',
+  'every planted problem in a %s download is found',
   async (platform) => {
     const roster = readRoster(students.map(({ name }) => name).join('\r\n'));
-    const book = await gradeClass(week, saved('class.zip', classZip(students, platform)), roster);
+    const book = await gradeClass(
+      week,
+      saveFile('class.zip', classZip(students, platform)),
+      roster,
+    );
     expect(misjudged(book, students)).toEqual([]);
     expect(titlesIn(book)).toEqual([
       'Elena handed in Zoë’s work',
@@ -215,9 +219,9 @@ test('`grade` prints plain CSV, and writes one for Excel in which names stay tex
     Boolean((printed += String(text))),
   );
   vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
-  const zip = saved('four.zip', classZip(students.slice(0, 4), 'moodle'));
+  const zip = saveFile('four.zip', classZip(students.slice(0, 4), 'moodle'));
   await gradeAnything([
-    saved('week.yaml', writeAssignmentText(week)),
+    saveFile('week.yaml', writeAssignmentText(week)),
     zip,
     '--out',
     join(folder, 'out.csv'),
@@ -232,13 +236,13 @@ test('`grade` prints plain CSV, and writes one for Excel in which names stay tex
   ).toEqual(['<b>', "'=1+1", 'O\'Brien, "Bo"', 'Zoë 李'].map((name) => [name, '2', '100']));
 });
 
-test('equal runs, strangers and namesakes are shown to the teacher, who decides', async () => {
+test('identical runs, unknown names and duplicate names are flagged for the teacher to resolve', async () => {
   const fixed = assignmentWith([{ challenge: 'two-leaders', seed: 'fixed' }]);
   const [first] = await generateClass(fixed, { size: 2, every: 1 }).then((all) => all.slice(1));
   const text = strFromU8(must(first?.file, 'a file').bytes);
   const signed = (by: string) => text.replace('"<b>"', JSON.stringify(by));
   const empty = (by: string) => linkOf({ assignment: fixed.id, by, tasks: {} });
-  const entries = await marked(fixed, {
+  const entries = await gradeTexts(fixed, {
     'a.json': signed('Chloe Dubois'),
     'b.json': signed('martin, hugo'),
     'c.txt': empty('benji'),
@@ -267,22 +271,24 @@ test('equal runs, strangers and namesakes are shown to the teacher, who decides'
   expect(decided.rows.map((row) => row.entries.length)).toEqual([1, 1, 1, 0, 0]);
 });
 
-test('a copy is found by its link or its file’s name, where no platform says who sent it', async () => {
+test('a copy is detected from its link or file name when no platform identifies the sender', async () => {
   const link = linkOf({
     ...zoe,
     tasks: { 'lesson:case-lost-write': { kind: 'lesson', answers: {} } },
   });
   const asCy = link.replace(/by=[^#]*/, 'by=Cy');
-  const looksAt = async (
+  const reviewTitlesFor = async (
     texts: Record<string, string>,
     roster = 'Zoë 李\nCy\nDee A Novak\nZoë Week\nAl Zo',
-  ) => titlesIn(gradebookOf(week, await marked(week, texts), readRoster(roster)));
+  ) => titlesIn(gradebookOf(week, await gradeTexts(week, texts), readRoster(roster)));
   const copied = ['Cy handed in Zoë 李’s work'];
-  expect(await looksAt({ pasted: `${link}\n${asCy}` })).toEqual(copied);
-  expect(await looksAt({ pasted: `${link}\n${asCy}` }, '')).toEqual(['Cy handed in Zoë’s work']);
-  expect(await looksAt({ 'all/cy.txt': link })).toEqual(copied);
-  expect(await looksAt({ 'Cy-homework-1.txt': link })).toEqual(copied);
-  expect(await looksAt({ 'dee2.txt': link })).toEqual(['Dee handed in Zoë 李’s work']);
+  expect(await reviewTitlesFor({ pasted: `${link}\n${asCy}` })).toEqual(copied);
+  expect(await reviewTitlesFor({ pasted: `${link}\n${asCy}` }, '')).toEqual([
+    'Cy handed in Zoë’s work',
+  ]);
+  expect(await reviewTitlesFor({ 'all/cy.txt': link })).toEqual(copied);
+  expect(await reviewTitlesFor({ 'Cy-homework-1.txt': link })).toEqual(copied);
+  expect(await reviewTitlesFor({ 'dee2.txt': link })).toEqual(['Dee handed in Zoë 李’s work']);
   for (const name of [
     'a.txt',
     'zo.txt',
@@ -291,10 +297,10 @@ test('a copy is found by its link or its file’s name, where no platform says w
     'for-dee.txt',
     'Cy/work.txt',
   ])
-    expect([name, await looksAt({ [name]: link })]).toEqual([name, []]);
+    expect([name, await reviewTitlesFor({ [name]: link })]).toEqual([name, []]);
   const empty = linkOf({ ...zoe, by: 'Dee A Novak', tasks: {} });
-  expect(await looksAt({ 'cy.txt': `${link}\n${empty}` })).toEqual([]);
-  expect(gradebookCsv(gradebookOf(week, await marked(week, { link }), []))).toContain(
+  expect(await reviewTitlesFor({ 'cy.txt': `${link}\n${empty}` })).toEqual([]);
+  expect(gradebookCsv(gradebookOf(week, await gradeTexts(week, { link }), []))).toContain(
     '0 of 1 right, 1 unanswered',
   );
 });
@@ -305,10 +311,12 @@ test('a run under a classmate’s name is explained, with what still counts', as
     'lesson:case-lost-write': { kind: 'lesson', answers: { who: null } },
   } as const;
   const links = [zoe, { ...zoe, by: 'Cy' }, { ...zoe, by: 'Dee', tasks: unsure }].map(linkOf);
-  const looks = looksIn(gradebookOf(week, await marked(week, { pasted: links.join('\n') }), []));
+  const notes = reviewNotesIn(
+    gradebookOf(week, await gradeTexts(week, { pasted: links.join('\n') }), []),
+  );
   const text =
     'In “Two leaders at once”. That run does not count. The answers still count, because Loom cannot tell whose they are.';
-  expect(looks).toMatchObject([
+  expect(notes).toMatchObject([
     { title: 'Cy’s run was made under Zoë’s name', text: `${text} They are identical to Zoë’s.` },
     { title: 'Dee’s run was made under Zoë’s name', text },
   ]);
@@ -345,7 +353,7 @@ test('equal rules are judged once, and answers are counted for each question', a
   ];
   const book = gradebookOf(
     mixed,
-    await marked(mixed, { pasted: links.join('\n') }, { ...judgesOf(''), rule }),
+    await gradeTexts(mixed, { pasted: links.join('\n') }, { ...judgesOf(''), rule }),
     [],
   );
   expect(rule).toHaveBeenCalledTimes(2);
@@ -382,7 +390,7 @@ test('a SCORM package lists its files, keeps a title as text, and has no solutio
   };
   const title = '=1+1 <b> O\'Brien, "Bo" & Zoë 李';
   const files = unzipSync(
-    await scormPackage({ ...own, title }, (path) => strToU8(page[path] ?? '')),
+    await scormPackage({ ...customAssignment, title }, (path) => strToU8(page[path] ?? '')),
   );
   const textOf = (path: string) => strFromU8(must(files[path], path));
   const manifest = textOf('imsmanifest.xml');
@@ -402,7 +410,7 @@ test('`check` notes a guessed encoding once', async () => {
   const noted = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const text = 'format: loom-assignment/1\nid: a\ntitle: Läden\ntasks: [{ rule: 1 }]';
-  await checkAny([saved('old.yaml', Buffer.from(text, 'latin1'))]);
+  await checkAny([saveFile('old.yaml', Buffer.from(text, 'latin1'))]);
   expect(noted.mock.calls).toEqual([[expect.stringContaining('Windows-1252')]]);
 });
 

@@ -1,3 +1,5 @@
+// Tests the CLI's Mermaid and Perfetto exports.
+
 import { mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +9,7 @@ import { labOf, runAll } from '../testing/harness/drivers/lab-of.ts';
 import { Exports } from './exports.ts';
 
 test.each(['mermaid', 'perfetto'])(
-  'the %s file tells a link’s repair from its fault',
+  'the %s file distinguishes a link’s repair from its fault',
   async (format) => {
     const folder = mkdtempSync(join(tmpdir(), 'loom-exports-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -1,3 +1,5 @@
+// Tests saving a film's frames, subtitles and chapters, and how ffmpeg failures are handled.
+
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -5,7 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { saveFilm } from './film-files.ts';
 
 /** Creates a short test film and a temporary folder, and sets `PATH` to that folder alone. */
-function studio() {
+function setUpFilm() {
   const folder = mkdtempSync(join(tmpdir(), 'loom-film-'));
   vi.stubEnv('PATH', folder);
   onTestFinished(() => {
@@ -38,8 +40,8 @@ function studio() {
   return { folder, pictures, footage, output };
 }
 
-test('a subtitle ends at the next title, and a new take replaces only the pictures', () => {
-  const { folder, pictures, footage, output } = studio();
+test('a subtitle ends at the next chapter, and saving again replaces only the generated frames', () => {
+  const { folder, pictures, footage, output } = setUpFilm();
   expect(saveFilm(footage, output)).toContain('Install ffmpeg');
   expect(readFileSync(join(folder, 'talk.vtt'), 'utf8')).toBe(
     'WEBVTT\n\n00:00:02.000 --> 00:00:05.000\nBefore.\n\n00:00:08.000 --> 00:00:09.000\na &lt; b\n',
@@ -49,26 +51,29 @@ test('a subtitle ends at the next title, and a new take replaces only the pictur
 });
 
 // Skipped on Windows, because the fake ffmpeg is a shell script.
-test.skipIf(process.platform === 'win32')('a failed ffmpeg is an error, and spoils nothing', () => {
-  const { folder, pictures, footage, output } = studio();
-  const video = join(folder, 'talk.mp4');
-  const saveWith = (script: string, mode = 0o755): string => {
-    rmSync(join(folder, 'ffmpeg'), { force: true });
-    writeFileSync(join(folder, 'ffmpeg'), `#!/bin/sh\nfor out; do :; done\n${script}`, { mode });
-    return saveFilm(footage, output);
-  };
-  expect(saveWith('printf whole > "$out"')).toBe(video);
-  for (const [script, words, mode] of [
-    ['printf half > "$out"; exit 3', 'code 3'],
-    ['kill -KILL $$', 'SIGKILL'],
-    ['exit 0', 'wrote no video'],
-    [': > "$out"', 'wrote no video'],
-    ['exit 0', 'could not start', 0o644],
-  ] as const) {
-    const failure = { code: 1, message: expect.stringContaining(words) };
-    expect(() => saveWith(script, mode)).toThrow(expect.objectContaining(failure));
-    expect(readFileSync(video, 'utf8')).toBe('whole');
-    expect(readdirSync(folder)).toEqual(['ffmpeg', 'talk-pictures', 'talk.mp4', 'talk.vtt']);
-    expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
-  }
-});
+test.skipIf(process.platform === 'win32')(
+  'an ffmpeg failure throws, and leaves the existing files intact',
+  () => {
+    const { folder, pictures, footage, output } = setUpFilm();
+    const video = join(folder, 'talk.mp4');
+    const saveWith = (script: string, mode = 0o755): string => {
+      rmSync(join(folder, 'ffmpeg'), { force: true });
+      writeFileSync(join(folder, 'ffmpeg'), `#!/bin/sh\nfor out; do :; done\n${script}`, { mode });
+      return saveFilm(footage, output);
+    };
+    expect(saveWith('printf whole > "$out"')).toBe(video);
+    for (const [script, words, mode] of [
+      ['printf half > "$out"; exit 3', 'code 3'],
+      ['kill -KILL $$', 'SIGKILL'],
+      ['exit 0', 'wrote no video'],
+      [': > "$out"', 'wrote no video'],
+      ['exit 0', 'could not start', 0o644],
+    ] as const) {
+      const failure = { code: 1, message: expect.stringContaining(words) };
+      expect(() => saveWith(script, mode)).toThrow(expect.objectContaining(failure));
+      expect(readFileSync(video, 'utf8')).toBe('whole');
+      expect(readdirSync(folder)).toEqual(['ffmpeg', 'talk-pictures', 'talk.mp4', 'talk.vtt']);
+      expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
+    }
+  },
+);

@@ -93,7 +93,7 @@ test('scene prints a lesson as YAML or JSON, or saves its run', async () => {
 });
 
 test.each(['scene', 'check'])(
-  '%s exits with 1 for a false step, and 2 for an invalid file',
+  '%s exits with 1 for a failed expectation, and 2 for an invalid file',
   async (verb) => {
     const path = folderWith({
       untrue: { ...LESSON, script: [{ ...STEP, expect: 'now < 0' }] },
@@ -104,7 +104,7 @@ test.each(['scene', 'check'])(
   },
 );
 
-test('check fails a solution that loses, and a wrong way that wins', async () => {
+test('check fails if a solution loses or a wrong attempt wins', async () => {
   const attempts = [
     ['put a 1', 'wait 3s'],
     ['put a 2', 'wait 3s'],
@@ -123,7 +123,7 @@ test('check fails a solution that loses, and a wrong way that wins', async () =>
   expect([code, out.match(/(?<=WRONG )[^:]+/g)]).toEqual([1, ['solution 2', 'wrong way 1']]);
 });
 
-test('check fails an experiment’s empty measure, and a text that is never shown', async () => {
+test('check fails on an experiment’s always-null measure, and on a text that is never shown', async () => {
   const own = {
     ...EXPERIMENT,
     measure: { ...EXPERIMENT.measure, never: 'null', once: '$n == 1 ? 1 : null' },

@@ -15,7 +15,7 @@ test('the generated parts of the manual are up to date', async () => {
     expect(readFileSync(path, 'utf8'), `Update ${path}: npm run lab -- guides`).toBe(fresh);
 });
 
-test('the page of events has every event that the engine and the simulator name', () => {
+test('the events page lists every event type in the engine and the simulator', () => {
   const named = ['tikv', 'sim'].flatMap((floor) =>
     sourcesOf(floor).flatMap((text) => text.match(/(?<=\btype: ')[a-z-]+\/[a-z-]+/g) ?? []),
   );
@@ -30,12 +30,14 @@ function sourcesOf(floor: string): string[] {
 }
 
 /** Matches the parameters that the page reads from its URL. */
-const READ =
+const URL_PARAMETER_READ =
   /(?:query|searchParams|address|search)\)?\.(?:get|has)\('([a-z]+)'\)|(?:integerParam|number)\('([a-z]+)'/g;
 
 test('the manual lists the URL parameters that the page reads, and no others', () => {
   const code = ['browser', 'ui'].flatMap(sourcesOf);
-  const read = code.flatMap((text) => [...text.matchAll(READ)].map(([, a, b]) => a ?? b));
+  const read = code.flatMap((text) =>
+    [...text.matchAll(URL_PARAMETER_READ)].map(([, a, b]) => a ?? b),
+  );
   // Also collect the parameters that index.html reads itself, to choose the language before any module loads.
   const early = readFileSync(`${src}index.html`, 'utf8').match(/(?<=\[\?&\])[a-z]+(?=\(?=)/g) ?? [];
   const hosting = readFileSync(`${src}manual/hosting.md`, 'utf8');
@@ -53,7 +55,7 @@ test('the manual lists the URL parameters that the page reads, and no others', (
   expect(new Set(listed.map(([, name]) => name))).toEqual(new Set(known));
 });
 
-test('the page of conditions has the functions that only challenges know', () => {
+test('the conditions page lists the functions that only challenges provide', () => {
   const page = readFileSync(`${src}manual/conditions.md`, 'utf8');
   const names = Object.keys(
     refereeFunctions(

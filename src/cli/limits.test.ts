@@ -1,9 +1,11 @@
+// Tests the limit on the number of Regions that split commands may create.
+
 import { expect, test } from 'vitest';
 import { labOf } from '../testing/harness/drivers/lab-of.ts';
 import { limitProblem } from '../lab/recording/gate.ts';
 import { SPLIT_REGIONS_MAX } from '../lab/recording/limits.ts';
 
-test('a split too many is refused', async () => {
+test('a split beyond the Region limit is rejected', async () => {
   const lab = await labOf(1, {});
   await lab.run('wait 5s');
   const split = await lab.run('split m');

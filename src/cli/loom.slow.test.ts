@@ -1,3 +1,5 @@
+// Tests the CLI's subcommands from end to end: their output, exported files, error messages and exit codes.
+
 // @ci
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -33,7 +35,7 @@ afterEach(() => {
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function lab(...args: string[]): Promise<number> {
+async function runCli(...args: string[]): Promise<number> {
   process.argv = ['node', 'lab.mjs', ...args];
   await runLoom(SUBCOMMANDS);
   return Number(process.exitCode);
@@ -55,50 +57,52 @@ wait until {op(2).ended} within 20s
 test('--without leaves a command out of a script, and saves and traces the changed run', async () => {
   writeFileSync(file('w.loom'), SCRIPT);
   const files = ['--save', file('w.json'), '--trace', file('w.jsonl')];
-  expect(await lab('run', file('w.loom'), '--without', '1', ...files)).toBe(0);
+  expect(await runCli('run', file('w.loom'), '--without', '1', ...files)).toBe(0);
   expect(out).toMatch(/^What if .*\nWithout command 1 at .* \(put ann 43\)\nFirst difference at /);
   expect(out).toContain('ann would not exist.');
   expect(out).toContain('operation 1: c1 read ann: not found.');
   expect(readFileSync(file('w.jsonl'), 'utf8').match(/"command\/given"/g)).toHaveLength(2);
   const saved = JSON.parse(readFileSync(file('w.json'), 'utf8')) as { hash: string };
   expect(out.match(/^hash .*/gm)).toEqual([`hash ${saved.hash}`]);
-  expect(await lab('run', file('w.json'), '--without', '3')).toBe(2);
+  expect(await runCli('run', file('w.json'), '--without', '3')).toBe(2);
   expect(err).toMatch(/This run has 2 commands.*\n +1 .* kill s\d\n +2 .* get ann/);
 });
 
 test('--edition overrides a script’s header and a recording’s own edition', async () => {
   const script = 'seed 5\nwait 3s\nbegin\nget ann --path replica --store s2\nwait 1s\n';
   writeFileSync(file('n.loom'), `edition 2\n${script}history --x\n`);
-  expect(await lab('run', file('n.loom'), '--quiet')).toBe(1);
+  expect(await runCli('run', file('n.loom'), '--quiet')).toBe(1);
   expect(err).not.toContain('name that version’s edition');
   const saved = file('n.json');
-  expect(await lab('run', file('n.loom'), '--quiet', '--edition', '1', '--save', saved)).toBe(0);
+  expect(await runCli('run', file('n.loom'), '--quiet', '--edition', '1', '--save', saved)).toBe(0);
   expect(err).toContain('Line 7: Edition 1 accepts this line.');
-  expect(await lab('run', saved, '--quiet', '--edition', '2')).toBe(0);
+  expect(await runCli('run', saved, '--quiet', '--edition', '2')).toBe(0);
   expect(out.match(/^hash .*/gm)).toEqual(['hash 5f9a395acd39ffbc', 'hash 49126ea9e9cb5cab']);
-  expect(await lab('run', saved, '--edition', '0')).toBe(2);
+  expect(await runCli('run', saved, '--edition', '0')).toBe(2);
   expect(err).toContain('--edition: `0` is not an edition.');
 });
 
-test('a script is told of editions if one can have stopped it, and an empty one gets a warning', async () => {
+test('a failed script gets a hint about editions if one may be the cause, and an empty script gets a warning', async () => {
   // Simulate a slow machine, so that a progress report is due during startup, before any script line is running.
   const later = performance.now() + 60_000;
   vi.spyOn(performance, 'now').mockReturnValue(later);
   writeFileSync(file('stops.loom'), 'history --x\n');
-  expect(await lab('run', file('stops.loom'))).toBe(1);
+  expect(await runCli('run', file('stops.loom'))).toBe(1);
   expect(err).toMatch(/^Line 1, [^]*name that version’s edition/);
   writeFileSync(file('empty.loom'), '# Later.\nstores 1\n');
-  expect(await lab('run', file('empty.loom'))).toBe(0);
+  expect(await runCli('run', file('empty.loom'))).toBe(0);
   expect(err).toContain('This script has no commands');
 });
 
 test('--in-order makes a script’s lines wait, and is refused for a recording', async () => {
   writeFileSync(file('first.loom'), 'put a 1\nkill leader\nget a\n');
-  expect(await lab('run', file('first.loom'))).toBe(1);
+  expect(await runCli('run', file('first.loom'))).toBe(1);
   expect(err).toContain('--in-order');
-  expect(await lab('run', file('first.loom'), '--in-order', '--save', file('first.json'))).toBe(0);
+  expect(await runCli('run', file('first.loom'), '--in-order', '--save', file('first.json'))).toBe(
+    0,
+  );
   expect(out).toContain('operation 2: c1 read a = 1.');
-  expect(await lab('run', file('first.json'), '--in-order')).toBe(2);
+  expect(await runCli('run', file('first.json'), '--in-order')).toBe(2);
 });
 
 test('a run is exported for Mermaid, Perfetto and Playwright, and as a lesson', async () => {
@@ -113,7 +117,7 @@ test('a run is exported for Mermaid, Perfetto and Playwright, and as a lesson', 
     '--lesson',
     file('e.yaml'),
   ];
-  expect(await lab('run', file('e.loom'), '--quiet', ...files, '--range', '3..5')).toBe(0);
+  expect(await runCli('run', file('e.loom'), '--quiet', ...files, '--range', '3..5')).toBe(0);
   expect(readFileSync(file('e.mmd'), 'utf8')).toMatch(
     /^sequenceDiagram\n.*3\.000 s to 5\.000 s.*pd1-->>c1: Region answer\n {2}c1->>s3: put a/s,
   );
@@ -124,23 +128,23 @@ test('a run is exported for Mermaid, Perfetto and Playwright, and as a lesson', 
   expect(out).toContain(
     `records ${traceEvents.filter(({ ph }: { ph: string }) => ph === 'X').length}\n`,
   );
-  expect(await lab('run', file('e.loom'), ...files, '--range', '5..3')).toBe(2);
+  expect(await runCli('run', file('e.loom'), ...files, '--range', '5..3')).toBe(2);
   expect(readFileSync(file('e.yaml'), 'utf8')).toContain('title: c1 writes a = 1, kill S3');
-  expect(await lab('check', file('e.yaml'))).toBe(0);
+  expect(await runCli('check', file('e.yaml'))).toBe(0);
 });
 
-test('shrink keeps a condition or a violation, and says when there is nothing to keep', async () => {
+test('shrink preserves a condition or a violation, and reports when there is neither', async () => {
   const script = file('long.loom');
   const short = file('short.json');
   const kept = ['--expect', "key('ann').value == '43'"];
   writeFileSync(script, SCRIPT);
-  expect(await lab('shrink', script, ...kept, '--save', short)).toBe(0);
+  expect(await runCli('shrink', script, ...kept, '--save', short)).toBe(0);
   expect(out).toMatch(/^3 stores, 1 client, seed 7\n +[\d.]+ {2}put ann 43\n.* is true\n/);
   const { hash } = JSON.parse(readFileSync(short, 'utf8')) as { hash: string };
   const again = (...args: string[]) => {
     out = '';
     err = '';
-    return lab(...args);
+    return runCli(...args);
   };
   expect(await again('run', short, ...kept)).toBe(0);
   expect(out).toContain(`hash ${hash}`);
@@ -162,10 +166,10 @@ test('shrink keeps a condition or a violation, and says when there is nothing to
   expect(out).toContain('inv:R8 quorum-durability was broken');
 });
 
-test('a script runs; its recording and its trace are those of the run', async () => {
+test('a script runs, and its saved recording and trace match the run', async () => {
   writeFileSync(file('a.loom'), SCRIPT);
   expect(
-    await lab('run', file('a.loom'), '--trace', file('a.jsonl'), '--save', file('a.json')),
+    await runCli('run', file('a.loom'), '--trace', file('a.jsonl'), '--save', file('a.json')),
   ).toBe(0);
   expect(out).toContain('operation 2: c1 read ann = 43.');
   // The first few effects of each command are listed under the line that advanced time.
@@ -186,25 +190,25 @@ test('a script runs; its recording and its trace are those of the run', async ()
   });
 
   out = '';
-  expect(await lab('run', file('a.json'), '--quiet')).toBe(0);
+  expect(await runCli('run', file('a.json'), '--quiet')).toBe(0);
   expect(/hash ([0-9a-f]{16})/.exec(out)?.[1]).toBe(hash);
 });
 
-test('a rule that is broken from the start is found out by the judges', async () => {
+test('the judges detect a rule that is disabled from the start', async () => {
   writeFileSync(file('c.loom'), "wait until {leader('r1')} within 5s\nput ann 43\nwait 1s\n");
-  expect(await lab('run', file('c.loom'))).toBe(0);
+  expect(await runCli('run', file('c.loom'))).toBe(0);
   expect(out).toMatch(/rules (\d+) of \1 hold\nhistory 1 operation: linearizable/);
   out = '';
   const rules = 'raft/commit-quorum, M01';
-  expect(await lab('run', file('c.loom'), '--break', rules, '--save', file('c.json'))).toBe(1);
+  expect(await runCli('run', file('c.loom'), '--break', rules, '--save', file('c.json'))).toBe(1);
   expect(out).toMatch(/inv:R8 quorum-durability was broken at \d+\.\d+, record \d+: /);
   const { cluster } = JSON.parse(readFileSync(file('c.json'), 'utf8'));
   expect(cluster.broken).toEqual(['raft/commit-quorum', 'mut:M01']);
 });
 
-test('the operation history says what each client asked and was told', async () => {
+test('the operation history lists each client’s requests and results', async () => {
   writeFileSync(file('d.loom'), SCRIPT);
-  expect(await lab('run', file('d.loom'), '--quiet', '--history', file('d.history'))).toBe(0);
+  expect(await runCli('run', file('d.loom'), '--quiet', '--history', file('d.history'))).toBe(0);
   const { format, entries } = JSON.parse(readFileSync(file('d.history'), 'utf8'));
   expect(format).toBe('loom-history/1');
   expect(entries).toMatchObject([
@@ -214,12 +218,12 @@ test('the operation history says what each client asked and was told', async () 
   for (const { call, return: end } of entries) expect(end).toBeGreaterThan(call);
 });
 
-test('another seed and other settings are another run', async () => {
+test('a different seed or setting changes the run’s hash', async () => {
   writeFileSync(file('b.loom'), 'wait 3s\n');
   const hashes: (string | undefined)[] = [];
   for (const more of [[], ['--seed', '2'], ['--set', 'network.latency=20'], []]) {
     out = '';
-    expect(await lab('run', file('b.loom'), ...more)).toBe(0);
+    expect(await runCli('run', file('b.loom'), ...more)).toBe(0);
     hashes.push(/hash ([0-9a-f]{16})/.exec(out)?.[1]);
   }
   expect(new Set(hashes).size).toBe(3);
@@ -236,9 +240,9 @@ test.each([
   ['set no.such 4\n', 2, 'There is no setting no.such.'],
   ['{"format":"loom-recording/9"}', 2, 'Open it with a newer version.'],
   ['{"format":', 2, 'This is not a recording'],
-])('%j ends with %d', async (text, code, message) => {
+])('the script %j exits with %d', async (text, code, message) => {
   writeFileSync(file('bad'), text);
-  expect(await lab('run', file('bad'))).toBe(code);
+  expect(await runCli('run', file('bad'))).toBe(code);
   expect(err).toContain(message);
 });
 
@@ -252,8 +256,8 @@ test.each([
   [['storm', '--break', 'M03,M99'], 2, 'There is no rule `M99`'],
   [['run', 'a', '--history'], 2, /--history <value>' argument missing/],
   [['frobnicate'], 2, '`frobnicate`'],
-])('%j ends with %d', async (args, code, message) => {
-  expect(await lab(...args)).toBe(code);
+])('%j exits with %d', async (args, code, message) => {
+  expect(await runCli(...args)).toBe(code);
   expect(err).toMatch(message);
 });
 
@@ -264,24 +268,24 @@ test.each([
   [['help', 'site'], /loom site FOLDER/],
   [['storm', '--seeds', '0'], /0 storms, 0 broken/],
 ])('%j prints %s', async (args, words) => {
-  expect(await lab(...args)).toBe(0);
+  expect(await runCli(...args)).toBe(0);
   expect(out).toMatch(words);
 });
 
-test('help knows the words', async () => {
-  expect(await lab('help', 'partition')).toBe(0);
+test('help explains console commands', async () => {
+  expect(await runCli('help', 'partition')).toBe(0);
   expect(out).toContain('Try: partition s1|s2,s3');
 });
 
 test('a run with only transactions gets no verdict on linearizability', async () => {
   const lines = ["wait until {leader('r1')}", 'begin', 'put ann 1', 'commit', 'wait 1s'];
   writeFileSync(file('t.loom'), lines.join('\n'));
-  expect(await lab('run', file('t.loom'))).toBe(0);
+  expect(await runCli('run', file('t.loom'))).toBe(0);
   expect(out).toContain('c1 committed its transaction');
   expect(out).toContain('nothing to check');
 });
 
-test('whoever reads only the first lines ends it quietly', async () => {
+test('the CLI exits quietly when its output pipe closes early', async () => {
   writeFileSync(file('p.loom'), SCRIPT);
   const entry = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'run', file('p.loom')];
   const root = new URL('../..', import.meta.url);
@@ -301,7 +305,7 @@ test('whoever reads only the first lines ends it quietly', async () => {
 
 test('a share link runs, and an expectation decides the exit code', async () => {
   writeFileSync(file('e.loom'), SCRIPT);
-  expect(await lab('run', file('e.loom'), '--quiet', '--save', file('e.json'))).toBe(0);
+  expect(await runCli('run', file('e.loom'), '--quiet', '--save', file('e.json'))).toBe(0);
   const hash = /hash ([0-9a-f]{16})/.exec(out)?.[1] ?? '';
   const recording = JSON.parse(readFileSync(file('e.json'), 'utf8'));
   const made = writeLink({ recording, hash, build: __BUILD_ID__ });
@@ -309,14 +313,14 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   const runs = async (...args: string[]) => {
     out = '';
     err = '';
-    return lab('run', link, '--quiet', ...args);
+    return runCli('run', link, '--quiet', ...args);
   };
   expect(await runs('--expect', "key('ann').value == '43'")).toBe(0);
   expect(out).toContain(`hash ${hash}\nexpected key('ann').value == '43': true`);
   expect(await runs('--expect', "key('ann').value == '44'")).toBe(1);
   expect(out).toContain("key('ann').value is '43'");
   expect(await runs('--expect', 'leeder()')).toBe(2);
-  expect(await lab('run', link.slice(0, -3))).toBe(2);
+  expect(await runCli('run', link.slice(0, -3))).toBe(2);
   expect(err).toContain('The end of this link is missing.');
 
   // A recording includes its hash, so an edit is detected even if every command still replays.
@@ -324,7 +328,7 @@ test('a share link runs, and an expectation decides the exit code', async () => 
     file('e.json'),
     JSON.stringify({ ...recording, edition: 1 }).replace('"43"', '"44"'),
   );
-  expect(await lab('run', file('e.json'), '--quiet')).toBe(0);
+  expect(await runCli('run', file('e.json'), '--quiet')).toBe(0);
   expect(out).toMatch(/began with edition 1 .* client\/certain-outcome/);
   expect(out).toContain('This history may differ from the recorded one. Its hash does not match');
 });
@@ -337,7 +341,7 @@ function writeOversized(name: string): void {
 
 test('an oversized file is refused', async () => {
   writeOversized('film.json');
-  expect(await lab('run', file('film.json'))).toBe(2);
+  expect(await runCli('run', file('film.json'))).toBe(2);
   expect(err).toContain('larger than 256 MiB');
 });
 
@@ -352,7 +356,7 @@ test('a folder of hand-ins becomes a table', async () => {
   writeFileSync(file('class/ben.json'), writeHandIn(handedIn));
   writeFileSync(file('class/carl.txt'), 'I forgot the link.');
   writeOversized('class/dora.json');
-  expect(await lab('grade', 'stop-writes', file('class'))).toBe(0);
+  expect(await runCli('grade', 'stop-writes', file('class'))).toBe(0);
   const rows = out.split('\r\n');
   expect(rows[1]).toMatch(/^Mia Park,Solved,\d of \d,,\d,,Ben Kim,/);
   expect(rows[2]).toMatch(/^Ben Kim,Solved,\d of \d,,\d,2,Mia Park,/);
@@ -367,11 +371,11 @@ test.each([
   [['grade', 'stop-writes', '/no/such/folder'], 'Cannot read /no/such/folder'],
   [['run', 'http://localhost/?a=1'], 'Put the whole link in quotes.'],
 ])('%j says what is wrong', async (args, message) => {
-  expect(await lab(...args)).toBe(2);
+  expect(await runCli(...args)).toBe(2);
   expect(err).toContain(message);
 });
 
-test('a scene tells what became of each operation, so that a wrong number is seen', async () => {
+test('scene prints each operation’s number and result, so that authors can spot a wrong number', async () => {
   const scene = `format: loom/1
 id: mine
 title: Mine
@@ -388,32 +392,32 @@ script:
     say: Read.
 `;
   writeFileSync(file('mine.yaml'), scene);
-  expect(await lab('scene', file('mine.yaml'))).toBe(0);
+  expect(await runCli('scene', file('mine.yaml'))).toBe(0);
   expect(out).toMatch(/operation 1: c1 began .*\n/);
   expect(out).toMatch(/operation 4: c2 read bob: not found/);
 });
 
-test('odds writes its table, its chart and a run that went the other way', async () => {
+test('odds writes its table, its chart and a run with the opposite outcome', async () => {
   writeFileSync(file('odds.loom'), 'seed 7\nwait 2500ms\n');
-  const asked = ['odds', file('odds.loom'), '--outcome', "leader('r1') == 's3'"];
+  const oddsArgs = ['odds', file('odds.loom'), '--outcome', "leader('r1') == 's3'"];
   const files = ['csv', 'svg', 'save'].flatMap((kind) => [`--${kind}`, file(`odds.${kind}`)]);
-  expect(await lab(...asked, '--runs', '10', ...files)).toBe(0);
+  expect(await runCli(...oddsArgs, '--runs', '10', ...files)).toBe(0);
   expect(readFileSync(file('odds.csv'), 'utf8')).toMatch(/^at,runs,odds\n0,10,0.*\n2.5,10,1\n$/s);
   expect(readFileSync(file('odds.svg'), 'utf8')).toContain('<title>Odds of leader');
-  expect(await lab('run', file('odds.save'), '--expect', "leader('r1') != 's3'")).toBe(0);
-  expect(await lab(...asked, '--runs', '10001')).toBe(2);
+  expect(await runCli('run', file('odds.save'), '--expect', "leader('r1') != 's3'")).toBe(0);
+  expect(await runCli(...oddsArgs, '--runs', '10001')).toBe(2);
   expect(err).toContain('1 to 10,000 times');
 });
 
 test('a mistake in a run is named: a misspelled field, a YAML file, a latency below the jitter', async () => {
   const script = file('mistakes.loom');
   writeFileSync(script, 'wait 1ms');
-  expect(await lab('run', script, '--expect', "key('ann').vlaue != '70'")).toBe(0);
+  expect(await runCli('run', script, '--expect', "key('ann').vlaue != '70'")).toBe(0);
   expect.soft(err).toContain('Did you mean `value`?');
-  expect(await lab('run', script, '--set', 'network.latency=5')).toBe(2);
+  expect(await runCli('run', script, '--set', 'network.latency=5')).toBe(2);
   expect.soft(err).toMatch(/network\.jitter, which is \d+ ms/);
   writeFileSync(script, '# Mine\nformat: loom-experiment/1\nid: mine');
-  expect.soft(await lab('run', script)).toBe(2);
+  expect.soft(await runCli('run', script)).toBe(2);
   expect(err).toContain('Use loom experiment');
 });
 
@@ -430,7 +434,7 @@ test('a mistake in an experiment is named, and so are the measures that its tabl
     measure: { time: 'now', sent: "count('network/sent')" },
   };
   writeFileSync(file('unused.yaml'), JSON.stringify(experiment));
-  expect(await lab('experiment', file('unused.yaml'), '--jobs', '1')).toBe(0);
+  expect(await runCli('experiment', file('unused.yaml'), '--jobs', '1')).toBe(0);
   expect.soft(err.match(/No run uses \$\w+/g)).toEqual(['No run uses $wait']);
   expect(out).toContain('--csv FILE also writes: sent');
 });

@@ -1,3 +1,5 @@
+// Tests the CLI's log of client operations.
+
 // @ci
 import { expect, test } from 'vitest';
 import { Conductor } from '../sim/conductor.ts';

@@ -23,7 +23,7 @@ test.each(everyNth(4, MEETINGS))(
   },
 );
 
-test('a file wins over a plan of the same name, and a folder does not', () => {
+test('a file takes precedence over a plan of the same name, but a folder does not', () => {
   const before = process.cwd();
   const folder = mkdtempSync(join(tmpdir(), 'loom-plans-'));
   process.chdir(folder);

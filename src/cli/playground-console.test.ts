@@ -18,30 +18,30 @@ test('the console pauses time, passes faults on, saves and quits', async () => {
   const { playground, close } = await testPlayground();
   onTestFinished(close);
   const actions = { quit: vi.fn<() => void>(), save: vi.fn<ConsoleActions['save']>() };
-  const typed = new PlaygroundConsole(playground, actions);
+  const terminal = new PlaygroundConsole(playground, actions);
 
-  expect(await typed.run('step')).toContain('Pause time first');
-  expect([await typed.run('stop'), playground.status().paused]).toEqual([null, true]);
-  expect(await typed.run('step')).toBeNull();
-  expect([await typed.run('run'), playground.status().paused]).toEqual([null, false]);
+  expect(await terminal.run('step')).toContain('Pause time first');
+  expect([await terminal.run('stop'), playground.status().paused]).toEqual([null, true]);
+  expect(await terminal.run('step')).toBeNull();
+  expect([await terminal.run('run'), playground.status().paused]).toEqual([null, false]);
 
-  expect(await typed.run('wait until {true}')).toBeNull();
-  expect(await typed.run('wait until {false} within 1ms')).toContain('did not become true');
-  expect([await typed.run('put a 1', true), await typed.run('get a &', true)]).toEqual([
+  expect(await terminal.run('wait until {true}')).toBeNull();
+  expect(await terminal.run('wait until {false} within 1ms')).toContain('did not become true');
+  expect([await terminal.run('put a 1', true), await terminal.run('get a &', true)]).toEqual([
     null,
     null,
   ]);
-  expect(await typed.run('settle')).toBeNull();
+  expect(await terminal.run('settle')).toBeNull();
   expect(playground.lab.evaluate("client('c1').last.value")).toMatchObject({ value: '1' });
-  expect(await typed.run('kill s2')).toBeNull();
-  expect(await typed.run('kill s2')).toMatch(/s2/i);
-  expect(await typed.run('speed 2s')).toContain('wall clock');
-  expect(await typed.run('kil s1')).toContain('kill');
+  expect(await terminal.run('kill s2')).toBeNull();
+  expect(await terminal.run('kill s2')).toMatch(/s2/i);
+  expect(await terminal.run('speed 2s')).toContain('wall clock');
+  expect(await terminal.run('kil s1')).toContain('kill');
 
-  expect(await typed.run('save')).toContain('Name a file');
-  await typed.run('save my run.json ');
+  expect(await terminal.run('save')).toContain('Name a file');
+  await terminal.run('save my run.json ');
   expect([actions.save.mock.calls, actions.quit.mock.calls]).toEqual([[['my run.json']], []]);
-  await typed.run('quit');
+  await terminal.run('quit');
   expect(actions.quit).toHaveBeenCalledOnce();
 });
 

@@ -32,7 +32,8 @@ interface Ending {
 
 const signal = (name: NodeJS.Signals): Ending => ({ end: (child) => void child.kill(name) });
 
-const runs = (code: string): Ending => ({
+/** Ends the process by running `code` inside it, from a signal handler. */
+const runsCode = (code: string): Ending => ({
   ...signal('SIGUSR2'),
   preload: `process.on('SIGUSR2', () => { ${code} });`,
 });
@@ -48,7 +49,8 @@ const duringSave = (name: NodeJS.Signals): Ending => ({
     syncBuiltinESMExports();`,
 });
 
-async function after({ end, preload = '', blocks }: Ending) {
+/** Starts a playground, writes a key and ends the process. Returns how it exited and the saved file's text. */
+async function runUntilExit({ end, preload = '', blocks }: Ending) {
   const folder = mkdtempSync(join(tmpdir(), 'loom-'));
   const file = join(folder, 'run.json');
   writeFileSync(file, EARLIER);
@@ -75,10 +77,10 @@ async function after({ end, preload = '', blocks }: Ending) {
 describe.skipIf(process.platform === 'win32')('a playground', () => {
   test.each<[string, Ending]>([
     ['SIGQUIT', signal('SIGQUIT')],
-    ['Ctrl-Break', runs(`process.emit('SIGBREAK') || process.exit(149)`)],
+    ['Ctrl-Break', runsCode(`process.emit('SIGBREAK') || process.exit(149)`)],
     [
       'its terminal has closed',
-      runs(`process.stdout._write = (data, encoding, done) => done(new Error('write EIO'));
+      runsCode(`process.stdout._write = (data, encoding, done) => done(new Error('write EIO'));
         process.kill(process.pid, 'SIGHUP')`),
     ],
     [
@@ -87,16 +89,16 @@ describe.skipIf(process.platform === 'win32')('a playground', () => {
     ],
     ['a second signal', duringSave('SIGHUP')],
   ])('saves after %s', async (_, ending) => {
-    const { exit, text } = await after(ending);
+    const { exit, text } = await runUntilExit(ending);
     expect([exit, text.includes(VALUE), await replayProblem(text)]).toEqual([0, true, null]);
   });
 
   test.each<[string, Ending, number | string]>([
     ['SIGKILL during the save', duringSave('SIGKILL'), 'SIGKILL'],
-    ['a crash', runs(`throw new Error('a bug')`), 1],
+    ['a crash', runsCode(`throw new Error('a bug')`), 1],
     ['running out of room', { ...signal('SIGINT'), blocks: 20 }, 1],
   ])('keeps the earlier file after %s', async (_, ending, expected) => {
-    const { exit, text } = await after(ending);
+    const { exit, text } = await runUntilExit(ending);
     expect([exit, text.slice(0, 100)]).toEqual([expected, EARLIER]);
   });
 });

@@ -1,3 +1,5 @@
+// Tests what a playground reports about its script when it exits.
+
 import { setImmediate as settle } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { readScript } from '../lab/recording/script.ts';
@@ -14,11 +16,11 @@ test.each([
   ['kill s9\nkill s1', ['The script stopped at line 2: There is no s9.'], 1],
   ['kill s1\nwait 1m\nkill s1', ['The script did not finish. It was at line 3.'], 0],
 ])('a playground says how far the script %j got', async (lines, words, exitCode) => {
-  const said: string[] = [];
+  const printed: string[] = [];
   const read = readScript(`edition 2\n${lines}`);
   if (!read.ok) throw new Error(read.reason);
-  const running = new PlaygroundScript(read.script, (text) => said.push(text));
+  const running = new PlaygroundScript(read.script, (text) => printed.push(text));
   void running.run({ run, names: () => ({ nodes: ['s1'], regions: [] }) });
   await settle();
-  expect([running.finish(), said]).toEqual([exitCode, words]);
+  expect([running.finish(), printed]).toEqual([exitCode, words]);
 });

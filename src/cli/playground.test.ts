@@ -19,7 +19,7 @@ test.each([
   await expect(runPlayground(['--port', '0', ...options.split(' ')])).rejects.toThrow(words);
 });
 
-test('a port that is taken is named with a remedy, and nothing is saved', async () => {
+test('a port that is in use is reported with a suggestion, and nothing is saved', async () => {
   const taken = createServer().listen(0, '127.0.0.1');
   await once(taken, 'listening');
   const { port } = taken.address() as AddressInfo;

@@ -1,3 +1,5 @@
+// Tests the CLI's progress line, on a terminal and in redirected output.
+
 import { expect, test } from 'vitest';
 import { TerminalProgress } from './progress.ts';
 

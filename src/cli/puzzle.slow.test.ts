@@ -1,3 +1,5 @@
+// Tests `loom puzzle`, and `loom check` on puzzle files.
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

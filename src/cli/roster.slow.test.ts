@@ -28,14 +28,14 @@ import { assignmentIn, gradeAnything, isAssignment } from './course.ts';
 afterEach(() => vi.restoreAllMocks());
 
 const week = assignmentWith([{ rule: 'vote' }]);
-const ANNS = 'Name,Email\nAnn Lee,al1@example.org\nAnn Lee,al2@example.org';
+const TWO_ANNS_ROSTER = 'Name,Email\nAnn Lee,al1@example.org\nAnn Lee,al2@example.org';
 
-const signed = (by: string, text = 'right'): string =>
+const handInBy = (by: string, text = 'right'): string =>
   writeWork({ assignment: week.id, by, tasks: { 'rule:vote': { kind: 'rule', text, tries: 1 } } });
 
-const twoOf = (one: string, other = one): Files => ({
-  'a.json': signed(one),
-  'b.json': signed(other, 'wrong'),
+const twoHandIns = (one: string, other = one): Files => ({
+  'a.json': handInBy(one),
+  'b.json': handInBy(other, 'wrong'),
 });
 
 /**
@@ -48,30 +48,35 @@ async function bookOf(
   decisions: Record<string, string> = {},
   assignment = week,
 ): Promise<Gradebook> {
-  const marker = new WorkGrader(assignment, LIBRARY, {
+  const grader = new WorkGrader(assignment, LIBRARY, {
     ...judgesOf(''),
     rule: async (_, text) => ({ verdict: text === 'right' ? 'right' : 'unsafe', note: '' }),
   });
-  const entries = await entriesOf(marker, files);
+  const entries = await entriesOf(grader, files);
   return gradebookOf(assignment, entries, readRoster(roster), new Map(Object.entries(decisions)));
 }
 
 const filesIn = ({ rows }: Gradebook): Record<string, string> =>
   Object.fromEntries(rows.map(({ name, entries }) => [name, entries.map((e) => e.path).join()]));
-const keysIn = ({ waiting }: Gradebook): string[] => waiting.map((row) => row.unknown?.key ?? '');
-const looksIn = ({ looks, short }: Gradebook): string[] =>
+const waitingKeysIn = ({ waiting }: Gradebook): string[] =>
+  waiting.map((row) => row.unknown?.key ?? '');
+const reviewTitlesIn = ({ looks, short }: Gradebook): string[] =>
   looks.map(({ concern }) => reviewWords(concern, short).title);
 
-test('each hand-in with a shared name gets a decision, which holds for no other', async () => {
-  const book = await bookOf(twoOf('Ann Lee'), ANNS);
+test('each hand-in with an ambiguous name needs its own decision', async () => {
+  const book = await bookOf(twoHandIns('Ann Lee'), TWO_ANNS_ROSTER);
   expect(book.waiting.map(({ unknown }) => unknown?.suggestion)).toEqual([null, null]);
   expect(withoutHandIn(book)).toEqual([]);
-  const [a = '', b = ''] = keysIn(book);
+  const [a = '', b = ''] = waitingKeysIn(book);
   const decisions = { [a]: 'al2@example.org', [b]: 'Ann Lee', 'ann lee ': 'Ann Lee' };
-  const decided = await bookOf(twoOf('Ann Lee'), ANNS, decisions);
+  const decided = await bookOf(twoHandIns('Ann Lee'), TWO_ANNS_ROSTER, decisions);
   expect(filesIn(decided)).toEqual({ 'Ann Lee': 'b.json', 'Ann Lee (2)': 'a.json' });
   expect([decided.rows.map(scoreIn), decided.looks]).toEqual([[0, 100], []]);
-  const later = await bookOf({ 'a.json': signed('Ann Lee', 'other') }, ANNS, decisions);
+  const later = await bookOf(
+    { 'a.json': handInBy('Ann Lee', 'other') },
+    TWO_ANNS_ROSTER,
+    decisions,
+  );
   expect(later.waiting).toHaveLength(1);
 });
 
@@ -84,17 +89,20 @@ test.each([
   ['Ann Lee', [true, true, false, false]],
   ['Benny', [false, false, true, false]],
   ['xyz', [true, true, true, false]],
-])('both tables note a waiting hand-in by %s in each row that may get it', async (by, noted) => {
-  const files = { 'a.json': signed(by), 'b.json': signed('Cy Diaz') };
-  const book = await bookOf(files, `${ANNS}\nBen Sato,\nCy Diaz,`);
-  const note = 'A hand-in that may be this student’s is waiting for a decision: a.json.';
-  for (const csv of [gradebookCsv(book), resultsCsv(book)])
-    expect(
-      notesIn(csv)
-        .slice(0, 4)
-        .map((each) => each.includes(note)),
-    ).toEqual(noted);
-});
+])(
+  'both tables note an unassigned hand-in by %s in each row that it may belong to',
+  async (by, noted) => {
+    const files = { 'a.json': handInBy(by), 'b.json': handInBy('Cy Diaz') };
+    const book = await bookOf(files, `${TWO_ANNS_ROSTER}\nBen Sato,\nCy Diaz,`);
+    const note = 'A hand-in that may be this student’s is waiting for a decision: a.json.';
+    for (const csv of [gradebookCsv(book), resultsCsv(book)])
+      expect(
+        notesIn(csv)
+          .slice(0, 4)
+          .map((each) => each.includes(note)),
+      ).toEqual(noted);
+  },
+);
 
 const namesakes = (name: string): string =>
   `Name,Student ID,Email\n${name},2026001,wf1@example.org\n${name},2026002,wf2@example.org`;
@@ -109,20 +117,25 @@ test.each([
   ['王芳', '王芳wf2@example.org'],
 ])('a namesake of %s who signs as %s needs no decision', async (name, by) => {
   const path = `${by.replaceAll(/[ @.()]+/g, '-')}-week-1.loom.json`;
-  const book = await bookOf({ [path]: signed(by), 'b.json': signed(by, 'wrong') }, namesakes(name));
+  const book = await bookOf(
+    { [path]: handInBy(by), 'b.json': handInBy(by, 'wrong') },
+    namesakes(name),
+  );
   expect([book.rows.map(({ entries }) => entries.length), book.looks]).toEqual([[0, 2], []]);
 });
 
-test('an ID in a signature decides among namesakes only', async () => {
+test('an ID in a signature only distinguishes students with the same name', async () => {
   const roster = `${namesakes('Wang Fang')}\nBo Kim,2026003,`;
-  const folder = { 'Wang Fang_7_assignsubmission_file/a.json': signed('Wang Fang 2026002') };
+  const folder = { 'Wang Fang_7_assignsubmission_file/a.json': handInBy('Wang Fang 2026002') };
   expect((await bookOf(folder, roster)).rows.map(scoreIn)).toEqual([0, 100, 0]);
-  expect(keysIn(await bookOf({ 'a.json': signed('Wang Fang 2026003') }, roster))).toHaveLength(1);
+  expect(
+    waitingKeysIn(await bookOf({ 'a.json': handInBy('Wang Fang 2026003') }, roster)),
+  ).toHaveLength(1);
 });
 
 test('a student’s number counts in any column of the roster', async () => {
   const roster = 'Name,ID,Campus card\nWang Fang,1,2026001\nWang Fang,2,2026002';
-  const book = await bookOf({ 'a.json': signed('Wang Fang 2026002') }, roster);
+  const book = await bookOf({ 'a.json': handInBy('Wang Fang 2026002') }, roster);
   expect(book.rows.map(scoreIn)).toEqual([0, 100]);
 });
 
@@ -133,17 +146,17 @@ test('a name is shortened only to a word that no classmate’s name has', async 
 });
 
 test('the gradebook knows which decision put a hand-in into its row', async () => {
-  const files = { ...twoOf('Ann Lee', 'benji'), 'c.json': signed('Ben Sato') };
-  const roster = `${ANNS}\nBen Sato,`;
-  const [a = '', b = ''] = keysIn(await bookOf(files, roster));
+  const files = { ...twoHandIns('Ann Lee', 'benji'), 'c.json': handInBy('Ben Sato') };
+  const roster = `${TWO_ANNS_ROSTER}\nBen Sato,`;
+  const [a = '', b = ''] = waitingKeysIn(await bookOf(files, roster));
   const book = await bookOf(files, roster, { [a]: 'Ann Lee', [b]: 'Ben Sato' });
   expect(book.outcomes.map(({ entry }) => book.decidedBy.get(entry))).toEqual([a, b, undefined]);
 });
 
-test('a file without work and without an owner is not taken for a person', async () => {
+test('a file with no work and no owner is not treated as a student', async () => {
   const html = '<!doctype html><html data-single><script id="loom-archive"></script></html>';
   const book = await bookOf({ 'week-1.html': html }, 'Bo Kim');
-  expect(looksIn(book)).toEqual(['week-1.html cannot be graded']);
+  expect(reviewTitlesIn(book)).toEqual(['week-1.html cannot be graded']);
   expect(notesIn(gradebookCsv(book))).toEqual([
     '',
     expect.stringMatching(/^week-1.html cannot be graded. This is the copy of Loom .* hand in”.$/),
@@ -151,44 +164,49 @@ test('a file without work and without an owner is not taken for a person', async
   expect(resultsCsv(book)).not.toContain('roster');
 });
 
-test('a decision holds for a nickname, but not for a first name that two students have', async () => {
+test('one decision covers every hand-in with a nickname, but not with a first name that two students share', async () => {
   const roster = 'Ann Lee\nAnn Wu\nBen Sato';
-  expect(keysIn(await bookOf(twoOf('benji'), roster))).toHaveLength(2);
+  expect(waitingKeysIn(await bookOf(twoHandIns('benji'), roster))).toHaveLength(2);
   const decisions = { 'benji ': 'Ben Sato', 'ann ': 'Ann Wu' };
-  expect(keysIn(await bookOf(twoOf('benji'), roster, decisions))).toEqual([]);
-  expect(keysIn(await bookOf(twoOf('Ann'), roster, decisions))).toHaveLength(2);
+  expect(waitingKeysIn(await bookOf(twoHandIns('benji'), roster, decisions))).toEqual([]);
+  expect(waitingKeysIn(await bookOf(twoHandIns('Ann'), roster, decisions))).toHaveLength(2);
 });
 
 test('two accounts with one name stay apart, also if the roster has only one of them', async () => {
   const folders = {
-    'Ann Lee_1_assignsubmission_file/a.json': signed('Ann Lee'),
-    'Ann Lee_1_assignsubmission_file/b.json': signed('Ann Lee'),
-    'Ann Lee_2_assignsubmission_file/a.json': signed('Ann Lee'),
+    'Ann Lee_1_assignsubmission_file/a.json': handInBy('Ann Lee'),
+    'Ann Lee_1_assignsubmission_file/b.json': handInBy('Ann Lee'),
+    'Ann Lee_2_assignsubmission_file/a.json': handInBy('Ann Lee'),
   };
   const { waiting } = await bookOf(folders, 'Ann Lee\nBo Kim');
   expect(waiting.map(({ entries }) => entries.length)).toEqual([2, 1]);
   const link = linkOf({ assignment: week.id, by: 'Ann Lee', tasks: {} });
   const form = { 'f.csv': `Name,Email,Link\nAnn Lee,a@x.org,${link}\nAnn Lee,b@x.org,${link}` };
-  expect(keysIn(await bookOf(form, ANNS))).toHaveLength(2);
-  expect(keysIn(await bookOf(form, 'Ann Lee <a@x.org>'))).toHaveLength(1);
+  expect(waitingKeysIn(await bookOf(form, TWO_ANNS_ROSTER))).toHaveLength(2);
+  expect(waitingKeysIn(await bookOf(form, 'Ann Lee <a@x.org>'))).toHaveLength(1);
   const twice = `ID,Name,Email,Link\n1,Ann Lee,a@x.org,${link}\n2,Ann Lee,a@x.org,${link}`;
-  expect(keysIn(await bookOf({ 'f.csv': twice }, 'Ann Lee'))).toEqual([]);
+  expect(waitingKeysIn(await bookOf({ 'f.csv': twice }, 'Ann Lee'))).toEqual([]);
 });
 
-test('different hand-ins are questioned if nothing shows that their name is one student’s', async () => {
-  expect(looksIn(await bookOf(twoOf('Ann Lee'), ''))).toEqual(['Is “Ann Lee” one student?']);
-  expect(keysIn(await bookOf(twoOf('Li Wei'), 'Wei Li\nLi Wei'))).toHaveLength(2);
-  expect(looksIn(await bookOf(twoOf('Ann Lee'), 'Ann Lee'))).toEqual([]);
+test('different hand-ins under one name are flagged unless the roster shows a single student with that name', async () => {
+  expect(reviewTitlesIn(await bookOf(twoHandIns('Ann Lee'), ''))).toEqual([
+    'Is “Ann Lee” one student?',
+  ]);
+  expect(waitingKeysIn(await bookOf(twoHandIns('Li Wei'), 'Wei Li\nLi Wei'))).toHaveLength(2);
+  expect(reviewTitlesIn(await bookOf(twoHandIns('Ann Lee'), 'Ann Lee'))).toEqual([]);
 });
 
 test.each([
   ['Li Wei', 'Wei Li', 'Wei Li\nLi Wei'],
   ['Li Wei', 'Wei Li', ''],
   ['René Roy', 'Rene Roy', 'Rene Roy\nRené Roy'],
-])('the exact spelling tells %s from %s, with the roster %j', async (one, other, roster) => {
-  const book = await bookOf(twoOf(one, other), roster);
-  expect([filesIn(book), book.looks]).toEqual([{ [one]: 'a.json', [other]: 'b.json' }, []]);
-});
+])(
+  'the exact spelling distinguishes %s from %s, with the roster %j',
+  async (one, other, roster) => {
+    const book = await bookOf(twoHandIns(one, other), roster);
+    expect([filesIn(book), book.looks]).toEqual([{ [one]: 'a.json', [other]: 'b.json' }, []]);
+  },
+);
 
 test.each([
   [
@@ -200,34 +218,36 @@ test.each([
   ['Ann Lee <a@x.org>; Bo Kim', ['email'], ['a@x.org']],
   ['Ann Lee\nBo Kim', [], []],
 ])('the columns of the roster %j follow the gradebook’s own', async (roster, heads, cells) => {
-  const rows = readTable(gradebookCsv(await bookOf(twoOf('Ann Lee', 'Cy'), roster)));
+  const rows = readTable(gradebookCsv(await bookOf(twoHandIns('Ann Lee', 'Cy'), roster)));
   expect(rows[0]?.cells.slice(5)).toEqual(['note', 'files', ...heads]);
   expect(rows[1]?.cells.slice(7)).toEqual(cells);
   expect(rows.at(-1)?.cells.slice(7)).toEqual(cells.map(() => ''));
 });
 
 test.each(['Total,,', 'Total:,2,', 'Class average,,71.5', '2 students,,', '合计,,'])(
-  'the roster’s row %s is left out and questioned',
+  'the roster’s summary row %s is excluded and flagged',
   async (row) => {
     const roster = `First name,Last name,ID\nAnn,Sum,1\nMax,,2\n${row}`;
-    const book = await bookOf({ 'a.json': signed('Max') }, roster);
+    const book = await bookOf({ 'a.json': handInBy('Max') }, roster);
     expect(Object.keys(filesIn(book))).toEqual(['Ann Sum', 'Max']);
-    expect(looksIn(book)).toEqual([expect.stringMatching(/^Is “.+” a student\?$/)]);
+    expect(reviewTitlesIn(book)).toEqual([expect.stringMatching(/^Is “.+” a student\?$/)]);
   },
 );
 
 test.each(['Ann. Lee', 'Ａｎｎ LEE'])('%s is a namesake of Ann Lee', async (name) => {
-  expect(keysIn(await bookOf({ 'a.json': signed('Ann Lee') }, `Ann Lee\n${name}`))).toHaveLength(1);
+  expect(
+    waitingKeysIn(await bookOf({ 'a.json': handInBy('Ann Lee') }, `Ann Lee\n${name}`)),
+  ).toHaveLength(1);
 });
 
 test('a student called Sum who hands in keeps the row', async () => {
-  const book = await bookOf({ 'a.json': signed('Sum') }, 'Bo\nSum');
+  const book = await bookOf({ 'a.json': handInBy('Sum') }, 'Bo\nSum');
   expect([filesIn(book), book.looks]).toEqual([{ Bo: '', Sum: 'a.json' }, []]);
 });
 
 test('points weigh the tasks, for the teacher and for a learning platform alike', async () => {
   const weighted = assignmentWith([{ rule: 'vote', points: 3 }, { lesson: 'elect' }]);
-  const book = await bookOf({ 'a.json': signed('Bo') }, '', {}, weighted);
+  const book = await bookOf({ 'a.json': handInBy('Bo') }, '', {}, weighted);
   expect(book.rows.map(scoreIn)).toEqual([75]);
   const standings = { 'rule:vote': [1, 1], 'lesson:elect': [1, 2] } as const;
   expect(scoreOf(weighted, { ...emptySheet(weighted, 'Bo'), standings })).toBe(88);
@@ -242,24 +262,21 @@ test.each([
   ['sep=;\nName;Nr\nBo;7', ';2,5;7,5;Bo;7'],
   ['Name\tNr\nBo\t7', ',2.5,7.5,Bo,7'],
   ['Bo; Cy', ',2.5,7.5'],
-])(
-  'the table has the points, as the spreadsheet of the roster %j reads them',
-  async (roster, end) => {
-    const weighted = assignmentWith([
-      { rule: 'vote', points: 2.5 },
-      { lesson: 'elect', points: 5 },
-    ]);
-    const book = await bookOf({ 'a.json': signed('Bo') }, roster, {}, weighted);
-    const [head, row] = gradebookCsv(book, rosterSeparator(roster)).split('\r\n');
-    expect(head).toContain(['files', 'points', 'points possible'].join(end[0]));
-    expect(row?.slice(-end.length)).toBe(end);
-  },
-);
+])('the table includes points, in the number format of the roster %j', async (roster, end) => {
+  const weighted = assignmentWith([
+    { rule: 'vote', points: 2.5 },
+    { lesson: 'elect', points: 5 },
+  ]);
+  const book = await bookOf({ 'a.json': handInBy('Bo') }, roster, {}, weighted);
+  const [head, row] = gradebookCsv(book, rosterSeparator(roster)).split('\r\n');
+  expect(head).toContain(['files', 'points', 'points possible'].join(end[0]));
+  expect(row?.slice(-end.length)).toBe(end);
+});
 
 test.each([
   ['Name;Matrikelnummer;Gruppe\nAnn Lee;1001;A\nAnn Lee;1002;B', '1001', '1002'],
   ['Name,Year,Group\nAnn Lee,2026,A\nAnn Lee,2026,B', 'A', 'B'],
-  [ANNS, 'al1@example.org', 'al2@example.org'],
+  [TWO_ANNS_ROSTER, 'al1@example.org', 'al2@example.org'],
 ])('namesakes in the roster %j are shown with %s and %s', async (roster, ...marks) => {
   const book = await bookOf({}, roster);
   const labels = marks.map((mark) => `Ann Lee (${mark})`);
@@ -268,7 +285,7 @@ test.each([
   expect(notesIn(gradebookCsv(book))).toEqual(labels.map((label) => `This student is ${label}.`));
 });
 
-test('a number in quotes is named as the cause', () => {
+test('the error for a quoted number mentions the quotes', () => {
   expect(() => assignmentWith([{ rule: 1 }], { pass: '70' })).toThrow(/pass: .*quotes/);
   expect(assignmentWith([{ rule: '1' }])).toEqual(assignmentWith([{ rule: 1 }]));
 });
@@ -279,8 +296,8 @@ async function grade(roster: string | Uint8Array, ...flags: string[]): Promise<s
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const at = (name: string): string => join(folder, name);
   mkdirSync(at('class'));
-  writeFileSync(at('class/a.json'), signed('Ann Lee', '('));
-  writeFileSync(at('class/b=1.json'), signed('Ann Lee', ')'));
+  writeFileSync(at('class/a.json'), handInBy('Ann Lee', '('));
+  writeFileSync(at('class/b=1.json'), handInBy('Ann Lee', ')'));
   writeFileSync(at('week.yaml'), writeAssignmentText(week));
   writeFileSync(at('roster.csv'), roster);
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
@@ -290,27 +307,29 @@ async function grade(roster: string | Uint8Array, ...flags: string[]): Promise<s
   return readFileSync(at('out.csv'), 'utf8') + summary.mock.calls.join('');
 }
 
-test('`grade --give` decides one hand-in', async () => {
-  expect(await grade(ANNS)).toMatch(/1\. Which .*a\.json.*al2@example\.org[^]*--give/);
+test('`grade --give` assigns one hand-in to a student', async () => {
+  expect(await grade(TWO_ANNS_ROSTER)).toMatch(/1\. Which .*a\.json.*al2@example\.org[^]*--give/);
   expect(
-    await grade(ANNS, '--give', 'a.json=AL2@example.org', '--give', 'b=1.json=Ann Lee'),
+    await grade(TWO_ANNS_ROSTER, '--give', 'a.json=AL2@example.org', '--give', 'b=1.json=Ann Lee'),
   ).toMatch(/b=1\.json,Ann Lee,al1@[^]*a\.json,Ann Lee,al2@[^]*0 things need a look/);
-  await expect(grade(ANNS, '--give', 'c.json=Ann Lee')).rejects.toThrow(/no hand-in c\.json/);
-  await expect(grade(ANNS, '--give', 'a.json=Bo')).rejects.toThrow(/no student Bo/);
-  await expect(grade(ANNS, '--give', 'a.json')).rejects.toThrow(/FILE=STUDENT/);
+  await expect(grade(TWO_ANNS_ROSTER, '--give', 'c.json=Ann Lee')).rejects.toThrow(
+    /no hand-in c\.json/,
+  );
+  await expect(grade(TWO_ANNS_ROSTER, '--give', 'a.json=Bo')).rejects.toThrow(/no student Bo/);
+  await expect(grade(TWO_ANNS_ROSTER, '--give', 'a.json')).rejects.toThrow(/FILE=STUDENT/);
 });
 
-test('`grade` refuses flags that lack their partner', async () => {
-  await expect(grade(ANNS, '--into', '3')).rejects.toThrow(/need --return/);
-  await expect(grade(ANNS, '--replace')).rejects.toThrow(/need --return/);
-  await expect(grade(ANNS, '--replace=no')).rejects.toThrow(/^Write: grade/);
-  await expect(grade(ANNS, '--return')).rejects.toThrow(/^Write: grade/);
+test('`grade` rejects a flag when a flag that it depends on is missing', async () => {
+  await expect(grade(TWO_ANNS_ROSTER, '--into', '3')).rejects.toThrow(/need --return/);
+  await expect(grade(TWO_ANNS_ROSTER, '--replace')).rejects.toThrow(/need --return/);
+  await expect(grade(TWO_ANNS_ROSTER, '--replace=no')).rejects.toThrow(/^Write: grade/);
+  await expect(grade(TWO_ANNS_ROSTER, '--return')).rejects.toThrow(/^Write: grade/);
   const flags = ['stop-writes', '.', '--return', 'a.csv'];
   await expect(gradeAnything(flags)).rejects.toThrow(/--roster FILE/);
   await expect(gradeAnything([...flags, '--roster', './a.csv'])).rejects.toThrow(/would overwrite/);
 });
 
-test('the command line takes the class’s file for its assignment, large as it is', () => {
+test('the CLI reads the assignment from a large single-file copy of Loom', () => {
   const folder = mkdtempSync(join(tmpdir(), 'loom-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'week.html');
@@ -320,7 +339,9 @@ test('the command line takes the class’s file for its assignment, large as it 
 });
 
 test('a NUL in a roster is named with its line', async () => {
-  await expect(grade(`${ANNS}\nB\0o,bo@example.org`)).rejects.toThrow(/Line 4 has a NUL/);
+  await expect(grade(`${TWO_ANNS_ROSTER}\nB\0o,bo@example.org`)).rejects.toThrow(
+    /Line 4 has a NUL/,
+  );
 });
 
 const zipOf = (files: Record<string, string>): Uint8Array =>
@@ -351,7 +372,7 @@ test('the pronunciation that Excel keeps beside a name is not part of the name',
   expect(await grade(excel(name))).toBe(await grade('Name,ID\n山田,7'));
 });
 
-test('equal neighbors, which OpenDocument stores as one cell, keep their columns', async () => {
+test('repeated cells, which OpenDocument stores as one, keep their columns', async () => {
   const cell = (text: string, times = 1): string =>
     `<table:table-cell table:number-columns-repeated="${times}">${text}</table:table-cell>`;
   const rows = [

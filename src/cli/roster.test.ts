@@ -13,26 +13,28 @@ import { assignmentWith } from '../testing/fixtures/class.ts';
 import { entriesOf } from '../testing/fixtures/graded.ts';
 import { parseRoster, prepareReturn } from './roster.ts';
 
-const said = vi.fn<() => boolean>(() => true);
-beforeEach(() => void vi.spyOn(process.stderr, 'write').mockImplementation(said.mockClear()));
+const stderrWrite = vi.fn<() => boolean>(() => true);
+beforeEach(
+  () => void vi.spyOn(process.stderr, 'write').mockImplementation(stderrWrite.mockClear()),
+);
 afterEach(() => vi.restoreAllMocks());
 
 const week = assignmentWith([{ rule: 'vote' }, { rule: 1, points: 2 }]);
 
 /** Grades one submission that earns a third of the points, and returns the filled-in table. */
-async function returned(
+async function fillTable(
   roster: string,
   flags = {},
   by = 'Bo Kim',
 ): Promise<{ csv: string; notes: string }> {
   const { students, table } = parseRoster('class.csv', roster, undefined);
   const fill = prepareReturn(table, 'Raft', flags);
-  const marker = new WorkGrader(week, LIBRARY, {
+  const grader = new WorkGrader(week, LIBRARY, {
     ...judgesOf(''),
     rule: async () => ({ verdict: 'right', note: '' }),
   });
   const tasks = { 'rule:vote': { kind: 'rule', text: 'true', tries: 1 } } as const;
-  const entries = await entriesOf(marker, {
+  const entries = await entriesOf(grader, {
     'a.json': writeWork({ assignment: week.id, by, tasks }),
   });
   const { csv, notes } = fill(gradebookOf(week, entries, students));
@@ -66,23 +68,23 @@ test.each([
   "Name,A,B,C,D,Raft\nPoints,,,,,3\nBo Kim,{>'}=1+1,{>'}-1+A1,+49 30 1,007,{->1}",
 ])('only the marked cells change in %j', async (marked) => {
   const side = (group: string): string => marked.replaceAll(/\{(.*?)>(.*?)\}/g, group);
-  expect((await returned(side('$1'))).csv).toBe(side('$2'));
+  expect((await fillTable(side('$1'))).csv).toBe(side('$2'));
 });
 
 test.each(['9.00', '0', 'EX', 'N/A'])(
-  '%s stays, even in a column that was chosen',
+  'an existing grade of %s is kept, even in an explicitly chosen column',
   async (cell) => {
     const csv = canvas('Quiz (1),Raft (2)', `${cell},${cell}`);
     const notes = expect.stringContaining(`Kim, Bo keeps ${cell},`);
     for (const flags of [{}, { into: '4' }])
-      expect(await returned(csv, flags)).toEqual({ csv, notes });
+      expect(await fillTable(csv, flags)).toEqual({ csv, notes });
   },
 );
 
-test('a namesake’s grade goes into her own row, or waits', async () => {
+test('a grade for a duplicate name goes into the row with the matching ID, or waits for a decision', async () => {
   const roster = 'Name,ID\nTotal,\n\nBo Kim,1001\nBo Kim,1002';
-  expect((await returned(roster, {}, 'Bo Kim 1002')).csv).toMatch(/1001,\nBo Kim,1002,33.33$/);
-  expect((await returned(roster)).notes).toMatch(/0 grades.*until you pick the student: Bo Kim\./);
+  expect((await fillTable(roster, {}, 'Bo Kim 1002')).csv).toMatch(/1001,\nBo Kim,1002,33.33$/);
+  expect((await fillTable(roster)).notes).toMatch(/0 grades.*until you pick the student: Bo Kim\./);
 });
 
 test.each([
@@ -91,26 +93,26 @@ test.each([
 ])('a repeated student is counted once and named, and a namesake stays: %j', (roster) => {
   const { students } = parseRoster('a.csv', roster);
   expect(students.map(({ email }) => email)).toEqual(['b@x.org', 'c@x.org']);
-  expect(said.mock.calls.join()).toMatch(/counted once: Bo Kim\./);
+  expect(stderrWrite.mock.calls.join()).toMatch(/counted once: Bo Kim\./);
 });
 
-test('Loom asks for a column or a maximum that the table does not settle', async () => {
+test('Loom asks for the column or the maximum when the table is ambiguous', async () => {
   const two = canvas('Quiz (1),Essay (2)', ',');
-  await expect(returned(canvas('Raft (1),Raft (2)', ','))).rejects.toThrow(/Several.*--into/);
-  expect((await returned(two, { into: 'essay (2)' })).notes).toMatch(
+  await expect(fillTable(canvas('Raft (1),Raft (2)', ','))).rejects.toThrow(/Several.*--into/);
+  expect((await fillTable(two, { into: 'essay (2)' })).notes).toMatch(
     /maximum of 10\. Its heading is not/,
   );
-  await expect(returned('Name,Raft quiz,Notes\nBo Kim,,')).rejects.toThrow(
+  await expect(fillTable('Name,Raft quiz,Notes\nBo Kim,,')).rejects.toThrow(
     /grades: “Raft quiz” and a new column\..*--into.* 4 “Raft”/,
   );
   const long = 'Name,ID,Assignment,Points,Max points\nBo Kim,1,A,,3\nBo Kim,1,B,,3';
-  await expect(returned(long)).rejects.toThrow(/Export only this assignment\.$/);
-  expect((await returned(`${long}\nCy,2,Raft,,3`)).notes).toMatch(/no row for .*: Bo Kim/);
+  await expect(fillTable(long)).rejects.toThrow(/Export only this assignment\.$/);
+  expect((await fillTable(`${long}\nCy,2,Raft,,3`)).notes).toMatch(/no row for .*: Bo Kim/);
   const moodle = 'First name\tLast name\tAssignment: Raft (Real)\nBo\tKim\t-';
-  await expect(returned(moodle)).rejects.toThrow(/--out-of/);
-  expect((await returned(moodle, { 'out-of': '15' })).csv).toMatch(/Bo,Kim,5$/);
-  await expect(returned('Full name,Grade,Scale\nBo Kim,,"No\nYes"')).rejects.toThrow(/a scale/);
-  await expect(returned('Bo Kim')).rejects.toThrow(/platform’s own table/);
+  await expect(fillTable(moodle)).rejects.toThrow(/--out-of/);
+  expect((await fillTable(moodle, { 'out-of': '15' })).csv).toMatch(/Bo,Kim,5$/);
+  await expect(fillTable('Full name,Grade,Scale\nBo Kim,,"No\nYes"')).rejects.toThrow(/a scale/);
+  await expect(fillTable('Bo Kim')).rejects.toThrow(/platform’s own table/);
 });
 
 test('a workbook’s hyphens and negative numbers come back as they were', async () => {
@@ -118,42 +120,42 @@ test('a workbook’s hyphens and negative numbers come back as they were', async
     `<row>${line.replaceAll(/([^,]+),?/g, '<c t="str"><v>$1</v></c>')}</row>`;
   const sheet = ['Name,A,B,C', 'Bo Kim,-,-2'].map(rowOf).join('');
   const read = readRosterFile(zipSync({ 'xl/worksheets/sheet1.xml': strToU8(sheet) }));
-  expect((await returned(read.ok ? read.text : '')).csv).toBe(
+  expect((await fillTable(read.ok ? read.text : '')).csv).toBe(
     'Name,A,B,C,Raft\nBo Kim,-,-2,,33.33',
   );
 });
 
-test('a guess is said with its names, and `--names` replaces it', () => {
+test('a guessed name column is reported with its names, and `--names` overrides it', () => {
   const roster = 'Crew,Hacker,Email\nSite Ops,Bo,b@x.org';
   for (const names of ['hacker', '2'])
     expect(parseRoster('a.csv', roster, names).students).toMatchObject([{ name: 'Bo' }]);
-  expect(said).not.toHaveBeenCalled();
+  expect(stderrWrite).not.toHaveBeenCalled();
   parseRoster('a.csv', roster, undefined);
-  expect(said.mock.calls.join()).toMatch(/guessed .*“Crew”\. It read Site Ops\.\n.*--names/);
+  expect(stderrWrite.mock.calls.join()).toMatch(/guessed .*“Crew”\. It read Site Ops\.\n.*--names/);
   expect(() => parseRoster('a.csv', roster, 'Who')).toThrow(/“Who” is not .* 2 “Hacker”/);
 });
 
 test.each([',', '9,'])(
-  'an empty column among others is named, and not taken: %j',
+  'empty columns are suggested but not filled when there are several candidates: %j',
   async (cells) => {
-    const { notes } = await returned(canvas('HW (1),Exam (2)', cells));
+    const { notes } = await fillTable(canvas('HW (1),Exam (2)', cells));
     expect(notes).toMatch(/^A new column.*instead: “HW \(1\)” and “Exam \(2\)”\..*--into/);
   },
 );
 
 test('a table of points is not a worksheet, so another column or a new one can be chosen', async () => {
   const csv = 'Name,Points,Max points,Extra\nBo Kim,4,6,';
-  expect((await returned(csv, { into: 'Extra' })).csv).toMatch(/4,6,2$/);
-  expect((await returned(csv, { into: 'Raft' })).csv).toMatch(/4,6,,33.33$/);
+  expect((await fillTable(csv, { into: 'Extra' })).csv).toMatch(/4,6,2$/);
+  expect((await fillTable(csv, { into: 'Raft' })).csv).toMatch(/4,6,,33.33$/);
 });
 
 test('a full column can be chosen, and only `--replace` changes its grades', async () => {
   const csv = 'Name,Quiz,HW\nPoints,3,6\nBo Kim,3,1\nCy Wu,3,5';
-  expect(await returned(csv, { into: '3' })).toEqual({
+  expect(await fillTable(csv, { into: '3' })).toEqual({
     csv,
     notes: expect.stringMatching(/Bo Kim keeps 1.*--replace/),
   });
-  expect(await returned(csv, { into: '3', replace: true })).toEqual({
+  expect(await fillTable(csv, { into: '3', replace: true })).toEqual({
     csv: csv.replace('3,1', '3,2'),
     notes: expect.stringContaining('Bo Kim gets 2 instead of 1.'),
   });
@@ -165,11 +167,11 @@ const GERMAN = [
 ].join('\n');
 
 test('only the assignments of a Moodle gradebook are offered', async () => {
-  expect((await returned(GERMAN)).notes).toContain(
+  expect((await fillTable(GERMAN)).notes).toContain(
     'instead: “Test: A (Punkte)” and “Aufgabe: Summe (Punkte)”.',
   );
   const one = GERMAN.replace('Test: A (Punkte);', '').replace('7,5;', '');
-  expect((await returned(one, { 'out-of': '3' })).csv).toContain('Ulm;1;-;');
+  expect((await fillTable(one, { 'out-of': '3' })).csv).toContain('Ulm;1;-;');
 });
 
 test.each([
@@ -180,10 +182,10 @@ test.each([
   ['Feedback', /worksheet/, 'Name,Grade,Maximum Grade,Feedback\nBo Kim,,5,'],
   ['12', /not a column of the roster/, GERMAN],
 ])('`--into %s` is refused with its reason', async (into, reason, roster) => {
-  await expect(returned(roster, { into })).rejects.toThrow(reason);
+  await expect(fillTable(roster, { into })).rejects.toThrow(reason);
 });
 
-test('a list that could be a table says so, and flags make it one', () => {
+test('a list that could be a table gets a warning, and flags make Loom read it as a table', () => {
   const read = (text: string, names?: string, headings?: string): string =>
     parseRoster('a.csv', text, names, headings)
       .students.map(({ name }) => name)
@@ -195,10 +197,12 @@ test('a list that could be a table says so, and flags make it one', () => {
   expect(read('Bo,none\nCy,7', '1', 'no')).toBe('Bo|Cy');
   expect(read('Liu, Li\nKim, Bo')).toBe('Liu, Li|Kim, Bo');
   expect(read('Liu, Li, Jr.\nKim, Bo, Sr.')).toBe('Liu, Li, Jr.|Kim, Bo, Sr.');
-  expect(said).not.toHaveBeenCalled();
+  expect(stderrWrite).not.toHaveBeenCalled();
   expect(read(roster)).toBe(roster.replaceAll('\n', '|'));
-  expect(said.mock.calls.join()).toMatch(/guessed that each line is one name[^]*--names/);
+  expect(stderrWrite.mock.calls.join()).toMatch(/guessed that each line is one name[^]*--names/);
   expect(read('2,Li,Liu\n3,Bo,Kim', '2,3')).toBe('Li Liu|Bo Kim');
-  expect(said.mock.calls.join()).toMatch(/guessed that the table has no headings[^]*--headings/);
+  expect(stderrWrite.mock.calls.join()).toMatch(
+    /guessed that the table has no headings[^]*--headings/,
+  );
   expect(() => read(roster, '1', 'maybe')).toThrow(/yes or no/);
 });

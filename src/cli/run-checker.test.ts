@@ -15,9 +15,9 @@ test.each([
   const startTs = await program.tso();
   await program.ask('s1', prewriteOf(startTs, { a: '1', b: '2' }));
   await program.ask('s1', { type: 'commit', keys: [key], startTs, commitTs: await program.tso() });
-  const judged = new RunChecker();
-  judged.take(program.records);
-  const { lines, broken } = finishSteps(judged.words(true));
+  const checker = new RunChecker();
+  checker.take(program.records);
+  const { lines, broken } = finishSteps(checker.words(true));
   expect(broken).toBe(isBroken);
   expect(lines.join('\n').includes('Your program can be the cause')).toBe(isBroken);
 });
@@ -29,9 +29,9 @@ test('a program that commits below a safe-ts is told that it can be the cause', 
   await program.run('wait 2s');
   await program.ask('s1', prewriteOf(startTs, { a: '1' }));
   await program.ask('s1', { type: 'commit', keys: ['a'], startTs, commitTs });
-  const judged = new RunChecker();
-  judged.take(program.records);
-  const { lines } = finishSteps(judged.words(true));
+  const checker = new RunChecker();
+  checker.take(program.records);
+  const { lines } = finishSteps(checker.words(true));
   expect(lines.join('\n')).toMatch(/inv:safe-ts[^]*Your program can be the cause/);
 });
 
@@ -41,8 +41,8 @@ test('“Same total” counts only in a cluster that names accounts', async () =
     [[], all - 1],
     [['ann'], all],
   ] as const) {
-    const judged = new RunChecker();
-    judged.take(await recorded(1, { accounts }, ['wait 1ms']));
-    expect(finishSteps(judged.words(true)).lines).toContain(`rules ${count} of ${count} hold`);
+    const checker = new RunChecker();
+    checker.take(await recorded(1, { accounts }, ['wait 1ms']));
+    expect(finishSteps(checker.words(true)).lines).toContain(`rules ${count} of ${count} hold`);
   }
 });

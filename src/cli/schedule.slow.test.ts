@@ -39,7 +39,7 @@ test('--json prints the library’s result, and --save a recording that replays 
   });
 });
 
-test('a failed safety check is a failure', async () => {
+test('a failed safety check exits with 1', async () => {
   expect(await loom('lost-update', '--without', 'txn/write-conflict')).toMatchObject({
     code: 1,
     out: expect.stringContaining('ann = 80'),
@@ -81,7 +81,7 @@ test('only a program without transactions leaves half of its writes', async () =
   );
 });
 
-test('a file may be UTF-16, and its mistake has a line, a column and a mark', async () => {
+test('a file may be UTF-16, and an error in it is shown with its line, its column and an underline', async () => {
   const file = join(folder, 'homework.txt');
   writeFileSync(file, '\uFEFFr1(账) c1\r\nr2(账)\tw1(x)\r\n', 'utf16le');
   expect(await loom(file)).toMatchObject({

@@ -1,3 +1,5 @@
+// Tests `loom serve`, `loom site` and `loom scorm`, which serve, copy and package the built page.
+
 // @ci
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -44,7 +46,7 @@ beforeEach(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('serve prints an address at which the page is, compressed', async () => {
+test('serve prints an address that serves the page with compression', async () => {
   await serve(['127.0.0.1', '0']);
   expect(out).toContain('run: loom serve 0.0.0.0');
   const address = /http:\S+/.exec(out)?.[0] ?? '';
@@ -57,7 +59,7 @@ test('serve prints an address at which the page is, compressed', async () => {
   expect((await fetch(`${address}lessons/none.yaml`)).status).toBe(404);
 });
 
-test('a port that is taken is an error, unless the next one will do', async () => {
+test('a port that is in use is an error, unless --or-next allows the next one', async () => {
   const { port } = await server.serveFolder(page);
   const taken = ['--host', '127.0.0.1', '--port', `${port}`];
   await expect(serve(taken)).rejects.toThrow(`Port ${port} is in use. Choose another`);

@@ -1,3 +1,5 @@
+// Tests that the CLI writes files safely, and explains why a path cannot be written.
+
 import {
   lstatSync,
   mkdtempSync,

@@ -1,3 +1,5 @@
+// Tests parsing a rule exercise's file, and the feedback that the file defines for wrong answers.
+
 import { expect, test } from 'vitest';
 import { compareOnCases, compileExerciseRule } from './cases.ts';
 import { readExercise } from './exercise-file.ts';

@@ -13,9 +13,9 @@ import type { RuleVerdict } from './verdict.ts';
 import { everyNth, isWholeMatrix } from '../testing/harness/whole-matrix.ts';
 
 async function verdictOn(name: string, text: string): Promise<RuleVerdict> {
-  const judged = await judgeRule(must(findExercise(name), name), text);
-  if (!judged.ok) throw new Error(mistakeWords(judged.problem.mistake));
-  return judged.verdict;
+  const result = await judgeRule(must(findExercise(name), name), text);
+  if (!result.ok) throw new Error(mistakeWords(result.problem.mistake));
+  return result.verdict;
 }
 
 const factsOf = ({ kind, wrongCase, story: reproduction, progress }: RuleVerdict) => ({
@@ -54,7 +54,7 @@ test.each(answers)(
   120_000,
 );
 
-test('a teacher’s scenario may wait in vain in any language, but may not hold a bad line', async () => {
+test('in any language, a teacher’s scenario may time out but may not contain an invalid line', async () => {
   const text = `format: loom-rule/1
 name: mine
 title: Mine

@@ -8,8 +8,8 @@ import { playScenario } from './play-scenario.ts';
 import { judgeRule } from './referee.ts';
 import { scenariosOf } from './scenarios.ts';
 
-const named = (name: string) => must(findExercise(name), name);
-const vote = named('vote');
+const exerciseNamed = (name: string) => must(findExercise(name), name);
+const vote = exerciseNamed('vote');
 
 test('a rule that does no harm, but answers a case wrongly, is not called right', async () => {
   expect(await judgeRule(vote, `(${vote.answer}) && myIndex != 5000`)).toMatchObject({
@@ -18,7 +18,7 @@ test('a rule that does no harm, but answers a case wrongly, is not called right'
 });
 
 test('a replica that never catches up is a stall, even if its leader is stopped first', async () => {
-  const fit = named('fit');
+  const fit = exerciseNamed('fit');
   const text = 'prevIndex == myLastIndex && prevTerm == myTermThere';
   const { stall, witness } = await playScenario(
     fit,
@@ -29,7 +29,7 @@ test('a replica that never catches up is a stall, even if its leader is stopped 
 });
 
 test('a rollback record does not hide the newest commit from a rule on conflicts', async () => {
-  const conflict = named('conflict');
+  const conflict = exerciseNamed('conflict');
   const { stall } = await playScenario(
     conflict,
     'true',

@@ -1,3 +1,5 @@
+// Tests how a learner's rule is parsed, compared with the correct rule and judged, and how exercises are read from YAML.
+
 // @ci
 import { describe, expect, test } from 'vitest';
 import { assert, must } from '../base/assert.ts';
@@ -23,12 +25,12 @@ import { scenariosOf } from './scenarios.ts';
 import { stuckFinding } from './verdict-words.ts';
 import { tally } from './verdict.ts';
 
-const named = (name: string) => must(findExercise(name), name);
-const vote = named('vote');
+const exerciseNamed = (name: string) => must(findExercise(name), name);
+const vote = exerciseNamed('vote');
 
 describe('the cases', () => {
   test.each(builtInExercises())(
-    '$name has the engine’s facts, and words for every case',
+    '$name uses the engine’s facts, and has feedback for every case',
     (exercise) => {
       const types = Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type]));
       expect(types).toEqual(WRITABLE_RULES.get(exercise.rule));
@@ -43,11 +45,11 @@ describe('the cases', () => {
     },
   );
 
-  test('tell every wrong answer of the table from every right one', () => {
+  test('distinguish every wrong sample answer from the right ones', () => {
     const misjudged = RULE_ANSWERS.filter(({ exercise, text, kind }) => {
       const { wrongCase } = compareOnCases(
-        named(exercise),
-        compileExerciseRule(named(exercise), text),
+        exerciseNamed(exercise),
+        compileExerciseRule(exerciseNamed(exercise), text),
       );
       return (wrongCase === null) !== (kind === 'right');
     });
@@ -72,7 +74,7 @@ test.each([
   ['[1, 2].every(a => a > 0)', '.every', 'It has no functions or loops.'],
   [`${'('.repeat(200)}true${')'.repeat(200)}`, '(', 'nested too deeply'],
   [`true${' '.repeat(496)}x`, 'x', 'A rule has at most 500 characters'],
-])('%.30s is refused in place', (text, place, message) => {
+])('%.30s is rejected with the error’s position', (text, place, message) => {
   const checked = checkAnswer(vote, text);
   if (checked.ok) throw new Error('It was accepted.');
   expect(mistakeWords(checked.problem.mistake)).toContain(message);
@@ -88,7 +90,9 @@ test.each([
   ['commit', 'copies >= (voters - voters % 2) / 2 + 1 && !(myTerm - entryTerm)'],
   ['commit-key', 'lockStart && lockStart == myStart'],
 ])('%s: %s agrees on every case', (name, text) => {
-  expect(compareOnCases(named(name), compileExerciseRule(named(name), text)).wrongCase).toBeNull();
+  expect(
+    compareOnCases(exerciseNamed(name), compileExerciseRule(exerciseNamed(name), text)).wrongCase,
+  ).toBeNull();
 });
 
 test.each([
@@ -99,11 +103,11 @@ test.each([
   ['commit', '(2 * copies > voters || copies > 3) && entryTerm == myTerm'],
 ])('%s: %s differs, though it fits all small cases', (name, text) => {
   expect(
-    compareOnCases(named(name), compileExerciseRule(named(name), text)).wrongCase,
+    compareOnCases(exerciseNamed(name), compileExerciseRule(exerciseNamed(name), text)).wrongCase,
   ).not.toBeNull();
 });
 
-test('the longest rule still answers', () => {
+test('a rule of the maximum length still evaluates', () => {
   const rule = compileExerciseRule(vote, `${'1+'.repeat(245)}1 > index`);
   expect(evaluateRule(rule, vote.example)).toBe(true);
 });
@@ -111,10 +115,10 @@ test('the longest rule still answers', () => {
 describe('the referee', () => {
   test('shows the vote that lost a confirmed write, in a reproduction that replays', async () => {
     const reports: unknown[] = [];
-    const judged = await judgeRule(vote, 'index >= myIndex', (now) => void reports.push(now));
-    assert(judged.ok, 'the text is a rule');
+    const result = await judgeRule(vote, 'index >= myIndex', (now) => void reports.push(now));
+    assert(result.ok, 'the text is a rule');
     expect(reports[0]).toMatchObject({ stage: 'scenarios', cases: { total: 9, differing: 3 } });
-    const { kind, headline, story: reproduction, progress } = judged.verdict;
+    const { kind, headline, story: reproduction, progress } = result.verdict;
     expect([kind, headline]).toEqual(['unsafe', 'Your rule lost a confirmed write.']);
     expect(progress.storms.every((each) => each === 'skipped')).toBe(true);
     const { decision, recording, hash, steps } = must(reproduction, 'a reproduction');
@@ -134,7 +138,7 @@ describe('the referee', () => {
     ['lock', 'lockStart <= readAt && !expired', 'A dead client’s lock', 'snapshot-read'],
     ['commit-key', 'lockStart != null', 'Under a newer lock', 'one-outcome'],
   ])('%s: %s does harm where the right rule does none', async (name, text, title, harm) => {
-    const exercise = named(name);
+    const exercise = exerciseNamed(name);
     const scenario = must(
       scenariosOf(exercise).find((each) => each.title === title),
       title,
@@ -161,7 +165,7 @@ describe('the referee', () => {
     expect(reproduction?.decisions).toMatchObject([{ node: 's1', said: false }]);
   });
 
-  test('refuses a text that is no rule without running anything', async () => {
+  test('rejects an invalid rule without running anything', async () => {
     expect(await judgeRule(vote, '')).toMatchObject({ ok: false, problem: { from: 0 } });
   });
 });
@@ -169,12 +173,12 @@ describe('the referee', () => {
 describe('an exercise in YAML', () => {
   const HEAD = 'format: loom-rule/1\nname: mine\ntitle: Mine\n';
 
-  test('takes what it leaves out from the built-in exercise on its rule', () => {
+  test('inherits missing fields from the built-in exercise for the same rule', () => {
     const read = readExerciseText(`${HEAD}rule: truncate\nanswer: conflict`);
     expect(read).toMatchObject({ exercise: { number: null, picture: 'tail', source: 'Raft' } });
   });
 
-  test('is read as a word processor left it, and says which texts YAML has cut', () => {
+  test('tolerates word processor characters, and warns about texts that YAML split', () => {
     const rest = 'rule:\u00A0truncate\nanswer: “conflict ? true : false”\nhints: [Look, then cut.]';
     expect(readExerciseText(HEAD + rest)).toMatchObject({
       exercise: { answer: 'conflict ? true : false' },

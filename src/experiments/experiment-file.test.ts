@@ -1,3 +1,5 @@
+// Tests validating an experiment's file, and round-tripping it through YAML and links.
+
 import { expect, test } from 'vitest';
 import { experimentWith, SMALL_EXPERIMENT } from '../testing/fixtures/experiment-fields.ts';
 import { experimentFragment, readExperimentLink } from './experiment-link.ts';

@@ -1,3 +1,5 @@
+// Tests the sentences and statistics that summarize an experiment's results.
+
 import { expect, test } from 'vitest';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 import { experimentWith } from '../testing/fixtures/experiment-fields.ts';
@@ -13,7 +15,8 @@ const runsAround = (values: number[]): ExperimentRun[] =>
 
 const FIELDS = { vary: { $n: [1, 2, 3] }, measure: { time: { value: 'now', unit: 'ms' } } };
 
-function said(fields: object, values: number[], guess: number[] | null = null) {
+/** Returns the findings' headline and paragraphs as plain text. */
+function findingLines(fields: object, values: number[], guess: number[] | null = null) {
   const { title, paragraphs, note } = findingsOf(
     experimentWith({ ...FIELDS, ...fields }),
     runsAround(values),
@@ -34,15 +37,15 @@ test.each([
   [[50, 5, 20], 'The result is lowest at N = 2.'],
   [[5, 50, 20], 'The result is highest at N = 2.'],
 ])('the headline for %j is: %s', (values, title) => {
-  expect(said({}, values)[0]).toBe(title);
+  expect(findingLines({}, values)[0]).toBe(title);
 });
 
-test('flat curves that lie apart are the result, and chance is not blamed for it', () => {
+test('flat curves at different levels are reported as a difference between the series', () => {
   const fields = { vary: { $n: [1, 2], $way: ['long', 'middle', 'short'] } };
-  const lines = said(fields, [20, 20, 10, 20, 21, 11]);
+  const lines = findingLines(fields, [20, 20, 10, 20, 21, 11]);
   expect(lines[0]).toBe('The result is lower for short than for long and middle.');
   expect(lines.at(-1)).toBe('“N” makes no clear difference.');
-  expect(said(fields, [20, 20, 20, 20, 21, 21])[0]).toBe('“N” makes no clear difference.');
+  expect(findingLines(fields, [20, 20, 20, 20, 21, 21])[0]).toBe('“N” makes no clear difference.');
 });
 
 test('a flat median does not hide that many runs hit the time limit', () => {
@@ -57,7 +60,7 @@ test('a flat median does not hide that many runs hit the time limit', () => {
   );
 });
 
-test('late runs are set beside the other runs with their result', () => {
+test('runs that hit the time limit are counted against the other runs with the same result', () => {
   const experiment = experimentWith({
     script: [{ until: 'now > 1', within: '8s', late: 'measure' }],
     measure: { ok: { value: 'now > 1', summary: 'share' } },
@@ -78,7 +81,7 @@ test('the settings that all runs share have their units', () => {
   );
 });
 
-test('a conclusion has the numbers of these runs, and gives way if they contradict it', () => {
+test('a conclusion uses the measured numbers, and is dropped if the runs contradict it', () => {
   const fields = {
     conclusion: {
       when: 'time(3) > time(1)',
@@ -87,17 +90,17 @@ test('a conclusion has the numbers of these runs, and gives way if they contradi
     },
     theory: { name: 'Line', value: '10 * $n' },
   };
-  expect(said(fields, [10, 20, 35], [10, 90, 30])).toEqual([
+  expect(findingLines(fields, [10, 20, 35], [10, 90, 30])).toEqual([
     'It grows.',
     '35 ms is 3.5 times as much.',
     'Your guess was farthest off at N = 2: you drew 90 ms, and the runs gave 20 ms.',
     '“Line” is farthest off at N = 3: it says 30 ms, and the runs gave 35 ms.',
   ]);
-  expect(said(fields, [30, 20, 10])[0]).toBe('The curve falls from 30 ms to 10 ms.');
-  expect(said(fields, [10, 20])[0]).toBe('The curve rises from 10 ms to 20 ms.');
+  expect(findingLines(fields, [30, 20, 10])[0]).toBe('The curve falls from 30 ms to 10 ms.');
+  expect(findingLines(fields, [10, 20])[0]).toBe('The curve rises from 10 ms to 20 ms.');
 });
 
-test('quantiles are runs that happened, and a share has Wilson’s interval', () => {
+test('quantiles are actual run values, and a share has a Wilson interval', () => {
   expect(medianOf(Array.from({ length: 30 }, (_, i) => i + 1))).toEqual({
     value: 15,
     low: 3,
@@ -108,8 +111,10 @@ test('quantiles are runs that happened, and a share has Wilson’s interval', ()
 });
 
 test('a curve follows the order of its axis, and an axis of words has no slope', () => {
-  expect(said({ vary: { $n: [3, 1, 2] } }, [5, 50, 20])[0]).toContain('falls from 50 ms to 5 ms');
-  expect(said({ vary: { $n: ['a', 'b', 'c'] } }, [5, 20, 50])[0]).toContain('highest');
+  expect(findingLines({ vary: { $n: [3, 1, 2] } }, [5, 50, 20])[0]).toContain(
+    'falls from 50 ms to 5 ms',
+  );
+  expect(findingLines({ vary: { $n: ['a', 'b', 'c'] } }, [5, 20, 50])[0]).toContain('highest');
 });
 
 test.each([
@@ -118,7 +123,11 @@ test.each([
   ['log', [40, 20, 900], 'N = 2'],
   ['log', [10, 100, 1000], 'matches'],
 ])('on a %s scale, the verdict on the guess %j has: %s', (scale, guess, words) => {
-  const lines = said({ measure: { time: { value: 'now', scale } } }, [10, 100, 1000], guess);
+  const lines = findingLines(
+    { measure: { time: { value: 'now', scale } } },
+    [10, 100, 1000],
+    guess,
+  );
   expect(lines.find((line) => line.startsWith('Your guess'))).toContain(words);
 });
 
@@ -129,5 +138,8 @@ test('the first true conclusion is shown, and it can name a series and the theor
     theory: { name: 'Paper', points: [[2, 7]] },
     conclusion: ['1 > 2', '2 > 1', '3 > 1'].map((when) => ({ when, title: when, say })),
   };
-  expect(said(fields, [10, 20, 30, 40]).slice(0, 2)).toEqual(['2 > 1', '30 ms, 20 ms, 7 ms, a']);
+  expect(findingLines(fields, [10, 20, 30, 40]).slice(0, 2)).toEqual([
+    '2 > 1',
+    '30 ms, 20 ms, 7 ms, a',
+  ]);
 });

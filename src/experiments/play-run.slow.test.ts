@@ -1,3 +1,5 @@
+// Tests playing an experiment's runs, including runs that share their first steps.
+
 // @ci
 import { expect, test } from 'vitest';
 import { experimentWith } from '../testing/fixtures/experiment-fields.ts';
@@ -5,7 +7,7 @@ import { THIS_THREAD as threads } from './jobs.ts';
 import { recordRun } from './play-run.ts';
 import { runExperiment } from './run-experiment.ts';
 
-test('a run that shares its beginning is the run that it would be alone', async () => {
+test('a run that shares its first steps with others is identical to the same run played alone', async () => {
   const draw = { $wait: { below: 500 } };
   const script = [
     { draw, do: 'load uniform 20/s', until: '6s', bind: { $from: 'now' } },
@@ -32,7 +34,7 @@ test('a run that shares its beginning is the run that it would be alone', async 
   expect(shared).toEqual(await recordAll([{ expect: '$n > 0' }, ...script]));
 });
 
-test('a measure can ask the judges', async () => {
+test('a measure can check for invariant violations', async () => {
   const experiment = experimentWith({
     cluster: { mutations: '{{$off}}' },
     vary: { $off: ['', 'M01'] },

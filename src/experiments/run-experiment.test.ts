@@ -1,3 +1,5 @@
+// Tests running an experiment: its CSV, random draws, failed and late runs, and canceling.
+
 import { describe, expect, test } from 'vitest';
 import { ThreadPool, doJob } from '../base/thread-pool.ts';
 import { experimentWith } from '../testing/fixtures/experiment-fields.ts';
@@ -15,7 +17,7 @@ async function csvOf(fields: object) {
 }
 
 describe('running an experiment', () => {
-  test('rows follow vary and then the seed, with true as 1, null as nothing, and text as text', async () => {
+  test('rows are ordered by the varied values and then the seed, with true as 1, null as empty and text as text', async () => {
     const csv = await csvOf({
       vary: { $n: [2, -1], $word: ['=A1', 'a,b'] },
       seeds: 1,

@@ -1,3 +1,5 @@
+// Tests that every released revision of a built-in challenge is kept, so that old hand-ins can be graded.
+
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../lessons/catalogue.ts';
 import { revisionOf } from './challenge-revision.ts';
@@ -27,7 +29,7 @@ const RELEASED = {
   'lost-majority': ['da498369'],
 };
 
-test('every released revision of a challenge is still there to grade by', () => {
+test('every released revision of a challenge is still available for grading', () => {
   const known = BUILT_IN.filter(({ challenge }) => challenge !== undefined).map(({ id }) => [
     id,
     LIBRARY.revisions(id).map(revisionOf),

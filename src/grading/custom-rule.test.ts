@@ -56,9 +56,9 @@ function copiesOf(file: string) {
 }
 
 const { teachers, students, body, task } = copiesOf(FILE);
-const given = exerciseOfTask(task);
+const studentsExercise = exerciseOfTask(task);
 
-test('the link has no expression of the teacher’s, and the teacher’s file reads back whole', () => {
+test('the link omits the teacher’s expressions, and the teacher’s file round-trips', () => {
   const text = JSON.stringify(readBody(body, 'lesson'));
   expect(text).toContain('Whom do I follow?');
   expect(text).not.toMatch(/Term [<=!+]/);
@@ -75,11 +75,12 @@ test('the link has no expression of the teacher’s, and the teacher’s file re
 test('the students’ copy finds the same cases and mistakes, also with larger numbers', () => {
   const { exercise: full } = exerciseFileOf((teachers.tasks[0] as RuleTask).own?.file);
   for (const text of [ANSWER, 'true', 'senderTerm > myTerm', 'senderTerm == myTerm'])
-    expect(compareOnCases(given, compileExerciseRule(given, text))).toEqual(
+    expect(compareOnCases(studentsExercise, compileExerciseRule(studentsExercise, text))).toEqual(
       compareOnCases(full, compileExerciseRule(full, text)),
     );
   const costs = [1, 2, 3, 40, 50, 60].map(
-    (senderTerm) => mistakeAt(given, { senderTerm, myTerm: senderTerm < 9 ? 2 : 50 })?.cost,
+    (senderTerm) =>
+      mistakeAt(studentsExercise, { senderTerm, myTerm: senderTerm < 9 ? 2 : 50 })?.cost,
   );
   const three = ['An old leader writes.', 'Nothing commits.', undefined];
   expect(costs).toEqual([...three, ...three]);
@@ -95,7 +96,7 @@ test('beyond its cases, a run on the students’ copy is judged by TiKV’s answ
   expect([witness.wrong[0]?.said, harms.length > 0]).toEqual([true, true]);
 });
 
-test('a student’s rule outlasts new words, but not another question under the same name', () => {
+test('a student’s saved rule survives changes to the wording, but not a changed answer', () => {
   const nameOf = (file: string) => copiesOf(file).task.own?.workName;
   expect(nameOf(`${FILE}hints: [Compare the terms.]`)).toBe(task.own?.workName);
   expect(nameOf(FILE.replace(ANSWER, 'myTerm < senderTerm'))).not.toBe(task.own?.workName);

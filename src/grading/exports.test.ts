@@ -20,13 +20,13 @@ let entries: readonly GradeEntry[] = [];
 
 // Bo Kim and 王芳 earn half of the points, and Cy Wu earns none.
 beforeAll(async () => {
-  const marker = new WorkGrader(week, LIBRARY, {
+  const grader = new WorkGrader(week, LIBRARY, {
     ...judgesOf(''),
     rule: async () => ({ verdict: 'right', note: '' }),
   });
   const tasks = { 'rule:vote': { kind: 'rule', text: 'true', tries: 1 } } as const;
   const cy = writeWork({ assignment: week.id, by: 'Cy Wu', tasks: {} });
-  entries = await entriesOf(marker, {
+  entries = await entriesOf(grader, {
     'a.json': writeWork({ assignment: week.id, by: 'Bo Kim', tasks }),
     'b.json': writeWork({ assignment: week.id, by: '王芳', tasks }),
     'wucy_802_5001_run.json': cy,
@@ -215,7 +215,7 @@ const CASES = TABLES.trim()
   .map((text) => text.split('\n'))
   .map((lines) => [lines.slice(0, -1).join('\n'), lines.at(-1)] as const);
 
-test.each(CASES)('in any order of its columns, %j comes to %j', (text, outcome) => {
+test.each(CASES)('%j gives the result %j in any column order', (text, outcome) => {
   const rows = cellsOf(`sep=,\n${text}`);
   const width = Math.max(...rows.map(({ length }) => length));
   const columns = Array.from({ length: width }, (_, at) => at);
@@ -242,7 +242,7 @@ test('a column for comments is not suggested for the grades', () => {
   expect(notesFor('Name,Email,Comments\nBo Kim,b@x.org,')).not.toContain('Comments');
 });
 
-test('no mix of columns gets another outcome when it is shuffled', () => {
+test('shuffling any mix of columns does not change the result', () => {
   const pool = [
     'Name,Bo Kim,Cy Wu,Cy Wu|Full name,Cy Wu,Bo Kim,Al Fox|Name (legal),Al Fox,Cy Wu,Bo Kim',
     'First name,Bo,Cy,Cy|Last name,Kim,Wu,Wu|Guest,Yes,No,No|Host name,Cy Wu,Cy Wu,Cy Wu',

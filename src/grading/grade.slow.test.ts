@@ -43,9 +43,9 @@ const addressOf = (from: HandIn): string => {
   if (!made.ok) throw new Error(made.reason);
   return `https://loom.example/${handInQuery(from)}${made.fragment}`;
 };
-const marker = markerOf(challengesNamed('two-leaders'));
+const grader = markerOf(challengesNamed('two-leaders'));
 
-function shown(outcome: SubmissionResult) {
+function summaryOf(outcome: SubmissionResult) {
   const { diagnosis, task } = outcome;
   const run = isRun(diagnosis) ? diagnosis : null;
   return {
@@ -61,8 +61,8 @@ function shown(outcome: SubmissionResult) {
   };
 }
 
-const gradeText = async (text: string, name = 'a file', by = marker) =>
-  (await graded(by, { [name]: text })).outcomes.map(shown);
+const gradeText = async (text: string, name = 'a file', workGrader = grader) =>
+  (await graded(workGrader, { [name]: text })).outcomes.map(summaryOf);
 
 const SOLUTION = [...(twoLeaders.challenge?.solution?.[0] ?? []), 'wait 5s'];
 
@@ -81,7 +81,7 @@ test('a link is read with its name, replayed and judged', async () => {
   expect(grade?.actions).toBeGreaterThan(0);
 });
 
-test('a file says the same as a link, and a plain recording takes the name of its file', async () => {
+test('a file gets the same grade as a link, and a plain recording is named after its file', async () => {
   const [link] = await gradeText(addressOf(handIn('Mia', solved)));
   expect(await gradeText(writeHandIn(handIn('Mia', solved)))).toEqual([link]);
   const [plain] = await gradeText(JSON.stringify(solved.recording), 'ben-kim');
@@ -104,13 +104,13 @@ test('the name on a hand-in completes a form’s first name or mail address', as
   expect(await gradeText(form, 'form.csv')).toMatchObject([{ by: 'Zoë Park' }, { by: 'Bo Kim' }]);
 });
 
-test('what was not reached is named', async () => {
+test('the note lists the goals that were not reached', async () => {
   const [grade] = await gradeText(addressOf(handIn('Bob', idle)));
   expect(grade).toMatchObject({ result: 'not-solved', run: null });
   expect(grade?.note).toMatch(/^Not reached: /);
 });
 
-test('a result cannot be edited', async () => {
+test('tampering with a run is detected', async () => {
   const { recording } = solved;
   const grades = async (moment: LinkedMoment, more: Partial<HandIn> = {}) =>
     (await gradeText(addressOf(handIn('Eve', moment, more))))[0]?.result;
@@ -181,7 +181,7 @@ test('a damaged link says so, and does not stop the others', async () => {
 
 test('equal runs are marked, and the table is safe to open', async () => {
   const links = ['Ann', '=cmd()', 'Bob, jr.'].map((by) => addressOf(handIn(by, solved)));
-  const book = await graded(marker, { links: links.join('\n') });
+  const book = await graded(grader, { links: links.join('\n') });
   expect(equalRuns(book.outcomes)[0]).toBe('=cmd() and Bob, jr.');
   const csv = listCsv(book).split('\r\n');
   expect(csv[0]).toBe('name,result,goals,rule,actions,hints,same run as,note,file');
@@ -190,12 +190,12 @@ test('equal runs are marked, and the table is safe to open', async () => {
 });
 
 test('many equal runs name a few others and count the rest', async () => {
-  const [entry] = await entriesOf(marker, { link: addressOf(handIn('Ann', solved)) });
+  const [entry] = await entriesOf(grader, { link: addressOf(handIn('Ann', solved)) });
   const entries = Array.from({ length: 1100 }, (_, i) => ({
     ...must(entry, 'an entry'),
     by: `n${i}`,
   }));
-  const { outcomes } = gradebookOf(marker.assignment, entries, []);
+  const { outcomes } = gradebookOf(grader.assignment, entries, []);
   expect(equalRuns(outcomes)[0]).toMatch(/, n50 and 1,049 more$/);
 });
 
@@ -248,7 +248,7 @@ test(
     if (process.env['LOOM_SAVE'] !== undefined)
       writeFileSync(process.env['LOOM_SAVE'], links.join('\n'));
     const began = performance.now();
-    const { outcomes } = await graded(marker, { links: links.join('\n') });
+    const { outcomes } = await graded(grader, { links: links.join('\n') });
     if (COUNT > 12)
       console.log(`${COUNT} graded in ${((performance.now() - began) / 1000).toFixed(1)} s`);
     expect(outcomes.map(({ diagnosis }) => diagnosis.kind)).toEqual(expected);

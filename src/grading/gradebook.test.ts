@@ -17,19 +17,19 @@ import { tallyOf } from './tally.ts';
 import { writeWork, type StudentWork } from './work.ts';
 
 const week = assignmentWith([{ lesson: QUIZ }]);
-const marker = markerOf(week);
+const grader = markerOf(week);
 const handIn = (by: string, given: string, more: Partial<StudentWork> = {}): string =>
   writeWork({ assignment: week.id, by, tasks: quizWork(given), ...more });
-const bookOf = (by: WorkGrader, ...texts: string[]) =>
-  graded(by, Object.fromEntries(texts.map((text, i) => [`${i}.json`, text])));
+const bookOf = (workGrader: WorkGrader, ...texts: string[]) =>
+  graded(workGrader, Object.fromEntries(texts.map((text, i) => [`${i}.json`, text])));
 
 test.each([
   ['right', 'a?ab', { right: 1, credited: 1, unanswered: 0 }, 25],
   ['made', 'a?ab', { right: 1, credited: 3, unanswered: 0 }, 75],
   ['made', '-b?-', { right: 1, credited: 1, unanswered: 2 }, 25],
 ])('with predictions: %s, the answers %s count as %j', async (predictions, given, mark, score) => {
-  const own = markerOf(assignmentWith([{ lesson: QUIZ }], { predictions }));
-  const { rows, outcomes } = await bookOf(own, handIn('Ann', given));
+  const customGrader = markerOf(assignmentWith([{ lesson: QUIZ }], { predictions }));
+  const { rows, outcomes } = await bookOf(customGrader, handIn('Ann', given));
   expect([outcomes[0]?.diagnosis, scoreIn(rows[0]!)]).toMatchObject([mark, score]);
 });
 
@@ -64,9 +64,9 @@ test('a student’s best revision counts, and the newer one wins a tie', async (
 
 test('a review has the three most missed questions, from each student’s best work', async () => {
   const task = week.tasks[0] as LessonTask;
-  const played = await marker.questions(task.scene);
+  const played = await grader.questions(task.scene);
   const book = await bookOf(
-    marker,
+    grader,
     ...['aaaa', 'babb', 'aaab'].map((given) => handIn('Ann', given)),
     handIn('Bo', 'aaaa'),
     handIn('Cy', 'b?aa'),

@@ -138,7 +138,7 @@ test('each kind of hand-in is told apart', () => {
   ]);
 });
 
-test('another language words the class differently, but grades and saves it the same', async () => {
+test('another language changes the displayed notes, but not the grades or the exported tables', async () => {
   const scrambled = await inScrambled(() => gradeAll(files));
   expect(scrambled.facts).toEqual(english.facts);
   expect(scrambled.shown.filter((text) => english.shown.includes(text))).toEqual([]);

@@ -54,7 +54,7 @@ test('forwarded hand-ins go to those who signed them', async () => {
   });
 });
 
-test('a student who mails a classmate’s hand-in is flagged, and a platform still decides', async () => {
+test('a student who mails a classmate’s hand-in is flagged, and an LMS folder name takes precedence over the sender', async () => {
   const copied = { names: ['Cy Diaz'], looks: ['Cy handed in Zoë’s work'] };
   expect(await graded({ 'a.eml': mail('Cy Diaz', zoe) })).toMatchObject(copied);
   const relabeled = zoe.replace(/by=[^#]*/, 'by=Cy%20Diaz');

@@ -92,7 +92,7 @@ test('signatures and stored decisions that have a part of the name still find th
   expect(roster.names.closest('Lee, Ann')).toEqual(['Ann Marie Lee']);
 });
 
-test('no headings and no order of columns lose a part of a name in silence', () => {
+test('no combination of headings and column order silently drops part of a name', () => {
   const oneOf = (list: string) => fc.constantFrom(...list.split('|'));
   const part = oneOf('Li|Liu|John|Johnson|Wei|de la Cruz|O’Neil|Zoë|Mary Jo|Date|Nimi|王|芳|Иван');
   const rosters = fc.record({

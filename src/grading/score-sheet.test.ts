@@ -1,3 +1,5 @@
+// Tests a student's score sheet: keeping the best work, packing it to a size limit, and changing the student's name.
+
 import { expect, test } from 'vitest';
 import { assignmentWith } from '../testing/fixtures/class.ts';
 import { QUIZ, quizWork } from '../testing/fixtures/quiz.ts';
@@ -42,7 +44,7 @@ test('a changed assignment counts predictions again, and an earlier score stands
   expect(weeks.map((week) => scoreOf(week, fittedSheet(week, stored)))).toEqual([40, 50]);
 });
 
-test('the longest work is left out of a full pack, and comes back from a browser that has it', () => {
+test('packing drops the longest work when space runs out, and unpacking restores it from the local copy', () => {
   const tasks = { 'rule:fit': second, 'rule:vote': first };
   const whole: ScoreSheet = { ...sheetOf('Ann', tasks), predictions: 'made', earlierScore: 40 };
   const { length } = packSheet(whole, Infinity);
@@ -54,7 +56,7 @@ test('the longest work is left out of a full pack, and comes back from a browser
     expect(unpackSheet(packed, local)?.work.tasks).toEqual({ 'rule:vote': first });
 });
 
-test('a new name takes the work that needs no seed and that it does not have yet', () => {
+test('renaming moves only work that does not depend on the seed and that the new name lacks', () => {
   const fixed = { challenge: 'read-old', seed: 'fixed' };
   const week = assignmentWith([{ rule: 'vote' }, { challenge: 'two-leaders' }, fixed]);
   const staying = { 'rule:vote': first, 'challenge:two-leaders': first, 'rule:removed': first };

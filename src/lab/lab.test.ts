@@ -1,3 +1,5 @@
+// Tests `ClusterLab`, the public interface: running lines, waiting for conditions and exporting recordings.
+
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
@@ -33,7 +35,7 @@ describe('a session', () => {
     expect(lab.idle()).toEqual({ idle: true });
   });
 
-  test('what it exports runs again to the same journal', async () => {
+  test('an exported recording replays to the same journal', async () => {
     const lab = await labOf(11);
     await runAll(lab, [
       "wait until {leader('r1')}",
@@ -53,7 +55,7 @@ describe('a session', () => {
     expect(again.now).toBe(lab.conductor.now);
   });
 
-  test('time stands still between calls, and the command stands behind the input that met the condition', async () => {
+  test('time does not advance between calls, and a command is recorded right after the input that met the condition', async () => {
     const lab = await labOf();
     const met = await lab.until("seen('raft/became-leader')");
     const at = lab.now();
@@ -68,7 +70,7 @@ describe('a session', () => {
     );
   });
 
-  test('looking changes no hash', async () => {
+  test('queries and rejected lines do not change the hash', async () => {
     const lab = await labOf();
     await runAll(lab, ['wait 2s', 'put a 1', 'wait 1s']);
     const before = [lab.hash(), lab.export()];
@@ -90,7 +92,7 @@ test.each([1, 2, 3])('election timers set at time 0 hold, seed %i', async (seed)
 });
 
 describe('answers', () => {
-  test('a command comes back as the line that is recorded, at once', async () => {
+  test('a command immediately returns the line that is recorded', async () => {
     const lab = await labOf();
     expect(await lab.run('PUT ann "43"  # hello')).toEqual({
       ok: true,
@@ -129,7 +131,7 @@ describe('answers', () => {
     });
   });
 
-  test('a store may be named by its role; what is recorded is its own name', async () => {
+  test('a store may be named by its role, and is recorded by its ID', async () => {
     const lab = await labOf();
     expect(await lab.run('kill leader')).toMatchObject({
       ok: false,
@@ -168,7 +170,7 @@ describe('answers', () => {
     expect(await lab.run('put leader 1')).toMatchObject({ line: 'put leader 1' });
   });
 
-  test('what the cluster refuses is not recorded, and says the way out', async () => {
+  test('a rejected command is not recorded, and its error suggests a fix', async () => {
     const lab = await labOf();
     await runAll(lab, ['kill s1']);
     expect(await lab.run('kill s1')).toMatchObject({
@@ -190,7 +192,7 @@ describe('answers', () => {
     expect(lab.now()).toBe(1500);
   });
 
-  test('a condition that makes no sense moves no time', async () => {
+  test('an invalid condition does not advance time', async () => {
     const lab = await labOf();
     for (const wrong of [
       'leeder()',
@@ -209,7 +211,7 @@ describe('answers', () => {
     expect(await lab.run('wait until {leeder()}')).toMatchObject({ ok: false, from: 12, to: 18 });
   });
 
-  test('commands come in between the inputs of a condition that waits', async () => {
+  test('commands can run while a wait is in progress', async () => {
     const lab = await labOf();
     const waiting = lab.until("store('s1').status == 'down'");
     const killed = lab.run('kill s1');
@@ -218,7 +220,7 @@ describe('answers', () => {
     expect(await waiting).toMatchObject({ met: true });
   });
 
-  test('waiting can be ended', async () => {
+  test('a wait can be canceled', async () => {
     const lab = await labOf();
     const waiting = lab.until('false', { within: '1000s' });
     await lab.step();
@@ -290,7 +292,7 @@ describe('conditions', () => {
     expect(new Set(times.slice(1))).toEqual(new Set([80_000]));
   });
 
-  test('what is asked of history is the same whether asked often or once', async () => {
+  test('a condition on past events has the same result whether evaluated often or once', async () => {
     const often = await labOf(5);
     const once = await labOf(5);
     const expression = "count('network/sent', e => e.message.type == 'raft') == 120";

@@ -105,18 +105,18 @@ const NUMBERS = [
 const WORDS = ['t1', 'b'.repeat(31), 'c'.repeat(32), 'constructor', 's4', 's10', 's99', 's100'];
 
 /** Commands that advance time or control the page are excluded, because the caller advances time itself. */
-const LEFT_OUT = ['wait', 'sleep', 'run', 'play', 'stop', 'speed'];
+const EXCLUDED_COMMANDS = ['wait', 'sleep', 'run', 'play', 'stop', 'speed'];
 /** The maximum length of a generated list. It is above every limit on list length. */
 const LONG_LIST = 70;
 
 /** The commands that revive a node. Without them, random faults would soon stop the whole cluster. */
-const BACK = { down: 'restart', paused: 'resume' } as const;
+const REVIVE_COMMANDS = { down: 'restart', paused: 'resume' } as const;
 
 /** Generates a console line that suits the cluster's current state. Most of these lines are valid. */
 function anyLine(rng: Rng, world: World, names: ConsoleNames): string {
-  const stopped = Object.values(world.nodes).find(({ status }) => status in BACK);
+  const stopped = Object.values(world.nodes).find(({ status }) => status in REVIVE_COMMANDS);
   if (stopped !== undefined && below(rng, 6) === 0)
-    return `${BACK[stopped.status as keyof typeof BACK]} ${stopped.id}`;
+    return `${REVIVE_COMMANDS[stopped.status as keyof typeof REVIVE_COMMANDS]} ${stopped.id}`;
   let line = 'c2' in world.nodes && below(rng, 4) === 0 ? 'c2: ' : '';
   for (let word = 0; word < LONG_LIST; word++) {
     if (word > 0 && readLine(line, names).ok && below(rng, 3) === 0) break;
@@ -136,7 +136,7 @@ interface Place {
 function wordFor(want: ArgSlot, rng: Rng, place: Place): string {
   const offered = (isSides(want) ? [] : completionsOf(want, place.world, place.line))
     .map(({ text }) => text)
-    .filter((text) => !LEFT_OUT.includes(text));
+    .filter((text) => !EXCLUDED_COMMANDS.includes(text));
   const others = otherWords(want, rng, place);
   const useOffered = offered.length > 0 && (others.length === 0 || below(rng, 3) > 0);
   return useOffered ? pick(rng, offered) : pick(rng, others.length > 0 ? others : KEYS);
@@ -154,7 +154,7 @@ function otherWords(want: ArgSlot, rng: Rng, { world, line }: Place): readonly s
       return isSides(want) ? [sides(rng, nodes)] : [];
     case 'change': {
       const change = () => `${pick(rng, ['+', '-'])}${pick(rng, nodes)}`;
-      return [many(rng, change, ',')];
+      return [randomList(rng, change, ',')];
     }
     case 'key':
     case 'subject':
@@ -183,14 +183,14 @@ function otherWords(want: ArgSlot, rng: Rng, { world, line }: Place): readonly s
 }
 
 function freeWords(what: ArgumentName, rng: Rng): readonly string[] {
-  if (what === 'role') return [many(rng, (i) => `l${i}=v${below(rng, 3)}`, ' ')];
-  if (what === 'labels') return [many(rng, (i) => `l${i}`, ',')];
+  if (what === 'role') return [randomList(rng, (i) => `l${i}=v${below(rng, 3)}`, ' ')];
+  if (what === 'labels') return [randomList(rng, (i) => `l${i}`, ',')];
   if (what === 'rate') return ['0/s', '1/s', '20/s', '200/s', '201/s'];
   return [...NUMBERS, ...KEYS, ...WORDS];
 }
 
 /** Generates a list that is usually short, but sometimes at or over the length limit. */
-function many(rng: Rng, word: (i: number) => string, between: string): string {
+function randomList(rng: Rng, word: (i: number) => string, between: string): string {
   const length = pick(rng, [1, 2, 3, 8, 9, 16, 17, LONG_LIST]);
   return Array.from({ length }, (_, i) => word(i)).join(between);
 }
@@ -229,12 +229,12 @@ const CLUSTERS = Number(process.env['LOOM_CLUSTERS'] ?? sampled(2, 6));
 const FIRST = Number(process.env['LOOM_FIRST'] ?? 1);
 const LINES = 60;
 /** The timeout is long because some clusters have a lot of work to do. */
-const LONGEST_MS = 600_000;
+const TIMEOUT_MS = 600_000;
 
 const counts = { lines: 0, taken: 0, variants: 0, links: 0 };
 
 /** Runs random console lines. It also issues their commands with one value altered, as a program might. */
-async function ask(lab: ClusterLab, rng: Rng): Promise<void> {
+async function runRandomLines(lab: ClusterLab, rng: Rng): Promise<void> {
   for (let i = 0; i < LINES; i++) {
     const line = anyLine(rng, lab.world, lab.names());
     const answer = await lab.run(line);
@@ -250,6 +250,7 @@ async function ask(lab: ClusterLab, rng: Rng): Promise<void> {
 
 const VALUES = [null, true, -1, 0, 1.5, NaN, 2 ** 60, '', 's1', 'ü☃', [], {}, undefined];
 
+/** Copies a command, and replaces one randomly chosen value in it with one of `VALUES`. */
 function variantOf(command: Command, rng: Rng): Command {
   const variant = clonePlain(command) as unknown as Record<string, unknown>;
   let place = variant;
@@ -293,21 +294,21 @@ async function expectReopens(recording: Recording, id: string): Promise<void> {
     clients: cluster.clients,
     settings: cluster.settings,
   };
-  const home: StoredCluster = { entry, session: await SessionDb.open(id) };
+  const stored: StoredCluster = { entry, session: await SessionDb.open(id) };
   const first = testRunningCluster().room;
-  await first.run((around) => startFromRecording(home, recording, around));
+  await first.run((around) => startFromRecording(stored, recording, around));
   await expectRuns(first, commands.length);
   await first.end();
 
   const reloaded = testRunningCluster().room;
   const never = () => expect.fail('its history goes on');
-  await reloaded.reopen(entry, home, { prepare: never, flip: never });
+  await reloaded.reopen(entry, stored, { prepare: never, flip: never });
   await expectRuns(reloaded, commands.length + 1);
   await reloaded.end();
 
   const updated = replaySkippingCluster().room;
-  const next: StoredCluster = { ...home, entry: { ...entry, generation: 2 } };
-  await updated.reopen(entry, home, {
+  const next: StoredCluster = { ...stored, entry: { ...entry, generation: 2 } };
+  await updated.reopen(entry, stored, {
     prepare: () => Promise.resolve(next),
     flip: () => Promise.resolve(),
   });
@@ -316,7 +317,7 @@ async function expectReopens(recording: Recording, id: string): Promise<void> {
   );
   await expectRuns(updated, destroyed.length + (await activeFaultCommands(recording)).length);
   await updated.end();
-  home.session.close();
+  stored.session.close();
   await deleteUnder(`loom/${id}/`);
 }
 
@@ -326,7 +327,7 @@ test.each(Array.from({ length: CLUSTERS }, (_, i) => FIRST + i))(
     const rng = newRng(seed, 'lines');
     const lab = await labOf(seed, anyCluster(rng));
     await lab.pass(3_000_000);
-    await ask(lab, rng);
+    await runRandomLines(lab, rng);
     await lab.pass(1_000_000);
     const recording = lab.conductor.recording();
     const read = readRecording(lab.export());
@@ -341,10 +342,10 @@ test.each(Array.from({ length: CLUSTERS }, (_, i) => FIRST + i))(
     }
     await expectReopens(recording, `any${seed}`);
   },
-  LONGEST_MS,
+  TIMEOUT_MS,
 );
 
-test('most lines are of use', () => {
+test('enough of the generated lines are accepted as commands', () => {
   if (CLUSTERS >= 100) console.log(counts);
   expect(counts.taken).toBeGreaterThan(CLUSTERS * 15);
 });

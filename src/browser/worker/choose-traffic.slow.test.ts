@@ -19,34 +19,37 @@ const nameOf = ({ session }: FakePage): string | undefined => session.state().cl
 const names = async ({ call }: FakePage): Promise<string[]> =>
   (await call.list()).clusters.map(({ name }) => name).toSorted();
 
-test.each([null, 'blocked'])('both clusters outlast every visit (memory: %s)', async (memory) => {
-  const page = await open({ memory }, fakeBrowser({ webLocks: true })());
-  const { call } = page;
-  await call.run('put mine 1');
-  await call.switchCluster(ANY);
-  const start = await call.hash();
-  const { regions, clients, samples } = await call.state();
-  expect(Object.values(regions).map(({ data }) => data.length)).toEqual([100]);
-  expect(clients['c1']?.load?.load).toMatchObject({ kind: 'traffic', rate: 30 });
-  expect(samples.raw).toEqual([]);
-  await call.run('put theirs 1');
-  await call.run('load traffic 40/s');
-  for (let visit = 0; visit < 2; visit++) {
-    await call.switchCluster(null);
-    expect(await call.export()).toContain('mine');
+test.each([null, 'blocked'])(
+  'both clusters survive repeated switching (memory: %s)',
+  async (memory) => {
+    const page = await open({ memory }, fakeBrowser({ webLocks: true })());
+    const { call } = page;
+    await call.run('put mine 1');
     await call.switchCluster(ANY);
-    expect(await call.export()).toContain('theirs');
-    expect((await call.state()).clients['c1']?.load?.load.rate).toBe(40);
-  }
-  expect(await names(page)).toEqual(['Cluster 1', 'Traffic']);
-  await call.startOver();
-  expect(await call.hash()).toBe(start);
-  await call['histories.undo']();
-  expect((await call.state()).traffic.lastLoad).toMatchObject({ load: { rate: 30 } });
-  expect(await call.import(await call.export(), 'end')).toEqual({ ok: true });
-});
+    const start = await call.hash();
+    const { regions, clients, samples } = await call.state();
+    expect(Object.values(regions).map(({ data }) => data.length)).toEqual([100]);
+    expect(clients['c1']?.load?.load).toMatchObject({ kind: 'traffic', rate: 30 });
+    expect(samples.raw).toEqual([]);
+    await call.run('put theirs 1');
+    await call.run('load traffic 40/s');
+    for (let visit = 0; visit < 2; visit++) {
+      await call.switchCluster(null);
+      expect(await call.export()).toContain('mine');
+      await call.switchCluster(ANY);
+      expect(await call.export()).toContain('theirs');
+      expect((await call.state()).clients['c1']?.load?.load.rate).toBe(40);
+    }
+    expect(await names(page)).toEqual(['Cluster 1', 'Traffic']);
+    await call.startOver();
+    expect(await call.hash()).toBe(start);
+    await call['histories.undo']();
+    expect((await call.state()).traffic.lastLoad).toMatchObject({ load: { rate: 30 } });
+    expect(await call.import(await call.export(), 'end')).toEqual({ ok: true });
+  },
+);
 
-test('a second tab and a new seed get their own, and a plain address gets neither', async () => {
+test('a second tab and a new seed each get their own Traffic cluster, and a plain URL opens neither', async () => {
   const newTab = fakeBrowser({ webLocks: true });
   const first = await open({ traffic: ANY }, newTab());
   const second = await open({ traffic: ANY }, newTab());
@@ -61,13 +64,13 @@ test('a second tab and a new seed get their own, and a plain address gets neithe
   expect(await names(third)).toEqual(['Cluster 1', 'Traffic', 'Traffic 2']);
 });
 
-const cutsOf = async ({ call }: FakePage): Promise<number> =>
+const countPowerCuts = async ({ call }: FakePage): Promise<number> =>
   (await call.export()).split('"power-cut"').length - 1;
 
 const idOf = ({ session }: FakePage): string => session.state().cluster?.id ?? '';
 
 test.each([null, 'workers'] as const)(
-  'both clusters go on where they were left (host: %s)',
+  'both clusters resume where they were left (host: %s)',
   async (host) => {
     const newTab = fakeBrowser({ webLocks: true });
     const tab = newTab();
@@ -94,29 +97,29 @@ test.each([null, 'workers'] as const)(
     expect(page.session.state().histories).toHaveLength(1);
     tab.close();
     const reloaded = await open({ host }, newTab());
-    expect(await cutsOf(reloaded)).toBe(1);
+    expect(await countPowerCuts(reloaded)).toBe(1);
     expect(await reloaded.call.export()).toContain('mine');
     expect(reloaded.session.state().notices).toEqual([]);
   },
 );
 
-test('a program’s opening still cuts the power, and another tab’s work wins', async () => {
+test('opening a cluster through the API still cuts the power, and changes from another tab take precedence', async () => {
   const newTab = fakeBrowser({ webLocks: true });
   const page = await open({}, newTab());
   const { call } = page;
-  const own = idOf(page);
+  const originalId = idOf(page);
   await call.switchCluster(ANY);
-  await call.switchCluster(own);
-  expect(await cutsOf(page)).toBe(0);
+  await call.switchCluster(originalId);
+  expect(await countPowerCuts(page)).toBe(0);
   await call.switchCluster(ANY);
-  await call.open(own);
-  expect(await cutsOf(page)).toBe(1);
+  await call.open(originalId);
+  expect(await countPowerCuts(page)).toBe(1);
   const changes: ((other: FakePage['call']) => Promise<unknown>)[] = [
     (other) => other.run('wait 1s'),
     (other) => other.run('put theirs 1'),
     (other) => other.startOver(),
     (other) => other.startOver(),
-    (other) => other.remove(own),
+    (other) => other.remove(originalId),
   ];
   for (const change of changes) {
     await call.switchCluster(ANY);

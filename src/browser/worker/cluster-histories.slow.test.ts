@@ -69,6 +69,7 @@ async function expectFresh(page: FakePage, world: () => unknown): Promise<void> 
 
 const brief = ({ n, at, event }: JournalRecord): string => `${n} ${at} ${event.type}`;
 
+/** Folds the page's records into a `World` as they arrive. Returns a getter for that state. */
 function follow({ session }: FakePage) {
   let world = newWorld();
   session.onRecords({
@@ -79,7 +80,7 @@ function follow({ session }: FakePage) {
 }
 
 test.each(Array.from({ length: RUNS }, (_, seed) => seed))(
-  'seed %i: go back, change one thing, go on, return and reload, and every history keeps its hash',
+  'seed %i: every history keeps its hash across rewinds, forks, switches and reloads',
   async (seed) => {
     const rng = newRng(seed, 'histories');
     const host = HOSTS[seed % HOSTS.length];
@@ -94,11 +95,11 @@ test.each(Array.from({ length: RUNS }, (_, seed) => seed))(
     /** The hash that each history had while it was live. */
     const hashes = new Map<number, string>();
     const live = async () => (await page.session.histories.list()).find((each) => each.live);
-    const note = async () => hashes.set((await live())?.number ?? 0, await page.call.hash());
+    const saveHash = async () => hashes.set((await live())?.number ?? 0, await page.call.hash());
     await run(page, 'wait 1s', 'put joe 0', 'wait 1s');
     await goOn();
     for (let round = 0; round < 3; round++) {
-      await note();
+      await saveHash();
       const kept = page.session.kept();
       const record = kept[below(rng, kept.length)] ?? expect.fail('The page has no records.');
       const cut = { at: record.at, records: record.n + 1 };
@@ -112,7 +113,7 @@ test.each(Array.from({ length: RUNS }, (_, seed) => seed))(
       ]);
       await goOn();
       await expectFresh(page, world);
-      await note();
+      await saveHash();
       const number = 1 + below(rng, hashes.size);
       ok(await page.session.histories.open(number));
       expect(await page.call.hash()).toBe(hashes.get(number));
@@ -125,7 +126,7 @@ test.each(Array.from({ length: RUNS }, (_, seed) => seed))(
       expect([page.session.state().notices, (await live())?.number]).toEqual([[], number]);
       await goOn();
     }
-    await note();
+    await saveHash();
     for (const [number, hash] of hashes)
       expect(await replayProblem((await recordingOf(page, number)).recording, hash)).toBeNull();
     expect(hashes.size).toBe(4);
@@ -178,7 +179,7 @@ test('histories store only their own commands, and survive the deletion of their
   page.crash();
 });
 
-test('undo replays without the command, and keeps what it undid', async () => {
+test('undo replays without the command, and keeps the old run as a history', async () => {
   const page = await newBrowser({ memory: 'A test.' })();
   const { histories } = page.session;
   expect(await histories.undo()).toMatchObject({ reason: 'There is nothing to undo.' });
@@ -202,7 +203,7 @@ test('undo replays without the command, and keeps what it undid', async () => {
   page.crash();
 });
 
-test('a tab that ends in the middle of a fork loses neither history', async () => {
+test('a tab that crashes in the middle of a fork loses neither history', async () => {
   for (const turns of [0, 10, 25, 50, 100, 200]) {
     const open = newBrowser({ first: { stores: 1, clients: 1, seed: 1, settings: {} } });
     const page = await open();

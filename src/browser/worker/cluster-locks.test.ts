@@ -1,3 +1,5 @@
+// Tests how a slow cluster lock is reported to the page.
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { reportWaiting, WHOLE_STORAGE } from '../protocol/database-requests.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
@@ -6,8 +8,8 @@ import { ClusterLocks } from './cluster-locks.ts';
 
 test('a slow cluster lock is reported as a wait for the storage, because it is not a database', async () => {
   vi.useFakeTimers();
-  const heard: (string | null)[] = [];
-  reportWaiting((name) => heard.push(name));
+  const reported: (string | null)[] = [];
+  reportWaiting((name) => reported.push(name));
   onTestFinished(() => {
     reportWaiting(null);
     vi.useRealTimers();
@@ -22,10 +24,10 @@ test('a slow cluster lock is reported as a wait for the storage, because it is n
     locks.held(),
   ]);
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(heard).toEqual([WHOLE_STORAGE, WHOLE_STORAGE, WHOLE_STORAGE]);
+  expect(reported).toEqual([WHOLE_STORAGE, WHOLE_STORAGE, WHOLE_STORAGE]);
 
   await vi.advanceTimersByTimeAsync(1000);
   const [claimed] = await answers;
   if (claimed.status === 'granted') claimed.release();
-  expect([claimed.status, heard.at(-1)]).toEqual(['granted', null]);
+  expect([claimed.status, reported.at(-1)]).toEqual(['granted', null]);
 });

@@ -1,3 +1,5 @@
+// Tests creating, opening, renaming and deleting clusters, and recovering from a damaged cluster list.
+
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
@@ -30,23 +32,23 @@ function newTab() {
     held: () => Promise.resolve(held),
   };
   const { room } = testRunningCluster({ locks });
-  const desk = new ClusterSwitcher(room, locks);
-  const asked = {
+  const switcher = new ClusterSwitcher(room, locks);
+  const request = {
     link: null,
     host: 'one' as const,
     first,
     cluster: null,
     stopped: null,
   };
-  const open = (memory: string | null = null) => desk.begin({ ...asked, memory }, null);
-  const names = async () => (await desk.list()).clusters.map(({ name }) => name);
-  return { room, desk, open, names };
+  const open = (memory: string | null = null) => switcher.begin({ ...request, memory }, null);
+  const names = async () => (await switcher.list()).clusters.map(({ name }) => name);
+  return { room, switcher, open, names };
 }
 
-test('the list of clusters is gone: it is made again from their databases, and that is said', async () => {
+test('a lost cluster list is rebuilt from the clusters’ databases, with a notice', async () => {
   const before = newTab();
   await before.open();
-  await before.desk.create({ ...first, seed: 6, name: 'Mine' });
+  await before.switcher.create({ ...first, seed: 6, name: 'Mine' });
   await before.room.end();
   const list = await openDB(LIST_NAME);
   await list.clear('clusters');
@@ -56,17 +58,17 @@ test('the list of clusters is gone: it is made again from their databases, and t
   const after = newTab();
   await after.open();
   expect(after.room.state.notices).toMatchObject([{ kind: 'clusters-found', count: 2 }]);
-  const { clusters } = await after.desk.list();
+  const { clusters } = await after.switcher.list();
   expect(clusters.map(({ name }) => name)).toEqual(['Cluster 1', 'Cluster 2']);
   expect(new Set(clusters.map(({ seed }) => seed))).toEqual(new Set([5, 6]));
   expect(after.room.state.phase).toEqual({ name: 'running' });
   await after.room.end();
 });
 
-test('a row of the list is damaged: only its name is lost', async () => {
+test('a damaged row in the list loses only the cluster’s name', async () => {
   const before = newTab();
   await before.open();
-  await before.desk.create({ ...first, name: 'Mine' });
+  await before.switcher.create({ ...first, name: 'Mine' });
   await before.room.end();
   const id = before.room.state.cluster?.id ?? '';
   const list = await openDB(LIST_NAME);
@@ -78,11 +80,11 @@ test('a row of the list is damaged: only its name is lost', async () => {
   await after.room.end();
 });
 
-test('a cluster that fails to start leaves nothing, and what was open is open again', async () => {
-  const { room, desk, open, names } = newTab();
+test('a cluster that fails to start leaves nothing behind, and the previous cluster reopens', async () => {
+  const { room, switcher, open, names } = newTab();
   await open();
   vi.spyOn(room, 'run').mockRejectedValueOnce(new TypeError('30.5 is not an integer'));
-  const done = await desk.create(first);
+  const done = await switcher.create(first);
   expect(done).toMatchObject({ ok: false, reason: expect.stringContaining('30.5') });
   expect(room.state.phase).toEqual({ name: 'running' });
   expect(await names()).toEqual(['Cluster 1']);
@@ -92,7 +94,7 @@ test('a cluster that fails to start leaves nothing, and what was open is open ag
   await room.end();
 });
 
-test('a tab that ended while it started a new cluster has left nothing of it', async () => {
+test('a cluster whose tab closed while it was starting is cleaned up', async () => {
   const before = newTab();
   await before.open();
   await before.room.end();
@@ -111,71 +113,71 @@ test('a tab that ended while it started a new cluster has left nothing of it', a
 });
 
 test('after a failure the same cluster can be opened again, or another one', async () => {
-  const { room, desk, open } = newTab();
+  const { room, switcher, open } = newTab();
   await open();
   const id = room.state.cluster?.id ?? '';
   room.abandon();
   room.set({ phase: { name: 'failed', why: 'bug', reason: 'TypeError' } });
-  expect((await desk.list()).clusters.map((row) => row.open)).toEqual(['no']);
-  expect(await desk.open(id)).toEqual({ ok: true });
+  expect((await switcher.list()).clusters.map((row) => row.open)).toEqual(['no']);
+  expect(await switcher.open(id)).toEqual({ ok: true });
   expect(room.state.phase).toEqual({ name: 'running' });
   await room.end();
 });
 
 test('the list counts the stores that a cluster has now', async () => {
-  const { room, desk, open } = newTab();
+  const { room, switcher, open } = newTab();
   await open();
   const id = room.state.cluster?.id;
   for (const line of ['join s4', 'join s5', 'join s6', 'wait 1s', 'destroy s6', 'wait 1s'])
     expect(await runLine(must(room.running, 'a cluster').lab, line)).toMatchObject({ ok: true });
-  await desk.create({ stores: 1, clients: 1, seed: 2, settings: {} });
-  const row = (await desk.list()).clusters.find((each) => each.id === id);
+  await switcher.create({ stores: 1, clients: 1, seed: 2, settings: {} });
+  const row = (await switcher.list()).clusters.find((each) => each.id === id);
   expect(row).toMatchObject({ stores: 1, storesNow: 3 });
   await room.end();
 });
 
 test('without storage, starting over keeps the old run as a history', async () => {
-  const { room, desk, open } = newTab();
+  const { room, switcher, open } = newTab();
   await open('There is no storage.');
   await room.loadDeferred();
   for (const line of ['wait 2s', 'put ann 1', 'wait 1s'])
     await runLine(must(room.running, 'a cluster').lab, line);
   const commands = () => room.running?.lab.conductor.recording().commands;
   const before = commands();
-  await desk.startOver();
+  await switcher.startOver();
   expect(commands()).toEqual([]);
-  expect(await desk.histories.list()).toHaveLength(2);
-  expect(await desk.histories.loaded?.open(1)).toMatchObject({ ok: true });
+  expect(await switcher.histories.list()).toHaveLength(2);
+  expect(await switcher.histories.loaded?.open(1)).toMatchObject({ ok: true });
   expect(commands()).toEqual(before);
   await room.end();
 });
 
 test('a cluster’s new name is trimmed and stored, whether or not the cluster is open', async () => {
-  const { room, desk, open, names } = newTab();
+  const { room, switcher, open, names } = newTab();
   await open();
   const closed = room.state.cluster?.id ?? '';
-  await desk.create({ ...first, name: 'Mine' });
+  await switcher.create({ ...first, name: 'Mine' });
 
-  await desk.rename(room.state.cluster?.id ?? '', ' Ours ');
-  await desk.rename(closed, 'x'.repeat(81));
-  expect(await desk.rename(closed, ' ')).toMatchObject({ ok: false });
+  await switcher.rename(room.state.cluster?.id ?? '', ' Ours ');
+  await switcher.rename(closed, 'x'.repeat(81));
+  expect(await switcher.rename(closed, ' ')).toMatchObject({ ok: false });
   expect(room.state.cluster?.name).toBe('Ours');
   expect((await names()).toSorted()).toEqual(['Ours', 'x'.repeat(80)]);
   await room.end();
 });
 
 test('deleting the open cluster opens a new one like it, and can be undone once', async () => {
-  const { room, desk, open } = newTab();
+  const { room, switcher, open } = newTab();
   await open();
-  await desk.create({ ...first, clients: 2, seed: 6 });
+  await switcher.create({ ...first, clients: 2, seed: 6 });
   const id = room.state.cluster?.id ?? '';
 
-  await desk.remove(id);
+  await switcher.remove(id);
   expect(room.state.cluster).toMatchObject({ stores: 1, clients: 2, seed: 6 });
-  expect(await desk.open(id)).toMatchObject({ ok: false });
+  expect(await switcher.open(id)).toMatchObject({ ok: false });
 
-  await desk.undoRemove();
+  await switcher.undoRemove();
   expect(room.state).toMatchObject({ cluster: { id }, deleted: null });
-  expect(await desk.undoRemove()).toMatchObject({ kind: 'no-cluster' });
+  expect(await switcher.undoRemove()).toMatchObject({ kind: 'no-cluster' });
   await room.end();
 });

@@ -11,7 +11,7 @@ async function firstScreen(): Promise<FakePage> {
   return page;
 }
 
-test('a rule that is broken at once is judged', async () => {
+test('a rule that is disabled right after startup still causes a reported violation', async () => {
   const { call, session } = await firstScreen();
   await call.give({ type: 'mutate', rule: 'mut:M10', on: true });
   const request = { type: 'put', key: 'a', value: '1' } as const;
@@ -20,7 +20,7 @@ test('a rule that is broken at once is judged', async () => {
   expect(session.state().violations[0]?.violation.judge).toBe('inv:R8');
 });
 
-test('a link can be made and opened at once', async () => {
+test('a link can be created and opened right after startup', async () => {
   const { call } = await firstScreen();
   const made = await call.link(null);
   const other = await firstScreen();

@@ -32,31 +32,31 @@ class Stored {
     last: 1,
     aside: null,
   };
-  #room: RunningCluster | null = null;
-  #home: StoredCluster | null = null;
+  #running: RunningCluster | null = null;
+  #stored: StoredCluster | null = null;
 
   async open(history: 'replayed' | 'skipped' = 'replayed'): Promise<RunningCluster> {
     const session = await SessionDb.open(this.entry.id);
-    const home = (entry: ClusterEntry): StoredCluster => ({ entry, session });
+    const withSession = (entry: ClusterEntry): StoredCluster => ({ entry, session });
     const { room } = history === 'skipped' ? replaySkippingCluster() : testRunningCluster();
     const { entry } = this;
-    if (this.#room === null)
-      await room.run((around) => startNew(home(entry), freshPlan(entry), around));
+    if (this.#running === null)
+      await room.run((around) => startNew(withSession(entry), freshPlan(entry), around));
     else {
       const next = { ...entry, generation: entry.last + 1, last: entry.last + 1 };
-      await room.reopen(entry, home(entry), {
-        prepare: () => Promise.resolve(home(next)),
+      await room.reopen(entry, withSession(entry), {
+        prepare: () => Promise.resolve(withSession(next)),
         flip: () => Promise.resolve(void (this.entry = next)),
       });
     }
-    this.#room = room;
-    this.#home = home(this.entry);
+    this.#running = room;
+    this.#stored = withSession(this.entry);
     return room;
   }
 
   async close(): Promise<void> {
-    await this.#room?.end();
-    this.#home?.session.close();
+    await this.#running?.end();
+    this.#stored?.session.close();
   }
 
   /** Creates a cluster in which `precious` is written and replicated to all stores. */
@@ -103,7 +103,7 @@ const noticesOf = (room: RunningCluster) =>
     return 'reason' in facts ? { ...facts, reason: undefined } : facts;
   });
 
-test('PD and a store destroyed, then an update of Loom: both stay destroyed, and no empty store votes', async () => {
+test('a destroyed PD and store stay destroyed after a Loom update, and no empty store votes', async () => {
   const stored = new Stored();
   await run(
     await stored.open(),
@@ -148,7 +148,7 @@ test.each<[string, (stored: Stored) => Promise<unknown>, unknown]>([
     (stored) => tamper(sessionName(stored.entry.id), (session) => session.clear('commands')),
     { kind: 'history-begins-anew', why: 'disks-differ' },
   ],
-])('%s costs the history, not the data', async (_what, damage, notice) => {
+])('%s loses the history but not the data', async (_what, damage, notice) => {
   const stored = await Stored.written();
   await damage(stored);
   const room = await stored.open();
@@ -157,7 +157,7 @@ test.each<[string, (stored: Stored) => Promise<unknown>, unknown]>([
   await stored.close();
 });
 
-test('what has begun from the disks reloads again and again, with all that is written since', async () => {
+test('a history that started from the disks survives repeated reloads, with all later writes', async () => {
   const stored = await Stored.written();
   for (const [i, history] of (['skipped', 'replayed', 'skipped', 'replayed'] as const).entries()) {
     const room = await stored.open(history);
@@ -201,7 +201,7 @@ test('a changed value on one disk before a skipped replay stops that store, not 
   await stored.close();
 });
 
-test('what the disks held before the new history is seen, too', async () => {
+test('data from before the new history is still visible', async () => {
   const stored = await Stored.written();
   await run(
     await stored.open(),
@@ -225,7 +225,7 @@ test('what the disks held before the new history is seen, too', async () => {
   }
 });
 
-test('a setting that this version of Loom refuses costs the setting, not the cluster', async () => {
+test('an invalid setting is dropped, and the cluster still opens', async () => {
   const stored = await Stored.written();
   const settings = { 'network.latency': 30.5, 'client.rpc-timeout': 1500 };
   stored.entry = { ...stored.entry, settings };
@@ -236,12 +236,12 @@ test('a setting that this version of Loom refuses costs the setting, not the clu
   await stored.close();
 });
 
-const lose = (stored: Stored, ...nodes: string[]) =>
+const deleteDisks = (stored: Stored, ...nodes: string[]) =>
   Promise.all(nodes.map((node) => deleteDatabase(stored.disk(node))));
 
 test('one store’s database deleted: the store counts as destroyed, the others have its data', async () => {
   const stored = await Stored.written();
-  await lose(stored, 's2');
+  await deleteDisks(stored, 's2');
   const room = await stored.open();
   expect(noticesOf(room)).toEqual([{ kind: 'disks-lost', nodes: ['s2'], data: 'all' }]);
   expect(room.running?.lab.conductor.nodes.get('s2')).toBe('destroyed');
@@ -259,9 +259,9 @@ test('one store’s database deleted: the store counts as destroyed, the others 
   await stored.close();
 });
 
-test('one store’s database deleted before a skipped replay: the same, from the disks', async () => {
+test('a store whose database is deleted before a skipped replay also counts as destroyed', async () => {
   const stored = await Stored.written();
-  await lose(stored, 's3');
+  await deleteDisks(stored, 's3');
   const room = await stored.open('skipped');
   expect(noticesOf(room)).toEqual([
     { kind: 'disks-lost', nodes: ['s3'], data: 'all' },
@@ -275,8 +275,12 @@ test('one store’s database deleted before a skipped replay: the same, from the
 test.each<[string, string[], (stored: Stored) => Promise<unknown>]>([
   ['a value that cannot be read', ['s2'], (s) => s.put('raft_state', 1, new Date(0), s.disk('s2'))],
   ['a changed value', ['s2'], (s) => s.put('meta', 'strange', 1, s.disk('s2'))],
-  ['PD’s disk gone', ['pd1'], (s) => lose(s, 'pd1')],
-  ['more disks gone than the others can make up for', ['s1', 's2'], (s) => lose(s, 's1', 's2')],
+  ['PD’s disk gone', ['pd1'], (s) => deleteDisks(s, 'pd1')],
+  [
+    'more disks gone than the others can make up for',
+    ['s1', 's2'],
+    (s) => deleteDisks(s, 's1', 's2'),
+  ],
 ])('%s, with the history intact: nothing is lost', async (_what, nodes, damage) => {
   const stored = await Stored.written();
   await damage(stored);
@@ -289,7 +293,7 @@ test.each<[string, string[], (stored: Stored) => Promise<unknown>]>([
   await stored.close();
 });
 
-test('PD’s disk gone with the history: a new one is made from what the stores know', async () => {
+test('if PD’s disk and the history are lost, PD’s disk is rebuilt from the stores', async () => {
   const stored = await Stored.written();
   await run(
     await stored.open(),
@@ -302,7 +306,7 @@ test('PD’s disk gone with the history: a new one is made from what the stores 
     'wait 1s',
   );
   await stored.close();
-  await lose(stored, 'pd1');
+  await deleteDisks(stored, 'pd1');
   await deleteSession(stored.entry.id);
   const room = await stored.open();
   expect(noticesOf(room)).toEqual([{ kind: 'disks-restored', nodes: ['pd1'] }, UNREADABLE]);
@@ -323,18 +327,18 @@ test('PD’s disk gone with the history: a new one is made from what the stores 
   await stored.close();
 });
 
-test('too many disks gone before a skipped replay: the old history gives the data back', async () => {
+test('if too many disks are lost before a skipped replay, the old history restores the data', async () => {
   const stored = await Stored.written();
-  await lose(stored, 's1', 's2');
+  await deleteDisks(stored, 's1', 's2');
   const room = await stored.open('skipped');
   expect(noticesOf(room)).toEqual([{ kind: 'disks-restored', nodes: ['s1', 's2'] }]);
   expect(await run(room, ...READ)).toMatch(/precious = gold/);
   await stored.close();
 });
 
-test('too many disks and the history gone: that is said, and what is left opens', async () => {
+test('if too many disks and the history are lost, the remaining data opens with a notice', async () => {
   const stored = await Stored.written();
-  await lose(stored, 's1', 's2');
+  await deleteDisks(stored, 's1', 's2');
   await deleteSession(stored.entry.id);
   const room = await stored.open();
   expect(noticesOf(room)).toEqual([{ kind: 'disks-lost', nodes: ['s1', 's2'], data: 'some' }]);
@@ -342,9 +346,9 @@ test('too many disks and the history gone: that is said, and what is left opens'
   await stored.close();
 });
 
-test('everything gone: that is said, and the cluster starts over', async () => {
+test('if everything is lost, the cluster starts over with a notice', async () => {
   const stored = await Stored.written();
-  await lose(stored, 's1', 's2', 's3', 'pd1', 'c1');
+  await deleteDisks(stored, 's1', 's2', 's3', 'pd1', 'c1');
   await deleteSession(stored.entry.id);
   const room = await stored.open();
   expect(noticesOf(room)).toMatchObject([{ kind: 'disks-lost', data: 'none' }]);

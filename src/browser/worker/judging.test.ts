@@ -1,3 +1,5 @@
+// Tests that the worker checks invariants while time advances, and stops time at a violation.
+
 import { describe, expect, test } from 'vitest';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
@@ -41,9 +43,9 @@ async function setUp(): Promise<FrameContext & { readonly world: World }> {
 }
 
 /** Runs up to `most` page frames, until an invariant is violated. */
-async function frames(pumped: FrameContext, most: number): Promise<void> {
-  for (let frame = 0; frame < most && pumped.judging.violations.length === 0; frame++)
-    await pumpStep(pumped, { by: 4000, idleBy: 4000 });
+async function runFrames(context: FrameContext, most: number): Promise<void> {
+  for (let frame = 0; frame < most && context.judging.violations.length === 0; frame++)
+    await pumpStep(context, { by: 4000, idleBy: 4000 });
 }
 
 /** Tells two stores to campaign, so that at least one of them is not already the leader. */
@@ -56,14 +58,14 @@ describe('a rule that is broken on purpose', () => {
     ['mut:M06', [put], 'inv:R11'],
     ['mut:M10', [put], 'inv:R8'],
   ] as const)(
-    '%s stops time directly after the input that breaks a promise',
+    '%s stops time right after the input that violates an invariant',
     async (rule, actions, judge) => {
-      const pumped = await setUp();
-      const { conductor, judging } = pumped;
+      const context = await setUp();
+      const { conductor, judging } = context;
       await conductor.give(mutate(rule));
       expect(judging.onGuard).toBe(true);
       for (const action of actions) await conductor.give(action);
-      await frames(pumped, 500);
+      await runFrames(context, 500);
       const [found] = judging.violations;
       expect(found?.violation).toMatchObject({ judge, at: conductor.now });
       expect(found?.witnesses.map(({ id }) => id)).toEqual(found?.violation.witnesses);
@@ -71,7 +73,7 @@ describe('a rule that is broken on purpose', () => {
       expect(conductor.records - (found?.violation.record ?? 0)).toBeLessThan(30);
 
       // The next frame keeps running, and replaying the recording reports the same violation.
-      await pumpStep(pumped, { by: 4000, idleBy: 4000 });
+      await pumpStep(context, { by: 4000, idleBy: 4000 });
       const again = new Judging(() => new InvariantMonitor());
       await replay(conductor.recording(), {
         hosts: memoryHosts(),
@@ -81,18 +83,18 @@ describe('a rule that is broken on purpose', () => {
     },
   );
 
-  test('as fast as it goes stops there too', async () => {
-    const pumped = await setUp();
-    const { conductor, judging } = pumped;
+  test('a run at maximum speed also stops at the violation', async () => {
+    const context = await setUp();
+    const { conductor, judging } = context;
     await conductor.give(mutate('mut:M10'));
     await conductor.give(put);
     let wall = 0;
     for (let frame = 0; frame < 100 && judging.violations.length === 0; frame++)
-      await pumpMax(pumped, () => (wall += 1));
+      await pumpMax(context, () => (wall += 1));
     expect(judging.violations[0]?.violation).toMatchObject({ judge: 'inv:R8', at: conductor.now });
   });
 
-  test('a rule that is mended is no reason for guard', async () => {
+  test('re-enabling the rule clears `onGuard`', async () => {
     const { conductor, judging } = await setUp();
     await conductor.give(mutate('mut:M10'));
     await conductor.give(mutate('mut:M10', false));
@@ -105,9 +107,9 @@ describe('a rule that is broken on purpose', () => {
  * to be sent with the new term's first entry, so for a moment a majority has the old entry but not the new one.
  */
 test('mut:M03 commits an entry of an older term by counting, and inv:R7 stops time there', async () => {
-  const pumped = await setUp();
-  const { conductor, judging } = pumped;
-  const leader = leaderOf(pumped.world, 1)?.store ?? '';
+  const context = await setUp();
+  const { conductor, judging } = context;
+  const leader = leaderOf(context.world, 1)?.store ?? '';
   const others = ['s1', 's2', 's3'].filter((store) => store !== leader);
   const large = { type: 'put', key: 'a', value: 'x'.repeat(400) } as const;
   await conductor.give(mutate('mut:M03'));
@@ -119,12 +121,12 @@ test('mut:M03 commits an entry of an older term by counting, and inv:R7 stops ti
   await conductor.give({ type: 'heal', node: null });
   await conductor.advance(conductor.now + 300_000);
   await conductor.give({ type: 'campaign', node: leader, region: 1 });
-  await frames(pumped, 500);
+  await runFrames(context, 500);
   const [found] = judging.violations;
   expect(found?.violation).toMatchObject({ judge: 'inv:R7', at: conductor.now });
 });
 
-test('asked after each window, time stops behind the window', async () => {
+test('a stop condition that is checked once per window stops time at the end of that window', async () => {
   const { conductor } = await setUp();
   const plain = await setUp();
   let windows = 0;
@@ -134,18 +136,18 @@ test('asked after each window, time stops behind the window', async () => {
   expect(conductor.hash()).toBe(plain.conductor.hash());
 });
 
-test('sound nodes draw no objection', async () => {
-  const pumped = await setUp();
-  await pumped.conductor.give(put);
-  await frames(pumped, 500);
-  expect(pumped.judging.violations).toEqual([]);
+test('correct nodes cause no violations', async () => {
+  const context = await setUp();
+  await context.conductor.give(put);
+  await runFrames(context, 500);
+  expect(context.judging.violations).toEqual([]);
 });
 
-test('judges that arrive late find what they would have found, also after a checkpoint', async () => {
-  const pumped = await setUp();
-  for (const command of [mutate('mut:M10'), put]) await pumped.conductor.give(command);
-  await frames(pumped, 500);
-  expect(pumped.judging.violations).not.toEqual([]);
+test('judges that load late find the same violations, even after a checkpoint', async () => {
+  const context = await setUp();
+  for (const command of [mutate('mut:M10'), put]) await context.conductor.give(command);
+  await runFrames(context, 500);
+  expect(context.judging.violations).not.toEqual([]);
 
   const early = new Judging(() => null);
   const kept: JournalRecord[] = [];
@@ -153,11 +155,11 @@ test('judges that arrive late find what they would have found, also after a chec
     kept.push(...records);
     early.take(records, () => kept);
   };
-  await replay(pumped.conductor.recording(), { hosts: memoryHosts(), onRecords });
+  await replay(context.conductor.recording(), { hosts: memoryHosts(), onRecords });
   expect(early).toMatchObject({ violations: [], needsJudges: true });
 
   const late = new Judging(() => new InvariantMonitor());
   late.load(structuredClone(early.save()));
   expect(late.take([], () => kept)).toBe(true);
-  expect(late.violations).toEqual(pumped.judging.violations);
+  expect(late.violations).toEqual(context.judging.violations);
 });

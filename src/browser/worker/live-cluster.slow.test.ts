@@ -1,3 +1,5 @@
+// Tests that a cluster stored in IndexedDB restarts with disks that match its recording, even after its tab dies.
+
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -25,12 +27,12 @@ const cluster = { stores: 3, clients: 1, settings: {} };
 const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
 let clusters = 0;
 
-async function home(): Promise<StoredCluster> {
+async function newStoredCluster(): Promise<StoredCluster> {
   const id = `live${clusters++}`;
   return { entry: { id, generation: 1 }, session: await SessionDb.open(id) };
 }
 
-function surroundings(records: JournalRecord[] = []): ClusterEnv {
+function newEnv(records: JournalRecord[] = []): ClusterEnv {
   return {
     locks: noLocks,
     spawn: null,
@@ -89,12 +91,15 @@ Object.defineProperty(IDBDatabase.prototype, 'transaction', {
   },
 });
 
-/** Kills the tab after `writes` more writes. `thatOneToo` decides whether the write in progress at that moment is stored. */
-function dieAfter(writes: number, thatOneToo: boolean): { died: Promise<void>; end: () => void } {
+/** Kills the tab after `writes` more writes. `storesLastWrite` decides whether the write in progress is stored. */
+function dieAfter(
+  writes: number,
+  storesLastWrite: boolean,
+): { died: Promise<void>; end: () => void } {
   let left = writes;
-  let tell: () => void = () => undefined;
+  let resolveDied: () => void = () => undefined;
   const died = new Promise<void>((resolve) => {
-    tell = resolve;
+    resolveDied = resolve;
   });
   const end = (): void => {
     onWrite = null;
@@ -104,9 +109,9 @@ function dieAfter(writes: number, thatOneToo: boolean): { died: Promise<void>; e
     left -= 1;
     if (left >= 0) return 'yes';
     // Let the writes that were already started finish.
-    setTimeout(tell, 5);
+    setTimeout(resolveDied, 5);
     end();
-    return thatOneToo ? 'last' : 'no';
+    return storesLastWrite ? 'last' : 'no';
   };
   return { died, end };
 }
@@ -135,7 +140,7 @@ function randomCommand(rng: Rng): Command {
 }
 
 /** Uses the cluster for a while. If the tab dies in the meantime, this never resolves, as in a real browser. */
-async function use(live: LiveCluster, rng: Rng): Promise<void> {
+async function runRandomly(live: LiveCluster, rng: Rng): Promise<void> {
   const { conductor } = live;
   // Stop as soon as the tab dies. Otherwise a store that just joined could still write through a new connection.
   const life = onWrite;
@@ -148,16 +153,16 @@ async function use(live: LiveCluster, rng: Rng): Promise<void> {
   }
 }
 
-async function reopen(home: StoredCluster, around: ClusterEnv): Promise<LiveCluster> {
+async function reopen(storedCluster: StoredCluster, env: ClusterEnv): Promise<LiveCluster> {
   for (const connection of connections) connection.close();
   connections.clear();
-  const at = { ...home, session: await SessionDb.open(home.entry.id) };
+  const at = { ...storedCluster, session: await SessionDb.open(storedCluster.entry.id) };
   const known = await at.session.read(at.entry.generation);
   if (known === null) return expect.fail('the session is stored');
   const stored = { ...known, clock: await redoLog(at.entry, known.clock) };
-  const disks = await disksOf(at, stored, around.locks);
+  const disks = await disksOf(at, stored, env.locks);
   const checkpoint = await checkpointBefore(at.entry, stored.clock.at, 'e1');
-  return restartCluster(at, { stored, disks, checkpoint }, around);
+  return restartCluster(at, { stored, disks, checkpoint }, env);
 }
 
 /** Returns what the databases hold now, and what they should hold according to the recording. */
@@ -182,22 +187,22 @@ async function bothDisks(
 }
 
 test.each(Array.from({ length: sampled(6, 30) }, (_, i) => i + 1))(
-  'seed %i: a tab that dies again and again, in the midst of things, comes back with the disks that its recording says',
+  'seed %i: a tab that repeatedly dies mid-write reopens with disks that match its recording',
   async (seed) => {
     const rng = newRng(seed, 'deaths');
-    const at = await home();
+    const at = await newStoredCluster();
     // Cover both modes: nodes that write to their own disks, and nodes that share one write-ahead log.
-    const around = (): ClusterEnv => ({ ...surroundings(), mayGather: seed % 3 > 0 });
-    let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, around());
+    const env = (): ClusterEnv => ({ ...newEnv(), mayGather: seed % 3 > 0 });
+    let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, env());
     for (let reload = 0; reload < 6; reload++) {
       const { died, end } = dieAfter(below(rng, 25), below(rng, 2) === 0);
-      await Promise.race([use(live, rng), died]);
+      await Promise.race([runRandomly(live, rng), died]);
       end();
-      live = await reopen(at, around());
+      live = await reopen(at, env());
       // Sometimes reopen again immediately, before anything new has reached a disk.
       if (below(rng, 2) === 0) {
         end();
-        live = await reopen(at, around());
+        live = await reopen(at, env());
       }
       const [databases, model] = await bothDisks(live, at);
       expect(databases).toEqual(model);
@@ -206,14 +211,14 @@ test.each(Array.from({ length: sampled(6, 30) }, (_, i) => i + 1))(
 );
 
 test('after a reload the records start again from the first, and end with the power cut', async () => {
-  const at = await home();
+  const at = await newStoredCluster();
   const before: JournalRecord[] = [];
-  const around = { ...surroundings(before), checkpointEvery: Infinity };
-  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 3, cluster }, around);
+  const env = { ...newEnv(before), checkpointEvery: Infinity };
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 3, cluster }, env);
   await live.conductor.advance(live.conductor.now + 300_000);
   live.noteClock(true);
   const after: JournalRecord[] = [];
-  await reopen(at, surroundings(after));
+  await reopen(at, newEnv(after));
   expect(after.slice(0, before.length)).toEqual(before);
   const rest = after.slice(before.length).map(({ event }) => event.type);
   expect(rest[0]).toBe('command/given');
@@ -221,8 +226,8 @@ test('after a reload the records start again from the first, and end with the po
 });
 
 test('disks that contradict the history are noticed, and a new history begins from them', async () => {
-  const at = await home();
-  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 5, cluster }, surroundings());
+  const at = await newStoredCluster();
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 5, cluster }, newEnv());
   const labels = [{ key: 'zone', value: 'z1' }];
   await live.conductor.give({ type: 'join', node: 's9', labels });
   await live.conductor.advance(live.conductor.now + 600_000);
@@ -233,14 +238,14 @@ test('disks that contradict the history are noticed, and a new history begins fr
     await disk.commit([op], { from: [1, 0, 0, 0], to: [2, 0, 0, 0] });
     disk.close();
   }
-  await expect(reopen(at, surroundings())).rejects.toBeInstanceOf(DisksDiffer);
+  await expect(reopen(at, newEnv())).rejects.toBeInstanceOf(DisksDiffer);
 
   const session = await SessionDb.open(at.entry.id);
   const stored = await session.read(1);
   if (stored === null) return expect.fail('the session is stored');
-  const disks = await disksOf(at, stored, surroundings().locks);
+  const disks = await disksOf(at, stored, newEnv().locks);
   const next: StoredCluster = { session, entry: { ...at.entry, generation: 2 } };
-  const anew = await startFromDisks(next, { stored, disks }, surroundings());
+  const anew = await startFromDisks(next, { stored, disks }, newEnv());
   const begins = anew.conductor.now;
   // PD's clock also continues from where it was.
   expect(begins).toBeGreaterThan(live.conductor.now);
@@ -252,39 +257,39 @@ test('disks that contradict the history are noticed, and a new history begins fr
   await anew.conductor.advance(begins + 400_000);
   anew.noteClock(true);
   await anew.stop();
-  const again = await reopen(next, surroundings());
+  const again = await reopen(next, newEnv());
   expect(again.conductor.now).toBeGreaterThanOrEqual(begins + 400_000);
 });
 
-test('a recording that is opened goes on over databases with the same journal', async () => {
+test('an opened recording continues on IndexedDB with the same journal', async () => {
   const model = memoryHosts();
   const recorded = await startNew(
-    await home(),
+    await newStoredCluster(),
     { edition: NEWEST_EDITION, seed: 8, cluster },
-    surroundings(),
+    newEnv(),
   );
-  await use(recorded, newRng(8, 'use'));
+  await runRandomly(recorded, newRng(8, 'use'));
   const recording = recorded.conductor.recording();
-  const at = await home();
-  const opened = await startFromRecording(at, recording, surroundings());
+  const at = await newStoredCluster();
+  const opened = await startFromRecording(at, recording, newEnv());
   expect(opened.conductor.hash()).toBe(recorded.conductor.hash());
   await opened.conductor.advance(recorded.conductor.now + 200_000);
   await recorded.conductor.advance(recorded.conductor.now + 200_000);
   expect(opened.conductor.hash()).toBe(recorded.conductor.hash());
   opened.noteClock(true);
   await opened.stop();
-  await expect(reopen(at, surroundings())).resolves.toBeDefined();
+  await expect(reopen(at, newEnv())).resolves.toBeDefined();
   expect(model.images()).toEqual([]);
 });
 
 test('a store whose database is gone does not come back with an empty one', async () => {
-  const at = await home();
+  const at = await newStoredCluster();
   const deaths: string[] = [];
   const onDeath = (_node: string, reason: string) => void deaths.push(reason);
   const { conductor } = await startNew(
     at,
     { edition: NEWEST_EDITION, seed: 9, cluster },
-    { ...surroundings(), onDeath },
+    { ...newEnv(), onDeath },
   );
   await conductor.advance(conductor.now + 300_000);
   await conductor.give({ type: 'kill', node: 's1' });

@@ -23,7 +23,7 @@ async function pageIn(edition: string, link: string | null = null) {
   return { ...page, editionsAfter };
 }
 
-test('a cluster stays in the edition through other histories and a start over', async () => {
+test('a cluster keeps the requested edition across history changes and starting over', async () => {
   const { call, session, editionsAfter } = await pageIn('2');
   expect(await editionsAfter('wait 3s', 'try write', 'wait 1s', 'step')).toEqual([2]);
   expect(await editionsAfter('back to 3s', 'kill s1', 'wait 1s')).toEqual([2]);
@@ -34,7 +34,7 @@ test('a cluster stays in the edition through other histories and a start over', 
   expect(session.state().notices).toEqual([]);
 });
 
-test('an older history is upgraded only that far, and a newer one stays as it is', async () => {
+test('an older history is upgraded only to the requested edition, and a newer one is unchanged', async () => {
   const file = new URL('../../testing/testdata/820c564/link.txt', import.meta.url);
   const third = await pageIn('3', readFileSync(file, 'utf8').trim());
   expect(await third.editionsAfter('wait 1s')).toEqual([1, 3]);

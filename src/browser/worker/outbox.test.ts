@@ -1,3 +1,5 @@
+// Tests how the worker batches journal records and posts them to the page.
+
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { RecordOutbox } from './outbox.ts';
@@ -14,13 +16,13 @@ const record = (n: number): JournalRecord => ({
 function setUp() {
   let wall = 0;
   const posted: string[] = [];
-  const say = (news: ConductorEvent) =>
+  const post = (news: ConductorEvent) =>
     posted.push(news.news === 'records' ? `${news.batch.length}@${news.reached}` : news.news);
-  const outbox = new RecordOutbox(say, () => wall);
+  const outbox = new RecordOutbox(post, () => wall);
   return { outbox, posted, wait: (ms: number) => void (wall += ms) };
 }
 
-test('records wait for the end of their pump and go as one batch', () => {
+test('records are held until the flush and posted as one batch', () => {
   const { outbox, posted } = setUp();
   outbox.flush(0);
   outbox.take([record(1), record(2)]);
@@ -29,7 +31,7 @@ test('records wait for the end of their pump and go as one batch', () => {
   expect(posted).toEqual(['0@0', '3@45']);
 });
 
-test('a long call is not silent: about fifteen batches a second', () => {
+test('a long call posts about fifteen batches a second', () => {
   const { outbox, posted, wait } = setUp();
   for (let n = 0; n < 100; n++) {
     wait(10);
@@ -39,7 +41,7 @@ test('a long call is not silent: about fifteen batches a second', () => {
   expect(posted.length).toBeLessThan(20);
 });
 
-test('that nothing happened is told once, for the instant that is reached', () => {
+test('an empty batch is posted only once for each time reached', () => {
   const { outbox, posted } = setUp();
   outbox.flush(10);
   outbox.flush(10);
@@ -47,7 +49,7 @@ test('that nothing happened is told once, for the instant that is reached', () =
   expect(posted).toEqual(['0@10', '0@20']);
 });
 
-test('another history forgets what was not posted, and may stand earlier', () => {
+test('a reset drops unposted records and allows an earlier time', () => {
   const { outbox, posted } = setUp();
   outbox.flush(500);
   outbox.take([record(60)]);
@@ -56,7 +58,7 @@ test('another history forgets what was not posted, and may stand earlier', () =>
   expect(posted).toEqual(['0@500', 'reset', '0@7']);
 });
 
-test('nothing leaves before it is stored, and everything in its order', async () => {
+test('records are posted in order, and only after they are stored', async () => {
   const { outbox, posted } = setUp();
   let store: () => void = () => undefined;
   const stored = new Promise<void>((done) => {
@@ -87,7 +89,7 @@ test('time waits for a page that is far behind, until it has caught up', async (
   expect(outbox.room()).toBeNull();
 });
 
-test('the page hears when a call turns out long, and when it is over', () => {
+test('the page is told when a call runs long, and when it ends', () => {
   let wall = 0;
   const rushes: unknown[] = [];
   const outbox = new RecordOutbox(

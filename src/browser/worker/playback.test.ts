@@ -1,3 +1,5 @@
+// Tests that playing a recording back, in steps or in stretches of time, reproduces its journal.
+
 import { expect, test, vi } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
@@ -27,7 +29,7 @@ async function recorded(seed: number): Promise<Conductor> {
 const SEEDS = [1, 2, 3, 4, 5];
 
 test.each(SEEDS)(
-  'seed %i: a recording that is watched, in any stretches, is the same journal',
+  'seed %i: playing a recording in random increments produces the same journal',
   async (seed) => {
     const original = await recorded(seed);
     const conductor = await start(seed);
@@ -62,7 +64,7 @@ test('step by step, each step is one input or one command', async () => {
   expect(conductor.hash()).toBe(original.hash());
 });
 
-test('an edited recording is followed by time, to the journal that a rebase gives', async () => {
+test('an edited recording plays by timestamps, and produces the same journal as a rebase', async () => {
   const original = (await recorded(3)).recording();
   const edited = { ...original, commands: original.commands.slice(1) };
   const rebased = await rebase(edited, null, { hosts: memoryHosts({ create: createToyNode }) });

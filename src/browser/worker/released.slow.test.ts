@@ -42,7 +42,12 @@ async function restore(): Promise<string> {
   return must(names.find((name) => name.endsWith('/session')));
 }
 
-async function change(name: string, store: string, key: IDBValidKey, to: (row: never) => unknown) {
+async function updateRow(
+  name: string,
+  store: string,
+  key: IDBValidKey,
+  to: (row: never) => unknown,
+) {
   const database = await openDB(name);
   await database.put(store, to((await database.get(store, key)) as never), key);
   database.close();
@@ -50,7 +55,7 @@ async function change(name: string, store: string, key: IDBValidKey, to: (row: n
 
 type Tab = Awaited<ReturnType<typeof openTab>>;
 
-async function expectAsItWas({ lab }: Tab): Promise<void> {
+async function expectFaultsAndData({ lab }: Tab): Promise<void> {
   expect(lab().conductor.nodes.get('s2')).toBe('down');
   expect(lab().world.broken).toEqual(['mut:M13']);
   expect(JSON.stringify(lab().conductor.commands)).toContain(
@@ -60,7 +65,7 @@ async function expectAsItWas({ lab }: Tab): Promise<void> {
   expect(lab().evaluate("client('c1').last.value")).toMatchObject({ value: '43' });
 }
 
-test('a recording and a link are upgraded only when they go on', async () => {
+test('a recording and a link are upgraded only when the run continues', async () => {
   const { room, desk, lab } = await openTab();
   for (const name of ['link.txt', 'transactions.json']) {
     const hash = hashOf(name);
@@ -83,7 +88,7 @@ test('a recording and a link are upgraded only when they go on', async () => {
   await room.end();
 });
 
-test('a recording keeps the mistake of its edition, which the newest edition does not make', async () => {
+test('a recording reproduces its edition’s bug, which the newest edition has fixed', async () => {
   const { recording } = accepted(readRecording(file('lost-answer.json')));
   const statusIn = async (edition: number) => {
     let status = '';
@@ -97,7 +102,7 @@ test('a recording keeps the mistake of its edition, which the newest edition doe
   expect([await statusIn(1), await statusIn(NEWEST_EDITION)]).toEqual(['failed', 'undetermined']);
 });
 
-test('a hand-in that was edited is still found', async () => {
+test('an edited hand-in is still detected', async () => {
   const marker = markerOf(challengesNamed('two-leaders'));
   const resultOf = async (text: string) =>
     (await graded(marker, { text })).outcomes[0]?.diagnosis.kind;
@@ -116,7 +121,7 @@ test('a stored cluster comes back with its faults, its history and its link', as
   const { recording } = accepted(readLink(accepted(made).fragment)).moment;
   expect(recording).toMatchObject({ edition: 1, commands: { length: 4 } });
   expect(tab.lab().journal.since(0)[0]?.event.type).toBe('world/started');
-  await expectAsItWas(tab);
+  await expectFaultsAndData(tab);
   await tab.room.end();
   // The upgrade is part of the stored history.
   const again = await openTab();
@@ -127,11 +132,11 @@ test('a stored cluster comes back with its faults, its history and its link', as
   await again.room.end();
 });
 
-test('whoever skips the replay keeps the faults, and can replay the history later', async () => {
+test('skipping the replay keeps the faults, and the history can be replayed later', async () => {
   await restore();
   const tab = await openTab(replaySkippingCluster());
   expect(tab.room.state.notices).toMatchObject([{ kind: 'history-begins-anew', why: 'skipped' }]);
-  await expectAsItWas(tab);
+  await expectFaultsAndData(tab);
   // Starting over never deletes a history that contains commands, no matter how often it is repeated.
   for (let i = 0; i < 3; i++) await tab.desk.startOver();
   const { id, histories } = await tab.row();
@@ -145,8 +150,8 @@ test('whoever skips the replay keeps the faults, and can replay the history late
 });
 
 test.each<[string, (session: string) => Promise<void>]>([
-  ['a command', (session) => change(session, 'commands', [1, 1], () => 'garbled')],
-  ['the database', (session) => change(session, 'loom', 'format', () => 'garbled')],
+  ['a command', (session) => updateRow(session, 'commands', [1, 1], () => 'garbled')],
+  ['the database', (session) => updateRow(session, 'loom', 'format', () => 'garbled')],
 ])('a history is kept and listed as unreadable if %s is damaged', async (_what, damage) => {
   await damage(await restore());
   const { room, desk, row } = await openTab();
@@ -162,7 +167,7 @@ test('a later edition is left alone', async () => {
     ...head,
     recording: { ...head.recording, edition: NEWEST_EDITION + 1 },
   });
-  await change(await restore(), 'heads', 1, later);
+  await updateRow(await restore(), 'heads', 1, later);
   expect((await openTab()).room.state.phase.name).toBe('newer');
   expect(
     readRecording(later({ recording: JSON.parse(file('regions.json')) }).recording),

@@ -72,7 +72,7 @@ test('going back writes only the rows that differ, and a reload finds the new hi
   await tab.room.end();
 }, 60_000);
 
-test('disks come and go with the stores of each history', async () => {
+test('switching histories creates and deletes disks to match the stores', async () => {
   let tab = await openDump();
   const hash = tab.lab().hash();
   await goBack(tab, 500_000);
@@ -86,7 +86,7 @@ test('disks come and go with the stores of each history', async () => {
 }, 60_000);
 
 /** Lets the tab start this many writes to browser storage, and rejects all later ones. */
-function endAfter(writes: number): void {
+function failWritesAfter(writes: number): void {
   let left = writes;
   const count = (): void => {
     if (left-- <= 0) throw new Error('The tab has ended.');
@@ -130,7 +130,7 @@ test.each([
       const { history, left } = accepted(
         await (returns ? histories.open(1) : histories.backTo(cutAt(tab, 100_000))),
       );
-      endAfter(writes);
+      failWritesAfter(writes);
       hasFinished = await histories.settled().then(
         () => true,
         () => false,

@@ -1,3 +1,5 @@
+// Tests reopening a cluster without replaying its history, and the cluster's notices.
+
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import {
@@ -26,22 +28,22 @@ const disksUnder = async (prefix: string): Promise<string[]> =>
   (await databasesUnder(prefix)).filter((name) => !name.endsWith('/log'));
 
 test('skipping the history leaves the old generation as it is until the new one is complete', async () => {
-  const home: StoredCluster = { entry, session: await SessionDb.open(entry.id) };
+  const stored: StoredCluster = { entry, session: await SessionDb.open(entry.id) };
   const first = testRunningCluster({ build: 'yesterday' });
-  await first.room.run((around) => startNew(home, freshPlan(entry), around));
+  await first.room.run((around) => startNew(stored, freshPlan(entry), around));
   await first.room.running?.live.conductor.advance(3_000_000);
   await first.room.end();
 
   const next = { ...entry, generation: 2, last: 2 };
   const { room, news } = replaySkippingCluster();
   let flipped = false;
-  await room.reopen(entry, home, {
-    prepare: async () => ({ ...home, entry: next }),
+  await room.reopen(entry, stored, {
+    prepare: async () => ({ ...stored, entry: next }),
     flip: async () => {
       flipped = true;
       // At this point, the new generation is fully stored, the old one is still intact, and the cluster has not started.
-      expect((await home.session.read(2))?.head.build).toBe('same');
-      expect((await home.session.read(1))?.head.build).toBe('yesterday');
+      expect((await stored.session.read(2))?.head.build).toBe('same');
+      expect((await stored.session.read(1))?.head.build).toBe('yesterday');
       expect(await disksUnder('loom/room/1/')).toHaveLength(5);
       expect(await disksUnder('loom/room/2/')).toHaveLength(5);
       expect(room.running).toBeNull();
@@ -57,7 +59,7 @@ test('skipping the history leaves the old generation as it is until the new one 
   await room.end();
 });
 
-test('a notice is told once for the same thing, and can be dismissed', () => {
+test('duplicate notices are shown once, and a notice can be dismissed', () => {
   const { room } = testRunningCluster({ build: 'today' });
   room.notice({ kind: 'node-died', node: 's1', reason: 'a' });
   room.notice({ kind: 'node-died', node: 's1', reason: 'b' });

@@ -1,3 +1,5 @@
+// Tests that a started worker is protected from garbage collection.
+
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test, vi } from 'vitest';

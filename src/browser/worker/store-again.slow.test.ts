@@ -41,7 +41,8 @@ async function load(host: OpenRequest['host'] = null): Promise<Page> {
   return { ...page, tab };
 }
 
-async function clear(): Promise<void> {
+/** Simulates the browser clearing site data: force-closes every connection and deletes every database. */
+async function clearStorage(): Promise<void> {
   const names = await databasesUnder('loom');
   for (const connection of connections.splice(0)) forceCloseDatabase(connection as never);
   await Promise.all(names.map((name) => deleteDB(name)));
@@ -72,23 +73,26 @@ test.each([
   ['one', true],
   ['workers', true],
   ['one', false],
-] as const)('two clearings cost no key (host %s, Web Locks %s)', async (host, webLocks) => {
-  startBrowser(webLocks);
-  const page = await load(host);
-  await page.call.startOver();
-  await put(page, 'a');
-  await page.call.run('kill s2');
-  await Promise.all([put(page, 'b'), clear()]);
-  const hash = await page.call.hash();
-  await clear();
-  expect(await page.call.hash()).toBe(hash);
-  expect(await page.call.export()).not.toContain('crash');
-  expect(page.session.state()).toMatchObject({
-    notices: [{ kind: 'storage-lost', cluster: 'stored' }],
-    cluster: { canUndo: false },
-  });
-  await expectKeys(await reload(page), 'ab');
-});
+] as const)(
+  'clearing storage twice loses no keys (host %s, Web Locks %s)',
+  async (host, webLocks) => {
+    startBrowser(webLocks);
+    const page = await load(host);
+    await page.call.startOver();
+    await put(page, 'a');
+    await page.call.run('kill s2');
+    await Promise.all([put(page, 'b'), clearStorage()]);
+    const hash = await page.call.hash();
+    await clearStorage();
+    expect(await page.call.hash()).toBe(hash);
+    expect(await page.call.export()).not.toContain('crash');
+    expect(page.session.state()).toMatchObject({
+      notices: [{ kind: 'storage-lost', cluster: 'stored' }],
+      cluster: { canUndo: false },
+    });
+    await expectKeys(await reload(page), 'ab');
+  },
+);
 
 test('any one database may be deleted', async () => {
   const page = await load();
@@ -105,21 +109,21 @@ test('any one database may be deleted', async () => {
   await expectKeys(await reload(page), '012345');
 });
 
-test('a clearing may come at any point of the repair, or of a change of history', async () => {
+test('storage may be cleared at any point during the repair or a history change', async () => {
   const page = await load();
   await put(page, 'a');
   for (const turns of [0, 5, 15, 30, 50, 80, 120])
     for (const isUndo of [false, true]) {
       await put(page, 'b');
-      const first = isUndo ? page.call['histories.undo']().catch(() => null) : await clear();
+      const first = isUndo ? page.call['histories.undo']().catch(() => null) : await clearStorage();
       for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
-      await Promise.all([first, clear()]);
+      await Promise.all([first, clearStorage()]);
     }
   await put(page, 'c');
   await expectKeys(await reload(page), 'abc');
 });
 
-test('a clearing may leave a transaction without an answer', async () => {
+test('a write survives when clearing storage leaves its IndexedDB transaction unanswered', async () => {
   const page = await load('one');
   await put(page, 'a');
   const committing = vi.spyOn(IDBTransaction.prototype, 'commit');
@@ -131,7 +135,7 @@ test('a clearing may leave a transaction without an answer', async () => {
     this.dispatchEvent = ({ type }) =>
       type === 'complete' ||
       dispatch({ type, initialized: true, eventPath: [], AT_TARGET: 2 } as never);
-    void clear();
+    void clearStorage();
   });
   await put(page, 'b');
   await expectKeys(await reload(page), 'ab');
@@ -150,7 +154,7 @@ test('the repair repeats requests that get no answer', async () => {
 });
 
 test.each([true, false])(
-  'a clearing that ends a switch brings the earlier cluster back (Web Locks %s)',
+  'clearing storage during a switch restores the previous cluster (Web Locks %s)',
   async (webLocks) => {
     startBrowser(webLocks);
     const page = await load();
@@ -165,7 +169,7 @@ test.each([true, false])(
       const creating = vi.spyOn(IDBDatabase.prototype, 'createObjectStore');
       creating.mockImplementation(function (this: IDBDatabase, name) {
         creating.mockRestore();
-        void clear();
+        void clearStorage();
         return this.createObjectStore(name);
       });
       expect(await change()).toMatchObject({
@@ -183,7 +187,7 @@ test.each([true, false])(
 );
 
 test.each(['another cluster', 'the history before a start over'])(
-  'a clearing while %s opens leaves one of the two whole',
+  'clearing storage while %s opens leaves either the old or the new data intact',
   async (what) => {
     const outcomes = new Set<boolean>();
     for (const turns of [...everyNth(3, [0, 5, 10, 15, 20, 30, 45, 60, 90, 140, 300]), Infinity]) {
@@ -198,7 +202,7 @@ test.each(['another cluster', 'the history before a start over'])(
       const opening = (isUndo ? call.undoStartOver() : call.open(id)).catch(() => ({ ok: false }));
       if (turns === Infinity) await opening;
       else for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
-      const [{ ok }] = await Promise.all([opening, clear()]);
+      const [{ ok }] = await Promise.all([opening, clearStorage()]);
       outcomes.add(ok);
       await expectKeys(page, ok ? 'a' : 'b');
       await expectKeys(await reload(page), ok ? 'a' : 'b');
@@ -207,25 +211,25 @@ test.each(['another cluster', 'the history before a start over'])(
   },
 );
 
-test('every tab stores its own cluster again, and a recording plays on', async () => {
+test('every tab stores its own cluster again, and playback continues', async () => {
   const one = await load();
   const other = await load();
   await put(one, 'a');
-  await clear();
+  await clearStorage();
   await other.call.import(await one.call.export(), 'beginning');
-  await clear();
+  await clearStorage();
   while (!(await other.call.pump('max', false)).ended);
   expect(await other.call.hash()).toBe(await one.call.hash());
   expect((await one.call.list()).clusters).toHaveLength(2);
 });
 
-test('a cluster that cannot be stored again goes on in memory', async () => {
+test('a cluster that cannot be stored again continues in memory', async () => {
   const page = await load();
   await put(page, 'a');
   vi.spyOn(indexedDB, 'open').mockImplementation(() => {
     throw new DOMException('', 'SecurityError');
   });
-  await clear();
+  await clearStorage();
   await put(page, 'b');
   for (const line of ['kill s1', 'restart s1'])
     expect(await page.call.run(line)).toMatchObject({ ok: true });
@@ -260,7 +264,7 @@ test.each(['clusters', 'session', 'kept', 'log', 's1', 's2'])(
   },
 );
 
-test('a cluster that waits for room can be saved, and outlasts an upgrade', async () => {
+test('a cluster that is waiting for storage space can be exported, and survives an upgrade', async () => {
   const page = await load();
   await put(page, 'a');
   expect(freeSpaceAdvice(page.session.state())).not.toContain('delete');

@@ -1,3 +1,5 @@
+// Tests the phase that the page reports while a `try` command runs a slow trial.
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
 

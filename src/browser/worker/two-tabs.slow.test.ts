@@ -26,7 +26,7 @@ function speedUpClaims(): void {
   );
 }
 
-async function turns(count: number): Promise<void> {
+async function waitTurns(count: number): Promise<void> {
   for (let turn = 0; turn < count; turn++) await new Promise(setImmediate);
 }
 
@@ -45,7 +45,7 @@ class Browser {
   }
 
   /** Checks that no cluster has two owners and no tab shows a notice. Called whenever a page's state changes. */
-  look(): void {
+  checkPages(): void {
     const owned = [...this.pages].flatMap((page) => page.owned ?? []);
     if (new Set(owned).size < owned.length) this.problems.push('Two tabs own one cluster.');
     for (const { room } of this.pages)
@@ -63,7 +63,7 @@ class Page {
     this.#browser = browser;
     this.tab = browser.newTab();
     const { locks } = this.tab;
-    this.room = testRunningCluster({ locks, post: () => browser.look() }).room;
+    this.room = testRunningCluster({ locks, post: () => browser.checkPages() }).room;
     this.clusters = new ClusterSwitcher(this.room, locks);
     browser.pages.add(this);
   }
@@ -73,7 +73,7 @@ class Page {
   }
 
   /** Runs one action in this tab, and records the cluster that the tab owns afterward. That cluster must never be lost. */
-  async does(action: () => Promise<unknown>): Promise<void> {
+  async perform(action: () => Promise<unknown>): Promise<void> {
     await this.tab.run(action);
     const { confirmed } = this.#browser;
     if (this.owned !== null && !confirmed.has(this.owned)) confirmed.set(this.owned, []);
@@ -81,7 +81,7 @@ class Page {
 
   load(): Promise<void> {
     const request = { memory: null, link: null, cluster: null, stopped: null };
-    return this.does(() => this.clusters.begin({ ...request, host: 'one', first: PLAN }, null));
+    return this.perform(() => this.clusters.begin({ ...request, host: 'one', first: PLAN }, null));
   }
 
   async write(): Promise<void> {
@@ -139,9 +139,9 @@ async function visit(browser: Browser, rng: Rng): Promise<void> {
   const names = [...Object.keys(actions), 'write', 'write', 'write', 'reload'];
   await page.load();
   for (let count = 0; count < ACTIONS_PER_TAB; count++) {
-    await turns(below(rng, 2) * below(rng, 60));
+    await waitTurns(below(rng, 2) * below(rng, 60));
     const action = actions[pick(rng, names)];
-    if (action !== undefined) await page.does(action);
+    if (action !== undefined) await page.perform(action);
   }
   page.close();
 }
@@ -154,7 +154,7 @@ async function expectNothingLost(browser: Browser): Promise<void> {
   const page = new Page(browser);
   await page.load();
   for (const [id, keys] of browser.confirmed) {
-    await page.does(() => page.clusters.open(id));
+    await page.perform(() => page.clusters.open(id));
     const lab = page.owned === id ? page.room.running?.lab : undefined;
     if (lab === undefined) return expect.fail(`Cluster ${id} does not open.`);
     for (const key of keys) {
@@ -163,7 +163,7 @@ async function expectNothingLost(browser: Browser): Promise<void> {
       expect(answer, key).toMatchObject({ outcome: { result: { value: key } } });
     }
   }
-  await page.does(() => page.room.end());
+  await page.perform(() => page.room.end());
   page.close();
   expect([...new Set(browser.problems)]).toEqual([]);
 }
@@ -194,7 +194,7 @@ describe.each([
     await second.load();
     expect(second.room.state.phase).toEqual({ name: 'waiting' });
     owner.tab.wake();
-    await owner.does(() => owner.write());
+    await owner.perform(() => owner.write());
     for (const page of [owner, second]) page.close();
     await expectNothingLost(browser);
   });
@@ -205,9 +205,9 @@ describe.each([
     const second = new Page(browser);
     await owner.load();
     await second.load();
-    await owner.does(() => owner.startOver());
-    await owner.does(() => owner.write());
-    await second.does(() => second.clusters.rename(owner.owned ?? '', 'Renamed'));
+    await owner.perform(() => owner.startOver());
+    await owner.perform(() => owner.write());
+    await second.perform(() => second.clusters.rename(owner.owned ?? '', 'Renamed'));
     for (const page of [owner, second]) page.close();
     await expectNothingLost(browser);
   });

@@ -33,9 +33,9 @@ interface Page {
 
 async function openPage(memory: string | null): Promise<Page> {
   const { port1, port2 } = new MessageChannel();
-  const heard: EngineState[] = [];
+  const latestState: EngineState[] = [];
   port2.addEventListener('message', ({ data }: MessageEvent<ConductorEvent>) => {
-    if (data.news === 'state') heard[0] = data.state;
+    if (data.news === 'state') latestState[0] = data.state;
   });
   serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
   const caller = connect<ConductorCalls>(port2);
@@ -45,7 +45,7 @@ async function openPage(memory: string | null): Promise<Page> {
   await call.begin(request);
   for (const line of ["wait until {leader('r1')}", 'put mine kept', 'wait 300ms'])
     expect(await call.run(line)).toMatchObject({ ok: true });
-  return { port: port2, caller, call, state: () => heard[0] as EngineState };
+  return { port: port2, caller, call, state: () => latestState[0] as EngineState };
 }
 
 let page: Page;
@@ -61,7 +61,7 @@ beforeAll(async () => {
 afterAll(() => vi.unstubAllGlobals());
 
 /** Checks that the user's cluster is open with its data, and that it is the only cluster. */
-async function expectHome(about: string): Promise<void> {
+async function expectUserClusterIntact(about: string): Promise<void> {
   expect(page.state(), about).toMatchObject({
     phase: { name: 'running' },
     cluster: { name: 'Cluster 1' },
@@ -83,15 +83,17 @@ async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) 
     );
     if (done.ok) {
       seen.ran += 1;
-      const home = (await page.call.list()).clusters.find(({ name }) => name === 'Cluster 1');
+      const userCluster = (await page.call.list()).clusters.find(
+        ({ name }) => name === 'Cluster 1',
+      );
       const id = page.state().cluster?.id ?? '';
       for (const line of ['put x y', 'wait 1s', 'kill s1', 'wait 500ms']) await page.call.run(line);
       expect(page.state().phase, about).toMatchObject({ name: 'running' });
-      await page.call.open(home?.id ?? '');
+      await page.call.open(userCluster?.id ?? '');
       if (seed % 5 === 0) {
         await page.call.open(id);
         expect(page.state(), about).toMatchObject({ phase: { name: 'running' }, cluster: { id } });
-        await page.call.open(home?.id ?? '');
+        await page.call.open(userCluster?.id ?? '');
       }
       await page.call.remove(id);
       await page.call.forgetDeleted();
@@ -100,7 +102,7 @@ async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) 
       expect(done.reason, about).toMatch(SENTENCE);
       expect(done.reason, about).not.toMatch(/Invalid|expected .* but received/i);
     }
-    await expectHome(about);
+    await expectUserClusterIntact(about);
   }
   if (COUNT > 15) console.log(seen);
   expect(seen.refused).toBeGreaterThan(0);
@@ -109,26 +111,26 @@ async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) 
 
 const endsAt = (at: number) => ({ ...empty, end: { at, after: [at - 1, 3, 1, 1] } });
 
-test('an end in three centuries is refused; one in some months is not waited for by whoever skips it', async () => {
+test('a recording that ends in three centuries is rejected, and the replay of one that lasts months can be skipped', async () => {
   expect(await page.call.import(endsAt(2 ** 53 - 1), 'end')).toMatchObject({ ok: false });
-  await expectHome('three centuries');
+  await expectUserClusterIntact('three centuries');
   const months = page.call.import(endsAt(299 * 86_400_000_000), 'end');
   await vi.waitFor(() => expect(page.state().phase.name).toBe('rerunning'), 30_000);
   await page.call.skipRerun();
   expect(await months).toMatchObject({ ok: false });
-  await expectHome('some months');
+  await expectUserClusterIntact('some months');
 });
 
-test('a recording over which the engine stumbles while it is followed leads back to what was open', async () => {
+test('an engine error during playback reopens the previous cluster', async () => {
   expect(await page.call.import(withDisks, 'beginning')).toEqual({ ok: true });
   vi.spyOn(Playback.prototype, 'advance').mockRejectedValueOnce(new TypeError('no such peer'));
   expect(await page.call.pump('max', false)).toEqual({ ended: true });
-  await expectHome('followed');
+  await expectUserClusterIntact('followed');
   const reason = expect.stringMatching(/^Loom cannot replay this recording: .*no such peer/);
   expect(page.state().notices).toMatchObject([{ kind: 'link-refused', reason }]);
 });
 
-test('a cluster in memory is there after a recording that cannot be replayed', async () => {
+test('an in-memory cluster survives a recording that cannot be replayed', async () => {
   const other = await openPage('A test.');
   const before = await other.call.hash();
   vi.spyOn(Conductor, 'start').mockRejectedValueOnce(new TypeError('no such peer'));
@@ -137,18 +139,18 @@ test('a cluster in memory is there after a recording that cannot be replayed', a
   expect(await other.call.hash()).toBe(before);
 });
 
-test('recordings', async () => {
+test('damaged recordings either run or are rejected', async () => {
   await openAll((rng) => page.call.import(damaged(empty, rng), 'end'));
 }, 7_200_000);
 
-test('recordings whose disks were changed', async () => {
+test('recordings with damaged disks either run or are rejected', async () => {
   await openAll((rng) => {
     const base = damaged(withDisks.base, rng);
     return page.call.import({ ...withDisks, base }, 'end');
   });
 }, 7_200_000);
 
-test('disks that the browser stumbles over leave no database open, which could never be deleted', async () => {
+test('disks that fail to load leave no open database that would block deletion', async () => {
   const base = withDisks.base?.map(([node, disk]) => [
     node,
     node === 'pd1' ? { ...disk, cf_default: [['', 'no key']] } : disk,
@@ -158,10 +160,10 @@ test('disks that the browser stumbles over leave no database open, which could n
     ok: false,
     reason: expect.stringContaining('a key is never empty'),
   });
-  await expectHome('after it');
+  await expectUserClusterIntact('after it');
 });
 
-test('links', async () => {
+test('damaged links either run or are rejected', async () => {
   await openAll((rng) => {
     const recording = damaged(empty, rng) as Recording;
     const made = writeLink({ recording, hash: '0'.repeat(16), build: '0' });
@@ -170,15 +172,15 @@ test('links', async () => {
 }, 7_200_000);
 
 /** Parses and plays a scene, and returns a sentence that describes the outcome. */
-async function outcomeOf(on: SceneSession, text: string): Promise<string> {
+async function outcomeOf(sceneSession: SceneSession, text: string): Promise<string> {
   const read = readSceneText(text);
   if (!read.ok) return read.reason;
   // Shorten long waits.
   const script = read.scene.script.map((step) => ({ ...step, within: '3s' }));
   const scene = { ...read.scene, script };
-  const begun = await on.begin(scene);
+  const begun = await sceneSession.begin(scene);
   if (!begun.ok) return begun.reason;
-  const run = new SceneRun(scene, on.lab);
+  const run = new SceneRun(scene, sceneSession.lab);
   let failed = await run.begin();
   while (failed === null && run.done < script.length) {
     const step = await run.next();
@@ -187,16 +189,16 @@ async function outcomeOf(on: SceneSession, text: string): Promise<string> {
   return failed === null ? 'It came about.' : failureWords(failed);
 }
 
-test('scenes', async () => {
+test('damaged scenes either play or are rejected', async () => {
   const { port, caller, call, state } = await openPage('A scene.');
   const session = new PageSession(caller);
   session.hear(port);
-  const on = newSceneSession(session, caller, () => undefined);
-  on.pace = 'fast';
+  const sceneSession = newSceneSession(session, caller, () => undefined);
+  sceneSession.pace = 'fast';
   const seen = { refused: 0, played: 0 };
   for (let seed = FROM; seed < FROM + COUNT; seed++) {
     const text = damagedScene(newRng(seed, 'stranger'));
-    const outcome = await outcomeOf(on, text).catch((error: unknown) =>
+    const outcome = await outcomeOf(sceneSession, text).catch((error: unknown) =>
       expect.fail(`seed ${seed}: ${String(error)}`),
     );
     expect(outcome, `seed ${seed}`).toMatch(SENTENCE);

@@ -22,80 +22,83 @@ async function open(...[request, tab]: Parameters<typeof fakePage>) {
 }
 
 /** Runs `work` with the cluster lock timeout set to zero. */
-async function impatiently<T>(work: () => Promise<T>) {
+async function withZeroLockTimeout<T>(work: () => Promise<T>) {
   vi.stubGlobal('setTimeout', (run: () => void, ms = 0) =>
     realTimeout(run, ms === CLAIM_TIMEOUT_MS ? 0 : ms),
   );
   return work().finally(() => vi.stubGlobal('setTimeout', realTimeout));
 }
 
-const shown = ({ session }: FakePage) =>
+const statusOf = ({ session }: FakePage) =>
   `${session.state().cluster?.name}: ${session.state().phase.name}`;
 
-const comesToShow = (page: FakePage, text: string) =>
-  vi.waitFor(() => expect(shown(page)).toBe(text), 30_000);
+const waitForStatus = (page: FakePage, text: string) =>
+  vi.waitFor(() => expect(statusOf(page)).toBe(text), 30_000);
 
-describe.each([true, false])('behind a tab that does not answer (Web Locks: %s)', (webLocks) => {
-  async function behindSilentTab(request = {}) {
-    const newTab = fakeBrowser({ webLocks });
-    const silent = newTab();
-    const first = await open(request, silent);
-    await first.lab.client.raw.put('mine', '1');
-    const { id = '', name } = first.session.state().cluster ?? {};
-    silent.stall();
-    const page = await impatiently(() => open(request, newTab()));
-    expect(shown(page)).toBe(`${name}: waiting`);
-    return { page, silent, id, newTab };
-  }
+describe.each([true, false])(
+  'when another tab holds the lock and does not answer (Web Locks: %s)',
+  (webLocks) => {
+    async function behindSilentTab(request = {}) {
+      const newTab = fakeBrowser({ webLocks });
+      const silent = newTab();
+      const first = await open(request, silent);
+      await first.lab.client.raw.put('mine', '1');
+      const { id = '', name } = first.session.state().cluster ?? {};
+      silent.stall();
+      const page = await withZeroLockTimeout(() => open(request, newTab()));
+      expect(statusOf(page)).toBe(`${name}: waiting`);
+      return { page, silent, id, newTab };
+    }
 
-  test.each([
-    ['Cluster 1', {}],
-    ['Traffic', TRAFFIC],
-  ])('%s opens when that tab has closed', async (name, request) => {
-    const { page, silent, id } = await behindSilentTab(request);
-    expect(await impatiently(() => page.call.remove(id))).toMatchObject({
-      reason: expect.stringContaining('is still locked'),
+    test.each([
+      ['Cluster 1', {}],
+      ['Traffic', TRAFFIC],
+    ])('%s opens when that tab has closed', async (name, request) => {
+      const { page, silent, id } = await behindSilentTab(request);
+      expect(await withZeroLockTimeout(() => page.call.remove(id))).toMatchObject({
+        reason: expect.stringContaining('is still locked'),
+      });
+      silent.close();
+      await waitForStatus(page, `${name}: running`);
+      expect(await page.lab.client.raw.get('mine')).toEqual({ ok: true, value: '1' });
     });
-    silent.close();
-    await comesToShow(page, `${name}: running`);
-    expect(await page.lab.client.raw.get('mine')).toEqual({ ok: true, value: '1' });
-  });
 
-  test.each([
-    ['Cluster 1: elsewhere', {}],
-    ['Traffic 2: running', TRAFFIC],
-  ])('its late answer leads to %s', async (outcome, request) => {
-    const { page, silent } = await behindSilentTab(request);
-    silent.wake();
-    await comesToShow(page, outcome);
-  });
+    test.each([
+      ['Cluster 1: elsewhere', {}],
+      ['Traffic 2: running', TRAFFIC],
+    ])('its late answer leads to %s', async (outcome, request) => {
+      const { page, silent } = await behindSilentTab(request);
+      silent.wake();
+      await waitForStatus(page, outcome);
+    });
 
-  test('opening another cluster ends the wait', async () => {
-    const { page, silent, id, newTab } = await behindSilentTab();
-    await page.call.create(PLAN);
-    silent.close();
-    const third = await open({ cluster: id }, newTab());
-    expect([page, third].map(shown)).toEqual(['Cluster 2: running', 'Cluster 1: running']);
-  });
-});
+    test('opening another cluster ends the wait', async () => {
+      const { page, silent, id, newTab } = await behindSilentTab();
+      await page.call.create(PLAN);
+      silent.close();
+      const third = await open({ cluster: id }, newTab());
+      expect([page, third].map(statusOf)).toEqual(['Cluster 2: running', 'Cluster 1: running']);
+    });
+  },
+);
 
 test('a new cluster waits for its lock however slow the browser is', async () => {
-  const page = await impatiently(() => open({}, fakeBrowser({ webLocks: false })()));
-  expect(shown(page)).toBe('Cluster 1: running');
+  const page = await withZeroLockTimeout(() => open({}, fakeBrowser({ webLocks: false })()));
+  expect(statusOf(page)).toBe('Cluster 1: running');
 });
 
 test('a lock request that fails is repeated', async () => {
   const page = await open({}, fakeBrowser({ webLocks: true })());
   vi.spyOn(navigator.locks, 'request').mockRejectedValueOnce(new DOMException('', 'UnknownError'));
   await page.call.create(PLAN);
-  expect(shown(page)).toBe('Cluster 2: running');
+  expect(statusOf(page)).toBe('Cluster 2: running');
 });
 
 test('if the browser refuses all locks, the cluster runs in memory', async () => {
   const tab = fakeBrowser({ webLocks: true })();
   vi.spyOn(navigator.locks, 'request').mockRejectedValue(new DOMException('', 'SecurityError'));
   const page = await open({}, tab);
-  expect(shown(page)).toBe('Cluster 1: running');
+  expect(statusOf(page)).toBe('Cluster 1: running');
   expect(page.session.state().storage).toEqual({
     kind: 'memory',
     reason: expect.stringContaining('SecurityError'),
@@ -132,7 +135,7 @@ describe('while the storage is full', () => {
     expect(await lab.client.raw.get('b')).toEqual({ ok: true, value: '2' });
   });
 
-  test('the notice ends with the cluster that was waiting', async () => {
+  test('the notice disappears when the waiting cluster is closed', async () => {
     const { lab, session, call } = await withFullStorage();
     const kinds = () => lab.status().notices.map(({ kind }) => kind);
     session.setSpeed('max');

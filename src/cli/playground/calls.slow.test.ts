@@ -77,7 +77,7 @@ test('the GC safe point must not pass the transaction safe point', async () => {
   expect(running.said).toEqual([expect.stringContaining('Refused AdvanceGCSafePoint')]);
 });
 
-test('safe points from before the start come back as they were given', async () => {
+test('safe points from before the playground started are returned unchanged', async () => {
   const { client } = running;
   const update = async (safePoint: bigint): Promise<bigint> =>
     (await client.pd('UpdateGCSafePoint', { safePoint })).newSafePoint;
@@ -110,7 +110,7 @@ test('RawChecksum adds up its ranges', async () => {
   });
 });
 
-test('PD splits Regions at plain and at encoded keys, and knows the parts when it answers', async () => {
+test('PD splits Regions at plain and encoded keys, and knows the new Regions when it responds', async () => {
   const { client } = running;
   const endsFrom = async (startKey: string): Promise<string[]> =>
     (await client.pd('ScanRegions', { startKey })).regionMetas.map(({ endKey }) => endKey);
@@ -151,7 +151,7 @@ async function prewriteKey(key: string, { tryOnePc }: { tryOnePc: boolean }): Pr
   return client.timestamp();
 }
 
-test('a follower that is cut off serves stale reads up to its safe-ts, and names that beyond it', async () => {
+test('a partitioned follower serves stale reads up to its safe-ts, and returns the safe-ts for later ones', async () => {
   const { client, playground } = running;
   const version = await prewriteKey('k', { tryOnePc: true });
   await playground.run('wait 3s');

@@ -33,11 +33,11 @@ const inBatches = (keys: string[], size: number): string[][] =>
 
 /** Sends the requests one after another, checks the segment, and starts the next one. */
 async function run(requests: readonly Request[]): Promise<void> {
-  const judged = new RunChecker();
+  const checker = new RunChecker();
   const settings = { ...PLAYGROUND_SETTINGS, ...ONE_REGION };
   const cluster = { stores: 3, clients: 2, settings, program: { client: 'c2', origin: 0 } };
   const plan = { edition: NEWEST_EDITION, seed: 1, cluster };
-  const segment = await startSegment(plan, (records) => judged.take(records));
+  const segment = await startSegment(plan, (records) => checker.take(records));
   await getReady(segment);
   const { conductor, world } = segment.lab;
   await segment.lab.pass(100_000);
@@ -53,7 +53,7 @@ async function run(requests: readonly Request[]): Promise<void> {
     expect(world.program?.newest.answer).toHaveProperty('result.response.type', request.type);
   }
   await segment.lab.pass(1_000_000);
-  expect(runSummaryOf(segment.lab, judged).isFine).toBe(true);
+  expect(runSummaryOf(segment.lab, checker).isFine).toBe(true);
   await nextSegment(segment, () => undefined);
 }
 
@@ -175,7 +175,7 @@ const WORKLOADS: Record<string, (keys: string[]) => Request[]> = {
 const BOUNDED = /^base\/bytes.ts (?:isInRange|get)?@/;
 
 test.each(everyNth(3, Object.entries(WORKLOADS)))(
-  'work grows with the keys: %s',
+  'work grows linearly with the number of keys: %s',
   async (_, workload) => {
     const few = await countCalls(() => run(workload(keysOf(1200))));
     const many = await countCalls(() => run(workload(keysOf(4800))));

@@ -1,3 +1,5 @@
+// Tests how the playground's HTTP API formats sizes and durations.
+
 import { expect, test } from 'vitest';
 import { pdRegionSize, pdSize, tikvDuration, tikvSize } from './http-units.ts';
 import { MIB } from './limits.ts';

@@ -19,7 +19,7 @@ let running: TestPlayground;
 
 const start = async (options?: Parameters<typeof testPlayground>[0]): Promise<TestPlayground> =>
   (running = await testPlayground(options));
-const soon = <T>(work: () => T | Promise<T>): Promise<T> =>
+const eventually = <T>(work: () => T | Promise<T>): Promise<T> =>
   vi.waitFor(work, { timeout: 40_000, interval: 50 });
 
 afterEach(async () => {
@@ -43,15 +43,15 @@ async function get(
 
 const api = (path: string): string => `http://${running.playground.status().pd}/pd/api/v1/${path}`;
 const json = async (url: string): Promise<unknown> => JSON.parse((await get(url)).body);
-const resolved = async (query = ''): Promise<bigint> =>
+const minResolvedTs = async (query = ''): Promise<bigint> =>
   BigInt(/"min_resolved_ts": (\d+)/.exec((await get(api(`min-resolved-ts${query}`))).body)![1]!);
 
 test('each store has a status address, which closes and reopens with it', async () => {
   const { client } = await start();
   await run('join s4');
-  await soon(async () => expect(await json(api('stores'))).toMatchObject({ count: 4 }));
+  await eventually(async () => expect(await json(api('stores'))).toMatchObject({ count: 4 }));
   const { address, statusAddress } = (await client.pd('GetStore', { storeId: 4 })).store;
-  await soon(async () =>
+  await eventually(async () =>
     expect(await json(api('store/4'))).toMatchObject({
       store: { id: 4, address, status_address: statusAddress, state_name: 'Up', node_state: 1 },
       status: { capacity: '64GiB' },
@@ -76,8 +76,10 @@ test('Regions have the ids and bounds that each kind of program gets over gRPC',
   await client.timestamp();
   for (const [i, line] of ['split m', 'split f --txn'].entries()) {
     await run(line);
-    await soon(async () => expect(await json(api('regions'))).toMatchObject({ count: i + 2 }));
-    await soon(async () => expect(await json(api('operators'))).toEqual([]));
+    await eventually(async () =>
+      expect(await json(api('regions'))).toMatchObject({ count: i + 2 }),
+    );
+    await eventually(async () => expect(await json(api('operators'))).toEqual([]));
   }
   expect(await json(api('regions'))).toMatchObject({
     regions: [{ end_key: '6D' }, { end_key: hex(encodeBytes('f')) }, { end_key: '' }],
@@ -97,7 +99,7 @@ test('Regions have the ids and bounds that each kind of program gets over gRPC',
     }
 });
 
-test('every member of PD answers for the leader, or says that there is none', async () => {
+test('every PD member answers on behalf of the leader, or reports that there is no leader', async () => {
   const { client } = await start({ settings: { 'pd.members': 3 } });
   const { header, members, leader } = await client.pd('GetMembers', {});
   const [first, second] = members.filter(({ name }) => name !== leader.name);
@@ -130,13 +132,15 @@ test('no transaction commits at or before the resolved timestamp', async () => {
   await client.store(route, 'Prewrite', { ...prewrite, startVersion });
   const commitVersion = await client.timestamp();
   await run('wait 3s');
-  expect(await resolved()).toBeGreaterThanOrEqual(outward(startVersion));
-  expect(await resolved()).toBeLessThan(outward(commitVersion));
+  expect(await minResolvedTs()).toBeGreaterThanOrEqual(outward(startVersion));
+  expect(await minResolvedTs()).toBeLessThan(outward(commitVersion));
   await client.store(route, 'Commit', { keys: ['k'], startVersion, commitVersion });
-  await soon(async () => expect(await resolved()).toBeGreaterThan(outward(commitVersion)));
+  await eventually(async () =>
+    expect(await minResolvedTs()).toBeGreaterThan(outward(commitVersion)),
+  );
 
   const leader = route.context.peer!.storeId!;
-  const promised = await resolved(`?scope=${leader},99`);
+  const promised = await minResolvedTs(`?scope=${leader},99`);
   const { onePcCommitTs } = await client.store(route, 'Prewrite', {
     mutations: [{ key: 'l', value: 'v' }],
     primaryLock: 'l',
@@ -144,7 +148,7 @@ test('no transaction commits at or before the resolved timestamp', async () => {
     tryOnePc: true,
   });
   expect(outward(onePcCommitTs)).toBeGreaterThan(promised);
-  expect(await resolved('?scope=99')).toBe(2n ** 64n - 1n);
+  expect(await minResolvedTs('?scope=99')).toBe(2n ** 64n - 1n);
   expect(await json(api('min-resolved-ts?scope=cluster'))).toHaveProperty(
     'stores_min_resolved_ts.3',
   );
@@ -153,9 +157,9 @@ test('no transaction commits at or before the resolved timestamp', async () => {
   const cutAt = outward(await client.timestamp());
   const { live } = running.playground;
   const nextRound = live.now + 1_000_000;
-  await soon(() => expect(live.now).toBeGreaterThan(nextRound));
-  expect(await resolved()).toBeLessThan(cutAt);
-  expect(await resolved()).toBeGreaterThanOrEqual(promised);
+  await eventually(() => expect(live.now).toBeGreaterThan(nextRound));
+  expect(await minResolvedTs()).toBeLessThan(cutAt);
+  expect(await minResolvedTs()).toBeGreaterThanOrEqual(promised);
 });
 
 test.each([1, 2, 3, NEWEST_EDITION])(
@@ -165,21 +169,21 @@ test.each([1, 2, 3, NEWEST_EDITION])(
     const route = await client.route('raw', 'k');
     const rollOver = async (): Promise<void> => {
       await client.store(route, 'RawPut', { key: 'k', value: 'v'.repeat(3000) });
-      await soon(() => expect(segments).toHaveLength(1));
+      await eventually(() => expect(segments).toHaveLength(1));
       await run('wait 1ms');
     };
     const restartPd = async (): Promise<void> => {
       for (const line of ['kill pd1', 'restart pd1', 'wait 100ms']) await run(line);
     };
     for (const interrupt of [rollOver, restartPd]) {
-      const before = await resolved();
+      const before = await minResolvedTs();
       expect(before).toBeGreaterThan(0n);
       await interrupt();
       for (const query of ['', '?scope=1,2,3'])
-        expect(await resolved(query)).toBeGreaterThanOrEqual(before);
+        expect(await minResolvedTs(query)).toBeGreaterThanOrEqual(before);
       const now = client.codec.outward(await client.timestamp());
       await run('wait 5s');
-      expect(await resolved()).toBeGreaterThan(now);
+      expect(await minResolvedTs()).toBeGreaterThan(now);
     }
   },
 );
@@ -203,9 +207,11 @@ test('a lock holds back the resolved timestamp only of the stores with its Regio
   });
   const later = client.codec.outward(await client.timestamp());
   await run('wait 3s');
-  expect(await resolved('?scope=1,2,3,4')).toBeLessThan(later);
-  expect(await resolved('?scope=4')).toBeGreaterThan(later);
-  expect(await resolved('?scope=4')).toBeLessThan(client.codec.outward(await client.timestamp()));
+  expect(await minResolvedTs('?scope=1,2,3,4')).toBeLessThan(later);
+  expect(await minResolvedTs('?scope=4')).toBeGreaterThan(later);
+  expect(await minResolvedTs('?scope=4')).toBeLessThan(
+    client.codec.outward(await client.timestamp()),
+  );
 });
 
 test('a wrong request gets a clear answer, and a refusal is printed once', async () => {

@@ -24,7 +24,7 @@ afterEach(async () => {
     expect([problem, await replayProblem(file)]).toEqual([null, null]);
 });
 
-type Ask = (route: StoreRoute) => Promise<{ readonly regionError: Decoded<'errorpb.Error'> }>;
+type Send = (route: StoreRoute) => Promise<{ readonly regionError: Decoded<'errorpb.Error'> }>;
 
 /** Splits both key spaces, so that the middle Region has the raw keys from m on and the transactional keys before f. */
 async function splitBothSpaces(): Promise<void> {
@@ -36,12 +36,13 @@ async function splitBothSpaces(): Promise<void> {
 }
 
 /** Looks up a Region and sends the request, twice, and returns both Region errors. */
-async function twoAttempts(lookedUp: string, ask: Ask): Promise<string[]> {
+async function twoAttempts(lookedUp: string, send: Send): Promise<string[]> {
   const attempt = async (): Promise<string> =>
-    (await ask(await running.client.route('raw', lookedUp))).regionError.message;
+    (await send(await running.client.route('raw', lookedUp))).regionError.message;
   return [await attempt(), await attempt()];
 }
 
+/** The Region errors of two attempts, when the first is misrouted and the second succeeds. */
 const CORRECTED = ['KeyNotInRegion', ''];
 
 test.each([
@@ -50,12 +51,12 @@ test.each([
   ['a Region without raw keys, after a timestamp', 'n', true],
   ['the shared Region, after a timestamp', 'b', true],
 ])(
-  'a raw request that a guess sends to %s is sent back once',
+  'a raw request that is misrouted to %s fails once, and then succeeds',
   async (_, prefix, takesTimestamp) => {
     const { client, said } = running;
     await client.timestamp();
     await splitBothSpaces();
-    const asks: ((key: string) => Ask)[] = [
+    const senders: ((key: string) => Send)[] = [
       (startKey) => (to) => client.store(to, 'RawScan', { startKey, limit: 9, reverse: true }),
       (startKey) => (to) => client.store(to, 'RawScan', { startKey, limit: 9 }),
       (endKey) => (to) => client.store(to, 'RawScan', { endKey, limit: 9, reverse: true }),
@@ -68,11 +69,11 @@ test.each([
       (key) => (to) =>
         client.store(to, 'SplitRegion', { splitKey: key, isRawKv: true }, 'SplitRegion'),
     ];
-    for (const [i, ask] of asks.entries()) {
+    for (const [i, sender] of senders.entries()) {
       client.close();
       if (takesTimestamp) await client.timestamp();
       const key = encodeBytes(`${prefix}${i}`);
-      expect(await twoAttempts(key, ask(key)), String(ask)).toEqual(CORRECTED);
+      expect(await twoAttempts(key, sender(key)), String(sender)).toEqual(CORRECTED);
     }
     expect(said[0]).toMatch(/^Refused RawScan.*for a transactional one/);
   },
@@ -81,53 +82,57 @@ test.each([
 test.each([
   ['a Region without transactional keys', 'b'],
   ['the shared Region', 'n'],
-])('a transactional request that a guess sends to %s is sent back once', async (_, prefix) => {
-  const { client } = running;
-  const version = await client.timestamp();
-  await splitBothSpaces();
-  const asks: ((key: string) => Ask)[] = [
-    (startKey) => (to) => client.store(to, 'Scan', { startKey, version, limit: 9 }),
-    (startKey) => (to) => client.store(to, 'Scan', { startKey, version, limit: 9, reverse: true }),
-    (startKey) => (to) => client.store(to, 'ScanLock', { startKey, maxVersion: version }),
-    (key) => (to) => client.store(to, 'DeleteRange', { startKey: key, endKey: `${key}z` }),
-    (key) => (to) => client.store(to, 'Get', { key, version }),
-  ];
-  for (const [i, ask] of asks.entries()) {
-    client.close();
-    await client.route('raw', 'plain');
-    const key = `${prefix}${i}`;
-    expect(await twoAttempts(encodeBytes(key), ask(key)), String(ask)).toEqual(CORRECTED);
-  }
-  const wrong = await client.route('raw', encodeBytes(prefix));
-  for (const withoutKeys of [
-    await client.store(wrong, 'ResolveLock', { startVersion: version }),
-    await client.store(
-      wrong,
-      'PessimisticRollback',
-      { startVersion: version },
-      'KVPessimisticRollback',
-    ),
-    await client.store(wrong, 'GC', {}),
-  ])
-    expect(withoutKeys.regionError.message).toBe('KeyNotInRegion');
-});
+])(
+  'a transactional request that is misrouted to %s fails once, and then succeeds',
+  async (_, prefix) => {
+    const { client } = running;
+    const version = await client.timestamp();
+    await splitBothSpaces();
+    const senders: ((key: string) => Send)[] = [
+      (startKey) => (to) => client.store(to, 'Scan', { startKey, version, limit: 9 }),
+      (startKey) => (to) =>
+        client.store(to, 'Scan', { startKey, version, limit: 9, reverse: true }),
+      (startKey) => (to) => client.store(to, 'ScanLock', { startKey, maxVersion: version }),
+      (key) => (to) => client.store(to, 'DeleteRange', { startKey: key, endKey: `${key}z` }),
+      (key) => (to) => client.store(to, 'Get', { key, version }),
+    ];
+    for (const [i, sender] of senders.entries()) {
+      client.close();
+      await client.route('raw', 'plain');
+      const key = `${prefix}${i}`;
+      expect(await twoAttempts(encodeBytes(key), sender(key)), String(sender)).toEqual(CORRECTED);
+    }
+    const wrong = await client.route('raw', encodeBytes(prefix));
+    for (const withoutKeys of [
+      await client.store(wrong, 'ResolveLock', { startVersion: version }),
+      await client.store(
+        wrong,
+        'PessimisticRollback',
+        { startVersion: version },
+        'KVPessimisticRollback',
+      ),
+      await client.store(wrong, 'GC', {}),
+    ])
+      expect(withoutKeys.regionError.message).toBe('KeyNotInRegion');
+  },
+);
 
 test('a raw client that takes timestamps can scan from the first key', async () => {
   const { client } = running;
   await client.timestamp();
   await splitBothSpaces();
-  const scan: Ask = (to) => client.store(to, 'RawScan', { limit: 9 });
+  const scan: Send = (to) => client.store(to, 'RawScan', { limit: 9 });
   expect(await twoAttempts('', scan)).toEqual(CORRECTED);
 });
 
-test('a right guess costs nothing, and a follower names the leader as PD did', async () => {
+test('a correct guess needs no retry, and a follower names the same leader as PD', async () => {
   const { client, said } = running;
   const version = await client.timestamp();
   await splitBothSpaces();
   await client.store(await client.route('raw', 'a'), 'RawGet', { key: 'a' });
   client.close();
   const regionKey = encodeBytes('b');
-  const get: Ask = (to) => client.store(to, 'Get', { key: 'b', version });
+  const get: Send = (to) => client.store(to, 'Get', { key: 'b', version });
   expect(await twoAttempts(regionKey, get)).toEqual(['', '']);
   const { region, leader } = await client.pd('GetRegion', { regionKey });
   const peer = region.peers.find(({ id }) => id !== leader.id)!;
@@ -143,8 +148,12 @@ test('a new connection finds a raw Region by its id, and by a range whose end is
   await splitBothSpaces();
   const { regionId } = (await client.route('raw', 'a')).context;
   client.close();
-  const asked = client.codec.encode('GetRegionByIDRequest', { regionId: regionId ?? 0 });
-  const found = await client.bytes(running.playground.status().pd, '/pdpb.PD/GetRegionByID', asked);
+  const request = client.codec.encode('GetRegionByIDRequest', { regionId: regionId ?? 0 });
+  const found = await client.bytes(
+    running.playground.status().pd,
+    '/pdpb.PD/GetRegionByID',
+    request,
+  );
   expect(client.codec.decode('GetRegionResponse', found).region.endKey).toBe('m');
   const { regionMetas } = await client.pd('ScanRegions', {
     startKey: encodeBytes('a'),
@@ -153,6 +162,7 @@ test('a new connection finds a raw Region by its id, and by a range whose end is
   expect(regionMetas.map(({ endKey }) => endKey)).toEqual(['m', '']);
 });
 
+/** Lists the split keys that PD knows, each with its key space, such as `raw m`. */
 const startsKnown = (): string[] =>
   Object.values(running.playground.lab.world.pd.regions)
     .flatMap(({ region }) => keyOfBound(region.startKey) ?? [])
@@ -177,7 +187,7 @@ test('SplitRegions splits raw keys that look encoded, and transactional ones whe
   await expect.poll(startsKnown, { timeout: 20_000 }).toEqual(['raw m', 'txn m']);
 });
 
-test('a wrong guess of SplitRegions is reported and made good when a raw request shows it', async () => {
+test('a wrong guess in SplitRegions is reported and corrected when a raw request reveals it', async () => {
   const { client, said } = running;
   await splitAtM();
   await client.store(await client.route('raw', 'plain'), 'RawGet', { key: 'plain' });

@@ -41,11 +41,16 @@ async function start(needsSecret = false) {
       new WebSocket(address, { origin }) as unknown as FeedSocket;
     const page = await fakePage({ memory: 'A test.', feed: feed + query }, undefined, connect);
     onTestFinished(page.close);
-    const frames = (check: () => unknown) =>
+    const pumpUntil = (check: () => unknown) =>
       vi.waitFor(() => page.call.pump('max', false).then(check), { timeout: 20_000, interval: 10 });
     const catchUp = () =>
-      frames(async () => expect(await page.call.hash()).toBe(playground.lab.hash()));
-    return { ...page, frames, catchUp, following: () => page.session.state().playground };
+      pumpUntil(async () => expect(await page.call.hash()).toBe(playground.lab.hash()));
+    return {
+      ...page,
+      frames: pumpUntil,
+      catchUp,
+      following: () => page.session.state().playground,
+    };
   };
   return { state, playground, server, origin, feed, openTab };
 }
@@ -89,7 +94,7 @@ test('tabs follow, give commands, pause, and make a private copy', async () => {
   expect(tab.following()?.link).toBe('following');
 });
 
-test('a tab that lags skips to the next segment, and hears when the playground ends', async () => {
+test('a lagging tab skips to the next segment, and is notified when the playground ends', async () => {
   const { state, server, openTab } = await start();
   const tab = await openTab();
   await tab.catchUp();

@@ -98,7 +98,7 @@ test.each([
   expect((await fetch(api + path, { method })).status).toBe(status);
 });
 
-test('safe points only rise, and the GC safe point stays behind the other', async () => {
+test('safe points only increase, and the GC safe point cannot pass the transaction safe point', async () => {
   expect((await client.pd('UpdateGCSafePoint', { safePoint: 100n })).newSafePoint).toBe(100n);
   expect((await client.pd('UpdateGCSafePoint', { safePoint: 50n })).newSafePoint).toBe(100n);
 

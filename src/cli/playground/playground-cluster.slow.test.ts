@@ -46,7 +46,7 @@ async function caughtUp(): Promise<void> {
 }
 
 /** Advances time until the work is done, no faster than the cluster can keep up. */
-async function during<T>(work: Promise<T>): Promise<T> {
+async function advanceUntilDone<T>(work: Promise<T>): Promise<T> {
   const done = work.then(() => true);
   while (!(await Promise.race([done, sleep(1, false)]))) {
     if (lagMs() <= 0) vi.advanceTimersByTime(1);
@@ -87,19 +87,20 @@ function batchPut(prefix: string, count: number, value = 'v'): OutsideRequest {
 
 const bulk = (): OutsideRequest[] => Array.from({ length: 12 }, (_, i) => batchPut(`z${i}`, 300));
 
-const sent = (): number => live.lab.journal.ofType('client/outside-sent').length;
+const sentCount = (): number => live.lab.journal.ofType('client/outside-sent').length;
 
-test('a timestamp and a small write pass a bulk load', async () => {
+test('a timestamp request and a small write overtake a bulk load', async () => {
   await start();
   const loading = Promise.all(bulk().map(ask));
-  const sentBefore = Promise.all([timestamp(), ask(batchPut('a', 1))]).then(sent);
-  expect(await during(sentBefore)).toBe(3);
-  for (const answer of await during(loading)) expect(answer).toHaveProperty('result.ok', true);
+  const sentBefore = Promise.all([timestamp(), ask(batchPut('a', 1))]).then(sentCount);
+  expect(await advanceUntilDone(sentBefore)).toBe(3);
+  for (const answer of await advanceUntilDone(loading))
+    expect(answer).toHaveProperty('result.ok', true);
 });
 
 test('writes that arrive together share one disk write', async () => {
   await start();
-  await during(Promise.all(['a', 'b', 'c'].map((prefix) => ask(batchPut(prefix, 1)))));
+  await advanceUntilDone(Promise.all(['a', 'b', 'c'].map((prefix) => ask(batchPut(prefix, 1)))));
   const taken = live.lab.journal.ofType('raftstore/entries-taken').slice(-3);
   for (const { event } of taken) expect(event).toHaveProperty('entries.length', 3);
 });
@@ -110,10 +111,10 @@ test('of the large requests that a split has outdated, only one is recorded', as
   await live.inTurn((lab) => lab.run('split m'));
   vi.advanceTimersByTime(5000);
   await caughtUp();
-  for (const answer of await during(Promise.all(outdated.map(ask))))
+  for (const answer of await advanceUntilDone(Promise.all(outdated.map(ask))))
     expect(answer).toHaveProperty('result.error.type', 'EpochNotMatch');
-  expect(sent()).toBe(1);
-  expect(await during(ask(batchPut('z', 300)))).toHaveProperty('result.ok', true);
+  expect(sentCount()).toBe(1);
+  expect(await advanceUntilDone(ask(batchPut('z', 300)))).toHaveProperty('result.ok', true);
 });
 
 test('of the large requests that wait for a former leader, only one is recorded', async () => {
@@ -126,11 +127,11 @@ test('of the large requests that wait for a former leader, only one is recorded'
   const former = route().to;
   const outdated = bulk();
   await transferTo(former === 's1' ? 's2' : 's1');
-  for (const answer of await during(Promise.all(outdated.map(ask))))
+  for (const answer of await advanceUntilDone(Promise.all(outdated.map(ask))))
     expect(answer).toHaveProperty('result.error.type', 'NotLeader');
-  expect(sent()).toBe(1);
+  expect(sentCount()).toBe(1);
   await transferTo(former);
-  expect(await during(ask(outdated[0]!))).toHaveProperty('result.ok', true);
+  expect(await advanceUntilDone(ask(outdated[0]!))).toHaveProperty('result.ok', true);
 });
 
 test('a suspended cluster says that it is behind, and catches up in short turns', async () => {
@@ -141,7 +142,7 @@ test('a suspended cluster says that it is behind, and catches up in short turns'
   await live.inTurn((lab) => lab.run(`split-at-leader ${keys.join(' ')}`));
   vi.advanceTimersByTime(25_000);
   await caughtUp();
-  await during(timestamp());
+  await advanceUntilDone(timestamp());
   expect(Object.keys(live.lab.world.regions)).toHaveLength(41);
   expect(onLag.mock.calls).toEqual([[expect.closeTo(25_000_000, -6)], [null]]);
   const turns = records.slice(1).map((count, i) => count - records[i]!);
@@ -151,23 +152,23 @@ test('a suspended cluster says that it is behind, and catches up in short turns'
 
 test('after the computer has slept, the cluster skips ahead with its data', async () => {
   await start();
-  await during(ask(batchPut('a', 1)));
+  await advanceUntilDone(ask(batchPut('a', 1)));
   vi.setSystemTime(Date.now() + 8 * 3_600_000);
   await caughtUp();
-  expect(physicalOf(await during(timestamp()))).toBeGreaterThan(8 * 3_600_000);
+  expect(physicalOf(await advanceUntilDone(timestamp()))).toBeGreaterThan(8 * 3_600_000);
   expect(live.lab.world.regions[1]?.data).toEqual([['a/0', 'v']]);
-  expect(await during(ask(batchPut('b', 1)))).toHaveProperty('result.ok', true);
+  expect(await advanceUntilDone(ask(batchPut('b', 1)))).toHaveProperty('result.ok', true);
 });
 
-test('timestamps are given during a rollover, in order, and the next segment knows them', async () => {
+test('timestamps are issued in order during a rollover, and carry over to the next segment', async () => {
   const given: number[] = [];
   const onSegmentEnd = async (): Promise<void> =>
     void given.push(await timestamp(), await timestamp());
   await start({ segmentSize: 2000, onSegmentEnd });
-  given.push(await during(timestamp()));
-  await during(ask(batchPut('a', 300)));
-  await during(ask(batchPut('b', 1)));
-  given.push(await during(timestamp()));
+  given.push(await advanceUntilDone(timestamp()));
+  await advanceUntilDone(ask(batchPut('a', 300)));
+  await advanceUntilDone(ask(batchPut('b', 1)));
+  given.push(await advanceUntilDone(timestamp()));
   expect(new Set(given).size).toBe(4);
   expect(given).toEqual(given.toSorted((a, b) => a - b));
   expect(live.lab.world.cluster.program?.firstReserved).toBe(given[1]);
@@ -179,15 +180,15 @@ test('a rollover gives no timestamp below one that a store has resolved', async 
   let resolved = 0;
   const onSegmentEnd = (): void => void (resolved = leaderOf(live.lab.world, 1)!.safeTs);
   await start({ segmentSize: 2000, onSegmentEnd });
-  await during(timestamp());
+  await advanceUntilDone(timestamp());
   // With these settings, resolved-ts rounds complete while the reserved timestamps are still in flight.
   for (const line of ['config set resolved-ts.advance-ts-interval 100', 'latency c2 pd1 49ms'])
     expect(await live.inTurn((lab) => lab.run(line))).toMatchObject({ ok: true });
   for (let ms = 1000; ms < 1100; ms += 20) {
     await live.inTurn((lab) => lab.pass(ms * 1000));
     vi.advanceTimersByTime(Math.max(0, -lagMs()));
-    await during(ask(batchPut('a', 1, 'v'.repeat(3000))));
-    await during(ask(batchPut('b', 1)));
+    await advanceUntilDone(ask(batchPut('a', 1, 'v'.repeat(3000))));
+    await advanceUntilDone(ask(batchPut('b', 1)));
     expect(live.lab.world.cluster.program?.firstReserved ?? Infinity).toBeGreaterThan(resolved);
   }
 });
@@ -197,7 +198,7 @@ test.each(['v', '\0'])(
   async (byte) => {
     const onSegmentEnd = vi.fn<() => void>();
     await start({ segmentSize: 9000, onSegmentEnd });
-    for (let i = 0; i < 10; i++) await during(ask(batchPut('a', 1, byte.repeat(2000))));
+    for (let i = 0; i < 10; i++) await advanceUntilDone(ask(batchPut('a', 1, byte.repeat(2000))));
     expect(onSegmentEnd).toHaveBeenCalledTimes(2);
   },
 );
@@ -205,11 +206,11 @@ test.each(['v', '\0'])(
 test('a full segment waits for a large transaction, also when splits have made its requests small', async () => {
   const onSegmentEnd = vi.fn<() => void>();
   await start({ segmentSize: 10_000, onSegmentEnd });
-  const startTs = await during(timestamp());
+  const startTs = await advanceUntilDone(timestamp());
   const prewrite = async (keys: readonly string[]): Promise<void> => {
     const { to, context } = route();
     const request = prewriteOf(startTs, Object.fromEntries(keys.map((key) => [key, 'v'])));
-    await during(
+    await advanceUntilDone(
       ask({ to, rpc: 'KvPrewrite', message: { type: 'txn-request', context, request } }),
     );
     vi.advanceTimersByTime(700);
@@ -220,7 +221,7 @@ test('a full segment waits for a large transaction, also when splits have made i
   expect(onSegmentEnd).not.toHaveBeenCalled();
   vi.advanceTimersByTime(3000);
   await caughtUp();
-  await during(timestamp());
+  await advanceUntilDone(timestamp());
   expect(onSegmentEnd).toHaveBeenCalledOnce();
 });
 

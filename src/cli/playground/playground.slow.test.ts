@@ -17,7 +17,7 @@ let running: TestPlayground;
 
 const start = async (options?: Parameters<typeof testPlayground>[0]) =>
   (running = await testPlayground(options));
-const soon = <T>(work: () => T | Promise<T>): Promise<T> =>
+const eventually = <T>(work: () => T | Promise<T>): Promise<T> =>
   vi.waitFor(work, { timeout: 40_000, interval: 50 });
 
 afterEach(async () => {
@@ -33,8 +33,8 @@ async function run(line: string): Promise<void> {
 async function prewrite(client: GrpcTestClient, key: string, value: string) {
   const startVersion = await client.timestamp();
   const route = await client.route('txn', key);
-  const asked = { mutations: [{ key, value }], primaryLock: key, startVersion, lockTtl: 60_000 };
-  expect((await client.store(route, 'Prewrite', asked)).errors).toEqual([]);
+  const request = { mutations: [{ key, value }], primaryLock: key, startVersion, lockTtl: 60_000 };
+  expect((await client.store(route, 'Prewrite', request)).errors).toEqual([]);
   return { route, startVersion };
 }
 
@@ -82,7 +82,7 @@ test('raw and transactional clients share a port, and each sees only its own key
     const regions = () => Object.keys(playground.lab.world.pd.regions).length;
     const before = regions();
     await playground.give({ type: 'pd', request: split });
-    await soon(() => expect(regions()).toBe(before + 1));
+    await eventually(() => expect(regions()).toBe(before + 1));
   }
   const bounds = async (startKey: string) =>
     (await client.pd('ScanRegions', { startKey })).regionMetas.map(({ endKey }) => endKey);
@@ -124,14 +124,19 @@ test('raw and transactional clients share a port, and each sees only its own key
   expect([await put(), await put()]).toEqual(['KeyNotInRegion', '']);
 });
 
-test('what Loom lacks or cannot read is refused by name, and the next call works', async () => {
+test('unsupported or malformed requests are rejected with a specific reason, and the next call works', async () => {
   const { client, playground, said } = await start();
   const route = await client.route('raw', 'k');
   const version = await client.timestamp();
   const commands = playground.lab.conductor.commands.length;
   const put = async (more: object, tail: number[] = []) => {
-    const asked = client.codec.encode('RawPutRequest', { ...route, key: 'k', value: 'v', ...more });
-    const bytes = Buffer.concat([asked, Buffer.from(tail)]);
+    const encoded = client.codec.encode('RawPutRequest', {
+      ...route,
+      key: 'k',
+      value: 'v',
+      ...more,
+    });
+    const bytes = Buffer.concat([encoded, Buffer.from(tail)]);
     return client.codec.decode(
       'RawPutResponse',
       await client.bytes(route.address, '/tikvpb.Tikv/RawPut', bytes),
@@ -195,7 +200,7 @@ test('what Loom lacks or cannot read is refused by name, and the next call works
   ]);
 });
 
-test('a dead store closes its port, a cut-off one is silent, and a new one gets a port', async () => {
+test('a dead store closes its port, an isolated store does not respond, and a new store gets a port', async () => {
   const { client, playground } = await start({ settings: { 'pd.members': 3 } });
   const { members, leader } = await client.pd('GetMembers', {});
   const pd = leader.clientUrls[0]!.replace('http://', '');
@@ -221,11 +226,11 @@ test('a dead store closes its port, a cut-off one is silent, and a new one gets 
   await run('heal');
   await waiting;
   await run('join s4');
-  await soon(async () => health(await addressOf(4)));
+  await eventually(async () => health(await addressOf(4)));
   expect(playground.status().programs).toBe(1);
 });
 
-test('a program notices no rollover, and its locks and the faults carry over', async () => {
+test('a rollover is invisible to a program, and locks and faults carry over', async () => {
   const { client, playground, segments } = await start({ segmentSize: 4000 });
   const { route, startVersion } = await prewrite(client, 'held', 'later');
   const follower = `s${((route.context.peer?.storeId ?? 0) % 3) + 1}`;
@@ -252,10 +257,10 @@ test('old versions are collected, and a program that dies in mid-commit is repor
   await commit(client, 'k', 'new');
   const { route } = await prewrite(client, 'left', 'behind');
   client.close();
-  await soon(() => expect(said.join()).toContain('held 1 lock'));
+  await eventually(() => expect(said.join()).toContain('held 1 lock'));
   await run('wait 12s');
   const info = async (key: string) => (await client.store(route, 'MvccGetByKey', { key })).info;
-  await soon(async () =>
+  await eventually(async () =>
     expect((await info('k')).writes.map(({ shortValue }) => shortValue)).toEqual(['new']),
   );
   expect((await info('left')).lock.startTs).toBe(0);
@@ -276,7 +281,7 @@ test('old versions are collected, and a program that dies in mid-commit is repor
   expect(BigInt(kvs[0]!.value)).toBeGreaterThan(client.codec.outward(version));
 });
 
-test('a fair lock that has to give up says so in its result', async () => {
+test('a fair lock request that fails reports the failure in its result', async () => {
   const { client } = await start();
   const { route } = await prewrite(client, 'k', 'held');
   const startVersion = await client.timestamp();
@@ -326,7 +331,7 @@ test('a service safe point keeps old versions until it is removed', async () => 
   expect((await hold('late', version - 1, 600)).minSafePoint).toBe(client.codec.outward(version));
   await run('wait 40s');
   const collection = { type: 'request', client: 'c1', request: { type: 'gc', safePoint: version } };
-  await soon(() =>
+  await eventually(() =>
     expect(playground.lab.conductor.commands.map(({ command }) => command)).toContainEqual(
       collection,
     ),

@@ -24,8 +24,8 @@ beforeEach(async () => {
 const listed = (pairs: readonly Decoded<'KvPair'>[]): string =>
   pairs.map(({ key, value }) => key + value).join(' ');
 
-const scan = async (asked: Encodable<'RawScanRequest'> = {}): Promise<string> =>
-  listed((await client.store(route, 'RawScan', { limit: 9, ...asked })).kvs);
+const scan = async (fields: Encodable<'RawScanRequest'> = {}): Promise<string> =>
+  listed((await client.store(route, 'RawScan', { limit: 9, ...fields })).kvs);
 
 test('a scan follows its bounds, limit and direction, and can leave out the values', async () => {
   expect(await scan({ startKey: 'b', endKey: 'd' })).toBe('b2 c3');
@@ -39,7 +39,7 @@ test('a batch scan limits each range, and ends an open one where the next starts
   expect(listed(kvs)).toBe('a1 b2 c3 d4');
 });
 
-test('reads tell an empty value from a missing key', async () => {
+test('reads distinguish an empty value from a missing key', async () => {
   await client.store(route, 'RawPut', { key: 'b', value: '', cf: 'default' });
 
   expect((await client.store(route, 'RawGet', { key: 'b' })).notFound).toBe(false);
@@ -78,7 +78,7 @@ test.each<[string, Encodable<'RawBatchPutRequest'>]>([
   ['column family lock', { cf: 'lock' }],
   ['stale_read', { context: { staleRead: true } }],
   ['keyspaces', { context: { keyspaceName: 'mine' } }],
-])('a write with %s is refused by name', async (name, fields) => {
+])('a write with %s is rejected with an error that names it', async (name, fields) => {
   const pairs = [{ key: 'a', value: '9' }];
   expect((await client.store(route, 'RawBatchPut', { pairs, ...fields })).error).toContain(name);
 });

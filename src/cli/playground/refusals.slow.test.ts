@@ -43,7 +43,8 @@ async function errorsOf(
 const open = (session: ClientHttp2Session, path: string): ClientHttp2Stream =>
   session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' });
 
-const namesSaid = (): string[] => running.said.map((line) => line.split('. ')[0] ?? '');
+/** Returns the first sentence of each printed notice, such as `Refused RawPut`. */
+const printedHeadlines = (): string[] => running.said.map((line) => line.split('. ')[0] ?? '');
 
 test('the limit on size applies to each request, and not to its batch', async () => {
   const route = await running.client.route('raw', 'k');
@@ -52,7 +53,7 @@ test('the limit on size applies to each request, and not to its batch', async ()
   expect(await errorsOf(route, [putOf(route, large), putOf(route, 'v')])).toEqual([tooLarge, '']);
   const alone = await running.client.store(route, 'RawPut', { key: 'k', value: `${large}v` });
   expect(alone.error).toEqual(tooLarge);
-  expect(namesSaid()).toEqual(['Refused RawPut']);
+  expect(printedHeadlines()).toEqual(['Refused RawPut']);
 });
 
 test('a batch may have more commands than can be under way at once', async () => {
@@ -62,7 +63,7 @@ test('a batch may have more commands than can be under way at once', async () =>
   expect(answers.filter(({ bytes }) => bytes !== null)).toHaveLength(probes.length);
 });
 
-test('a batch with an endless list is refused before it fills the memory', async () => {
+test('a batch with an oversized list is rejected before it exhausts memory', async () => {
   const { address } = await running.client.route('raw', 'k');
   const ids = Buffer.from(asOnlyField(2, Buffer.alloc(LIST_ITEMS_MAX + 1)));
   await expect(running.client.bytes(address, '/tikvpb.Tikv/BatchCommands', ids)).rejects.toThrow(
@@ -144,12 +145,12 @@ test('an answer without a field for errors gets the Region error that clients do
   ).rejects.toThrow('column family write');
 });
 
-test('PD finds a key that is too large, so that the store can refuse it for good', async () => {
+test('PD routes an oversized key, so that the store can reject it permanently', async () => {
   for (const key of ['k'.repeat(20_000), 'k'.repeat(20_001)]) {
     const route = await running.client.route('raw', key);
     expect((await running.client.store(route, 'RawGet', { key })).error).toContain('KeyTooLarge');
   }
-  expect(namesSaid()).toEqual(['Refused RawGet']);
+  expect(printedHeadlines()).toEqual(['Refused RawGet']);
 });
 
 test('each method that Loom lacks is printed once, by its name', async () => {
@@ -160,7 +161,7 @@ test('each method that Loom lacks is printed once, by its name', async () => {
     await expect(client.bytes(playground.status().pd, `/${name}`, NOTHING)).rejects.toThrow(
       new RegExp(`UNIMPLEMENTED.*${name}`),
     );
-  expect(namesSaid()).toEqual(names.map((name) => `Refused ${name.split('/')[1]}`));
+  expect(printedHeadlines()).toEqual(names.map((name) => `Refused ${name.split('/')[1]}`));
   expect(running.said[0]).toContain('API V2');
 });
 
@@ -169,11 +170,11 @@ test('a stream that a client opens and never uses is not a refusal', async () =>
   open(session, '/resource_manager.ResourceManager/AcquireTokenBuckets').end();
   const emptyMessage = Buffer.alloc(5);
   await once(open(session, '/pdpb.PD/AllocID').end(emptyMessage), 'response');
-  expect(namesSaid()).toEqual(['Refused AllocID']);
+  expect(printedHeadlines()).toEqual(['Refused AllocID']);
   session.destroy();
 });
 
-test('a message that gRPC itself turns away is printed', async () => {
+test('a message that gRPC itself rejects is printed', async () => {
   const session = connect(`http://${running.playground.status().pd}`);
   const announces4GiB = Buffer.from([0, 0xff, 0xff, 0xff, 0xff]);
   await once(open(session, '/pdpb.PD/Tso').end(announces4GiB), 'response');

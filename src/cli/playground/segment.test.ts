@@ -9,7 +9,7 @@ import type { Violation } from '../../sim/judges/judge.ts';
 import { getReady, nextSegment, startSegment } from './segment.ts';
 import { PLAYGROUND_SETTINGS } from './limits.ts';
 
-test('a transaction that began in an earlier segment raises no alarm, and a later one still does', async () => {
+test('a transaction from an earlier segment causes no false violation, and a later real one is still reported', async () => {
   const cluster = { stores: 3, clients: 2, settings: PLAYGROUND_SETTINGS };
   let segment = await startSegment({ edition: NEWEST_EDITION, seed: 1, cluster }, () => {});
   const run = async (...lines: string[]) => {
@@ -30,7 +30,7 @@ test('a transaction that began in an earlier segment raises no alarm, and a late
   expect(found.map(({ name }) => name)).toContain('no-lost-update');
 });
 
-test('a segment that is saved in pieces has the text of one that is saved at once', async () => {
+test('saving a segment in pieces produces the same text as saving it at once', async () => {
   const cluster = { stores: 1, clients: 2, settings: PLAYGROUND_SETTINGS };
   const segment = await startSegment({ edition: NEWEST_EDITION, seed: 1, cluster }, () => {});
   await getReady(segment);

@@ -1,3 +1,5 @@
+// Tests how the safe points that services register hold back garbage collection.
+
 import { expect, test } from 'vitest';
 import { GC_WORKER, ServiceSafePoints } from './service-safe-points.ts';
 
@@ -13,7 +15,7 @@ test('the oldest service holds collection back until it expires or is removed', 
   expect(points.allow(80, 11)).toBe(80);
 });
 
-test('a service comes too late only below what was collected', () => {
+test('a service safe point is ignored only if it is below what was already collected', () => {
   const points = new ServiceSafePoints();
   points.allow(50, 0);
   for (const safePoint of [49n, 50n]) points.set({ id: `${safePoint}`, safePoint, until: 9 }, 0);

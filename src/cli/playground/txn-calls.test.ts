@@ -21,8 +21,8 @@ beforeAll(async () => {
 async function prewrite(keys: string[], fields: Encodable<'PrewriteRequest'> = {}) {
   const startVersion = await client.timestamp();
   const mutations = keys.map((key) => ({ key, value: key.toUpperCase() }));
-  const asked = { mutations, primaryLock: keys[0]!, startVersion, lockTtl: TTL, ...fields };
-  return { startVersion, ...(await client.store(route, 'Prewrite', asked)) };
+  const request = { mutations, primaryLock: keys[0]!, startVersion, lockTtl: TTL, ...fields };
+  return { startVersion, ...(await client.store(route, 'Prewrite', request)) };
 }
 
 async function commit(keys: string[]) {
@@ -34,14 +34,14 @@ async function commit(keys: string[]) {
 }
 
 async function scan(prefix: string, fields: Encodable<'ScanRequest'> = {}): Promise<string> {
-  const asked = { startKey: prefix, endKey: `${prefix}~`, version: await client.timestamp() };
-  const { pairs } = await client.store(route, 'Scan', { ...asked, limit: 9, ...fields });
+  const request = { startKey: prefix, endKey: `${prefix}~`, version: await client.timestamp() };
+  const { pairs } = await client.store(route, 'Scan', { ...request, limit: 9, ...fields });
   return pairs.map(({ key, value }) => `${key}=${value}`).join(' ');
 }
 
 async function locked(prefix: string, fields: Encodable<'ScanLockRequest'> = {}): Promise<string> {
-  const asked = { startKey: prefix, endKey: `${prefix}~`, maxVersion: await client.timestamp() };
-  const { locks } = await client.store(route, 'ScanLock', { ...asked, ...fields });
+  const request = { startKey: prefix, endKey: `${prefix}~`, maxVersion: await client.timestamp() };
+  const { locks } = await client.store(route, 'ScanLock', { ...request, ...fields });
   return locks.map(({ key }) => key).join(' ');
 }
 
@@ -58,7 +58,7 @@ test('reads follow their version, bounds, limit and direction', async () => {
   expect(await scan('a', { startKey: 'a3', endKey: 'a1', reverse: true })).toBe('a2=A2 a1=A1');
 });
 
-test('a read tells an empty value from a missing key', async () => {
+test('a read distinguishes an empty value from a missing key', async () => {
   const key = 'z-empty';
   const { startVersion } = await prewrite([key], { mutations: [{ key, value: '' }] });
   const version = await client.timestamp();
@@ -86,7 +86,7 @@ test('a read reports a lock, unless its context says how to pass it', async () =
   expect((await get({ isolationLevel: 'RCCheckTS' })).error.abort).toContain('RCCheckTS');
 });
 
-test('a prewrite names the commit that is in its way', async () => {
+test('a failed prewrite reports the conflicting commit', async () => {
   const early = await client.timestamp();
   const { startVersion, commitVersion } = await commit(['c']);
   const errorOf = async (fields: Encodable<'PrewriteRequest'>) =>
@@ -167,14 +167,14 @@ test('locks are listed and resolved by key or by transaction', async () => {
   expect(await scan('g')).toBe('g1=G1 g2=G2');
 });
 
-test('pessimistic locks tell what was asked for, and go by key or all at once', async () => {
+test('pessimistic locks return the requested information, and are released by key or all at once', async () => {
   await commit(['h1', 'h3', 'h5']);
   const startVersion = await client.timestamp();
   const txn = { startVersion, forUpdateTs: startVersion };
   const lock = async (keys: string[], more: Encodable<'PessimisticLockRequest'>) => {
     const mutations = keys.map((key) => ({ op: 'PessimisticLock' as const, key }));
-    const asked = { ...txn, mutations, primaryLock: 'h1', lockTtl: TTL, ...more };
-    return client.store(route, 'PessimisticLock', asked);
+    const request = { ...txn, mutations, primaryLock: 'h1', lockTtl: TTL, ...more };
+    return client.store(route, 'PessimisticLock', request);
   };
 
   const notFounds = [false, true];

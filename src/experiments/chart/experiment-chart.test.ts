@@ -16,7 +16,7 @@ import { paddedEnds } from './value-axis.ts';
 
 type Outcome = (seed: number, point: number) => number | null | 'late' | 'failed';
 
-const DESK = { width: 944, height: 660 };
+const DESKTOP = { width: 944, height: 660 };
 const PHONE = { width: 358, height: 400 };
 const LONG = 'A name that is far too long for a label';
 const LOG = { time: { value: 'now', scale: 'log', unit: 'ms' } };
@@ -43,11 +43,12 @@ function chartOf(fields: object, outcome: Outcome, view: Partial<ChartView> = {}
   const experiment = experimentWith(fields);
   return experimentChart(
     plotDataOf(experiment, runsOf(experiment, outcome), { ...DEFAULT_CHART_VIEW, ...view }),
-    DESK,
+    DESKTOP,
   );
 }
 
-function textFaults({ marks, width, height }: Chart): string[] {
+/** Lists the labels that overflow the chart or overlap another label. */
+function labelProblems({ marks, width, height }: Chart): string[] {
   const boxes = marks
     .filter((mark) => mark.kind === 'text')
     .map(({ text, x, y, size, isBold, anchor = 'start' }) => {
@@ -109,11 +110,11 @@ test.each(CASES)(
       ...DEFAULT_CHART_VIEW,
       guess: experiment.x.values.map(() => 1),
     });
-    for (const size of [DESK, PHONE, { width: 620, height: 280 }]) {
+    for (const size of [DESKTOP, PHONE, { width: 620, height: 280 }]) {
       const chart = experimentChart(plotted, size);
       const { left, right, base } = chart.axes;
       expect(JSON.stringify(chart.marks)).not.toMatch(/NaN|null|Infinity/);
-      expect(textFaults(chart)).toEqual([]);
+      expect(labelProblems(chart)).toEqual([]);
       expect(new Set(chart.dots.map(({ run }) => run)).size).toBe(runs.length);
       expect(chart.dots.filter(({ x, y }) => x < left || x > right || y < 0 || y > base)).toEqual(
         [],
@@ -142,7 +143,7 @@ test('the runs of a share lie above and below its axis', () => {
   expect(dots.filter(({ y }) => y > axes.bottom)).toHaveLength(3);
 });
 
-test('the axis of the guess stays, unless a run lies beyond it', () => {
+test('the axis keeps the range used for the guess, unless a run falls outside it', () => {
   expect(chartOf({}, () => 3, { ends: [0, 70] }).axes.value.ends).toEqual([0, 70]);
   expect(chartOf({}, () => 93, { ends: [0, 70] }).axes.value.ends).toEqual([0, 100]);
   expect(paddedEnds(experimentWith({}).measures[0], [-3, 150, 214])).toEqual([-5, 500]);
@@ -177,13 +178,13 @@ test('too many runs are thinned, which keeps the extremes and a rare failure', (
     runsOf(experiment, (seed) => (seed === 77 ? 'failed' : seed)),
     DEFAULT_CHART_VIEW,
   );
-  const seeds = experimentChart(plotted, DESK).dots.map(({ run }) => run.seed);
+  const seeds = experimentChart(plotted, DESKTOP).dots.map(({ run }) => run.seed);
   expect(seeds).toHaveLength(1201);
   expect(seeds).toEqual(expect.arrayContaining([1, 77, 3000]));
   expect(readingWords(plotted)).toContain('About 1,200 runs are drawn');
 });
 
-test('a file keeps an author’s text as text, and does not depend on the order of the runs', () => {
+test('an SVG file escapes the author’s text, and does not depend on the order of the runs', () => {
   const experiment = experimentWith({
     vary: { $n: ['<b>', 'x & y'] },
     measure: { time: { value: 'now', label: '</text>' } },
@@ -195,7 +196,7 @@ test('a file keeps an author’s text as text, and does not depend on the order 
   expect(experimentSvg(experiment, runs.toReversed())).toBe(svg);
 });
 
-test('a file has the colors of the page', () => {
+test('an SVG file uses the page’s colors', () => {
   const tokens = readFileSync(`${import.meta.dirname}/../../ui/tokens.css`, 'utf8');
   expect(
     Object.entries(PAINTS).filter(([name, color]) => !tokens.includes(`--${name}: ${color};`)),

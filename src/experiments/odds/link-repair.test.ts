@@ -1,3 +1,5 @@
+// Tests that the Odds scan does not mistake the repair of a link for a fault.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { scanRun } from './work/scan-run.ts';

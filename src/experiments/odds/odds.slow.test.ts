@@ -1,3 +1,5 @@
+// Tests the Odds search on real runs. The search finds the random draws that decided an outcome.
+
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { doJob, ThreadPool } from '../../base/thread-pool.ts';
@@ -28,23 +30,23 @@ const LONG = { timeout: 300_000 };
 const recordingOf = (run: ClusterLab | Recording): Recording =>
   run instanceof ClusterLab ? run.conductor.recording() : run;
 
-async function surveyed(run: ClusterLab | Recording, outcome: string | null): Promise<RunScan> {
+async function scanOrThrow(run: ClusterLab | Recording, outcome: string | null): Promise<RunScan> {
   const found = await scanRun({ recording: recordingOf(run), outcome });
   if (!found.ok) throw new Error(found.reason);
   return found.survey;
 }
 
-const measured = async (
+const measureOdds = async (
   run: ClusterLab | Recording,
   outcome: string,
   runs: number,
-): Promise<Odds> => searchOdds(await surveyed(run, outcome), { threads: THIS_THREAD, runs });
+): Promise<Odds> => searchOdds(await scanOrThrow(run, outcome), { threads: THIS_THREAD, runs });
 
-const spaced = (text: string): string => text.replaceAll('\u00a0', ' ');
+const withPlainSpaces = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-function said(odds: Odds): string {
+function answerText(odds: Odds): string {
   const { headline, paragraphs } = oddsAnswerOf(odds);
-  return spaced([headline, ...paragraphs.map(textOfParts), methodWords(odds)].join(' '));
+  return withPlainSpaces([headline, ...paragraphs.map(textOfParts), methodWords(odds)].join(' '));
 }
 
 /** Exports and replays a run with the opposite outcome, and checks its hash. */
@@ -90,7 +92,7 @@ function expectSteps(
     const step = must(steps[i], 'a step');
     expect(Math.abs(100 * oddsOf(step.before) - before)).toBeLessThanOrEqual(tolerance);
     expect(Math.abs(100 * oddsOf(step.after) - after)).toBeLessThanOrEqual(tolerance);
-    expect(spaced(stepLabel(survey, step))).toBe(label);
+    expect(withPlainSpaces(stepLabel(survey, step))).toBe(label);
   }
 }
 
@@ -101,7 +103,7 @@ if (isWholeMatrix)
     'a split vote is decided in three steps, the biggest long before the kill',
     LONG,
     async () => {
-      const odds = await measured(await played(SPLIT_VOTE, { seed: 7 }), 'split-vote', 400);
+      const odds = await measureOdds(await played(SPLIT_VOTE, { seed: 7 }), 'split-vote', 400);
       expect(usualRuns(odds.survey)).toBe(400);
       expectSteps(
         odds,
@@ -112,7 +114,7 @@ if (isWholeMatrix)
         ],
         8,
       );
-      expect(said(odds)).toMatch(
+      expect(answerText(odds)).toMatch(
         /^The odds jumped 2.1 s before you killed S3.*S2 had drawn 12.*26 ms apart.*all 400 runs/,
       );
       expect(holds(await otherRun(odds), "seen('raft/became-leader', e => e.term == 7)")).toBe(
@@ -132,7 +134,7 @@ test('a lost write is decided before it is made', LONG, async () => {
     [...start, 'cut s1 s3', 'put ann 43', 'wait 400ms', 'kill s1', 'wait 5s'],
     { seed: 2 },
   );
-  const odds = await measured(lab, 'broken-rule:leader-completeness', 100);
+  const odds = await measureOdds(lab, 'broken-rule:leader-completeness', 100);
   expectSteps(
     odds,
     [
@@ -141,18 +143,18 @@ test('a lost write is decided before it is made', LONG, async () => {
     ],
     15,
   );
-  const asked = await measured(lab, "broken('leader-completeness')", 6);
-  expect(asked.points[2]?.continued).toEqual(odds.points[2]?.continued.slice(0, 6));
-  expect((await surveyed(await otherRun(odds), 'broken-rule:leader-completeness')).happened).toBe(
-    false,
-  );
+  const byCondition = await measureOdds(lab, "broken('leader-completeness')", 6);
+  expect(byCondition.points[2]?.continued).toEqual(odds.points[2]?.continued.slice(0, 6));
+  expect(
+    (await scanOrThrow(await otherRun(odds), 'broken-rule:leader-completeness')).happened,
+  ).toBe(false);
 });
 
 const STEADY = { 'network.jitter': 0, 'disk.fsync-jitter': 0, 'network.latency': 30 };
 /** Setup commands that leave the client with the leader cached by the 2 s mark. */
 const WARM = [...S1_LEADS, 'put a 0', 'wait 400ms'];
 
-describe('a deciding draw that is known by construction', LONG, () => {
+describe('the search finds a deciding draw that the test planted', LONG, () => {
   test.each([
     {
       name: 'a timeout',
@@ -188,7 +190,11 @@ describe('a deciding draw that is known by construction', LONG, () => {
     const cluster = {
       settings: { ...STEADY, 'raftstore.prevote': settings === undefined, ...settings },
     };
-    const odds = await measured(await firstRunWith(condition, lines, { cluster }), condition, 60);
+    const odds = await measureOdds(
+      await firstRunWith(condition, lines, { cluster }),
+      condition,
+      60,
+    );
     expect(odds.steps.map((step) => [step.at / 1000, step.draws])).toMatchObject([[at, [draw]]]);
     const { after } = must(biggestStep(odds), 'a step');
     for (const point of odds.points) expect(point.hits === 60).toBe(point.index >= after.index);
@@ -196,34 +202,36 @@ describe('a deciding draw that is known by construction', LONG, () => {
   });
 });
 
-describe('the answer stays honest', LONG, () => {
+describe('the answer is accurate', LONG, () => {
   test('when the commands decide, or the outcome never happens', async () => {
     const lab = await played([...WARM, 'kill s2', 'kill s3', 'put a 1', 'wait until op(2).ended']);
-    const failed = await measured(lab, 'failed-op', 5);
-    expect(said(failed)).toMatch(/^Chance played no part.*all 5 runs.*What if/);
+    const failed = await measureOdds(lab, 'failed-op', 5);
+    expect(answerText(failed)).toMatch(/^Chance played no part.*all 5 runs.*What if/);
     expect(oppositeRun(failed)).toBeNull();
-    expect(said(await measured(lab, 'failed-op:1', 5))).toMatch(/^It did not happen in any run/);
+    expect(answerText(await measureOdds(lab, 'failed-op:1', 5))).toMatch(
+      /^It did not happen in any run/,
+    );
   });
 
   test('when the outcome could have happened', async () => {
-    const odds = await measured(
+    const odds = await measureOdds(
       await played(['wait 2500ms'], { seed: 7 }),
       "leader('r1') == 's1'",
       60,
     );
-    expect(said(odds)).toMatch(/^It did not happen. The odds fell at/);
+    expect(answerText(odds)).toMatch(/^It did not happen. The odds fell at/);
     expect(holds(await otherRun(odds), "leader('r1') == 's1'")).toBe(true);
   });
 
   test('when too few runs show no step', async () => {
-    const odds = await measured(await played(['wait 2500ms']), 'elected', 2);
-    expect(said(odds)).toMatch(/^No single draw made a clear difference/);
+    const odds = await measureOdds(await played(['wait 2500ms']), 'elected', 2);
+    expect(answerText(odds)).toMatch(/^No single draw made a clear difference/);
   });
 
   test('when few runs show only the draw that settles it', async () => {
     const lines = [...WARM, 'link s1 c1 30ms loss 70%', 'put a 1', 'wait 300ms'];
     const lab = await firstRunWith('!op(2).ended', lines, { cluster: { settings: STEADY } });
-    expect(biggestStep(await measured(lab, '!op(2).ended', 30))?.at).toBe(2_100_000);
+    expect(biggestStep(await measureOdds(lab, '!op(2).ended', 30))?.at).toBe(2_100_000);
   });
 
   test('when a later command no longer applies', async () => {
@@ -232,13 +240,16 @@ describe('the answer stays honest', LONG, () => {
       "wait until messages().some(m => m.kind == 'heartbeat')",
     ]);
     expect(await lab.run('drop {messages().at(0).id}')).toMatchObject({ ok: true });
-    const odds = await measured(lab, "seen('network/lost')", 5);
-    expect(said(odds)).toMatch(/In \d+ of \d+ runs, a command no longer applied/);
+    const odds = await measureOdds(lab, "seen('network/lost')", 5);
+    expect(answerText(odds)).toMatch(/In \d+ of \d+ runs, a command no longer applied/);
     expect(odds.points.at(-1)?.hits).toBe(5);
   });
 
   test('when a cut link, not chance, loses a message', async () => {
-    const { moments } = await surveyed(await played([...WARM, 'cut s1 s2', 'wait 300ms']), 'true');
+    const { moments } = await scanOrThrow(
+      await played([...WARM, 'cut s1 s2', 'wait 300ms']),
+      'true',
+    );
     const draws = moments.flatMap((moment) => moment.draws);
     expect(draws).toContainEqual({ kind: 'cut', node: 's1' });
     expect(draws).not.toContainEqual(expect.objectContaining({ delay: null }));
@@ -248,27 +259,27 @@ describe('the answer stays honest', LONG, () => {
   if (isWholeMatrix)
     test('when the run is long', async () => {
       const lab = await played(['wait 3s', 'kill s1', 'wait 900s']);
-      const survey = await surveyed(lab, "!store('s1').up");
+      const survey = await scanOrThrow(lab, "!store('s1').up");
       expect(gridOf(survey).length).toBeLessThanOrEqual(50);
       expect(usualRuns(survey)).toBe(50);
       expect(runsProblem(10_000, survey)).toMatch(/not 10,000/);
       const odds = await searchOdds(survey, { threads: THIS_THREAD, runs: 1 });
       expect(oddsVerdictOf(odds).kind).toBe('earlier');
-      expect(said(odds)).toContain('the search began at');
-      expect(usualRuns(await surveyed(lab, 'elected:r1:6'))).toBe(400);
+      expect(answerText(odds)).toContain('the search began at');
+      expect(usualRuns(await scanOrThrow(lab, 'elected:r1:6'))).toBe(400);
     });
 });
 
 describe('other recordings', LONG, () => {
   test('a recorded reseed does not make all continuations alike', async () => {
-    const odds = await measured(await played(['reseed 5', 'wait 2500ms']), 'elected', 30);
+    const odds = await measureOdds(await played(['reseed 5', 'wait 2500ms']), 'elected', 30);
     expect(odds.points[0]?.hits).toBeLessThan(20);
     expect(odds.points.at(-1)?.hits).toBe(30);
-    expect(said(odds)).toContain('A later reseed was left out.');
+    expect(answerText(odds)).toContain('A later reseed was left out.');
   });
 
-  test('an old edition stays what it is', async () => {
-    const odds = await measured(await played(['wait 2500ms'], { edition: 1 }), 'elected', 20);
+  test('a continuation keeps the recording’s old edition', async () => {
+    const odds = await measureOdds(await played(['wait 2500ms'], { edition: 1 }), 'elected', 20);
     const { edition, commands } = recordingOf(await otherRun(odds));
     expect([edition, ...commands.map(({ command }) => command.type)]).toEqual([1, 'reseed']);
   });
@@ -276,7 +287,7 @@ describe('other recordings', LONG, () => {
   test('a cluster that begins from disks draws its timeouts as it starts', async () => {
     const hosts = memoryHosts();
     const lab = await played([...WARM, 'wait 1s'], { hosts });
-    const odds = await measured(
+    const odds = await measureOdds(
       { ...recordingOf(lab), base: hosts.images(), commands: [] },
       'elected',
       60,
@@ -287,13 +298,13 @@ describe('other recordings', LONG, () => {
   });
 
   test('a run that has not begun has a chart too', async () => {
-    const svg = oddsSvg(await measured(await played([]), "'<b>' != ''", 2));
+    const svg = oddsSvg(await measureOdds(await played([]), "'<b>' != ''", 2));
     expect(svg).not.toMatch(/NaN|<b>/);
   });
 });
 
 test('the result depends neither on the threads nor on earlier searches', LONG, async () => {
-  const odds = await measured(
+  const odds = await measureOdds(
     await played(['wait 2500ms'], { seed: 7 }),
     "leader('r1') == 's3'",
     30,
@@ -316,12 +327,12 @@ test.each([
   ["region('r1').trem > 3", /trem/],
   ["store('s9').up", /no store s9/],
 ])('%s is refused', async (outcome, reason) => {
-  await expect(surveyed(await played(['wait 2500ms']), outcome)).rejects.toThrow(reason);
+  await expect(scanOrThrow(await played(['wait 2500ms']), outcome)).rejects.toThrow(reason);
 });
 
 test('a run of more than an hour is refused', async () => {
   const recording = { ...recordingOf(await played([])), end: { at: 4e9, after: null } };
-  await expect(surveyed(recording, null)).rejects.toThrow('up to 60 minutes');
+  await expect(scanOrThrow(recording, null)).rejects.toThrow('up to 60 minutes');
 });
 
 test.each([
@@ -331,19 +342,19 @@ test.each([
   [['wait 5s'], 'why pd2', 3, expect.stringContaining('pd/became-leader')],
 ])('after %j, %s leads to an outcome that happened', async (lines, question, pds, expected) => {
   const lab = await played(lines, { seed: 7, cluster: { pds } });
-  const asked = await lab.run(question);
-  if (!asked.ok || asked.kind !== 'text' || asked.look?.type !== 'why')
-    throw new Error(JSON.stringify(asked));
-  const outcome = outcomeBehind(asked.look.answer, lab.events().records, null);
+  const reply = await lab.run(question);
+  if (!reply.ok || reply.kind !== 'text' || reply.look?.type !== 'why')
+    throw new Error(JSON.stringify(reply));
+  const outcome = outcomeBehind(reply.look.answer, lab.events().records, null);
   expect(outcome).toEqual(expected);
-  expect((await surveyed(lab, outcome)).happened).toBe(true);
+  expect((await scanOrThrow(lab, outcome)).happened).toBe(true);
 });
 
 test('a continuation converts its own values of the sample keys', LONG, async () => {
   const lab = await firstVisit(1);
   await runAll(lab, ['join c2', 'wait 1s', 'c2: get ann', 'wait 1s', 'put ann 1', 'c2: put ann 2']);
   await runAll(lab, ['wait 1s', 'try split', 'wait 1s']);
-  const { question } = await surveyed(lab, "key('ann').value == '1'");
+  const { question } = await scanOrThrow(lab, "key('ann').value == '1'");
   const job = { question, moment: question.first };
   const continued = await continueRuns({ ...job, runs: [0, 1, 2, 3, 4, 5, 6, 7] });
   expect(new Set(continued.map(({ holds }) => holds))).toEqual(new Set([true, false]));

@@ -55,7 +55,7 @@ test.each<[string, [runs: number, before: number, after: number], number[], stri
   ]);
 });
 
-test('a jump has its time, the draw that predicts it, and a whole run that goes the other way', async () => {
+test('a jump reports its time, the draw that predicts it, and a complete run with the opposite outcome', async () => {
   const odds = await search(100, 25, 100);
   expect(odds.steps).toMatchObject([{ at: 150_000, draws: [{ kind: 'disk' }] }]);
   expect(oddsCsv(odds)).toContain('\n0.149999,100,0.25\n0.15,100,1\n');
@@ -65,7 +65,7 @@ test('a jump has its time, the draw that predicts it, and a whole run that goes 
 test.each([
   [true, 100, /40\sms before it happened/, /rose from 25% to 100%.*From 0\.150?\ss on/],
   [false, 0, /did not happen.*0\.15/, /fell from 25% to 0%.*all 100 runs/],
-])('the answer follows the run, where happened is %s', async (happened, after, title, text) => {
+])('the answer matches whether the outcome happened (%s)', async (happened, after, title, text) => {
   const { headline, paragraphs } = oddsAnswerOf(await search(100, 25, after, happened));
   expect(headline).toMatch(title);
   expect(textOfParts(paragraphs.flat())).toMatch(text);

@@ -1,3 +1,5 @@
+// Tests applying a user's changes to an experiment's setup: varied and fixed values, seeds and steps.
+
 import { expect, test } from 'vitest';
 import { experimentWith } from '../../testing/fixtures/experiment-fields.ts';
 import { applySetup } from './apply-setup.ts';

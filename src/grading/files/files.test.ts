@@ -24,19 +24,24 @@ const zip = (files: Record<string, string | Uint8Array>): Uint8Array =>
     ),
   );
 
-async function all(...sources: Source[]): Promise<Submission[]> {
+async function collectAll(...sources: Source[]): Promise<Submission[]> {
   const found: Submission[] = [];
   for await (const each of collect(sources)) found.push(each);
   return found;
 }
-const said = ({ payload }: Submission): string =>
+/** Returns a submission's link, its file's text, or the reason why it cannot be read. */
+const contentOf = ({ payload }: Submission): string =>
   payload.kind === 'link'
     ? payload.link
     : payload.kind === 'file'
       ? payload.text
       : payload.problem.reason();
+/** Returns each submission's owner, paired with `true` if its content is `LINK`, or else with that content. */
 const people = async (...sources: Source[]) =>
-  (await all(...sources)).map((each) => [each.owner?.name, said(each) === LINK || said(each)]);
+  (await collectAll(...sources)).map((each) => [
+    each.owner?.name,
+    contentOf(each) === LINK || contentOf(each),
+  ]);
 const wrapped = (text: string, width: number, end: string) =>
   text.replace(new RegExp(`(.{${width}})`, 'g'), `$1${end}`);
 
@@ -77,14 +82,14 @@ describe('encodings', () => {
   });
 });
 
-describe('a link', () => {
+describe('finding a link', () => {
   const html = ADDRESS.replaceAll('&', '&amp;').replace("'", '&#39;');
   const printable = wrapped(ADDRESS, 70, '\n').replaceAll('=', '=3D').replaceAll('\n', '=\r\n');
   const base64 = (text: string) => wrapped(Buffer.from(text).toString('base64'), 76, '\r\n');
   const mail = (head: string, body: string) =>
     `From: Mia <mia@example.org>\r\n${head}\r\n\r\n${body}`;
   const hex = (char: string) => `-${char.charCodeAt(0).toString(16).toUpperCase()}`;
-  const safe = (address: string) =>
+  const behindScanner = (address: string) =>
     `https://scan.example/?url=${encodeURIComponent(address)}&data=05`;
 
   test.each(
@@ -107,20 +112,20 @@ describe('a link', () => {
         'Content-Type: multipart/mixed; boundary=b',
         `--b\r\n\r\nAttached.\r\n--b\r\nContent-Disposition: attachment; filename=a.txt\r\nContent-Transfer-Encoding: base64\r\n\r\n${base64(ADDRESS)}\r\n--b--`,
       ),
-      'behind a scanner, wrapped': wrapped(safe(ADDRESS), 72, '\n'),
-      'beside its scanned form': `${ADDRESS}<${safe(ADDRESS)}>`,
+      'behind a scanner, wrapped': wrapped(behindScanner(ADDRESS), 72, '\n'),
+      'beside its scanned form': `${ADDRESS}<${behindScanner(ADDRESS)}>`,
       'behind a scanner, as quoted-printable': wrapped(
-        safe(ADDRESS).replaceAll('=', '=3D'),
+        behindScanner(ADDRESS).replaceAll('=', '=3D'),
         70,
         '=\n',
       ),
-      'behind Google': safe(ADDRESS).replace('url=https%3A%2F%2F', 'q=https://'),
+      'behind Google': behindScanner(ADDRESS).replace('url=https%3A%2F%2F', 'q=https://'),
       'in Slack': `<${ADDRESS}|${ADDRESS}>`,
       'in BBCode': `[url=${ADDRESS}]${ADDRESS}[/url]`,
       'in RTF': `{\\rtf1{\\field{\\*\\fldinst{HYPERLINK "${ADDRESS}"}}{\\fldrslt \\cf0 ${ADDRESS}}}}`,
       'with marks of direction': wrapped(ADDRESS, 50, '\u202C\u2066'),
       'with encoded breaks': ADDRESS.replace(BODY, wrapped(BODY, 60, '%0D%0A')),
-      'behind two scanners': safe(safe(ADDRESS)),
+      'behind two scanners': behindScanner(behindScanner(ADDRESS)),
       'behind Proofpoint 2': `https://scan.example/v2/url?u=${ADDRESS.replace(/[^a-z\d./]/gi, hex).replaceAll('/', '_')}&d=Dw`,
       'behind Proofpoint 3': `https://scan.example/v3/__${ADDRESS.replace(/[#%]/g, '*')}__;JSM!!ab$`,
       'in a Word file': zip({
@@ -128,13 +133,13 @@ describe('a link', () => {
       }),
     }),
   )('%s', async (_, content) => {
-    expect((await all(file('sent', content))).map(said)).toEqual([LINK]);
+    expect((await collectAll(file('sent', content))).map(contentOf)).toEqual([LINK]);
   });
 
-  test('that is cut, or stands twice in a list, is still a submission', async () => {
+  test('a link that is truncated, or repeated in a list, still counts as a submission', async () => {
     const [cut = ''] = LINK.split('#');
     const text = [cut, LINK, LINK].map((link) => `https://loom.example/${link}`).join('\n');
-    expect((await all({ path: 'pasted', text })).map(said)).toEqual([cut, LINK, LINK]);
+    expect((await collectAll({ path: 'pasted', text })).map(contentOf)).toEqual([cut, LINK, LINK]);
   });
 });
 
@@ -174,14 +179,20 @@ describe('a document', () => {
     ],
     ['a hyperlink of Writer', inWriter, `<text:a xlink:href="${html}">${html}</text:a>`],
   ])('counts a link that is %s once for each time that it was pasted', async (_, saved, link) => {
-    expect((await all(file('one', saved([link])))).map(said)).toEqual([LINK]);
-    expect((await all(file('two', saved([link, link])))).map(said)).toEqual([LINK, LINK]);
+    expect((await collectAll(file('one', saved([link])))).map(contentOf)).toEqual([LINK]);
+    expect((await collectAll(file('two', saved([link, link])))).map(contentOf)).toEqual([
+      LINK,
+      LINK,
+    ]);
   });
 
-  test('that leads on to its link, or quotes it, has it once', async () => {
+  test('that redirects to its link, or quotes it, counts the link once', async () => {
     const leading = `<html><head><meta content="0; url=${html}"><title>${html}</title></head>${a('here')}`;
     const quoting = `<p>${a(html)}</p><blockquote>${a(html)}</blockquote>`;
-    expect((await all(file('a', leading), file('b', quoting))).map(said)).toEqual([LINK, LINK]);
+    expect((await collectAll(file('a', leading), file('b', quoting))).map(contentOf)).toEqual([
+      LINK,
+      LINK,
+    ]);
   });
 
   test('names its students in a table, and loses no link outside it', async () => {
@@ -229,7 +240,9 @@ describe('a table', () => {
   });
 
   test('loses no row to a quote that is never closed', async () => {
-    expect(await all(file('a.csv', `Name,Link\nMia,"oops\nBo,${ADDRESS}\n`))).toHaveLength(2);
+    expect(await collectAll(file('a.csv', `Name,Link\nMia,"oops\nBo,${ADDRESS}\n`))).toHaveLength(
+      2,
+    );
   });
 
   test('in a web page or an OpenDocument file keeps the rows without a link', async () => {
@@ -260,13 +273,13 @@ describe('a table', () => {
   });
 
   test('names people by first and last name, or without a header', () => {
-    const of = (text: string) =>
+    const peopleIn = (text: string) =>
       peopleOf(peopleTableOf(readTable(text))).map(({ person }) => person);
     const mia = { name: 'Mia Park', email: 'mia@example.org' };
-    expect(of('Surname;First name;ID number;Email\nPark;Mia;7;mia@example.org')).toEqual([
+    expect(peopleIn('Surname;First name;ID number;Email\nPark;Mia;7;mia@example.org')).toEqual([
       { ...mia, id: '7' },
     ]);
-    expect(of('7,Mia Park,mia@example.org')).toEqual([{ ...mia, id: '' }]);
+    expect(peopleIn('7,Mia Park,mia@example.org')).toEqual([{ ...mia, id: '' }]);
   });
 
   test('is written so that every cell stays text', () => {
@@ -277,7 +290,7 @@ describe('a table', () => {
 });
 
 describe('an archive', () => {
-  test('gives a row for each student, through inner archives, without what systems add', async () => {
+  test('gives a row for each student, unpacks nested archives and skips system files', async () => {
     const archive = zip({
       '__MACOSX/._a': 'x',
       'Bo_2_assignsubmission_file/': '',
@@ -294,18 +307,22 @@ describe('an archive', () => {
     ]);
   });
 
-  test('is refused by its directory if it is too large, and if it is too deep or cut', async () => {
+  test('is rejected if its directory declares too large a size, or if it is too deeply nested or truncated', async () => {
     const large = Buffer.from(zip({ 'a.txt': ADDRESS }));
     large.writeUInt32LE(2 ** 30, large.indexOf('PK\x01\x02') + 24);
     let deep = zip({ 'a.txt': ADDRESS });
     for (let level = 0; level < 4; level++) deep = zip({ 'in.zip': deep });
-    const found = await all(file('a', large), file('b', deep), file('c', deep.subarray(0, 90)));
-    expect(found.map(said).join('\n')).toMatch(/more than 256 MiB.*\n.*4 levels.*\n.*damaged/);
+    const found = await collectAll(
+      file('a', large),
+      file('b', deep),
+      file('c', deep.subarray(0, 90)),
+    );
+    expect(found.map(contentOf).join('\n')).toMatch(/more than 256 MiB.*\n.*4 levels.*\n.*damaged/);
   });
 
   test('loses only the file that is damaged', async () => {
     const archive = zip({ 'a.txt': ADDRESS, 'b.txt': ADDRESS }).fill(0xff, 35, 45);
-    expect((await all(file('a', archive))).map(said)).toEqual([
+    expect((await collectAll(file('a', archive))).map(contentOf)).toEqual([
       expect.stringContaining('cannot be unpacked'),
       LINK,
     ]);

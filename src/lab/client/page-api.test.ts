@@ -1,3 +1,5 @@
+// Tests that the example in the comment of page-api.ts runs.
+
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// Tests the error that the raw client reports when parts of a batch fail.
+
 import { expect, test } from 'vitest';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import { RawClient } from './raw-client.ts';

@@ -1,3 +1,5 @@
+// Tests the limits on command arguments, and the rejection of commands that do not fit a node's state.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 

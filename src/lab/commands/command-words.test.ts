@@ -39,7 +39,7 @@ test.each([
   ['split-at-leader r5 at s3', /S3 to split .* middle/, 'split'],
   ['consistency-check r5 at s3', /S3 to check/, 'check'],
   ['snapshot s2 r5', /S2 to request a snapshot/, 'snapshot'],
-])('%s is told with its arguments in their places', (line, sentence, mark) => {
+])('%s is described with its arguments in the right places', (line, sentence, mark) => {
   const read = readLine(line, names);
   if (!read.ok || read.action.type !== 'command') return expect.fail(JSON.stringify(read));
   const { command } = read.action;

@@ -30,7 +30,7 @@ async function commit(program: OutsideProgram, pairs: Record<string, string>): P
 const read = async (program: OutsideProgram, key: string): Promise<unknown> =>
   txnAnswerIn(await program.ask(program.leader, getAt(key, await program.tso())));
 
-const brokenIn = (records: readonly JournalRecord[]): string[] =>
+const violationsIn = (records: readonly JournalRecord[]): string[] =>
   new InvariantMonitor().observe(records).map(({ judge }) => judge);
 
 const keysShown = ({ lab }: OutsideProgram): string[] =>
@@ -41,7 +41,7 @@ const keysShown = ({ lab }: OutsideProgram): string[] =>
       .join(''),
   );
 
-test('each store destroys its own copy of the range, with its locks, and for good', async () => {
+test('each store permanently destroys its own copy of the range, including locks', async () => {
   const program = await OutsideProgram.start({ accounts: ['a', 'b'] });
   await commit(program, { a: '1', b: '2', d: '4' });
   const startTs = await program.tso();
@@ -62,7 +62,7 @@ test('each store destroys its own copy of the range, with its locks, and for goo
     expect(await read(program, key), key).toMatchObject({ value });
   await commit(program, { b: '70', c: '3' });
   expect(await read(program, 'b')).toMatchObject({ value: '70' });
-  expect(brokenIn(program.records)).toEqual([]);
+  expect(violationsIn(program.records)).toEqual([]);
 });
 
 test.each([
@@ -82,10 +82,10 @@ test.each([
   await program.run('restart s1', 'wait 8s');
   expect(await read(program, 'b')).toMatchObject({ value: keys.includes('b') ? '2' : null });
   expect(keysShown(program)[0]).toBe(keys);
-  expect(brokenIn(program.records)).toEqual([]);
+  expect(violationsIn(program.records)).toEqual([]);
 });
 
-test('the requests to all stores are one call, and the stores report the room that it frees', async () => {
+test('the requests to all stores count as one call, and the stores report the freed space', async () => {
   const program = await OutsideProgram.start();
   await commit(program, { b: 'v'.repeat(300) });
   for (const store of STORES) await program.ask(store, DESTROY);
@@ -109,7 +109,7 @@ test('replicas far from a destroyed range must still agree', async () => {
       ? { ...record, event: { ...record.event, state: 7 } }
       : record,
   );
-  expect([brokenIn(program.records), brokenIn(damaged)]).toEqual([[], ['inv:S8']]);
+  expect([violationsIn(program.records), violationsIn(damaged)]).toEqual([[], ['inv:S8']]);
 });
 
 test('a checksum covers the pairs in its range, and no deleted ones', async () => {
@@ -120,5 +120,5 @@ test('a checksum covers the pairs in its range, and no deleted ones', async () =
   await program.ask('s1', { type: 'raw-checksum', startKey: '1', endKey: '2' });
   // This is the standard CRC-64/XZ check value, the checksum of "123456789".
   expect(await program.run('calls')).toContain('checksum from 1: 1 key, checksum 995dc9bbdf1939fa');
-  expect(brokenIn(program.records)).toEqual([]);
+  expect(violationsIn(program.records)).toEqual([]);
 });

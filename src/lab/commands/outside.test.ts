@@ -1,3 +1,5 @@
+// Tests the `outside` command, which sends a request on behalf of an external program.
+
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';

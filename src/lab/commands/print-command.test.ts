@@ -1,3 +1,5 @@
+// Tests that a printed command parses back to the same command, and how durations are printed.
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../sim/command.ts';
@@ -246,7 +248,7 @@ describe('printing', () => {
     expect(printDuration(value)).toBe(text);
   });
 
-  test('what only hosts give is printed as a remark', () => {
+  test('commands that only hosts issue are printed as comments', () => {
     expect(commandOf(printCommand({ type: 'power-cut', kept: [] }))).toBe('nothing');
     expect(commandOf(printCommand({ type: 'crash', node: 's1', kept: null }))).toBe('nothing');
   });

@@ -114,13 +114,13 @@ test('a Region is split at the key, whatever letters it has', async () => {
   for (const bound of bounds) expect(bound).toMatch(/^[\0-\xff]*$/);
 });
 
-test('a wrong condition without braces is refused, however long its gap', async () => {
+test('an invalid condition without braces is rejected, even with a very long run of spaces', async () => {
   const lab = await labOf();
   for (const end of ['', ' within 5s'])
     expect(await lab.run(`wait until x${' '.repeat(90_000)}y${end}`)).toMatchObject({ ok: false });
 });
 
-test('time has an end: a clock that went on could be neither recorded nor turned into timestamps', async () => {
+test('virtual time has an upper limit, so that it always fits in recordings and timestamps', async () => {
   const lab = await labOf();
   await runAll(lab, [...ready, ...['s1', 's2', 's3', 'pd', 'c1', 'c2'].map((id) => `kill ${id}`)]);
   expect(await lab.run('wait 150119987m')).toMatchObject({ ok: false });
@@ -134,7 +134,7 @@ test('time has an end: a clock that went on could be neither recorded nor turned
   await expectReadBack(lab);
 });
 
-test('words that every record of JavaScript knows are no words of the console, and no settings', async () => {
+test('names of Object.prototype members are not treated as commands or settings', async () => {
   const lab = await labOf();
   for (const word of ['constructor', '__proto__', 'toString', 'hasOwnProperty']) {
     for (const line of [word, `help ${word}`, `config set ${word} 1`, `config show ${word}`]) {

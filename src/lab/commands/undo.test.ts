@@ -1,3 +1,5 @@
+// Tests the `undo` command, which reverts the latest fault by issuing its opposite.
+
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -57,7 +59,7 @@ test.each([
   expect(again.hash()).toBe(lab.hash());
 });
 
-test('one after the other, the newest first; what was mended by hand is not taken back again', async () => {
+test('faults are undone newest first, skipping those that were already repaired', async () => {
   const lab = await newLab();
   for (const line of ['kill s1', 'cut s2 s3', 'pause s3', 'mend s2 s3']) await lab.run(line);
   await lab.run('undo');
@@ -67,14 +69,14 @@ test('one after the other, the newest first; what was mended by hand is not take
   expect(await lab.run('undo')).toMatchObject({ ok: false });
 });
 
-test('healing is taken back link by link', async () => {
+test('undoing `heal` cuts each healed link again', async () => {
   const lab = await newLab();
   for (const line of ['cut s1 s2', 'cut s2 s3', 'heal', 'undo']) await lab.run(line);
   const cut = Object.values(lab.world.links).filter((link) => link.cut);
   expect(cut.map(({ from, to }) => `${from}>${to}`)).toEqual(['s1>s2', 's2>s3']);
 });
 
-test('what cannot be taken back says why, and changes nothing', async () => {
+test('a command that cannot be undone gives a reason, and nothing changes', async () => {
   const lab = await newLab();
   await lab.run('destroy s1');
   const answer = await lab.run('undo');

@@ -15,7 +15,7 @@ async function compared(more: Partial<TransferToCompare> = {}) {
 
 const MOVE = { amount: 30, from: 'ann', to: 'bob', kill: false } as const;
 
-test('fewer round trips until the client hears yes, in the order of the protocols', async () => {
+test('async and one-phase commit need fewer round trips than two-phase commit', async () => {
   const { ways, latency } = await compared();
   expect(latency).toBe(30_000);
   expect(ways.map((way) => [way.path, roundTrips(way)])).toEqual([
@@ -51,7 +51,7 @@ test('with links of 30 ms, disks of 10 ms and valid leases, every step takes wha
   ]);
 });
 
-test('whoever reads after the client’s death finds the whole transfer, sooner or later', async () => {
+test('after the client dies, a reader eventually sees the whole transfer', async () => {
   const comparison = await compared({ from: 'bob', to: 'ann', kill: true });
   const { ways } = comparison;
   for (const { reader, trace, committedAt } of ways) {

@@ -1,3 +1,5 @@
+// Tests the error messages for invalid conditions, and that the user's language does not affect a condition's value.
+
 import { expect, test } from 'vitest';
 import type { Vocabulary } from '../../base/expression.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

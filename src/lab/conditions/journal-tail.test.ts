@@ -1,3 +1,5 @@
+// Tests the bounded buffer of recent journal records, and the cost of conditions that search it.
+
 import { expect, test } from 'vitest';
 import { parseExpression } from '../../base/expression-parser.ts';
 import { evaluate } from '../../base/expression-interpreter.ts';
@@ -24,14 +26,14 @@ function tailOf(count: number): JournalTail {
   return tail;
 }
 
-function asks(tail: JournalTail, text: string) {
+function evaluatorFor(tail: JournalTail, text: string) {
   const vocabulary = vocabularyOf({ world: newWorld(), journal: tail, now: () => 0 });
   const parsed = parseExpression(text, vocabulary);
   if (!parsed.ok) throw new Error(mistakeWords(parsed.problem.mistake));
   return () => evaluate(parsed.expression, vocabulary);
 }
 
-test('the newest records are kept, the seldom ones longer, and all are counted', () => {
+test('the newest records are kept, rare types are kept longer, and all records are counted', () => {
   const tail = tailOf(200_000);
   expect(tail.total).toBe(200_000);
   expect(tail.first).toBeGreaterThan(130_000);
@@ -48,9 +50,9 @@ test('the newest records are kept, the seldom ones longer, and all are counted',
   expect(tail.matches('node/killed', null)).toEqual({ count: 0, first: null, last: null });
 });
 
-test('a condition that is asked again looks at new records only, however many there were', () => {
+test('evaluating a condition again scans only the new records', () => {
   const tail = tailOf(1000);
-  const ask = asks(tail, "count('disk/durable', e => e.write >= 500)");
+  const ask = evaluatorFor(tail, "count('disk/durable', e => e.write >= 500)");
   expect(ask()).toEqual({ ok: true, value: 495 });
   for (let n = 1000; n < 40_000; n++) {
     tail.take(record(n));
@@ -60,9 +62,12 @@ test('a condition that is asked again looks at new records only, however many th
   expect(ask()).toEqual({ ok: true, value: 495 + 38_610 });
 });
 
-test('however many records there were before, a condition can be asked for the first time', () => {
+test('a condition’s first evaluation succeeds however many records exist', () => {
   expect(
-    asks(tailOf(30_000), "seen('disk/durable', e => e.write == 29999 && e.queue == 'raft')")(),
+    evaluatorFor(
+      tailOf(30_000),
+      "seen('disk/durable', e => e.write == 29999 && e.queue == 'raft')",
+    )(),
   ).toEqual({
     ok: true,
     value: true,
@@ -70,11 +75,11 @@ test('however many records there were before, a condition can be asked for the f
 });
 
 test('a condition that would rescan everything each time ends within its budget', () => {
-  const ask = asks(tailOf(20_000), "count('disk/durable', e => e.t > now)");
+  const ask = evaluatorFor(tailOf(20_000), "count('disk/durable', e => e.t > now)");
   expect(ask()).toMatchObject({ ok: false });
 });
 
-test('however many types come often, the tail has one bound and keeps the rare records', () => {
+test('the tail stays within one size limit and keeps rare records, however many types are frequent', () => {
   const tail = new JournalTail();
   const id = { node: 's1', n: 0 };
   const take = (type: string) =>

@@ -1,3 +1,5 @@
+// Tests the math functions that expressions can use, such as `sum`, `pow` and `choose`.
+
 import { expect, test } from 'vitest';
 import { evaluateText, type Evaluation } from './evaluation.ts';
 import { MATH_FUNCTIONS } from './math-functions.ts';

@@ -1,3 +1,5 @@
+// Tests the `traffic` and `cpu` functions in conditions.
+
 import { expect, test } from 'vitest';
 import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

@@ -7,8 +7,10 @@ import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 const STEADY = { 'network.latency': 20, 'network.jitter': 0, 'disk.fsync-jitter': 0 };
 
 /** Runs the lines starting at 2700 ms, when S1 is the leader in term 6 and its empty entry is at index 6. */
-const after = (lines: string, settings: Parameters<typeof labAfter>[2] = {}): Promise<ClusterLab> =>
-  labAfter(lines.split('; '), [], { ...STEADY, ...settings });
+const labAfterLines = (
+  lines: string,
+  settings: Parameters<typeof labAfter>[2] = {},
+): Promise<ClusterLab> => labAfter(lines.split('; '), [], { ...STEADY, ...settings });
 
 const run = (lab: ClusterLab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
 
@@ -18,7 +20,7 @@ function expectValues(lab: ClusterLab, values: Record<string, unknown>): void {
 }
 
 test('an entry is appended, persisted, committed and applied, in that order', async () => {
-  const lab = await after("kill s3; put ann 43; wait until {entry('s1', 1, 7)}");
+  const lab = await labAfterLines("kill s3; put ann 43; wait until {entry('s1', 1, 7)}");
   expectValues(lab, {
     "entry('s1', 'r1', 7)": { index: 7, term: 6, type: 'put', key: 'ann', value: '43' },
     "[6, 7].map(i => entry('s1', 1, i).persisted)": [true, false],
@@ -53,14 +55,14 @@ test('an entry is appended, persisted, committed and applied, in that order', as
 });
 
 test('a follower with a stuck disk knows of a commit that it cannot apply', async () => {
-  expectValues(await after('disk s3 stuck; put ann 1; wait 500ms; put bob 2; wait 500ms'), {
+  expectValues(await labAfterLines('disk s3 stuck; put ann 1; wait 500ms; put bob 2; wait 500ms'), {
     "entry('s3', 1, 7)": { persisted: false, committed: true, applied: false },
     "peer('s3')": { lastIndex: 8, commit: 7, applied: 6 },
   });
 });
 
 test('a paused leader that is replaced still thinks that it leads', async () => {
-  const lab = await after(
+  const lab = await labAfterLines(
     "pause s1; set-timer s2 1500ms s3 1900ms; wait until {peer('s2').role == 'candidate'}",
   );
   expectValues(lab, {
@@ -81,7 +83,7 @@ test('a paused leader that is replaced still thinks that it leads', async () => 
 });
 
 test('a node has its status, the time of that status, and its number of starts', async () => {
-  const lab = await after(
+  const lab = await labAfterLines(
     'kill s1; pause s2; wait 100ms; restart s1; destroy s3; kill c2 at before-answer; wait 4s',
   );
   expectValues(lab, {
@@ -97,7 +99,7 @@ test('a node has its status, the time of that status, and its number of starts',
 });
 
 test('splits raise a Region’s version, and membership changes its confVer', async () => {
-  const lab = await after(
+  const lab = await labAfterLines(
     'put ann 1; split m; wait 1s; split t; wait 1s; demote r1 s3; transfer-leader r1001 s2; wait 1s',
     { 'schedule.replica-schedule-limit': 0 },
   );
@@ -127,7 +129,7 @@ test('an operation has its request, its times and its result', async () => {
     'commit',
     'c2: put d 1',
   ];
-  const lab = await after(lines.join('; wait 500ms; '));
+  const lab = await labAfterLines(lines.join('; wait 500ms; '));
   expectValues(lab, {
     'op(2)': { op: 2, client: 'c2', type: 'get', key: 'a', value: '5', ok: true, status: 'ok' },
     // A read takes one round trip from the client to the leader, plus one from the leader to a follower.
@@ -150,7 +152,7 @@ test('an operation has its request, its times and its result', async () => {
 });
 
 test('locks name their holder and those who wait, and expire after their client dies', async () => {
-  const lab = await after(
+  const lab = await labAfterLines(
     'begin pessimistic; lock ann bob cy; put bob 1; wait 1s; c2: begin pessimistic; c2: lock bob; wait 400ms',
   );
   expectValues(lab, {
@@ -178,7 +180,7 @@ test('locks name their holder and those who wait, and expire after their client 
 
 test('versions come newest first, with long values and deletes but without the loser of a conflict', async () => {
   const long = 'x'.repeat(300);
-  const lab = await after(
+  const lab = await labAfterLines(
     `begin; put ann ${long}; wait 100ms; c2: begin; c2: put ann 2; commit; wait 1s; c2: commit; wait 1s`,
   );
   expectValues(lab, {
@@ -202,7 +204,7 @@ test('versions come newest first, with long values and deletes but without the l
 });
 
 test('each direction of a link has its own settings and counts', async () => {
-  const lab = await after(
+  const lab = await labAfterLines(
     'link s1 s2 40ms jitter 5ms loss 10%; put a 1; wait 1s; get a; wait 1s; cut c1 s1; get a; wait 100ms',
   );
   expectValues(lab, {
@@ -213,7 +215,7 @@ test('each direction of a link has its own settings and counts', async () => {
 });
 
 test('an operator has its steps, and the index of the current one', async () => {
-  const lab = await after('join s4; wait 2s; operator add add-peer r1 s4');
+  const lab = await labAfterLines('join s4; wait 2s; operator add add-peer r1 s4');
   const steps = ['AddLearner', 'PromoteLearner'];
   expectValues(lab, {
     'operators()': [{ region: 1, desc: 'admin-add-peer', step: 0, steps, since: 4700 }],
@@ -224,7 +226,7 @@ test('an operator has its steps, and the index of the current one', async () => 
 });
 
 test('a scheduler is paused only until its pause ends', async () => {
-  const lab = await after(
+  const lab = await labAfterLines(
     'scheduler add evict-leader s2; scheduler pause evict-leader 1s; wait 900ms',
   );
   const paused = 'schedulers().filter(s => s.paused)';

@@ -1,3 +1,5 @@
+// Tests the console's autocompletion.
+
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -35,7 +37,7 @@ function offered(line: string): string[] {
 }
 
 describe('in context', () => {
-  test('words come first, with what they do', () => {
+  test('commands are offered first, with descriptions', () => {
     expect(offered('ki|')).toEqual(['kill']);
     expect(offered('c2: ki|')).toEqual(['kill']);
     expect(offered('tiup ctl:v8 pd -u http://127.0.0.1:2379 transf|')).toEqual(['transfer-leader']);
@@ -43,7 +45,7 @@ describe('in context', () => {
     expect(offered('|').length).toBeGreaterThan(30);
   });
 
-  test('nodes are offered in the state that the word is about', () => {
+  test('only nodes in a state that suits the command are offered', () => {
     expect(offered('kill |')).toEqual(['s1', 's2', 'pd1', 'c1', 'c2']);
     expect(offered('restart |')).toEqual(['s3']);
     expect(offered('unsafe remove-failed-stores s|')).toEqual(['show', 's1', 's2', 's3']);
@@ -56,7 +58,7 @@ describe('in context', () => {
     expect(completions('kill ', 5, world).options[1]?.means).toBe('store, paused');
   });
 
-  test('the store that leads, by its role', async () => {
+  test('`leader` is offered in place of a store', async () => {
     const other = await labOf(7);
     await runAll(other, ["wait until {leader('r1')}"]);
     const options = (line: string) =>
@@ -68,7 +70,7 @@ describe('in context', () => {
     expect(options('restart l')).toEqual([]);
   });
 
-  test('both sides of a partition, the name behind the last sign', () => {
+  test('in a partition, the name after the last separator is completed', () => {
     const { from, to, options } = completions('partition s1,s', 14, world);
     expect([from, to]).toEqual([13, 14]);
     expect(options.map(({ text }) => text)).toEqual(['s2', 's3']);
@@ -110,14 +112,14 @@ describe('in context', () => {
     expect(offered("wait until {key('an|")).toEqual(['ann']);
   });
 
-  test('nothing where nothing is known', () => {
+  test('nothing is offered for an invalid line', () => {
     expect(offered('kill s9 |')).toEqual([]);
     expect(offered('frobnicate |')).toEqual([]);
     expect(offered("put 'a|")).toEqual([]);
   });
 });
 
-test('every completion of an example, taken at every place, can be read further or teaches', () => {
+test('applying any completion anywhere in an example gives a valid line or a helpful error', () => {
   const examples = fc.constantFrom(...VERBS.map((verb) => exampleNow(verb, world)));
   const places = fc.tuple(examples, fc.nat(), fc.nat());
   fc.assert(

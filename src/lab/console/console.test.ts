@@ -1,3 +1,5 @@
+// Tests parsing console lines, and the errors for invalid ones.
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../sim/command.ts';
@@ -25,7 +27,7 @@ test.each([
   ['tiup cluster scale-out prod topology.yaml', '`join`'],
   ['stop s3', '`kill s3`'],
   ['store --state Down', '`store check down`'],
-])('an operator’s habit, %s, leads to %s', (line, advice) => {
+])('the real-world command %s gets a hint to use %s', (line, advice) => {
   expect(refusalOf(line).reason).toContain(advice);
 });
 
@@ -171,7 +173,7 @@ describe('lines', () => {
   });
 });
 
-describe('what is wrong, where, and what exists', () => {
+describe('errors give the problem, its position and the valid choices', () => {
   test.each([
     ['kil s1', 'kil', '`kill`'],
     ['z'.repeat(10_000), 'z'.repeat(10_000), `\`${'z'.repeat(23)}…\``],
@@ -212,7 +214,7 @@ describe('what is wrong, where, and what exists', () => {
     expect(refused.reason).toContain(reason);
   });
 
-  test('nothing that people type throws', () => {
+  test('no input makes the parser throw', () => {
     const piece = fc.oneof(
       fc.constantFrom(...VERBS.map((verb) => verb.word)),
       fc.constantFrom(
@@ -252,6 +254,6 @@ describe('what is wrong, where, and what exists', () => {
   });
 });
 
-test('the place of a backslash at the end of an open quote stays within the line', () => {
+test('the error range for a trailing backslash in an open quote stays within the line', () => {
   expect(readLine('put "a\\', names)).toMatchObject({ ok: false, from: 6, to: 7 });
 });

@@ -33,7 +33,7 @@ test.each(['put 名字 你好，世界', 'ｐｕｔ\u3000名字\u3000你好，�
   },
 );
 
-test('a line that stays wrong names the full-width character, unless that is data', () => {
+test('the error for an invalid line mentions a full-width character, unless it is part of a key or value', () => {
   expect(readLine('kill s1。', names)).toMatchObject({
     reason: expect.stringContaining('Loom read the full-width `。` as `.`.'),
     from: 5,
@@ -52,7 +52,7 @@ test('a condition has the same tokens in both widths, and its texts stay as type
   expect(readTokens("'你好，（１）'")).toMatchObject({ tokens: [{ value: '你好，（１）' }, {}] });
 });
 
-test('a rule with full-width signs decides as its twin does, and keeps its text', () => {
+test('a rule with full-width operators evaluates like its ASCII form, and keeps its text', () => {
   const text = '（x＞1）＆＆！（x＝＝３）｜｜x＜0';
   const compiled = compileRule(text, { x: 'number' });
   if (!compiled.ok) throw new Error(mistakeWords(compiled.problem.mistake));
@@ -65,7 +65,7 @@ test.each([
   ['x＞1｜x＜0', 'Write `||` instead of `｜`.'],
   ['ｘ > 1', 'Write `x` instead of `ｘ`.'],
   ['x == 「a」', "Write `'` instead of `「`."],
-])('the rule %s is told what to write', (text, advice) => {
+])('the error for the rule %s suggests the ASCII character', (text, advice) => {
   const compiled = compileRule(text, { x: 'number' });
   expect(compiled.ok ? null : mistakeWords(compiled.problem.mistake)).toBe(advice);
 });

@@ -19,7 +19,7 @@ test.each(VERBS.map((verb) => ({ word: verb.word, verb })))('$word', async ({ ve
   expect(await lab.until(`op(${answer.op}).ok`, { within: 0 })).toMatchObject({ met: true });
 });
 
-test('completion knows each word', async () => {
+test('completion offers every command', async () => {
   const lab = await labOf(7, { clients: 1 });
   await lab.run('wait 3s');
   for (const { word } of VERBS)
@@ -42,12 +42,12 @@ test.each([
   expect(answer, JSON.stringify(answer)).toMatchObject({ ok: true });
 });
 
-test('no word stands for two things', () => {
+test('no two commands share a name or an alias', () => {
   const words = VERBS.flatMap((verb) => [verb.word, ...verb.aliases]);
   expect(new Set(words).size).toBe(words.length);
 });
 
-test('help of a word, of a mistyped word, of all words', () => {
+test('help explains a command, corrects a typo and lists all commands', () => {
   expect(helpText('del')).toBe(
     'delete KEY\nDeletes a key and its value.\nAlso: del\nTry: delete ann',
   );

@@ -1,3 +1,5 @@
+// Tests finding a line's command, and the part of its usage that remains to be typed.
+
 import { expect, test } from 'vitest';
 import { usageLeft, verbIn } from './line-verb.ts';
 

@@ -23,9 +23,9 @@ const LINES = [
 ];
 
 /** A refusal must be long enough to explain the problem or list the options. */
-const TEACHES = /^.{10,}$/s;
+const HELPFUL_REASON = /^.{10,}$/s;
 
-test('1,000 mutated lines: a refusal changes nothing, and names place and remedy', async () => {
+test('1,000 mutated lines: a rejected line changes nothing, and its error has a position and an explanation', async () => {
   const lab = await labOf(7);
   await runAll(lab, ["wait until {leader('r1')}", 'put ann 43', 'wait 300ms']);
   let taken = 0;
@@ -45,7 +45,7 @@ test('1,000 mutated lines: a refusal changes nothing, and names place and remedy
         return;
       }
       refused += 1;
-      expect(answer.reason, line).toMatch(TEACHES);
+      expect(answer.reason, line).toMatch(HELPFUL_REASON);
       // A command that PD rejects is still recorded and replayed, because it did reach PD.
       if (!read.ok || read.action.type !== 'command' || read.action.command.type !== 'pd')
         expect({ hash: lab.hash(), recording: lab.export() }, line).toEqual(before);

@@ -80,7 +80,7 @@ test.each([
 });
 
 test.each(['try get ann', 'try get ann --path lease', 'try scan a b'])(
-  '%s finds a transactional key, and its answer is the last word',
+  '%s finds a transactional key, and its result is what the story and the client card show',
   async (line) => {
     const { world } = await labAfter(`try prepare; ${line}`);
     expect(storyOf(world)[0]?.text).toContain('ann = 100');
@@ -96,7 +96,7 @@ test.each([
   expect(await lab.run(line)).toMatchObject({ reason: expect.stringContaining(reason) });
 });
 
-test('many keys overwrite nothing, also when they are written twice and beside other actions', async () => {
+test('loading many keys overwrites nothing, even when repeated and mixed with other actions', async () => {
   const { world } = await labAfter(
     'try load; try write; try move 30 ann bob; wait 6s; try load; wait 9s',
   );
@@ -127,7 +127,7 @@ test.each([
   await runAll(lab, [meant ?? '']);
 });
 
-test('a raw border among transactional keys says that it is raw', async () => {
+test('a raw Region boundary among transactional keys is labeled as raw', async () => {
   const { world } = await labAfter('try prepare; split r; get ann');
   expect(orderedMap(world).regions.map(intervalNotation)).toEqual(['[−∞, raw r)', '[raw r, +∞)']);
   expect(endsOf(world, world.regions[1]!.region).from).toBe('raw r');

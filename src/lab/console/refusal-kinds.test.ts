@@ -1,3 +1,5 @@
+// Tests that errors have a machine-readable `kind` that does not depend on the user's language.
+
 import { expect, test } from 'vitest';
 import { inScrambled } from '../../testing/scrambled-language.ts';
 import { clientOf } from '../client/send-request.ts';

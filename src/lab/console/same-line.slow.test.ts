@@ -10,7 +10,7 @@ import type { ClusterLab } from '../lab.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { readRecording } from '../recording/recording-format.ts';
 
-async function stand(): Promise<ClusterLab> {
+async function startLab(): Promise<ClusterLab> {
   const { seed, stores, clients, lines } = START_CLUSTER;
   const lab = await labOf(seed, { stores, clients });
   await runAll(lab, lines);
@@ -24,8 +24,10 @@ async function messageOf(lab: ClusterLab): Promise<string> {
   return flight?.id ?? '';
 }
 
-async function given(row: SameLine): Promise<{ lab: ClusterLab; line: string; recorded: string }> {
-  const lab = await stand();
+async function prepare(
+  row: SameLine,
+): Promise<{ lab: ClusterLab; line: string; recorded: string }> {
+  const lab = await startLab();
   const message = row.line.includes('MESSAGE') ? await messageOf(lab) : '';
   const at = (line: string) => line.replace('MESSAGE', message);
   await runAll(lab, (row.before ?? []).map(at));
@@ -33,7 +35,7 @@ async function given(row: SameLine): Promise<{ lab: ClusterLab; line: string; re
 }
 
 test.each(SAME_LINES)('$name: $line', async (row) => {
-  const typed = await given(row);
+  const typed = await prepare(row);
   expect(await typed.lab.run(typed.line)).toMatchObject({
     ok: true,
     kind: 'command',
@@ -51,7 +53,7 @@ test.each(SAME_LINES)('$name: $line', async (row) => {
     hash: typed.lab.hash(),
   });
   // A button issues the command directly, and must produce the same line and the same recording.
-  const pressed = await given(row);
+  const pressed = await prepare(row);
   expect(await pressed.lab.give(command)).toMatchObject({ ok: true, line: typed.recorded });
   expect(pressed.lab.export()).toBe(typed.lab.export());
 });
@@ -59,8 +61,8 @@ test.each(SAME_LINES)('$name: $line', async (row) => {
 /** Commands that Loom normally issues itself, so they need no row in `SAME_LINES`. */
 const NEVER_TYPED: readonly Command['type'][] = ['power-cut', 'crash', 'upgrade', 'outside'];
 
-test('every command that people can give has a row', async () => {
-  const lab = await stand();
+test('every command that users can issue has a row in SAME_LINES', async () => {
+  const lab = await startLab();
   const types = new Set<string>();
   for (const { line } of SAME_LINES) {
     const read = readLine(line.replace('MESSAGE', 's1#1'), lab.names());

@@ -29,9 +29,9 @@ test.each([
   'what does r1(x) mean',
   'S1 (the leader)',
   'kil s1',
-])('%j is not', (text) => expect(looksLikeSchedule(text)).toBe(false));
+])('%j is not a schedule', (text) => expect(looksLikeSchedule(text)).toBe(false));
 
-test('the console says where a schedule goes', async () => {
+test('the console points to `loom schedule` when given a schedule', async () => {
   const lab = await labOf();
   for (const line of ['r1(x) w2(x)', 'T1: R(A) T2: W(A)'])
     expect(await lab.run(line)).toMatchObject({

@@ -91,28 +91,35 @@ test.each(seeds(30))(
   },
 );
 
-test.each([2, 3])('the step that closes a circle of %i is its victim', async (size) => {
-  const victims: string[] = [];
-  for (const seed of seeds(30)) {
-    const lab = await splitCluster(seed);
-    const clients = CLIENTS.slice(0, size);
-    const rng = newRng(seed, 'pauses');
-    for (const [i, client] of clients.entries())
-      await runAll(lab, [`${client}: begin pessimistic`, `${client}: lock ${'abc'[i]}`, 'settle']);
-    for (const [i, client] of clients.entries())
-      await runAll(lab, [
-        `wait ${1 + below(rng, 1200)}ms`,
-        'settle within 5s',
-        `${client}: lock ${'abc'[(i + 1) % size]}`,
-        'settle within 5s',
-      ]);
-    victims.push(
-      lab.world.transactions.list.flatMap((txn) => (txn.deadlock ? txn.client : [])).join(),
+test.each([2, 3])(
+  'in a deadlock of %i transactions, the one that closes the cycle is the victim',
+  async (size) => {
+    const victims: string[] = [];
+    for (const seed of seeds(30)) {
+      const lab = await splitCluster(seed);
+      const clients = CLIENTS.slice(0, size);
+      const rng = newRng(seed, 'pauses');
+      for (const [i, client] of clients.entries())
+        await runAll(lab, [
+          `${client}: begin pessimistic`,
+          `${client}: lock ${'abc'[i]}`,
+          'settle',
+        ]);
+      for (const [i, client] of clients.entries())
+        await runAll(lab, [
+          `wait ${1 + below(rng, 1200)}ms`,
+          'settle within 5s',
+          `${client}: lock ${'abc'[(i + 1) % size]}`,
+          'settle within 5s',
+        ]);
+      victims.push(
+        lab.world.transactions.list.flatMap((txn) => (txn.deadlock ? txn.client : [])).join(),
+      );
+    }
+    expect(victims.join()).toEqual(
+      seeds(30)
+        .map(() => `c${size}`)
+        .join(),
     );
-  }
-  expect(victims.join()).toEqual(
-    seeds(30)
-      .map(() => `c${size}`)
-      .join(),
-  );
-});
+  },
+);

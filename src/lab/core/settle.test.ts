@@ -6,16 +6,16 @@ import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { ClusterLab } from '../lab.ts';
 import { settleInTurn } from './settle.ts';
 
-async function after(...lines: string[]): Promise<ClusterLab> {
+async function labAfter(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf();
   await runAll(lab, ['wait 3s', ...lines]);
   return lab;
 }
 
-test('the line and the function stop at the same instant, after the background commits', async () => {
+test('the `settle` command and `settleInTurn` stop at the same instant, after the background commits', async () => {
   const lines = ['c2: load uniform', 'begin async', 'put a 1', 'commit'];
-  const typed = await after(...lines, 'settle');
-  const served = await after(...lines);
+  const typed = await labAfter(...lines, 'settle');
+  const served = await labAfter(...lines);
   expect(await served.serve(() => settleInTurn(served))).toBe(true);
   expect(heldLocks(served.world)).toEqual([]);
   expect(served.now()).toBeLessThan(3700);
@@ -27,7 +27,7 @@ test.each([
   ['pessimistic', 'lock a'],
   ['', 'put a 1'],
 ])('a waiter (%s) stays blocked while it polls', async (mode, step) => {
-  const lab = await after('begin pessimistic', 'lock a', 'settle');
+  const lab = await labAfter('begin pessimistic', 'lock a', 'settle');
   await runAll(lab, [`c2: begin ${mode}`, `c2: ${step}`, 'c2: commit', 'settle within 1s']);
   for (let i = 0; i < 250; i++) {
     expect(clientStatus(lab.world, 'c2')).toMatchObject({ type: 'blocked', key: 'a' });
@@ -37,8 +37,8 @@ test.each([
   expect(clientStatus(lab.world, 'c2')).toEqual({ type: 'idle' });
 });
 
-test('at its limit, it says who waits and why', async () => {
-  const lab = await after('kill s1', 'kill s2', 'get a');
+test('on a timeout, `settle` reports which client is waiting and why', async () => {
+  const lab = await labAfter('kill s1', 'kill s2', 'get a');
   expect(await lab.run('settle within 1s')).toMatchObject({
     kind: 'timed-out',
     at: 4000,

@@ -1,3 +1,5 @@
+// Tests the view inside a store: its log entries and rows, and which of them are durable.
+
 import { expect, test } from 'vitest';
 import { insideOf, insideText, linkWords } from '../../projections/pictures/inside/inside.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -18,17 +20,17 @@ async function ledByS1(): Promise<ClusterLab> {
   return lab;
 }
 
-const look = async (lab: ClusterLab, asked = S1) =>
-  insideOf(lab.world, await lookInside(lab, asked));
+const inspect = async (lab: ClusterLab, replica = S1) =>
+  insideOf(lab.world, await lookInside(lab, replica));
 
 const rowsOf = async (lab: ClusterLab): Promise<string[]> =>
-  (await look(lab)).families.flatMap(({ cf, rows }) =>
+  (await inspect(lab)).families.flatMap(({ cf, rows }) =>
     rows.map((row) => [cf, row.name, row.says, row.durability, row.entry].join(' ').trim()),
   );
 
 test('an entry arrives in memory and writes its row, a power cut takes the row, and the log restores it', async () => {
   const lab = await ledByS1();
-  const newest = async () => (await look(lab)).log.at(-1);
+  const newest = async () => (await inspect(lab)).log.at(-1);
   await runAll(lab, ['put ann 1', "wait until {peer('s1').lastIndex == 8}"]);
   expect(await newest()).toMatchObject({ index: 8, label: 'ann = 1', state: 'memory' });
   await runAll(lab, ["wait until {peer('s1').persisted == 8}"]);
@@ -38,7 +40,7 @@ test('an entry arrives in memory and writes its row, a power cut takes the row, 
   expect(await rowsOf(lab)).toEqual(['default ann 1 unsynced 8']);
   await runAll(lab, ['kill s1']);
   expect([(await newest())?.durability, await rowsOf(lab)]).toEqual(['synced', []]);
-  expect(await look(lab)).toMatchObject({
+  expect(await inspect(lab)).toMatchObject({
     verdict: 'Entry 8 is in S1’s log, but not in its rows yet.',
     waiting: expect.stringMatching(/^It lost what it had applied after entry 7\./),
     families: [{ logged: [] }, { logged: [] }, { logged: [{ name: 'ann', says: '1', entry: 8 }] }],
@@ -59,20 +61,23 @@ test('an entry arrives in memory and writes its row, a power cut takes the row, 
   const hash = lab.hash();
   const { families } = await lookInside(lab, S1, applied);
   expect(families.default.rows).toMatchObject([{ durability: 'unsynced', entry: 8 }]);
-  expect(await lab.run('inside s1')).toMatchObject({ text: insideText(await look(lab)), look: S1 });
+  expect(await lab.run('inside s1')).toMatchObject({
+    text: insideText(await inspect(lab)),
+    look: S1,
+  });
   expect(lab.hash()).toBe(hash);
 });
 
 test('a store that is down says which part of its log it lost', async () => {
   const lab = await ledByS1();
   await runAll(lab, ['put ann 1', "wait until {peer('s1').lastIndex == 8}", 'kill s1']);
-  expect((await look(lab)).waiting).toBe('It lost the unsynced end of its log, after entry 7.');
+  expect((await inspect(lab)).waiting).toBe('It lost the unsynced end of its log, after entry 7.');
 });
 
 test('the row of a deleted raw key says why it is there', async () => {
   const lab = await ledByS1();
   await runAll(lab, ['put ann 1', 'wait 1s', 'delete ann', 'wait 2s']);
-  expect((await look(lab)).families[2]?.rows).toMatchObject([
+  expect((await inspect(lab)).families[2]?.rows).toMatchObject([
     { says: 'raw key, deleted', note: expect.stringContaining('leaves this marker') },
   ]);
 });
@@ -91,21 +96,21 @@ test('a lock becomes a version, the newest sorts first, and the rows outlive the
     'commit',
   ]);
   await runAll(lab, ["wait until {lock('bob') != null}"]);
-  const [locks, , values] = (await look(lab)).families;
+  const [locks, , values] = (await inspect(lab)).families;
   expect(locks?.rows.map(({ says, lock }) => [says, lock?.isPrimary])).toEqual([
     ['long value, if ann commits', true],
     ['2, if ann commits', false],
   ]);
   expect(linkWords(9, values!.rows)).toBe('entry 9 wrote this row');
   await runAll(lab, ['wait 3s']);
-  const [newer, older] = (await look(lab)).families[1]!.rows;
+  const [newer, older] = (await inspect(lab)).families[1]!.rows;
   expect([newer?.says, older?.says]).toEqual(['long value', '1']);
   expect(newer?.parts.map(([hex]) => hex).join('')).toBe(newer?.stored[0]);
   expect(newer?.stored[0]).toMatch(/^78616e6e00000000fb[0-9a-f]{16}$/);
   expect(newer!.parts[2]![0] < older!.parts[2]![0]).toBe(true);
 
   await runAll(lab, ['compact r1', 'wait 3s']);
-  const compacted = await look(lab);
+  const compacted = await inspect(lab);
   expect(compacted.before?.label).toBe('compacted');
   expect(compacted.families[1]?.rows.find(({ says }) => says === '1')?.entry).toBeNull();
 });
@@ -113,13 +118,13 @@ test('a lock becomes a version, the newest sorts first, and the rows outlive the
 test('a store without a replica or without a disk says so', async () => {
   const lab = await ledByS1();
   await runAll(lab, ['kill s1', 'destroy s2']);
-  expect(await look(lab)).toMatchObject({
+  expect(await inspect(lab)).toMatchObject({
     isDown: true,
     waiting: null,
     vote: 'term 7, voted for S1',
   });
-  expect((await look(lab, { store: 's2', region: 1 })).nothing).toBe('S2 lost its disk.');
-  expect((await look(lab, { store: 's3', region: 9 })).nothing).toBe(
+  expect((await inspect(lab, { store: 's2', region: 1 })).nothing).toBe('S2 lost its disk.');
+  expect((await inspect(lab, { store: 's3', region: 9 })).nothing).toBe(
     'S3 has no replica of Region 9.',
   );
 });

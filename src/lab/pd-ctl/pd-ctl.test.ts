@@ -65,7 +65,7 @@ describe('what PD knows', () => {
     expect(await printed(lab, 'store limit')).toEqual({ 1: { 'add-peer': 5, 'remove-peer': 5 } });
   });
 
-  test('labels of Regions, by which PD leaves them where they are', async () => {
+  test('Region labels that deny scheduling', async () => {
     const lab = await ready('config region-label set archive schedule=deny --from a --to m');
     await runAll(lab, ['wait 2s']);
     expect(await printed(lab, 'config region-label show')).toMatchObject([
@@ -90,7 +90,7 @@ describe('what PD knows', () => {
   });
 });
 
-test('a Region goes where a person says, as whom they say, and the operator says so in PD’s words', async () => {
+test('transfer-region moves a Region to the given stores and roles, and its operator is printed in PD’s format', async () => {
   const lab = await ready('operator add transfer-region 1 4 leader 2 follower 3 follower');
   await runAll(lab, ['wait 100ms']);
   const words =

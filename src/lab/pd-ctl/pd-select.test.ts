@@ -70,12 +70,13 @@ beforeAll(async () => {
     Object.assign(stores, { [id]: { ...must(stores[id], 'a store'), state } });
 });
 
-async function said(line: string): Promise<string> {
+async function outputOf(line: string): Promise<string> {
   const answer = await lab.run(line);
   return answer.ok && answer.kind === 'text' ? answer.text : expect.fail(JSON.stringify(answer));
 }
 
-const printed = async (line: string): Promise<unknown> => JSON.parse(await said(`pd-ctl ${line}`));
+const pdCtlJson = async (line: string): Promise<unknown> =>
+  JSON.parse(await outputOf(`pd-ctl ${line}`));
 
 test.each([
   ['region', 'r7 r1 r5'],
@@ -110,7 +111,7 @@ test.each([
   ['store check offline', 's3'],
   ['store check tombstone', 's4'],
 ])('`%s` lists %s', async (line, names) => {
-  expect((await said(line)).match(/^\w+/gm)?.join(' ')).toBe(names);
+  expect((await outputOf(line)).match(/^\w+/gm)?.join(' ')).toBe(names);
 });
 
 test.each([
@@ -121,12 +122,12 @@ test.each([
   ['store s2', /3 Regions, 1 leader/],
   [`tso ${5 * 2 ** 18 + 3}`, /: 5 ms, number 3 /],
   ['config show client.max-backoff', /^client.max-backoff = 3000 ms \(TiKV: 40000 ms\).*$/],
-])('`%s` puts each figure in its place', async (line, text) => {
-  expect(await said(line)).toMatch(text);
+])('`%s` prints each value in the right place', async (line, text) => {
+  expect(await outputOf(line)).toMatch(text);
 });
 
-test('pd-ctl prints each figure of a Region and a store under PD’s name for it', async () => {
-  expect(await printed('region key p')).toMatchObject({
+test('pd-ctl prints the statistics of a Region and a store under PD’s field names', async () => {
+  expect(await pdCtlJson('region key p')).toMatchObject({
     end_key: '',
     epoch: { conf_ver: 9, version: 3 },
     leader: { id: 53, store_id: 3 },
@@ -139,21 +140,21 @@ test('pd-ctl prints each figure of a Region and a store under PD’s name for it
     approximate_size: 2,
     approximate_keys: 24,
   });
-  expect(await printed('store check offline')).toMatchObject({
+  expect(await pdCtlJson('store check offline')).toMatchObject({
     count: 1,
     stores: [{ store: { id: 3 }, status: { region_count: 2, leader_count: 1 } }],
   });
 });
 
 test('writes load every replica’s store, and reads only the leader’s', async () => {
-  expect(await printed('hot store')).toEqual({
+  expect(await pdCtlJson('hot store')).toEqual({
     'bytes-write-rate': { 1: 600, 2: 600, 3: 500, 4: 200 },
     'keys-write-rate': { 1: 24, 2: 24, 3: 15, 4: 7 },
     'bytes-read-rate': { 1: 30, 2: 0, 3: 50, 4: 0 },
     'keys-read-rate': { 1: 1, 2: 0, 3: 2, 4: 0 },
   });
 
-  const hot = await printed('hot write 1');
+  const hot = await pdCtlJson('hot write 1');
   expect(hot).toMatchObject({
     as_peer: { 1: { total_flow_bytes: 400, total_flow_keys: 17, regions_count: 2 } },
     as_leader: {

@@ -1,9 +1,11 @@
+// Tests the output of the commands that show PD's operators, placement rules, limits and unsafe recovery.
+
 import { expect, test } from 'vitest';
 import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 /** Runs the lines, and returns the output of the last one. */
-async function said(lab: ClusterLab, script: string): Promise<string> {
+async function outputOf(lab: ClusterLab, script: string): Promise<string> {
   const lines = script.split('; ');
   await runAll(lab, lines.slice(0, -1));
   const answer = await lab.run(lines.at(-1) ?? '');
@@ -21,12 +23,14 @@ test('an operator names its stores and Regions in the right order, in both notat
     ['split-region r1 --keys t', /Region 1 at .?t/, /region 1 use policy USEKEY/],
     ['merge-region r1 r1001', /Region 1 into Region 1001/, /1 to 1001.*1 into region 1001/],
   ] as const) {
-    expect.soft(await said(lab, `operator add ${operator}; operator show`)).toMatch(words);
-    expect.soft(await said(lab, 'pd-ctl operator check 1')).toMatch(json);
-    expect.soft(await said(lab, 'operator remove r1; operator check r1')).toMatch(words);
-    expect.soft(await said(lab, 'pd-ctl operator check 1')).toContain('status: CANCEL,');
+    expect.soft(await outputOf(lab, `operator add ${operator}; operator show`)).toMatch(words);
+    expect.soft(await outputOf(lab, 'pd-ctl operator check 1')).toMatch(json);
+    expect.soft(await outputOf(lab, 'operator remove r1; operator check r1')).toMatch(words);
+    expect.soft(await outputOf(lab, 'pd-ctl operator check 1')).toContain('status: CANCEL,');
   }
-  expect(await said(lab, 'operator history')).toMatch(/S1 to S2; ended: CANCELED.*\n.*S3 to S4/);
+  expect(await outputOf(lab, 'operator history')).toMatch(
+    /S1 to S2; ended: CANCELED.*\n.*S3 to S4/,
+  );
 });
 
 test('rules, labels, limits and pauses are shown until they are removed', async () => {
@@ -45,14 +49,14 @@ test('rules, labels, limits and pauses are shown until they are removed', async 
     [`scheduler resume balance-leader; ${paused}`, /^No scheduler/],
     [`tso ${5 * 2 ** 18 + 3}`, /: 5 ms, number 3 /],
   ] as const)
-    expect.soft(await said(lab, lines), lines).toMatch(text);
+    expect.soft(await outputOf(lab, lines), lines).toMatch(text);
 });
 
 test('an unsafe recovery shows its stages in order, each with what the survivor does', async () => {
   const lab = await labAfter(['kill s1', 'kill s3', 5], []);
   const unsafe = 'unsafe remove-failed-stores';
-  expect(await said(lab, `${unsafe} s1,s3 --dry-run; ${unsafe} show`)).toMatch(/^No unsafe/);
-  expect(await said(lab, `${unsafe} s1,s3; wait 15s; ${unsafe} show`)).toMatch(
+  expect(await outputOf(lab, `${unsafe} s1,s3 --dry-run; ${unsafe} show`)).toMatch(/^No unsafe/);
+  expect(await outputOf(lab, `${unsafe} s1,s3; wait 15s; ${unsafe} show`)).toMatch(
     /CollectReport[^]*ForceLeader.*\n +S2 leads Region 1[^]*S2 demotes[^]*Finished.*$/,
   );
 });

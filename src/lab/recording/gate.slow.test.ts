@@ -1,3 +1,5 @@
+// Tests the limit on a recording's size.
+
 // @ci
 import { expect, test } from 'vitest';
 import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../../sim/recording.ts';

@@ -16,7 +16,7 @@ const cluster = { stores: 3, clients: 1, settings: {} };
 /** Wraps the hosts so that one node's host crashes on this type of request, instead of executing it. */
 function crashingHosts(
   hosts: Hosts,
-  dies: string,
+  dyingNode: string,
   at: RunRequest['type'],
   armed: () => boolean,
 ): Hosts {
@@ -27,7 +27,7 @@ function crashingHosts(
       return {
         stop: () => host.stop(),
         run(request) {
-          if (boot.node !== dies || request.type !== at || !armed()) return host.run(request);
+          if (boot.node !== dyingNode || request.type !== at || !armed()) return host.run(request);
           throw new HostDied(boot.node, 'its worker ended', null);
         },
       };
@@ -55,7 +55,7 @@ const COMMANDS: readonly (readonly [Command, RunRequest['type']])[] = [
   [{ type: 'pause', node: 's2' }, 'pause'],
 ];
 
-test.each(COMMANDS)('%j', async (command, at) => {
+test.each(COMMANDS)('a host that crashes during %j replays exactly', async (command, at) => {
   const memory = memoryHosts();
   let armed = false;
   const hosts = crashingHosts(memory, 's2', at, () => armed);
@@ -82,7 +82,7 @@ test.each(COMMANDS)('%j', async (command, at) => {
   expect(others.images()).toEqual(memory.images());
 });
 
-test('undoing a command reaches a host that died at it, too', async () => {
+test('a command can be undone even if a host died while running it', async () => {
   const world = newWorld();
   let armed = false;
   const live = await Conductor.start({

@@ -1,3 +1,5 @@
+// Tests creating and reading links to a moment in a run, including damaged links.
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mutated } from '../../testing/fixtures/mutated.ts';
@@ -32,7 +34,7 @@ describe('a link to a moment', () => {
     expect([again.hash(), again.now, build]).toEqual([hash, lab.conductor.now, 'test']);
   });
 
-  test('leads to a past moment: its commands, its instant, the hash of the records up to it', async () => {
+  test('can point to a past moment, with the commands, time and hash up to that moment', async () => {
     const records: JournalRecord[] = [];
     const lab = await labOf(11, {}, (batch) => records.push(...batch));
     await runAll(lab, ["wait until {leader('r1')}", 'put ann 43', 'kill s2', 'wait 1s']);
@@ -64,7 +66,7 @@ describe('a link to a moment', () => {
     expect(led.ok && led.moment.recording.commands).toEqual([]);
   });
 
-  test('a moment that has not been is refused; whoever leaves the making is told so', async () => {
+  test('cannot point to the future, and its creation can be canceled', async () => {
     const lab = await labOf(11);
     await runAll(lab, ['wait 3s']);
     expect(await lab.run('share at 4s')).toMatchObject({
@@ -87,7 +89,7 @@ describe('a link to a moment', () => {
     expect(link.length).toBeLessThan(600);
   });
 
-  test('damaged, cut short, of another format: what is so and what can be done', async () => {
+  test('a damaged, truncated or unrelated link gets a specific error', async () => {
     const link = await linkOf();
     const reasonOf = (text: string) => {
       const read = readLink(text);
@@ -121,7 +123,7 @@ describe('a link to a moment', () => {
     });
   });
 
-  test('a recording that is no good is refused in its own words', async () => {
+  test('a link with an invalid recording reports the recording’s error', async () => {
     const lab = await labOf(11);
     const recording = { ...lab.conductor.recording(), seed: -1 };
     const made = writeLink({ recording, hash: '0'.repeat(16), build: 'test' });
@@ -153,7 +155,7 @@ describe('a link to a moment', () => {
   });
 });
 
-test('1,000 mutated links: never a throw, never another moment', async () => {
+test('1,000 mutated links never throw and never open a different moment', async () => {
   const link = await linkOf();
   const whole = readLink(link);
   let refused = 0;

@@ -60,7 +60,7 @@ function untouched(records: readonly JournalRecord[], edit: RecordingEdit): numb
   return records.filter(({ n, at }) => n < removed && at < added).length;
 }
 
-const texts = (commands: readonly { command: Command }[]) =>
+const sortedTypes = (commands: readonly { command: Command }[]) =>
   commands.map(({ command }) => command.type).toSorted();
 
 test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async (seed) => {
@@ -79,8 +79,8 @@ test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async 
 
   // Every command is either issued or listed as dropped.
   const wanted = recording.commands.filter((_, i) => edit.type !== 'remove' || i !== edit.index);
-  expect(texts([...rebased.recording.commands, ...rebased.dropped])).toEqual(
-    texts(edit.type === 'add' ? [...wanted, edit] : wanted),
+  expect(sortedTypes([...rebased.recording.commands, ...rebased.dropped])).toEqual(
+    sortedTypes(edit.type === 'add' ? [...wanted, edit] : wanted),
   );
   // Check that each dropped command really is rejected for that reason, at some point during the same instant in the new
   // history.
@@ -102,7 +102,7 @@ test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async 
   }
 });
 
-test('a history that differs from its file never passes in silence', async () => {
+test('a replay that differs from its file is always reported', async () => {
   const lab = await startInMemory();
   for (const line of ['wait 3s', 'kill s1', 'wait 3s', 'restart s1', 'put a 1', 'wait 1s'])
     await lab.run(line);

@@ -1,3 +1,5 @@
+// Tests writing and reading recordings, and the errors for invalid ones.
+
 import fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Conductor } from '../../sim/conductor.ts';
@@ -60,7 +62,8 @@ beforeAll(async () => {
   real = lab.conductor.recording();
 });
 
-const broken = (change: (draft: Record<string, unknown>) => void): string => {
+/** Changes a copy of the valid recording, and returns the reason why it is then rejected. */
+const reasonAfter = (change: (draft: Record<string, unknown>) => void): string => {
   const draft = JSON.parse(writeRecording(real)) as Record<string, unknown>;
   change(draft);
   const read = readRecording(draft);
@@ -72,7 +75,7 @@ const commands = (draft: Draft) =>
   draft['commands'] as { at: number; after: unknown; command: Draft & { request: Draft } }[];
 
 describe('reading', () => {
-  test('what was written is read as it was, as text and as data', () => {
+  test('a recording round-trips, as text and as data', () => {
     const text = writeRecording(real);
     expect(readRecording(text)).toEqual({ ok: true, recording: real, hash: null });
     expect(readRecording(JSON.parse(text))).toEqual({ ok: true, recording: real, hash: null });
@@ -89,19 +92,19 @@ describe('reading', () => {
     );
   });
 
-  test('whose hosts died at a command is read as it was', () => {
-    const told = { at: 0, after: null };
+  test('commands that some hosts missed round-trip', () => {
+    const timing = { at: 0, after: null };
     const commands = [
-      { ...told, command: { type: 'restart', node: 's1', missed: ['s1'] } },
-      { ...told, command: { type: 'join', node: 's4', labels: [], missed: ['s4'] } },
-      { ...told, command: { type: 'power-cut', kept: [], missed: ['s1', 'pd1'] } },
+      { ...timing, command: { type: 'restart', node: 's1', missed: ['s1'] } },
+      { ...timing, command: { type: 'join', node: 's4', labels: [], missed: ['s4'] } },
+      { ...timing, command: { type: 'power-cut', kept: [], missed: ['s1', 'pd1'] } },
     ] as const;
     const recording = { ...real, commands, end: { at: 0, after: null } };
     expect(readRecording(writeRecording(recording))).toEqual({ ok: true, recording, hash: null });
   });
 
   // If this fails, a format change has made existing recordings unreadable. Only append to the fixture; never edit it.
-  test('a recording of the first format, with every command that it knew, is read for ever', () => {
+  test('a recording in the first format, with every command of that time, stays readable', () => {
     expect(readRecording(first)).toEqual({
       ok: true,
       recording: { ...first, edition: 1 },
@@ -125,7 +128,7 @@ describe('reading', () => {
   });
 });
 
-describe('refusing names the place and the remedy', () => {
+describe('an error gives the location and a fix', () => {
   test.each<[string, (draft: Draft) => void, string]>([
     ['no format', (draft) => delete draft['format'], 'its `format` is missing'],
     [
@@ -208,7 +211,7 @@ describe('refusing names the place and the remedy', () => {
       'end: ',
     ],
   ])('%s', (_, change, reason) => {
-    expect(broken(change)).toContain(reason);
+    expect(reasonAfter(change)).toContain(reason);
   });
 
   test.each([
@@ -224,7 +227,7 @@ describe('refusing names the place and the remedy', () => {
     });
   });
 
-  test('what is no plain data is refused', () => {
+  test('a value that is not plain data is rejected', () => {
     const circle: Record<string, unknown> = { format: RECORDING_FORMAT };
     circle['self'] = circle;
     expect(readRecording(circle)).toMatchObject({ ok: false });
@@ -232,7 +235,7 @@ describe('refusing names the place and the remedy', () => {
     expect(readRecording(() => 1)).toMatchObject({ ok: false });
   });
 
-  test('no change of a recording throws, and what is taken is sound', () => {
+  test('reading a corrupted recording never throws, and an accepted one is valid', () => {
     const text = writeRecording(real);
     const value = fc.constantFrom(
       'null',
@@ -265,7 +268,7 @@ describe('refusing names the place and the remedy', () => {
   });
 });
 
-test('clusters', () => {
+test('a cluster’s numbers of stores and clients are validated', () => {
   expect(clusterProblem({ stores: 3, clients: 1, settings: {} })).toBeNull();
   expect(clusterProblem({ stores: 0, clients: 1, settings: {} })).toBe(
     'A cluster starts with 1 to 7 stores, not 0.',

@@ -17,7 +17,7 @@ const play = (lab: ClusterLab, ...lines: string[]) =>
   );
 
 /** Sets up an open transaction A that has written to two Regions. Its commit will be operation 4. */
-async function writing(mode = '', records: JournalRecord[] = []): Promise<ClusterLab> {
+async function withOpenTransaction(mode = '', records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await labOf(3, { clients: 3 }, (more) => void records.push(...more));
   await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'split bob --txn', 'wait 2s']);
   await play(lab, `begin ${mode} as A`, 'put ann 1', 'put bob 1');
@@ -33,7 +33,7 @@ const textOf = async (lab: ClusterLab, line: string) => {
 };
 
 test('a held commit survives checkpoints and new leaders at every step', async () => {
-  const lab = await writing('read-committed');
+  const lab = await withOpenTransaction('read-committed');
   await play(lab, 'lock ann bob', 'commit --step');
   for (const [i, step] of COMMIT_STEPS.entries()) {
     const store = `s${(i % 3) + 1}`;
@@ -48,7 +48,7 @@ test('a held commit survives checkpoints and new leaders at every step', async (
 });
 
 test('a client that dies before its secondaries holds nothing, and has committed', async () => {
-  const lab = await writing();
+  const lab = await withOpenTransaction();
   expect(await lab.run('continue')).toMatchObject({ kind: 'no-held-commit' });
   await play(lab, 'commit --step', 'continue', 'continue', 'continue', 'continue', 'kill c1');
   expect(txn(lab, 'A')).toMatchObject({ phase: 'committed', heldAt: null });
@@ -57,8 +57,8 @@ test('a client that dies before its secondaries holds nothing, and has committed
   expect(await lab.run('continue --all')).toMatchObject({ kind: 'no-held-commit' });
 });
 
-test('the trace and Why count a hold as a hold', async () => {
-  const lab = await writing();
+test('`trace` and `why` attribute the delay to the held commit', async () => {
+  const lab = await withOpenTransaction();
   for (const line of ['commit --step', 'continue', 'continue', 'continue --all']) {
     await play(lab, line);
     for (const question of ['trace op 4', 'why op 4']) {
@@ -70,7 +70,7 @@ test('the trace and Why count a hold as a hold', async () => {
 });
 
 test('read committed waits at a lock under its own name, and sees its own writes', async () => {
-  const lab = await writing('async');
+  const lab = await withOpenTransaction('async');
   expect(await lab.run('c2: begin read-committed at 1')).toMatchObject({
     kind: 'bad-read-committed',
   });
@@ -90,12 +90,13 @@ describe('a key is read before and after a commit, at both levels', () => {
   const records: JournalRecord[] = [];
   let lab: ClusterLab;
   beforeAll(async () => {
-    lab = await writing('', records);
+    lab = await withOpenTransaction('', records);
     await play(lab, 'c2: begin read-committed as B', 'c3: begin pessimistic as C');
     await play(lab, 'commit --step', 'continue', 'continue', 'c2: get bob', 'wait 1s');
     await play(lab, 'continue', 'continue', 'c2: get bob', 'c3: get bob', 'wait 1s');
   });
-  const objections = (forge: (event: LoomEvent) => LoomEvent): string[] =>
+  /** Alters the run's events with `forge`, and returns the violations that the judges then find. */
+  const violationsWith = (forge: (event: LoomEvent) => LoomEvent): string[] =>
     new InvariantMonitor()
       .observe(records.map((record) => ({ ...record, event: forge(record.event) })))
       .map(({ judge, text }) => `${judge} ${text}`);
@@ -112,29 +113,29 @@ describe('a key is read before and after a commit, at both levels', () => {
     expect(lastOf(lab, 'c2')?.outcome).toMatchObject({ result: { value: '1' } });
     expect(lastOf(lab, 'c3')?.outcome).toMatchObject({ result: { value: null } });
     expect(txn(lab, 'B')?.reads).toHaveLength(2);
-    expect(objections((event) => event)).toEqual([]);
+    expect(violationsWith((event) => event)).toEqual([]);
   });
 
-  test('the judges object if either reads at the timestamp of the other level', () => {
+  test('the judges report a transaction that reads at the other isolation level’s timestamp', () => {
     const { startTs, readTs } = txn(lab, 'B') ?? {};
-    expect(objections(readingAt('c2', startTs))[0]).toMatch(/M9 .* B reads at .* requires/);
-    expect(objections(readingAt('c3', readTs))[0]).toMatch(/M9 .* C reads at .* requires/);
+    expect(violationsWith(readingAt('c2', startTs))[0]).toMatch(/M9 .* B reads at .* requires/);
+    expect(violationsWith(readingAt('c3', readTs))[0]).toMatch(/M9 .* C reads at .* requires/);
   });
 
-  test('they object to a statement whose timestamp is old or missing', () => {
-    const old = objections((event) =>
+  test('the judges report a statement whose timestamp is old or missing', () => {
+    const old = violationsWith((event) =>
       event.type === 'client/read-ts-chosen' ? { ...event, readTs: event.startTs } : event,
     );
     expect(old.join('\n')).toMatch(/M15 .* B reads at .* already acknowledged/);
-    const missing = objections((event) =>
+    const missing = violationsWith((event) =>
       event.type === 'client/read-ts-chosen' ? { ...event, op: 0 } : event,
     );
     expect(missing[0]).toMatch(/M9 .* B reads without the fresh timestamp/);
   });
 
-  test('they object if a store gives either one the version of the other', () => {
+  test('the judges report a store that returns the version meant for the other isolation level', () => {
     const giving = (startTs: number | null) =>
-      objections((event) =>
+      violationsWith((event) =>
         event.type === 'mvcc/key-read' ? { ...event, startTs, found: startTs !== null } : event,
       );
     expect(giving(null)[0]).toMatch(/M9 .* finds no version/);

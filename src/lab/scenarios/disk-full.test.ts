@@ -18,20 +18,20 @@ const leader = (lab: ClusterLab): string => leaderOf(lab.world, 1)?.store ?? '';
 const logs = (lab: ClusterLab): number[] =>
   Object.values(lab.world.replicas).map((regions) => regions[1]?.log.lastIndex ?? 0);
 
-async function ended(lab: ClusterLab, line: string, within: string): Promise<unknown> {
+async function outcomeOf(lab: ClusterLab, line: string, within: string): Promise<unknown> {
   const answer = await lab.run(line);
   if (!answer.ok || answer.kind !== 'command') throw new Error(`not taken: ${line}`);
   await lab.until(`op(${answer.op}).ended`, { within });
   return lab.world.clients['c1']?.ended.find(({ op }) => op === answer.op)?.outcome;
 }
 
-test('a leader without room transfers its leadership, and the write goes on there', async () => {
+test('a leader with a full disk transfers its leadership, and the write succeeds on the new leader', async () => {
   const lab = await start();
   const full = leader(lab);
   await runAll(lab, [`disk ${full} full`]);
-  expect(await ended(lab, 'put a 2', '5s')).toMatchObject({ status: 'ok' });
+  expect(await outcomeOf(lab, 'put a 2', '5s')).toMatchObject({ status: 'ok' });
   expect(leader(lab)).not.toBe(full);
-  expect(await ended(lab, 'get a', '5s')).toMatchObject({ result: { value: '2' } });
+  expect(await outcomeOf(lab, 'get a', '5s')).toMatchObject({ result: { value: '2' } });
 
   // The full store's log falls behind until it has space again.
   await runAll(lab, ['put a 3', 'wait 2s']);
@@ -44,18 +44,18 @@ test('a leader without room transfers its leadership, and the write goes on ther
 test('with a majority full nothing is written, reads go on, and a restart changes nothing', async () => {
   const lab = await start();
   await runAll(lab, ['disk s1 full', 'disk s2 full', 'wait 1s']);
-  expect(await ended(lab, 'put a 9', '2s')).not.toMatchObject({ status: 'ok' });
-  expect(await ended(lab, 'get a', '5s')).toMatchObject({ result: { value: '1' } });
+  expect(await outcomeOf(lab, 'put a 9', '2s')).not.toMatchObject({ status: 'ok' });
+  expect(await outcomeOf(lab, 'get a', '5s')).toMatchObject({ result: { value: '1' } });
   await runAll(lab, ['kill s1', 'restart s1', 'wait 4s']);
-  expect(await ended(lab, 'put a 9', '2s')).not.toMatchObject({ status: 'ok' });
+  expect(await outcomeOf(lab, 'put a 9', '2s')).not.toMatchObject({ status: 'ok' });
   await runAll(lab, ['disk s1 ok', 'disk s2 ok', 'wait 2s']);
-  expect(await ended(lab, 'put b 1', '10s')).toMatchObject({ status: 'ok' });
+  expect(await outcomeOf(lab, 'put b 1', '10s')).toMatchObject({ status: 'ok' });
 
   const again = await replay(lab.conductor.recording(), { hosts: memoryHosts() });
   expect(again.hash()).toBe(lab.conductor.hash());
 });
 
-test('only the disk of a store becomes full', async () => {
+test('only a store’s disk can be made full', async () => {
   const lab = await start();
   expect(await lab.run('disk pd full')).toMatchObject({
     ok: false,

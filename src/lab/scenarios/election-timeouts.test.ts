@@ -1,3 +1,5 @@
+// Tests the setting for the maximum election timeout.
+
 import { expect, test } from 'vitest';
 import { longTimeout } from '../../projections/explanations/why/blame/settings.ts';
 import { settingsProblem, type SettingChanges } from '../../tikv/config.ts';

@@ -16,7 +16,7 @@ const LOST_UPDATE = `wait 3s; begin; put ann 100; put bob 100; put joe 100; comm
   begin; c2: begin; wait 1s; put ann 70; put bob 130; commit; wait 1s;
   c2: put ann 50; c2: put joe 150; c2: commit; wait 1s`;
 
-async function judged(lines: string, cluster: Partial<ClusterConfig> = {}) {
+async function runAndCheck(lines: string, cluster: Partial<ClusterConfig> = {}) {
   const lab = await labOf(7, cluster);
   await runAll(lab, lines.split(/;\s+/));
   const records = lab.journal.since(0);
@@ -24,13 +24,13 @@ async function judged(lines: string, cluster: Partial<ClusterConfig> = {}) {
 }
 
 test('the total is checked only in a cluster that names its accounts', async () => {
-  const named = await judged(LOST_UPDATE, { accounts: ['ann', 'bob', 'joe'] });
+  const named = await runAndCheck(LOST_UPDATE, { accounts: ['ann', 'bob', 'joe'] });
   expect(named.violations.map(({ judge }) => judge)).toEqual(['inv:M8', 'inv:bank']);
-  expect((await judged(LOST_UPDATE)).violations.map(({ judge }) => judge)).toEqual(['inv:M8']);
+  expect((await runAndCheck(LOST_UPDATE)).violations.map(({ judge }) => judge)).toEqual(['inv:M8']);
 });
 
 test('the evidence of a lost update names the key and both transactions', async () => {
-  const { lab, records, violations } = await judged(LOST_UPDATE);
+  const { lab, records, violations } = await runAndCheck(LOST_UPDATE);
   const evidence = records.filter(({ id }) =>
     violations[0]?.witnesses.some((each) => sameId(each, id)),
   );
@@ -41,7 +41,7 @@ test('the evidence of a lost update names the key and both transactions', async 
 });
 
 test('the headline and the story of a failed check lead to the rule that was switched off', async () => {
-  const { lab, violations } = await judged(LOST_UPDATE);
+  const { lab, violations } = await runAndCheck(LOST_UPDATE);
   const violation = violations[0]!;
   const { record, at } = violation;
   expect(headlineLinks(lab.world, narrateViolation(violation)).why).toEqual({
@@ -55,7 +55,7 @@ test('the headline and the story of a failed check lead to the rule that was swi
 });
 
 test('a finding about a vote names the candidate’s store', async () => {
-  const { violations } = await judged('mutate M04 on; wait 3s');
+  const { violations } = await runAndCheck('mutate M04 on; wait 3s');
   expect(violations[0]?.text).toBe(
     'S3 announced its vote for S3 in term 6, but its disk has no vote.',
   );

@@ -13,7 +13,7 @@ import type { ClusterLab } from '../lab.ts';
 import { hotRegions, storeFlow } from '../pd-ctl/pd-select.ts';
 
 /** Runs the lines after S1 becomes the leader and all keys are written. Each store can serve 20 requests per second. */
-async function after(
+async function runInEdition(
   edition: number,
   lines: readonly string[],
   changes: SettingChanges = {},
@@ -49,10 +49,10 @@ test.each([
   ['a batch of transactional keys', 'read ann bob'],
   ['a missing raw key', 'get nobody'],
   ['a batch of missing raw keys', 'batch-get nobody nothing'],
-])('PD hears of a read of %s', async (_, line) => {
+])('a read of %s is reported to PD', async (_, line) => {
   const lines = [line, line, line, 'wait 2500ms'];
-  expect(storeFlow((await after(5, lines)).lab.world, 1).readBytesRate).toBe(0);
-  expect(storeFlow((await after(6, lines)).lab.world, 1).readBytesRate).toBeGreaterThan(0);
+  expect(storeFlow((await runInEdition(5, lines)).lab.world, 1).readBytesRate).toBe(0);
+  expect(storeFlow((await runInEdition(6, lines)).lab.world, 1).readBytesRate).toBeGreaterThan(0);
 });
 
 test('follower reads count at the store that serves them, and make a Region hot only for reads', async () => {
@@ -62,8 +62,8 @@ test('follower reads count at the store that serves them, and make a Region hot 
     'put a 1',
     'wait 2s',
   ];
-  expect(readsAt((await after(5, lines)).lab).slice(1)).toEqual([0, 0]);
-  const { lab, events } = await after(6, lines);
+  expect(readsAt((await runInEdition(5, lines)).lab).slice(1)).toEqual([0, 0]);
+  const { lab, events } = await runInEdition(6, lines);
   for (const rate of readsAt(lab)) expect(Math.abs(rate - 6)).toBeLessThanOrEqual(1);
   expect([hotRegions(lab.world, 'read').length, hotRegions(lab.world, 'write')]).toEqual([1, []]);
   expect(hotMoves(events)).toBe(0);
@@ -79,8 +79,8 @@ test('the parts of a split by load merge only after the reads have stopped', asy
   };
   const hasMerged = (events: readonly LoomEvent[]): boolean =>
     events.some(({ type }) => type === 'raftstore/region-merged');
-  expect(hasMerged((await after(5, lines, settings)).events)).toBe(true);
-  const { lab, events } = await after(6, lines, settings);
+  expect(hasMerged((await runInEdition(5, lines, settings)).events)).toBe(true);
+  const { lab, events } = await runInEdition(6, lines, settings);
   expect([hasMerged(events), measureTraffic(lab.world, 5).done > 26]).toEqual([false, true]);
   await runAll(lab, ['load stop', 'wait 12s']);
   expect(hasMerged(events)).toBe(true);
@@ -92,14 +92,18 @@ test.each([
 ])('two Regions with equally many %s on one full store are separated, once', async (_, load) => {
   const lines = [split(2), load, 'wait 20s'];
   const settings = { 'schedule.leader-schedule-limit': 0 };
-  expect(hotMoves((await after(5, lines, settings)).events)).toBe(0);
-  const { lab, events } = await after(6, lines, settings);
+  expect(hotMoves((await runInEdition(5, lines, settings)).events)).toBe(0);
+  const { lab, events } = await runInEdition(6, lines, settings);
   const leaders = Object.keys(lab.world.regions).map((id) => leaderOf(lab.world, +id)?.store);
   expect([new Set(leaders).size, hotMoves(events)]).toEqual([2, 1]);
 });
 
 test('a leader does not go back and forth when four equally hot Regions share three stores', async () => {
-  const { lab, events } = await after(6, [split(4), 'load traffic 24/s --reads 100', 'wait 15s']);
+  const { lab, events } = await runInEdition(6, [
+    split(4),
+    'load traffic 24/s --reads 100',
+    'wait 15s',
+  ]);
   expect(hotRegions(lab.world, 'read').length).toBeGreaterThan(2);
   events.length = 0;
   await runAll(lab, ['wait 60s']);
@@ -108,6 +112,6 @@ test('a leader does not go back and forth when four equally hot Regions share th
 
 test('a Region that is hot with reads moves to a new store if no other replica can take it', async () => {
   const lines = [split(4), 'load traffic 72/s --reads 100', 'wait 8s', 'join s4', 'wait 20s'];
-  const { lab } = await after(6, lines, { 'schedule.region-schedule-limit': 0 });
+  const { lab } = await runInEdition(6, lines, { 'schedule.region-schedule-limit': 0 });
   expect(storeFlow(lab.world, 4).readKeysRate).toBeGreaterThan(10);
 });

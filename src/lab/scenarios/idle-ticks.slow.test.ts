@@ -1,3 +1,5 @@
+// Tests that skipping idle Raft ticks, an optimization for very short tick intervals, does not change behavior.
+
 import { expect, test, vi } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { between, chance, newRng, pick, type Rng } from '../../base/rng.ts';

@@ -49,7 +49,8 @@ const read = async (lab: ClusterLab): Promise<string> => {
     : JSON.stringify(outcome);
 };
 
-const LEFT: readonly (readonly [CommitStep, string, string, after: string])[] = [
+/** Each step, the state of ann and bob after the client dies there, and the values that a later reader gets. */
+const CASES: readonly (readonly [CommitStep, string, string, after: string])[] = [
   ['before-locks', '100', '100', '100 100'],
   ['between-locks', 'locked', '100', '100 100'],
   ['before-primary-commit', 'locked', 'locked', '100 100'],
@@ -57,7 +58,7 @@ const LEFT: readonly (readonly [CommitStep, string, string, after: string])[] = 
   ['before-secondary-commit', '70', 'locked', '70 130'],
 ];
 
-test.each(LEFT)('%s: ann %s, bob %s, and then %s', async (step, ann, bob, after) => {
+test.each(CASES)('%s: ann %s, bob %s, and then %s', async (step, ann, bob, after) => {
   const records: JournalRecord[] = [];
   const lab = await bankOf(records);
   await runAll(lab, [`kill c1 at ${step}`]);
@@ -98,31 +99,35 @@ test.each(LEFT)('%s: ann %s, bob %s, and then %s', async (step, ann, bob, after)
   expect(hashes).toEqual(Array(3).fill(lab.hash()));
 });
 
-test.each(['async', '1pc'])('%s: committed before it hears of it', async (mode) => {
-  const lab = await bankOf();
-  // One-phase commit needs both keys in one Region, so use an account next to ann.
-  if (mode === '1pc') await runAll(lab, ['begin', 'put al 100', 'commit', 'wait until {quiet()}']);
-  const to = mode === '1pc' ? 'al' : 'bob';
-  await runAll(lab, [
-    'kill c1 at before-answer',
-    `move 30 ann ${to} ${mode}`,
-    "wait until {seen('client/trap-met')}",
-    'wait 4s',
-    `c2: read ann ${to}`,
-    'wait until {quiet()}',
-  ]);
-  expect(lab.world.clients['c2']?.ended.at(-1)?.outcome).toMatchObject({
-    status: 'ok',
-    result: {
-      pairs: expect.arrayContaining([
-        ['ann', '70'],
-        [to, '130'],
-      ]),
-    },
-  });
-});
+test.each(['async', '1pc'])(
+  '%s: the transaction is committed before the client gets the response',
+  async (mode) => {
+    const lab = await bankOf();
+    // One-phase commit needs both keys in one Region, so use an account next to ann.
+    if (mode === '1pc')
+      await runAll(lab, ['begin', 'put al 100', 'commit', 'wait until {quiet()}']);
+    const to = mode === '1pc' ? 'al' : 'bob';
+    await runAll(lab, [
+      'kill c1 at before-answer',
+      `move 30 ann ${to} ${mode}`,
+      "wait until {seen('client/trap-met')}",
+      'wait 4s',
+      `c2: read ann ${to}`,
+      'wait until {quiet()}',
+    ]);
+    expect(lab.world.clients['c2']?.ended.at(-1)?.outcome).toMatchObject({
+      status: 'ok',
+      result: {
+        pairs: expect.arrayContaining([
+          ['ann', '70'],
+          [to, '130'],
+        ]),
+      },
+    });
+  },
+);
 
-test('a client that is spared goes on, also in the middle of its locks', async () => {
+test('a disarmed client finishes its commit, even when disarmed between its locks', async () => {
   const lab = await bankOf();
   await runAll(lab, ['kill c1 at before-locks', 'undo']);
   expect(lab.world.clients['c1']?.trap).toBeNull();
@@ -133,7 +138,7 @@ test('a client that is spared goes on, also in the middle of its locks', async (
   expect(activeFaults(lab.world)).toEqual([]);
 });
 
-test('keys in one Region have nothing between their locks: the trap waits', async () => {
+test('`between-locks` does not trigger for keys in one Region, and stays armed', async () => {
   const lab = await bankOf();
   await runAll(lab, ['begin', 'put al 100', 'commit', 'wait until {quiet()}']);
   await runAll(lab, ['kill c1 at between-locks', 'move 30 ann al', 'wait until {quiet()}']);
@@ -142,7 +147,7 @@ test('keys in one Region have nothing between their locks: the trap waits', asyn
   expect(lab.world.nodes['c1']?.status).toBe('down');
 });
 
-test('what cannot be done is refused with what can', async () => {
+test('an invalid `kill at` is rejected with a suggestion', async () => {
   const lab = await bankOf();
   const reason = async (line: string) => {
     const answer = await lab.run(line);

@@ -21,6 +21,7 @@ const BY_HAND = { ...ON_THREE, 'schedule.replica-schedule-limit': 0 };
 
 const destroy = (...stores: number[]): ScriptStep[] => stores.map((id) => `destroy s${id}`);
 const recover = (...stores: number[]): string => `unsafe remove-failed-stores ${stores.join(',')}`;
+/** Destroys the stores, waits, and starts an unsafe recovery without them. */
 const lose = (...stores: number[]): ScriptStep[] => [
   ...destroy(...stores),
   3.5,
@@ -47,7 +48,7 @@ const lastStage = ({ world }: ClusterLab) => world.recovery.run?.stages.at(-1);
  * Checks that recovery preserves the key `ann` with all rules on. Returns that cluster, and what a client reads with
  * `rule` off.
  */
-async function compare(
+async function compareWithRuleOff(
   rule: string,
   steps: ScriptStep[],
   settings: Parameters<typeof labAfter>[2] = {},
@@ -74,7 +75,7 @@ const REMOVAL_IN_TAIL = [
 
 test('a forced leader cancels its own removal, and keeps the writes after it', async () => {
   const steps = [...REMOVAL_IN_TAIL, ...lose(1, 2), 3];
-  const { lab, without } = await compare('raftstore/cancel-own-removal', steps);
+  const { lab, without } = await compareWithRuleOff('raftstore/cancel-own-removal', steps);
   expect([await read(lab, 'bob'), without]).toEqual(['2', null]);
   expect(await withSaves(lab.conductor.recording(), 1, { every: 1_000_000 })).toBe(lab.hash());
 });
@@ -102,7 +103,9 @@ test('a forced learner asks for votes above the term of a voter that campaigned 
   const alone = ['isolate s3', 'add-learner r1 s4', 1, ...ANN, 40];
   const steps = [...alone, ...destroy(1, 2), 'heal', 3.5, recover(1, 2), 8];
   const settings = { ...BY_HAND, stores: 4, 'raftstore.prevote': false };
-  expect((await compare('pd/force-above-terms', steps, settings)).without).toBe('no answer');
+  expect((await compareWithRuleOff('pd/force-above-terms', steps, settings)).without).toBe(
+    'no answer',
+  );
 });
 
 /** S2 and S3 persist the promotion of S4, but never learn that it is committed. */
@@ -116,7 +119,7 @@ const PROMOTION_IN_TAIL = [
   0.1,
 ];
 
-test('a Region whose log takes its majority away is recovered in one attempt', async () => {
+test('a Region whose pending membership change costs it the majority is recovered in one attempt', async () => {
   const steps = [
     ...PROMOTION_IN_TAIL,
     'hold MsgRequestPreVote',
@@ -125,7 +128,10 @@ test('a Region whose log takes its majority away is recovered in one attempt', a
     'release all',
     8,
   ];
-  const { without } = await compare('pd/count-coming-voters', steps, { ...BY_HAND, stores: 4 });
+  const { without } = await compareWithRuleOff('pd/count-coming-voters', steps, {
+    ...BY_HAND,
+    stores: 4,
+  });
   expect(without).toBe('no answer');
 });
 
@@ -146,7 +152,10 @@ test('a forced leader does not wait for a voter that its log adds, and that is g
     recover(1, 2),
     6,
   ];
-  const { without } = await compare('pd/count-coming-voters', steps, { ...BY_HAND, stores: 4 });
+  const { without } = await compareWithRuleOff('pd/count-coming-voters', steps, {
+    ...BY_HAND,
+    stores: 4,
+  });
   expect(without).toBe('no answer');
 });
 
@@ -180,9 +189,9 @@ test.each([
       6,
     ];
     const settings = { stores, 'replication.max-replicas': stores };
-    expect((await compare('raftstore/force-from-applied', steps, settings)).without).toBe(
-      'no answer',
-    );
+    expect(
+      (await compareWithRuleOff('raftstore/force-from-applied', steps, settings)).without,
+    ).toBe('no answer');
   },
 );
 
@@ -191,7 +200,7 @@ const LATER_TOMBSTONE = [...ANN, 'kill s3', ...move(1, 3, 4), ...move(1, 4, 5)];
 
 test('a store with a tombstone from the lost history takes a new replica', async () => {
   const steps = [...LATER_TOMBSTONE, ...destroy(1, 2, 5), 'restart s3', 3.5, recover(1, 2, 5), 12];
-  const { lab, without } = await compare('raftstore/outrank-tombstones', steps, {
+  const { lab, without } = await compareWithRuleOff('raftstore/outrank-tombstones', steps, {
     ...ON_THREE,
     stores: 5,
   });
@@ -232,21 +241,27 @@ test('PD does not tell the last copy that it was removed', async () => {
     recover(1, 2, 4),
     3,
   ];
-  const { without } = await compare('pd/keep-last-copy', steps, { ...ON_THREE, stores: 4 });
+  const { without } = await compareWithRuleOff('pd/keep-last-copy', steps, {
+    ...ON_THREE,
+    stores: 4,
+  });
   expect(without).toBe(null);
 });
 
 test('a tombstone does not tell the last copy either, although it has not had a plan yet', async () => {
   const moved = [...ANN, 'isolate s3', ...move(1, 3, 4), ...move(1, 2, 5), ...destroy(1, 4, 5)];
   const steps = [...moved, 4, 'heal', 2.5, recover(1, 4, 5), 3];
-  const { without } = await compare('pd/keep-last-copy', steps, { ...ON_THREE, stores: 5 });
+  const { without } = await compareWithRuleOff('pd/keep-last-copy', steps, {
+    ...ON_THREE,
+    stores: 5,
+  });
   expect(without).toBe(null);
 });
 
-test('a late word of a failed store destroys nothing, even after a restart', async () => {
+test('a late message from a failed store destroys nothing, even after a restart', async () => {
   const held = [...LATER_TOMBSTONE, 'hold all from s1 to s3', 'cut s2 s3', 'restart s3', 3];
   const steps = [...held, ...lose(1, 2, 4, 5), 3, 'kill s3', 'restart s3', 1, 'release all', 1];
-  const { without } = await compare('raftstore/ignore-failed-stores', steps, {
+  const { without } = await compareWithRuleOff('raftstore/ignore-failed-stores', steps, {
     ...ON_THREE,
     stores: 5,
   });
@@ -284,8 +299,8 @@ test('PD drops the late heartbeat of a failed leader', async () => {
 /** S3 applies PrepareMerge but never gets CommitMerge. It learns of the merge from the tombstone on S2. */
 const NOTIFIED_SOURCE = [...ANN, 'split m', 3, 'cut s1 s3', 'merge r1001 r1', 4];
 
-test('news of a merge that is lost does not end its source', async () => {
-  const { without } = await compare('raftstore/distrust-lost-news', [
+test('a notification about a lost merge does not destroy the source Region', async () => {
+  const { without } = await compareWithRuleOff('raftstore/distrust-lost-news', [
     ...NOTIFIED_SOURCE,
     ...lose(1, 2),
     4,
@@ -297,7 +312,10 @@ test('a store with the tombstone of a source takes a replica of it, once the mer
   const moved = [...ANN, 'split m', 2, 'kill s3', ...move(1, 3, 4), ...move(1001, 3, 4)];
   const merged = [...moved, 'merge r1001 r1', 2, ...move(1, 4, 5)];
   const steps = [...merged, ...destroy(1, 2, 5), 'restart s3', 3.5, recover(1, 2, 5), 14];
-  const { lab } = await compare('raftstore/outrank-tombstones', steps, { ...ON_THREE, stores: 5 });
+  const { lab } = await compareWithRuleOff('raftstore/outrank-tombstones', steps, {
+    ...ON_THREE,
+    stores: 5,
+  });
   expect([membersOf(lab, 1), membersOf(lab, 1001)]).toEqual(['3V 4V', '3V 4V']);
 });
 
@@ -438,7 +456,11 @@ test.each<[string, ScriptStep[], ScriptStep[]]>([
   ];
   const settings = { ...ON_THREE, stores: 5 };
   const rule = 'raftstore/removal-lease';
-  const { without } = await compare(rule, [...lost, recover(1, 4, 5), ...after, 12], settings);
+  const { without } = await compareWithRuleOff(
+    rule,
+    [...lost, recover(1, 4, 5), ...after, 12],
+    settings,
+  );
   expect(without).toBeNull();
   const forecast = async (broken: string[]) =>
     forecastText(forecastRecovery((await labAfter(lost, broken, settings)).world, [1, 4, 5]));
@@ -476,7 +498,7 @@ test('if PD has missed the moves too, the forecast promises nothing until the su
   expect(await read(late, 'ann')).toBe('1');
 });
 
-test('a store that PD has buried deletes the replica whose removal it missed', async () => {
+test('a Tombstone store deletes the replica whose removal it missed', async () => {
   const buried = ['isolate s3', 'store delete s3', "wait until {store('s3').pd == 'Tombstone'}"];
   const { world } = await labAfter([...ANN, ...buried, 3, 'heal', 8], [], {
     ...ON_THREE,

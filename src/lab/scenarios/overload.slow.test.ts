@@ -8,7 +8,7 @@ import {
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 /** Throughput 10 to 15 seconds after the overload, as a fraction of the throughput in a run without it. */
-async function recovered(overload: Overload, edition?: number): Promise<number> {
+async function recoveryRatio(overload: Overload, edition?: number): Promise<number> {
   const later = async (seconds: number): Promise<number> =>
     (await successesAfter(overload, seconds, edition)).slice(10, 15).reduce((a, b) => a + b);
   return (await later(20)) / (await later(0));
@@ -20,10 +20,13 @@ async function recovered(overload: Overload, edition?: number): Promise<number> 
  */
 const STUCK_IN_EDITION_5 = [20, 11, 17, 53, 34];
 
-test.each(STUCK_IN_EDITION_5)('overload %i outlasts its cause only in edition 5', async (seed) => {
-  expect(await recovered(overloadOf(seed), 5)).toBeLessThan(0.85);
-  expect(await recovered(overloadOf(seed))).toBeGreaterThanOrEqual(0.85);
-});
+test.each(STUCK_IN_EDITION_5)(
+  'throughput stays low after overload %i only in edition 5',
+  async (seed) => {
+    expect(await recoveryRatio(overloadOf(seed), 5)).toBeLessThan(0.85);
+    expect(await recoveryRatio(overloadOf(seed))).toBeGreaterThanOrEqual(0.85);
+  },
+);
 
 test('writes that piled up behind a key’s latch do not delay the recovery', async () => {
   const start = ['load traffic 11/s --keys one', 'disk s2 slow 900ms', 'disk s3 slow 900ms'];
@@ -33,13 +36,13 @@ test('writes that piled up behind a key’s latch do not delay the recovery', as
     start,
     end: ['disk s2 ok', 'disk s3 ok'],
   };
-  expect(await recovered(overload, 5)).toBeLessThan(0.85);
-  expect(await recovered(overload)).toBeGreaterThanOrEqual(0.85);
+  expect(await recoveryRatio(overload, 5)).toBeLessThan(0.85);
+  expect(await recoveryRatio(overload)).toBeGreaterThanOrEqual(0.85);
 });
 
 test.each(Array.from({ length: sampled(1, 60) }, (_, i) => 101 + i))(
-  'overload %i ends with its cause',
+  'throughput recovers after overload %i',
   async (seed) => {
-    expect(await recovered(overloadOf(seed))).toBeGreaterThanOrEqual(0.85);
+    expect(await recoveryRatio(overloadOf(seed))).toBeGreaterThanOrEqual(0.85);
   },
 );

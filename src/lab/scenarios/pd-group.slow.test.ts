@@ -17,9 +17,9 @@ import { changesOf } from '../../tikv/pd/etcd.ts';
 import type { OutsidePdCall } from '../../tikv/client/outside.ts';
 import { readScript } from '../recording/script.ts';
 
-const LED = 'wait until {pdLeader()}';
+const WAIT_FOR_PD_LEADER = 'wait until {pdLeader()}';
 
-async function group(settings: SettingChanges = {}, broken: readonly string[] = [], seed = 7) {
+async function startGroup(settings: SettingChanges = {}, broken: readonly string[] = [], seed = 7) {
   const records: JournalRecord[] = [];
   const judges = new InvariantMonitor();
   const cluster = { settings: { 'pd.members': 3, ...settings }, broken, accounts: ['ann', 'bob'] };
@@ -28,16 +28,16 @@ async function group(settings: SettingChanges = {}, broken: readonly string[] = 
     judges.observe(more);
   });
   const run = (...lines: string[]) => runAll(lab, lines);
-  const all = <Type extends JournalRecord['event']['type']>(type: Type) =>
+  const eventsOfType = <Type extends JournalRecord['event']['type']>(type: Type) =>
     records.filter(({ event }) => event.type === type) as RecordOf<Type>[];
-  const said = async (line: string): Promise<string> => {
+  const outputOf = async (line: string): Promise<string> => {
     const answer = await lab.run(line);
     return answer.ok ? (answer.kind === 'text' ? answer.text : answer.kind) : answer.reason;
   };
   /** Calls one PD member as an external program would, and then waits. */
-  const call = async (to: string, asked: PdCall, wait = '1s') => {
+  const call = async (to: string, pdCall: PdCall, wait = '1s') => {
     const from = records.length;
-    const message = { type: 'pd-request', call: asked as OutsidePdCall } as const;
+    const message = { type: 'pd-request', call: pdCall as OutsidePdCall } as const;
     await lab.conductor.give({ type: 'outside', client: 'c2', to, rpc: 'Tso', message });
     await run(`wait ${wait}`);
     return records.slice(from).flatMap(({ event }) => {
@@ -45,14 +45,23 @@ async function group(settings: SettingChanges = {}, broken: readonly string[] = 
       return isAnswer && event.message.type === 'pd-response' ? [event.message.answer] : [];
     })[0];
   };
-  const handTo = (member: string) =>
+  const transferLeaderTo = (member: string) =>
     run(`member leader transfer ${member}`, `wait until {pdLeader() == '${member}'}`, 'wait 300ms');
   const violated = () => [
     ...judges.verdicts().flatMap(({ id, holds }) => (holds ? [] : [id])),
-    ...all('node/panicked').map(({ event }) => event.message),
+    ...eventsOfType('node/panicked').map(({ event }) => event.message),
   ];
-  await run(LED, "wait until {leader('r1')}", 'wait 500ms');
-  return { lab, run, all, said, call, handTo, violated, leader: () => pdLeader(lab.world) };
+  await run(WAIT_FOR_PD_LEADER, "wait until {leader('r1')}", 'wait 500ms');
+  return {
+    lab,
+    run,
+    eventsOfType,
+    outputOf,
+    call,
+    transferLeaderTo,
+    violated,
+    leader: () => pdLeader(lab.world),
+  };
 }
 
 const TSO: OutsidePdCall = { type: 'tso', count: 1 };
@@ -61,28 +70,28 @@ describe('upstream behaviors', () => {
   test.each(['kill pd1', 'pause pd1', 'isolate pd1', 'member leader resign'])(
     'store:Q1 after `%s` another member gives timestamps within a second of leading',
     async (fault) => {
-      const { run, all, violated, leader } = await group();
+      const { run, eventsOfType, violated, leader } = await startGroup();
       await run('begin', 'commit', 'wait 1s', fault, 'begin', 'wait 5s');
-      const [, elected] = all('pd/became-leader');
-      const given = all('pd/tso-given').find(({ id }) => id.node === leader());
+      const [, elected] = eventsOfType('pd/became-leader');
+      const given = eventsOfType('pd/tso-given').find(({ id }) => id.node === leader());
       expect(leader()).toMatch(/pd[23]/);
       expect(given!.at - elected!.at).toBeLessThan(1_000_000);
-      expect(all('client/txn-begun')).toHaveLength(2);
+      expect(eventsOfType('client/txn-begun')).toHaveLength(2);
       expect(violated()).toEqual([]);
     },
   );
 
   test('store:Q2 a leader stops by its own clock before the next begins, whatever the clocks do', async () => {
-    const { run, all, violated } = await group({ 'pd.lease': 1500 });
+    const { run, eventsOfType, violated } = await startGroup({ 'pd.lease': 1500 });
     await run(
       'skew pd1 -30s drift -100000',
       'skew pd2 9s drift 100000',
       'skew pd3 9s drift 100000',
     );
     await run('partition pd1|pd2,pd3', 'wait 6s');
-    const [stopped] = all('pd/stepped-down');
+    const [stopped] = eventsOfType('pd/stepped-down');
     expect(stopped?.id.node).toBe('pd1');
-    expect(stopped!.at).toBeLessThan(all('pd/became-leader')[1]!.at);
+    expect(stopped!.at).toBeLessThan(eventsOfType('pd/became-leader')[1]!.at);
     expect(violated()).toEqual([]);
   });
 
@@ -94,9 +103,9 @@ describe('upstream behaviors', () => {
   });
 
   test('store:Q3 a follower names the leader, and a leader without a saved bound refuses in time', async () => {
-    const { run, call } = await group();
-    for (const asked of [TSO, { type: 'alloc-id' } as const])
-      expect(await call('pd2', asked)).toMatchObject({ type: 'not-leader', leader: 'pd1' });
+    const { run, call } = await startGroup();
+    for (const pdCall of [TSO, { type: 'alloc-id' } as const])
+      expect(await call('pd2', pdCall)).toMatchObject({ type: 'not-leader', leader: 'pd1' });
     await run('member leader transfer pd2', "wait until {pdLeader() == 'pd2'}");
     await run('hold pd-raft to pd2');
     expect(await call('pd2', TSO, '750ms')).toMatchObject({ type: 'not-leader', leader: 'pd2' });
@@ -105,21 +114,21 @@ describe('upstream behaviors', () => {
   });
 
   test('store:Q4 a member that has won three times in a row lets another one lead', async () => {
-    const { run, all, leader } = await group();
+    const { run, eventsOfType, leader } = await startGroup();
     for (let i = 0; i < 3; i++) {
       expect(leader()).toBe('pd1');
       await run('pause pd1', 'pause pd2', 'pause pd3', 'wait 1100ms');
       await run('resume pd1', 'resume pd2', 'resume pd3', 'wait 1500ms');
     }
-    expect(all('pd/campaign-yielded')).toHaveLength(1);
+    expect(eventsOfType('pd/campaign-yielded')).toHaveLength(1);
     expect(leader()).toMatch(/pd[23]/);
   });
 
   test('store:Q5 ten ids from each of three leaders only grow', async () => {
-    const { call, handTo } = await group();
+    const { call, transferLeaderTo } = await startGroup();
     const ids: number[] = [];
     for (const member of ['pd2', 'pd3', 'pd1']) {
-      await handTo(member);
+      await transferLeaderTo(member);
       for (let i = 0; i < 10; i++) {
         const answer = await call(member, { type: 'alloc-id' }, '200ms');
         if (answer?.type === 'alloc-id') ids.push(answer.id);
@@ -130,23 +139,23 @@ describe('upstream behaviors', () => {
   });
 
   test('store:Q6 a member that leads again reads schedulers and stores anew', async () => {
-    const { run, said, handTo, lab } = await group();
+    const { run, outputOf, transferLeaderTo, lab } = await startGroup();
     await run(
       'join s4',
       'wait 1s',
       'scheduler add evict-leader s1',
       'scheduler add evict-leader s2',
     );
-    await handTo('pd2');
+    await transferLeaderTo('pd2');
     await run('store delete s4', "wait until {store('s4').pd == 'Tombstone'}", 'wait 300ms');
-    await handTo('pd1');
-    expect(await said('scheduler show')).toMatch(/evict-leader-scheduler.*s1.*s2/is);
+    await transferLeaderTo('pd1');
+    expect(await outputOf('scheduler show')).toMatch(/evict-leader-scheduler.*s1.*s2/is);
     expect(lab.world.pd.stores[4]?.state).toBe('Tombstone');
     await run("wait until {leader('r1') == 's3'}");
   });
 
   test('store:Q7 a member that was away for 100 Regions takes over knowing them all, with their leaders', async () => {
-    const { run, all, handTo, violated, lab } = await group({
+    const { run, eventsOfType, transferLeaderTo, violated, lab } = await startGroup({
       'raftstore.hibernate-regions': true,
       'schedule.leader-schedule-limit': 0,
     });
@@ -158,34 +167,40 @@ describe('upstream behaviors', () => {
     await run('restart pd3', 'wait 1s', 'hold region-heartbeat');
     await run(`scheduler add evict-leader ${lab.world.pd.regions[1]!.leader.storeId}`);
     await run('scheduler pause evict-leader 60s');
-    await handTo('pd3');
-    const { regions } = all('pd/state-loaded').at(-1)!.event;
+    await transferLeaderTo('pd3');
+    const { regions } = eventsOfType('pd/state-loaded').at(-1)!.event;
     expect(regions.filter(({ leader }) => leader !== null)).toHaveLength(100);
-    const sent = all('network/sent').map(({ event }) => event.message);
+    const sent = eventsOfType('network/sent').map(({ event }) => event.message);
     expect(sent.some((each) => each.type === 'pd-raft' && each.message.snapshot)).toBe(true);
     await run('wait 1s');
-    expect(all('pd/operator-created').at(-1)?.id.node).toBe('pd3');
+    expect(eventsOfType('pd/operator-created').at(-1)?.id.node).toBe('pd3');
     expect(violated()).toEqual([]);
   });
 });
 
 describe('the console', () => {
-  test('member, and what is refused', async () => {
-    const { run, said } = await group();
-    expect(await said('member')).toMatch(/^PD1 {2}leader, term 1\nPD2 {2}follower/);
-    expect(JSON.parse(await said('pd-ctl member'))).toMatchObject({
+  test('`member` lists the members, and impossible requests are rejected with a reason', async () => {
+    const { run, outputOf } = await startGroup();
+    expect(await outputOf('member')).toMatch(/^PD1 {2}leader, term 1\nPD2 {2}follower/);
+    expect(JSON.parse(await outputOf('pd-ctl member'))).toMatchObject({
       members: [{ name: 'pd1' }, { name: 'pd2' }, { name: 'pd3' }],
       leader: { name: 'pd1' },
       etcd_leader: { name: 'pd1' },
     });
-    expect(await said('member leader transfer pd1')).toBe('PD1 is already the leader.');
+    expect(await outputOf('member leader transfer pd1')).toBe('PD1 is already the leader.');
     await run('kill pd2');
-    expect(await said('member leader transfer pd2')).toMatch(/^PD2 is down.*restart pd2/);
+    expect(await outputOf('member leader transfer pd2')).toMatch(/^PD2 is down.*restart pd2/);
     await run('kill pd1', 'wait 5s');
-    expect(await said('member leader show')).toMatch(/^PD has no leader.*needs 2 of its 3/);
-    expect(await said('why pd3')).toMatch(/PD has no leader.*You killed PD1/s);
-    expect(await said('split m')).toMatch(/^PD has no leader/);
-    await run('restart pd1', LED, 'wait 1s', 'split m', 'wait until {regions().length == 2}');
+    expect(await outputOf('member leader show')).toMatch(/^PD has no leader.*needs 2 of its 3/);
+    expect(await outputOf('why pd3')).toMatch(/PD has no leader.*You killed PD1/s);
+    expect(await outputOf('split m')).toMatch(/^PD has no leader/);
+    await run(
+      'restart pd1',
+      WAIT_FOR_PD_LEADER,
+      'wait 1s',
+      'split m',
+      'wait until {regions().length == 2}',
+    );
   });
 
   test('a script says `pds 3`, and `pds 1` changes nothing', () => {
@@ -199,12 +214,12 @@ describe('the console', () => {
   });
 });
 
-test('the guide tells each stage of a change of leader, and only what is true', async () => {
+test('the narrator describes each stage of a leader change accurately', async () => {
   const facts = new JournalFacts();
   const lab = await labOf(7, { settings: { 'pd.members': 3 } }, (records) => {
     for (const record of records) facts.take(record);
   });
-  const told = new Set<string>();
+  const stages = new Set<string>();
   await runAll(lab, ['wait 4s']);
   for (const line of ['kill pd1', 'pause pd2', 'pause pd3', 'restart pd1']) {
     await runAll(lab, [line]);
@@ -214,23 +229,31 @@ test('the guide tells each stage of a change of leader, and only what is true', 
       if (facts.pd() !== null) continue;
       expect(what).toBe('PD has no leader.');
       expect(wrongSentences(facts, then ?? '', lab.conductor.now)).toEqual([]);
-      told.add(then?.split('. ')[1]?.split(' ')[1] ?? '');
+      stages.add(then?.split('. ')[1]?.split(' ')[1] ?? '');
     }
   }
-  expect([...told].toSorted()).toEqual(['members', 'needs', 'won']);
+  expect([...stages].toSorted()).toEqual(['members', 'needs', 'won']);
 });
 
 test('a leader with a stuck disk hands over', async () => {
-  const { run, all, leader } = await group();
+  const { run, eventsOfType, leader } = await startGroup();
   await run('disk pd1 stuck', 'wait 5s');
-  expect(all('pd/stepped-down').map(({ event }) => event.why)).toEqual(['slow-disk']);
+  expect(eventsOfType('pd/stepped-down').map(({ event }) => event.why)).toEqual(['slow-disk']);
   expect(leader()).toMatch(/pd[23]/);
 });
 
 test('a group that is saved and loaded at any moment goes on to the same hash', async () => {
-  const { run, lab } = await group();
+  const { run, lab } = await startGroup();
   await run('begin', 'member leader resign', 'wait 100ms', 'c2: begin', 'skew pd2 -3s drift 900');
-  await run('wait 700ms', 'kill pd2', 'put ann 1', LED, 'restart pd2', 'split m', 'wait 1s');
+  await run(
+    'wait 700ms',
+    'kill pd2',
+    'put ann 1',
+    WAIT_FOR_PD_LEADER,
+    'restart pd2',
+    'split m',
+    'wait 1s',
+  );
   expect(await withSaves(lab.conductor.recording(), 1, { every: 270_000 })).toBe(lab.hash());
 });
 
@@ -260,7 +283,7 @@ test.each<[rule: string, judge: string, settings: SettingChanges, lines: string]
   ],
 ])('%s prevents a violation of %s', async (rule, judge, settings, lines) => {
   for (const broken of [[], [rule]]) {
-    const { run, violated } = await group(settings, broken);
+    const { run, violated } = await startGroup(settings, broken);
     await run(...lines.split('; '), 'wait 2s');
     expect(violated().includes(judge)).toBe(broken.length > 0);
   }
@@ -270,7 +293,7 @@ test.each<[rule: string, judge: string, settings: SettingChanges, lines: string]
 const CHANGES = Number(process.env['LOOM_PD_CHANGES'] ?? 4);
 
 test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep timestamps and the total`, async () => {
-  const { lab, run, all, violated, leader } = await group();
+  const { lab, run, eventsOfType, violated, leader } = await startGroup();
   await run('begin', 'put ann 100', 'put bob 100', 'commit', 'wait 1s');
   const work = async (seconds: number) => {
     for (let i = 0; i < seconds * 2; i++) {
@@ -279,11 +302,11 @@ test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep tim
       await run('wait 500ms');
     }
   };
-  for (let round = 0; all('pd/became-leader').length <= CHANGES; round++) {
+  for (let round = 0; eventsOfType('pd/became-leader').length <= CHANGES; round++) {
     const offset = ['4s', '-7s', '1s', '-2s', '9s'][round % 5];
     await run(
       `skew pd${1 + (round % 3)} ${offset} drift ${round % 2 === 0 ? 100_000 : -100_000}`,
-      LED,
+      WAIT_FOR_PD_LEADER,
     );
     const node = leader();
     const [fault, mend] = [
@@ -299,13 +322,13 @@ test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep tim
     await work(1);
   }
   await run('wait 15s', 'c1: begin', 'c1: scan a z', 'wait 5s');
-  const given = all('pd/tso-given').map(({ event }) => event.timestamp);
+  const given = eventsOfType('pd/tso-given').map(({ event }) => event.timestamp);
   expect(given.every((timestamp, i) => i === 0 || timestamp > given[i - 1]!)).toBe(true);
-  const moves = all('client/op-ended').filter(
+  const moves = eventsOfType('client/op-ended').filter(
     ({ event }) => event.request.type === 'move' && event.outcome.status === 'ok',
   );
   expect(moves.length).toBeGreaterThan(CHANGES / 2);
-  const { outcome } = all('client/op-ended').at(-1)!.event;
+  const { outcome } = eventsOfType('client/op-ended').at(-1)!.event;
   const pairs = outcome.status === 'ok' && 'pairs' in outcome.result ? outcome.result.pairs : [];
   expect(pairs.reduce((total, [, value]) => total + Number(value), 0)).toBe(200);
   expect(violated()).toEqual([]);

@@ -16,13 +16,14 @@ import { GroundTruth } from '../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOf, flawsOfClaim } from '../../testing/harness/oracles/why-oracle.ts';
 
 /** Runs the lines on a cluster in which S1 is the first Region's leader. */
-async function after(lines: string) {
+async function startAndRun(lines: string) {
   const records: JournalRecord[] = [];
   const lab = await labOf(1, TRAFFIC_CLUSTER, (some) => void records.push(...some));
   const run = (more: string) => runAll(lab, more.split('; '));
   await run(`wait 200ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 2800ms; ${lines}`);
   const truth = new GroundTruth();
-  const checked = async (op: number) => {
+  /** Asks why the operation took its time, checks the answer against the journal, and adds the time per cost. */
+  const checkedWhy = async (op: number) => {
     const answer = await whyOf(lab, `why op ${op}`);
     truth.follow(records);
     expect(flawsOf({ type: 'operation', op }, answer, truth, lab.conductor.now)).toEqual([]);
@@ -31,11 +32,11 @@ async function after(lines: string) {
     );
     return { ...answer, parts };
   };
-  const said = async (line: string): Promise<string> => {
+  const outputOf = async (line: string): Promise<string> => {
     const answer = await lab.run(line);
     return plainSpaces(!answer.ok ? answer.reason : answer.kind === 'text' ? answer.text : '');
   };
-  return { lab, records, run, truth, checked, said };
+  return { lab, records, run, truth, checkedWhy, outputOf };
 }
 
 test.each([
@@ -59,8 +60,8 @@ test.each([
     /of the wait copying/,
   ],
 ])('after `%s`, the slowest request mostly waited for %s', async (lines, wait, type, words) => {
-  const { lab, truth, checked } = await after(`${lines}; wait 4s`);
-  const { text, parts, claims } = await checked(lab.world.traffic.seconds.at(-1)!.slowest!);
+  const { lab, truth, checkedWhy } = await startAndRun(`${lines}; wait 4s`);
+  const { text, parts, claims } = await checkedWhy(lab.world.traffic.seconds.at(-1)!.slowest!);
   expect(text).toMatch(/^You started a load on c1/);
   expect(text).toMatch(words);
   expect(parts).toMatchObject({ cpu: 20_000, [wait]: Math.max(...Object.values(parts)) });
@@ -78,21 +79,21 @@ test.each([
   ['split-at-leader r1 b', {}],
   ['skew s1 -1s', {}],
 ])('a trace stays true if `%s` comes while its request waits', async (lines, parts) => {
-  const { run, checked } = await after(`${SECOND_IN_LINE}; ${lines}`);
+  const { run, checkedWhy } = await startAndRun(`${SECOND_IN_LINE}; ${lines}`);
   for (let i = 0; i < 25; i++) {
-    await checked(2);
+    await checkedWhy(2);
     await run('wait 200ms');
   }
-  expect((await checked(2)).parts).toMatchObject({ ...parts, busy: expect.any(Number) });
+  expect((await checkedWhy(2)).parts).toMatchObject({ ...parts, busy: expect.any(Number) });
 });
 
 test('the narrator, Why and an export follow a write through the queue', async () => {
-  const { lab, records, run, said } = await after(SECOND_IN_LINE);
+  const { lab, records, run, outputOf } = await startAndRun(SECOND_IN_LINE);
   expect(narrate(lab.world, lab.conductor.now).what).toBe('bob is in S1’s queue.');
   await run('wait 1s');
   const served = records.findLast(({ event }) => event.type === 'cpu/served');
-  expect(await said(`why event ${served?.n}`)).toMatch(/^S1 was acting on \w+ from c2/);
-  expect(await said('why op 1')).toMatch(
+  expect(await outputOf(`why event ${served?.n}`)).toMatch(/^S1 was acting on \w+ from c2/);
+  expect(await outputOf('why op 1')).toMatch(
     /cpu.request-time to 300 ms, and c1 spent 0.30 s being served/,
   );
   let text = '';
@@ -104,7 +105,7 @@ test('the narrator, Why and an export follow a write through the queue', async (
 
 test('Messages keeps the heartbeats that confirm a queued read', async () => {
   const sentFor = async (time: number): Promise<number> => {
-    const { records } = await after(
+    const { records } = await startAndRun(
       `config set cpu.request-time ${time}; c1: get ann; wait 100ms; c2: get bob; wait 1s`,
     );
     return records
@@ -115,17 +116,17 @@ test('Messages keeps the heartbeats that confirm a queued read', async () => {
 });
 
 test('`traffic` and `why` describe a full store', async () => {
-  const { lab, run, said } = await after('wait 1s');
-  expect(await said('traffic')).toMatch(/^There was no traffic/);
+  const { lab, run, outputOf } = await startAndRun('wait 1s');
+  expect(await outputOf('traffic')).toMatch(/^There was no traffic/);
   for (const time of ['0s', '1500ms', '61s'])
-    expect(await said(`traffic ${time}`)).toContain('from 1s to 60s');
+    expect(await outputOf(`traffic ${time}`)).toContain('from 1s to 60s');
   await run('load traffic 100/s');
-  expect(await said('traffic')).toContain('only just started');
+  expect(await outputOf('traffic')).toContain('only just started');
   await run('wait 6s');
-  const text = await said('traffic');
+  const text = await outputOf('traffic');
   expect(text).toMatch(/100 wanted, 50 done[^]*\nS1 +100% +0%[^]*\nS2 +50% +50%/);
   expect(text).toContain('One leader cannot keep up.');
-  expect(await said(/trace op \d+/.exec(text)![0])).toContain('Wait in S1’s queue');
+  expect(await outputOf(/trace op \d+/.exec(text)![0])).toContain('Wait in S1’s queue');
   expect(await lab.run('traffic 2s')).toMatchObject({
     look: {
       measure: { seconds: 2, wanted: 100 },
@@ -135,5 +136,5 @@ test('`traffic` and `why` describe a full store', async () => {
   const { brief } = await whyOf(lab, 'why s1');
   expect(brief.question).toBe('Why is S1 busy?');
   expect(brief.steps.map((step) => isOnlyMoment(brief, step))).toEqual([true]);
-  expect(await said('why s2')).toMatch(/is a follower[^]*\d\d% copying/);
+  expect(await outputOf('why s2')).toMatch(/is a follower[^]*\d\d% copying/);
 });

@@ -22,9 +22,9 @@ async function cluster(stores = 3, more: SettingChanges = {}, broken: string[] =
   const run = (lines: string) => runAll(lab, lines.split('; '));
   await run('wait 3s; put ann 100; wait 1s');
   if (lab.world.replicas['s1']?.[1]?.role !== 'leader') await run('transfer-leader r1 s1; wait 1s');
-  const all = <Type extends JournalRecord['event']['type']>(type: Type) =>
+  const eventsOfType = <Type extends JournalRecord['event']['type']>(type: Type) =>
     records.filter(({ event }) => event.type === type) as RecordOf<Type>[];
-  const said = async (line: string): Promise<string> => {
+  const outputOf = async (line: string): Promise<string> => {
     const answer = await lab.run(line);
     if (!answer.ok) return answer.reason;
     return answer.kind === 'text'
@@ -35,33 +35,33 @@ async function cluster(stores = 3, more: SettingChanges = {}, broken: string[] =
   };
   const read = async (line: string): Promise<string> => {
     await run(`${line}; wait 4s`);
-    const ended = all('client/op-ended').at(-1)?.event;
+    const ended = eventsOfType('client/op-ended').at(-1)?.event;
     return ended === undefined ? '' : endedWords('c1', { ...ended, unseen: [] });
   };
-  const stages = () => all('pd/recovery-stage').map(({ event }) => event.stage);
+  const stages = () => eventsOfType('pd/recovery-stage').map(({ event }) => event.stage);
   const roles = () =>
     lab.world.regions[1]?.region.peers.map(({ storeId, role }) => `s${storeId} ${role}`).join(', ');
   const problems = (journal = records) => {
     const order = checkLinearizable(operationHistoryOf(journal));
     return [
       ...new InvariantMonitor().observe(journal).map(({ name }) => name),
-      ...all('node/panicked').map(({ event }) => event.message),
+      ...eventsOfType('node/panicked').map(({ event }) => event.message),
       ...(order.verdict === 'violated' ? ['not linearizable'] : []),
     ];
   };
-  return { lab, records, run, all, said, read, stages, roles, problems };
+  return { lab, records, run, eventsOfType, outputOf, read, stages, roles, problems };
 }
 
 const RECOVER = 'unsafe remove-failed-stores s2,s3';
 const LOSE = 'destroy s2; destroy s3; heal; wait 4s';
 
 test('store:U9 the named writes are lost and no others, across a split that the survivor missed', async () => {
-  const { lab, records, run, said, read, stages, problems } = await cluster();
+  const { lab, records, run, outputOf, read, stages, problems } = await cluster();
   await run(
     'put zoe 5; split p; wait 2s; isolate s1; wait 4s; put ann 60; wait 1s; split f; wait 2s; put kim 40; wait 1s',
   );
   await run(LOSE);
-  const forecast = await said(`${RECOVER} --dry-run`);
+  const forecast = await outputOf(`${RECOVER} --dry-run`);
   expect(forecast.replaceAll(/ at [\d.]+ s/g, '').split('\n')).toEqual([
     'Recovery will lose two confirmed writes.',
     'Region 1001 (keys up to p) will go on from S1.',
@@ -70,10 +70,10 @@ test('store:U9 the named writes are lost and no others, across a split that the 
     'Region 1 (keys from p) will go on from S1, which has every confirmed write.',
   ]);
   expect(stages()).toEqual([]);
-  expect(await said('unsafe remove-failed-stores 2,3')).toBe(forecast);
+  expect(await outputOf('unsafe remove-failed-stores 2,3')).toBe(forecast);
   await run('wait 3s');
   expect(stages()).toEqual(['CollectReport', 'ForceLeader', 'DemoteFailedVoter', 'Finished']);
-  expect(await said('unsafe remove-failed-stores show')).toContain(
+  expect(await outputOf('unsafe remove-failed-stores show')).toContain(
     'S1 leads Regions 1001 and 1 by force',
   );
   expect(await read("scan ''")).toBe('c1 scanned: ann = 100, zoe = 5');
@@ -83,7 +83,7 @@ test('store:U9 the named writes are lost and no others, across a split that the 
     '5',
   ]);
   expect(Object.keys(lab.world.regions)).toEqual(['1', '1001']);
-  expect(await said('why kim')).toMatch(
+  expect(await outputOf('why kim')).toMatch(
     /recovery lost entry[^]*You asked PD to give up S2 and S3[^]*You destroyed S2/,
   );
   await run('split g; wait 2s');
@@ -112,13 +112,13 @@ test('store:U9 the named writes are lost and no others, across a split that the 
 });
 
 test('a torn transfer and a write that was never confirmed are named', async () => {
-  const { run, said, read, problems } = await cluster(4);
+  const { run, outputOf, read, problems } = await cluster(4);
   await run(
     'begin; put a 100; put z 100; commit; wait 1s; split m --txn; wait 2s; operator add transfer-peer r1 s2 s4; wait 5s',
   );
   await run('cut s1 s2; cut s2 s1; cut s3 s2; cut s2 s3; move 30 a z as t9; wait 3s');
   await run('destroy s1; destroy s3; heal; wait 4s');
-  const forecast = await said('unsafe remove-failed-stores s1,s3');
+  const forecast = await outputOf('unsafe remove-failed-stores s1,s3');
   expect(forecast).toMatch(/a = 70 will be lost. .* in transaction t9/);
   expect(forecast).toContain('Part of transaction t9 will be lost: it stays on z, but not on a.');
   await run('wait 5s');
@@ -127,7 +127,7 @@ test('a torn transfer and a write that was never confirmed are named', async () 
 
   const other = await cluster();
   await other.run(`isolate s1; mend c1 s1; put bob 7; wait 200ms; ${LOSE}`);
-  expect(await other.said(RECOVER)).toMatch(
+  expect(await other.outputOf(RECOVER)).toMatch(
     /lose nothing this time[^]*bob = 7 will take effect, though it was never/,
   );
   await other.run('wait 3s');
@@ -158,7 +158,7 @@ test('store:U5 store:U6 a joint configuration is left first, and a surviving lea
 
 test('store:U4 store:U8 nothing commits until every survivor has the log, and a store reports only then', async () => {
   for (const broken of [[], ['raftstore/force-needs-survivors']]) {
-    const { run, all, stages, problems } = await cluster(5, {}, broken);
+    const { run, eventsOfType, stages, problems } = await cluster(5, {}, broken);
     await run(
       'isolate s2; put a 1; wait 1s; put b 2; wait 1s; put c 3; wait 1s; put d 4; wait 1s; compact r1 11; wait 1s; destroy s3; destroy s4; destroy s5; wait 4s',
     );
@@ -167,9 +167,9 @@ test('store:U4 store:U8 nothing commits until every survivor has the log, and a 
       expect(problems()).toEqual(['quorum-durability']);
       continue;
     }
-    expect(all('raftstore/leader-forced')).toHaveLength(1);
+    expect(eventsOfType('raftstore/leader-forced')).toHaveLength(1);
     expect([
-      all('raft/committed').filter(({ event }) => event.by === 'force'),
+      eventsOfType('raft/committed').filter(({ event }) => event.by === 'force'),
       stages().at(-1),
     ]).toEqual([[], 'ForceLeader']);
     await run('release all; wait 10s');
@@ -178,24 +178,25 @@ test('store:U4 store:U8 nothing commits until every survivor has the log, and a 
 });
 
 test('store:U7 keys without a replica get one empty Region, even if the plan arrives twice', async () => {
-  const { lab, run, all, said, read, problems } = await cluster(4);
+  const { lab, run, eventsOfType, outputOf, read, problems } = await cluster(4);
   await run(`destroy s1; ${LOSE}; link pd1 s4 30ms duplicate 100%`);
-  expect(await said('unsafe remove-failed-stores s1,s2,s3')).toMatch(
+  expect(await outputOf('unsafe remove-failed-stores s1,s2,s3')).toMatch(
     /No replica is left at all.*\n  ann = 100 will be lost/,
   );
   await run('wait 5s');
-  expect([all('raftstore/region-recreated').length, Object.keys(lab.world.regions).length]).toEqual(
-    [1, 1],
-  );
+  expect([
+    eventsOfType('raftstore/region-recreated').length,
+    Object.keys(lab.world.regions).length,
+  ]).toEqual([1, 1]);
   await run('put bob 1; wait 4s');
   expect([await read("scan ''"), problems()]).toEqual(['c1 scanned: bob = 1', []]);
 });
 
 test('store:U12 refusals, a timeout, an abort, and a PD that forgets', async () => {
-  const { lab, run, said, stages, read, problems } = await cluster(4);
-  const refused = async (line: string) => (await said(line), lab.world.pd.refused?.reason);
-  expect(await said(RECOVER)).toContain('S2 is still running');
-  expect(await said('unsafe remove-failed-stores s9')).toMatch(/no store s9/i);
+  const { lab, run, outputOf, stages, read, problems } = await cluster(4);
+  const refused = async (line: string) => (await outputOf(line), lab.world.pd.refused?.reason);
+  expect(await outputOf(RECOVER)).toContain('S2 is still running');
+  expect(await outputOf('unsafe remove-failed-stores s9')).toMatch(/no store s9/i);
   expect(await refused('unsafe remove-failed-stores abort')).toBe('No unsafe recovery is running.');
   await run('kill s2; kill s3');
   expect(await refused(RECOVER)).toContain('S2 is up and connected');
@@ -204,13 +205,15 @@ test('store:U12 refusals, a timeout, an abort, and a PD that forgets', async () 
   expect(await refused('split m')).toContain('no operator while an unsafe recovery is running');
   await run('wait 3s; resume s4; wait 2s');
   expect(stages()).toEqual(['CollectReport', 'ExitForceLeader', 'Failed']);
-  expect(await said('unsafe remove-failed-stores show')).toContain(
+  expect(await outputOf('unsafe remove-failed-stores show')).toContain(
     'timed out while it waited for S4',
   );
   await run(`${RECOVER}; unsafe remove-failed-stores abort; wait 2s`);
   expect(stages().slice(3)).toEqual(['CollectReport', 'ExitForceLeader', 'Failed']);
   await run(`${RECOVER}; kill pd1; restart pd1; wait 2s`);
-  expect(await said('unsafe remove-failed-stores show')).toContain('has forgotten this recovery');
+  expect(await outputOf('unsafe remove-failed-stores show')).toContain(
+    'has forgotten this recovery',
+  );
   await run(`${RECOVER}; wait 5s; restart s2; wait 1s; ${RECOVER.replace('s2,', '')}; wait 2s`);
   // Now every Region has a majority, so there is nothing to do.
   expect(stages().slice(-3)).toEqual(['Finished', 'CollectReport', 'Finished']);
@@ -219,7 +222,7 @@ test('store:U12 refusals, a timeout, an abort, and a PD that forgets', async () 
 
 test('survivors that edit their own lists disagree, and the consistency check sees it', async () => {
   for (const broken of [[], ['raftstore/recover-through-log']]) {
-    const { run, all, problems } = await cluster(
+    const { run, eventsOfType, problems } = await cluster(
       4,
       { 'schedule.replica-schedule-limit': 0 },
       broken,
@@ -231,7 +234,7 @@ test('survivors that edit their own lists disagree, and the consistency check se
       'cut s1 s3; cut s2 s3; cut s3 s2; wait 500ms; destroy s1; destroy s4; wait 4s; unsafe remove-failed-stores s1,s4; wait 3s; heal; wait 10s',
     );
     await run('consistency-check r1; wait 2s');
-    const agree = all('raftstore/hash-verified').map(
+    const agree = eventsOfType('raftstore/hash-verified').map(
       ({ event }) => event.hash === event.leaderHash,
     );
     expect([agree.toSorted((a, b) => Number(a) - Number(b)), problems()]).toEqual(

@@ -13,7 +13,7 @@ import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 const RULE = 'client/try-every-replica';
 const DONE = 'wait until {ops().every(o => o.ended)} within 2m';
-const OLD = 'read ann --stale 4s';
+const STALE = 'read ann --stale 4s';
 const BOUNDED = 'read ann --max-stale 1m';
 const FOLLOWER = 'read ann --path replica --store nearest';
 
@@ -26,7 +26,7 @@ const labWith = (steps: ScriptStep[], broken: string[] = [], settings = {}) =>
   });
 
 /** Runs a read, and returns the stores that it contacted, followed by its value or `failed`. */
-async function courseOf(lab: ClusterLab, line: string) {
+async function routeOf(lab: ClusterLab, line: string) {
   const from = lab.world.records;
   await runAll(lab, [line, DONE]);
   const words = lab.journal.since(from).flatMap(({ event }) => {
@@ -41,20 +41,20 @@ async function courseOf(lab: ClusterLab, line: string) {
 }
 
 const CASES: [what: string, steps: ScriptStep[], line: string, course: string][] = [
-  ['finds the last replica', ['kill s1', 'kill s2'], `c2: ${OLD}`, 's2 s1 s3 1'],
-  ['finds it without PD', ['kill pd', 'pause s1', 'kill s2'], OLD, 's1 s2 s3 1'],
+  ['finds the last replica', ['kill s1', 'kill s2'], `c2: ${STALE}`, 's2 s1 s3 1'],
+  ['finds it without PD', ['kill pd', 'pause s1', 'kill s2'], STALE, 's1 s2 s3 1'],
   [
     'goes past a replica that is behind',
     ['isolate s2', 6, 'heal', 'kill s1', 'cut s2 s3'],
-    `c2: ${OLD}`,
+    `c2: ${STALE}`,
     's2 s1 s3 1',
   ],
-  ['skips a check that PD cannot make', ['cut c2 pd', 'kill s2', 6], `c2: ${OLD}`, 's2 s1 1'],
-  ['asks a silent leader once', ['pause s1'], OLD, 's1 s2 1'],
+  ['skips a check that PD cannot make', ['cut c2 pd', 'kill s2', 6], `c2: ${STALE}`, 's2 s1 1'],
+  ['asks a silent leader once', ['pause s1'], STALE, 's1 s2 1'],
   ['asks it once as a follower read', ['pause s1'], FOLLOWER, 's1 s2 1'],
-  ['uses a store that only PD has lost', ['cut s2 pd', 6], `c2: ${OLD}`, 's2 1'],
-  ['avoids a store that it has lost', ['cut c2 s2', `c2: ${OLD}`, 3], `c2: ${OLD}`, 's1 1'],
-  ['learns that from a write too', ['cut c1 s1', 'put k 1', DONE], OLD, 's2 1'],
+  ['uses a store that only PD has lost', ['cut s2 pd', 6], `c2: ${STALE}`, 's2 1'],
+  ['avoids a store that it has lost', ['cut c2 s2', `c2: ${STALE}`, 3], `c2: ${STALE}`, 's1 1'],
+  ['learns that from a write too', ['cut c1 s1', 'put k 1', DONE], STALE, 's2 1'],
   ['asks another replica for its safe-ts', ['pause s2'], `c2: ${BOUNDED}`, 's2 s1 s1 1'],
   ['asks a silent named store once', ['pause s3'], `c2: ${BOUNDED} --store s3`, 's3 s2 s2 1'],
   [
@@ -67,16 +67,16 @@ const CASES: [what: string, steps: ScriptStep[], line: string, course: string][]
 
 test.each(CASES)('a read %s', async (_, steps, line, course) => {
   const lab = await labWith(steps);
-  expect(await courseOf(lab, line)).toBe(course);
+  expect(await routeOf(lab, line)).toBe(course);
   expect(problemsOf(lab)).toEqual([]);
-  expect(await courseOf(await labWith(steps, [RULE]), line)).not.toBe(course);
+  expect(await routeOf(await labWith(steps, [RULE]), line)).not.toBe(course);
 });
 
 test('a client returns to a store after its health check, or at once if a read names it', async () => {
-  const lost = ['cut c2 s2', `c2: ${OLD}`, DONE, 'heal'];
-  expect(await courseOf(await labWith([...lost, 1.1]), `c2: ${OLD}`)).toBe('s2 1');
+  const lost = ['cut c2 s2', `c2: ${STALE}`, DONE, 'heal'];
+  expect(await routeOf(await labWith([...lost, 1.1]), `c2: ${STALE}`)).toBe('s2 1');
   const lab = await labWith(lost);
-  expect(await courseOf(lab, `c2: ${OLD} --store s2`)).toBe('s2 1');
+  expect(await routeOf(lab, `c2: ${STALE} --store s2`)).toBe('s2 1');
   const from = lab.world.records;
   await lab.pass(3_000_000);
   const sent = lab.journal
@@ -88,15 +88,15 @@ test('a client returns to a store after its health check, or at once if a read n
 test('a read tries an avoided store before it gives up', async () => {
   const steps = ['kill s1', 'kill s3', 'cut c2 s2', 'c2: read ann --path replica --store s2', 0.01];
   const lab = await labWith([...steps, 'heal'], [], { 'client.max-backoff': 100 });
-  await runAll(lab, [`c2: ${OLD}`, DONE]);
+  await runAll(lab, [`c2: ${STALE}`, DONE]);
   const stale = lab.world.clients.c2?.ended.find(({ request }) => isStaleRead(request));
   expect(stale?.outcome).toMatchObject({ status: 'ok' });
 });
 
 test('a read that no replica can serve gives up', async () => {
-  for (const line of [OLD, BOUNDED, FOLLOWER]) {
+  for (const line of [STALE, BOUNDED, FOLLOWER]) {
     const lab = await labWith(['kill s1', 'kill s2', 'pause s3', 'kill pd']);
-    expect(await courseOf(lab, line)).toMatch(/failed$/);
+    expect(await routeOf(lab, line)).toMatch(/failed$/);
   }
 });
 
@@ -115,5 +115,5 @@ test('a read finds the Region that an unsafe recovery put in place of the cached
     'unsafe remove-failed-stores s1,s2,s3',
     15,
   ]);
-  expect(await courseOf(lab, OLD)).toMatch(/s4 nothing$/);
+  expect(await routeOf(lab, STALE)).toMatch(/s4 nothing$/);
 });

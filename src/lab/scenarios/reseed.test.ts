@@ -1,3 +1,5 @@
+// Tests the `reseed` command, which replaces a running cluster's random number streams.
+
 import { expect, test } from 'vitest';
 import type { Plain } from '../../base/plain.ts';
 import { Conductor } from '../../sim/conductor.ts';
@@ -33,7 +35,7 @@ test.each([1, 3])('reseed replaces every stream of a cluster with %i PD members'
   expect(first.filter((stream) => second.includes(stream))).toEqual([]);
 });
 
-test('the same past has other futures, and each replays to its hash', async () => {
+test('different seeds lead to different futures, and each replays to its hash', async () => {
   const moments = new Set<number>();
   for (const seed of [5, 6, 7]) {
     const lab = await labAfter(`wait 500ms; reseed ${seed}; wait until {leader('r1')}`);

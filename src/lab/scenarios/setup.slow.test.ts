@@ -14,7 +14,7 @@ async function labAfter(...lines: string[]): Promise<ClusterLab> {
   return lab;
 }
 
-const ownLines = (lab: ClusterLab): string[] =>
+const userLines = (lab: ClusterLab): string[] =>
   lab.conductor
     .recording()
     .commands.flatMap((each) => (isSetup(each) ? [] : printCommand(each.command)));
@@ -38,7 +38,7 @@ test('a stale read in the client’s zone is far faster than a read from the lea
   };
   expect(await msOf('try read ann --stale 3s')).toBeLessThan(5);
   expect(await msOf('read ann')).toBeGreaterThanOrEqual(160);
-  expect(ownLines(lab).join()).not.toMatch(/latency|config/);
+  expect(userLines(lab).join()).not.toMatch(/latency|config/);
   expect((await labOfRecording(JSON.stringify(lab.conductor.recording()))).hash()).toBe(lab.hash());
 });
 
@@ -52,7 +52,7 @@ test('later zones and nodes are far away too, and a chosen latency stays', async
     'try zone pd1 moon',
   ]);
   expect(msFromS1(lab, 'c1', 's3', 'pd1')).toEqual([1, 20, 150]);
-  expect(ownLines(lab)).toContain('latency zone=east zone= 20ms');
+  expect(userLines(lab)).toContain('latency zone=east zone= 20ms');
   for (const line of [
     'try zone s9 east',
     'try zone s1',

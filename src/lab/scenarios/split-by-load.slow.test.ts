@@ -23,11 +23,11 @@ async function cluster(seed: number, settings: SettingChanges = {}) {
   const repeat = async (seconds: number, lines: string): Promise<void> => {
     for (let i = 0; i < seconds; i++) await run(`${lines}; wait 1s`);
   };
-  const asks = () =>
+  const splitRequests = () =>
     (
       recordsOf(records).ofType('raftstore/split-asked') as RecordOf<'raftstore/split-asked'>[]
     ).filter(({ event }) => event.why === 'load');
-  return { lab, records, run, repeat, asks };
+  return { lab, records, run, repeat, splitRequests };
 }
 
 const ON = { 'split.qps-threshold': 2 };
@@ -36,16 +36,16 @@ const READS = 'get ann; get zoe';
 test.each([READS, 'c1: read ann; c2: read zoe', 'batch-get ann zoe', 'scan a zoe; scan zoe zz'])(
   '`%s` splits the Region after ten seconds, and Why says so',
   async (reads) => {
-    const { lab, records, run, repeat, asks } = await cluster(1);
+    const { lab, records, run, repeat, splitRequests } = await cluster(1);
     await run('config set split.qps-threshold 2');
     await repeat(10, reads);
-    expect(asks()).toEqual([]);
+    expect(splitRequests()).toEqual([]);
     await repeat(2, reads);
-    expect(asks()).toMatchObject([{ event: { region: 1, qps: 2 } }]);
+    expect(splitRequests()).toMatchObject([{ event: { region: 1, qps: 2 } }]);
     expect(lab.world.timeline.splits).toMatchObject([{ key: 'zoe', byLoad: true }]);
     expect(lab.world.history.find(({ type }) => type === 'splits')).toMatchObject({ byLoad: true });
     const split = records.find(({ event }) => event.type === 'raftstore/region-split');
-    for (const record of [split, ...asks()])
+    for (const record of [split, ...splitRequests()])
       expect((await whyOf(lab, `why event ${record?.n}`)).text).toMatch(
         /split.qps-threshold to 2, and Region 1 split after[^]*S1 had served at least 2 reads a second/,
       );
@@ -58,13 +58,13 @@ test.each([
   ['a second with too few', 'get ann; wait 1s'],
   ['a new leader', `operator add transfer-leader r1 s2`],
 ])('the count starts over after %s', async (_, lines) => {
-  const { run, repeat, asks } = await cluster(1, ON);
+  const { run, repeat, splitRequests } = await cluster(1, ON);
   await repeat(6, READS);
   await run(lines);
   await repeat(9, READS);
-  expect(asks()).toEqual([]);
+  expect(splitRequests()).toEqual([]);
   await repeat(5, READS);
-  expect(asks()).toHaveLength(1);
+  expect(splitRequests()).toHaveLength(1);
 });
 
 test('PD merges small parts again, but not while they are read, however low the threshold is', async () => {
@@ -103,9 +103,9 @@ test.each([
   ['reads of which each replica gets enough', '120/s --reads 100 --path any', 1],
 ])('%s (%s) cause %i splits', async (_, load, count) => {
   for (const seed of SEEDS) {
-    const { run, asks } = await cluster(seed, BUSY);
+    const { run, splitRequests } = await cluster(seed, BUSY);
     await run(`load traffic ${load}; wait 14s`);
-    expect(asks()).toHaveLength(count);
+    expect(splitRequests()).toHaveLength(count);
   }
 });
 

@@ -18,13 +18,13 @@ import { readLine } from '../console/console.ts';
 import { suggestionFor } from '../console/suggested-line.ts';
 import type { ClusterLab } from '../lab.ts';
 
-async function after(lines: string, records: JournalRecord[] = []): Promise<ClusterLab> {
+async function labAfter(lines: string, records: JournalRecord[] = []): Promise<ClusterLab> {
   const lab = await firstVisit(7, (batch) => void records.push(...batch));
   await runAll(lab, [...lines.split('; '), 'wait 1s']);
   return lab;
 }
 
-function told({ world }: ClusterLab): string {
+function narration({ world }: ClusterLab): string {
   const { what, then } = narrate(world, world.at);
   return `${what} ${then}`;
 }
@@ -35,7 +35,7 @@ const steps = (lab: ClusterLab): string =>
     .steps.map(({ words }) => words)
     .join(' | ');
 
-const ON = 'try read ann --stale 3s; wait 1s';
+const FIRST_STALE_READ = 'try read ann --stale 3s; wait 1s';
 
 test.each([
   'try read ann --stale 3s',
@@ -43,11 +43,11 @@ test.each([
   'try read ann --stale 8s',
   'try read ann --max-stale 3s; try read ann --stale 3s',
   'config set resolved-ts.enable true; wait 5s; try prepare; try read ann --max-stale 3s',
-  `${ON}; config set resolved-ts.enable false; wait 9s; try read ann --stale 3s`,
+  `${FIRST_STALE_READ}; config set resolved-ts.enable false; wait 9s; try read ann --stale 3s`,
   'try begin; wait 1s; try read ann --stale 3s',
 ])('a follower answers with the value: %s', async (lines) => {
-  const lab = await after(lines);
-  expect(told(lab)).toMatch(/^The stale read needed only S\d\. c1 read ann = 100/);
+  const lab = await labAfter(lines);
+  expect(narration(lab)).toMatch(/^The stale read needed only S\d\. c1 read ann = 100/);
   expect(steps(lab)).toMatch(/^100, after \d+\sms$/);
   expect(card(lab).waits.map(({ node }) => lab.world.replicas[node]?.[1]?.role)).toEqual([
     'follower',
@@ -55,7 +55,7 @@ test.each([
 });
 
 test('one Undo takes back the read, the switch and the conversion', async () => {
-  const lab = await after(ON);
+  const lab = await labAfter(FIRST_STALE_READ);
   expect(raftRegionText(lab.world, 1).match(/safe-ts .+ ago/g)).toHaveLength(3);
   await undoNewest(lab);
   expect(raftRegionText(lab.world, 1)).not.toContain('safe-ts');
@@ -63,17 +63,21 @@ test('one Undo takes back the read, the switch and the conversion', async () => 
 });
 
 test('an old or missing value is explained', async () => {
-  const lab = await after(`${ON}; try put ann 5; wait 1s; try read ann --stale 3s`);
-  expect(told(lab)).toMatch(/ann = 100.* ann was written after that moment/);
-  expect(told(await after('try read ann --stale 60s'))).toMatch(
+  const lab = await labAfter(
+    `${FIRST_STALE_READ}; try put ann 5; wait 1s; try read ann --stale 3s`,
+  );
+  expect(narration(lab)).toMatch(/ann = 100.* ann was written after that moment/);
+  expect(narration(await labAfter('try read ann --stale 60s'))).toMatch(
     /not found\. ann was written after/,
   );
 });
 
 test('without CheckLeader, a follower is not ready and the read falls back', async () => {
-  const lab = await after(`${ON}; hold check-leader; wait 5s; try read ann --stale 3s`);
+  const lab = await labAfter(
+    `${FIRST_STALE_READ}; hold check-leader; wait 5s; try read ann --stale 3s`,
+  );
   expect(steps(lab)).toMatch(/^S\d not ready \| 100, after/);
-  expect(told(lab)).toMatch(/^The stale read fell back/);
+  expect(narration(lab)).toMatch(/^The stale read fell back/);
   expect(card(lab).waits).toEqual([]);
   const held = () => lab.world.flights.filter(({ heldAt }) => heldAt !== null);
   expect(held().length).toBeGreaterThan(0);
@@ -82,8 +86,8 @@ test('without CheckLeader, a follower is not ready and the read falls back', asy
   expect(held()).toEqual([]);
 });
 
-test('a fallback is told step by step', async () => {
-  const lab = await after(ON);
+test('the narrator describes a fallback step by step', async () => {
+  const lab = await labAfter(FIRST_STALE_READ);
   await runAll(lab, ['read ann --stale 100ms &']);
   const headlines = new Set<string>();
   for (let i = 0; i < 40; i++) {
@@ -96,7 +100,7 @@ test('a fallback is told step by step', async () => {
 });
 
 test('a store that is cut off from the others is not said to hold up a stale read', async () => {
-  const lab = await after(`${ON}; wait 3s`);
+  const lab = await labAfter(`${FIRST_STALE_READ}; wait 3s`);
   await runAll(lab, [
     'cut s1 s2',
     'cut s1 s3',
@@ -109,8 +113,8 @@ test('a store that is cut off from the others is not said to hold up a stale rea
   expect(card(lab).waits).toMatchObject([{ kind: 'served' }]);
 });
 
-test('the line that was probably meant keeps its options', async () => {
-  const lab = await after('put own 1');
+test('a suggested line keeps the typed line’s options', async () => {
+  const lab = await labAfter('put own 1');
   const meant = (line: string) =>
     suggestionFor(lab.world, readLine(line, namesOf(lab.world)))?.line;
   expect(meant('read ann --stale 3s --store s2')).toBe('try read ann --stale 3s --store s2');
@@ -124,7 +128,7 @@ test('the line that was probably meant keeps its options', async () => {
 
 test('an idle cluster with resolved-ts adds nothing to Messages or to the figure of timestamps', async () => {
   const records: JournalRecord[] = [];
-  const { world } = await after(`${ON}; wait 5s`, records);
+  const { world } = await labAfter(`${FIRST_STALE_READ}; wait 5s`, records);
   const since = world.at - 3_000_000;
   const routine = new RoutineFilter();
   const drawn = records.filter(
@@ -140,7 +144,7 @@ test('an idle cluster with resolved-ts adds nothing to Messages or to the figure
 });
 
 test('a client’s first read says that it also asked PD', async () => {
-  const first = `${ON}; join c2; wait 1s; c2: read ann --stale 3s`;
-  expect(told(await after(first))).toMatch('c2 also asked PD');
-  expect(told(await after(`${first}; wait 1s; c2: read ann --stale 3s`))).not.toMatch('PD');
+  const first = `${FIRST_STALE_READ}; join c2; wait 1s; c2: read ann --stale 3s`;
+  expect(narration(await labAfter(first))).toMatch('c2 also asked PD');
+  expect(narration(await labAfter(`${first}; wait 1s; c2: read ann --stale 3s`))).not.toMatch('PD');
 });

@@ -27,14 +27,14 @@ const events = <Type extends LoomEvent['type']>(type: Type, from = 0) =>
     .map(({ event }) => event)
     .filter((event): event is Extract<LoomEvent, { type: Type }> => event.type === type);
 
-async function ended(line: string) {
+async function runToEnd(line: string) {
   await run(line, `${DONE} within 5m`);
   return must(operation(lab.world, must(events('client/op-started').at(-1), line).op), line);
 }
 
 /** Returns the value and the store that served it: `1 from s3 alone`, or `2 from s1` after a fallback. */
 async function read(line: string) {
-  const { outcome, served } = await ended(line);
+  const { outcome, served } = await runToEnd(line);
   if (outcome?.status !== 'ok' || outcome.result.type !== 'read') return outcome;
   const values = outcome.result.pairs.map(([, value]) => value).join();
   return `${values} from ${served?.store}${served?.path === 'stale' ? ' alone' : ''}`;
@@ -218,7 +218,7 @@ describe('a stale read', () => {
   });
 
   test('is served by a leader above its safe-ts, and no async commit lands beneath it', async () => {
-    expect(await ended('read ann --stale 0s --store s1')).toMatchObject({
+    expect(await runToEnd('read ann --stale 0s --store s1')).toMatchObject({
       tries: [{ store: 's1' }],
     });
     const future = now() + composeTs(1500, 0);
@@ -267,7 +267,7 @@ describe('a stale read', () => {
     const left = await split();
     await run('wait 4s');
     expect(await read('read ann zoe --stale 3s')).toBe('1,1 from s3 alone');
-    const { readTs } = await ended('read ann zoe --max-stale 9s');
+    const { readTs } = await runToEnd('read ann zoe --max-stale 9s');
     expect(readTs).toBe(Math.min(safeTs('s3'), safeTs('s3', left)));
     expect(await read('read ann --store nearest')).toBe('1 from s3');
     expect((await labOfRecording(lab.export())).hash()).toBe(lab.hash());
@@ -284,18 +284,20 @@ describe('a stale read', () => {
   });
 
   test('says when it is in the future, behind the safe point or switched off', async () => {
-    const said = async (line: string) => {
-      const op = await ended(line);
+    const outcomeText = async (line: string) => {
+      const op = await runToEnd(line);
       return endedWords('c1', { ...op, outcome: must(op.outcome, line) });
     };
-    expect(await said('read ann --stale 3s')).toMatch(/^c1 read ann = 1 as of 3.*s ago$/);
-    expect(await said('read ann --stale 0s')).toMatch('c1 read ann = 1 as of now');
+    expect(await outcomeText('read ann --stale 3s')).toMatch(/^c1 read ann = 1 as of 3.*s ago$/);
+    expect(await outcomeText('read ann --stale 0s')).toMatch('c1 read ann = 1 as of now');
     const future = now() + composeTs(60_000, 0);
-    expect(await said(`read ann at ${future} --path stale --store s1`)).toMatch('not issued');
+    expect(await outcomeText(`read ann at ${future} --path stale --store s1`)).toMatch(
+      'not issued',
+    );
     await run(`gc to ${now()}`, DONE);
-    expect(await said('read ann --stale 16s')).toMatch('behind the GC safe point');
+    expect(await outcomeText('read ann --stale 16s')).toMatch('behind the GC safe point');
     await run('config set resolved-ts.enable false');
-    expect(await said('read ann --stale 3s')).toMatch('config set resolved-ts.enable true');
+    expect(await outcomeText('read ann --stale 3s')).toMatch('config set resolved-ts.enable true');
     for (const [line, remedy] of [
       ['read ann --stale -3s', 'in the future'],
       ['read ann --stale 3', 'not a duration'],
@@ -306,7 +308,7 @@ describe('a stale read', () => {
       expect(await lab.run(line)).toMatchObject({ reason: expect.stringContaining(remedy) });
   });
 
-  test('is in the library', async () => {
+  test('is available through the client API', async () => {
     const client = clientOf(lab);
     await write('ann 2');
     for (const options of [{ stale: 3000 }, { maxStale: 3000, store: 's3', client: 'c2' }])

@@ -122,7 +122,7 @@ describe('the first transaction', () => {
     );
   });
 
-  test('what does not go is refused by name', async () => {
+  test('invalid requests fail with a specific reason', async () => {
     const lab = await labOf();
     const reason = async (...lines: string[]) => {
       const outcome = await finish(lab, ...lines);
@@ -141,7 +141,7 @@ describe('the first transaction', () => {
 });
 
 describe('conflict', () => {
-  test('of two that write one key the first to commit wins, and the other is told all facts', async () => {
+  test('when two transactions write one key, the first to commit wins and the other gets the conflict’s details', async () => {
     const lab = await labOf();
     await issue(lab, 'begin as one', 'c2: begin as two');
     await lab.until("count('client/txn-begun') == 2");
@@ -172,8 +172,8 @@ describe('conflict', () => {
   });
 });
 
-describe('who dies in the middle', () => {
-  test('the client before its primary: its locks are rolled back once their time is over', async () => {
+describe('a failure in the middle of a commit', () => {
+  test('if the client dies before committing its primary, its locks are rolled back when they expire', async () => {
     const lab = await labOf();
     await finish(lab, 'begin', 'put a old', 'put b old', 'commit');
     await issue(lab, 'begin', 'put a new', 'put b new', 'commit');
@@ -195,7 +195,7 @@ describe('who dies in the middle', () => {
     expect(await text(lab, 'mvcc a')).toContain('Rollback');
   });
 
-  test('the client after its primary: its keys are rolled forward', async () => {
+  test('if the client dies after committing its primary, its keys are rolled forward', async () => {
     const lab = await labOf();
     await lab.run('wait 1s');
     await issue(lab, 'split b --txn');
@@ -210,7 +210,7 @@ describe('who dies in the middle', () => {
     expect(await text(lab, 'locks')).toBe('No key is locked.');
   });
 
-  test('the leader between prewrite and commit: the locks live on, and the commit finds the next leader', async () => {
+  test('if the leader dies between prewrite and commit, the locks survive and the commit reaches the next leader', async () => {
     const lab = await labOf(3);
     const [op] = (await issue(lab, 'begin', 'put a 1', 'put b 1', 'commit')).slice(-1);
     await lab.until("seen('client/txn-committing')");
@@ -228,7 +228,7 @@ describe('who dies in the middle', () => {
     });
   });
 
-  test('no leader hears the commit again: nobody can know, and a reader finds out', async () => {
+  test('if the client is cut off before the response, the outcome is undetermined and a reader sees the commit', async () => {
     const lab = await labOf(5);
     const [op] = (await issue(lab, 'begin', 'put a 1', 'put b 1', 'commit')).slice(-1);
     await lab.until("seen('txn/committed')");
@@ -247,13 +247,13 @@ describe('who dies in the middle', () => {
 });
 
 const ACCOUNTS = ['ann', 'bob', 'cid', 'dan'];
-const EACH = 100;
+const INITIAL_BALANCE = 100;
 
 /** Runs random transfers while stores and clients fail, and collects the total from each read of all accounts. */
 async function bank(seed: number): Promise<{ lab: ClusterLab; sums: number[] }> {
   const lab = await labOf(seed);
   const rng = newRng(seed, 'bank');
-  await finish(lab, 'begin', ...ACCOUNTS.map((name) => `put ${name} ${EACH}`), 'commit');
+  await finish(lab, 'begin', ...ACCOUNTS.map((name) => `put ${name} ${INITIAL_BALANCE}`), 'commit');
   const sums: number[] = [];
   for (let turn = 0; turn < 10; turn++) {
     await lab.run(FAULTS[below(rng, FAULTS.length)] as string);
@@ -285,14 +285,14 @@ async function transfer(lab: ClusterLab, rng: Rng, client: string): Promise<void
   const b = ACCOUNTS.filter((_, i) => i !== from)[to];
   const begun = await lab.run(`${client}: begin`);
   if (!begun.ok) return;
-  const of = async (name: string | undefined) => {
+  const balanceOf = async (name: string | undefined) => {
     const outcome = await finish(lab, `${client}: txn-get ${name}`);
     return outcome.status === 'ok' && outcome.result.type === 'get'
       ? Number(outcome.result.value)
       : null;
   };
-  const here = await of(a);
-  const there = await of(b);
+  const here = await balanceOf(a);
+  const there = await balanceOf(b);
   const amount = between(rng, 1, 30);
   if (here === null || there === null) await lab.run(`${client}: rollback`);
   else
@@ -320,7 +320,7 @@ describe('the bank', () => {
         ({ phase, buffer }) => phase === 'committed' && buffer.length === 2,
       );
       expect(moved.length).toBeGreaterThan(5);
-      expect(new Set(sums)).toEqual(new Set([EACH * ACCOUNTS.length]));
+      expect(new Set(sums)).toEqual(new Set([INITIAL_BALANCE * ACCOUNTS.length]));
       await lab.until('quiet()', { within: '60s' });
       const [first, ...others] = ['s1', 's2', 's3'].map((store) => rowsOn(lab, store));
       expect(first?.length).toBeGreaterThan(3);

@@ -1,3 +1,5 @@
+// Tests rules that a learner writes to replace one of the engine's decisions.
+
 import { expect, test } from 'vitest';
 import { activeFaultCommands } from '../../sim/active-faults.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -65,8 +67,8 @@ test('a store that a written rule stops blames the rule, and its last answer is 
   ]);
   await runAll(lab, ["wait until {seen('node/panicked')} within 2s"]);
   expect(culpritOf(lab.world)).toBe('your rule');
-  const asked = "last('node/rule-asked', e => e.node == 's3').facts.myTermThere";
-  expect(lab.evaluate(asked)).toMatchObject({ ok: true, value: null });
+  const expression = "last('node/rule-asked', e => e.node == 's3').facts.myTermThere";
+  expect(lab.evaluate(expression)).toMatchObject({ ok: true, value: null });
 });
 
 test('a store stops after thousands of appends without a commit', () => {

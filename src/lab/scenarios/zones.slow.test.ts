@@ -14,7 +14,7 @@ import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab
 import { startInMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
 
-const OCEAN = [
+const TWO_ZONES = [
   'wait 3s',
   'store label s1 zone=west',
   'store label s2 zone=west',
@@ -24,14 +24,14 @@ const OCEAN = [
   'latency zone=west zone=west 1ms',
 ];
 
-async function ocean(...lines: string[]): Promise<ClusterLab> {
+async function twoZoneLab(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf(7, { clients: 1 });
-  await runAll(lab, [...OCEAN, ...lines]);
+  await runAll(lab, [...TWO_ZONES, ...lines]);
   return lab;
 }
 
 /** Returns the latency in milliseconds of the node's newest message to PD, and checks that the cluster state reports the same. */
-async function wayToPd(lab: ClusterLab, node: string): Promise<number> {
+async function latencyToPd(lab: ClusterLab, node: string): Promise<number> {
   await runAll(lab, ['wait 4s']);
   const times = lab.journal
     .ofType('network/sent')
@@ -46,29 +46,33 @@ async function wayToPd(lab: ClusterLab, node: string): Promise<number> {
 }
 
 test('a distance holds for nodes that join, move or restart later, and is not a fault', async () => {
-  const lab = await ocean('join s4 zone=east', 'join c2 zone=east', 'heal', 'c2: put a 1');
-  for (const node of ['s3', 's4', 'c2']) expect(await wayToPd(lab, node)).toBe(80);
+  const lab = await twoZoneLab('join s4 zone=east', 'join c2 zone=east', 'heal', 'c2: put a 1');
+  for (const node of ['s3', 's4', 'c2']) expect(await latencyToPd(lab, node)).toBe(80);
   for (const node of ['s4', 'c2'])
     await runAll(lab, [`store label ${node} zone=west`, `kill ${node}`, `restart ${node}`]);
   await runAll(lab, ['c2: put a 2']);
-  for (const node of ['s1', 's4', 'c2']) expect(await wayToPd(lab, node)).toBe(1);
+  for (const node of ['s1', 's4', 'c2']) expect(await latencyToPd(lab, node)).toBe(1);
   expect(Object.values(lab.world.links).filter(({ changed }) => changed)).toEqual([]);
 });
 
 test('a link’s own latency wins until it is undone', async () => {
-  const lab = await ocean('latency s3 pd 50ms', 'latency east west 50ms', 'latency west east 90ms');
-  expect(await wayToPd(lab, 's3')).toBe(50);
+  const lab = await twoZoneLab(
+    'latency s3 pd 50ms',
+    'latency east west 50ms',
+    'latency west east 90ms',
+  );
+  expect(await latencyToPd(lab, 's3')).toBe(50);
   await runAll(lab, ['undo', 'undo', 'undo']);
-  expect(await wayToPd(lab, 's3')).toBe(80);
+  expect(await latencyToPd(lab, 's3')).toBe(80);
   await runAll(lab, ['latency west east 60ms']);
-  expect(await wayToPd(lab, 's3')).toBe(60);
+  expect(await latencyToPd(lab, 's3')).toBe(60);
   await runAll(lab, ['latency west east default', 'store label c1 zone=east', 'undo']);
   expect(lab.world.links['s3>pd1']).toMatchObject({ latency: 30_000, jitter: 10_000 });
   expect(zoneOf(lab.world, 'c1')).toBeNull();
 });
 
 test('the console lists the zones, and cuts them apart', async () => {
-  const lab = await ocean();
+  const lab = await twoZoneLab();
   const lines = [
     'Zone west: S1, S2 and PD',
     'Zone east: S3',
@@ -92,7 +96,7 @@ test.each([
   ['store label c1 zone=a zone=b', 'twice'],
   ['store label c3 zone=a', 'There is no client c3'],
 ])('%s is refused', async (line, reason) => {
-  const lab = await ocean();
+  const lab = await twoZoneLab();
   expect(await lab.run(line)).toMatchObject({ ok: false, reason: expect.stringContaining(reason) });
 });
 
@@ -100,7 +104,7 @@ test.each([1, 2, 3])('seed %i replays to the same hash, also from a checkpoint',
   const hosts = memoryHosts();
   const lab = await startInMemory({ seed, hosts });
   await runAll(lab, [
-    ...OCEAN,
+    ...TWO_ZONES,
     'join c2 zone=east',
     'latency s1 s3 9ms',
     'c2: put a 1',
@@ -128,7 +132,7 @@ test.each([1, 2, 3])('seed %i replays to the same hash, also from a checkpoint',
 });
 
 test('a history that goes on from the disks keeps the zones, and only real faults', async () => {
-  const lab = await ocean('join c2 zone=east', 'link s1 s3 30ms jitter 10ms');
+  const lab = await twoZoneLab('join c2 zone=east', 'link s1 s3 30ms jitter 10ms');
   const recording = lab.conductor.recording();
   const next = await labOf(7, clusterAfter(recording.cluster, recording.commands));
   expect((await labOfRecording(next.export())).world.geography).toEqual(lab.world.geography);
@@ -142,7 +146,7 @@ test('a cluster can start in three zones, and PD keeps one replica in each', asy
   const lab = await labOf(7, { stores: 6, clients: 3, settings });
   await runAll(lab, ['wait 4s', 'split m', 'wait 3s', 'store delete s3', 'wait 40s']);
   expect(nodesIn(lab.world, 'west')).toEqual(['s1', 's4', 'pd1', 'c1']);
-  expect(await wayToPd(lab, 's6')).toBe(80);
+  expect(await latencyToPd(lab, 's6')).toBe(80);
   const zones = Object.values(lab.world.pd.regions).map(({ region }) =>
     region.peers
       .map(({ storeId }) => zoneOf(lab.world, `s${storeId}`) ?? '')

@@ -1,3 +1,5 @@
+// Tests the error messages for data that does not match a schema.
+
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { problemWords } from './field-path.ts';
@@ -22,7 +24,7 @@ test.each([
   ],
   // No correction is suggested for this typo, because the similar field is not allowed here.
   [{ title: 'a', untl: 'c' }, 'untl: is not a field here. Remove it.'],
-])('%j is refused with its place and a remedy', (data, words) => {
+])('%j is rejected with the field’s path and a fix', (data, words) => {
   const read = readShape(schema, data);
   expect(read.ok ? null : problemWords(read.problem, data)).toBe(words);
 });
