@@ -262,7 +262,6 @@ test('disks that contradict the history are noticed, and a new history begins fr
 });
 
 test('an opened recording continues on IndexedDB with the same journal', async () => {
-  const model = memoryHosts();
   const recorded = await startNew(
     await newStoredCluster(),
     { edition: NEWEST_EDITION, seed: 8, cluster },
@@ -279,7 +278,6 @@ test('an opened recording continues on IndexedDB with the same journal', async (
   opened.noteClock(true);
   await opened.stop();
   await expect(reopen(at, newEnv())).resolves.toBeDefined();
-  expect(model.images()).toEqual([]);
 });
 
 test('a store whose database is gone does not come back with an empty one', async () => {

@@ -113,9 +113,14 @@ export function avoidance(
 ): Cause {
   const client = avoided.id.node;
   const store = storeNode(avoided.event.store);
-  const names = { client: nodeName(client), store: nodeName(store) };
-  const effect = t('{client} was avoiding {store}, which had stopped answering it', names);
-  const sentence = t('{client} began to avoid {store}, which had stopped answering it.', names);
+  const effect = t('{client} was avoiding {store}, which had stopped answering it', {
+    client: nodeName(client),
+    store: nodeName(store),
+  });
+  const sentence = t('{client} began to avoid {store}, which had stopped answering it.', {
+    client: nodeName(client),
+    store: nodeName(store),
+  });
   const because = (): Cause[] => whySilent(query, client, store, { from: avoided.at, to: at });
   return {
     ...cause('fact', avoided, sentence, because),
