@@ -1,4 +1,5 @@
-// Applies a student's fix to a puzzle's schedule, checks whether the fix is allowed, and lists all allowed fixes.
+// Applies a student's fix to a puzzle's schedule, checks whether the fix is allowed, and lists all allowed fixes. A
+// "program" is the list of one transaction's steps.
 
 import { must } from '../base/assert.ts';
 import { stepIds } from '../schedules/notation/edit-schedule.ts';
@@ -84,8 +85,8 @@ export function isAllowed(puzzle: Puzzle, fix: PuzzleFix): boolean {
     fix.locked.every((id) => reads.includes(id)) &&
     (allowed.locks || toggledReads(puzzle, fix).length === 0) &&
     fix.programs.length === programs.length &&
-    programs.every((program, who) => {
-      const positions = fix.programs[who] ?? [];
+    programs.every((program, txnIndex) => {
+      const positions = fix.programs[txnIndex] ?? [];
       return (
         positions.length === program.length &&
         positions.every((next, count) =>
@@ -118,7 +119,7 @@ export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzl
 /** Returns the original id of each step in the fixed schedule, in the order that `planOfPuzzle` uses. */
 export const idsInFix = ({ schedule }: Puzzle, { programs }: PuzzleFix): string[] =>
   txnsOf(schedule).flatMap(
-    (txn, who) => programs[who]?.map((position) => `${txn}.${position}`) ?? [],
+    (txn, txnIndex) => programs[txnIndex]?.map((position) => `${txn}.${position}`) ?? [],
   );
 
 /** Returns a program's allowed step orders, stopping once there are more than `FIXES_MAX`. */
@@ -143,11 +144,11 @@ export function listFixes(puzzle: Puzzle): PuzzleFix[] | null {
     if (fixes.length * 2 > FIXES_MAX) return null;
     fixes = fixes.flatMap((fix) => [fix, toggleLock(fix, id)]);
   }
-  for (const [who, program] of programsOf(schedule).entries()) {
+  for (const [i, program] of programsOf(schedule).entries()) {
     const arrangements = arrangementsOf(puzzle, program);
     if (fixes.length * arrangements.length > FIXES_MAX) return null;
     fixes = fixes.flatMap((fix) =>
-      arrangements.map((positions) => ({ ...fix, programs: fix.programs.with(who, positions) })),
+      arrangements.map((positions) => ({ ...fix, programs: fix.programs.with(i, positions) })),
     );
   }
   const counts = new Map(fixes.map((fix) => [fix, countChanges(puzzle, fix)]));
@@ -156,10 +157,10 @@ export function listFixes(puzzle: Puzzle): PuzzleFix[] | null {
 
 /** Counts the changes in a fix. Moving a step counts as one change for each step that it jumps over. */
 export function countChanges(puzzle: Puzzle, fix: PuzzleFix): number {
-  const passed = fix.programs.flatMap((positions) =>
+  const jumps = fix.programs.flatMap((positions) =>
     positions.flatMap((position, index) =>
       positions.slice(index).filter((later) => later < position),
     ),
   );
-  return Number(fix.mode !== puzzle.mode) + toggledReads(puzzle, fix).length + passed.length;
+  return Number(fix.mode !== puzzle.mode) + toggledReads(puzzle, fix).length + jumps.length;
 }

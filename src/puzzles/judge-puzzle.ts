@@ -25,7 +25,7 @@ import {
 interface JudgeOptions {
   /** The workers to run schedules on. Defaults to the calling thread. */
   readonly threads?: ScheduleThreads;
-  /** Cancels the work early. If it was aborted, the caller must discard the result. */
+  /** Cancels the work early. After an abort, the caller must discard the result. */
   readonly signal?: { readonly aborted: boolean };
 }
 
@@ -127,10 +127,10 @@ export async function keepsWork(
   // Only reordering can change a serial run. Modes and locks matter only when transactions overlap.
   if (!fix.programs.some(isReordered)) return true;
   const ids = stepIds(puzzle.schedule);
-  const summary = (runs: readonly SerialResult[], own: readonly string[]): string =>
+  const summary = (runs: readonly SerialResult[], stepOrder: readonly string[]): string =>
     JSON.stringify(
       runs.map(({ values, end, failed }) => [
-        ids.map((id) => values[own.indexOf(id)]),
+        ids.map((id) => values[stepOrder.indexOf(id)]),
         end,
         failed,
       ]),

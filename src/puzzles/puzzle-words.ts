@@ -64,7 +64,7 @@ export function fixWords(puzzle: Puzzle, fix: PuzzleFix): string {
   const ids = stepIds(schedule);
   const toggled = toggledReads(puzzle, fix);
   const programs = programsOf(planOfPuzzle(puzzle, fix).schedule);
-  const changes = txnsOf(schedule).flatMap((txn, who) => {
+  const changes = txnsOf(schedule).flatMap((txn, txnIndex) => {
     const name = nameOfTxn(txn);
     const keysThatWere = (does: 'read' | 'lock'): string[] =>
       schedule.steps.flatMap((step, index) =>
@@ -74,12 +74,12 @@ export function fixWords(puzzle: Puzzle, fix: PuzzleFix): string {
       );
     const added = keysThatWere('read');
     const removed = keysThatWere('lock');
-    const steps = programs[who]?.filter(isMovable).map((step) => plannedLabel(step)) ?? [];
+    const steps = programs[txnIndex]?.filter(isMovable).map((step) => plannedLabel(step)) ?? [];
     return [
       added.length > 0 && t('{name} locks {keys} as it reads.', { name, keys: listed(added) }),
       removed.length > 0 &&
         t('{name} reads {keys} without a lock.', { name, keys: listed(removed) }),
-      isReordered(fix.programs[who] ?? []) &&
+      isReordered(fix.programs[txnIndex] ?? []) &&
         t('{name}’s new order is: {steps}.', { name, steps: steps.join(' → ') }),
     ].filter((sentence) => sentence !== false);
   });

@@ -120,7 +120,7 @@ export function readPuzzle(data: unknown): PuzzleRead {
   const modes = MODES.filter((each) => each === fields.mode || allow.modes.includes(each));
   const schedule = serialForm(read.schedule);
   const puzzle: Puzzle = { ...fields, schedule, breaksWith, allowed: { ...allow, modes } };
-  const problem = meaningProblem(puzzle);
+  const problem = semanticProblem(puzzle);
   return problem === null ? { ok: true, puzzle } : refuseField(problem.path, problem.message);
 }
 
@@ -129,26 +129,28 @@ const formatProblem = (format: unknown): string =>
     ? t('A newer version of Loom made this puzzle. Open it with that version.')
     : t('This is not a puzzle. A puzzle begins with format: {format}', { format: PUZZLE_FORMAT });
 
-function meaningProblem(puzzle: Puzzle): FieldProblem | null {
+/** Returns the first problem that the schema cannot catch, or null if there is none. */
+function semanticProblem(puzzle: Puzzle): FieldProblem | null {
   const { schedule, breaksWith, avoid, allowed, roles } = puzzle;
+  const at = (field: string, message: string): FieldProblem => ({ path: [field], message });
   const edition = editionProblem(puzzle.edition);
-  if (edition !== null) return { path: ['edition'], message: edition };
+  if (edition !== null) return at('edition', edition);
   const txns = txnsOf(schedule);
   if (txns.length < 2)
-    return {
-      path: ['schedule'],
-      message: t('A puzzle needs two transactions or more, as in r1(x) w1(x) r2(x) w2(x).'),
-    };
+    return at(
+      'schedule',
+      t('A puzzle needs two transactions or more, as in r1(x) w1(x) r2(x) w2(x).'),
+    );
   if (listOrders(schedule).total > PUZZLE_ORDERS_MAX)
-    return {
-      path: ['schedule'],
-      message: t(
+    return at(
+      'schedule',
+      t(
         'A puzzle has at most {most, number} orders, because a fix is tested in all of them. Remove a step or a transaction.',
         { most: PUZZLE_ORDERS_MAX },
       ),
-    };
+    );
   if (roles.length > txns.length)
-    return { path: ['roles'], message: t('must have at most one role for each transaction.') };
+    return at('roles', t('must have at most one role for each transaction.'));
   for (const [i, { txn }] of [breaksWith, ...avoid].entries())
     if (txn !== undefined && !txns.includes(txn))
       return {
@@ -159,19 +161,15 @@ function meaningProblem(puzzle: Puzzle): FieldProblem | null {
         }),
       };
   if (allowed.modes.length === 1 && !allowed.locks && !allowed.moves)
-    return {
-      path: ['allow'],
-      message: t('A fix needs something to change. Allow another mode, locks or moves.'),
-    };
-  if (listFixes(puzzle) === null)
-    return {
-      path: ['allow'],
-      message: t(
-        'These changes have more than {most, number} combinations, which are too many to search. Allow fewer changes, or remove a step.',
-        { most: FIXES_MAX },
-      ),
-    };
-  return null;
+    return at('allow', t('A fix needs something to change. Allow another mode, locks or moves.'));
+  if (listFixes(puzzle) !== null) return null;
+  return at(
+    'allow',
+    t(
+      'These changes have more than {most, number} combinations, which are too many to search. Allow fewer changes, or remove a step.',
+      { most: FIXES_MAX },
+    ),
+  );
 }
 
 /** Checks whether the text looks like a puzzle file, rather than an assignment that contains a puzzle. */

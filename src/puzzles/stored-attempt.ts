@@ -25,7 +25,7 @@ const AttemptSchema = v.object({
 
 export type PuzzleAttempt = Readonly<v.InferOutput<typeof AttemptSchema>>;
 
-/** Returns the storage key for progress. It survives rewording, but not new steps, goals or allowed changes. */
+/** Returns the storage key for progress. It changes with the steps, goals or allowed changes, but not the wording. */
 export function puzzleStorageName(puzzle: Puzzle): string {
   const { id, schedule, mode, breaksWith, allowed } = puzzle;
   const goals = [breaksWith, ...goalsOf(puzzle)].map(printHazard);
@@ -35,7 +35,7 @@ export function puzzleStorageName(puzzle: Puzzle): string {
 export const storedAnswer = (data: unknown): PuzzleAnswer =>
   v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), data);
 
-/** Restores the saved attempt if it still fits the puzzle, or else starts at the first half that is unanswered. */
+/** Restores the saved attempt if it still fits the puzzle. Otherwise starts at the first unsolved half. */
 export function resumeAttempt(
   puzzle: Puzzle,
   { order, fix }: PuzzleAnswer,

@@ -19,7 +19,7 @@ import type { Puzzle, PuzzleFix } from './puzzle.ts';
 
 export function printOrder({ schedule }: Puzzle, order: string): string {
   const txns = txnsOf(schedule);
-  return Array.from(order, (who) => txns[Number(who)]).join(',');
+  return Array.from(order, (txnIndex) => txns[Number(txnIndex)]).join(',');
 }
 
 /** Reads `1,2,1`, `T1 T2 T1` or `121`. Any omitted steps are appended, one transaction after another. */
@@ -43,7 +43,7 @@ export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly 
   return { ok: true, order: [...taken, ...left].join('') };
 }
 
-/** A locking read counts as the same step as a plain read, and spaces in an expression are ignored. */
+/** Returns a key for comparing steps. It ignores spaces, and the difference between locking and plain reads. */
 const identityOf = (step: ScheduleStep): string =>
   printStep(step.does === 'lock' ? { ...step, does: 'read' } : step).replaceAll(' ', '');
 
@@ -59,8 +59,8 @@ export function readFix(
   let { locked, programs } = unchangedFix(puzzle);
   for (const steps of read === null ? [] : programsOf(read.schedule)) {
     const txn = steps[0]?.txn ?? 0;
-    const who = txns.indexOf(txn);
-    const original = programsOf(puzzle.schedule)[who]?.map(identityOf) ?? [];
+    const txnIndex = txns.indexOf(txn);
+    const original = programsOf(puzzle.schedule)[txnIndex]?.map(identityOf) ?? [];
     const positions: number[] = [];
     for (const step of steps)
       positions.push(
@@ -72,7 +72,7 @@ export function readFix(
           name: nameOfTxn(txn),
         }),
       );
-    programs = programs.with(who, positions);
+    programs = programs.with(txnIndex, positions);
     locked = [
       ...locked.filter((id) => !id.startsWith(`${txn}.`)),
       ...steps.flatMap(({ does }, at) => (does === 'lock' ? `${txn}.${positions[at]}` : [])),

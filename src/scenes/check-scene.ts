@@ -3,7 +3,7 @@
 // but not by its `wrong` attempts or by doing nothing.
 
 import { must } from '../base/assert.ts';
-import { problemWords } from '../lab/syntax/field-path.ts';
+import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { guessingProblems } from './guessing.ts';
 import { unmetGoals, attemptFailureWords } from './attempt.ts';
@@ -40,8 +40,7 @@ export async function checkPlay(
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
   return [
     { ok: true, says: summary(steps.length, questions) },
-    ...correctOptions(scene, steps),
-    ...misplacedWhys(scene, steps),
+    ...answerFindings(scene, steps),
     ...guessingProblems(scene, steps).map((problem): SceneFinding => ({
       ok: true,
       isAdvice: true,
@@ -70,19 +69,19 @@ export function failureFinding(
 /** The maximum number of failures to report, because finding each one requires another replay of the scene. */
 const FAILURES_MAX = 10;
 
-/** Collects several failures by removing each failed expectation or question, which leaves the run unchanged. */
+/** Collects several failures by replaying without each failed expectation or question. Neither affects the run. */
 export async function failuresOf(
-  whole: Scene,
+  scene: Scene,
   played?: PlayedScene['steps'],
 ): Promise<SceneFinding[]> {
   const failures: SceneFinding[] = [];
-  let { script } = whole;
-  let steps = played ?? (await playScene(whole)).steps;
+  let { script } = scene;
+  let steps = played ?? (await playScene(scene)).steps;
   for (let last = steps.at(-1); last?.ok === false; last = steps.at(-1)) {
     const { id, place, text } = last;
-    const failure = failureFinding(whole, last);
+    const failure = failureFinding(scene, last);
     // Skip conditions with a misspelled field, so that the typo is not reported twice.
-    const isTypo = typosOf(whole).some((typo) => typo.path.join() === failure.path.join());
+    const isTypo = typosOf(scene).some((typo) => typo.path.join() === failure.path.join());
     if (!isTypo) failures.push(failure);
     if (!/^(?:expect|ask)/.test(place) || failures.length === FAILURES_MAX) break;
     script = script.map((step) => ({
@@ -91,7 +90,7 @@ export async function failuresOf(
       expect: step.expect.map((each) => (each === text ? 'true' : each)),
       ask: step.id === id && place === 'ask.answer' ? null : step.ask,
     }));
-    ({ steps } = await playScene({ ...whole, script }));
+    ({ steps } = await playScene({ ...scene, script }));
   }
   return failures;
 }
@@ -104,32 +103,32 @@ const summary = (steps: number, questions: number): string =>
         { steps, questions },
       );
 
-/** Reports which option turned out to be correct for each question, so that the author can confirm it was intended. */
-const correctOptions = (scene: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
-  scene.script.flatMap(({ id, ask }, i) => {
+/**
+ * Reports the correct option of each question, so that the author can confirm it. Also flags a correct option that has
+ * a `why`. That field explains a wrong answer, so the author must have expected another result.
+ */
+function answerFindings(scene: Scene, steps: PlayedScene['steps']): SceneFinding[] {
+  const answers: SceneFinding[] = [];
+  const mistakes: SceneFinding[] = [];
+  for (const [i, { id, ask }] of scene.script.entries()) {
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
-    if (right === undefined) return [];
-    const says = t('step {step}: the option that wins is {option}, “{text}”', {
+    if (right === undefined) continue;
+    const answer = t('step {step}: the option that wins is {option}, “{text}”', {
       step: id,
       option: right.id,
       text: sceneText(scene, right.text),
     });
-    return [{ ok: true, says }];
-  });
-
-/** Flags a correct option that has a `why`. That explains a wrong answer, so the author expected another result. */
-const misplacedWhys = ({ script }: Scene, steps: PlayedScene['steps']): SceneFinding[] =>
-  script.flatMap(({ id, ask }, i) => {
-    const step = steps[i];
-    const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
-    if (right === undefined || right.why === null) return [];
+    answers.push({ ok: true, says: answer });
+    if (right.why === null) continue;
     const says = t(
       'step {step}: the right answer is {option}, but its `why` says what is wrong with it. Correct `answer`, or remove that `why`',
       { step: id, option: right.id },
     );
-    return [{ ok: false, says, path: ['script', i, 'ask', 'answer'] }];
-  });
+    mistakes.push({ ok: false, says, path: ['script', i, 'ask', 'answer'] });
+  }
+  return [...answers, ...mistakes];
+}
 
 async function checkVariants(scene: Scene): Promise<SceneFinding[]> {
   const findings: SceneFinding[] = [];
@@ -161,25 +160,20 @@ async function checkChallenge(scene: Scene): Promise<SceneFinding[]> {
   if (scene.challenge === null) return [];
   const { solution, wrong } = scene.challenge;
   const findings: SceneFinding[] = [];
-  const attempts = [
-    ...solution.map(
-      (lines, i) =>
-        [t('solution {number}', { number: i + 1 }), lines, true, ['solution', i]] as const,
-    ),
-    ...wrong.map(
-      (lines, i) =>
-        [t('wrong way {number}', { number: i + 1 }), lines, false, ['wrong', i]] as const,
-    ),
-    [t('doing nothing'), [], false, ['goals']] as const,
-  ];
-  for (const [name, lines, solves, field] of attempts) {
+  const check = async (attempt: string, lines: readonly string[], field: FieldPath) => {
+    const shouldSolve = field[0] === 'solution';
     const { solved, says } = await attemptWith(scene, lines);
     findings.push({
-      ok: solved === solves,
+      ok: solved === shouldSolve,
       path: ['challenge', ...field],
-      says: t('{attempt}: {outcome}', { attempt: name, outcome: says }),
+      says: t('{attempt}: {outcome}', { attempt, outcome: says }),
     });
-  }
+  };
+  for (const [i, lines] of solution.entries())
+    await check(t('solution {number}', { number: i + 1 }), lines, ['solution', i]);
+  for (const [i, lines] of wrong.entries())
+    await check(t('wrong way {number}', { number: i + 1 }), lines, ['wrong', i]);
+  await check(t('doing nothing'), [], ['goals']);
   return findings;
 }
 

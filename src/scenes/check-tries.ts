@@ -25,11 +25,10 @@ export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
     const context = { step, tried, player: await startTry(scene, i) };
     const path = ['script', i, 'try'];
     const nodes = new Set<string>();
-    for (const [j, handle] of tried.handles.entries())
-      findings.push({
-        ...(await checkHandle(context, handle, nodes)),
-        path: [...path, 'handles', j],
-      });
+    for (const [j, handle] of tried.handles.entries()) {
+      const finding = await checkHandle(context, handle, nodes);
+      findings.push({ ...finding, path: [...path, 'handles', j] });
+    }
     for (const [j, handle] of tried.handles.entries()) {
       const says = handleAdvice(handle, tried, pictureOf(scene, scene.script[i]), nodes);
       if (says !== null)
@@ -133,8 +132,6 @@ function goalMet(step: string, moves: readonly HandleMove[]): SceneFinding {
     return { ok: true, isAdvice: true, says };
   }
   const values = series(moves.map(({ name, value }) => `${name} = ${value}`));
-  return {
-    ok: true,
-    says: t('step {step}: the try’s goal is achieved with {values}', { step, values }),
-  };
+  const says = t('step {step}: the try’s goal is achieved with {values}', { step, values });
+  return { ok: true, says };
 }

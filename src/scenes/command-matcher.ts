@@ -1,5 +1,5 @@
-// Recognizes when a student issues one of a lesson step's commands, whether from a menu, a key or the console, and
-// however it is spelled.
+// Recognizes when a student issues one of a lesson step's commands. It works the same for a menu, a keyboard shortcut
+// and the console, and for every way of writing the command.
 
 import { printCommand } from '../lab/commands/print-command.ts';
 import { readLine } from '../lab/console/console.ts';

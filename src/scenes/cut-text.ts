@@ -18,7 +18,7 @@ const SENTENCE_END = /[.?!…。？！][)"'”’]*$/;
 const NUMBER_WITH_COMMA = /^-?\d+,\d+(?:\.\d+)?$/;
 
 const isPlain = (node: unknown): node is Scalar => isScalar(node) && node.type === 'PLAIN';
-const wordsOf = ({ source = '' }: Scalar): string => source;
+const sourceOf = ({ source = '' }: Scalar): string => source;
 const shown = (text: string): string => `"${text.length > 70 ? `…${text.slice(-70)}` : text}"`;
 
 export function cutsIn(document: Document.Parsed, text: string): TruncatedText[] {
@@ -26,15 +26,15 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
   const reportComma = (before: Scalar, after: Scalar) => {
     const at = before.range?.[0] ?? 0;
     const end = after.range?.[1] ?? 0;
-    const whole = text.slice(at, end);
-    const message = NUMBER_WITH_COMMA.test(whole)
+    const fullText = text.slice(at, end);
+    const message = NUMBER_WITH_COMMA.test(fullText)
       ? t(
           '`{number}` is read as two numbers. Write one number without a comma, such as 1500 or 0.5. Between two numbers, put a space after the comma.',
-          { number: whole.slice(0, 40) },
+          { number: fullText.slice(0, 40) },
         )
       : t('A comma ends this text after `{before}`. Text with a comma needs quotes: {quoted}.', {
-          before: wordsOf(before).slice(-40),
-          quoted: shown(whole),
+          before: sourceOf(before).slice(-40),
+          quoted: shown(fullText),
         });
     cuts.push({ at, message });
   };
@@ -54,11 +54,11 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
       for (let i = 1; i < node.items.length; i++) {
         const before = node.items[i - 1];
         const after = node.items[i];
-        const next = node.items.slice(i, i + 8);
-        const later = next.filter(isPlain).map(wordsOf);
         if (!isPlain(before) || !isPlain(after)) continue;
+        const next = node.items.slice(i, i + 8);
+        const later = next.filter(isPlain).map(sourceOf);
         const pair = text.slice(before.range?.[0], after.range?.[1]);
-        if (isOneNumber(pair, isSpaced) || continuesInNext(wordsOf(before), later, field))
+        if (isOneNumber(pair, isSpaced) || continuesInNext(sourceOf(before), later, field))
           reportComma(before, after);
       }
     }
@@ -77,17 +77,17 @@ function continuesInNext(before: string, later: readonly string[], field: string
   return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => SENTENCE_END.test(each));
 }
 
-/** Reports text cut off by `#`. It counts as a real comment if a space follows the `#` and the text looks complete. */
+/** Reports text cut off by `#`. A `#` followed by a space is taken for a real comment if the text looks complete. */
 function atHash(node: Scalar, field: string, text: string): TruncatedText[] {
   const isSentence = SENTENCES.test(field);
   if (!isPlain(node) || !(isSentence || LABELS.test(field))) return [];
   const [at = 0, end = 0] = node.range ?? [];
   const [, gap = '', comment] = /^([ \t]*)#(.*)/.exec(text.slice(end, end + 500)) ?? [];
   if (comment === undefined) return [];
-  const isOpen = gap.length <= 1 && !SENTENCE_END.test(wordsOf(node));
+  const isOpen = gap.length <= 1 && !SENTENCE_END.test(sourceOf(node));
   const isCut =
     /^[^\s#]|^ \d/.test(comment) || (isOpen && (isSentence || SENTENCE_END.test(comment)));
-  const quoted = shown(`${wordsOf(node)}${gap}#${comment}`.trim());
+  const quoted = shown(`${sourceOf(node)}${gap}#${comment}`.trim());
   const message = t(
     '`#` starts a comment, so the rest of this line is lost. Put the text in quotes: {quoted}. Or move the comment to a line of its own.',
     { quoted },

@@ -63,7 +63,7 @@ function placeholderFor(path: FieldPath, id: string): unknown {
 }
 
 /** Matches the fields that do not affect how the cluster behaves while the script plays. */
-const ONLY_SHOWN =
+const DISPLAY_ONLY =
   /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
 
 /** The right names for fields that beginners often guess, where the two are too different for typo detection. */
@@ -174,7 +174,7 @@ export class DraftFields {
   intactSteps({ script }: Scene): Scene['script'] {
     const ends = this.#lost.map(({ path: [top, step, field] }) => {
       const name = String(top === 'script' ? field : top);
-      if (ONLY_SHOWN.test(name) || adviceFor(name) !== null) return Infinity;
+      if (DISPLAY_ONLY.test(name) || adviceFor(name) !== null) return Infinity;
       return top === 'script' ? Number(step) : 0;
     });
     return script.slice(0, Math.min(...ends)).map((step, i) => {

@@ -7,7 +7,7 @@ import { parseScene } from './scene-yaml.ts';
 import { refuseSyntax, type YamlLineProblem } from './yaml-text.ts';
 
 interface Repair {
-  readonly of: (line: string) => string;
+  readonly fix: (line: string) => string;
   /** The message for this mistake. If it is omitted, the parser's own error and line number are used. */
   readonly says?: () => string;
   /** Returns whether a repair that starts at the line `first` should also be applied to the line `later`. */
@@ -23,53 +23,55 @@ const quoted = (line: string): string =>
 const indentOf = (line: string): number => line.search(/\S|$/);
 
 /** Re-indents a field or list item. Other lines are left alone, because YAML would join them to the text above. */
-const shifted = (by: number): Repair => ({
-  of: (line) =>
-    line.replace(/^ *(?=- |\$?\w+:(?: |$))/, ({ length }) => ' '.repeat(Math.max(0, length + by))),
+const shifted = (offset: number): Repair => ({
+  fix: (line) =>
+    line.replace(/^ *(?=- |\$?\w+:(?: |$))/, ({ length }) =>
+      ' '.repeat(Math.max(0, length + offset)),
+    ),
   says: () =>
-    by > 0
+    offset > 0
       ? t('Indent this line by {count, plural, one {# more space} other {# more spaces}}.', {
-          count: by,
+          count: offset,
         })
       : t('Remove {count, plural, one {# space} other {# spaces}} before this line.', {
-          count: -by,
+          count: -offset,
         }),
 });
 
-const shiftedBlock = (by: number): Repair => ({
-  ...shifted(by),
+const shiftedBlock = (offset: number): Repair => ({
+  ...shifted(offset),
   extends: (later, first) => later === '' || indentOf(later) > indentOf(first),
   says: () =>
-    paragraph([shifted(by).says?.() ?? null, t('Do the same in the lines that belong to it.')]),
+    paragraph([shifted(offset).says?.() ?? null, t('Do the same in the lines that belong to it.')]),
 });
 
 const closed = ([opens = '', sign = '']: string): Repair => ({
-  of: (line) => (line.includes(` ${opens}`) && !line.endsWith(sign) ? line + sign : line),
+  fix: (line) => (line.includes(` ${opens}`) && !line.endsWith(sign) ? line + sign : line),
   says: () => t('Add the closing `{sign}` to this line.', { sign }),
 });
 
 const REPAIRS: readonly Repair[] = [
   ...[2, 4, 6, 8].map((width) => ({
-    of: (line: string) => line.replaceAll('\t', ' '.repeat(width)),
+    fix: (line: string) => line.replaceAll('\t', ' '.repeat(width)),
     extends: () => true,
   })),
-  { of: (line) => line.replace(/^( *)[–—•] /, '$1- '), extends: () => true },
+  { fix: (line) => line.replace(/^( *)[–—•] /, '$1- '), extends: () => true },
   {
-    of: (line) => line.replace(/^( *(?:- )?[a-z]+)(?::(?=\S)| (?:= )?|$)/, '$1: '),
+    fix: (line) => line.replace(/^( *(?:- )?[a-z]+)(?::(?=\S)| (?:= )?|$)/, '$1: '),
     says: () => t('Put a colon and a space after the field’s name, as in say: Hello.'),
   },
   {
-    of: (line) => line.replace(/^( *)(?: {2}|-)(?=id: )/, '$1- '),
+    fix: (line) => line.replace(/^( *)(?: {2}|-)(?=id: )/, '$1- '),
     says: () => t('Begin each item of a list with a hyphen and a space.'),
   },
   ...['[]', '{}', '""', "''"].map(closed),
   {
-    of: (line) => (/: (?:\[[^\]]*]\(|\{\{)/.test(line) ? quoted(line) : line),
+    fix: (line) => (/: (?:\[[^\]]*]\(|\{\{)/.test(line) ? quoted(line) : line),
     says: () => t("Text that starts with '{' or [ must be in quotes."),
   },
-  { of: quoted },
+  { fix: quoted },
   // A duplicate field is given a unique name.
-  { of: (line) => line.replace(/(?<=^ *\w+):/, `-${digestOf(line)}:`) },
+  { fix: (line) => line.replace(/(?<=^ *\w+):/, `-${digestOf(line)}:`) },
   ...[shifted, shiftedBlock].flatMap((repair) => [-1, 1, -2, 2].map(repair)),
 ];
 
@@ -84,27 +86,28 @@ function withRepair(lines: readonly string[], line: number, repair: Repair): str
   const first = lines[line - 1] ?? '';
   const end = lines.findIndex((later, i) => i >= line && !repair.extends?.(later, first));
   return lines.map((typed, i) =>
-    i >= line - 1 && (end < 0 || i < end) ? repair.of(typed) : typed,
+    i >= line - 1 && (end < 0 || i < end) ? repair.fix(typed) : typed,
   );
 }
 
-const reachOf = (lines: readonly string[]): number => firstError(lines)?.line ?? Infinity;
+const errorLineOf = (lines: readonly string[]): number => firstError(lines)?.line ?? Infinity;
 
 /** Finds the repair that lets the parser get furthest. Also tries adjacent lines, since the error may be off by one. */
 function bestRepair(lines: readonly string[], error: YamlLineProblem) {
   let best = null;
   let furthest = error.line;
   for (const repair of REPAIRS) {
-    const { of, says } = repair;
+    const { fix, says } = repair;
     for (const line of says ? [error.line, error.line + 1, error.line - 1] : [error.line]) {
       const typed = lines[line - 1];
-      if (typed === undefined || of(typed) === typed) continue;
+      if (typed === undefined || fix(typed) === typed) continue;
       const repaired = withRepair(lines, line, repair);
-      const reach = reachOf(repaired);
+      const reach = errorLineOf(repaired);
       if (reach <= furthest) continue;
       // Reject a repair that only moves the error to the next line, unless that line just needs quotes.
       const isNext = says !== undefined && reach <= Math.max(line, error.line) + 1;
-      if (isNext && reachOf(withRepair(repaired, reach, { of: quoted })) <= reach + 1) continue;
+      if (isNext && errorLineOf(withRepair(repaired, reach, { fix: quoted })) <= reach + 1)
+        continue;
       furthest = reach;
       best = { repaired, mistake: says ? { line, message: says() } : error };
     }

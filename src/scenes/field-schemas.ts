@@ -89,15 +89,13 @@ export const inLanguages = (one: v.GenericSchema<string>) =>
         ),
       ),
     ],
-    (issue) => stringError(issue) ?? t("must be text in quotes, or '{ en: …, de: … }'"),
+    // For a plain string, report the string schema's specific error instead of the union's generic one.
+    ({ input, issues }) =>
+      (typeof input === 'string' ? issues?.[0]?.message : undefined) ??
+      t("must be text in quotes, or '{ en: …, de: … }'"),
   );
 
 export const words = (longest: number) => inLanguages(text(longest));
-
-/** If the input is a plain string, returns the string schema's specific error instead of the union's generic one. */
-function stringError({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
-  return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
-}
 
 export const bindings = v.record(bound, line, () =>
   t("must have names and values, such as '{ $term: … }'"),
@@ -106,8 +104,8 @@ export const bindings = v.record(bound, line, () =>
 /** The fields of a step that run commands on the cluster or query its state. */
 export const ACTING_FIELDS = {
   do: lines,
-  until: v.optional(
-    v.nullable(text(LONGEST_LINE, () => t('must be an expression, or a duration such as 500ms'))),
+  until: v.nullish(
+    text(LONGEST_LINE, () => t('must be an expression, or a duration such as 500ms')),
     null,
   ),
   within: v.optional(duration, '30s'),

@@ -17,7 +17,7 @@ export function forStudents(scene: Scene, answers: 'shown' | 'hidden'): Scene {
   };
 }
 
-/** Returns the student copy for use in class. A lesson keeps its answers, as it explains them. A challenge does not. */
+/** Returns the student copy for use in class. Only a challenge hides its answers, since a lesson explains them. */
 export const forClass = (scene: Scene): Scene =>
   forStudents(scene, scene.challenge === null ? 'shown' : 'hidden');
 

@@ -25,23 +25,19 @@ type Measure = (option: ShownOption) => number;
 /** The positions that a guesser might always choose, where -1 is the last option. */
 export const PLACES = [0, 1, 2, 3, -1];
 
-const orAll = (picked: Options, options: Options): Options =>
-  picked.length > 0 ? picked : options;
-
 export const byPlace =
   (place: number): GuessingStrategy =>
-  (options) =>
-    orAll(
-      options.filter((option) => option === options.at(place)),
-      options,
-    );
+  (options) => {
+    const picked = options.at(place);
+    return picked === undefined ? options : [picked];
+  };
 
 /** A strategy that picks the options with a given trait, as long as at most half of the options have it. */
 export const oddOneOut =
   (has: (option: ShownOption) => boolean): GuessingStrategy =>
   (options) => {
     const picked = options.filter(has);
-    return orAll(picked.length * 2 <= options.length ? picked : [], options);
+    return picked.length > 0 && picked.length * 2 <= options.length ? picked : options;
   };
 
 export const BY_NOTE = [oddOneOut(({ note }) => note !== ''), oddOneOut(({ note }) => note === '')];
@@ -156,7 +152,7 @@ function lengthProblems(extreme: Extreme, questions: readonly GuessableQuestion[
     }));
 }
 
-/** Strips the notes if only some options have one. That gets its own warning, so it must not affect the lengths. */
+/** Strips the notes if only some options have one. That case has its own warning, and must not skew the lengths. */
 const withoutOddNotes = (question: GuessableQuestion): GuessableQuestion =>
   hasOddNote(question)
     ? { ...question, options: question.options.map((option) => ({ ...option, note: '' })) }
@@ -203,8 +199,7 @@ export function guessingProblems(scene: Scene, played: readonly SceneStepResult[
   return found.flatMap(({ path, message, language }) => {
     if (found.filter((each) => each.message === message).length > others.length)
       return language === first ? [{ path, message }] : [];
-    return [
-      { path, message: t('In the language {language}: {problem}', { language, problem: message }) },
-    ];
+    const problem = t('In the language {language}: {problem}', { language, problem: message });
+    return [{ path, message: problem }];
   });
 }

@@ -28,10 +28,8 @@ export function handleAdvice(
   const figure = figureOf(picture);
   const unit = figure === null ? undefined : FIGURES[figure].handleUnits?.[place];
   const hasWords = values.some((value) => Number.isNaN(Number(value)));
-  if (
-    unit !== undefined &&
-    (hasWords || uses.some(({ suffix }) => /^(?:us|ms|s|m)$/.test(suffix) && suffix !== unit))
-  )
+  const hasOtherUnit = uses.some(({ suffix }) => /^(?:us|ms|s|m)$/.test(suffix) && suffix !== unit);
+  if (unit !== undefined && (hasWords || hasOtherUnit))
     return t(
       'The figure reads the values of {name} as numbers of {unit, select, ms {milliseconds} other {seconds}}. List such numbers, and write `{example}` in the lines.',
       { name, unit, example: placeholder + unit },
@@ -46,19 +44,12 @@ export function handleAdvice(
     : null;
 }
 
-/** A placeholder's use in a console line: the line's verb, the word before the placeholder, and the suffix after it. */
-interface Use {
-  readonly verb: string;
-  readonly before: string;
-  readonly suffix: string;
-}
-
-function usesIn(line: string, placeholder: string): Use[] {
+/** Lists a placeholder's uses in a console line: the line's verb, the preceding word, and the placeholder's suffix. */
+function usesIn(line: string, placeholder: string) {
   const words = line.trim().split(/\s+/);
   return words.flatMap((word, i) => {
     const [, suffix] = word.split(placeholder);
-    return suffix === undefined
-      ? []
-      : [{ verb: words[0] ?? '', before: words[i - 1] ?? '', suffix }];
+    if (suffix === undefined) return [];
+    return { verb: words[0] ?? '', before: words[i - 1] ?? '', suffix };
   });
 }

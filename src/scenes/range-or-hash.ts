@@ -51,8 +51,9 @@ export async function runTrial(
   const hashes = Array.from({ length: count }, (_, hash) => hash);
   const put = (key: Bytes): Command =>
     request({ type: 'put', key: by === 'hash' ? `${crc32(key) % count}/${key}` : key, value: '1' });
-  const ranges =
-    scan === null ? [] : by === 'hash' ? hashes.map((n) => withinHash(n, scan)) : [scan];
+  const scans = scan === null ? [] : [scan];
+  const hashRanges = (range: ScanRange) => hashes.map((hash) => withinHash(hash, range));
+  const ranges = by === 'hash' ? scans.flatMap(hashRanges) : scans;
   const splits = by === 'hash' ? hashes.slice(1).map((hash) => `${hash}/`) : borders;
   const lab = await startInMemory({ seed: 2 });
   const problem =
@@ -80,10 +81,10 @@ async function play(
   return answer.met ? null : answer.why;
 }
 
-const request = (asked: RawClientRequest): Command => ({
+const request = (raw: RawClientRequest): Command => ({
   type: 'request',
   client: 'c1',
-  request: asked,
+  request: raw,
 });
 
 const scanOf = (range: ScanRange): Command => request({ type: 'scan', ...range });

@@ -60,10 +60,10 @@ export function brokenFunction(verdicts: () => readonly InvariantStatus[]): Voca
   };
 }
 
-/** The functions that a challenge's goals can use in addition to those of ordinary conditions. */
+/** Builds the extra functions that a challenge's conditions can use. The defaults are enough for parsing them. */
 export function refereeFunctions(
-  verdicts: () => readonly InvariantStatus[],
-  ruleOff: () => string | null,
+  verdicts: () => readonly InvariantStatus[] = () => [],
+  ruleOff: () => string | null = () => null,
 ): Vocabulary['functions'] {
   return {
     broken: brokenFunction(verdicts),
@@ -106,7 +106,7 @@ export class Referee {
    * The latest record that advanced the time or issued a command. If the challenge sets `moment.before`, the winning
    * state is shown from just before this record, because a later state could include a half-finished change.
    */
-  #opening: JournalRecord | null = null;
+  #instantStart: JournalRecord | null = null;
 
   /** Create the referee before the journal's first record, because its invariant checks need to see every record. */
   constructor(
@@ -226,9 +226,9 @@ export class Referee {
   }
 
   #momentAt(record: JournalRecord): number | null {
-    if (this.#opening?.at !== record.at || record.event.type === 'command/given')
-      this.#opening = record;
-    if (this.#momentEnd !== null && this.#holds(this.#momentEnd)) return this.#opening.n - 1;
+    if (this.#instantStart?.at !== record.at || record.event.type === 'command/given')
+      this.#instantStart = record;
+    if (this.#momentEnd !== null && this.#holds(this.#momentEnd)) return this.#instantStart.n - 1;
     return this.#attempt.solvedAt === null ? null : record.n;
   }
 

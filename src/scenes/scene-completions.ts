@@ -21,19 +21,10 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
     return completeLine(value.replace(/^[["']+/, ''), cursor, world, '{');
   const target = [field, parent].includes('action') ? /\bon: +(.*)/.exec(line)?.[1] : undefined;
   if (owner === 'highlight' || target !== undefined)
-    return prefixCompletions(
-      lastItem(target ?? value),
-      cursor,
-      HIGHLIGHTS.map((ref) => ({ text: ref, means: '' })),
-    );
+    return prefixCompletions(lastItem(target ?? value), cursor, undescribed(HIGHLIGHTS));
   const isLink = [field, parent].includes('decidedBy');
   const rule = isLink ? /\b(?:decidedBy|rule): +["']?([\w/-]*)$/.exec(line)?.[1] : undefined;
-  if (rule !== undefined)
-    return prefixCompletions(
-      rule,
-      cursor,
-      linkableRules().map((id) => ({ text: id, means: '' })),
-    );
+  if (rule !== undefined) return prefixCompletions(rule, cursor, undescribed(linkableRules()));
   const fields = field === undefined ? fieldsUnder(parent) : {};
   const options = Object.entries(fields).map(([name, means]) => ({
     text: `${name}: `,
@@ -41,6 +32,9 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   }));
   return prefixCompletions(value, cursor, options);
 }
+
+const undescribed = (texts: readonly string[]): Completion[] =>
+  texts.map((text) => ({ text, means: '' }));
 
 /** Returns the enclosing field: the last one in `before` that is indented less than `column`. */
 function parentOf(before: string, column: number): string {

@@ -299,33 +299,31 @@ export interface RuleSource {
   readonly text: LocalizedText;
 }
 
-/** Makes all fields of `T` required. The fields in `Nullable` may be null. */
-type Complete<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & {
-  readonly [Field in Nullable]-?: Exclude<T[Field], undefined> | null;
-};
+/** Makes all fields of `T` required, except those in `Optional`. The fields in `Nullable` may be null. */
+type Complete<T, Nullable extends keyof T, Optional extends keyof T = never> = Required<
+  Omit<T, Nullable | Optional>
+> &
+  Pick<T, Optional> & { readonly [Field in Nullable]-?: Exclude<T[Field], undefined> | null };
 
-/** A validated scene (lesson or challenge) with its defaults filled in. Use `sceneText` to display one of its texts. */
-export interface Scene
-  extends
-    Omit<
-      Complete<SceneSource, 'minutes' | 'picture' | 'start'>,
-      'cluster' | 'script' | 'challenge' | 'show' | 'setup' | 'edition'
-    >,
-    Pick<SceneSource, 'setup' | 'edition'> {
-  /** The optional parts of the figure to draw. No default is filled in, because that would change stored scenes. */
-  readonly show?: readonly string[];
+/**
+ * A validated scene with its defaults filled in. `show` gets no default, because that would change stored scenes. Use
+ * `sceneText` to display one of the scene's texts.
+ */
+export interface Scene extends Complete<
+  Omit<SceneSource, 'cluster' | 'script' | 'challenge'>,
+  'minutes' | 'picture' | 'start',
+  'show' | 'setup' | 'edition'
+> {
   readonly cluster: Required<SceneSource['cluster']>;
   readonly script: readonly SceneStep[];
   readonly challenge: Challenge | null;
 }
 
-export interface SceneStep
-  extends
-    Omit<
-      Complete<StepSource, 'until' | 'title'>,
-      'ask' | 'action' | 'picture' | 'show' | 'try' | 'setup' | 'schedule'
-    >,
-    Pick<StepSource, 'action' | 'picture' | 'show' | 'setup' | 'schedule'> {
+export interface SceneStep extends Complete<
+  Omit<StepSource, 'ask' | 'try'>,
+  'until' | 'title',
+  'action' | 'picture' | 'show' | 'setup' | 'schedule'
+> {
   readonly ask: SceneQuestion | null;
   readonly try?: StepTry;
 }
@@ -339,10 +337,11 @@ export interface TryHandle extends Omit<HandleSource, 'do'> {
   readonly do: readonly string[];
 }
 
-export interface SceneQuestion
-  extends
-    Omit<Complete<AskSource, 'rule' | 'tag'>, 'options' | 'decidedBy'>,
-    Pick<AskSource, 'decidedBy'> {
+export interface SceneQuestion extends Complete<
+  Omit<AskSource, 'options'>,
+  'rule' | 'tag',
+  'decidedBy'
+> {
   readonly options: readonly SceneOption[];
 }
 
@@ -355,10 +354,11 @@ export interface AlternativeRun {
   readonly script: readonly SceneStep[];
 }
 
-export interface Challenge
-  extends
-    Omit<Required<ChallengeSource>, 'budget' | 'because' | 'moment'>,
-    Pick<ChallengeSource, 'moment'> {
+export interface Challenge extends Complete<
+  Omit<ChallengeSource, 'budget' | 'because'>,
+  never,
+  'moment'
+> {
   readonly because: readonly ReasonSource[];
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }

@@ -30,10 +30,9 @@ const print = (node: Node, indent = 2): string =>
 export function withoutDefaults(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutDefaults);
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([name, field]): [string, unknown] => [
-    name,
-    withoutDefaults(field),
-  ]);
+  const fields = Object.entries(value).map(
+    ([name, each]) => [name, withoutDefaults(each)] as const,
+  );
   return Object.fromEntries(fields.filter(([name, field]) => !isDefault(name, field)));
 }
 
@@ -72,10 +71,8 @@ function mapOf(parent: string, fields: object): YAMLMap {
 class UnpaddedList extends YAMLSeq<Node> {
   override toString(...[context, ...rest]: Parameters<YAMLSeq['toString']>): string {
     const isUnpadded = context !== undefined && this.items.every(isScalar);
-    return super.toString(
-      isUnpadded ? { ...context, flowCollectionPadding: '' } : context,
-      ...rest,
-    );
+    const options = isUnpadded ? { ...context, flowCollectionPadding: '' } : context;
+    return super.toString(options, ...rest);
   }
 }
 

@@ -58,8 +58,7 @@ export function readScene(data: unknown): SceneRead {
 /** Serializes a scene so that equal scenes give the same text. Fields are sorted, unless their order matters. */
 export const writeScene = (scene: Scene): string =>
   JSON.stringify(scene, (field, value: unknown) => {
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-    if (isOrdered(field, value as Record<string, string>)) return value;
+    if (!isRecord(value) || isOrdered(field, value as Record<string, string>)) return value;
     return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
   });
 
@@ -94,8 +93,6 @@ function formatProblem(format: unknown): string {
   return t('This is not a scene format. Write format: {format}', { format: SCENE_FORMAT });
 }
 
-// ---- shape ---------------------------------------------------------------------------------------------------
-
 export const STEPS_MAX = 60;
 export const LONGEST_SAY = 400;
 export const LONGEST_QUESTION = 160;
@@ -104,6 +101,13 @@ const node = v.pipe(
   v.string(() => t('must name a node')),
   v.maxLength(8, () => t('must name a node, such as s1')),
 );
+
+/** A schema for a list that defaults to empty and has at most `most` items. */
+const optionalList = <Item extends v.GenericSchema>(
+  item: Item,
+  most: number,
+  tooLong?: () => string,
+) => v.optional(v.pipe(v.array(item), v.maxLength(most, tooLong)), []);
 
 const steer = v.union(
   [
@@ -126,9 +130,15 @@ const steer = v.union(
     ),
 );
 
-const picture = anyCase(
-  v.picklist(PICTURES, () => t('must be {pictures}, or left out', { pictures: series(PICTURES) })),
-);
+const pictureAmong = <const Names extends readonly string[]>(names: Names) =>
+  anyCase(
+    v.picklist(names, () => t('must be {pictures}, or left out', { pictures: series(names) })),
+  );
+
+const oneOf = <const Names extends readonly string[]>(names: Names) =>
+  anyCase(v.picklist(names, () => t('must be one of: {words}', { words: series(names) })));
+
+const picture = pictureAmong(PICTURES);
 const show = v.exactOptional(lines.wrapped);
 const setup = v.exactOptional(lines.wrapped);
 
@@ -183,21 +193,12 @@ const action = v.pipe(
   v.strictObject({ label: words(40), on: v.exactOptional(text(80)) }),
 );
 
-const mode = anyCase(
-  v.picklist(MODES, () => t('must be one of: {words}', { words: series(MODES) })),
-);
+const mode = oneOf(MODES);
 
 const schedule = v.strictObject({
   text: text(SCHEDULE_MAX),
   mode: v.optional(mode, 'optimistic'),
-  show: v.optional(
-    anyCase(
-      v.picklist(SCHEDULE_SHOWS, () =>
-        t('must be one of: {words}', { words: series(SCHEDULE_SHOWS) }),
-      ),
-    ),
-    'run',
-  ),
+  show: v.optional(oneOf(SCHEDULE_SHOWS), 'run'),
   compare: v.exactOptional(v.array(mode, () => t('must be a list of modes, such as [none]'))),
 });
 
@@ -206,7 +207,7 @@ const stepFields = {
   setup,
   ...ACTING_FIELDS,
   highlight: lines,
-  title: v.optional(v.nullable(words(80)), null),
+  title: v.nullish(words(80), null),
   say: words(LONGEST_SAY),
   picture: v.exactOptional(picture),
   show,
@@ -236,19 +237,17 @@ const option = v.strictObject(
       ),
     ),
     text: words(60),
-    note: v.optional(v.nullable(words(120)), null),
-    why: v.optional(v.nullable(words(LONGEST_SAY)), null),
-    world: v.optional(
-      v.nullable(
-        v.strictObject({
-          name: words(80),
-          script: v.pipe(
-            v.array(withLegacyNames(worldStep), () => t('must be a list of steps')),
-            v.minLength(1, () => t('is empty. A world needs at least one step')),
-            v.maxLength(8, () => t('has more than 8 steps')),
-          ),
-        }),
-      ),
+    note: v.nullish(words(120), null),
+    why: v.nullish(words(LONGEST_SAY), null),
+    world: v.nullish(
+      v.strictObject({
+        name: words(80),
+        script: v.pipe(
+          v.array(withLegacyNames(worldStep), () => t('must be a list of steps')),
+          v.minLength(1, () => t('is empty. A world needs at least one step')),
+          v.maxLength(8, () => t('has more than 8 steps')),
+        ),
+      }),
       null,
     ),
   },
@@ -273,9 +272,9 @@ const writtenAsk = v.strictObject({
   answer: v.union([line, v.number(), v.boolean()], () =>
     t('must be the id of one option, or an expression in quotes'),
   ),
-  rule: v.optional(v.nullable(words(200)), null),
+  rule: v.nullish(words(200), null),
   decidedBy: v.exactOptional(v.lazy((raw) => (isRecord(raw) ? ruleLink : ruleId))),
-  tag: v.optional(v.nullable(words(30)), null),
+  tag: v.nullish(words(30), null),
 });
 
 const ask = v.pipe(
@@ -292,7 +291,7 @@ const ask = v.pipe(
 
 const step = v.strictObject({
   ...stepFields,
-  ask: v.optional(v.nullable(ask), null),
+  ask: v.nullish(ask, null),
   action: v.exactOptional(action),
   try: v.exactOptional(trial),
   schedule: v.exactOptional(schedule),
@@ -322,11 +321,7 @@ const reasons = v.pipe(
   v.maxLength(8, () => t('has more than 8 reasons')),
 );
 
-const figure = anyCase(
-  v.picklist(FIGURE_NAMES, () =>
-    t('must be {pictures}, or left out', { pictures: series(FIGURE_NAMES) }),
-  ),
-);
+const figure = pictureAmong(FIGURE_NAMES);
 
 const challenge = v.strictObject({
   task: words(120),
@@ -349,32 +344,22 @@ const challenge = v.strictObject({
     v.minLength(1, () => t('is empty. A challenge needs a goal')),
     v.maxLength(8, () => t('has more than 8 goals')),
   ),
-  never: v.optional(v.pipe(v.array(v.strictObject(goal)), v.maxLength(8)), []),
+  never: optionalList(v.strictObject(goal), 8),
   allow: v.pipe(
     v.array(anyCase(text(40))),
     v.minLength(1, () => t('is empty. Allow at least one command')),
   ),
-  rules: v.optional(
-    v.pipe(
-      v.array(v.strictObject({ rule: text(60), text: words(120) })),
-      v.maxLength(8, () => t('has more than 8 rules')),
-    ),
-    [],
+  rules: optionalList(v.strictObject({ rule: text(60), text: words(120) }), 8, () =>
+    t('has more than 8 rules'),
   ),
   budget: v.optional(
     v.strictObject({
-      actions: v.optional(v.nullable(integer(1, 100)), null),
-      time: v.optional(v.nullable(duration), null),
+      actions: v.nullish(integer(1, 100), null),
+      time: v.nullish(duration, null),
     }),
     { actions: null, time: null },
   ),
-  hints: v.optional(
-    v.pipe(
-      v.array(words(200)),
-      v.maxLength(6, () => t('has more than 6 hints')),
-    ),
-    [],
-  ),
+  hints: optionalList(words(200), 6, () => t('has more than 6 hints')),
   solution: v.pipe(
     attempts,
     v.minLength(1, () => t('is empty. Show that the challenge can be solved')),
@@ -398,7 +383,7 @@ export const SceneSchema = v.strictObject({
   format: v.literal(SCENE_FORMAT),
   id: slug,
   title: words(80),
-  minutes: v.optional(v.nullable(integer(1, 120)), null),
+  minutes: v.nullish(integer(1, 120), null),
   edition: v.exactOptional(edition),
   seed: integer(0, SEED_MAX),
   cluster: v.strictObject(
@@ -415,9 +400,9 @@ export const SceneSchema = v.strictObject({
         ),
         {},
       ),
-      mutations: v.optional(
-        v.pipe(v.array(v.string(() => t('must name a rule'))), v.maxLength(40)),
-        [],
+      mutations: optionalList(
+        v.string(() => t('must name a rule')),
+        40,
       ),
       accounts: v.optional(
         v.pipe(
@@ -429,19 +414,10 @@ export const SceneSchema = v.strictObject({
     },
     () => t("must have fields, such as '{ stores: 3 }'"),
   ),
-  start: v.optional(
-    v.nullable(anyCase(v.literal('empty', () => t('must be empty, or left out')))),
-    null,
-  ),
-  steer: v.optional(
-    v.pipe(
-      v.array(steer),
-      v.maxLength(40, () => t('has more than 40 entries')),
-    ),
-    [],
-  ),
+  start: v.nullish(anyCase(v.literal('empty', () => t('must be empty, or left out'))), null),
+  steer: optionalList(steer, 40, () => t('has more than 40 entries')),
   setup,
-  picture: v.optional(v.nullable(picture), null),
+  picture: v.nullish(picture, null),
   show,
   script: v.pipe(
     v.array(withLegacyNames(step), () => t('must be a list of steps')),
@@ -450,7 +426,7 @@ export const SceneSchema = v.strictObject({
       t('has more than {most} steps. Divide this scene in two', { most: STEPS_MAX }),
     ),
   ),
-  challenge: v.optional(v.nullable(challenge), null),
+  challenge: v.nullish(challenge, null),
 });
 
 /** Field names that are reserved for a future version of Loom. */

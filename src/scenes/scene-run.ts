@@ -69,7 +69,7 @@ function readyCondition({ cluster }: Scene): string {
   const maxReplicas = cluster.config['replication.max-replicas'];
   const replicas = Math.min(
     cluster.stores,
-    typeof maxReplicas === 'number' ? maxReplicas : cluster.stores,
+    typeof maxReplicas === 'number' ? maxReplicas : Infinity,
   );
   // Untranslated: this is an expression.
   return `stores().filter(s => s.regions.includes(1)).length >= ${replicas}`;
@@ -148,7 +148,7 @@ export class SceneRun {
   }
 
   async #play(step: SceneStep, ask: SceneQuestion | null): Promise<SceneStepResult> {
-    const issued = (await this.#setUp(step.id, step.setup)) ?? (await this.#give(step));
+    const issued = (await this.#setUp(step.id, step.setup)) ?? (await this.#runLines(step));
     if (!Array.isArray(issued)) return issued;
     const problem =
       (await waitFor(this.#lab, step.until, step.within)) ??
@@ -175,20 +175,17 @@ export class SceneRun {
     { answer: text, options }: SceneQuestion,
   ): Promise<string | StepFailed> {
     const found = await this.#lab.evaluate(text);
-    if (!found.ok)
-      return this.#failed(id, { place: 'ask.answer', values: [], text, reason: found.reason });
+    const fail = (reason: string) =>
+      this.#failed(id, { place: 'ask.answer', values: [], text, reason });
+    if (!found.ok) return fail(found.reason);
     const named = typeof found.value === 'object' ? null : String(found.value);
-    const right = options.find((option) => option.id === named);
-    if (right !== undefined) return right.id;
-    const ids = series(options.map((option) => option.id));
-    const reason = t('This is {value}, and the options are {ids}.', {
-      value: JSON.stringify(found.value),
-      ids,
-    });
-    return this.#failed(id, { place: 'ask.answer', values: [], text, reason });
+    const ids = options.map((option) => option.id);
+    if (named !== null && ids.includes(named)) return named;
+    const value = JSON.stringify(found.value);
+    return fail(t('This is {value}, and the options are {ids}.', { value, ids: series(ids) }));
   }
 
-  async #give(step: SceneStep): Promise<string[] | StepFailed> {
+  async #runLines(step: SceneStep): Promise<string[] | StepFailed> {
     const lines: string[] = [];
     for (const [i, line] of step.do.entries()) {
       const answer = await this.#lab.run(line);

@@ -15,9 +15,7 @@ export const translationProblems = (scene: Scene): FieldProblem[] =>
     const translated = withTexts(scene, (text) => inLanguage(text, language));
     const found = semanticProblem(translated) ?? figureProblem(translated);
     if (found === null) return [];
-    const message = t('In the language {language}: {problem}', {
-      language,
-      problem: found.message,
-    });
+    const problem = found.message;
+    const message = t('In the language {language}: {problem}', { language, problem });
     return [{ ...found, message }];
   });

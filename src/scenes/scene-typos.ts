@@ -40,13 +40,7 @@ export function typosOf({ setup = [], script, challenge }: Scene): FieldProblem[
 export class Typos {
   readonly found: FieldProblem[] = [];
   readonly #known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
-  readonly #functions = {
-    ...this.#known.functions,
-    ...refereeFunctions(
-      () => [],
-      () => null,
-    ),
-  };
+  readonly #functions = { ...this.#known.functions, ...refereeFunctions() };
 
   steps(steps: readonly SceneStep[], path: FieldPath, bound: Bound): void {
     for (const [i, { ask, setup, until, bind, expect, do: lines, try: tried }] of steps.entries()) {
@@ -84,7 +78,7 @@ export class Typos {
     this.condition(text, path, bound);
   }
 
-  /** Checks a condition for unknown fields. Text that does not parse is empty or a duration, as `readScene` accepted it. */
+  /** Checks a condition for unknown fields. After `readScene`, only an empty text or a duration fails to parse. */
   condition(text: string, path: FieldPath, bound: Bound): Shape {
     const variables = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
     const names = { ...this.#known.names, ...Object.fromEntries(variables) };

@@ -67,12 +67,12 @@ export interface SceneTextSpan {
 
 /** Splits an unrendered text into plain spans and highlight links. */
 export function textSpansOf(text: string): SceneTextSpan[] {
+  // `split` keeps the captured groups, so the pieces repeat in threes: plain text, a link's text, and the link's ref.
   const pieces = text.split(MARK);
-  return pieces.flatMap((piece, i) =>
-    i % 3 === 2 || piece === ''
-      ? []
-      : [{ text: piece, ref: i % 3 === 1 ? (pieces[i + 1] ?? null) : null }],
-  );
+  return pieces.flatMap((piece, i) => {
+    if (i % 3 === 2 || piece === '') return [];
+    return { text: piece, ref: i % 3 === 1 ? (pieces[i + 1] ?? null) : null };
+  });
 }
 
 /** Splits a text into spans and fills in its bound values. */

@@ -71,10 +71,7 @@ function readDocument(text: string): SceneTextRead {
   const lineAt = (offset: number | null) => lines.linePos(offset ?? 0).line;
   const cuts = cutsIn(document, text);
   if (read.ok)
-    return {
-      ...read,
-      cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })),
-    };
+    return { ...read, cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })) };
   const place = offsetOf(document, read.problem.path);
   // If YAML truncated a value, report that instead. The error about the leftover text would confuse the author.
   const cut = cuts.find(({ at }) => lineAt(at) === lineAt(place));
@@ -98,6 +95,7 @@ export function onLines(problems: readonly FieldProblem[], text: string): YamlLi
 /** Serializes a scene in the style of a handwritten file. `readSceneText` parses it back to the same scene. */
 export const writeSceneText = (scene: Scene): string => writeFields('', scene);
 
+/** Returns the offset of the first YAML alias or anchor, or null if there is none. */
 export function aliasIn(document: Document.Parsed): number | null {
   let found: number | null = null;
   visit(document, (_, node) => {

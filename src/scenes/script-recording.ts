@@ -32,18 +32,18 @@ export async function recordingOfScript(
   });
   const ran: RanLine[] = [];
   let number = 1;
-  const stopped = (reason: string): string =>
+  const errorAtLine = (reason: string): string =>
     t('Line {line} of the script: {reason}', { line: number, reason });
   try {
     for await (const line of runLines(lab, read.script, (next) => (number = next.number)))
       ran.push(line);
   } catch (error) {
-    return refuse(isLong ? tooLongWords() : stopped((error as Error).message));
+    return refuse(isLong ? tooLongWords() : errorAtLine((error as Error).message));
   }
   const last = ran.at(-1);
   if (last?.answer.ok === false) {
     const remedies = await stopRemedies(lab, read.script, last);
-    return refuse([stopped(last.answer.reason), ...remedies].join('\n'));
+    return refuse([errorAtLine(last.answer.reason), ...remedies].join('\n'));
   }
   const advice = await orderAdvice(lab, read.script, ran);
   const notes = [...warnings, ...ran.flatMap((line) => line.warnings), ...advice];

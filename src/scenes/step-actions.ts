@@ -1,4 +1,4 @@
-// Tells a lesson step's real actions from lines that only control chance, such as setting a timer or latency.
+// Separates a lesson step's real actions from lines that only steer the run, such as setting a timer or latency.
 
 import type { SceneStep } from './scene-format.ts';
 

@@ -79,12 +79,10 @@ function candidatesIn(query: Query, record: JournalRecord, link: RuleLink): Cand
     .map((decision) => {
       const { key = 'key' in event ? event.key : null, index } = decision.values ?? {};
       if (typeof key === 'string') return { decision, subjects: [`key:${key}`] };
-      const subjects = [
-        ...('region' in event && typeof event.region === 'number'
-          ? [`region:r${event.region}`]
-          : []),
-        ...(isCommitRule(link) && typeof index === 'number' ? [`entry:${index}`] : []),
-      ];
+      const subjects: string[] = [];
+      if ('region' in event && typeof event.region === 'number')
+        subjects.push(`region:r${event.region}`);
+      if (isCommitRule(link) && typeof index === 'number') subjects.push(`entry:${index}`);
       return { decision, subjects };
     });
 }

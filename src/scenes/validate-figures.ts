@@ -26,9 +26,9 @@ export function figureProblem(scene: Scene): Problem {
     const inWorlds = (): Problem =>
       firstOf(step.ask?.options ?? [], ({ world }, j) =>
         firstOf(world?.script ?? [], (inner, k) => {
-          const own = inner.picture === undefined && inner.show === undefined ? step : inner;
+          const pictured = inner.picture === undefined && inner.show === undefined ? step : inner;
           const place = [...path, 'ask', 'options', j, 'world', 'script', k];
-          return marksProblem(pictureOf(scene, own), inner, place);
+          return marksProblem(pictureOf(scene, pictured), inner, place);
         }),
       );
     // Check an action's click target against the previous step's picture, which is on screen when the student clicks.
@@ -166,15 +166,13 @@ function handleProblem(
   path: FieldPath,
 ): Problem {
   const at = (field: string, message: string): Problem => ({ path: [...path, field], message });
+  const count = values.length;
   if (before.some((other) => other.name === name))
     return at('name', t('Another handle already has the name {name}.', { name }));
-  if (new Set(values).size < values.length) return at('values', t('A value is listed twice.'));
+  if (new Set(values).size < count) return at('values', t('A value is listed twice.'));
   if (start === undefined ? replays : !values.includes(start))
     return at('start', t('Set `start` to the one of `values` that the lesson itself plays.'));
-  if (hasLabelList(label) && label.length !== values.length)
-    return at(
-      'label',
-      t('Write one label for each of the {count} values.', { count: values.length }),
-    );
+  if (hasLabelList(label) && label.length !== count)
+    return at('label', t('Write one label for each of the {count} values.', { count }));
   return null;
 }

@@ -4,7 +4,7 @@ import { CLIENTS_MAX, withPds } from '../sim/cluster-config.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
-import type { SceneQuestion, Scene, SceneStep, StepTry } from './scene-format.ts';
+import type { ReasonSource, SceneQuestion, Scene, SceneStep, StepTry } from './scene-format.ts';
 import { refereeFunctions } from './referee.ts';
 import { ruleLinkProblem } from './rule-link.ts';
 import { namesRead } from './scene-bindings.ts';
@@ -22,10 +22,7 @@ import { firstOf } from './validate-figures.ts';
 type Problem = FieldProblem | null;
 
 /** Stubs of the extra functions that a challenge's conditions may call, so that the conditions can be parsed. */
-const REFEREE = refereeFunctions(
-  () => [],
-  () => null,
-);
+const REFEREE = refereeFunctions();
 const VERB_WORDS = VERBS.map(({ word }) => word);
 
 const at = (path: FieldPath, message: string | null): Problem =>
@@ -60,16 +57,22 @@ function pictureProblem({ picture, script, cluster: { accounts } }: Scene): Prob
   );
 }
 
-const noRule = (name: string): string =>
-  t('There is no rule {name}. Use a number such as M03, or a name such as raft/vote-log.', {
+function ruleProblem(name: string): string | null {
+  if (ruleIdOf(name) !== null) return null;
+  return t('There is no rule {name}. Use a number such as M03, or a name such as raft/vote-log.', {
     name: name.slice(0, 40),
   });
+}
+
+const verbProblem = (verb: string): string | null =>
+  VERB_WORDS.includes(verb) ? null : t('There is no command {verb}.', { verb: verb.slice(0, 40) });
 
 export function sceneClusterProblem({ cluster }: Pick<Scene, 'cluster'>): Problem {
   const { stores, clients, config, mutations } = cluster;
-  const wrong = mutations.findIndex((name) => ruleIdOf(name) === null);
-  if (wrong >= 0) return at(['cluster', 'mutations', wrong], noRule(mutations[wrong] ?? ''));
-  return at(['cluster'], clusterProblem({ stores, clients, settings: config }));
+  return (
+    firstOf(mutations, (name, i) => at(['cluster', 'mutations', i], ruleProblem(name))) ??
+    at(['cluster'], clusterProblem({ stores, clients, settings: config }))
+  );
 }
 
 function steerProblem(scene: Scene): Problem {
@@ -217,16 +220,16 @@ function tryProblem(
     if (message !== null) return at([...path, 'bind', name], message);
     lines.bind(name);
   }
-  const firsts = Object.fromEntries(
+  const firstValues = Object.fromEntries(
     tried.handles.map(({ name, values }) => [name, values[0] ?? '']),
   );
   const linesProblem = (list: readonly string[], place: FieldPath): Problem =>
     firstOf(list, (line, i) => {
       // Parse the line only if all of its variables belong to handles, whose possible values are listed in the scene.
       // The values of other variables are unknown until the scene is played.
-      const isKnown = boundNames(line).every((name) => Object.hasOwn(firsts, name));
+      const isKnown = boundNames(line).every((name) => Object.hasOwn(firstValues, name));
       const message =
-        lines.text(line) ?? (isKnown ? lines.line(plainText(line, firsts), true) : null);
+        lines.text(line) ?? (isKnown ? lines.line(plainText(line, firstValues), true) : null);
       return at([...place, 'do', i], message);
     });
   for (const [i, handle] of tried.handles.entries()) {
@@ -258,51 +261,43 @@ const cycleWords = (name: string, other: string): string =>
  * bound. Variables bound in an option's alternative script (`world`) are local to that script.
  */
 function askProblem(ask: SceneQuestion, path: FieldPath, check: ScriptChecker): Problem {
-  const wrong = at([...path, 'question'], check.text(ask.question));
-  if (wrong !== null) return wrong;
   const ids = ask.options.map(({ id }) => id);
-  for (const [i, { id, text, note, why, world }] of ask.options.entries()) {
-    const place = [...path, 'options', i];
-    if (ids.indexOf(id) < i)
-      return at([...place, 'id'], t('Another option already has the id {id}.', { id }));
-    const texts = Object.entries({ text, note, why, name: world?.name });
-    for (const [field, words] of texts) {
-      // `why` is shown after the step, so it may use names that are not bound yet.
-      const problem =
-        field === 'why' ? textProblem(mainText(words ?? '')) : check.text(words ?? '');
-      if (problem !== null) return at([...place, field], problem);
-    }
-    const inside = stepsProblem(world?.script ?? [], [...place, 'world', 'script'], check.apart());
-    if (inside !== null) return inside;
-  }
-  return null;
+  return (
+    at([...path, 'question'], check.text(ask.question)) ??
+    firstOf(ask.options, ({ id, text, note, why, world }, i) => {
+      const place = [...path, 'options', i];
+      if (ids.indexOf(id) < i)
+        return at([...place, 'id'], t('Another option already has the id {id}.', { id }));
+      return (
+        at([...place, 'text'], check.text(text)) ??
+        at([...place, 'note'], check.text(note ?? '')) ??
+        // `why` is shown after the step, so it may use names that are not bound yet.
+        at([...place, 'why'], textProblem(mainText(why ?? ''))) ??
+        at([...place, 'name'], check.text(world?.name ?? '')) ??
+        stepsProblem(world?.script ?? [], [...place, 'world', 'script'], check.apart())
+      );
+    })
+  );
 }
 
 function challengeProblem({ challenge }: Scene, check: ScriptChecker): Problem {
   if (challenge === null) return null;
   const path = ['challenge'];
-  const condition = ({ when }: { readonly when?: string | undefined }) =>
-    when === undefined ? null : check.expression(when, REFEREE);
-  const { goals, never, because, allow, rules, solution, wrong } = challenge;
-  for (const [field, list] of Object.entries({ goals, never, because }))
-    for (const [i, goal] of list.entries()) {
-      const message = condition(goal);
-      if (message !== null) return at([...path, field, i, 'when'], message);
-    }
-  const moment = condition({ when: challenge.moment?.before });
-  if (moment !== null) return at([...path, 'moment', 'before'], moment);
-  const verb = allow.findIndex((word) => !VERB_WORDS.includes(word));
-  if (verb >= 0)
-    return at(
-      [...path, 'allow', verb],
-      t('There is no command {verb}.', { verb: allow[verb]?.slice(0, 40) ?? '' }),
-    );
-  const rule = rules.findIndex((each) => ruleIdOf(each.rule) === null);
-  if (rule >= 0) return at([...path, 'rules', rule, 'rule'], noRule(rules[rule]?.rule ?? ''));
-  return firstOf(Object.entries({ solution, wrong }), ([field, attempts]) =>
-    firstOf(attempts, (lines, i) =>
-      firstOf(lines, (line, j) => at([...path, field, i, j], check.line(line, true))),
-    ),
+  const condition = (place: FieldPath, when: string | undefined): Problem =>
+    when === undefined ? null : at([...path, ...place], check.expression(when, REFEREE));
+  const { goals, never, because, moment, allow, rules, solution, wrong } = challenge;
+  return (
+    firstOf(Object.entries({ goals, never, because }), ([field, list]) =>
+      firstOf<ReasonSource>(list, ({ when }, i) => condition([field, i, 'when'], when)),
+    ) ??
+    condition(['moment', 'before'], moment?.before) ??
+    firstOf(allow, (verb, i) => at([...path, 'allow', i], verbProblem(verb))) ??
+    firstOf(rules, ({ rule }, i) => at([...path, 'rules', i, 'rule'], ruleProblem(rule))) ??
+    firstOf(Object.entries({ solution, wrong }), ([field, attempts]) =>
+      firstOf(attempts, (lines, i) =>
+        firstOf(lines, (line, j) => at([...path, field, i, j], check.line(line, true))),
+      ),
+    )
   );
 }
 

@@ -84,8 +84,8 @@ export function readRepaired<T>(
   const spaced = withPlainSpaces(saved);
   if (!read.ok && spaced !== saved) read = readDocument((text = spaced));
   if (!read.ok && CURLY.test(text) && !/["']/.test(text)) {
-    const whole = readDocument(straightened(text));
-    if (whole.ok) return whole;
+    const retried = readDocument(straightened(text));
+    if (retried.ok) return retried;
   }
   for (let round = 0; !read.ok && read.mistake !== undefined; round++) {
     const lines = text.split('\n');
@@ -108,7 +108,7 @@ export function readRepaired<T>(
   return read;
 }
 
-/** Common mistakes, each with the parser's error code, its message, and our advice. */
+/** Common mistakes, each with the parser's error code, a pattern for the parser's message, and the advice to show. */
 const MISTAKES: readonly (readonly [code: string, pattern: RegExp, advice: () => string])[] = [
   [
     'BLOCK_AS_IMPLICIT_KEY',
@@ -151,19 +151,16 @@ export function refuseSyntax(
 ): YamlRead<never> {
   const [first = ''] = error.message.slice(0, 200).split('\n');
   const problem = first.replace(/ at line \d+, column \d+:?\s*$/, '').replace(/[.:]$/, '');
-  const known = MISTAKES.find(([code, pattern]) => code === error.code && pattern.test(first));
+  const [, , advice] =
+    MISTAKES.find(([code, pattern]) => code === error.code && pattern.test(first)) ?? [];
+  const message =
+    advice?.() ??
+    t('{problem}. {document} must be valid YAML or JSON.', { problem, document: what });
   const dash = /(?<=^ *)[–—•] /m.exec(text);
   const refused =
     dash !== null && dash.index <= error.pos[0]
       ? refuseAt(lines.linePos(dash.index), t('Begin each item of a list with a plain hyphen: -.'))
-      : refuseAt(
-          lines.linePos(error.pos[0]),
-          known?.[2]() ??
-            t('{problem}. {document} must be valid YAML or JSON.', {
-              problem: problem,
-              document: what,
-            }),
-        );
+      : refuseAt(lines.linePos(error.pos[0]), message);
   return { ...refused, isSyntax: true };
 }
 

@@ -142,7 +142,7 @@ function programOf(
   ];
 }
 
-/** The value that a transaction last read for a key, and the amount added since. Any other write clears this. */
+/** The value that a transaction last read for a key, and the amount added since. Any other write removes the entry. */
 interface Base {
   readonly read: Bytes | null;
   readonly added: number;

@@ -32,13 +32,9 @@ export const scheduleFragment = ({ text, mode, edition, without }: WrittenPlan):
 export function readScheduleLink(fragment: string): Read<WrittenPlan> {
   const body = readBody(fragment.slice(SCHEDULE_MARK.length).trim(), 'schedule');
   if (!body.ok) return body;
-  const {
-    schedule: text,
-    mode: modeName,
-    edition,
-    without,
-  } = isRecord(body.content) ? body.content : {};
-  const mode = MODES.find((each) => each === modeName);
+  const content = isRecord(body.content) ? body.content : {};
+  const { schedule: text, edition, without } = content;
+  const mode = MODES.find((each) => each === content['mode']);
   const isRule =
     without === undefined || (typeof without === 'string' && ruleIdOf(without) === without);
   if (typeof text !== 'string' || typeof edition !== 'number' || mode === undefined || !isRule)

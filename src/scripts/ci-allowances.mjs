@@ -3,7 +3,7 @@
 
 /**
  * @typedef {[tests: number, seconds: number]} Cost
- * @typedef {Record<string, Cost>} Costs A row is named after a part, or as `part: file` or `part: file › test`.
+ * @typedef {Record<string, Cost>} Costs Each key is a CI part's name, `part: file` or `part: file › test`.
  * @typedef {Record<string, number>} Allowances The seconds that each part, or group of parts, may cost.
  */
 

@@ -29,11 +29,8 @@ process.exitCode = total.failed === 0 ? 0 : 1;
 /** @param {string} name @returns {string[]} */
 function linesOf(name) {
   const path = join(folder, name);
-  return existsSync(path)
-    ? readFileSync(path, 'utf8')
-        .split('\n')
-        .filter((line) => line !== '')
-    : [];
+  const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  return text.split('\n').filter((line) => line !== '');
 }
 
 /** @param {string | undefined} status @param {string} line */

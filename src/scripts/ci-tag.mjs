@@ -5,7 +5,7 @@ import { root } from './project.mjs';
 import { filesUnder } from './listing.mjs';
 
 /**
- * Vitest's own tags would load every file to filter it, and many files build their fixtures while they load.
+ * Uses a comment as the tag, because Vitest's own tags would load every file, and many build fixtures as they load.
  * @returns {string[]} The Node test files, relative to `src`, that lack the line `// @ci`.
  */
 export const untaggedTestFiles = () =>

@@ -4,7 +4,7 @@ import { quietly, run } from './project.mjs';
 
 const RELEASE = '/etc/os-release';
 
-/** Ubuntu has apt-get too, but its browsers are snaps. @returns {boolean} */
+/** Whether this is root on Debian. Ubuntu does not count, because it ships browsers as snaps. @returns {boolean} */
 export const isDebianRoot = () =>
   process.getuid?.() === 0 &&
   existsSync(RELEASE) &&

@@ -16,7 +16,7 @@ export const embedFiles = (build) => ({
   apply: (config, { command }) => command === 'build' && !config.build?.ssr,
   async writeBundle({ dir = '' }, bundle) {
     const scripts = withImports(bundle, isForEmbeds);
-    /** @type {(ending: string) => string} */
+    /** @type {(suffix: string) => string} */
     const textOf = (suffix) => {
       const file = Object.values(bundle).find(({ fileName }) => fileName.endsWith(suffix));
       return file?.type === 'asset' ? String(file.source) : '';
@@ -24,7 +24,7 @@ export const embedFiles = (build) => ({
     /** @type {(name: string, text: string) => Promise<void>} */
     const compress = async (name, text) =>
       writeFileSync(join(dir, `${name}.br`), await promisify(brotliCompress)(text));
-    /** @type {(name: string, ending: string, text: string) => string} */
+    /** @type {(name: string, suffix: string, text: string) => string} */
     const extract = (name, suffix, text) => {
       const path = `embed/${name}-${build.slice(0, 8)}.${suffix}`;
       writeFileSync(join(dir, path), text);

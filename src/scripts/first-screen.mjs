@@ -8,7 +8,7 @@ import { root } from './project.mjs';
 import { readCatalog } from './languages.mjs';
 import { languageCodes } from './translation-files.mjs';
 
-/** Keyed by language code. @type {Map<string, string>} */
+/** The file with each language's prerendered first screen, by language code. @type {Map<string, string>} */
 const earlyFiles = new Map();
 
 let injected = { markup: '', styles: '' };

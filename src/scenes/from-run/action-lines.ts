@@ -20,9 +20,8 @@ import { stepRequestOf } from './step-request.ts';
 export function typedLine(command: Command, names: ConsoleNames): string | null {
   const line = printCommand(command);
   const read = readLine(line, names);
-  return read.ok && read.action.type === 'command' && equalPlain(read.action.command, command)
-    ? line
-    : null;
+  if (!read.ok || read.action.type !== 'command') return null;
+  return equalPlain(read.action.command, command) ? line : null;
 }
 
 /** Returns the one-click actions (`try` console commands) that would issue these commands and their hidden setup. */
@@ -43,10 +42,8 @@ export function tryRequestsBehind(world: World, action: readonly TimedCommand[])
       equalPlain(issued, offer.commands)
     );
   };
-  return [
-    ...mainCommandsOf(action).flatMap(({ command }) => tryRequestsFor(command)),
-    ...BUTTONS,
-  ].filter(fits);
+  const explicit = mainCommandsOf(action).flatMap(({ command }) => tryRequestsFor(command));
+  return [...explicit, ...BUTTONS].filter(fits);
 }
 
 function keysPutBy({ command }: TimedCommand): Bytes[] {

@@ -37,8 +37,8 @@ export function* adjustments(
   }
 }
 
-/** Returns the Regions whose leader differs from the one in `target`, provided that the latter is a running voter. */
-function withWrongLeader(
+/** Returns the Regions that `target` gives a different leader (`heir`), if that store is a running voter. */
+function regionsWithWrongLeader(
   world: World,
   target: Fingerprint,
 ): (MappedRegion & { readonly heir: NodeId })[] {
@@ -57,7 +57,7 @@ function timerLines(world: World, outcome: Fingerprint): string[] {
   // Wait slightly longer than the minimum election timeout, because voters ignore candidates until it has passed.
   const short = (settings['raftstore.raft-election-timeout-ticks'] + 2) * tick;
   const long = maxElectionTicks(settings) * tick;
-  return withWrongLeader(world, outcome).map(({ id, voters, heir }) => {
+  return regionsWithWrongLeader(world, outcome).map(({ id, voters, heir }) => {
     const timers = voters
       .filter((store) => nodes[store]?.status === 'up' && store !== leaderOf(world, id)?.store)
       .map((store) => [store, store === heir ? short : long] as const);
@@ -67,7 +67,7 @@ function timerLines(world: World, outcome: Fingerprint): string[] {
 
 /** As a last resort, transfers leadership to the stores and the PD member that lead in `target`. */
 export function handoverLines(world: World, target: Fingerprint): string[] {
-  const moves = withWrongLeader(world, target).flatMap(({ id, heir }) => {
+  const moves = regionsWithWrongLeader(world, target).flatMap(({ id, heir }) => {
     const leader = leaderOf(world, id)?.store;
     if (leader === undefined) return [];
     const line = `transfer-leader r${id} ${heir} at ${leader}`;

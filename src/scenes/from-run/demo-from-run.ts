@@ -128,7 +128,7 @@ class Draft {
       if (next === undefined) break;
       await this.#goTo(next);
       const tryLine = this.#requestAt(index);
-      if (tryLine === undefined) await this.#give(next);
+      if (tryLine === undefined) await this.#issue(next);
       else await this.#runLine(tryLine);
       if (conductor.commands.length > index && this.#isOnCourse(index)) continue;
       if (tryLine !== undefined) this.#divergentLines.add(`${index} ${tryLine}`);
@@ -141,12 +141,12 @@ class Draft {
   /** Whether the commands from `index` on match the run's, and the run's next command is still in the future. */
   #isOnCourse(index: number): boolean {
     const { commands, end } = this.#run.recording;
-    const { commands: given, now, stand } = this.#lab.conductor;
-    const next = commands[given.length] ?? end ?? stand;
+    const { commands: issued, now, stand } = this.#lab.conductor;
+    const next = commands[issued.length] ?? end ?? stand;
     const isAhead = now <= next.at && (stand.after === null || isBefore(stand.after, keyAt(next)));
     const isSame = (timed: TimedCommand, i: number): boolean =>
       equalPlain({ ...timed, mark: null }, { ...commands[index + i], mark: null });
-    return isAhead && given.slice(index).every(isSame);
+    return isAhead && issued.slice(index).every(isSame);
   }
 
   /**
@@ -170,7 +170,7 @@ class Draft {
     if (conductor.now < position.at) await this.#runLine('step --before');
   }
 
-  async #give({ command, mark }: TimedCommand): Promise<void> {
+  async #issue({ command, mark }: TimedCommand): Promise<void> {
     const line = typedLine(command, this.#lab.names());
     if (line !== null) return this.#runLine(line);
     await this.#lab.conductor.give(command, { mark });

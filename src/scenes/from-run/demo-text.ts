@@ -8,7 +8,7 @@ import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { opensWithSamples } from '../../sim/mark.ts';
 
-/** `inputs` runs the console command `step`, `count` times. */
+/** An `inputs` step runs the console command `step`, `count` times. */
 export type DemoStep =
   | { readonly type: 'line'; readonly line: string; readonly isRefused: boolean }
   | { readonly type: 'wait'; readonly time: Micros }
@@ -21,7 +21,7 @@ interface DemoPlan extends LinkedMoment {
   readonly steps: readonly DemoStep[];
 }
 
-/** Returns the query string that opens this run's cluster: at home if it has sample keys, or else on the workbench. */
+/** Returns the query string that opens this run's cluster, on the workbench unless the run has sample keys. */
 export function queryOf({ seed, cluster, commands }: Recording): string {
   const { stores, clients, settings } = cluster;
   const pairs = Object.entries({ seed, stores, clients, ...settings });

@@ -104,15 +104,19 @@ const stepsIn = (world: World): unknown => [
 
 /** For each client, returns the number of open user requests and the outcome of the last one. */
 function answersIn(world: World, hadLoad: boolean): unknown {
-  const isOwn = ({ op }: { readonly op: number }): boolean =>
+  const isByUser = ({ op }: { readonly op: number }): boolean =>
     !isLoadOp(op) && !isSetupOp(world, op);
   return Object.values(world.clients).map(({ open, ended }) => {
     // Ignore outcomes after a workload, because its requests push the user's out of the list of finished requests.
-    const outcome = hadLoad ? null : ended.findLast(isOwn)?.outcome;
+    const outcome = hadLoad ? null : ended.findLast(isByUser)?.outcome;
     const result = outcome?.status === 'ok' ? outcome.result : {};
-    const read = 'value' in result ? result.value : 'pairs' in result ? result.pairs : null;
-    return [open.filter(isOwn).length, outcome?.status ?? null, read];
+    return [open.filter(isByUser).length, outcome?.status ?? null, valueRead(result)];
   });
+}
+
+function valueRead(result: object): unknown {
+  if ('value' in result) return result.value;
+  return 'pairs' in result ? result.pairs : null;
 }
 
 export const differences = (a: Fingerprint, b: Fingerprint): FingerprintAspect[] =>

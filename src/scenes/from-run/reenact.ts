@@ -2,6 +2,7 @@
 // action is tried on copies of a new cluster, with more and more timing adjustments, until its outcome matches the run.
 
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import type { Refused } from '../../lab/verbs/refusals.ts';
 import { hasLoad } from '../../projections/topics/cluster/selectors.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -52,7 +53,7 @@ export interface LessonProgress {
 
 export type OnProgress = (progress: LessonProgress) => Promise<void>;
 
-/** The maximum tries per action. `few` applies to a close match, under a workload, or after an earlier mismatch. */
+/** The maximum tries per action. `few` applies after a close match or an earlier mismatch, and under a workload. */
 const TRIES = { most: 24, few: 3 } as const;
 /** The maximum number of extra steps per action, each pausing at a notable event (a turning point). */
 const TURNS_MAX = 3;
@@ -90,9 +91,8 @@ export class Reenactment {
     while (distanceOf(best.end) > CLOSE_ENOUGH && this.#hasTime) {
       if (++this.#round === SEARCH_ROUNDS) break;
       const lastMatch = best.drafts.findLastIndex((draft) => draft.distance <= CLOSE_ENOUGH);
-      const again = await this.#playRest(
-        best.drafts.slice(0, Math.max(1, lastMatch + 1 - this.#round)),
-      );
+      const kept = best.drafts.slice(0, Math.max(1, lastMatch + 1 - this.#round));
+      const again = await this.#playRest(kept);
       if (distanceOf(again.end) < distanceOf(best.end)) best = again;
     }
     const { end } = best;
@@ -125,10 +125,8 @@ export class Reenactment {
       if (action > 0) await this.#onProgress?.({ action, count, isAgain: this.#round > 0 });
       end = await this.#bestTry(end, segment);
       if (!end.ok) break;
-      end = {
-        ...(await transferLeaders(end, segment.outcome, this.#hidesHousekeeping(segment))),
-        ok: true,
-      };
+      const isSilent = this.#hidesHousekeeping(segment);
+      end = { ...(await transferLeaders(end, segment.outcome, isSilent)), ok: true };
       drafts.push(end);
     }
     return { drafts, end };
@@ -142,11 +140,8 @@ export class Reenactment {
     for (const adjustment of adjustments(world, segment.outcome, draft.skipped, this.#round)) {
       if (tried.has(adjustment.join())) continue;
       tried.add(adjustment.join());
-      const next: Read<LessonDraft> | null = await this.#try(draft, segment, {
-        copy,
-        steering: adjustment,
-        toBeat: distanceOf(best),
-      });
+      const attempt: Attempt = { copy, adjustment, toBeat: distanceOf(best) };
+      const next: Read<LessonDraft> | null = await this.#try(draft, segment, attempt);
       if (next !== null && (tried.size === 1 || distanceOf(next) < distanceOf(best))) best = next;
       const mismatch = distanceOf(best);
       const needsFew = mismatch <= Math.max(CLOSE_ENOUGH, draft.distance) || hasLoad(world);
@@ -164,16 +159,18 @@ export class Reenactment {
   async #try(
     draft: LessonDraft,
     segment: RunSegment,
-    { copy, steering: adjustment, toBeat }: Attempt,
+    { copy, adjustment, toBeat }: Attempt,
   ): Promise<Read<LessonDraft> | null> {
     const isOpening = draft.script.length === 0;
     const probe = await copy();
     const lines = await act(probe, segment, adjustment, isOpening);
     if (!lines.ok) return lines;
-    const later = this.#segments.length - this.#segments.indexOf(segment);
+    const segmentsLeft = this.#segments.length - this.#segments.indexOf(segment);
     // Do not pause midway through a transaction statement, because the table shows it as a single row.
-    const isWhole = isOpening || (this.#isAboutSteps && isStatement(segment));
-    const turns = isWhole ? 0 : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - later - 1);
+    const isOneStep = isOpening || (this.#isAboutSteps && isStatement(segment));
+    const turns = isOneStep
+      ? 0
+      : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - segmentsLeft - 1);
     const found = await findStops(probe, segment, turns);
     this.#records += probe.lab.world.records - draft.rehearsal.lab.world.records;
     if (found.distance >= toBeat) return null;
@@ -238,7 +235,7 @@ export class Reenactment {
 
 interface Attempt {
   readonly copy: () => Promise<LessonDryRun>;
-  readonly steering: readonly string[];
+  readonly adjustment: readonly string[];
   readonly toBeat: number;
 }
 
@@ -248,7 +245,7 @@ const isStatement = ({ commands, isByHand }: RunSegment): boolean =>
 
 const distanceOf = (draft: Read<LessonDraft>): number => (draft.ok ? draft.distance : Infinity);
 
-const unrepeatable = (line: string, reason: string): ReturnType<typeof refuse> =>
+const unrepeatable = (line: string, reason: string): Refused =>
   refuse(
     t('A lesson cannot repeat “{line}”: {reason} Undo that action, or share a link instead.', {
       line,
@@ -263,10 +260,7 @@ async function act(
   adjustment: readonly string[],
   isOpening: boolean,
 ): Promise<Read<ReturnType<typeof actionLines>>> {
-  const runAll = async (
-    lines: readonly string[],
-    isSetup: boolean,
-  ): Promise<ReturnType<typeof refuse> | null> => {
+  const runAll = async (lines: readonly string[], isSetup: boolean): Promise<Refused | null> => {
     for (const line of lines) {
       const answer = await (isSetup ? lab.runSetup(line, isOpening) : lab.run(line));
       if (!answer.ok) return unrepeatable(line, answer.reason);

@@ -37,6 +37,7 @@ export function changeButtonLabel(client: NodeId, name: Bytes, by: number): stri
 
 export function requestLabel(client: NodeId, request: ClientRequest): string {
   const key = touchedKeysWords(request);
+  const value = 'value' in request ? shown(request.value) : '';
   switch (request.type) {
     case 'move':
       return t('{client} moves {amount} from {payer} to {payee}', {
@@ -47,15 +48,11 @@ export function requestLabel(client: NodeId, request: ClientRequest): string {
       });
     case 'put':
     case 'txn-put':
-      return t('{client} writes {key} = {value}', { client, key, value: shown(request.value) });
+      return t('{client} writes {key} = {value}', { client, key, value });
     case 'cas':
-      return t('{client} tries to write {key} = {value}', {
-        client,
-        key,
-        value: shown(request.value),
-      });
+      return t('{client} tries to write {key} = {value}', { client, key, value });
     case 'insert':
-      return t('{client} inserts {key} = {value}', { client, key, value: shown(request.value) });
+      return t('{client} inserts {key} = {value}', { client, key, value });
     case 'get':
     case 'txn-get':
     case 'batch-get':

@@ -82,8 +82,8 @@ export async function sceneFromRun(
   const startKey = isFigure ? startKeys.get(region ?? 0) : undefined;
   const { hash, scene } = await playAndHighlight(generated.scene, startKey);
   assert(hash === draft.hash, 'a lesson plays as it was rehearsed');
-  const warnings = differences(fingerprintOf(draft.rehearsal), outcome).flatMap(warningAbout);
-  return { ok: true, scene, warnings: [...new Set(warnings)] };
+  const warnings = differences(fingerprintOf(draft.rehearsal), outcome).map(warningAbout);
+  return { ok: true, scene, warnings: [...new Set(warnings)].filter((each) => each !== null) };
 }
 
 /** Plays the lesson. If `startKey` is given, highlights its Region in every step, so that the diagram shows it. */
@@ -186,30 +186,28 @@ const withUniqueIds = (script: readonly StepSource[]): StepSource[] =>
     return earlier === 0 ? step : { ...step, id: `${step.id}-${earlier + 1}` };
   });
 
-function warningAbout(aspect: FingerprintAspect): string[] {
+function warningAbout(aspect: FingerprintAspect): string | null {
   switch (aspect) {
     case 'keys':
-      return [t('The lesson ends with other keys or values than your run.')];
+      return t('The lesson ends with other keys or values than your run.');
     case 'loadedKeys':
-      return [
-        t('A load’s writes depend on timing, so the lesson ends with other values than your run.'),
-      ];
+      return t(
+        'A load’s writes depend on timing, so the lesson ends with other values than your run.',
+      );
     case 'regions':
     case 'replicas':
     case 'leaders':
-      return [
-        t(
-          'At the end of the lesson, the Regions or their leaders are not where they are in your run.',
-        ),
-      ];
+      return t(
+        'At the end of the lesson, the Regions or their leaders are not where they are in your run.',
+      );
     case 'violations':
-      return [t('The safety checks come to another result in the lesson than in your run.')];
+      return t('The safety checks come to another result in the lesson than in your run.');
     case 'nodes':
     case 'steps':
     case 'answers':
     case 'locks':
-      return [t('A request ends differently in the lesson than in your run.')];
+      return t('A request ends differently in the lesson than in your run.');
     case 'headline':
-      return [];
+      return null;
   }
 }

@@ -70,13 +70,13 @@ export function timedLines(commands: readonly TimedCommand[], end: Micros): stri
 }
 
 /** If the action targets a message in flight, returns a line that waits for a similar message in the lesson. */
-export function messageWaits({ commands, before }: RunSegment): string[] {
-  return commands.slice(0, 1).flatMap(({ command }) => {
-    const flight = flightOf(command, before);
-    if (flight === undefined) return [];
-    const { kind, from, to } = flight;
-    return `wait until messages().some(m => m.kind == '${kind}' && m.from == '${from}' && m.to == '${to}')`;
-  });
+export function messageWaits({ commands: [first], before }: RunSegment): string[] {
+  const flight = first && flightOf(first.command, before);
+  if (flight === undefined) return [];
+  const { kind, from, to } = flight;
+  return [
+    `wait until messages().some(m => m.kind == '${kind}' && m.from == '${from}' && m.to == '${to}')`,
+  ];
 }
 
 const flightOf = (command: Command, world: World): ReturnType<typeof flightSentBy> =>
@@ -94,11 +94,11 @@ export function actionLines(
     ...timed,
     command: withIdsOf(world, timed.command, before),
   }));
-  const [fitting] = tryRequestsBehind(world, commands);
+  const [matching] = tryRequestsBehind(world, commands);
   // Keep these one-click actions as one `try` command, because separate lines cannot reproduce their timing.
   const tryRequest = STAGED_ACTIONS.some((type) => type === recorded?.type)
     ? recorded
-    : recorded && fitting;
+    : recorded && matching;
   // Prefer `try` for a bank transfer or split. It does its own setup, so it works even if an earlier step is deleted.
   const needsTry =
     tryRequest?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);

@@ -110,7 +110,7 @@ function isTableAction(action: readonly TimedCommand[], earlier: readonly TimedC
   );
 }
 
-/** Whether two segments are the read and the write of one click on `+10`. A read that had to wait takes two clicks. */
+/** Whether two segments are the read and write of one `+10` click. If the read waits, the write is another click. */
 function isReadFor(read: RunSegment, { request, before, unseen }: RunSegment): boolean {
   if (read.request?.type !== 'step' || request?.type !== 'step' || unseen.length > 0) return false;
   if (!('by' in request.step) || read.request.client !== request.client) return false;

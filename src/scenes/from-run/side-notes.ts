@@ -40,7 +40,7 @@ const LEADERS_NAMED = 2;
 
 /** Describes the leader changes caused by a hidden leader transfer. */
 export function newLeaders(before: World, after: World): string[] {
-  const named = mapRegions(after).flatMap(({ id }) => {
+  const moves = mapRegions(after).flatMap(({ id }) => {
     const store = leaderOf(after, id)?.store;
     if (store === undefined || store === leaderOf(before, id)?.store) return [];
     return t('Before this step, {store} became the leader of Region {id}.', {
@@ -48,15 +48,15 @@ export function newLeaders(before: World, after: World): string[] {
       id,
     });
   });
-  const count = named.length;
-  const ofRegions =
+  const count = moves.length;
+  const notes =
     count > LEADERS_NAMED
       ? [t('Before this step, {count} Regions got new leaders.', { count })]
-      : named;
+      : moves;
   const member = pdLeader(after);
-  if (member === null || member === pdLeader(before)) return ofRegions;
-  return [
-    ...ofRegions,
-    t('Before this step, {member} became PD’s leader.', { member: nameIn(after, member) }),
-  ];
+  if (member !== null && member !== pdLeader(before))
+    notes.push(
+      t('Before this step, {member} became PD’s leader.', { member: nameIn(after, member) }),
+    );
+  return notes;
 }

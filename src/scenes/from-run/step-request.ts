@@ -39,10 +39,8 @@ export function stepRequestOf(world: World, action: readonly TimedCommand[]): St
   const named = isSame ? plain : { ...plain, way: { ...plain.way, mode }, name };
   if (expression === undefined || !('value' in step)) return named;
   if (step.does === 'write' && RELATIVE_VALUE.test(expression)) {
-    const change: StepRequest = {
-      ...named,
-      step: { does: 'write', key: step.key, by: Number(expression) },
-    };
+    const by = Number(expression);
+    const change: StepRequest = { ...named, step: { does: 'write', key: step.key, by } };
     if (first.mark.does === 'read' || addsUpTo(world, change, writtenIn(requests))) return change;
   }
   return { ...named, formula: expression };
@@ -51,7 +49,10 @@ export function stepRequestOf(world: World, action: readonly TimedCommand[]): St
 const writtenIn = (requests: readonly ClientRequest[]): Bytes | undefined =>
   requests.find((each) => 'value' in each)?.value;
 
-/** Whether a relative write gives `value`. A manual `+10` adds to the last write, but a schedule's to the last read. */
+/**
+ * Whether a relative write would write `value`. A manual `+10` adds to the value last written, but a schedule's `+10`
+ * adds to the value last read.
+ */
 function addsUpTo(world: World, stepRequest: StepRequest, value: Bytes | undefined): boolean {
   const offer = offerOf(world, stepRequest);
   if (!offer.ok || offer.isReadFirst) return false;

@@ -101,13 +101,11 @@ export function pauseStep(dryRun: LessonDryRun, sideNotes: readonly string[]): S
 /** Builds a lesson step with no action, which only waits and describes the result. */
 export function outcomeStep(dryRun: LessonDryRun, sideNotes: readonly string[]): StepSource {
   const narration = dryRun.narration();
-  return {
-    id: narration.kind,
-    ...textsOf(narration, sideNotes, verdictSentences(dryRun.lab.world, narration)),
-  };
+  const verdict = verdictSentences(dryRun.lab.world, narration);
+  return { id: narration.kind, ...textsOf(narration, sideNotes, verdict) };
 }
 
-/** Builds a step that follows hidden setup lines. It gives the cluster's status, as the headline would mention them. */
+/** Builds a step that follows hidden setup lines. It describes the cluster, as the headline would reveal them. */
 export function restingStep(
   id: string,
   dryRun: LessonDryRun,
@@ -140,8 +138,9 @@ function textsOf(
   verdict: readonly string[] = [],
 ): Pick<StepSource, 'title' | 'say' | 'bind'> {
   const narration = [reason, ...sideNotes.filter((aside) => !reason?.includes(aside))];
-  const whole = paragraph([...narration, ...verdict]);
-  const then = whole.length <= SAY_MAX ? whole : paragraph([...narration, ...verdict.slice(0, 1)]);
+  const fullText = paragraph([...narration, ...verdict]);
+  const then =
+    fullText.length <= SAY_MAX ? fullText : paragraph([...narration, ...verdict.slice(0, 1)]);
   const bind: Record<string, string> = {};
   const literal = (text: string): string =>
     text.replace(MARKUP, (word) => {

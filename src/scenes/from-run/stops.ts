@@ -75,7 +75,7 @@ const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
 const LOAD_POLL_INTERVAL: Micros = SECOND / 100;
 const USUAL_WITHIN: Micros = 30 * SECOND;
 
-/** Runs on after the action, and returns where the lesson should pause: up to `turns` stops, and then a final one. */
+/** Runs the cluster after an action. Returns where the lesson should pause: up to `turns` stops, then a final one. */
 export async function findStops(
   dryRun: LessonDryRun,
   segment: RunSegment,
@@ -103,10 +103,8 @@ function stopsAmong(moments: readonly Moment[], turns: number): Stops {
     const { kind, pace } = moment.narration;
     const isTurn = (TURNING_POINTS.has(kind) || pace === 'rest') && !kinds.has(kind);
     if (moment !== end && !(isTurn && stops.length < turns)) continue;
-    const condition = firstMet(
-      moment.met,
-      moments.slice(from, i).map(({ met }) => met),
-    );
+    const metEarlier = moments.slice(from, i).map(({ met }) => met);
+    const condition = firstMet(moment.met, metEarlier);
     if (moment !== end && i > 0 && condition === null) continue;
     const previous = must(moments[from], 'a moment');
     const time = moment.time - previous.time;
@@ -128,8 +126,9 @@ async function settle(
 ): Promise<LessonStop> {
   const { world, conductor } = lab;
   const within = roundDuration(USUAL_WITHIN);
-  const isHeld = commands[0]?.command.type === 'continue-commit';
-  if (request?.type === 'step' || (!isHeld && isSettled(world))) return { until: null, within };
+  const isPausedCommit = commands[0]?.command.type === 'continue-commit';
+  if (request?.type === 'step' || (!isPausedCommit && isSettled(world)))
+    return { until: null, within };
   const settles = await conductor.advance(conductor.now + SLACK, () => isSettled(world));
   // Untranslated: it is a condition.
   return { until: settles ? 'settled()' : roundDuration(SLACK), within };

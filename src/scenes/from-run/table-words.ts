@@ -29,13 +29,9 @@ export function emptyTableWords(world: World, startsByHand: boolean): Wording | 
   if (values.length > 0)
     return { what, then: t('At the start, {values}.', { values: listed(values) }) };
   const missing = startsByHand ? missingAccounts(world) : [];
-  return {
-    what,
-    then:
-      missing.length > 0
-        ? t('The first step gives {keys} {value} each.', { keys: listed(missing), value: BALANCE })
-        : null,
-  };
+  if (missing.length === 0) return { what, then: null };
+  const keys = listed(missing);
+  return { what, then: t('The first step gives {keys} {value} each.', { keys, value: BALANCE }) };
 }
 
 /** Returns the serializability verdict and its reason, if the Transactions tab would show them now. */

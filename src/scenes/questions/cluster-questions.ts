@@ -25,11 +25,11 @@ export function clusterQuestions(facts: StepFacts): DraftQuestion[] {
   // Keep only the best question of each kind, since repeating it for another Region teaches nothing new.
   const perRegion = [whoLeads, anyLeader, rivalLeaders, roleOnReturn, voterCount].flatMap((kind) =>
     pairs
-      .flatMap((pair) => kind(facts, pair))
+      .flatMap((pair) => kind(facts, pair) ?? [])
       .toSorted((a, b) => b.interest - a.interest)
       .slice(0, 1),
   );
-  return [...perRegion, ...whoLeadsPd(facts), ...regionCount(facts)];
+  return [...perRegion, whoLeadsPd(facts), regionCount(facts)].filter((each) => each !== null);
 }
 
 interface RegionChange {
@@ -76,7 +76,7 @@ const nextWord = (): string => t('next (context: who will lead next)');
 const pdMembers = ({ world }: StepFacts): NodeId[] =>
   Object.values(world.nodes).flatMap(({ id, kind }) => (kind === 'pd' ? id : []));
 
-function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
+function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion | null {
   const isNew = isElected({ was, now });
   const isShown =
     was.candidates.join() === now.leader ||
@@ -84,65 +84,59 @@ function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[]
     facts.commands.some(picksLeader);
   // Skip leader changes caused by PD's balancing, which students cannot predict.
   const hasCause = was.leader === null || facts.after.hasFault || isDisturbed(facts);
-  if (isNew ? isShown || !hasCause : !couldElect(facts, now.leader)) return [];
+  if (isNew ? isShown || !hasCause : !couldElect(facts, now.leader)) return null;
   const when = whenWords(facts, isNew, nextWord());
-  return [
-    {
-      question:
-        facts.after.regions.length === 1 && pdMembers(facts).length === 1
-          ? t('Who will lead {when}?', { when })
-          : t('Who will lead Region {region} {when}?', { region: now.id, when }),
-      choices: leaderChoices(facts, runningAmong(facts, [now.leader, was.leader, ...now.voters])),
-      answer: `leader('r${now.id}') ?? 'nobody'`,
-      interest: now.leader === was.leader ? PRIORITY.afterFault : PRIORITY.election,
-    },
-  ];
+  return {
+    question:
+      facts.after.regions.length === 1 && pdMembers(facts).length === 1
+        ? t('Who will lead {when}?', { when })
+        : t('Who will lead Region {region} {when}?', { region: now.id, when }),
+    choices: leaderChoices(facts, runningAmong(facts, [now.leader, was.leader, ...now.voters])),
+    answer: `leader('r${now.id}') ?? 'nobody'`,
+    interest: now.leader === was.leader ? PRIORITY.afterFault : PRIORITY.election,
+  };
 }
 
 /** Asks whether there will be a new leader, for cases where students can already see which store is trying to lead. */
-function anyLeader(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
+function anyLeader(facts: StepFacts, { was, now }: RegionChange): DraftQuestion | null {
   const isNew = isElected({ was, now });
   const isTried = was.candidates.length > 0 || facts.commands.some(picksLeader);
-  if (!isTried || (!isNew && stepDuration(facts) < SECOND)) return [];
+  if (!isTried || (!isNew && stepDuration(facts) < SECOND)) return null;
   const region = now.id;
   const old = was.leader === null ? 'null' : `null, '${was.leader}'`;
-  return [
-    {
-      question: t('Will Region {region} have a new leader {when}?', {
-        region,
-        when: whenWords(facts, isNew),
-      }),
-      choices: [
-        { id: 'yes', text: t('Yes'), verdict: t('There is a new leader.') },
-        { id: 'no', text: t('No'), verdict: t('There is no new leader.') },
-      ],
-      answer: `[${old}].includes(leader('r${region}')) ? 'no' : 'yes'`,
-      interest: PRIORITY.change,
-    },
-  ];
+  return {
+    question: t('Will Region {region} have a new leader {when}?', {
+      region,
+      when: whenWords(facts, isNew),
+    }),
+    choices: [
+      { id: 'yes', text: t('Yes'), verdict: t('There is a new leader.') },
+      { id: 'no', text: t('No'), verdict: t('There is no new leader.') },
+    ],
+    answer: `[${old}].includes(leader('r${region}')) ? 'no' : 'yes'`,
+    interest: PRIORITY.change,
+  };
 }
 
-function rivalLeaders(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
+function rivalLeaders(facts: StepFacts, { was, now }: RegionChange): DraftQuestion | null {
   const isOldRunning = runningAmong(facts, [was.leader]).length > 0;
-  if (!isElected({ was, now }) || !isOldRunning || !facts.after.hasFault) return [];
+  if (!isElected({ was, now }) || !isOldRunning || !facts.after.hasFault) return null;
   const answer = `leaders('r${now.id}').length`;
   const right = Number(facts.evaluate(answer));
-  return [
-    {
-      question: t('How many stores will think that they lead Region {region} {when}?', {
-        region: now.id,
-        when: whenWords(facts, false),
-      }),
-      choices: countChoices(facts, { was: 1, now: right, least: 0 }, (count) =>
-        t(
-          '{count, plural, one {# store thinks that it leads} other {# stores think that they lead}}.',
-          { count },
-        ),
+  return {
+    question: t('How many stores will think that they lead Region {region} {when}?', {
+      region: now.id,
+      when: whenWords(facts, false),
+    }),
+    choices: countChoices(facts, { was: 1, now: right, least: 0 }, (count) =>
+      t(
+        '{count, plural, one {# store thinks that it leads} other {# stores think that they lead}}.',
+        { count },
       ),
-      answer,
-      interest: right > 1 ? PRIORITY.surprise : PRIORITY.change,
-    },
-  ];
+    ),
+    answer,
+    interest: right > 1 ? PRIORITY.surprise : PRIORITY.change,
+  };
 }
 
 function roleOnReturn(facts: StepFacts, { now }: RegionChange): DraftQuestion[] {
@@ -171,57 +165,51 @@ function roleOnReturn(facts: StepFacts, { now }: RegionChange): DraftQuestion[] 
   });
 }
 
-function voterCount(facts: StepFacts, { was, now }: RegionChange): DraftQuestion[] {
-  if (was.voters.join() === now.voters.join()) return [];
+function voterCount(facts: StepFacts, { was, now }: RegionChange): DraftQuestion | null {
+  if (was.voters.join() === now.voters.join()) return null;
   const most = storesOf(facts.world).length;
   const counts = { was: was.voters.length, now: now.voters.length, least: 1, most };
   const region = now.id;
-  return [
-    {
-      question: t('How many voting replicas will Region {region} have {when}?', {
+  return {
+    question: t('How many voting replicas will Region {region} have {when}?', {
+      region,
+      when: whenWords(facts, true),
+    }),
+    choices: countChoices(facts, counts, (count) =>
+      t('Region {region} has {count, plural, one {# voting replica} other {# voting replicas}}.', {
         region,
-        when: whenWords(facts, true),
+        count,
       }),
-      choices: countChoices(facts, counts, (count) =>
-        t(
-          'Region {region} has {count, plural, one {# voting replica} other {# voting replicas}}.',
-          { region, count },
-        ),
-      ),
-      answer: `region('r${region}').voters.length`,
-      interest: PRIORITY.change,
-    },
-  ];
+    ),
+    answer: `region('r${region}').voters.length`,
+    interest: PRIORITY.change,
+  };
 }
 
-function whoLeadsPd(facts: StepFacts): DraftQuestion[] {
+function whoLeadsPd(facts: StepFacts): DraftQuestion | null {
   const { before, after, commands } = facts;
   const members = pdMembers(facts);
-  if (members.length === 1 || before.pdLeader === after.pdLeader) return [];
-  if (after.pdLeader === null ? !couldElect(facts, null) : commands.some(picksLeader)) return [];
-  return [
-    {
-      question: t('Which member will lead PD {when}?', {
-        when: whenWords(facts, after.pdLeader !== null, nextWord()),
-      }),
-      choices: leaderChoices(facts, runningAmong(facts, [after.pdLeader, ...members])),
-      answer: "pdLeader() ?? 'nobody'",
-      interest: PRIORITY.election,
-    },
-  ];
+  if (members.length === 1 || before.pdLeader === after.pdLeader) return null;
+  if (after.pdLeader === null ? !couldElect(facts, null) : commands.some(picksLeader)) return null;
+  return {
+    question: t('Which member will lead PD {when}?', {
+      when: whenWords(facts, after.pdLeader !== null, nextWord()),
+    }),
+    choices: leaderChoices(facts, runningAmong(facts, [after.pdLeader, ...members])),
+    answer: "pdLeader() ?? 'nobody'",
+    interest: PRIORITY.election,
+  };
 }
 
-function regionCount(facts: StepFacts): DraftQuestion[] {
+function regionCount(facts: StepFacts): DraftQuestion | null {
   const counts = { was: facts.before.regions.length, now: facts.after.regions.length, least: 1 };
-  if (counts.now === counts.was) return [];
-  return [
-    {
-      question: t('How many Regions will there be {when}?', { when: whenWords(facts, true) }),
-      choices: countChoices(facts, counts, (count) =>
-        t('{count, plural, one {There is # Region} other {There are # Regions}}.', { count }),
-      ),
-      answer: 'regions().length',
-      interest: PRIORITY.change,
-    },
-  ];
+  if (counts.now === counts.was) return null;
+  return {
+    question: t('How many Regions will there be {when}?', { when: whenWords(facts, true) }),
+    choices: countChoices(facts, counts, (count) =>
+      t('{count, plural, one {There is # Region} other {There are # Regions}}.', { count }),
+    ),
+    answer: 'regions().length',
+    interest: PRIORITY.change,
+  };
 }

@@ -23,7 +23,7 @@ import { isWholeStep, statementsIn, type LessonStatement } from './statements.ts
 /** The outcome of a read, even if the read is still waiting. */
 interface ReadResult {
   /** The client operation that performed the read. */
-  readonly asked: Operation;
+  readonly readOp: Operation;
   readonly key: Bytes;
   readonly reason: string | null;
   readonly principle: AnswerTakeaway;
@@ -48,15 +48,15 @@ function resultOf(world: World, { unit, step }: LessonStatement): ReadResult | n
   const [first] = reads;
   // A locking scan gets its values from the lock requests that follow, but only the scan shows a key that it missed.
   const isMiss = first?.request.type === 'txn-scan' && first.reading?.keys[0]?.value === null;
-  const asked = isMiss ? first : reads.at(-1);
-  if (asked === undefined) return null;
-  const read = asked.reading?.keys[0];
+  const readOp = isMiss ? first : reads.at(-1);
+  if (readOp === undefined) return null;
+  const read = readOp.reading?.keys[0];
   if (read !== undefined)
     return {
-      asked,
+      readOp,
       key: read.key,
-      reason: readReason(world, asked),
-      principle: takeawayOfRead(unit.mode, asked),
+      reason: readReason(world, readOp),
+      principle: takeawayOfRead(unit.mode, readOp),
       isSurprising: relevanceOf(read) > 0,
     };
   const cycle = step.parts.find(({ type }) => type === 'deadlock');
@@ -65,12 +65,12 @@ function resultOf(world: World, { unit, step }: LessonStatement): ReadResult | n
       holder: txnName(world, cycle.lockTs),
       key: shown(cycle.key),
     });
-    return { asked, key: cycle.key, reason, principle: TAKEAWAYS.deadlock, isSurprising: true };
+    return { readOp, key: cycle.key, reason, principle: TAKEAWAYS.deadlock, isSurprising: true };
   }
   const status = clientStatus(world, unit.client);
   if (step.endN !== null || status.type !== 'blocked') return null;
   return {
-    asked,
+    readOp,
     key: status.key,
     reason: t('{holder} holds the lock on {key}.', {
       holder: txnName(world, status.lockTs),
@@ -87,11 +87,11 @@ function questionAbout(
   result: ReadResult,
 ): DraftQuestion {
   const { unit, step } = statement;
-  const { asked, key, reason, principle, isSurprising } = result;
+  const { readOp, key, reason, principle, isSurprising } = result;
   const txn = unit.name;
   const name = shown(key);
   const hasWaited = step.n < facts.before.records;
-  const found = valueExpression(asked, key);
+  const found = valueExpression(readOp, key);
   const values = plausibleValues(facts, statement, key, found);
   const choices = values.map(({ value, flaw }, i): QuestionChoice => {
     if (value === null)
@@ -129,8 +129,8 @@ function questionAbout(
     choices: [...choices, waits, ...(mayDeadlock ? [refused] : [])],
     // Untranslated: this is an expression.
     answer: [
-      `!op(${asked.op}).ended ? 'waits'`,
-      `!op(${asked.op}).ok ? 'refused'`,
+      `!op(${readOp.op}).ended ? 'waits'`,
+      `!op(${readOp.op}).ok ? 'refused'`,
       ...tests,
       `${found} ?? 'none'`,
     ].join(' : '),

@@ -31,12 +31,12 @@ export function isWholeStep(
   { world, commands }: StepFacts,
   { unit, step }: LessonStatement,
 ): boolean {
-  const own = step.ops.filter((op) => operation(world, op)?.request.type !== 'begin');
-  const isOwnClient = commands.every(
+  const statementOps = step.ops.filter((op) => operation(world, op)?.request.type !== 'begin');
+  const isSameClient = commands.every(
     (each) => each.type === 'request' && each.client === unit.client,
   );
   const requests = commands.filter(
     (each) => each.type === 'request' && each.request.type !== 'begin',
   );
-  return isOwnClient && requests.length === own.length;
+  return isSameClient && requests.length === statementOps.length;
 }

@@ -3,20 +3,13 @@
 
 import { clipped } from '../../base/printable.ts';
 import { paragraph } from '../../language/translate.ts';
-import type { WorkUnit } from '../../projections/topics/attempts/units.ts';
 import { guessingProblems } from '../guessing.ts';
 import { literalText } from '../literal-text.ts';
 import type { Scene, SceneStep } from '../scene-format.ts';
 import { LONGEST_QUESTION, LONGEST_SAY, readScene } from '../scene-reader.ts';
 import type { SceneStepResult } from '../scene-run.ts';
 import { sceneText, stepWords } from '../scene-words.ts';
-import {
-  PRIORITY,
-  premisesOf,
-  type DraftQuestion,
-  type QuestionChoice,
-  type AnswerExplanation,
-} from './candidate.ts';
+import { PRIORITY, premisesOf, type DraftQuestion, type QuestionChoice } from './candidate.ts';
 import { clusterQuestions } from './cluster-questions.ts';
 import { commitQuestions } from './commit-questions.ts';
 import { dataQuestions } from './data-questions.ts';
@@ -117,30 +110,25 @@ function worded(scene: Scene, facts: StepFacts, candidate: DraftQuestion): Quest
   return [explanation ? explained(scene, facts, plain, { ...explanation, choices, right }) : plain];
 }
 
+type ExplainedChoices = Required<DraftQuestion>['explanation'] & {
+  readonly choices: readonly QuestionChoice[];
+  readonly right: QuestionChoice;
+};
+
 /** Adds a reason to each wrong option, adds the takeaway, and keeps earlier steps from giving away the answer. */
 function explained(
   scene: Scene,
   { index, step, remarks, world }: StepFacts,
   plain: QuestionSuggestion,
-  {
-    reason,
-    principle,
-    unit,
-    choices,
-    right,
-  }: AnswerExplanation & {
-    unit: WorkUnit;
-    choices: readonly QuestionChoice[];
-    right: QuestionChoice;
-  },
+  { reason, principle, unit, choices, right }: ExplainedChoices,
 ): QuestionSuggestion {
   const { ask, title = sceneText(scene, step.title ?? '') } = plain.fields;
   const verdict = title === right.verdict ? null : right.verdict;
   // If any engine rule is switched off, omit the reason and the takeaway, because they may no longer be true.
   const isSound = world.broken.length === 0;
   const options = choices.map(({ id, text, flaw = null }) => {
-    const whole = paragraph([verdict, reason, flaw]);
-    const why = clipped(literalText(isSound ? whole : right.verdict), LONGEST_SAY - 1);
+    const fullText = paragraph([verdict, reason, flaw]);
+    const why = clipped(literalText(isSound ? fullText : right.verdict), LONGEST_SAY - 1);
     return { id, text: literalText(text), ...(id !== right.id && why !== '' && { why }) };
   });
   const rule = isSound && principle !== null && { ...principle, rule: principle.rule() };
@@ -162,10 +150,10 @@ const rotated = <Item>(list: readonly Item[], shift: number): Item[] => [
   ...list.slice(0, -shift),
 ];
 
-/** Builds a wrong option's `why`: the correct answer, and then, if it fits, the step's text that `why` replaces. */
+/** Builds a wrong option's `why`. It replaces the step's text, so it repeats that text after the answer if both fit. */
 function correction(scene: Scene, { say }: SceneStep, verdict: string): string {
-  const whole = paragraph([verdict, sceneText(scene, say)]);
-  return whole.length <= LONGEST_SAY ? whole : verdict;
+  const fullText = paragraph([verdict, sceneText(scene, say)]);
+  return fullText.length <= LONGEST_SAY ? fullText : verdict;
 }
 
 /** Rotates the options until they trigger no new guessability warning. Drops the suggestion if no rotation works. */

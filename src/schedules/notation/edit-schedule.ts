@@ -12,15 +12,15 @@ export function stepIds({ steps }: Schedule): string[] {
   });
 }
 
-/** Moves a step, pushing along the steps of its transaction in between, so that only the interleaving changes. */
+/** Moves a step, and with it any steps of the same transaction that it would pass, so that their order is preserved. */
 export function moveStep(schedule: Schedule, from: number, to: number): Schedule {
   const { steps } = schedule;
   const first = Math.min(from, to);
   const last = Math.max(from, to) + 1;
   const passed = steps.slice(first, last);
-  const own = passed.filter(({ txn }) => txn === steps[from]?.txn);
-  const others = passed.filter((step) => !own.includes(step));
-  const moved = to < from ? [...own, ...others] : [...others, ...own];
+  const sameTxn = passed.filter(({ txn }) => txn === steps[from]?.txn);
+  const others = passed.filter((step) => !sameTxn.includes(step));
+  const moved = to < from ? [...sameTxn, ...others] : [...others, ...sameTxn];
   return { ...schedule, steps: steps.toSpliced(first, passed.length, ...moved) };
 }
 

@@ -33,7 +33,7 @@ export function indexesOf(schedule: Schedule, order: string): number[] {
   const programs = txnsOf(schedule).map((txn) =>
     schedule.steps.flatMap((step, index) => (step.txn === txn ? index : [])),
   );
-  return order.split('').map((who) => must(programs[Number(who)]?.shift(), 'a step'));
+  return order.split('').map((digit) => must(programs[Number(digit)]?.shift(), 'a step'));
 }
 
 export const inOrder = (schedule: Schedule, order: string): Schedule => ({
@@ -60,8 +60,8 @@ export function listOrders(schedule: Schedule): OrderList {
 
 function allOrders(left: readonly number[]): string[] {
   if (left.every((count) => count === 0)) return [''];
-  return left.flatMap((count, who) =>
-    count === 0 ? [] : allOrders(left.with(who, count - 1)).map((rest) => `${who}${rest}`),
+  return left.flatMap((count, digit) =>
+    count === 0 ? [] : allOrders(left.with(digit, count - 1)).map((rest) => `${digit}${rest}`),
   );
 }
 

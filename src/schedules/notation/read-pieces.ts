@@ -97,8 +97,10 @@ class PieceReader {
       return;
     }
     // Try each parser from the same position, because one that fails may already have consumed some input.
-    const readers = [() => this.#step(), () => this.#label(), () => this.#assignment()];
-    if (readers.some((read) => ((this.#at = from), read()))) return;
+    for (const read of [this.#step, this.#label, this.#assignment]) {
+      this.#at = from;
+      if (read.call(this)) return;
+    }
     const [word = ''] = /^\S*/.exec(this.#masked.slice(from)) ?? [];
     const place = { from, to: from + word.length };
     throw new BadSchedule(
@@ -141,10 +143,8 @@ class PieceReader {
       this.#unused.set(`${txn} ${name}`, this.#since(from));
       return true;
     }
-    if (
-      !this.#take(spelled.START_VALUE) ||
-      /[+*/]|-\d/.test(this.#masked.slice(this.#at).slice(0, 2))
-    )
+    const hasValue = this.#take(spelled.START_VALUE) !== null;
+    if (!hasValue || /[+*/]|-\d/.test(this.#masked.slice(this.#at, this.#at + 2)))
       throw new BadSchedule(
         this.#since(from),
         t('A start value is a number or a text, as in x=100. Compute in a write: w1(x=x-30).'),
@@ -379,7 +379,8 @@ class PieceReader {
       .replace(/('(?:[^'\\]|\\.)*')|\s+/gs, (_, kept?: string) => kept ?? ' ');
     const filled = replaceNames(text, (name) => {
       const known = this.#use(txn, name);
-      return known === undefined ? name : name === text ? known : grouped(known);
+      if (known === undefined) return name;
+      return name === text ? known : grouped(known);
     });
     if (filled !== '' && filled.length <= PIECE_MAX) return filled;
     throw new BadSchedule(

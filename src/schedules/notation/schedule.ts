@@ -14,9 +14,12 @@ export const TEXT_MAX = 20_000;
 /** The maximum length of a key, value or expression. */
 export const PIECE_MAX = 200;
 
-/** One step of a schedule. `value` and `condition` are expressions. A write without a value is given a unique one. */
+/**
+ * One step of a schedule. `txn` is the transaction's number, such as 2 for T2. `value` and `condition` are expressions.
+ * A write without a value is given a unique one.
+ */
 export type ScheduleStep = Readonly<
-  { /** The number in its transaction's name. */ txn: number } & (
+  { txn: number } & (
     | { does: 'begin' | 'commit' | 'rollback' }
     | { does: 'read' | 'lock'; key: Bytes }
     | { does: 'write' | 'insert' | 'delete'; key: Bytes; value?: string; condition?: string }
@@ -49,13 +52,10 @@ export const txnsOf = ({ steps }: Pick<Schedule, 'steps'>): number[] =>
 export const programsOf = (schedule: Schedule): ScheduleStep[][] =>
   txnsOf(schedule).map((txn) => schedule.steps.filter((step) => step.txn === txn));
 
-export const keysOf = ({ start, steps }: Schedule): Bytes[] =>
-  [
-    ...new Set([
-      ...start.map(([key]) => key),
-      ...steps.flatMap((step) => ('key' in step ? [step.key] : [])),
-    ]),
-  ].toSorted();
+export function keysOf({ start, steps }: Schedule): Bytes[] {
+  const used = steps.flatMap((step) => ('key' in step ? [step.key] : []));
+  return [...new Set([...start.map(([key]) => key), ...used])].toSorted();
+}
 
 /** Returns each key's initial value. The default is 0, except that a key that a step inserts starts out missing. */
 export function startValues(schedule: Schedule): ReadPair[] {

@@ -110,7 +110,8 @@ export function computeValue(expression: string, read: ReadValues): Bytes | null
 export const withValues = (expression: string, read: ReadValues): string =>
   replaceNames(expression, (name) => {
     const value = read.get(bytesOf(name));
-    return value === undefined ? name : value === null ? 'null' : literalOf(value);
+    if (value === undefined) return name;
+    return value === null ? 'null' : literalOf(value);
   });
 
 /**

@@ -55,12 +55,8 @@ export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Prom
   const unfolded = Object.fromEntries(lockedReads.map(({ n }) => [n, true]));
   const table = scheduleTable(player, { folds: { ...unfolded, ...folds }, endsEarly: true });
   const op = (lockedReads[0] ?? reads[0])?.op ?? null;
-  return {
-    table,
-    words: { ...crashWords(crash, result), op },
-    outcome: null,
-    broken: result.broken,
-  };
+  const words = { ...crashWords(crash, result), op };
+  return { table, words, outcome: null, broken: result.broken };
 }
 
 /** Describes what the step at `index` just did. If it sent no request, its text in the table is used instead. */

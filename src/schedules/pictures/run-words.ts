@@ -44,19 +44,15 @@ const stepsIn = (world: World): NamedStep[] =>
     .toSorted((a, b) => a.n - b.n);
 
 /** If `tellsRemedy` is false, the text for a wrong result leaves the fix for the student to find. */
-export function runWords(run: EndedRun, { tellsRemedy = true } = {}): RunWords {
-  const steps = stepsIn(run.player.lab.world);
-  switch (run.outcome) {
-    case 'wrong':
-      return wrongWords(run, steps, tellsRemedy);
-    case 'failed':
-      return failedWords(run, steps);
-    case 'waited':
-      return waitedWords(run, steps);
-    case 'right':
-      return rightWords(run, steps);
-  }
-}
+export const runWords = (run: EndedRun, { tellsRemedy = true } = {}): RunWords =>
+  WORDS_BY_OUTCOME[run.outcome](run, stepsIn(run.player.lab.world), tellsRemedy);
+
+const WORDS_BY_OUTCOME = {
+  wrong: wrongWords,
+  failed: failedWords,
+  waited: waitedWords,
+  right: rightWords,
+};
 
 /** Checks whether a write depends on earlier reads. Textbooks assume that a write without a value does, and so does Loom. */
 const isComputed = ({ does, value, condition }: ChangeStep): boolean =>
@@ -135,9 +131,7 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
     };
   }
   const { name, op } = failed;
-  const cycle = failed.parts
-    .flatMap((part) => (part.type === 'deadlock' ? [part.circle] : []))
-    .at(-1);
+  const cycle = failed.parts.findLast((part) => part.type === 'deadlock')?.circle;
   if (cycle !== undefined) {
     const waits = cycle.map(({ txn, waitForTxn, key }) =>
       t('{name} needs {holder}’s lock on {key}', {
@@ -193,16 +187,10 @@ function waitedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
   const { key = '', lockTs = 0 } = waiter?.parts.find(({ type }) => type === 'met') ?? {};
   const name = waiter?.name ?? '';
   const holder = txnName(world, lockTs);
+  const holderSteps = steps.filter((step) => step.name === holder && step.keys.includes(key));
   const areReaders =
     waiter?.does === 'read' &&
-    steps.every(
-      (step) =>
-        step.name !== holder ||
-        step.n > waiter.n ||
-        !step.keys.includes(key) ||
-        step.does === 'read' ||
-        step.does === 'scan',
-    );
+    holderSteps.every(({ n, does }) => n > waiter.n || does === 'read' || does === 'scan');
   return {
     what: t('{name} waits for {holder}, and the result is right.', { name, holder }),
     then: paragraph([
@@ -236,7 +224,10 @@ function rightWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]):
   };
 }
 
-/** Describes what the step at `index` just did. A write names its transaction, because client c1 looks like step `c1`. */
+/**
+ * Describes what the step at `index` just did. A write is credited to its transaction rather than its client, because
+ * the client name c1 could be mistaken for the commit step `c1`.
+ */
 export function scheduleStepWords({ lab, plan, results }: SchedulePlayer, index: number): Wording {
   const { what, then } = narrate(lab.world, lab.conductor.now);
   const step = plan.schedule.steps[index];

@@ -111,14 +111,10 @@ export function scheduleTable(
   const firstLate = txnsOf(schedule).map((txn) =>
     schedule.steps.findIndex((step, index) => step.txn === txn && results[index]?.isLate),
   );
+  const txnClients = txnsOf(schedule).map((txn) => clientOfTxn(schedule, txn));
   return {
     ...table,
-    clients: [
-      ...new Set([
-        ...txnsOf(schedule).map((txn) => clientOfTxn(schedule, txn)),
-        ...table.rows.flatMap(({ client }) => client ?? []),
-      ]),
-    ],
+    clients: [...new Set([...txnClients, ...table.rows.flatMap(({ client }) => client ?? [])])],
     rows: table.rows.map((row, rowIndex) => {
       // Omit the isolation mode from start rows, because it is the same for every transaction.
       if (row.type === 'start') return { ...row, note: undefined };

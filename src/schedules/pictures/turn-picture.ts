@@ -63,13 +63,8 @@ export async function drawTurns({ plan, given }: TurnRequest): Promise<TurnPictu
   const programs = txnsOf(schedule).map((txn) => programLeft(player, txn));
   if (programs.every(({ state }) => state === 'done' || state === 'failed')) {
     const run = judgeRun(player);
-    return {
-      ...pictureOf(run),
-      words: runWords(run, { tellsRemedy: false }),
-      schedule,
-      programs,
-      order,
-    };
+    const picture = { ...pictureOf(run), words: runWords(run, { tellsRemedy: false }) };
+    return { ...picture, schedule, programs, order };
   }
   const failed = programs.flatMap(({ txn, state }) => (state === 'failed' ? nameOfTxn(txn) : []));
   if (failed.length > 0)

@@ -30,7 +30,7 @@ import { SchedulePlayer } from './schedule-player.ts';
 
 export type CrashPoint =
   | { readonly type: 'commit'; readonly step: CommitStep }
-  /** A crash with transactions turned off. It happens just before the step at `index`, when `done` of `writes` have completed. */
+  /** With transactions off, a crash just before the step at `index`, when `done` of the `writes` have completed. */
   | {
       readonly type: 'gap';
       readonly index: number;
@@ -94,7 +94,7 @@ const writesOf = (player: SchedulePlayer, txn: number): (readonly [TxnAttempt, B
   );
 
 /** Runs the commit in step-by-step mode, yielding each step at which it pauses. */
-async function* heldSteps(player: SchedulePlayer, txn: number): AsyncGenerator<CommitStep> {
+async function* pausedSteps(player: SchedulePlayer, txn: number): AsyncGenerator<CommitStep> {
   const { lab, plan } = player;
   const client = clientOfTxn(plan.schedule, txn);
   await player.playNext({ stepwise: true });
@@ -123,15 +123,11 @@ export async function findCrashPoints(job: {
     const writes = steps.flatMap((step, index) =>
       step.txn === txn && isChange(step) && !player.results[index]?.skipped ? index : [],
     );
-    return [...writes, ending].map((index, done) => ({
-      type: 'gap',
-      index,
-      done,
-      writes: writes.length,
-    }));
+    const count = writes.length;
+    return [...writes, ending].map((index, done) => ({ type: 'gap', index, done, writes: count }));
   }
   const points: CrashPoint[] = [];
-  for await (const step of heldSteps(player, txn)) points.push({ type: 'commit', step });
+  for await (const step of pausedSteps(player, txn)) points.push({ type: 'commit', step });
   return points;
 }
 
@@ -147,7 +143,7 @@ export async function playCrash(
   const ending = endingOf(plan.schedule, txn);
   await playUpTo(player, point.type === 'gap' ? point.index : ending);
   if (point.type === 'commit')
-    for await (const step of heldSteps(player, txn)) if (step === point.step) break;
+    for await (const step of pausedSteps(player, txn)) if (step === point.step) break;
   const node = victim.type === 'leader' ? leaderOfKey(world, victim.key) : pdLeader(world);
   const killed = victim.type === 'client' ? client : must(node, 'a node to kill');
   await player.give({ type: 'kill', node: killed });
@@ -177,14 +173,13 @@ export async function playCrash(
         commitTsOf(world, attempt) !== null),
   ).length;
   const expected = point.type === 'gap' ? point.writes : writes.length;
-  const left = applied === 0 ? 'nothing' : applied < expected ? 'half' : 'all';
+  const share = applied < expected ? 'half' : 'all';
+  const left = applied === 0 ? 'nothing' : share;
   const stillLocked = writes.flatMap(([{ startTs }, key]) =>
     versionsOfKey(world, key)?.lock?.startTs === startTs ? key : [],
   );
-  return {
-    player,
-    result: { left, answer, killed, read, stillLocked, broken: brokenChecks(player) },
-  };
+  const broken = brokenChecks(player);
+  return { player, result: { left, answer, killed, read, stillLocked, broken } };
 }
 
 /** Waits for the crashed transaction's locks to expire, because a reader rolls back only expired locks. */

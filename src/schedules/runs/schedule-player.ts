@@ -244,10 +244,8 @@ export class SchedulePlayer {
         continue;
       }
       program.open = null;
-      if (
-        result.skipped === 'no-value' ||
-        operations.some(({ outcome }) => outcome?.status !== 'ok')
-      ) {
+      const hasError = operations.some(({ outcome }) => outcome?.status !== 'ok');
+      if (result.skipped === 'no-value' || hasError) {
         result.hasFailed = true;
         program.state = 'failing';
       } else if (!isChange(step) && !isEnding(step) && step.does !== 'begin') {

@@ -1,6 +1,6 @@
-// Diagnoses the bottleneck that limits the running workloads. It averages over five seconds to smooth out random queuing,
-// but ignores anything before the user's last change. It runs inside the fold (the reducer that builds `World` from the
-// journal), so it produces no text and cannot use `untilChange`.
+// Diagnoses the bottleneck that limits the running workloads. It averages over five seconds to smooth out random
+// queuing, but ignores anything before the user's last change. It runs inside the fold (the reducer that builds
+// `World`), so it produces no text and cannot use the `untilChange` cache.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -42,35 +42,35 @@ export const currentVerdict = (world: StableWorld): LoadVerdict | null =>
 
 export function bottleneckOf(world: StableWorld): Bottleneck {
   const since = Math.max(drainedAt(world), world.verdict?.outageAt ?? 0);
-  const whole = readingSince(world, since);
-  const limitedBy = (limit: RateLimit, reading = whole): Bottleneck => ({ ...reading, limit });
+  const overall = readingSince(world, since);
+  const limitedBy = (limit: RateLimit, reading = overall): Bottleneck => ({ ...reading, limit });
   if (world.traffic.demand.rate === 0) return limitedBy({ type: 'stopped' });
   const regions = stalledRegions(world);
   const silent = silentStores(world);
   if (regions.length + silent.length > 0) {
     // An outage keeps resetting the measurement window, so report the waits of the last second only.
-    const isMeasured = lastChange(world) <= whole.at - SECOND;
+    const isMeasured = lastChange(world) <= overall.at - SECOND;
     const waits = isMeasured ? waitShares(world, 1) : [];
-    return limitedBy({ type: 'outage', regions, silent }, { ...whole, waits });
+    return limitedBy({ type: 'outage', regions, silent }, { ...overall, waits });
   }
-  if (whole.seconds < WINDOW_SECONDS.least) return limitedBy({ type: 'measuring' });
+  if (overall.seconds < WINDOW_SECONDS.least) return limitedBy({ type: 'measuring' });
 
-  const moved = lastMove(world, whole);
-  const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
-  const isMoving = moved > whole.at - whole.seconds * SECOND;
-  if (keepsUp(whole) && moved < whole.at - SECOND) return limitedBy({ type: 'keeps-up' });
+  const movedAt = lastMove(world, overall);
+  const electedAt = overall.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
+  const isMoving = movedAt > overall.at - overall.seconds * SECOND;
+  if (keepsUp(overall) && movedAt < overall.at - SECOND) return limitedBy({ type: 'keeps-up' });
   // Measure only since the last replica move or election, because the leaders were different before that.
-  const reading = readingSince(world, Math.max(since, moved, ...elected));
+  const reading = readingSince(world, Math.max(since, movedAt, ...electedAt));
   if (reading.seconds < WINDOW_SECONDS.least)
     return limitedBy({ type: isMoving ? 'moving' : 'measuring' });
   if (keepsUp(reading)) return limitedBy({ type: 'keeps-up' }, reading);
   const limit = limitFromWaits(world, reading);
   // Report uneven load only after PD has had time to balance the stores.
   if (limit.type === 'uneven') {
-    const pause = moved > 0 && limit.most.holds > limit.least.holds + 1 ? longestPause(world) : 0;
-    if (isMoving || (pause > 0 && whole.at - moved < PD_ACTS_WITHIN + pause))
+    const pause = movedAt > 0 && limit.most.holds > limit.least.holds + 1 ? longestPause(world) : 0;
+    if (isMoving || (pause > 0 && overall.at - movedAt < PD_ACTS_WITHIN + pause))
       return limitedBy({ type: 'moving' });
-    if (whole.at - since < PD_ACTS_WITHIN) return limitedBy({ type: 'measuring' });
+    if (overall.at - since < PD_ACTS_WITHIN) return limitedBy({ type: 'measuring' });
   }
   // Keep measuring if no cause was found and the window is still short, or includes timeouts from before the last change.
   const timeout = reading.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;

@@ -14,30 +14,30 @@ import { leaderOf } from '../cluster/selectors.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { mapped, reaches } from '../cluster/region-map.ts';
 
-const only = (cost: LoadCost, ...nodes: NodeId[]): LoadWait[] => [{ cost, nodes, weight: 1 }];
+const waitOn = (cost: LoadCost, ...nodes: NodeId[]): LoadWait[] => [{ cost, nodes, weight: 1 }];
 
 /** Returns what the operation is waiting for, with weights that add up to 1. Several replicas may share one wait. */
 export function currentWaits(world: StableWorld, operation: Operation, now: Micros): LoadWait[] {
   const { client, to: store, region, progress, waiting } = operation;
-  if (world.nodes[client]?.status === 'paused') return only('paused', client);
+  if (world.nodes[client]?.status === 'paused') return waitOn('paused', client);
   if (waiting !== null && now < waiting.until) return backoffWaits(world, operation);
   if (waiting !== null || store === null || region === null || progress === undefined)
-    return only('pd', pdNode(world), client);
+    return waitOn('pd', pdNode(world), client);
   if (progress.stage === 'answer') {
-    if (progress.arrivesAt === null) return only('answer', store, client);
-    const tried = operation.tries?.at(-1);
-    if (tried?.failure?.type === 'ServerIsBusy') return refusalWaits(tried);
+    if (progress.arrivesAt === null) return waitOn('answer', store, client);
+    const lastTry = operation.tries?.at(-1);
+    if (lastTry?.failure?.type === 'ServerIsBusy') return refusalWaits(lastTry);
     // If the operation is still pending after the response, it was rejected, and the client is asking PD for the Region.
     return now < progress.arrivesAt
-      ? only('network', store, client)
-      : only('pd', pdNode(world), client);
+      ? waitOn('network', store, client)
+      : waitOn('pd', pdNode(world), client);
   }
   if (progress.stage === 'request') {
-    if (progress.startsAt === null) return only('answer', client, store);
-    if (now < progress.startsAt) return only('network', client, store);
+    if (progress.startsAt === null) return waitOn('answer', client, store);
+    if (now < progress.startsAt) return waitOn('network', client, store);
   }
   const status = world.nodes[store]?.status;
-  if (status !== 'up') return only(status === 'paused' ? 'paused' : 'answer', store);
+  if (status !== 'up') return waitOn(status === 'paused' ? 'paused' : 'answer', store);
   if (progress.stage === 'queued') {
     // One of the queued requests is on the CPU, so count that fraction as CPU time and the rest as queuing.
     const served = 1 / (world.traffic.queues[store]?.length ?? 1);
@@ -47,32 +47,32 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
     ];
   }
   const replica = world.replicas[store]?.[region];
-  if (replica === undefined) return only('store', store);
+  if (replica === undefined) return waitOn('store', store);
   if (progress.stage === 'proposed') return commitWaits(world, replica, progress.index);
   // A write that has not been proposed yet can only be waiting for a latch.
-  if (operation.request.type !== 'get') return only('latch', store);
+  if (operation.request.type !== 'get') return waitOn('latch', store);
   return readWaits(world, replica, operation, now - (progress.startsAt ?? now));
 }
 
 /** Attributes a `ServerIsBusy` rejection to the specific cause that the store reported. */
 function refusalWaits({ store, failure }: CallAttempt): LoadWait[] {
-  if (equalPlain(failure, EXPIRED_AT_LATCH)) return only('latch', store);
+  if (equalPlain(failure, EXPIRED_AT_LATCH)) return waitOn('latch', store);
   const isCrowded = equalPlain(failure, QUEUE_IS_FULL) || equalPlain(failure, DEADLINE_EXCEEDED);
-  return only(isCrowded ? 'room' : 'store', store);
+  return waitOn(isCrowded ? 'room' : 'store', store);
 }
 
 /** Attributes a backoff to whatever caused the previous attempt to fail. */
 function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   const { client, to, region, waiting, tries = [] } = operation;
   const store = to ?? client;
-  if (waiting?.kind === 'pdRPC') return only('pd', pdNode(world), client);
-  if (waiting?.kind === 'tikvDiskFull') return only('full', store);
+  if (waiting?.kind === 'pdRPC') return waitOn('pd', pdNode(world), client);
+  if (waiting?.kind === 'tikvDiskFull') return waitOn('full', store);
   if (waiting?.kind === 'serverBusy') {
     const refused = tries.findLast(({ failure }) => failure?.type === 'ServerIsBusy');
-    return refused === undefined ? only('store', store) : refusalWaits(refused);
+    return refused === undefined ? waitOn('store', store) : refusalWaits(refused);
   }
-  if (leaderOf(world, region ?? 0) === null) return only('leader');
-  return waiting?.kind === 'tikvRPC' ? only('answer', client, store) : only('route');
+  if (leaderOf(world, region ?? 0) === null) return waitOn('leader');
+  return waiting?.kind === 'tikvRPC' ? waitOn('answer', client, store) : waitOn('route');
 }
 
 const votersOf = (world: StableWorld, region: RegionId): readonly NodeId[] => {
@@ -103,30 +103,27 @@ function stageOf(world: StableWorld, leader: Replica, voter: NodeId, index: numb
 function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWait[] {
   const { store, region } = leader;
   if (leader.commit >= index) return applyWaits(leader);
-  if (leader.role !== 'leader') return only('leader');
+  if (leader.role !== 'leader') return waitOn('leader');
   const voters = votersOf(world, region);
   const stages = voters.map((voter) => stageOf(world, leader, voter, index));
   const deciding = stages
     .toSorted((a, b) => VOTER_STAGES.indexOf(b) - VOTER_STAGES.indexOf(a))
     .at(voters.length >> 1);
   if (deciding === undefined || deciding === 'out' || deciding === 'done')
-    return only('majority', store);
+    return waitOn('majority', store);
   const awaited = voters.filter((_, i) => stages[i] === deciding);
   const weight = 1 / awaited.length;
   return awaited.map((voter) => {
     if (deciding === 'disk' || deciding === 'snapshot')
       return { cost: deciding, nodes: [voter], weight };
-    return {
-      cost: 'network',
-      nodes: deciding === 'entry' ? [store, voter] : [voter, store],
-      weight,
-    };
+    const nodes = deciding === 'entry' ? [store, voter] : [voter, store];
+    return { cost: 'network', nodes, weight };
   });
 }
 
 /** Blames the disk if committed entries are not persisted yet, because a replica must persist them before applying. */
 const applyWaits = ({ store, persistedIndex, commit }: Replica): LoadWait[] =>
-  only(persistedIndex < commit ? 'disk' : 'apply', store);
+  waitOn(persistedIndex < commit ? 'disk' : 'apply', store);
 
 /**
  * Determines whether a read is waiting for the leader's read index check or for the log to be applied. One check serves
@@ -140,33 +137,34 @@ function readWaits(
 ): LoadWait[] {
   const { store, region } = replica;
   const leader = replica.role === 'leader' ? store : replica.leader;
-  if (leader === null) return only('leader');
+  if (leader === null) return waitOn('leader');
   const readIndex = tries?.at(-1)?.readIndex;
   if (readIndex !== undefined && replica.applied < readIndex)
     return replica.persistedIndex < Math.min(readIndex, replica.log.lastIndex)
-      ? only('disk', store)
-      : only('network', leader, store);
+      ? waitOn('disk', store)
+      : waitOn('network', leader, store);
   const latency = (from: NodeId, to: NodeId): Micros =>
     (world.links[linkKey(from, to)] ?? defaultTiming(world)).latency;
   const roundTrip = (voter: NodeId): Micros => latency(leader, voter) + latency(voter, leader);
   const voters = votersOf(world, region);
-  const witness = voters
+  // Find the follower whose response completes the majority for the read index check.
+  const decider = voters
     .filter((voter) => voter !== leader && reaches(world, leader, voter))
     .toSorted((a, b) => roundTrip(a) - roundTrip(b))[(voters.length >> 1) - 1];
-  if ((witness === undefined && voters.length > 1) || !canTalk(world, store, leader))
-    return only('majority', leader);
-  const stops = [store, leader, witness ?? leader, leader, store];
-  const hops = stops.slice(1).flatMap((to, i): [NodeId, NodeId][] => {
-    const from = stops[i] ?? to;
+  if ((decider === undefined && voters.length > 1) || !canTalk(world, store, leader))
+    return waitOn('majority', leader);
+  const route = [store, leader, decider ?? leader, leader, store];
+  const hops = route.slice(1).flatMap((to, i): [NodeId, NodeId][] => {
+    const from = route[i] ?? to;
     return from === to ? [] : [[from, to]];
   });
   let remaining = elapsed;
-  for (const hop of hops) if ((remaining -= latency(...hop)) < 0) return only('network', ...hop);
+  for (const hop of hops) if ((remaining -= latency(...hop)) < 0) return waitOn('network', ...hop);
   if (replica.applied < replica.commit || hops.length === 0) return applyWaits(replica);
   // Blame the follower's disk if it is behind, because a follower responds only after persisting earlier entries.
-  const follower = world.replicas[witness ?? '']?.[region];
+  const follower = world.replicas[decider ?? '']?.[region];
   if (follower !== undefined && follower.persistedIndex < follower.log.lastIndex)
-    return only('disk', follower.store);
+    return waitOn('disk', follower.store);
   // The read index check is overdue because of jitter or a lost message, so spread the wait over all its hops.
   return hops.map((nodes) => ({ cost: 'network', nodes, weight: 1 / hops.length }));
 }

@@ -21,7 +21,7 @@ import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
 export const QUEUED = 0.2;
 /** A CPU that is busy for this share of the time is nearly full. */
 export const NEARLY_FULL = 0.8;
-/** A Region is hot if it causes this share of its store's work, or gets `NEARLY_ALL` of the requests. */
+/** A Region is hot if it causes `MOSTLY` of its store's work, or gets `NEARLY_ALL` of the requests. */
 const MOSTLY = 0.8;
 const NEARLY_ALL = 0.9;
 
@@ -60,11 +60,11 @@ export function shareOf(
   { regions }: TrafficReading,
   store: NodeId,
 ): StoreShare {
-  const held = mapRegions(world).filter(
+  const hosted = mapRegions(world).filter(
     ({ id, stores }) => regions.includes(id) && stores.includes(store),
   );
-  const led = held.filter(({ id }) => leaderOf(world, id)?.store === store);
-  return { store, leads: led.length, holds: held.length };
+  const led = hosted.filter(({ id }) => leaderOf(world, id)?.store === store);
+  return { store, leads: led.length, holds: hosted.length };
 }
 
 /** Returns a replica's CPU work in requests. Replicating an entry costs half as much as serving a request. */
@@ -78,8 +78,8 @@ function processorLimit(
 ): RateLimit {
   const { regions, stores } = reading;
   const measured = measureTraffic(world, reading.seconds).stores;
-  const total = (of: (store: NodeId) => number | undefined): number =>
-    stores.reduce((sum, store) => sum + (of(store) ?? 0), 0);
+  const total = (amountAt: (store: NodeId) => number | undefined): number =>
+    stores.reduce((sum, store) => sum + (amountAt(store) ?? 0), 0);
   const busy = (store: NodeId): number => measured[store]?.busy ?? 0;
   const served = total((each) => measured[each]?.served);
   const { store, region } = mainPlace(queued);
@@ -97,7 +97,7 @@ function processorLimit(
     // With reads spread over the replicas and no writes, the leader has no reason to be busier than its followers.
     if (isLeader && isShared && total((each) => measured[each]?.copied) === 0)
       return { type: 'unexplained' };
-    const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT[keys];
+    const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT_SPOT_BY_KEYS[keys];
     if (isLeader) return { type: isShared ? 'leader-writes' : hot, store, region };
   }
   const [least] = stores.toSorted((a, b) => busy(a) - busy(b));
@@ -116,4 +116,4 @@ function processorLimit(
   };
 }
 
-const HOT = { all: 'one-leader', growing: 'last-region', one: 'one-key' } as const;
+const HOT_SPOT_BY_KEYS = { all: 'one-leader', growing: 'last-region', one: 'one-key' } as const;

@@ -38,20 +38,20 @@ export interface StoreMeasure extends ReplicaCounts {
   readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
 }
 
-const measured = new WeakMap<readonly SecondCounts[], TrafficMeasure[]>();
+const cache = new WeakMap<readonly SecondCounts[], TrafficMeasure[]>();
 
 /** Measures the last `seconds` complete seconds, up to `RECENT_KEPT`. The result is cached until another second ends. */
 export function measureTraffic(
   { traffic: { recent } }: StableWorld,
   seconds: number,
 ): TrafficMeasure {
-  const known = measured.get(recent) ?? [];
-  measured.set(recent, known);
-  return (known[seconds] ??= measure(recent.slice(Math.max(0, recent.length - seconds))));
+  const byWindow = cache.get(recent) ?? [];
+  cache.set(recent, byWindow);
+  return (byWindow[seconds] ??= measure(recent.slice(Math.max(0, recent.length - seconds))));
 }
 
-const sum = <T>(list: readonly T[], of: (each: T) => number): number =>
-  list.reduce((total, each) => total + of(each), 0);
+const sum = <T>(list: readonly T[], amountOf: (each: T) => number): number =>
+  list.reduce((total, each) => total + amountOf(each), 0);
 
 /** Merges the tables by key, calling `reduce` on all the values of each key. */
 function merged<T, R>(

@@ -19,10 +19,10 @@ export interface NextLimits {
   readonly faults: SlowParts | null;
 }
 
-/** At this share of request time, more than one of a client's 32 concurrent requests awaits the latch on average. */
+/** At this share of request time, on average more than one of a client's 32 requests is waiting for the latch. */
 const LATCH_BUSY = 0.04;
 
-const NOT_PROCESSORS: readonly RateLimit['type'][] = [
+const NON_CPU_LIMITS: readonly RateLimit['type'][] = [
   'latch',
   'short-queue',
   'slowed',
@@ -35,7 +35,7 @@ export function nextLimits(world: StableWorld, bottleneck: Bottleneck): NextLimi
   const isLatch = limit.type === 'latch';
   const mayHideFaults = isLatch || (limit.type !== 'slowed' && timedOut > done);
   return {
-    processors: NOT_PROCESSORS.includes(limit.type)
+    processors: NON_CPU_LIMITS.includes(limit.type)
       ? stores.filter((store) => (measured[store]?.busy ?? 0) >= NEARLY_FULL)
       : [],
     isLatchBusy:

@@ -7,7 +7,7 @@ import { linkKey, type StableWorld } from '../../state/world.ts';
 import { storesOf } from '../cluster/selectors.ts';
 import { ranked, totalShare, waitsFor } from './wait-shares.ts';
 
-/** Faults are reported if together they take this share of request time. Each is named if it takes a tenth of that. */
+/** Faults are reported if they take this share of request time in total. Each needs a tenth of that to be named. */
 export const SLOWED = 0.3;
 
 /** The kinds of wait whose `nodes` are the two ends of a network link. */

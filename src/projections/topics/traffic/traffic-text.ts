@@ -38,7 +38,7 @@ export function trafficText(
       [t('Store'), ...heads],
       ...storesOf(world).map((store) => [nodeName(store), ...cellsOf(stores[store] ?? {})]),
     ]);
-  return [
+  const lines = [
     paragraph([
       t('{seconds, plural, =1 {The last second:} other {The last # seconds:}}', { seconds }),
       hasLoad
@@ -54,31 +54,28 @@ export function trafficText(
           })
         : null,
     ]),
-    ...(median === null || p99 === null
-      ? []
-      : [
-          t('The median time was {median}, and the 99th percentile {p99}.', {
-            median: duration(median),
-            p99: duration(p99),
-          }),
-        ]),
-    ...(parts.length === 0 ? [] : [breakdownSentence(parts)]),
+    median === null || p99 === null
+      ? null
+      : t('The median time was {median}, and the 99th percentile {p99}.', {
+          median: duration(median),
+          p99: duration(p99),
+        }),
+    parts.length === 0 ? null : breakdownSentence(parts),
     // Use two tables, because a single one would be too wide for the command palette.
     ...table([t('busy'), t('copying'), t('served/s'), t('copied/s')], processorCells),
     ...table([t('queue'), t('mean wait'), t('refused/s')], queueCells),
-    ...(diagnosis === null ? [] : [diagnosis]),
-    ...(slowest === null
-      ? []
-      : [t('To see where a slow request’s time went: trace op {op}', { op: String(slowest) })]),
-    ...(world.settings['cpu.request-time'] === 0
-      ? [
-          paragraph([
-            t('Work costs nothing here.'),
-            advice('config', t('To give it a cost: config set cpu.request-time 20')),
-          ]),
-        ]
-      : []),
-  ].join('\n');
+    diagnosis,
+    slowest === null
+      ? null
+      : t('To see where a slow request’s time went: trace op {op}', { op: String(slowest) }),
+    world.settings['cpu.request-time'] === 0
+      ? paragraph([
+          t('Work costs nothing here.'),
+          advice('config', t('To give it a cost: config set cpu.request-time 20')),
+        ])
+      : null,
+  ];
+  return lines.filter((line) => line !== null).join('\n');
 }
 
 const processorCells = ({

@@ -5,8 +5,8 @@ import type { WaitShare } from '../../state/bottleneck.ts';
 import type { LoadCost, RegionSamples } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** A Region is a bottleneck if clients hit their request limit on it this often, relative to the worst Region. */
-const HOLDS_BACK = 0.25;
+/** A Region counts only if clients hit their request limit on it at least this often, relative to the worst Region. */
+const MIN_LIMIT_RATIO = 0.25;
 
 /**
  * Returns where request time went in the last `seconds` complete seconds, largest share first. If some Regions force
@@ -24,7 +24,7 @@ export function waitShares({ traffic: { recent } }: StableWorld, seconds: number
   const parts = new Map<string, WaitShare>();
   let total = 0;
   for (const [region, samples] of byRegion) {
-    if (atLimit(samples) < worst * HOLDS_BACK) continue;
+    if (atLimit(samples) < worst * MIN_LIMIT_RATIO) continue;
     for (const [place, wait] of samples.flatMap(({ waits }) => Object.entries(waits))) {
       const { cost, nodes, weight } = wait;
       const key = `${region} ${place}`;

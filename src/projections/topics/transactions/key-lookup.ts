@@ -69,9 +69,9 @@ export function heldKeys(
   const found = new Map<Bytes, { space: KeySpace; key: Bytes }>();
   for (const { data } of Object.values(world.regions))
     for (const [key] of data) found.set(boundOf('raw', key), { space: 'raw', key });
-  const txn = new Set<Bytes>();
+  const txnKeys = new Set<Bytes>();
   for (const rows of Object.values(world.transactions.versions))
-    for (const { key, writes } of rows) if (writes.length > 0) txn.add(key);
-  for (const key of txn) found.set(encodeKey(key), { space: 'txn', key });
+    for (const { key, writes } of rows) if (writes.length > 0) txnKeys.add(key);
+  for (const key of txnKeys) found.set(encodeKey(key), { space: 'txn', key });
   return found;
 }

@@ -1,4 +1,5 @@
-// Determines whether a lock's transaction has committed, without making the journal's reducer load the MVCC reader.
+// Determines whether a lock's transaction has committed. It is separate from `read-at.ts`, so that the fold can use it
+// without loading the engine's MVCC reader.
 
 import { tsOf } from '../../../tikv/mvcc/timestamp.ts';
 import type { KeyVersions, LockRow } from '../../state/mvcc.ts';
@@ -18,7 +19,7 @@ function commitIn(versions: KeyVersions | null, startTs: LockRow['startTs']): nu
  */
 export function commitOfLock(world: World, { startTs, primary }: LockRow): number | null {
   const versions = versionsOfKey(world, primary);
-  // `World` keeps the versions of only so many keys. Without the primary's, fall back on the tracked transaction.
+  // `World` keeps versions for a limited number of keys. If the primary is not among them, use the tracked transaction.
   if (versions === null) {
     const txn = txnOf(world, startTs);
     return txn === null || txn.committedAt === null ? null : txn.commitTs;

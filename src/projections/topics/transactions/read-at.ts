@@ -55,15 +55,15 @@ export const asksPrimary = ({ broken }: World): boolean =>
 export function skipsPrimary(world: World, key: Bytes, lock: LockRow): boolean {
   const { primary, startTs } = lock;
   if (asksPrimary(world) || key === primary || world.at < expiryOf(world, lock)) return false;
-  const isOpen = versionsOfKey(world, primary)?.lock?.startTs === startTs;
-  return !(isOpen && primary < key && regionOfKey(world, primary) === regionOfKey(world, key));
+  const isLocked = versionsOfKey(world, primary)?.lock?.startTs === startTs;
+  return !(isLocked && primary < key && regionOfKey(world, primary) === regionOfKey(world, key));
 }
 
 /**
  * Whether a client would roll back one of an async commit's secondary locks without checking the primary. That rollback
  * arrives before the check of the secondaries, so it undoes the commit.
  */
-const isUndercut = (world: World, { secondaries, startTs }: LockRow): boolean =>
+const isUndoneByReader = (world: World, { secondaries, startTs }: LockRow): boolean =>
   secondaries.some((key) => {
     const lock = versionsOfKey(world, key)?.lock;
     return lock?.startTs === startTs && skipsPrimary(world, key, lock);
@@ -108,7 +108,8 @@ export function settledRead(world: World, versions: KeyVersions, ts: number): Se
   let asked: Bytes | null = null;
   if (result.type === 'locked' && lock !== null) {
     asked = skipsPrimary(world, key, lock) ? null : lock.primary;
-    const committed = asked === null || isUndercut(world, lock) ? null : commitOfLock(world, lock);
+    const committed =
+      asked === null || isUndoneByReader(world, lock) ? null : commitOfLock(world, lock);
     const resolved = committed !== null && committed <= ts ? 'committed' : 'passed';
     ({ result } = readAt(versions, ts, { resolved }));
   }

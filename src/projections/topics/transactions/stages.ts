@@ -1,5 +1,5 @@
-// Summarizes a transaction's progress as at most five consecutive stages. A statement is done once its client has the
-// response. A commit stage is done once a store has applied it, because it then holds even if the client dies.
+// Summarizes a transaction's progress as at most five consecutive stages. A read or lock stage is done once the client
+// has the response. A commit stage is done once a store has applied it, because then it survives the client's death.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -55,7 +55,8 @@ export function stageNames(
 export function keysNamed(request: ClientRequest): readonly Bytes[] {
   if (request.type === 'move') return [request.from, request.to];
   if ('pairs' in request) return request.pairs.map(([key]) => key);
-  return 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
+  if ('keys' in request) return request.keys;
+  return 'key' in request ? [request.key] : [];
 }
 
 const distinct = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys)];
@@ -118,17 +119,15 @@ function statementStages(
       : [];
   const unlisted = new Set(txn.keys.flatMap(({ key, lockedAt }) => (lockedAt === null ? [] : key)));
   if (isLocking) for (const key of named) unlisted.delete(key);
-  const asked = txn.pessimistic ? txn.asked.slice(0, hasBegunCommit(txn) ? -1 : undefined) : [];
-  const held = asked
+  const requests = txn.pessimistic ? txn.asked.slice(0, hasBegunCommit(txn) ? -1 : undefined) : [];
+  const batches = requests
     .map(({ at, keys }) => ({ at, keys: keys.filter((key) => unlisted.delete(key)) }))
     .filter(({ keys }) => keys.length > 0);
-  const merged = held.splice(
-    0,
-    held.length - Math.max(1, maxStages - reads.length - open.length) + 1,
-  );
-  if (merged[0]) held.unshift({ at: merged[0].at, keys: merged.flatMap(({ keys }) => keys) });
-  const locks = held.map(({ keys }): TxnStage => ({ kind: 'lock', keys, isDone: true }));
-  const beforeRead = held.filter(({ at }) => at < (txn.reads.at(-1)?.at ?? 0)).length;
+  const maxBatches = Math.max(1, maxStages - reads.length - open.length);
+  const merged = batches.splice(0, batches.length - maxBatches + 1);
+  if (merged[0]) batches.unshift({ at: merged[0].at, keys: merged.flatMap(({ keys }) => keys) });
+  const locks = batches.map(({ keys }): TxnStage => ({ kind: 'lock', keys, isDone: true }));
+  const beforeRead = batches.filter(({ at }) => at < (txn.reads.at(-1)?.at ?? 0)).length;
   return [...locks.toSpliced(beforeRead, 0, ...reads), ...open].slice(-maxStages);
 }
 

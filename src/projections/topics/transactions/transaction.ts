@@ -46,8 +46,8 @@ export function txnState(txn: TrackedTxn): TxnState {
   if (isDeadlocked(txn)) return 'deadlocked';
   if (phase === 'committed') return 'done';
   if (phase !== 'prewriting') return phase;
-  const isHeld = ([key]: TrackedTxn['buffer'][number]) => lockedKeys(txn).includes(key);
-  return txn.buffer.every(isHeld) ? 'locked' : 'locking';
+  const locked = lockedKeys(txn);
+  return txn.buffer.every(([key]) => locked.includes(key)) ? 'locked' : 'locking';
 }
 
 /** After a deadlock error, a transaction counts as deadlocked until it locks another key or ends. */

@@ -11,16 +11,11 @@ export function valuesRead(
 ): Map<Bytes, Bytes> {
   const values = new Map<Bytes, Bytes>();
   for (const { op, request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
-    if (op > lastOp) continue;
-    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
-      continue;
-    const { result } = outcome;
-    if (
-      result.type === 'get' &&
-      result.value !== null &&
-      reads.some(({ key }) => key === request.key)
-    )
-      values.set(request.key, result.value);
+    if (op > lastOp || (endedAt ?? 0) <= begunAt) continue;
+    if (request.type !== 'txn-get' || outcome?.status !== 'ok') continue;
+    const value = outcome.result.type === 'get' ? outcome.result.value : null;
+    if (value !== null && reads.some(({ key }) => key === request.key))
+      values.set(request.key, value);
   }
   return values;
 }

@@ -12,6 +12,7 @@ const VISIBLE_FOR: Micros = 500_000;
 export function visibleTransactions(world: World, now: Micros): TrackedTxn[] {
   const { list } = world.transactions;
   const blocking = new Set(list.flatMap(({ waits }) => (waits === null ? [] : [waits.lockTs])));
+  // Lower ranks are listed first. Null hides the transaction.
   const rankOf = (txn: TrackedTxn): number | null => {
     const endedAt = finishedAt(txn);
     // A read-only transaction leaves nothing to show, so it disappears as soon as it ends.

@@ -3,14 +3,9 @@
 import type { TextPart } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { RecordedAct } from '../../state/acts.ts';
-import type { LineFamily, Glyph } from './line.ts';
+import type { ListLine } from './line.ts';
 
-export interface EventLine {
-  readonly glyph: Glyph;
-  readonly family: LineFamily;
-  /** The whole sentence, without a final period. */
-  readonly parts: readonly TextPart[];
-  readonly nodes: readonly NodeId[];
+export interface EventLine extends Pick<ListLine, 'glyph' | 'family' | 'parts' | 'nodes'> {
   /** Set if the line describes messages being sent. Those sent to several stores in one step share a line. */
   readonly sending?: Sending;
   /** The command or operator behind the line. */

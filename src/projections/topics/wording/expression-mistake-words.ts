@@ -101,13 +101,10 @@ const MISTAKES: ByType<Mistake, string> = {
     t("There is no `{name}`. Put names of nodes, Regions and keys in quotes: ''{name}''.", {
       name,
     }),
-  'unknown-name': (word) =>
-    paragraph([t('There is no `{name}`.', { name: word.name }), suggestion(word.near, word.known)]),
-  'unknown-method': (word) =>
-    paragraph([
-      t('A list has no method `{name}`.', { name: word.name }),
-      suggestion(word.near, word.known),
-    ]),
+  'unknown-name': ({ name, near, known }) =>
+    paragraph([t('There is no `{name}`.', { name }), suggestion(near, known)]),
+  'unknown-method': ({ name, near, known }) =>
+    paragraph([t('A list has no method `{name}`.', { name }), suggestion(near, known)]),
 
   'too-many-steps': ({ limit }) =>
     t(
@@ -138,11 +135,8 @@ const MISTAKES: ByType<Mistake, string> = {
       { limit, length },
     ),
   'not-flat': () => t('A rule only compares its facts. It has no functions or loops.'),
-  'unknown-fact': (word) =>
-    paragraph([
-      t('Unknown fact `{name}`.', { name: word.name }),
-      suggestion(word.near, word.known),
-    ]),
+  'unknown-fact': ({ name, near, known }) =>
+    paragraph([t('Unknown fact `{name}`.', { name }), suggestion(near, known)]),
   'not-an-answer': ({ place, found }) =>
     paragraph([
       notAnAnswer(place, VALUE_KINDS[found]()),

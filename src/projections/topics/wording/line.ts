@@ -43,6 +43,7 @@ export interface ListLine {
   readonly at: Micros;
   readonly glyph: Glyph;
   readonly family: LineFamily;
+  /** The whole sentence, without a final period. */
   readonly parts: readonly TextPart[];
   /** The nodes involved, starting with the one that acts. */
   readonly nodes: readonly NodeId[];

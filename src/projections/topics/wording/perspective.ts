@@ -1,5 +1,5 @@
-// Defines the perspective of generated sentences: who they credit with a command, and whether they may name a disabled
-// rule. Only the page knows these two things, so it passes them in.
+// Defines the perspective of generated sentences: who is credited with a command ("You" or "The lesson"), and whether a
+// switched-off rule may be named. Only the UI knows these two things, so it passes them in.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
