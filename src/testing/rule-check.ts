@@ -54,14 +54,14 @@ await runProgram('rule-check [EXERCISE|VERDICT…]', async (names) => {
     const exercise = must(findExercise(row.exercise), row.exercise);
     const found: RuleVerdict[] = [];
     const { thread } = await timed(async () => {
-      const judged = await judgeRule(exercise, row.text);
-      if (judged.ok) found.push(judged.verdict);
+      const result = await judgeRule(exercise, row.text);
+      if (result.ok) found.push(result.verdict);
     });
     const [verdict] = found;
     const problem = verdict === undefined ? 'it is not a rule' : await problemOf(row, verdict);
     if (problem !== null) failed += 1;
-    const how = `${verdict?.kind} (${verdict?.label}, ${Math.round(thread)} ms)`;
-    say(`${row.exercise}: ${row.text}: ${how}${problem === null ? '' : ` WRONG: ${problem}`}`);
+    const summary = `${verdict?.kind} (${verdict?.label}, ${Math.round(thread)} ms)`;
+    say(`${row.exercise}: ${row.text}: ${summary}${problem === null ? '' : ` WRONG: ${problem}`}`);
   }
   const checks = names.length === 0 || names.includes('manual') ? await checkManual() : [];
   for (const { ok, says } of checks) say(`rules.md: ${says}${ok ? '' : ' WRONG'}`);

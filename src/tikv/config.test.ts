@@ -1,3 +1,5 @@
+// Tests the validation of settings, at the edge of each limit.
+
 import { expect, test } from 'vitest';
 import { settingsProblem, type SettingName } from './config.ts';
 

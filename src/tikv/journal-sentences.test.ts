@@ -29,8 +29,9 @@ function stringsIn(node: unknown): string[] {
   const { type, value, callee, quasis } = node as Syntax;
   if (THROWS.test(callee?.name ?? '')) return [];
   if (type === 'Literal') return typeof value === 'string' ? [value] : [];
-  const own = quasis === undefined ? [] : [quasis.map((part) => part.value.cooked).join('{}')];
-  return [...own, ...Object.values(node).flatMap(stringsIn)];
+  const templates =
+    quasis === undefined ? [] : [quasis.map((part) => part.value.cooked).join('{}')];
+  return [...templates, ...Object.values(node).flatMap(stringsIn)];
 }
 
 /**

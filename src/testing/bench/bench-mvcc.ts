@@ -23,8 +23,8 @@ const SIZES: readonly (readonly [number, number])[] = [
   [100_000, 100],
   [1_000_000, 10],
 ];
-const STRETCHES = 12;
-const STRETCH_MS = 15;
+const INTERVALS = 12;
+const INTERVAL_MS = 15;
 const SCAN_KEYS = 100;
 
 const keyOf = (n: number) => `key${String(n).padStart(7, '0')}`;
@@ -44,7 +44,7 @@ export async function measureMvcc(): Promise<Measurement[]> {
 async function measure(keys: number, versions: number): Promise<Measurement[]> {
   const rng = newRng(keys, `bench ${versions}`);
   let store = new LocalStore();
-  const filling = await timed(() => (store = new LocalStore(filled(keys, versions))));
+  const filling = await timed(() => (store = new LocalStore(filledEngine(keys, versions))));
   const newest = versions * 10;
   const someKey = () => keyOf(below(rng, keys));
   const someTs = () => 10 + below(rng, newest);
@@ -62,13 +62,17 @@ async function measure(keys: number, versions: number): Promise<Measurement[]> {
     { name: `${name}: filled in`, value: filling.wall, unit: 'ms' },
     {
       name: `${name}: reads`,
-      value: rate(() => store.execute(getRequest(someKey(), someTs()))),
+      value: callsPerSecond(() => store.execute(getRequest(someKey(), someTs()))),
       unit: '/s',
     },
     // Report keys per second, by multiplying scans per second by the average number of keys per scan.
-    { name: `${name}: scanned keys`, value: rate(scan) * meanScan(keys), unit: '/s' },
-    { name: `${name}: snapshots`, value: rate(() => store.engine.snapshot()), unit: '/s' },
-    { name: `${name}: prewrites with their commits`, value: rate(commit), unit: '/s' },
+    { name: `${name}: scanned keys`, value: callsPerSecond(scan) * meanScan(keys), unit: '/s' },
+    {
+      name: `${name}: snapshots`,
+      value: callsPerSecond(() => store.engine.snapshot()),
+      unit: '/s',
+    },
+    { name: `${name}: prewrites with their commits`, value: callsPerSecond(commit), unit: '/s' },
   ];
 }
 
@@ -80,7 +84,7 @@ function meanScan(keys: number): number {
 }
 
 /** Creates an engine in which every key has versions committed at timestamps 10, 20, and so on. */
-function filled(keys: number, versions: number): KvEngine {
+function filledEngine(keys: number, versions: number): KvEngine {
   const engine = new KvEngine();
   const records = Array.from({ length: versions }, (_, i) =>
     encodeWrite(newWrite('Put', (versions - i) * 10 - 5, 'value678')),
@@ -100,10 +104,10 @@ function filled(keys: number, versions: number): KvEngine {
 }
 
 /** Returns calls per second in the best of several short intervals, because other processes share the machine. */
-function rate(act: () => unknown): number {
+function callsPerSecond(act: () => unknown): number {
   for (let i = 0; i < 20; i++) act();
   let best = 0;
-  for (let stretch = 0; stretch < STRETCHES; stretch++) {
+  for (let interval = 0; interval < INTERVALS; interval++) {
     const begun = performance.now();
     let times = 0;
     let spent = 0;
@@ -111,7 +115,7 @@ function rate(act: () => unknown): number {
       for (let i = 0; i < 10; i++) act();
       times += 10;
       spent = performance.now() - begun;
-    } while (spent < STRETCH_MS);
+    } while (spent < INTERVAL_MS);
     best = Math.max(best, (times / spent) * 1000);
   }
   return best;

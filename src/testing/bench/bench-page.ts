@@ -33,10 +33,10 @@ export async function inBrowser<T>(work: (browser: Browser) => Promise<T>): Prom
 async function serve(): Promise<ChildProcess> {
   const args = ['src/scripts/start.mjs', '--port', `${PORT}`, '--host', '127.0.0.1', '--exact'];
   const server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  await new Promise<void>((settle, refuse) => {
-    server.on('close', () => refuse(new Error('The page could not be served.')));
+  await new Promise<void>((resolve, reject) => {
+    server.on('close', () => reject(new Error('The page could not be served.')));
     server.stdout.on('data', (text: Buffer) => {
-      if (text.toString().includes('Loom is at')) settle();
+      if (text.toString().includes('Loom is at')) resolve();
     });
   });
   return server;
@@ -73,18 +73,18 @@ async function measureInPage() {
   // The `hot` load consists only of writes.
   await lab.run('load hot 50/s');
   const loaded = await rate(20, () => lab.run('wait 20s'));
-  const database = await new Promise<IDBDatabase>((settle, refuse) => {
+  const database = await new Promise<IDBDatabase>((resolve, reject) => {
     const request = indexedDB.open('bench', 1);
     request.addEventListener('upgradeneeded', () => request.result.createObjectStore('rows'));
-    request.addEventListener('success', () => settle(request.result));
-    request.addEventListener('error', () => refuse(new Error('no database for the bench')));
+    request.addEventListener('success', () => resolve(request.result));
+    request.addEventListener('error', () => reject(new Error('no database for the bench')));
   });
   const put = (i: number) =>
-    new Promise<void>((settle, refuse) => {
+    new Promise<void>((resolve, reject) => {
       const transaction = database.transaction('rows', 'readwrite', { durability: 'relaxed' });
       transaction.objectStore('rows').put({ value: `v${i}` }, i % 100);
-      transaction.addEventListener('complete', () => settle());
-      transaction.addEventListener('error', () => refuse(new Error('a put of the bench failed')));
+      transaction.addEventListener('complete', () => resolve());
+      transaction.addEventListener('error', () => reject(new Error('a put of the bench failed')));
     });
   const transactions = await rate(500, async () => {
     for (let i = 0; i < 500; i++) await put(i);
@@ -104,12 +104,12 @@ export const measureReload = (rounds: number): Promise<Measurement[]> =>
     for (const [name, load, minutes] of histories) {
       const context = await browser.newContext();
       const page = await context.newPage();
-      const goes = () =>
+      const untilRunning = () =>
         page.waitForFunction(() => window.lab?.status().phase.name === 'running', undefined, {
           polling: 20,
         });
       await page.goto(PAGE_ADDRESS);
-      await goes();
+      await untilRunning();
       await page.evaluate(async (line) => {
         await window.lab.clusters.create({ stores: 3, clients: 1, seed: 7, settings: {} });
         await window.lab.until("leader('r1')");
@@ -121,7 +121,7 @@ export const measureReload = (rounds: number): Promise<Measurement[]> =>
         ...(await medians(rounds, async () => {
           const began = performance.now();
           await page.reload();
-          await goes();
+          await untilRunning();
           await page.evaluate(async () => {
             const answer = await window.lab.run('get ann');
             if (!answer.ok || answer.kind !== 'command') throw new Error('The read was refused.');
@@ -151,15 +151,15 @@ const WATCHED_MS = 10_000;
 export const measureFrames = (): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
     const state = { playing: true, speed: SPEED, autoPace: false };
-    const stills = [0, TRANSACTIONS].map((paying) => {
-      const fixture = busyFixture(MESSAGES, (2 * WATCHED_MS * SPEED) / 1e9, paying);
+    const stills = [0, TRANSACTIONS].map((transactions) => {
+      const fixture = busyFixture(MESSAGES, (2 * WATCHED_MS * SPEED) / 1e9, transactions);
       return { records: fixture.records, at: 44_200_000, runs: true, state };
     });
     const figures: Measurement[] = [];
     const cases = ['nothing', 'a Region'].flatMap((chosen) =>
       stills.map((still, i) => [chosen, still, i > 0] as const),
     );
-    for (const [chosen, still, pays] of cases) {
+    for (const [chosen, still, hasTransactions] of cases) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
       // Unlock the workbench, which is hidden from first-time users.
       await page.addInitScript(() => localStorage.setItem('loom.tools', '{"all":true}'));
@@ -175,7 +175,7 @@ export const measureFrames = (): Promise<Measurement[]> =>
       await page.waitForTimeout(WATCHED_MS);
       const trace = await browser.stopTracing();
       const nodes = await page.evaluate(() => document.querySelectorAll('*').length);
-      const payments = pays ? `, ${TRANSACTIONS} transactions` : '';
+      const payments = hasTransactions ? `, ${TRANSACTIONS} transactions` : '';
       const name = `300 Regions, ${chosen} chosen${payments}`;
       figures.push(...frameFigures(trace, name), {
         name: `${name}: DOM nodes`,
@@ -204,9 +204,9 @@ export function frameFigures(trace: Buffer, name: string): Measurement[] {
     .toSorted((a, b) => a.ts - b.ts);
   // Skip the first fifth of the frames as warm-up.
   const frames = all.slice(Math.floor(all.length / 5));
-  const ms = (of: 'dur' | 'tdur', rank: number) =>
+  const ms = (field: 'dur' | 'tdur', rank: number) =>
     percentile(
-      frames.map((frame) => (frame[of] ?? 0) / 1000),
+      frames.map((frame) => (frame[field] ?? 0) / 1000),
       rank,
     );
   const late = frames.filter(({ ts }, i) => ts - (frames[i - 1]?.ts ?? ts) > 34_000).length;

@@ -27,15 +27,15 @@ const costOf = (workload: string, keys: number): Promise<number> =>
  * Compares the cost of 2,000 and 20,000 keys. `fixed`, the cost with no keys, is subtracted because it would make the
  * ratio look too good.
  */
-async function growthOf(workload: string, how: string, fixed: number): Promise<Measurement[]> {
+async function growthOf(workload: string, label: string, fixed: number): Promise<Measurement[]> {
   const few = await costOf(workload, 2000);
   const many = await costOf(workload, 20_000);
   return [
-    { name: `2,000 keys ${how}`, value: few, unit: 'processor s' },
-    { name: `20,000 keys ${how}`, value: many, unit: 'processor s' },
-    { name: `ten times the keys ${how}`, value: many / few, unit: '×' },
+    { name: `2,000 keys ${label}`, value: few, unit: 'processor s' },
+    { name: `20,000 keys ${label}`, value: many, unit: 'processor s' },
+    { name: `ten times the keys ${label}`, value: many / few, unit: '×' },
     {
-      name: `ten times the keys ${how}, less the run without keys`,
+      name: `ten times the keys ${label}, less the run without keys`,
       value: (many - fixed) / (few - fixed),
       unit: '×',
     },
@@ -52,13 +52,13 @@ const rateOf = (workload: string, count: number, checkout?: string): Promise<num
 async function ratesOf(workload: string, count: number): Promise<Measurement[]> {
   const checkout = process.env['LOOM_BASELINE'];
   const unit = 'per processor s';
-  const own = { name: `${workload}, 32 callers`, value: await rateOf(workload, count), unit };
-  if (checkout === undefined) return [own];
+  const current = { name: `${workload}, 32 callers`, value: await rateOf(workload, count), unit };
+  if (checkout === undefined) return [current];
   const baseline = await rateOf(workload, count, checkout);
   return [
-    own,
+    current,
     { name: `${workload} in the baseline`, value: baseline, unit },
-    { name: `${workload}, compared with the baseline`, value: own.value / baseline, unit: '×' },
+    { name: `${workload}, compared with the baseline`, value: current.value / baseline, unit: '×' },
   ];
 }
 

@@ -22,12 +22,12 @@ interface Waits {
 
 type WatchedWindow = typeof window & { waits: Promise<Waits> };
 
-const OF_EXPERIMENT: PlotSelectors = {
+const EXPERIMENT_SELECTORS: PlotSelectors = {
   first: '.runs-chart:not([data-dots="0"])',
   end: '.plot-screen[data-stage=result]',
 };
 
-const OF_ODDS: PlotSelectors = {
+const ODDS_SELECTORS: PlotSelectors = {
   first: '.plot-drawing[data-points]:not([data-points="0"])',
   end: '.plot-screen[data-stage=done]',
 };
@@ -35,9 +35,11 @@ const OF_ODDS: PlotSelectors = {
 export async function measurePlots(browser: Browser): Promise<Measurement[]> {
   const figures: Measurement[] = [];
   for (const id of EXPERIMENT_IDS)
-    figures.push(...(await measurePlot(browser, id, `?experiment=${id}`, OF_EXPERIMENT)));
+    figures.push(...(await measurePlot(browser, id, `?experiment=${id}`, EXPERIMENT_SELECTORS)));
   const query = `?odds=split-vote${await splitVoteLink()}`;
-  return figures.concat(await measurePlot(browser, 'the odds of a split vote', query, OF_ODDS));
+  return figures.concat(
+    await measurePlot(browser, 'the odds of a split vote', query, ODDS_SELECTORS),
+  );
 }
 
 async function splitVoteLink(): Promise<string> {
@@ -53,10 +55,10 @@ async function measurePlot(
   browser: Browser,
   name: string,
   query: string,
-  signs: PlotSelectors,
+  selectors: PlotSelectors,
 ): Promise<Measurement[]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  await page.addInitScript(watchInPage, signs);
+  await page.addInitScript(watchInPage, selectors);
   const before = await processorSeconds(browser);
   await page.goto(`${PAGE_ADDRESS}${query}`, { waitUntil: 'commit' });
   const { first, end, longestTask } = await page.evaluate(() => (window as WatchedWindow).waits);
@@ -81,21 +83,21 @@ async function processorSeconds(browser: Browser): Promise<number> {
  * Runs in the page. The prompt to guess the result is skipped immediately. Timing starts when the plot's screen mounts,
  * because the first run begins while that prompt is still showing.
  */
-function watchInPage(signs: PlotSelectors): void {
+function watchInPage(selectors: PlotSelectors): void {
   const timeOf = (selector: string): Promise<number> =>
-    new Promise((settle, refuse) => {
-      setTimeout(() => refuse(new Error(`${selector} did not appear.`)), 300_000);
+    new Promise((resolve, reject) => {
+      setTimeout(() => reject(new Error(`${selector} did not appear.`)), 300_000);
       const observer = new MutationObserver(() => {
         if (document.querySelector(selector) === null) return;
         observer.disconnect();
-        settle(performance.now());
+        resolve(performance.now());
       });
       const attributeFilter = ['data-stage', 'data-dots', 'data-points'];
       observer.observe(document, { subtree: true, childList: true, attributeFilter });
     });
 
   const watch = async (): Promise<Waits> => {
-    const times = Promise.all([timeOf(signs.first), timeOf(signs.end)]);
+    const times = Promise.all([timeOf(selectors.first), timeOf(selectors.end)]);
     const began = await timeOf('.plot-screen');
     let longestTask = 0;
     new PerformanceObserver((list) => {
@@ -105,7 +107,7 @@ function watchInPage(signs: PlotSelectors): void {
     buttons.find(({ textContent }) => textContent === 'Skip the guess')?.click();
     const [first, end] = await times;
     // Wait briefly, because the browser reports the long task that draws the result only after it ends.
-    await new Promise((settle) => setTimeout(settle, 200));
+    await new Promise((resolve) => setTimeout(resolve, 200));
     return { first: first - began, end: end - began, longestTask };
   };
 

@@ -79,7 +79,7 @@ async function measure<M>(
 }
 
 /** Appends the batch to `out` unless it is empty. */
-function put<M>(out: (readonly M[])[], batch: readonly M[]): void {
+function pushBatch<M>(out: (readonly M[])[], batch: readonly M[]): void {
   if (batch.length > 0) out.push(batch);
 }
 
@@ -104,11 +104,11 @@ function ourPeer(id: number, trace = false): Peer<Message> {
       const ready = node.ready();
       if (ready.entries.length > 0) store.append(ready.entries);
       if (ready.hs !== undefined) store.setHardState(ready.hs);
-      put(out, ready.messages);
-      put(out, ready.persistedMessages);
+      pushBatch(out, ready.messages);
+      pushBatch(out, ready.persistedMessages);
       committed += ready.committedEntries.length;
       const light = node.advance(ready);
-      put(out, light.messages);
+      pushBatch(out, light.messages);
       committed += light.committedEntries.length;
     }
     node.takeEvents();
@@ -184,7 +184,7 @@ function coatyPeer(coaty: Coaty, id: number): Peer<CoatyMessage> {
       const ready = node.ready();
       if (ready.entries.length > 0) storage.Append(ready.entries);
       if (!ready.hardState.isEmptyHardState()) storage.SetHardState(ready.hardState);
-      put(out, ready.messages);
+      pushBatch(out, ready.messages);
       committed += ready.committedEntries.length;
       node.advance(ready);
     }
@@ -205,18 +205,18 @@ function coatyPeer(coaty: Coaty, id: number): Peer<CoatyMessage> {
 
 /** @throws Error with npm's message if the library cannot be installed. */
 function installCoaty(): Coaty {
-  const home = resolve('node_modules/.cache/loom/bench-raft');
+  const folder = resolve('node_modules/.cache/loom/bench-raft');
   const name = '@coaty/consensus.raft';
-  if (!existsSync(resolve(home, 'node_modules', name))) {
-    mkdirSync(home, { recursive: true });
-    writeFileSync(resolve(home, 'package.json'), '{ "private": true }\n');
+  if (!existsSync(resolve(folder, 'node_modules', name))) {
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(resolve(folder, 'package.json'), '{ "private": true }\n');
     const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', `${name}@1.0.0`];
-    const npm = spawnSync('npm', args, { cwd: home, encoding: 'utf8', shell: true });
+    const npm = spawnSync('npm', args, { cwd: folder, encoding: 'utf8', shell: true });
     if (npm.status !== 0) throw new Error(`npm could not install ${name}:\n${npm.stderr}`);
   }
   // The library imports SQLite, which needs a native build. Stub it, because the benchmark stores only in memory.
-  writeFileSync(resolve(home, 'node_modules/sqlite3/lib/sqlite3.js'), 'module.exports = {};\n');
-  const load = createRequire(resolve(home, 'package.json'));
+  writeFileSync(resolve(folder, 'node_modules/sqlite3/lib/sqlite3.js'), 'module.exports = {};\n');
+  const load = createRequire(resolve(folder, 'package.json'));
   const part = (path: string): unknown => load(`${name}/ported/${path}.js`);
   return {
     rawnode: part('rawnode'),
@@ -227,9 +227,9 @@ function installCoaty(): Coaty {
   } as Coaty;
 }
 
-const measureOurs = (told: boolean): Promise<Measurement[]> => {
-  const peers = PEERS.map((id) => ourPeer(id, told));
-  return measure(`Raft core${told ? ', all events told' : ''}`, peers, OUR_PROPOSALS);
+const measureOurs = (isTraced: boolean): Promise<Measurement[]> => {
+  const peers = PEERS.map((id) => ourPeer(id, isTraced));
+  return measure(`Raft core${isTraced ? ', all events told' : ''}`, peers, OUR_PROPOSALS);
 };
 
 export const measureRaft = (rounds: number): Promise<Measurement[]> =>

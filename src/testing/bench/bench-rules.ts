@@ -8,18 +8,18 @@ import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
 import { percentile, processorMs, type Measurement } from './measurements.ts';
 
 /** Measures the CPU time until the first mismatching test case is reported, and until the final verdict. */
-async function judge(name: string, text: string) {
+async function timeVerdict(name: string, text: string) {
   const began = processorMs();
   let first = Infinity;
-  const judged = await judgeRule(must(findExercise(name), name), text, ({ cases }) => {
+  const result = await judgeRule(must(findExercise(name), name), text, ({ cases }) => {
     if (cases.differing > 0) first = Math.min(first, processorMs() - began);
   });
-  assert(judged.ok, 'every answer of the table is a rule');
-  const whole = processorMs() - began;
-  return { first: Math.min(first, whole), whole, hasReproduction: judged.verdict.story !== null };
+  assert(result.ok, 'every answer of the table is a rule');
+  const total = processorMs() - began;
+  return { first: Math.min(first, total), total, hasReproduction: result.verdict.story !== null };
 }
 
-const spread = (name: string, times: readonly number[]): Measurement[] => [
+const percentileRows = (name: string, times: readonly number[]): Measurement[] => [
   ...[50, 90].map((p) => ({ name: `${name}, p${p}`, value: percentile(times, p), unit: 'ms' })),
   { name: `${name}, slowest`, value: Math.max(...times), unit: 'ms' },
 ];
@@ -27,19 +27,20 @@ const spread = (name: string, times: readonly number[]): Measurement[] => [
 export async function measureRules(): Promise<Measurement[]> {
   const wrong = [];
   for (const { exercise, text, kind } of RULE_ANSWERS)
-    if (kind !== 'right') wrong.push(await judge(exercise, text));
+    if (kind !== 'right') wrong.push(await timeVerdict(exercise, text));
   const right = [];
-  for (const { name, answer } of builtInExercises()) right.push((await judge(name, answer)).whole);
+  for (const { name, answer } of builtInExercises())
+    right.push((await timeVerdict(name, answer)).total);
   const reproductions = wrong
     .filter(({ hasReproduction }) => hasReproduction)
-    .map(({ whole }) => whole);
+    .map(({ total }) => total);
   const firsts = wrong.map(({ first }) => first);
   return [
-    ...spread(`first counterexample, ${wrong.length} wrong answers`, firsts),
-    ...spread(
+    ...percentileRows(`first counterexample, ${wrong.length} wrong answers`, firsts),
+    ...percentileRows(
       `playable reproduction, ${reproductions.length} unsafe or stuck answers`,
       reproductions,
     ),
-    ...spread('verdict on a right answer', right),
+    ...percentileRows('verdict on a right answer', right),
   ];
 }

@@ -12,7 +12,7 @@ import { medians, percentile, timed, type Measurement } from './measurements.ts'
 
 const MOVES = 60;
 const LOADED_MS = 10_000;
-const MANY = 'r1(x) r2(y) r3(z) w1(y=x+1) w2(z=y+1) w3(x=z+1)';
+const LARGE_SCHEDULE = 'r1(x) r2(y) r3(z) w1(y=x+1) w2(z=y+1) w3(x=z+1)';
 /** The number of warm-up rounds that V8 needs to optimize the engine. */
 const WARM_UP_ROUNDS = 3;
 
@@ -111,12 +111,12 @@ async function measureMoves(page: Page, step: string, name: string): Promise<Mea
   }));
 }
 
-async function measureMany(browser: Browser, page: Page): Promise<Measurement[]> {
+async function measureLargeSchedule(browser: Browser, page: Page): Promise<Measurement[]> {
   const session = await browser.newBrowserCDPSession();
   const figures: Measurement[] = [];
   await page.evaluate(() => ((window as WatchedWindow).longestTask = 0));
   const began = performance.now();
-  await page.locator('textarea').fill(MANY);
+  await page.locator('textarea').fill(LARGE_SCHEDULE);
   await page.getByRole('button', { name: 'All 1,680 orders' }).waitFor();
   for (let rows = 1; rows <= 3; rows++) {
     if (rows > 1) await page.getByRole('button', { name: 'Run these too' }).first().click();
@@ -152,7 +152,7 @@ async function measureInPage(browser: Browser): Promise<Measurement[]> {
     figures.push(...rows);
     if (example.id === 'lost-update') {
       figures.push(...(await measureMoves(page, 'r2(ann)', 'a moved step')));
-      figures.push(...(await measureMany(browser, page)));
+      figures.push(...(await measureLargeSchedule(browser, page)));
     }
     await page.close();
   }

@@ -21,12 +21,13 @@ async function transfer(client: GrpcTestClient, n: number): Promise<void> {
     errors?: readonly unknown[];
     error?: { abort: string };
   };
+  // Sends a request to the leader of the key's Region, and retries after a Region error.
   const routed = async <T extends Answer>(
     key: string,
-    ask: (route: StoreRoute) => Promise<T>,
+    send: (route: StoreRoute) => Promise<T>,
   ): Promise<T> => {
     for (let tries = 0; tries < 100; tries++) {
-      const answer = await ask(await client.route('txn', key));
+      const answer = await send(await client.route('txn', key));
       if (answer.errors?.length || answer.error?.abort) throw new Error(JSON.stringify(answer));
       if (answer.regionError.message === '') return answer;
       await sleep(50);
@@ -39,8 +40,8 @@ async function transfer(client: GrpcTestClient, n: number): Promise<void> {
       client.store(route, 'Get', { key, version: startVersion }),
     );
     const mutations = [{ key, value: `${Number(read.value) + 2 * i - 1}` }];
-    const asked = { mutations, primaryLock: keys[0]!, startVersion, lockTtl: 60_000 };
-    await routed(key, (route) => client.store(route, 'Prewrite', asked));
+    const request = { mutations, primaryLock: keys[0]!, startVersion, lockTtl: 60_000 };
+    await routed(key, (route) => client.store(route, 'Prewrite', request));
   }
   const commitVersion = await client.timestamp();
   for (const key of keys)
@@ -104,7 +105,7 @@ export async function soakPlayground(): Promise<Measurement[]> {
   clearInterval(sampling);
   client.close();
   await playground.close();
-  const isFine = (await segments.finish(playground.lab)) === 0;
+  const invariantsHeld = (await segments.finish(playground.lab)) === 0;
   const quarter = (n: number): Measurement => {
     const samples = memory.slice(((n - 1) * memory.length) / 4, (n * memory.length) / 4);
     return {
@@ -122,7 +123,7 @@ export async function soakPlayground(): Promise<Measurement[]> {
     { name: 'of them failed', value: count.failed, unit: '' },
     { name: 'refusals that the playground reported', value: count.refused, unit: '' },
     {
-      name: `segments, in which ${isFine ? 'every invariant held' : 'AN INVARIANT BROKE'}`,
+      name: `segments, in which ${invariantsHeld ? 'every invariant held' : 'AN INVARIANT BROKE'}`,
       value: count.segments,
       unit: '',
     },

@@ -39,7 +39,7 @@ async function run(page: Page, ...lines: string[]): Promise<void> {
 
 const now = (page: Page): Promise<number> => page.evaluate(() => window.lab.now());
 
-async function scaledOut(browser: Browser, load: string): Promise<Page> {
+async function openSixStorePage(browser: Browser, load: string): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1440, height: 800 },
     serviceWorkers: 'block',
@@ -74,11 +74,11 @@ async function watch(browser: Browser, page: Page, seconds: number): Promise<Mea
   ];
 }
 
-const named = (prefix: string, figures: readonly Measurement[]): Measurement[] =>
+const withPrefix = (prefix: string, figures: readonly Measurement[]): Measurement[] =>
   figures.map((figure) => ({ ...figure, name: `${prefix}: ${figure.name}` }));
 
 async function atTopRate(browser: Browser): Promise<Measurement[]> {
-  const page = await scaledOut(browser, '200/s');
+  const page = await openSixStorePage(browser, '200/s');
   const figures = await watch(browser, page, SECONDS);
   const controls = page.locator(CONTROLS);
   const rng = newRng(7, 'clicks');
@@ -94,7 +94,7 @@ async function atTopRate(browser: Browser): Promise<Measurement[]> {
   await page.close();
   for (const p of [50, 95])
     figures.push({ name: `a control answers, p${p}`, value: percentile(times, p), unit: 'ms' });
-  return named('200 a second', figures);
+  return withPrefix('200 a second', figures);
 }
 
 /**
@@ -122,7 +122,7 @@ function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
 }
 
 async function afterMinutes(browser: Browser, keys: string): Promise<Measurement[]> {
-  const page = await scaledOut(browser, `100/s --keys ${keys}`);
+  const page = await openSixStorePage(browser, `100/s --keys ${keys}`);
   await run(page, `speed ${SPEED}`);
   const figures = await watch(browser, page, MINUTES * 60);
   await run(page, 'speed 1s');
@@ -144,5 +144,5 @@ async function afterMinutes(browser: Browser, keys: string): Promise<Measurement
   const past = Math.round(await now(page)) - 10_000;
   await untilTimeRuns('going back ten seconds', () => run(page, `back to ${past}ms`));
   await page.close();
-  return named(`${MINUTES} minutes at 100 a second, ${keys}`, figures);
+  return withPrefix(`${MINUTES} minutes at 100 a second, ${keys}`, figures);
 }

@@ -10,7 +10,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import { medians, percentile, timed, type Measurement } from './measurements.ts';
 import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 
-interface Way {
+interface Protocol {
   readonly name: string;
   /** The arguments that select the commit protocol, appended to `move 1 ann bob`. */
   readonly mode: string;
@@ -29,7 +29,7 @@ interface Way {
   readonly messages: number;
 }
 
-const WAYS: readonly Way[] = [
+const PROTOCOLS: readonly Protocol[] = [
   { name: 'two phases', mode: '', isNear: false, roundTrips: 5, messages: 16 },
   { name: 'async', mode: ' async', isNear: false, roundTrips: 4, messages: 16 },
   { name: 'one phase', mode: ' 1pc', isNear: true, roundTrips: 4, messages: 8 },
@@ -43,31 +43,31 @@ const SETTINGS = {
   'network.jitter': 0,
   'disk.fsync-jitter': 0,
 } as const;
-const PATIENCE: Micros = 60_000_000;
+const TIMEOUT: Micros = 60_000_000;
 /** Transfers per protocol in one round. */
 const TRANSFERS = 100;
 
 export const measureTxn = (rounds: number): Promise<Measurement[]> =>
   medians(rounds, async (seed) => {
     const figures: Measurement[] = [];
-    for (const way of WAYS) figures.push(...(await measureWay(way, seed)));
+    for (const protocol of PROTOCOLS) figures.push(...(await measureProtocol(protocol, seed)));
     return figures;
   });
 
-async function measureWay(way: Way, seed: number): Promise<Measurement[]> {
+async function measureProtocol(protocol: Protocol, seed: number): Promise<Measurement[]> {
   const records: JournalRecord[] = [];
   const lab = await startInMemory({
     seed,
     cluster: { settings: SETTINGS },
     onRecords: (more) => void records.push(...more),
   });
-  await openBank(lab, way);
+  await openBank(lab, protocol);
   const trips: number[] = [];
   const waits: number[] = [];
   let messages = 0;
   for (let i = 0; i < TRANSFERS / 10; i++) {
     records.length = 0;
-    const { answeredAt, took } = await transfer(lab, way, records);
+    const { answeredAt, took } = await transfer(lab, protocol, records);
     // Let the client finish the work that it does after returning its result.
     await lab.pass(1_000_000);
     const calls = records.filter(isCall);
@@ -78,26 +78,26 @@ async function measureWay(way: Way, seed: number): Promise<Measurement[]> {
   }
   records.length = 0;
   const { thread } = await timed(async () => {
-    for (let i = 0; i < TRANSFERS; i++) await transfer(lab, way, records);
+    for (let i = 0; i < TRANSFERS; i++) await transfer(lab, protocol, records);
   });
-  const { name } = way;
+  const { name } = protocol;
   return [
     { name, value: (1000 * TRANSFERS) / thread, unit: 'transfers/s of one core' },
     { name: `${name}: until the answer`, value: percentile(waits, 50), unit: 'virtual ms' },
     {
       name: `${name}: round trips until the answer`,
       value: percentile(trips, 50),
-      unit: `of at least ${way.roundTrips}`,
+      unit: `of at least ${protocol.roundTrips}`,
     },
     {
       name: `${name}: messages`,
       value: messages / waits.length,
-      unit: `of at least ${way.messages}`,
+      unit: `of at least ${protocol.messages}`,
     },
   ];
 }
 
-async function openBank(lab: ClusterLab, { isNear }: Way): Promise<void> {
+async function openBank(lab: ClusterLab, { isNear }: Protocol): Promise<void> {
   const run = async (line: string) => {
     const answer = await lab.run(line);
     if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
@@ -113,13 +113,13 @@ async function openBank(lab: ClusterLab, { isNear }: Way): Promise<void> {
   await run('wait 1s');
 }
 
-async function transfer(lab: ClusterLab, { mode }: Way, records: readonly JournalRecord[]) {
+async function transfer(lab: ClusterLab, { mode }: Protocol, records: readonly JournalRecord[]) {
   const begun = lab.conductor.now;
   const given = await lab.run(`move 1 ann bob${mode}`);
   const op = given.ok && given.kind === 'command' ? given.op : null;
   let seen = records.length;
   let answeredAt = 0;
-  await lab.conductor.advance(begun + PATIENCE, () => {
+  await lab.conductor.advance(begun + TIMEOUT, () => {
     for (; seen < records.length; seen++) {
       const { event, at } = must(records[seen], 'a record');
       if (event.type === 'client/op-ended' && event.op === op) answeredAt = at;

@@ -24,7 +24,7 @@ const minute = (victim: string): string[] =>
 type Times = Record<'console' | 'page', number[]>;
 
 /** Times one “Why?” question, with and without grouping the stored records by type, which the page does for each question. */
-function ask(
+function timeQuestion(
   lab: ClusterLab,
   kept: readonly JournalRecord[],
   subject: WhySubject,
@@ -39,7 +39,7 @@ function ask(
   times.page.push(processorMs() - between);
 }
 
-const spread = (name: string, times: Times): Measurement[] =>
+const percentileRows = (name: string, times: Times): Measurement[] =>
   Object.entries(times).flatMap(([asker, list]) =>
     [50, 95, 99].map((p) => ({
       name: `${name} (${list.length}), ${asker}, p${p}`,
@@ -52,8 +52,9 @@ async function inRandomRuns(runs: number): Promise<Measurement[]> {
   const times: Times = { console: [], page: [] };
   for (let seed = 1; seed <= runs; seed++)
     for await (const { lab, records, isOver } of whyRun(seed))
-      for (const [, subject] of isOver ? subjectsOf(lab, 0) : []) ask(lab, records, subject, times);
-  return spread('every subject of random runs', times);
+      for (const [, subject] of isOver ? subjectsOf(lab, 0) : [])
+        timeQuestion(lab, records, subject, times);
+  return percentileRows('every subject of random runs', times);
 }
 
 async function afterBusyMinutes(): Promise<Measurement[]> {
@@ -70,10 +71,10 @@ async function afterBusyMinutes(): Promise<Measurement[]> {
   const recent: Times = { console: [], page: [] };
   const others: Times = { console: [], page: [] };
   for (const [, subject] of subjectsOf(lab, lab.conductor.now - 20_000_000))
-    ask(lab, kept, subject, subject.type === 'operation' ? recent : others);
+    timeQuestion(lab, kept, subject, subject.type === 'operation' ? recent : others);
   return [
-    ...spread('after ten busy minutes, operations of the last 20 s', recent),
-    ...spread('after ten busy minutes, other subjects', others),
+    ...percentileRows('after ten busy minutes, operations of the last 20 s', recent),
+    ...percentileRows('after ten busy minutes, other subjects', others),
   ];
 }
 

@@ -22,11 +22,11 @@ export interface TurnCost {
   readonly bytes: { readonly kept: number; readonly row: number } | null;
 }
 
-const LED = "leader('r1') != null";
+const HAS_LEADER = "leader('r1') != null";
 const SCRIPT = [
-  { do: [], until: LED },
+  { do: [], until: HAS_LEADER },
   { do: ['put ann 1'], until: 'op(1).ended' },
-  { do: ["kill {leader('r1')}"], until: LED },
+  { do: ["kill {leader('r1')}"], until: HAS_LEADER },
 ];
 
 async function throughLibrary(url: string, seeds: number): Promise<unknown[]> {

@@ -52,11 +52,12 @@ const ERRORS: Partial<Record<Failure['type'], string>> = {
   'no-transaction': 'InvalidTxn',
 };
 
-type How = 'hold' | 'lose' | 'mute';
+/** Whether a request is delayed (`hold`), is dropped (`lose`), or has its response dropped (`mute`). */
+type DisturbanceKind = 'hold' | 'lose' | 'mute';
 
 interface Disturbance {
   readonly client: NodeId;
-  readonly how: How;
+  readonly how: DisturbanceKind;
   readonly calls: readonly string[];
   readonly key: string;
 }
@@ -66,15 +67,16 @@ export class TxnCluster {
   readonly #clients: number;
   readonly #outcomes = new Map<number, ClientOutcome>();
   readonly #regions = new Map<RegionId, Region>();
-  /** For each Region, the store that leads it and has applied an entry from its own term. */
+  /** For each Region, the most recently elected leader. */
   readonly #leaders = new Map<RegionId, { readonly node: NodeId; readonly term: number }>();
+  /** For each Region, the latest term in which the leader has applied an entry of that term. */
   readonly #ready = new Map<RegionId, number>();
   readonly #down = new Set<NodeId>();
   readonly #answers = new Map<number, TxnKvResponse['result']>();
   #disturbances: Disturbance[] = [];
   /** The calls whose responses are dropped. */
   readonly #muted = new Set<string>();
-  #nextAsk = 900_000_000_000;
+  #nextRequestId = 900_000_000_000;
 
   constructor(options: { stores: number; splitAt: string[]; clients: number }) {
     this.#clients = options.clients;
@@ -87,8 +89,8 @@ export class TxnCluster {
     this.#regions.set(region.id, region);
     const cluster = await TestCluster.start({ stores, clients: this.#clients, settings: SETTINGS });
     for (const [rule, text] of ANSWERS) await cluster.writeRule(rule, text);
-    cluster.listen = (node, event) => this.#hear(node, event);
-    for (const { node, event } of cluster.emitted) this.#hear(node, event);
+    cluster.listen = (node, event) => this.#onEvent(node, event);
+    for (const { node, event } of cluster.emitted) this.#onEvent(node, event);
     cluster.lose = (from, to, message) => this.#disturbs('lose', from, to, message);
     cluster.holdBack = (from, to, message) => this.#disturbs('hold', from, to, message);
     cluster.watch = (_from, to, message) => {
@@ -96,14 +98,14 @@ export class TxnCluster {
         this.#answers.set(message.id, message.result);
       void to;
     };
-    await this.#untilLed(cluster);
+    await this.#waitForLeaders(cluster);
     for (const key of splitAt) await this.#split(cluster, key);
     // Wait until PD is up to date and the leaders have their timestamps.
     await cluster.run(1000);
     return cluster;
   }
 
-  #hear(node: NodeId, event: TikvEvent): void {
+  #onEvent(node: NodeId, event: TikvEvent): void {
     if (event.type === 'client/op-ended') this.#outcomes.set(event.op, event.outcome);
     else if (event.type === 'raftstore/region-split')
       for (const region of event.regions) {
@@ -131,24 +133,25 @@ export class TxnCluster {
     return must(found, `the Region of ${key}`);
   }
 
-  #leads({ id }: Region): NodeId | null {
+  #readyLeaderOf({ id }: Region): NodeId | null {
     const leader = this.#leaders.get(id);
     if (leader === undefined || this.#down.has(leader.node)) return null;
     return this.#ready.get(id) === leader.term ? leader.node : null;
   }
 
-  #untilLed(cluster: TestCluster): Promise<void> {
-    const isLed = () => [...this.#regions.values()].every((region) => this.#leads(region) !== null);
+  #waitForLeaders(cluster: TestCluster): Promise<void> {
+    const isLed = () =>
+      [...this.#regions.values()].every((region) => this.#readyLeaderOf(region) !== null);
     return cluster.until(isLed, 30_000);
   }
 
   async #split(cluster: TestCluster, key: string): Promise<void> {
     const region = this.#regionOf(key);
-    const leader = must(this.#leads(region), `the leader of Region ${region.id}`);
+    const leader = must(this.#readyLeaderOf(region), `the leader of Region ${region.id}`);
     const keys = [encodeKey(key)];
     await cluster.admin(leader, { type: 'split', policy: 'usekey', keys }, region.id);
     await cluster.until(() => this.#regionOf(key).startKey === keys[0], 10_000);
-    await this.#untilLed(cluster);
+    await this.#waitForLeaders(cluster);
   }
 
   async split(key: string): Promise<void> {
@@ -171,26 +174,26 @@ export class TxnCluster {
   async moveLeader(key: string): Promise<void> {
     const cluster = await this.#cluster;
     const region = this.#regionOf(key);
-    const leader = must(this.#leads(region), `the leader of Region ${region.id}`);
+    const leader = must(this.#readyLeaderOf(region), `the leader of Region ${region.id}`);
     const to = must(
       region.peers.find(({ storeId }) => storeNode(storeId) !== leader),
       'another replica',
     );
     await cluster.admin(leader, { type: 'transfer-leader', to: to.storeId }, region.id);
-    await cluster.until(() => this.#leads(region) === storeNode(to.storeId), 10_000);
+    await cluster.until(() => this.#readyLeaderOf(region) === storeNode(to.storeId), 10_000);
     await cluster.run(MOMENT);
   }
 
   async killLeader(key: string): Promise<void> {
     const cluster = await this.#cluster;
-    const leader = must(this.#leads(this.#regionOf(key)), `the leader of ${key}`);
+    const leader = must(this.#readyLeaderOf(this.#regionOf(key)), `the leader of ${key}`);
     await cluster.kill(leader);
     this.#down.add(leader);
     // Forget which Regions the killed store led, because it must be elected again after a restart.
     for (const [id, { node }] of this.#leaders) if (node === leader) this.#leaders.delete(id);
     const { peers } = this.#regionOf(key);
     const alive = peers.filter(({ storeId }) => !this.#down.has(storeNode(storeId)));
-    if (alive.length * 2 > peers.length) await this.#untilLed(cluster);
+    if (alive.length * 2 > peers.length) await this.#waitForLeaders(cluster);
     await cluster.run(MOMENT);
   }
 
@@ -198,7 +201,7 @@ export class TxnCluster {
     const cluster = await this.#cluster;
     for (const node of this.#down) await cluster.restart(node);
     this.#down.clear();
-    await this.#untilLed(cluster);
+    await this.#waitForLeaders(cluster);
     await cluster.run(MOMENT);
   }
 
@@ -224,7 +227,7 @@ export class TxnCluster {
     await (await this.#cluster).run(time === 'moment' ? MOMENT : EXPIRY);
   }
 
-  disturb(client: number, how: How, call: string, key: string): void {
+  disturb(client: number, how: DisturbanceKind, call: string, key: string): void {
     const calls = CALLS[call] ?? [kebab(call)];
     this.#disturbances.push({ client: `c${client}`, how, calls, key });
   }
@@ -234,9 +237,9 @@ export class TxnCluster {
       return how === 'lose' && this.#muted.delete(`${to} ${message.id}`);
     if (message.type !== 'txn-request') return false;
     const { request, id } = message;
-    const isMeant = ({ client, calls, key }: Disturbance) =>
+    const matches = ({ client, calls, key }: Disturbance) =>
       client === from && calls.includes(request.type) && keysIn(request).includes(key);
-    const found = this.#disturbances.filter(isMeant);
+    const found = this.#disturbances.filter(matches);
     if (found.some((each) => each.how === 'mute')) this.#muted.add(`${from} ${id}`);
     return found.some((each) => each.how === how);
   }
@@ -275,9 +278,9 @@ export class TxnCluster {
   }
 
   async #scanLocks(cluster: TestCluster, region: Region): Promise<TxnKvResponse['result']> {
-    const leader = must(this.#leads(region), `the leader of Region ${region.id}`);
+    const leader = must(this.#readyLeaderOf(region), `the leader of Region ${region.id}`);
     const peer = region.peers.find(({ storeId }) => storeNode(storeId) === leader);
-    const id = this.#nextAsk++;
+    const id = this.#nextRequestId++;
     const context = {
       regionId: region.id,
       regionEpoch: region.epoch,

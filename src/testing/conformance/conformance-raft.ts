@@ -48,7 +48,7 @@ const ETCD_NAMES: Record<MessageType, string> = {
   MsgRequestPreVoteResponse: 'MsgPreVoteResp',
 };
 
-const facts = ({ term, index, entryType }: Entry): [number, number, string] => [
+const entryTuple = ({ term, index, entryType }: Entry): [number, number, string] => [
   term,
   index,
   entryType,
@@ -66,14 +66,14 @@ export function createCluster() {
       index: m.index,
       commit: m.commit,
       reject: m.reject === true,
-      entries: m.entries.map(facts),
+      entries: m.entries.map(entryTuple),
     }),
   };
 }
 
 const TRANSITIONS = { auto: 'Auto', implicit: 'Implicit', explicit: 'Explicit' } as const;
 
-interface Wanted {
+interface ConfChangeRequest {
   readonly v1: boolean;
   readonly transition: keyof typeof TRANSITIONS;
   readonly changes: readonly ConfChangeSingle[];
@@ -107,7 +107,7 @@ function addNode({
     campaign: () => raw.campaign(),
     tick: () => raw.tick(),
     propose: (text: string) => raw.propose('', bytesOf(text)),
-    proposeConfChange({ v1, transition, changes }: Wanted) {
+    proposeConfChange({ v1, transition, changes }: ConfChangeRequest) {
       const [first] = changes;
       const isSimple = v1 && first !== undefined;
       const change = isSimple ? { v1: first } : { transition: TRANSITIONS[transition], changes };
@@ -135,7 +135,7 @@ function addNode({
         commit: hs.commit,
         applied,
         config: configText(confState),
-        log: last < first ? [] : store.entries(first, last + 1).map(facts),
+        log: last < first ? [] : store.entries(first, last + 1).map(entryTuple),
       };
     },
   };

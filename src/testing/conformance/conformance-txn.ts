@@ -42,7 +42,7 @@ const ACTIONS: Record<string, PessimisticAction> = {
 };
 
 /** Converts a case's read options to the engine's field names. */
-const readAt = ({ isolationLevel = 'SI', resolvedLocks = [], committedLocks = [] }: Case) => ({
+const readOptions = ({ isolationLevel = 'SI', resolvedLocks = [], committedLocks = [] }: Case) => ({
   isolation: isolationLevel,
   resolvedLocks,
   committedLocks,
@@ -51,7 +51,7 @@ const readAt = ({ isolationLevel = 'SI', resolvedLocks = [], committedLocks = []
 export class TxnStore {
   readonly #store = Object.assign(new LocalStore(), { broken: WRITTEN });
 
-  #ask(request: TxnRequest): Case {
+  #execute(request: TxnRequest): Case {
     const response: TxnResponse = this.#store.execute(request).response;
     if (response.type === 'refused') throw new CaseError(response.errors[0] as TxnError);
     return response;
@@ -61,19 +61,19 @@ export class TxnStore {
     const named = mutations.map(({ op, key, pessimisticAction, ...more }: Case) =>
       mutation(op, key, { ...more, pessimisticAction: ACTIONS[pessimisticAction ?? SKIP] }),
     );
-    return this.#ask(prewriteRequest({ ...request, mutations: named }));
+    return this.#execute(prewriteRequest({ ...request, mutations: named }));
   }
 
   commit(request: Case) {
-    return this.#ask({ type: 'commit', ...request });
+    return this.#execute({ type: 'commit', ...request });
   }
 
   rollback(request: Case) {
-    return this.#ask({ type: 'rollback', ...request });
+    return this.#execute({ type: 'rollback', ...request });
   }
 
   cleanup({ currentTs, ...request }: Case) {
-    return this.#ask({ type: 'cleanup', ...request, currentTs: plainTs(currentTs) });
+    return this.#execute({ type: 'cleanup', ...request, currentTs: plainTs(currentTs) });
   }
 
   pessimisticLock({ mutations, startTs, wakeUpMode, ...request }: Case) {
@@ -83,38 +83,38 @@ export class TxnStore {
     }));
     const isForced = wakeUpMode === 'WakeUpModeForceLock';
     const more = { ...request, keys, wakeUpMode: isForced ? 'ForceLock' : 'Normal' };
-    return this.#ask(lockRequest([], startTs, more));
+    return this.#execute(lockRequest([], startTs, more));
   }
 
   pessimisticRollback(request: Case) {
-    return this.#ask({ type: 'pessimistic-rollback', ...request });
+    return this.#execute({ type: 'pessimistic-rollback', ...request });
   }
 
   txnHeartBeat(request: Case) {
-    return this.#ask({ type: 'txn-heart-beat', ...request });
+    return this.#execute({ type: 'txn-heart-beat', ...request });
   }
 
   checkTxnStatus({ primary, lockTs, callerStartTs, currentTs, ...more }: Case) {
     const times = { callerStartTs: plainTs(callerStartTs), currentTs: plainTs(currentTs) };
-    return this.#ask(statusRequest(primary, lockTs, { ...more, ...times }));
+    return this.#execute(statusRequest(primary, lockTs, { ...more, ...times }));
   }
 
   checkSecondaryLocks(request: Case) {
-    return this.#ask({ type: 'check-secondary-locks', ...request });
+    return this.#execute({ type: 'check-secondary-locks', ...request });
   }
 
   resolveLock({ keys, ...txn }: Case) {
-    if (keys !== undefined) return this.#ask({ type: 'resolve-lock-lite', keys, ...txn });
-    return this.#ask({ type: 'resolve-lock', txns: [txn], scanKey: null, keys: null });
+    if (keys !== undefined) return this.#execute({ type: 'resolve-lock-lite', keys, ...txn });
+    return this.#execute({ type: 'resolve-lock', txns: [txn], scanKey: null, keys: null });
   }
 
   get(request: Case) {
-    return this.#ask(getRequest(request.key, request.version, readAt(request)));
+    return this.#execute(getRequest(request.key, request.version, readOptions(request)));
   }
 
   scan({ startKey, version, endKey = null, limit, reverse = false, ...request }: Case) {
-    const more = { endKey, limit, reverse, ...readAt(request) };
-    const { pairs } = this.#ask(scanRequest(startKey, version, more));
+    const more = { endKey, limit, reverse, ...readOptions(request) };
+    const { pairs } = this.#execute(scanRequest(startKey, version, more));
     return {
       pairs: pairs.map(({ key, value, error }: Case) =>
         error === null ? { key, value } : { key, error },
@@ -123,11 +123,11 @@ export class TxnStore {
   }
 
   gc(request: Case) {
-    return this.#ask({ type: 'gc', ...request, scanKey: null });
+    return this.#execute({ type: 'gc', ...request, scanKey: null });
   }
 
   mvcc({ key }: Case) {
-    const { lock, writes, values } = this.#ask({ type: 'mvcc-get-by-key', key });
+    const { lock, writes, values } = this.#execute({ type: 'mvcc-get-by-key', key });
     return {
       lock: lock && { ...lock, lockedWithConflict: lock.isLockedWithConflict },
       writes: writes.map(({ commitTs, write }: Case) => ({

@@ -6,14 +6,14 @@ import { builtInExercises } from '../../exercises/catalog.ts';
 import { writtenEntry } from '../../tikv/rules/written-rules.ts';
 import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
 
-const which = process.env.LOOM_ANSWER;
+const answerNumber = process.env.LOOM_ANSWER;
 
 export const ANSWERS: readonly (readonly [rule: string, text: string])[] =
-  which === undefined
+  answerNumber === undefined
     ? []
     : builtInExercises().map(({ name, rule }) => {
-        const rights = RULE_ANSWERS.filter((row) => row.exercise === name && row.kind === 'right');
-        return [rule, must(rights[Number(which) - 1], `right answer ${which}`).text];
+        const correct = RULE_ANSWERS.filter((row) => row.exercise === name && row.kind === 'right');
+        return [rule, must(correct[Number(answerNumber) - 1], `right answer ${answerNumber}`).text];
       });
 
 /** The exercise answers, as rule overrides. They go in a node's `broken` list, which holds all overrides, even correct ones. */

@@ -10,10 +10,12 @@ const NAMED = `${CONTROLS}, [role], [aria-label], [aria-labelledby], table, fiel
 
 const BLOCK = { getPropertyValue: (name: string) => (name === 'display' ? 'block' : '') };
 
-const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+const normalizeSpaces = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 export const accessibleName = (element: Element): string =>
-  spaced(computeAccessibleName(element, { getComputedStyle: () => BLOCK as CSSStyleDeclaration }));
+  normalizeSpaces(
+    computeAccessibleName(element, { getComputedStyle: () => BLOCK as CSSStyleDeclaration }),
+  );
 
 function rawText(node: Node): string {
   if (node.nodeType === node.TEXT_NODE) return node.textContent ?? '';
@@ -23,7 +25,7 @@ function rawText(node: Node): string {
 
 /** Returns an element's text, with whitespace normalized and a space between child elements, except before punctuation. */
 export const textOf = (element: Element): string =>
-  spaced(rawText(element)).replaceAll(/ (?=[.,:;?)’])/g, '');
+  normalizeSpaces(rawText(element)).replaceAll(/ (?=[.,:;?)’])/g, '');
 
 const shownIn = (scope: Element, selector: string): HTMLElement[] =>
   [...scope.querySelectorAll<HTMLElement>(selector)].filter(

@@ -18,7 +18,7 @@ export interface FindOptions {
   readonly role?: string;
 }
 
-const PATIENCE_MS = 50_000;
+const SETTLE_TIMEOUT_MS = 50_000;
 /**
  * The simulated frame duration. If it were much longer, the page would assume it had been suspended and not advance
  * virtual time.
@@ -195,7 +195,7 @@ export class DomPage {
   }
 
   async settle(): Promise<void> {
-    await this.#entry.settled(AbortSignal.timeout(PATIENCE_MS));
+    await this.#entry.settled(AbortSignal.timeout(SETTLE_TIMEOUT_MS));
     if (this.#fake.errors.length > 0) throw this.#fake.errors.shift();
     const failure = this.#entry.failure();
     if (failure !== null) throw new Error(failure);

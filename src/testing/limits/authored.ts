@@ -22,12 +22,12 @@ import { cutTo, keys, refusalOf, times, type Trial, type Trials } from './trial.
 const ONE_RUN = { ...SMALL_EXPERIMENT, vary: { $n: [1] }, seeds: 1 };
 
 /** Creates a trial that only parses the experiment, because the parser enforces the limits. */
-const read =
+const parseTrial =
   (fields: (size: number) => object): Trial =>
   (size) =>
     refusalOf(readExperimentText(JSON.stringify({ ...ONE_RUN, ...fields(size) })));
 
-const run =
+const runningTrial =
   (fields: (size: number) => object): Trial =>
   (size) =>
     runExperiment({ ...ONE_RUN, ...fields(size) }).then(
@@ -35,7 +35,7 @@ const run =
       (error: Error) => error.message,
     );
 
-const schedule =
+const scheduleTrial =
   (text: (size: number) => string): Trial =>
   (size) =>
     refusalOf(readSchedule(text(size)));
@@ -56,7 +56,7 @@ export function sceneWith(fields: object): Scene {
   return found.scene;
 }
 
-const steps =
+const stepsTrial =
   (script: (size: number) => object[]): Trial =>
   (size) =>
     refusalOf(
@@ -83,7 +83,7 @@ export const assignmentText = (tasks: number): string =>
     })),
   });
 
-const placed = async (regions: number, count: number): Promise<string | null> =>
+const tryRangeOrHash = async (regions: number, count: number): Promise<string | null> =>
   refusalOf(
     await runTrial({
       by: 'hash',
@@ -104,36 +104,42 @@ async function handIn(by: string, ms: number): Promise<string> {
 }
 
 export const AUTHORED: Trials = {
-  Runs: { file: read((seeds) => ({ seeds })) },
-  'Values on the x axis': { run: run((n) => ({ vary: { $n: times(n, Number) } })) },
-  Series: { run: run((n) => ({ vary: { $n: [1], $s: times(n, Number) } })) },
+  Runs: { file: parseTrial((seeds) => ({ seeds })) },
+  'Values on the x axis': { run: runningTrial((n) => ({ vary: { $n: times(n, Number) } })) },
+  Series: { run: runningTrial((n) => ({ vary: { $n: [1], $s: times(n, Number) } })) },
   Measures: {
-    run: run((n) => ({ measure: Object.fromEntries(keys(n).map((name) => [name, 'now'])) })),
+    run: runningTrial((n) => ({
+      measure: Object.fromEntries(keys(n).map((name) => [name, 'now'])),
+    })),
   },
   'Virtual seconds of one run': {
-    'fixed wait': run((n) => ({ script: [{ until: `${n}s` }] })),
-    'computed wait': run((n) => ({ script: [{ until: `{{now + ${n}}}s` }] })),
-    within: run((n) => ({ script: [{ until: 'true', within: `${n}s` }] })),
+    'fixed wait': runningTrial((n) => ({ script: [{ until: `${n}s` }] })),
+    'computed wait': runningTrial((n) => ({ script: [{ until: `{{now + ${n}}}s` }] })),
+    within: runningTrial((n) => ({ script: [{ until: 'true', within: `${n}s` }] })),
   },
   'Virtual seconds of the fixed waits in all runs': {
-    file: read((n) => ({ seeds: 10_000, script: [{ until: `${n / 10}ms` }] })),
+    file: parseTrial((n) => ({ seeds: 10_000, script: [{ until: `${n / 10}ms` }] })),
   },
   'Records of one run': 'The engine has to produce every one of them.',
-  'Transactions in a schedule': { text: schedule((n) => times(n, (i) => `r${i}(x)`).join(' ')) },
-  'Keys in a schedule': { text: schedule((n) => times(n, (i) => `r1(k${i})`).join(' ')) },
-  'Steps in a schedule, without the implied commits': { text: schedule((n) => 'r1(x)'.repeat(n)) },
-  'A key, a value or an expression in a schedule': {
-    key: schedule((n) => `r1(${'k'.repeat(n)})`),
-    value: schedule((n) => `x=${'v'.repeat(n)} r1(x)`),
-    expression: schedule((n) => `w1(x=${'1+1'.padEnd(n, '0')})`),
+  'Transactions in a schedule': {
+    text: scheduleTrial((n) => times(n, (i) => `r${i}(x)`).join(' ')),
   },
-  'A schedule’s text': { text: schedule((n) => 'r1(x)'.padEnd(n)) },
+  'Keys in a schedule': { text: scheduleTrial((n) => times(n, (i) => `r1(k${i})`).join(' ')) },
+  'Steps in a schedule, without the implied commits': {
+    text: scheduleTrial((n) => 'r1(x)'.repeat(n)),
+  },
+  'A key, a value or an expression in a schedule': {
+    key: scheduleTrial((n) => `r1(${'k'.repeat(n)})`),
+    value: scheduleTrial((n) => `x=${'v'.repeat(n)} r1(x)`),
+    expression: scheduleTrial((n) => `w1(x=${'1+1'.padEnd(n, '0')})`),
+  },
+  'A schedule’s text': { text: scheduleTrial((n) => 'r1(x)'.padEnd(n)) },
   'Orders of a puzzle':
     'No schedule has exactly this many. `read-puzzle.test.ts` tries a larger one.',
   'Combinations of a puzzle’s allowed changes':
     'No puzzle has one more than this. `read-puzzle.test.ts` tries larger ones.',
   'Lines that the lists in one line give': {
-    run: run((n) => {
+    run: runningTrial((n) => {
       const rows = must(
         [20, 13].find((each) => n % each === 0),
         'a divisor',
@@ -150,13 +156,13 @@ export const AUTHORED: Trials = {
   'The YAML text of a scene': {
     file: (n) => refusalOf(readSceneText(`${JSON.stringify(SCENE)}\n`.padEnd(n, '#'))),
   },
-  'Steps in a scene': { file: steps((n) => keys(n).map((id) => ({ id }))) },
-  'The text of a step': { file: steps((n) => [{ say: 'a'.repeat(n) }]) },
-  'Regions in the picture `range-or-hash`': { picture: (n) => placed(n, 1) },
-  'Keys in the picture `range-or-hash`': { picture: (n) => placed(2, n) },
+  'Steps in a scene': { file: stepsTrial((n) => keys(n).map((id) => ({ id }))) },
+  'The text of a step': { file: stepsTrial((n) => [{ say: 'a'.repeat(n) }]) },
+  'Regions in the picture `range-or-hash`': { picture: (n) => tryRangeOrHash(n, 1) },
+  'Keys in the picture `range-or-hash`': { picture: (n) => tryRangeOrHash(2, n) },
   'One wait in a scene': {
-    until: steps((ms) => [{ until: `${ms}ms` }]),
-    within: steps((ms) => [{ until: 'true', within: `${ms}ms` }]),
+    until: stepsTrial((ms) => [{ until: `${ms}ms` }]),
+    within: stepsTrial((ms) => [{ until: 'true', within: `${ms}ms` }]),
   },
   'Virtual time of a graded attempt': {
     async grade(ms) {

@@ -9,6 +9,7 @@ import { lettersOf } from './plan.ts';
 interface Cell {
   lock: { startTs: number; primary: string; value: string } | null;
   readonly writes: { commitTs: number; startTs: number; value: string }[];
+  /** The start timestamps of the transactions that were rolled back on this key. */
   readonly closed: number[];
 }
 

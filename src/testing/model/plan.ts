@@ -39,7 +39,7 @@ const writer = (writes: string, reads = '', kind: TxnPlanKind = 'two-phase'): Tx
   writes,
 });
 
-const smallRun = (
+const profile = (
   name: string,
   plans: readonly TxnPlan[],
   more: Partial<ModelProfile> = {},
@@ -47,23 +47,23 @@ const smallRun = (
 
 /** Options that compare every response with the Percolator paper's model, and allow late prewrites. */
 const PAPER = { naive: true, late: true } as const;
-const COLLECTED = { gc: true, deaths: true } as const;
+const WITH_GC = { gc: true, deaths: true } as const;
 
 /** Profiles that are small enough for every test run. */
 export const SMALL: readonly ModelProfile[] = [
-  smallRun('paper: two writers', [writer('ab'), writer('ba')], PAPER),
-  smallRun('paper: writer and reader', [writer('ab'), reader('ba')], PAPER),
-  smallRun('paper: two that read and write one key', [writer('a', 'a'), writer('a', 'a')], PAPER),
-  smallRun('pushed: writer and reader', [writer('ab'), reader('ba')], { pushable: true }),
-  smallRun('async: writer and reader', [writer('ab', '', 'async'), reader('ba')]),
-  smallRun('one-phase: writer and reader', [writer('ab', 'a', 'one-phase'), reader('ba')]),
-  smallRun('pessimistic: two writers of one key', [
+  profile('paper: two writers', [writer('ab'), writer('ba')], PAPER),
+  profile('paper: writer and reader', [writer('ab'), reader('ba')], PAPER),
+  profile('paper: two that read and write one key', [writer('a', 'a'), writer('a', 'a')], PAPER),
+  profile('pushed: writer and reader', [writer('ab'), reader('ba')], { pushable: true }),
+  profile('async: writer and reader', [writer('ab', '', 'async'), reader('ba')]),
+  profile('one-phase: writer and reader', [writer('ab', 'a', 'one-phase'), reader('ba')]),
+  profile('pessimistic: two writers of one key', [
     writer('a', '', 'pessimistic'),
     writer('a', 'a'),
   ]),
-  smallRun('gc: writer and reader', [writer('a'), reader('a')], COLLECTED),
-  smallRun('skew: each reads both and writes one', [writer('a', 'ab'), writer('b', 'ab')]),
-  smallRun(
+  profile('gc: writer and reader', [writer('a'), reader('a')], WITH_GC),
+  profile('skew: each reads both and writes one', [writer('a', 'ab'), writer('b', 'ab')]),
+  profile(
     'paper: two writers and a reader, up to a bound',
     [writer('ab'), writer('b', 'b'), reader('ab')],
     { ...PAPER, depth: 10 },
@@ -72,31 +72,27 @@ export const SMALL: readonly ModelProfile[] = [
 
 /** Larger scenarios for model-check.ts: three transactions on two keys, explored fully or up to the state limit. */
 export const LARGE: readonly ModelProfile[] = [
-  smallRun(
-    'paper: two writers and a reader',
-    [writer('ab'), writer('b', 'b'), reader('ab')],
-    PAPER,
-  ),
-  smallRun('paper: three writers', [writer('ab'), writer('ba'), writer('a', 'a')], PAPER),
-  smallRun('pushed: two writers and a reader', [writer('ab'), writer('b', 'b'), reader('ba')], {
+  profile('paper: two writers and a reader', [writer('ab'), writer('b', 'b'), reader('ab')], PAPER),
+  profile('paper: three writers', [writer('ab'), writer('ba'), writer('a', 'a')], PAPER),
+  profile('pushed: two writers and a reader', [writer('ab'), writer('b', 'b'), reader('ba')], {
     pushable: true,
   }),
-  smallRun('async: two writers and a reader', [
+  profile('async: two writers and a reader', [
     writer('ab', '', 'async'),
     writer('b', 'b', 'async'),
     reader('ba'),
   ]),
-  smallRun('mixed: async, two-phase, one-phase', [
+  profile('mixed: async, two-phase, one-phase', [
     writer('ab', '', 'async'),
     writer('ba'),
     writer('b', 'b', 'one-phase'),
   ]),
-  smallRun('pessimistic: two writers of both keys, and a reader', [
+  profile('pessimistic: two writers of both keys, and a reader', [
     writer('ab', '', 'pessimistic'),
     writer('ba', '', 'pessimistic'),
     reader('ab'),
   ]),
-  smallRun('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], COLLECTED),
+  profile('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], WITH_GC),
 ];
 
 /** For each injected bug, the invariants that may be the first to fail, and a scenario that exposes it. */
@@ -104,43 +100,43 @@ export const MUTATED: readonly (readonly [string, readonly string[], ModelProfil
   [
     'mut:M19',
     ['M8'],
-    smallRun('no write-conflict check', [writer('a', 'a'), writer('a', 'a')], { depth: 12 }),
+    profile('no write-conflict check', [writer('a', 'a'), writer('a', 'a')], { depth: 12 }),
   ],
-  ['mut:M20', ['M10'], smallRun('readers ignore locks', [writer('a'), reader('a')], { depth: 10 })],
-  ['mut:M21', ['M4'], smallRun('a secondary may commit first', [writer('ab')], { depth: 8 })],
-  ['mut:M22', ['M10'], smallRun('an early commit_ts', [writer('a'), reader('a')], { depth: 10 })],
+  ['mut:M20', ['M10'], profile('readers ignore locks', [writer('a'), reader('a')], { depth: 10 })],
+  ['mut:M21', ['M4'], profile('a secondary may commit first', [writer('ab')], { depth: 8 })],
+  ['mut:M22', ['M10'], profile('an early commit_ts', [writer('a'), reader('a')], { depth: 10 })],
   [
     'mut:M23',
     ['M5'],
-    smallRun('nobody asks the primary', [writer('ab'), reader('b')], { depth: 12 }),
+    profile('nobody asks the primary', [writer('ab'), reader('b')], { depth: 12 }),
   ],
   [
     'mut:M24',
     ['M3', 'M5'],
-    smallRun('collecting before resolving', [writer('ab'), writer('a')], {
-      ...COLLECTED,
+    profile('collecting before resolving', [writer('ab'), writer('a')], {
+      ...WITH_GC,
       depth: 14,
     }),
   ],
   [
     'mut:M25',
     ['M3'],
-    smallRun('a commit without its lock', [writer('a'), reader('a')], { depth: 10 }),
+    profile('a commit without its lock', [writer('a'), reader('a')], { depth: 10 }),
   ],
   [
     'mut:M26',
     ['M5'],
-    smallRun('a rollback without a mark', [writer('ab'), reader('b')], { depth: 12 }),
+    profile('a rollback without a mark', [writer('ab'), reader('b')], { depth: 12 }),
   ],
   [
     'mut:M27',
     ['M10'],
-    smallRun('commit_ts below a read', [writer('ab', '', 'async'), reader('a')], { depth: 12 }),
+    profile('commit_ts below a read', [writer('ab', '', 'async'), reader('a')], { depth: 12 }),
   ],
   [
     'mut:M28',
     ['M9'],
-    smallRun('collecting under a reader', [writer('a'), reader('a'), writer('a')], {
+    profile('collecting under a reader', [writer('a'), reader('a'), writer('a')], {
       gc: true,
       depth: 13,
     }),

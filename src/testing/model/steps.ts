@@ -69,7 +69,7 @@ class ClientStep {
     return tso;
   }
 
-  #ask(request: Parameters<typeof runRequest>[2]): TxnResponse {
+  #execute(request: Parameters<typeof runRequest>[2]): TxnResponse {
     const { state, response } = runRequest(this.state, this.#profile, request);
     this.state = state;
     return response;
@@ -79,8 +79,8 @@ class ClientStep {
   #compare(engine: string, paper: (naive: Naive) => string): void {
     if (this.state.naive === null) return;
     const naive = JSON.parse(JSON.stringify(this.state.naive)) as Naive;
-    const said = paper(naive);
-    const mismatch = said === engine ? null : `engine: ${engine}, paper: ${said}`;
+    const expected = paper(naive);
+    const mismatch = expected === engine ? null : `engine: ${engine}, paper: ${expected}`;
     this.state = { ...this.state, naive, mismatch: this.state.mismatch ?? mismatch };
   }
 
@@ -112,16 +112,16 @@ class ClientStep {
 
   #read(key: string): void {
     const { startTs, bypass } = this.#client;
-    const response = this.#ask(getRequest(key, startTs, { resolvedLocks: bypass }));
+    const response = this.#execute(getRequest(key, startTs, { resolvedLocks: bypass }));
     const locked = lockedIn(response);
     const value = response.type === 'get' ? response.value : null;
-    const said = locked
+    const outcome = locked
       ? `locked by ${locked.lockVersion}`
       : value === null
         ? 'none'
         : `value ${value}`;
-    this.#compare(said, (naive) => naiveGet(naive, key, startTs));
-    if (locked !== null) return this.#meet(locked);
+    this.#compare(outcome, (naive) => naiveGet(naive, key, startTs));
+    if (locked !== null) return this.#blockOn(locked);
     const read = { client: this.#move.client, key, ts: startTs, value };
     const { past } = this.state;
     this.state = { ...this.state, past: { ...past, reads: [...past.reads, read] } };
@@ -133,9 +133,9 @@ class ClientStep {
   #lock(key: string): void {
     const { startTs, forUpdateTs } = this.#client;
     const more = { primary: this.#plan.writes.slice(0, 1), forUpdateTs, returnValues: true };
-    const response = this.#ask(lockRequest([key], startTs, more));
+    const response = this.#execute(lockRequest([key], startTs, more));
     const locked = lockedIn(response);
-    if (locked !== null) return this.#meet(locked);
+    if (locked !== null) return this.#blockOn(locked);
     if (response.type === 'acquire-pessimistic-lock') {
       const value = response.results[0]?.value ?? null;
       const reads = { ...this.#client.reads, [key]: value };
@@ -161,7 +161,7 @@ class ClientStep {
         pessimisticAction: isPessimistic ? 'DoPessimisticCheck' : 'SkipPessimisticCheck',
       }),
     );
-    const response = this.#ask(
+    const response = this.#execute(
       prewriteRequest({
         primary,
         startTs,
@@ -174,17 +174,17 @@ class ClientStep {
       }),
     );
     const locked = lockedIn(response);
-    const said = locked
+    const outcome = locked
       ? `locked by ${locked.lockVersion}`
       : response.type === 'prewrite'
         ? 'ok'
         : 'conflict';
     const value = this.#valueOf(keys);
-    this.#compare(said, (naive) => naivePrewrite(naive, keys, { startTs, primary, value }));
+    this.#compare(outcome, (naive) => naivePrewrite(naive, keys, { startTs, primary, value }));
     const isLate = this.#client.phase === 'over';
     this.#set({ sent: this.#client.sent + without(keys, this.#client.sent) });
     if (isLate) return;
-    if (locked !== null) return this.#meet(locked);
+    if (locked !== null) return this.#blockOn(locked);
     if (response.type !== 'prewrite') return this.#set({ phase: 'failed' });
     const minCommitTs = Math.max(this.#client.minCommitTs, response.minCommitTs);
     this.#set({ prewritten: this.#client.prewritten + keys, minCommitTs });
@@ -201,12 +201,12 @@ class ClientStep {
 
   #commit(key: string): void {
     const { startTs, commitTs } = this.#client;
-    const response = this.#ask({ type: 'commit', keys: [key], startTs, commitTs });
+    const response = this.#execute({ type: 'commit', keys: [key], startTs, commitTs });
     const isDone = response.type === 'commit';
     const error = errorIn(response)?.kind;
-    const said = isDone ? 'ok' : 'no lock';
+    const outcome = isDone ? 'ok' : 'no lock';
     if (error !== 'CommitTsExpired') {
-      this.#compare(said, (naive) => naiveCommit(naive, key, startTs, commitTs));
+      this.#compare(outcome, (naive) => naiveCommit(naive, key, startTs, commitTs));
     }
     if (isDone) {
       const committed = this.#client.committed + key;
@@ -222,17 +222,17 @@ class ClientStep {
     const { startTs } = this.#client;
     if (this.#plan.kind === 'pessimistic') {
       const keys = lettersOf(this.#client.locked);
-      this.#ask({ type: 'pessimistic-rollback', keys, startTs, forUpdateTs: this.state.tso });
+      this.#execute({ type: 'pessimistic-rollback', keys, startTs, forUpdateTs: this.state.tso });
     }
     for (const key of lettersOf(this.#plan.writes)) {
-      const response = this.#ask({ type: 'rollback', keys: [key], startTs });
-      const said = response.type === 'rollback' ? 'ok' : 'committed';
-      this.#compare(said, (naive) => naiveRollback(naive, key, startTs));
+      const response = this.#execute({ type: 'rollback', keys: [key], startTs });
+      const outcome = response.type === 'rollback' ? 'ok' : 'committed';
+      this.#compare(outcome, (naive) => naiveRollback(naive, key, startTs));
     }
     this.#set({ phase: 'over' });
   }
 
-  #meet(lock: Extract<TxnError, { kind: 'KeyIsLocked' }>): void {
+  #blockOn(lock: Extract<TxnError, { kind: 'KeyIsLocked' }>): void {
     const isPessimistic = lock.lockType === 'PessimisticLock';
     const { key, primary, lockVersion: startTs } = lock;
     const met = { key, primary, startTs, isPessimistic, secondaries: null, primaryMinCommitTs: 0 };
@@ -244,7 +244,7 @@ class ClientStep {
     if (verb === 'decide-alone') return this.#decide(met, { commitTs: 0, unlock: false });
     if (verb === 'check-secondaries') {
       const keys = met.secondaries ?? [];
-      const response = this.#ask({ type: 'check-secondary-locks', keys, startTs: met.startTs });
+      const response = this.#execute({ type: 'check-secondary-locks', keys, startTs: met.startTs });
       return this.#decide(met, {
         commitTs: asyncCommitTsOf(response, met.primaryMinCommitTs),
         unlock: false,
@@ -254,7 +254,7 @@ class ClientStep {
   }
 
   #checkPrimary(met: ModelBlocker, isExpired: boolean): void {
-    const response = this.#ask(
+    const response = this.#execute(
       statusRequest(met.primary, met.startTs, {
         callerStartTs: this.#client.startTs,
         currentTs: isExpired ? 'max' : this.state.tso,
@@ -262,11 +262,11 @@ class ClientStep {
         resolvingPessimisticLock: met.isPessimistic,
       }),
     );
-    const said = statusInWords(response);
-    this.#compare(said, (naive) => {
+    const outcome = statusInWords(response);
+    this.#compare(outcome, (naive) => {
       const paper = naiveStatus(naive, met.primary, met.startTs, isExpired);
       // Accept “not found” for a rolled-back transaction, because TiKV may collapse an unprotected rollback record.
-      return paper === 'rolled back' && said === 'not found' ? said : paper;
+      return paper === 'rolled back' && outcome === 'not found' ? outcome : paper;
     });
     // The outcome is not known yet, so the blocked client tries again.
     if (response.type !== 'check-txn-status') return this.#set({ met: null });
@@ -295,14 +295,14 @@ class ClientStep {
     const { startTs } = met;
     const { commitTs, unlock } = met.decided as NonNullable<ModelBlocker['decided']>;
     const forUpdateTs = this.state.tso;
-    const response = this.#ask(
+    const response = this.#execute(
       unlock
         ? { type: 'pessimistic-rollback', keys: [key], startTs, forUpdateTs }
         : { type: 'resolve-lock-lite', startTs, commitTs, keys: [key] },
     );
     const error = errorIn(response)?.kind;
-    const said = error === undefined ? 'ok' : error === 'Committed' ? 'committed' : 'no lock';
-    this.#compare(said, (naive) => naiveResolve(naive, key, startTs, commitTs));
+    const outcome = error === undefined ? 'ok' : error === 'Committed' ? 'committed' : 'no lock';
+    this.#compare(outcome, (naive) => naiveResolve(naive, key, startTs, commitTs));
     const toResolve = without(met.toResolve, key);
     this.#set({ met: toResolve === '' ? null : { ...met, toResolve } });
   }

@@ -12,7 +12,7 @@ import {
   type MessageName,
 } from '../../cli/playground/wire/codec.ts';
 
-const plain = (name: string): string => name.replaceAll('_', '').toLowerCase();
+const normalized = (name: string): string => name.replaceAll('_', '').toLowerCase();
 
 const SCALARS: Readonly<Record<string, RegExp>> = {
   bool: /^bool$/,
@@ -52,7 +52,7 @@ export function compareFields(root: protobuf.Root): { fields: number; problems: 
       compareMessage(kind as MessageName, type);
     else if (type instanceof protobuf.Enum && kind in ENUMS) {
       for (const [number, name] of ENUMS[kind as keyof typeof ENUMS].entries())
-        if (plain(type.valuesById[number] ?? '') !== plain(name))
+        if (normalized(type.valuesById[number] ?? '') !== normalized(name))
           problems.push(`${place}: ${number} is not ${name}`);
     } else if (SCALARS[kind]?.test(theirs.type) !== true)
       problems.push(`${place}: ${theirs.type}, not ${kind}`);
@@ -65,7 +65,7 @@ export function compareFields(root: protobuf.Root): { fields: number; problems: 
       const theirs = type.fieldsById[field.number];
       const place = `${name}.${field.name}`;
       fields += 1;
-      if (theirs !== undefined && plain(theirs.name) === plain(field.name))
+      if (theirs !== undefined && normalized(theirs.name) === normalized(field.name))
         compareKind(place, field, theirs);
       else problems.push(`${place}: field ${field.number} of ${type.fullName} is ${theirs?.name}`);
     }

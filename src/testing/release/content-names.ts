@@ -35,7 +35,7 @@ export const contentNames = (): string[] => [
   ...addressValues(),
 ];
 
-const under = (owner: string, names: readonly (string | number)[]): string[] =>
+const prefixed = (owner: string, names: readonly (string | number)[]): string[] =>
   names.map((name) => `${owner} ${name}`);
 
 function pictureNames(): string[] {
@@ -44,26 +44,26 @@ function pictureNames(): string[] {
   return [
     ...PICTURES.flatMap((picture) => [
       `picture ${picture}`,
-      ...under(`picture ${picture} mark`, knownMarks(picture)),
-      ...under(`picture ${picture} part`, knownParts(picture)),
-      ...under(`picture ${picture} handle`, knownHandles(picture)),
+      ...prefixed(`picture ${picture} mark`, knownMarks(picture)),
+      ...prefixed(`picture ${picture} part`, knownParts(picture)),
+      ...prefixed(`picture ${picture} handle`, knownHandles(picture)),
     ]),
-    ...under('view', DEMO_VIEWS),
-    ...under('highlight', [...highlights, ...messageHighlights()]),
+    ...prefixed('view', DEMO_VIEWS),
+    ...prefixed('highlight', [...highlights, ...messageHighlights()]),
   ];
 }
 
 const fieldNames = (): string[] => [
-  ...under('field lesson', schemaNames(SceneSchema)),
-  ...under('field exercise', schemaNames(ExerciseSchema)),
-  ...under('field experiment', schemaNames(FILE_SCHEMA)),
-  ...under('field puzzle', schemaNames(PuzzleSchema)),
-  ...under('field assignment', schemaNames(AssignmentSchema)),
+  ...prefixed('field lesson', schemaNames(SceneSchema)),
+  ...prefixed('field exercise', schemaNames(ExerciseSchema)),
+  ...prefixed('field experiment', schemaNames(FILE_SCHEMA)),
+  ...prefixed('field puzzle', schemaNames(PuzzleSchema)),
+  ...prefixed('field assignment', schemaNames(AssignmentSchema)),
 ];
 
 const builtInNames = (): string[] => [
   ...BUILT_IN.map(({ id, challenge }) => `${challenge ? 'challenge' : 'lesson'} ${id}`),
-  ...under('experiment', LIBRARY.experimentIds),
+  ...prefixed('experiment', LIBRARY.experimentIds),
   ...PUZZLES.map(({ id }) => `puzzle ${id}`),
   ...CHAPTERS.map(({ id }) => `chapter ${id}`),
   ...[...PLANS, ...MEETINGS].map(({ id }) => `plan ${id}`),
@@ -75,11 +75,11 @@ const builtInNames = (): string[] => [
 ];
 
 const engineNames = (): string[] => [
-  ...under('message', MESSAGE_KINDS),
-  ...under('switch', RULE_NAMES),
+  ...prefixed('message', MESSAGE_KINDS),
+  ...prefixed('switch', RULE_NAMES),
   ...ALL_RULES.flatMap((rule) => [
     `rule ${rule.id}`,
-    ...under(`rule ${rule.id} fact`, 'writable' in rule ? Object.keys(rule.writable ?? {}) : []),
+    ...prefixed(`rule ${rule.id} fact`, 'writable' in rule ? Object.keys(rule.writable ?? {}) : []),
   ]),
 ];
 

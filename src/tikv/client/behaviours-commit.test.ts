@@ -25,7 +25,7 @@ const BUSY: RegionError = { type: 'ServerIsBusy', reason: '', backoffMs: 0 };
 const UNDETERMINED: RegionError = { type: 'UndeterminedResult', why: 'peer-removed' };
 
 describe('two-phase commit', () => {
-  test('client:P1 keys go by Region, in requests of about 16 KiB', () => {
+  test('client:P1 keys are batched by Region, in requests of about 16 KiB', () => {
     const bench = new ClientHarness(['m']);
     const large = 'x'.repeat(9000);
     const puts = ['a', 'b', 'c', 'z'].map((key) => put(key, large));
@@ -50,7 +50,7 @@ describe('two-phase commit', () => {
     expect(bench.callsOf('commit').flatMap(({ keys }) => keys)).toEqual(['b', 'h']);
   });
 
-  test('client:P4 the check still finds a value that was there', () => {
+  test('client:P4 that check still rejects a key that already had a value', () => {
     const bench = new ClientHarness();
     bench.write({ a: '0' });
     expect(bench.do(1, begin(), insert('a'), del('a'), put('b'), commit)).toMatchObject(
@@ -58,7 +58,7 @@ describe('two-phase commit', () => {
     );
   });
 
-  test('client:P5 P6 nothing is left of inserts that were all deleted, but of keys that were locked', () => {
+  test('client:P5 P6 inserts that were all deleted commit nothing, but locked keys are still prewritten', () => {
     const bench = new ClientHarness();
     const nothing = { status: 'ok', result: { commitTs: null } };
     expect(bench.do(1, begin(), insert('a'), del('a'), commit)).toMatchObject(nothing);
@@ -69,7 +69,7 @@ describe('two-phase commit', () => {
     expect(bench.locks()).toEqual({ b: 'b', c: 'b' });
   });
 
-  test('client:P7 all prewrites go at once: a secondary can be locked before the primary', () => {
+  test('client:P7 prewrites are sent in parallel, so a secondary can be locked before the primary', () => {
     const bench = new ClientHarness(['m']);
     bench.meddle = intercept('prewrite', 'a', 'hold');
     bench.do(1, begin(), put('a'), put('x'));
@@ -78,7 +78,7 @@ describe('two-phase commit', () => {
     expect(bench.locks()).toEqual({ x: 'a' });
   });
 
-  test('client:P8 P9 the Region of the primary is committed first and whole; the rest follows the answer', () => {
+  test('client:P8 P9 the primary’s whole batch commits first, and the other keys commit after the client has its result', () => {
     const bench = new ClientHarness(['m']);
     bench.meddle = intercept('commit', 'x', 'hold');
     expect(bench.do(1, begin(), put('a'), put('b'), put('x'), commit)).toMatchObject(OK);
@@ -89,7 +89,7 @@ describe('two-phase commit', () => {
     expect(bench.locks()).toEqual({});
   });
 
-  test('client:P10 R2 locks name the keys of their Region; grouped again, their number is endless', () => {
+  test('client:P10 R2 txnSize is the number of keys in the Region, or the maximum after a split regroups them', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, begin(), put('a'), put('b'), put('x'), put('y'), put('z'), commit);
     expect(bench.callsOf('prewrite').map(({ txnSize }) => txnSize)).toEqual([2, 3]);
@@ -103,7 +103,7 @@ describe('two-phase commit', () => {
     ]);
   });
 
-  test('client:P11 a commit timestamp that a reader has overtaken is taken again', () => {
+  test('client:P11 the client fetches a new commit timestamp if a reader has pushed past the first', () => {
     const bench = new ClientHarness();
     bench.do(1, begin(), put('a'));
     bench.meddle = intercept('commit', null, 'hold');
@@ -120,7 +120,7 @@ describe('two-phase commit', () => {
   test.each([
     ['another key', 'b', 1000],
     ['an hour and more', 'a', 3_700_000],
-  ])('client:P12 a refusal for %s is the end', (_what, key, laterMs) => {
+  ])('client:P12 a CommitTsExpired error for %s is not retried', (_what, key, laterMs) => {
     const bench = new ClientHarness();
     bench.meddle = ({ request }: ClientCall) => {
       if (request.type !== 'commit') return null;
@@ -135,7 +135,7 @@ describe('two-phase commit', () => {
     expect(bench.callsOf('commit').length).toBe(1);
   });
 
-  test('client:P13 P14 P15 a conflict calls the other prewrites off, and closes the door to those on their way', () => {
+  test('client:P13 P14 P15 a conflict cancels the other prewrites, and those still in flight leave no lock', () => {
     const bench = new ClientHarness(['g', 'p']);
     bench.do(1, begin(), put('a'), put('h'), put('q'));
     bench.write({ h: '2' });
@@ -149,7 +149,7 @@ describe('two-phase commit', () => {
     expect(bench.value('q')).toBe(null);
   });
 
-  test('client:P17 P18 nothing written, no call; and after the end there is nothing to commit', () => {
+  test('client:P17 P18 an empty transaction sends no request, and a finished one cannot commit or roll back', () => {
     const bench = new ClientHarness();
     expect(bench.do(1, begin(), commit)).toMatchObject({ result: { commitTs: null } });
     expect(bench.calls).toEqual([]);
@@ -158,7 +158,7 @@ describe('two-phase commit', () => {
     expect(bench.do(1, rollback)).toMatchObject(over);
   });
 
-  test('client:P19 a prewrite that may have been executed says so, however it is cut', () => {
+  test('client:P19 a prewrite that may have been executed is marked as a retry, even after a split', () => {
     const bench = new ClientHarness();
     bench.do(1, begin(), put('a'), put('x'));
     let lost = 0;
@@ -176,7 +176,7 @@ describe('two-phase commit', () => {
     ]);
   });
 
-  test('client:P20 of two that lock the same keys the other way round exactly one fails', () => {
+  test('client:P20 of two transactions that lock the same keys in opposite order, exactly one fails', () => {
     const bench = new ClientHarness(['m']);
     const isFirst = ({ client, request }: ClientCall) =>
       request.type === 'prewrite' && request.mutations[0]?.key === (client === 1 ? 'x' : 'a');
@@ -193,12 +193,12 @@ describe('two-phase commit', () => {
 });
 
 describe('without an answer', () => {
-  const two = [begin(), put('a'), put('x')];
+  const twoRegionWrites = [begin(), put('a'), put('x')];
 
-  test('client:U1 U12 the commit of the primary: undetermined, and it counts when it comes', () => {
+  test('client:U1 U12 an unanswered commit of the primary is undetermined, and still takes effect if it arrives late', () => {
     const bench = new ClientHarness(['m']);
     bench.meddle = intercept('commit', 'a', 'hold');
-    expect(bench.do(1, ...two, commit)).toMatchObject({
+    expect(bench.do(1, ...twoRegionWrites, commit)).toMatchObject({
       status: 'undetermined',
       why: { type: 'primary-unanswered', primary: 'a' },
     });
@@ -209,7 +209,7 @@ describe('without an answer', () => {
     expect(bench.value('a')).toBe('1');
   });
 
-  test('client:U2 U3 the second answer settles it, for better or worse', () => {
+  test('client:U2 U3 the response to a retried commit decides between success and failure', () => {
     for (const isRolledBack of [false, true]) {
       const bench = new ClientHarness(['m']);
       bench.meddle = intercept('commit', 'a', 'lose');
@@ -226,7 +226,7 @@ describe('without an answer', () => {
     }
   });
 
-  test('client:U4 U5 refusals of the Region alone are definite, unless a call before them was lost', () => {
+  test('client:U4 U5 Region errors are definite failures, unless an earlier call was lost', () => {
     for (const isLost of [true, false]) {
       const bench = new ClientHarness(['m']);
       let first = isLost;
@@ -236,33 +236,35 @@ describe('without an answer', () => {
         first = false;
         return how;
       };
-      expect(bench.do(1, ...two, commit).status).toBe(isLost ? 'undetermined' : 'failed');
+      expect(bench.do(1, ...twoRegionWrites, commit).status).toBe(
+        isLost ? 'undetermined' : 'failed',
+      );
       bench.run(100);
       expect(bench.locks()).toEqual(isLost ? { a: 'a', x: 'a' } : {});
     }
   });
 
-  test('client:U6 a store that cannot tell decides where the call could have committed', () => {
-    const end = (type: 'commit' | 'prewrite', mode: object) => {
+  test('client:U6 UndeterminedResult makes the outcome undetermined only if the call could have committed', () => {
+    const statusOf = (type: 'commit' | 'prewrite', mode: object) => {
       const bench = new ClientHarness();
-      let told = 0;
+      let refusals = 0;
       bench.meddle = ({ request }) =>
-        request.type === type && told++ === 0 ? { refuse: UNDETERMINED } : null;
+        request.type === type && refusals++ === 0 ? { refuse: UNDETERMINED } : null;
       return bench.do(1, begin(mode), put('a'), commit).status;
     };
-    expect(end('commit', {})).toBe('undetermined');
-    expect(end('prewrite', { asyncCommit: true })).toBe('undetermined');
-    expect(end('prewrite', { onePc: true })).toBe('undetermined');
-    expect(end('prewrite', {})).toBe('ok');
+    expect(statusOf('commit', {})).toBe('undetermined');
+    expect(statusOf('prewrite', { asyncCommit: true })).toBe('undetermined');
+    expect(statusOf('prewrite', { onePc: true })).toBe('undetermined');
+    expect(statusOf('prewrite', {})).toBe('ok');
   });
 
-  test('client:U8 the commit of a secondary: success', () => {
+  test('client:U8 an unanswered commit of a secondary still counts as success', () => {
     const bench = new ClientHarness(['m']);
     bench.meddle = intercept('commit', 'x', 'lose');
-    expect(bench.do(1, ...two, commit)).toMatchObject(OK);
+    expect(bench.do(1, ...twoRegionWrites, commit)).toMatchObject(OK);
   });
 
-  test('client:U9 U10 a prewrite: failed for certain and cleaned up, but undetermined where it could commit', () => {
+  test('client:U9 U10 an unanswered prewrite fails and is cleaned up, but is undetermined in an async commit', () => {
     for (const mode of [{}, { asyncCommit: true } as const]) {
       const bench = new ClientHarness(['m']);
       bench.meddle = intercept('prewrite', 'x', 'mute');
@@ -274,7 +276,7 @@ describe('without an answer', () => {
     }
   });
 
-  test('client:U11 an async commit with a conflict is not undetermined, whatever was called off', () => {
+  test('client:U11 an async commit with a conflict fails definitely, even if another prewrite is unanswered', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, begin({ asyncCommit: true }), put('a'), put('x'));
     bench.write({ x: '2' });

@@ -14,7 +14,7 @@ import {
 import type { ClientRequest, TxnMode } from './request.ts';
 
 const OK = { status: 'ok' };
-const read = (value: string | null) => ({ status: 'ok', result: { type: 'get', value } });
+const readResult = (value: string | null) => ({ status: 'ok', result: { type: 'get', value } });
 const scan: ClientRequest = { type: 'txn-scan', from: '', to: '', limit: 100 };
 const batchGet = (...keys: string[]): ClientRequest => ({ type: 'read', keys, at: null });
 const newest = (key: string): ClientRequest => ({ type: 'read', keys: [key], at: null });
@@ -35,25 +35,25 @@ function stuckBefore(
 }
 
 describe('a reader', () => {
-  test('client:L1 passes a living lock without waiting, and the commit falls behind it', () => {
+  test('client:L1 bypasses a live lock without waiting, and the writer then commits after the read', () => {
     const { bench, op } = stuckBefore('commit', null);
     const from = bench.now;
-    expect(bench.do(2, begin(), get('x'))).toEqual(read('0'));
+    expect(bench.do(2, begin(), get('x'))).toEqual(readResult('0'));
     expect(bench.now - from).toBeLessThan(15_000);
     bench.letGo();
     expect(bench.end(op)).toMatchObject(OK);
-    expect(bench.do(2, get('a'))).toEqual(read('0'));
-    expect(bench.do(2, rollback, begin(), get('a'))).toEqual(read('1'));
+    expect(bench.do(2, get('a'))).toEqual(readResult('0'));
+    expect(bench.do(2, rollback, begin(), get('a'))).toEqual(readResult('1'));
   });
 
-  test('client:L2 passes it too while the primary is still locked as it was at first', () => {
+  test('client:L2 also bypasses it while the primary still has its pessimistic lock', () => {
     const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, begin({ pessimistic: true }), lock('a'), put('a'), put('x'));
     bench.meddle = intercept('prewrite', 'a', 'hold');
     const op = bench.begin(1, commit);
     bench.run(20);
-    expect(bench.do(2, begin(), get('x'))).toEqual(read('0'));
+    expect(bench.do(2, begin(), get('x'))).toEqual(readResult('0'));
     bench.letGo();
     expect(bench.end(op)).toMatchObject(OK);
     expect(bench.do(2, scan)).toMatchObject({
@@ -70,11 +70,11 @@ describe('a reader', () => {
     const { bench, op } = stuckBefore('commit', 'x');
     expect(bench.end(op)).toMatchObject(OK);
     bench.meddle = intercept('resolve-lock-lite', null, 'lose');
-    expect(bench.do(2, begin(), get('x'))).toEqual(read('1'));
+    expect(bench.do(2, begin(), get('x'))).toEqual(readResult('1'));
     expect(bench.locks()).toEqual({ x: 'a' });
   });
 
-  test('client:L4 S3 passes one that was committed later, and one that is rolled back', () => {
+  test('client:L4 S3 bypasses the lock of a transaction that committed later, or that is rolled back', () => {
     const { bench, op } = stuckBefore('commit', 'x');
     bench.end(op);
     const old: ClientRequest = { type: 'read', keys: ['x'], at: startOf(bench, 1) };
@@ -82,7 +82,7 @@ describe('a reader', () => {
 
     const dead = stuckBefore('commit', null).bench;
     dead.run(4000);
-    expect(dead.do(2, begin(), get('x'))).toEqual(read('0'));
+    expect(dead.do(2, begin(), get('x'))).toEqual(readResult('0'));
     dead.run(20);
     expect(dead.locks()).toEqual({});
   });
@@ -90,25 +90,25 @@ describe('a reader', () => {
   test('client:L5 A9 waits for an async commit, and finishes it when its client is gone', () => {
     const { bench } = stuckBefore('commit', null, { asyncCommit: true });
     const op = bench.begin(2, begin());
-    const asked = bench.begin(2, get('x'));
+    const readOp = bench.begin(2, get('x'));
     bench.run(500);
     expect(bench.outcome(op)).toMatchObject(OK);
-    expect(bench.outcome(asked)).toBe(null);
-    expect(bench.end(asked)).toEqual(read('1'));
+    expect(bench.outcome(readOp)).toBe(null);
+    expect(bench.end(readOp)).toEqual(readResult('1'));
     bench.run(20);
     expect(bench.locks()).toEqual({});
     expect(bench.callsOf('check-secondary-locks').map(({ keys }) => keys)).toEqual([['x']]);
   });
 
-  test('client:L6 never hears of a pessimistic lock', () => {
+  test('client:L6 is never blocked by a pessimistic lock', () => {
     const bench = new ClientHarness();
     bench.write({ a: '0' });
     bench.do(1, begin({ pessimistic: true }), lock('a'));
-    expect(bench.do(2, begin(), get('a'))).toEqual(read('0'));
+    expect(bench.do(2, begin(), get('a'))).toEqual(readResult('0'));
     expect(bench.callsOf('check-txn-status')).toEqual([]);
   });
 
-  test('client:L7 of the newest value pushes nobody', () => {
+  test('client:L7 of the newest value does not push the writer’s commit timestamp', () => {
     const { bench, op } = stuckBefore('commit', null);
     expect(bench.do(2, newest('x'))).toMatchObject({ result: { pairs: [['x', '0']] } });
     bench.letGo();
@@ -121,7 +121,7 @@ describe('a reader', () => {
     expect(late.bench.do(2, newest('x'))).toMatchObject({ result: { pairs: [['x', '1']] } });
   });
 
-  test('client:L8 of the newest value is stopped by the first async commit only', () => {
+  test('client:L8 of the newest value waits only for the first async commit that it meets', () => {
     const bench = new ClientHarness();
     bench.write({ a: '0' });
     bench.meddle = intercept('commit', null, 'lose');
@@ -140,7 +140,7 @@ describe('a reader', () => {
     expect(bench.now - from).toBeLessThan(700_000);
   });
 
-  test('client:L9 L10 asks again for the locked keys only', () => {
+  test('client:L9 L10 retries only the locked keys', () => {
     const { bench, op } = stuckBefore('commit', 'x');
     bench.end(op);
     bench.write({ b: '0', y: '0' });
@@ -155,10 +155,10 @@ describe('a reader', () => {
         ],
       },
     });
-    const asked = bench.calls
+    const requestedKeys = bench.calls
       .slice(from)
       .flatMap(({ request }) => (request.type === 'batch-get' ? [request.keys] : []));
-    expect(asked).toEqual([['a', 'b'], ['x', 'y'], ['x']]);
+    expect(requestedKeys).toEqual([['a', 'b'], ['x', 'y'], ['x']]);
 
     const other = stuckBefore('commit', 'x');
     other.bench.end(other.op);
@@ -174,31 +174,31 @@ describe('a reader', () => {
     expect(other.bench.callsOf('get').map(({ key }) => key)).toEqual(['x', 'x']);
   });
 
-  test('client:L11 N1 remembers whom it has passed, and what it has read', () => {
+  test('client:L11 N1 caches the transactions that it has bypassed and the values that it has read', () => {
     const { bench } = stuckBefore('commit', null);
     bench.do(2, begin(), get('x'), get('a'));
     expect(bench.callsOf('check-txn-status').length).toBe(1);
     const calls = bench.calls.length;
-    expect(bench.do(2, get('x'))).toEqual(read('0'));
+    expect(bench.do(2, get('x'))).toEqual(readResult('0'));
     bench.do(2, get('none'));
-    expect(bench.do(2, get('none'))).toEqual(read(null));
+    expect(bench.do(2, get('none'))).toEqual(readResult(null));
     expect(bench.calls.length).toBe(calls + 1);
     bench.do(2, rollback, begin(), get('x'));
     expect(bench.callsOf('check-txn-status').length).toBe(2);
   });
 
-  test('client:L11 leaves a lock that it passes to the next reader', () => {
+  test('client:L11 leaves a bypassed lock for the next reader to clean up', () => {
     const { bench } = stuckBefore('commit', null);
     bench.run(4000);
-    expect(bench.do(2, begin(), get('a'), get('x'))).toEqual(read('0'));
+    expect(bench.do(2, begin(), get('a'), get('x'))).toEqual(readResult('0'));
     bench.run(5000);
     expect(bench.locks()).toEqual({ x: 'a' });
-    expect(bench.do(2, rollback, begin(), get('x'))).toEqual(read('0'));
+    expect(bench.do(2, rollback, begin(), get('x'))).toEqual(readResult('0'));
     bench.run(20);
     expect(bench.locks()).toEqual({});
   });
 
-  test('client:L12 waits where the lock cannot be pushed', () => {
+  test('client:L12 waits if the lock’s min_commit_ts cannot be pushed', () => {
     const bench = new ClientHarness();
     bench.store.ask({
       type: 'prewrite',
@@ -226,7 +226,7 @@ describe('a reader', () => {
       assertionLevel: 'Off',
     });
     const from = bench.now;
-    expect(bench.do(2, begin(), get('a'))).toEqual(read(null));
+    expect(bench.do(2, begin(), get('a'))).toEqual(readResult(null));
     expect(bench.now - from).toBeGreaterThan(2_500_000);
   });
 });
@@ -239,21 +239,21 @@ function startOf(bench: ClientHarness, client: number): number {
   return begun?.type === 'client/txn-begun' ? begun.startTs : 0;
 }
 
-describe('the locks of others', () => {
-  test('client:S1 a primary that is not locked yet is waited for', () => {
+describe('other transactions’ locks', () => {
+  test('client:S1 a reader waits if the primary is not locked yet', () => {
     const { bench, op } = stuckBefore('prewrite', 'a');
-    const asked = [bench.begin(2, begin()), bench.begin(2, get('x'))];
+    const ops = [bench.begin(2, begin()), bench.begin(2, get('x'))];
     bench.run(200);
-    expect(bench.outcome(asked[1] ?? 0)).toBe(null);
+    expect(bench.outcome(ops[1] ?? 0)).toBe(null);
     bench.letGo();
-    expect(bench.end(asked[1] ?? 0)).toEqual(read('0'));
+    expect(bench.end(ops[1] ?? 0)).toEqual(readResult('0'));
     expect(bench.end(op)).toMatchObject(OK);
   });
 
-  test('client:S2 P14 once the lock has run out, the primary is closed to it for ever', () => {
+  test('client:S2 P14 once a lock has expired, a late prewrite of its primary is rejected', () => {
     const { bench, op } = stuckBefore('prewrite', 'a');
     bench.run(4000);
-    expect(bench.do(2, begin(), get('x'))).toEqual(read('0'));
+    expect(bench.do(2, begin(), get('x'))).toEqual(readResult('0'));
     expect(bench.callsOf('check-txn-status').map((each) => each.rollbackIfNotExist)).toEqual([
       false,
       true,
@@ -265,7 +265,7 @@ describe('the locks of others', () => {
     });
   });
 
-  test('client:S4 S9 the primary says when, and is not asked twice', () => {
+  test('client:S4 S9 locks are resolved with the primary’s commit timestamp, which is fetched only once', () => {
     const { bench, op } = stuckBefore('commit', 'x');
     const { result } = bench.end(op) as unknown as { result: { commitTs: number } };
     bench.meddle = intercept('resolve-lock-lite', null, 'lose');
@@ -275,7 +275,7 @@ describe('the locks of others', () => {
     expect(new Set(commitTs)).toEqual(new Set([result.commitTs]));
   });
 
-  test('client:S5 S7 a writer waits as long as the primary lives, whatever the met lock says', () => {
+  test('client:S5 S7 a writer waits while the primary is alive, regardless of the blocking lock’s TTL', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, begin({ pessimistic: true }), lock('a', 'x'));
     bench.run(10_000);
@@ -288,7 +288,7 @@ describe('the locks of others', () => {
     expect(bench.end(op)).toMatchObject(OK);
   });
 
-  test('client:S6 X16 a lock without a lifetime is resolved however young it is', () => {
+  test('client:S6 X16 a lock reported with a TTL of 0 is resolved immediately, however new it is', () => {
     const { bench } = stuckBefore('commit', null);
     bench.do(2, begin({ pessimistic: true }), lock('b'), put('b'), put('x', '2'));
     const from = bench.now;
@@ -300,7 +300,7 @@ describe('the locks of others', () => {
     expect(bench.value('a')).toBe('0');
   });
 
-  test('client:S8 met locks of one transaction go in one request for each Region', () => {
+  test('client:S8 the locks of one transaction are resolved with one request per Region', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, begin(), put('a'), put('b'), put('c'), put('x'));
     bench.meddle = intercept('commit', null, 'lose');
@@ -323,7 +323,7 @@ describe('the locks of others', () => {
     expect(large.locks()).toEqual({});
   });
 
-  test('client:S10 S11 S12 an expired pessimistic lock goes without a mark, and its owner may lock again', () => {
+  test('client:S10 S11 S12 an expired pessimistic lock is removed without a rollback record, and its owner may lock again', () => {
     const bench = new ClientHarness(['m']);
     bench.meddle = intercept('txn-heart-beat', null, 'lose');
     bench.do(1, begin({ pessimistic: true }), lock('a'));
@@ -335,7 +335,7 @@ describe('the locks of others', () => {
     expect(bench.value('x')).toBe('1');
   });
 
-  test('client:S13 N6 before garbage is collected nothing older is locked: rolled back, or committed where it must be', () => {
+  test('client:S13 N6 GC first resolves every older lock, by rolling it back or committing it', () => {
     const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0', b: '0', y: '0' });
     bench.meddle = intercept('commit', null, 'lose');
@@ -353,7 +353,7 @@ describe('the locks of others', () => {
 });
 
 describe('conflicts', () => {
-  test('client:W1 W2 somebody was first, or is younger and holds a key: refused at once, and nothing is written', () => {
+  test('client:W1 W2 a newer commit or a younger transaction’s lock fails the commit at once, and nothing is written', () => {
     const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, begin(), put('a'), put('x'));
@@ -372,7 +372,7 @@ describe('conflicts', () => {
     expect(bench.now - from).toBeLessThan(5000);
   });
 
-  test('client:W3 the lock of an older one is waited for', () => {
+  test('client:W3 a writer waits for the lock of an older transaction', () => {
     const { bench, op } = stuckBefore('commit', null);
     bench.do(2, begin(), put('x', '2'));
     const waiting = bench.begin(2, commit);
@@ -383,7 +383,7 @@ describe('conflicts', () => {
     expect(bench.end(waiting)).toMatchObject({ why: { error: { kind: 'WriteConflict' } } });
   });
 
-  test('client:W4 ten writers of one key: their lives never overlap', () => {
+  test('client:W4 with ten writers of one key, the committed transactions never overlap', () => {
     const bench = new ClientHarness([], {}, 10);
     const spans: [number, number][] = [];
     for (let round = 0; round < 6; round++) {

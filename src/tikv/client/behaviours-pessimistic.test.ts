@@ -16,26 +16,30 @@ import type { ClientRequest } from './request.ts';
 
 const OK = { status: 'ok' };
 const PESSIMISTIC = begin({ pessimistic: true });
-const limited = (wait: number, ...keys: string[]): ClientRequest => ({ type: 'lock', keys, wait });
-const ifExists = (...keys: string[]): ClientRequest => ({
+const lockWithTimeout = (wait: number, ...keys: string[]): ClientRequest => ({
+  type: 'lock',
+  keys,
+  wait,
+});
+const lockIfExists = (...keys: string[]): ClientRequest => ({
   type: 'lock',
   keys,
   wait: null,
   onlyIfExists: true,
 });
-const values = (...pairs: (readonly [string, string | null])[]) => ({
+const lockedValues = (...pairs: (readonly [string, string | null])[]) => ({
   status: 'ok',
   result: { type: 'lock', values: pairs },
 });
 const refusedWith = (kind: string) => ({ status: 'failed', why: { error: { kind } } });
 
 describe('a statement that locks', () => {
-  test('client:P3 X1 X2 sorts its keys, takes each once, and the Region of its primary first', () => {
+  test('client:P3 X1 X2 sorts its keys, locks each once, and starts with the primary’s Region', () => {
     const bench = new ClientHarness(['g', 'p']);
     bench.do(1, PESSIMISTIC, lock('h'));
     bench.do(2, PESSIMISTIC, lock('q', 'h1', 'b', 'a', 'b'));
-    const asked = bench.callsOf('acquire-pessimistic-lock').slice(1);
-    expect(asked.map(({ keys }) => keys.map(({ key }) => key))).toEqual([
+    const requests = bench.callsOf('acquire-pessimistic-lock').slice(1);
+    expect(requests.map(({ keys }) => keys.map(({ key }) => key))).toEqual([
       ['a', 'b'],
       ['h1'],
       ['q'],
@@ -49,7 +53,7 @@ describe('a statement that locks', () => {
     expect(bench.callsOf('prewrite')[0]?.primary).toBe('a');
   });
 
-  test('client:X2 blocked at the primary, it holds nothing elsewhere', () => {
+  test('client:X2 takes no other lock while it is blocked on the primary', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, PESSIMISTIC, lock('a'));
     bench.do(2, PESSIMISTIC);
@@ -58,7 +62,7 @@ describe('a statement that locks', () => {
     expect(bench.locks()).toEqual({ a: 'a' });
   });
 
-  test('client:X3 X4 takes a new for_update_ts where somebody was quicker, and reads the newest values', () => {
+  test('client:X3 X4 retries with a new for_update_ts after a write conflict, and reads the newest values', () => {
     const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, PESSIMISTIC, get('a'));
@@ -68,7 +72,7 @@ describe('a statement that locks', () => {
     bench.meddle = () => null;
     bench.write({ a: '1' });
     bench.letGo();
-    expect(bench.end(op)).toEqual(values(['a', '1'], ['x', '0']));
+    expect(bench.end(op)).toEqual(lockedValues(['a', '1'], ['x', '0']));
     const [first = 0, second = 0] = bench
       .callsOf('acquire-pessimistic-lock')
       .map(({ forUpdateTs }) => forUpdateTs);
@@ -76,16 +80,22 @@ describe('a statement that locks', () => {
     expect(bench.do(1, get('a'))).toMatchObject({ result: { value: '0' } });
   });
 
-  test('client:X5 waits not at all, for a while, or in turns for ever', () => {
+  test('client:X5 can fail at once, wait until a timeout, or keep retrying indefinitely', () => {
     const bench = new ClientHarness();
     bench.do(1, PESSIMISTIC, lock('a'));
-    const ended = (request: ClientRequest) => {
+    const outcomeAndSeconds = (request: ClientRequest) => {
       const from = bench.now;
       return [bench.do(2, request), Math.round((bench.now - from) / 100_000) / 10] as const;
     };
     bench.do(2, PESSIMISTIC);
-    expect(ended(limited(0, 'a'))).toMatchObject([{ why: { type: 'lock-not-free', key: 'a' } }, 0]);
-    expect(ended(limited(200, 'a'))).toMatchObject([{ why: { type: 'lock-wait-timeout' } }, 0.2]);
+    expect(outcomeAndSeconds(lockWithTimeout(0, 'a'))).toMatchObject([
+      { why: { type: 'lock-not-free', key: 'a' } },
+      0,
+    ]);
+    expect(outcomeAndSeconds(lockWithTimeout(200, 'a'))).toMatchObject([
+      { why: { type: 'lock-wait-timeout' } },
+      0.2,
+    ]);
     const op = bench.begin(2, lock('a'));
     bench.run(5000);
     expect(bench.outcome(op)).toBe(null);
@@ -94,7 +104,7 @@ describe('a statement that locks', () => {
     expect(bench.end(op)).toMatchObject(OK);
   });
 
-  test('client:X7 the oldest waiter goes on at once, the others soon after', () => {
+  test('client:X7 gets the lock first if it is the oldest waiter, and the others follow', () => {
     const bench = new ClientHarness();
     bench.do(1, PESSIMISTIC, lock('a'));
     for (const client of [2, 3]) bench.do(client, PESSIMISTIC);
@@ -102,13 +112,13 @@ describe('a statement that locks', () => {
     const second = bench.begin(2, lock('a'));
     bench.run(50);
     bench.do(1, put('a', '1'), commit);
-    expect(bench.end(second)).toEqual(values(['a', '1']));
+    expect(bench.end(second)).toEqual(lockedValues(['a', '1']));
     expect(bench.outcome(third)).toBe(null);
     bench.do(2, rollback);
     expect(bench.end(third)).toMatchObject(OK);
   });
 
-  test('client:X8 X9 who closes a circle is told all of it; the others wait on', () => {
+  test('client:X8 X9 gets the whole wait chain if it causes a deadlock, while the others keep waiting', () => {
     const bench = new ClientHarness();
     for (const [client, key] of [
       [1, 'a'],
@@ -130,7 +140,7 @@ describe('a statement that locks', () => {
     expect(bench.end(waiting[1] ?? 0)).toMatchObject(OK);
   });
 
-  test('client:X10 a circle that the statement closed by itself is opened, and the statement runs again', () => {
+  test('client:X10 fails if it causes a deadlock, and the other statement continues after the rollback', () => {
     const bench = new ClientHarness(['m']);
     for (const client of [1, 2]) bench.do(client, PESSIMISTIC, lock(`own${client}`));
     // Client 1 locks x and waits for a, while client 2 holds a and requests x.
@@ -146,27 +156,27 @@ describe('a statement that locks', () => {
     expect(bench.end(first)).toMatchObject(OK);
   });
 
-  test('client:X12 X13 gives its own locks back when it fails, and keeps the earlier ones', () => {
+  test('client:X12 X13 releases its own locks when it fails, and keeps the earlier ones', () => {
     const bench = new ClientHarness(['g', 'p']);
     bench.do(1, PESSIMISTIC, lock('h'));
-    expect(bench.do(2, PESSIMISTIC, lock('q'))).toEqual(values(['q', null]));
-    expect(bench.do(2, limited(0, 'a', 'h'))).toMatchObject({ status: 'failed' });
+    expect(bench.do(2, PESSIMISTIC, lock('q'))).toEqual(lockedValues(['q', null]));
+    expect(bench.do(2, lockWithTimeout(0, 'a', 'h'))).toMatchObject({ status: 'failed' });
     bench.run(20);
     expect(bench.locks()).toEqual({ h: 'h', q: 'q' });
   });
 
-  test('client:X14 X15 locks only what exists, and then only one key as the first', () => {
+  test('client:X14 X15 with onlyIfExists locks only existing keys, and accepts only one key while there is no primary', () => {
     const bench = new ClientHarness();
     bench.write({ b: '0' });
-    expect(bench.do(1, PESSIMISTIC, ifExists('a', 'b'))).toMatchObject({
+    expect(bench.do(1, PESSIMISTIC, lockIfExists('a', 'b'))).toMatchObject({
       why: { type: 'no-primary' },
     });
-    expect(bench.do(1, ifExists('a'))).toEqual(values(['a', null]));
-    expect(bench.do(1, ifExists('b'))).toEqual(values(['b', '0']));
+    expect(bench.do(1, lockIfExists('a'))).toEqual(lockedValues(['a', null]));
+    expect(bench.do(1, lockIfExists('b'))).toEqual(lockedValues(['b', '0']));
     expect(bench.locks()).toEqual({ b: 'b' });
   });
 
-  test('client:W5 an insert is refused at the lock, an optimistic one at its commit', () => {
+  test('client:W5 rejects a duplicate insert immediately, whereas an optimistic insert fails at commit', () => {
     const bench = new ClientHarness();
     bench.write({ a: '0' });
     expect(bench.do(1, PESSIMISTIC, insert('a'))).toMatchObject(refusedWith('AlreadyExist'));
@@ -181,14 +191,17 @@ describe('the end of a pessimistic transaction', () => {
   test.each([
     [true, refusedWith('PessimisticLockNotFound')],
     [false, OK],
-  ])('client:X17 its lock was lost; somebody has written: %s', (isWritten, end) => {
-    const bench = new ClientHarness();
-    bench.meddle = intercept('txn-heart-beat', null, 'lose');
-    bench.do(1, PESSIMISTIC, lock('a'), put('a'));
-    bench.run(5000);
-    bench.do(2, PESSIMISTIC, lock('a'), put('a', '2'), isWritten ? commit : rollback);
-    expect(bench.do(1, commit)).toMatchObject(end);
-  });
+  ])(
+    'client:X17 a commit after its lock was lost fails only if another transaction wrote the key: %s',
+    (isWritten, end) => {
+      const bench = new ClientHarness();
+      bench.meddle = intercept('txn-heart-beat', null, 'lose');
+      bench.do(1, PESSIMISTIC, lock('a'), put('a'));
+      bench.run(5000);
+      bench.do(2, PESSIMISTIC, lock('a'), put('a', '2'), isWritten ? commit : rollback);
+      expect(bench.do(1, commit)).toMatchObject(end);
+    },
+  );
 
   test('client:X18 a key that was only locked makes older writers fail, and has no new version', () => {
     const bench = new ClientHarness();
@@ -205,7 +218,7 @@ describe('the end of a pessimistic transaction', () => {
     expect(bench.value('a')).toBe('0');
   });
 
-  test('client:X19 X20 a rollback has given the locks back when it ends; an optimistic one sends nothing', () => {
+  test('client:X19 X20 a rollback releases its locks before it returns, and an optimistic rollback sends nothing', () => {
     const bench = new ClientHarness(['m']);
     bench.do(1, PESSIMISTIC, lock('a', 'x'));
     bench.do(2, begin(), put('a', '2'));
@@ -221,8 +234,8 @@ describe('the end of a pessimistic transaction', () => {
   });
 });
 
-describe('lifetimes', () => {
-  test('client:T1 T2 a lock lives three seconds, longer in a large transaction, beside its age', () => {
+describe('lock lifetimes', () => {
+  test('client:T1 T2 a lock’s TTL is the transaction’s age plus three seconds, or more for a large transaction', () => {
     const mib = 1024 * 1024;
     const ttl = (bytes: number) => {
       const bench = new ClientHarness();
@@ -236,7 +249,7 @@ describe('lifetimes', () => {
     ]);
   });
 
-  test('client:T3 T4 T5 a pessimistic lock is renewed from the moment the primary has it', () => {
+  test('client:T3 T4 T5 heartbeats renew a pessimistic lock as soon as the primary is locked', () => {
     const bench = new ClientHarness(['m']);
     bench.do(2, PESSIMISTIC, lock('x'));
     bench.do(1, PESSIMISTIC);
@@ -253,11 +266,11 @@ describe('lifetimes', () => {
     expect(beats.map(({ adviseTtl }) => Math.round(adviseTtl / 1000))).toEqual([7, 9, 11]);
   });
 
-  test('client:T8 a heartbeat takes nothing away', () => {
+  test('client:T8 a heartbeat never shortens the TTL', () => {
     const bench = new ClientHarness();
     bench.do(1, PESSIMISTIC, lock('a'));
-    const [asked] = bench.callsOf('acquire-pessimistic-lock');
-    const { startTs = 0, lockTtl = 0 } = asked ?? {};
+    const [lockRequest] = bench.callsOf('acquire-pessimistic-lock');
+    const { startTs = 0, lockTtl = 0 } = lockRequest ?? {};
     const beat = { type: 'txn-heart-beat', primary: 'a', startTs, adviseTtl: 1 } as const;
     expect(bench.store.ask(beat)).toEqual({ type: 'txn-heart-beat', lockTtl });
   });
@@ -265,14 +278,14 @@ describe('lifetimes', () => {
   test('client:T6 a first statement that fails leaves no primary and no heartbeat', () => {
     const bench = new ClientHarness(['m']);
     bench.do(2, PESSIMISTIC, lock('x'));
-    bench.do(1, PESSIMISTIC, limited(0, 'a', 'x'));
+    bench.do(1, PESSIMISTIC, lockWithTimeout(0, 'a', 'x'));
     bench.run(5000);
     expect(bench.callsOf('txn-heart-beat').every(({ primary }) => primary === 'x')).toBe(true);
     bench.do(1, lock('b'));
     expect(bench.locks()).toEqual({ x: 'x', b: 'b' });
   });
 
-  test('client:T7 an optimistic transaction has heartbeats from 32 MiB on', () => {
+  test('client:T7 an optimistic transaction sends heartbeats only above 32 MiB', () => {
     for (const mib of [1, 33]) {
       const bench = new ClientHarness(['m']);
       bench.meddle = intercept('commit', 'a', 'hold');
@@ -283,26 +296,27 @@ describe('lifetimes', () => {
     }
   });
 
-  test('client:T9 heartbeats end with the lock, with their patience, and with age', () => {
-    const beats = (how: (bench: ClientHarness) => void, ms: number) => {
+  test('client:T9 heartbeats stop when the lock is gone, after repeated failures, or at the maximum age', () => {
+    // Counts the heartbeats in the first `ms` milliseconds, and in the ten seconds after that.
+    const countHeartbeats = (disturb: (bench: ClientHarness) => void, ms: number) => {
       const bench = new ClientHarness([], { 'client.max-backoff': 100, 'client.rpc-timeout': 100 });
       bench.do(1, PESSIMISTIC, lock('a'));
-      how(bench);
+      disturb(bench);
       bench.run(ms);
       const { length } = bench.callsOf('txn-heart-beat');
       bench.run(10_000);
       return [length, bench.callsOf('txn-heart-beat').length - length];
     };
-    const isGone = (bench: ClientHarness) => {
+    const removeLock = (bench: ClientHarness) => {
       const [{ startTs } = { startTs: 0 }] = bench.callsOf('acquire-pessimistic-lock');
       bench.store.ask({ type: 'rollback', keys: ['a'], startTs });
     };
-    expect(beats(isGone, 3000)).toEqual([1, 0]);
-    const [, after] = beats(
+    expect(countHeartbeats(removeLock, 3000)).toEqual([1, 0]);
+    const [, after] = countHeartbeats(
       (bench) => (bench.meddle = intercept('txn-heart-beat', null, 'lose')),
       60_000,
     );
     expect(after).toBe(0);
-    expect(beats(() => undefined, 602_000)).toEqual([299, 0]);
+    expect(countHeartbeats(() => undefined, 602_000)).toEqual([299, 0]);
   });
 });

@@ -14,18 +14,18 @@ const OK = { status: 'ok' };
 const lookUps = (bench: ClientHarness) =>
   bench.pdCalls.filter(({ type }) => type === 'get-region').length;
 
-test('client:R1 a store that names the new Regions saves the question to PD, and the wait', () => {
+test('client:R1 if a store’s error lists the new Regions, the client retries at once without asking PD', () => {
   const bench = new ClientHarness();
   bench.do(1, begin(), get('a'));
   bench.split('m');
-  const asked = lookUps(bench);
+  const lookUpsBefore = lookUps(bench);
   const from = bench.now;
   expect(bench.do(1, get('x'))).toMatchObject(OK);
-  expect(lookUps(bench)).toBe(asked);
+  expect(lookUps(bench)).toBe(lookUpsBefore);
   expect(bench.now - from).toBeLessThanOrEqual(4000);
 });
 
-test('client:R2 keys that still lie in one Region are sent again as they are', () => {
+test('client:R2 keys that are still in one Region are resent as the same batch', () => {
   const bench = new ClientHarness();
   bench.do(1, begin(), put('a'), put('b'));
   bench.do(2, begin(), get('a'));
@@ -39,7 +39,7 @@ test('client:R2 keys that still lie in one Region are sent again as they are', (
   expect(bench.callsOf('prewrite').map(({ txnSize }) => txnSize)).toEqual([2, 2]);
 });
 
-test('client:R3 the part with the primary goes first again, the others before anybody is answered', () => {
+test('client:R3 after a split, the primary’s batch commits first, and the rest commit before the client returns', () => {
   const bench = new ClientHarness();
   bench.do(1, begin(), put('a'), put('h'), put('x'));
   bench.meddle = intercept('commit', null, 'hold');
@@ -58,7 +58,7 @@ test('client:R3 the part with the primary goes first again, the others before an
   expect(bench.locks()).toEqual({});
 });
 
-test('client:R4 a named leader is asked at once, an unnamed one is looked for replica by replica', () => {
+test('client:R4 the client follows a leader hint at once, and tries each replica if there is no hint', () => {
   const bench = new ClientHarness();
   const [, second, third] = bench.regions[0]?.peers ?? [];
   const answers: RegionError[] = [
@@ -74,14 +74,14 @@ test('client:R4 a named leader is asked at once, an unnamed one is looked for re
   expect((bench.calls[1]?.at ?? 0) - (bench.calls[0]?.at ?? 0)).toBe(2000);
 });
 
-test('client:R5 a store without a connection: the next one, and the call succeeds', () => {
+test('client:R5 if a store is unreachable, the client succeeds through the next one', () => {
   const bench = new ClientHarness();
   bench.meddle = ({ to }) => (to === 's1' ? 'unreachable' : null);
   expect(bench.do(1, begin(), put('a'), commit)).toMatchObject(OK);
   expect(bench.value('a')).toBe('1');
 });
 
-test('client:R6 a store that is behind the cache is waited for', () => {
+test('client:R6 if a store’s epoch is older than the cached one, the client retries without asking PD', () => {
   const bench = new ClientHarness();
   const [region] = bench.regions;
   if (region === undefined) return expect.fail('no Region');
@@ -93,7 +93,7 @@ test('client:R6 a store that is behind the cache is waited for', () => {
   expect(lookUps(bench)).toBe(1);
 });
 
-test('client:R8 a busy store, and one that knows no timestamp yet, are asked again', () => {
+test('client:R8 the client retries after ServerIsBusy and MaxTimestampNotSynced', () => {
   const bench = new ClientHarness();
   let n = 0;
   bench.meddle = ({ request }) => {

@@ -27,7 +27,7 @@ test('M21 commits the other keys before the primary', () => {
   expect(bench.locks()).toEqual({ a: 'a' });
 });
 
-test('M22 commits below a read that came before the prewrite', () => {
+test('M22 commits at a timestamp below a read that preceded the prewrite', () => {
   const bench = benchWith('txn/commit-ts-after-prewrite');
   bench.meddle = intercept('prewrite', null, 'hold');
   const op = bench.begin(1, commit);
@@ -41,7 +41,7 @@ test('M22 commits below a read that came before the prewrite', () => {
   expect(commitTs).toBeLessThan(startTs as number);
 });
 
-test('M23 rolls a key back whose primary is committed', () => {
+test('M23 rolls back a key whose primary is committed', () => {
   const bench = benchWith('mut:M23');
   bench.meddle = intercept('commit', 'x', 'lose');
   expect(bench.do(1, commit)).toMatchObject({ status: 'ok' });
@@ -50,7 +50,7 @@ test('M23 rolls a key back whose primary is committed', () => {
   expect(bench.callsOf('check-txn-status')).toEqual([]);
 });
 
-test('M24 collects while locks are left, M28 under those who read', () => {
+test('M24 runs GC without resolving locks, and M28 runs it without waiting for readers', () => {
   for (const [rule, scans, behindReaders] of [
     ['mut:M24', false, true],
     ['mut:M28', true, false],
@@ -58,7 +58,7 @@ test('M24 collects while locks are left, M28 under those who read', () => {
     const bench = benchWith(rule);
     expect(bench.do(2, { type: 'gc', safePoint: null })).toMatchObject({ status: 'ok' });
     expect(bench.callsOf('scan-lock').length > 0).toBe(scans);
-    const asked = bench.pdCalls.find(({ type }) => type === 'advance-txn-safe-point');
-    expect(asked).toMatchObject({ behindReaders });
+    const pdCall = bench.pdCalls.find(({ type }) => type === 'advance-txn-safe-point');
+    expect(pdCall).toMatchObject({ behindReaders });
   }
 });

@@ -1,3 +1,6 @@
+// Tests stepwise commits, which pause ("are held") at each step until the user continues. A trap is the related
+// feature that kills the client at a chosen step.
+
 import { expect, test } from 'vitest';
 import {
   begin,
@@ -53,16 +56,16 @@ class Committer extends ClientHarness {
   }
 }
 
-const ALL = { status: 'ok', values: '111', locks: [] };
-const NOTHING = { status: 'failed', values: '---', locks: [] };
+const COMMITTED = { status: 'ok', values: '111', locks: [] };
+const ROLLED_BACK = { status: 'failed', values: '---', locks: [] };
 const PATHS: readonly TxnMode[] = [{}, { asyncCommit: true }, { onePc: true }];
 const MODES = PATHS.flatMap((mode): TxnMode[] => [mode, { ...mode, pessimistic: true }]);
 const SHAPES = MODES.flatMap((mode) => [[], ['b', 'c']].map((cuts) => [mode, cuts] as const));
 
 test.each(SHAPES)(
-  '%j, split at %j: it stops where a trap strikes, with the same requests sent',
+  '%j, split at %j: a stepwise commit pauses at the steps where a trap fires, after the same requests',
   (mode, cuts) => {
-    const struck = COMMIT_STEPS.filter((step) => {
+    const trappedSteps = COMMIT_STEPS.filter((step) => {
       const trapped = new Committer(mode, cuts);
       trapped.clients[1]?.setTrap(step);
       trapped.begin(1, commit);
@@ -71,8 +74,8 @@ test.each(SHAPES)(
       return trapped.steps('client/trap-met').length > 0;
     });
     const held = new Committer(mode, cuts).stepTo();
-    expect(held.steps()).toEqual(struck);
-    expect(held.result).toEqual(ALL);
+    expect(held.steps()).toEqual(trappedSteps);
+    expect(held.result).toEqual(COMMITTED);
   },
 );
 
@@ -83,19 +86,19 @@ test.each(COMMIT_STEPS)('a split at %s repeats no step', (step) => {
       held.split(cuts[0] === 'b' ? 'c' : 'b');
       for (const _ of COMMIT_STEPS) held.next();
       expect(held.steps()).toEqual(COMMIT_STEPS.filter((each) => held.steps().includes(each)));
-      expect(held.result).toEqual(ALL);
+      expect(held.result).toEqual(COMMITTED);
     }
 });
 
 test.each([
-  [{}, 'between-locks', NOTHING],
-  [{}, 'before-primary-commit', NOTHING],
-  [{}, 'before-answer', ALL],
-  [{ asyncCommit: true }, 'between-locks', NOTHING],
-  [{ asyncCommit: true }, 'before-answer', ALL],
-  [{ pessimistic: true }, 'between-locks', ALL],
-  [{ pessimistic: true }, 'before-primary-commit', ALL],
-  [{ pessimistic: true, asyncCommit: true }, 'between-locks', ALL],
+  [{}, 'between-locks', ROLLED_BACK],
+  [{}, 'before-primary-commit', ROLLED_BACK],
+  [{}, 'before-answer', COMMITTED],
+  [{ asyncCommit: true }, 'between-locks', ROLLED_BACK],
+  [{ asyncCommit: true }, 'before-answer', COMMITTED],
+  [{ pessimistic: true }, 'between-locks', COMMITTED],
+  [{ pessimistic: true }, 'before-primary-commit', COMMITTED],
+  [{ pessimistic: true, asyncCommit: true }, 'between-locks', COMMITTED],
 ] as const)('%j, held at %s until a late reader comes, ends as %j', (mode, step, end) => {
   const held = new Committer(mode).stepTo(step);
   held.run(10_000);
@@ -113,16 +116,16 @@ test('a pessimistic commit that was held before its prewrites does not write exp
   held.next();
   held.do(2, begin(), get('a'));
   held.next(true);
-  expect(held.result).toEqual(ALL);
+  expect(held.result).toEqual(COMMITTED);
 });
 
-test('a conflict at the primary ends the parts that waited for it', () => {
+test('a conflict on the primary also ends the batches that were waiting for it', () => {
   const held = new Committer().stepTo('before-locks');
   held.write({ a: '2' });
   held.next();
   held.next();
   expect(held.steps()).toEqual(['before-locks']);
-  expect(held.result).toEqual({ ...NOTHING, values: '2--' });
+  expect(held.result).toEqual({ ...ROLLED_BACK, values: '2--' });
 });
 
 test('a uniqueness check that the primary waits for is not held', () => {
@@ -132,7 +135,7 @@ test('a uniqueness check that the primary waits for is not held', () => {
   held.do(1, get('z'));
   held.split('y');
   held.meddle = intercept('prewrite', 'm', { answer });
-  expect(held.stepTo().result).toEqual(ALL);
+  expect(held.stepTo().result).toEqual(COMMITTED);
 });
 
 test('a commit without writes has no step', () => {
@@ -140,7 +143,7 @@ test('a commit without writes has no step', () => {
 });
 
 test.each(['between-locks', 'before-primary-commit'] as const)(
-  'setting a trap at %s keeps the hold, and strikes when the commit continues',
+  'setting a trap at %s keeps the commit held, and the trap fires when it continues',
   (step) => {
     const held = new Committer().stepTo('between-locks');
     held.clients[1]?.setTrap(step);
@@ -157,12 +160,12 @@ test('secondaries stay held through later transactions, until another commit is 
   held.do(1, begin(), put('x'), commit, begin(), put('y'));
   expect(held.result.locks).toEqual(['b', 'c']);
   held.stepTo('before-locks');
-  expect(held.result).toEqual({ ...ALL, status: undefined });
+  expect(held.result).toEqual({ ...COMMITTED, status: undefined });
   held.next(true);
   expect(held.value('y')).toBe('1');
 });
 
-test('without the rule, the secondaries commit while the primary is held', () => {
+test('with mutation M21, the secondaries commit while the primary is held', () => {
   const held = new Committer();
   held.broken.rules = ['mut:M21'];
   expect(held.stepTo('before-primary-commit').result.values).toBe('-11');

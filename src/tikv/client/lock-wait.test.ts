@@ -1,3 +1,5 @@
+// Tests that a client can take over a dead client's expired lock, even if its RPC timeout is short.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 

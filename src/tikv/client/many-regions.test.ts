@@ -100,16 +100,16 @@ class FakeCluster {
     this.before(call);
     const { region, request } = call;
     this.calls.push(`${request.type} r${region.id}`);
-    const now = this.regions.find(({ id }) => id === region.id);
+    const current = this.regions.find(({ id }) => id === region.id);
     const fail = (error: RegionError): WaitResult => ({ type: 'region-error', error });
-    if (now === undefined) return fail({ type: 'RegionNotFound', regionId: region.id });
-    if (now.epoch.version !== region.epoch.version) {
+    if (current === undefined) return fail({ type: 'RegionNotFound', regionId: region.id });
+    if (current.epoch.version !== region.epoch.version) {
       const currentRegions = this.regions.filter((each) => regionsOverlap(each, region));
       return fail({ type: 'EpochNotMatch', currentRegions });
     }
     for (const key of keysOf(request))
-      if (!regionHolds(now, key)) return fail({ type: 'KeyNotInRegion', key, region: now });
-    return { type: 'response', response: this.#execute(request, now) };
+      if (!regionHolds(current, key)) return fail({ type: 'KeyNotInRegion', key, region: current });
+    return { type: 'response', response: this.#execute(request, current) };
   }
 
   #execute(request: StoreRequest, region: Region): StoreResponse {
@@ -156,54 +156,54 @@ const scan = (from: string, to: string, limit = 100): ClientRequest => ({
   to,
   limit,
 });
-const pairsOf = (outcome: ClientOutcome): string =>
+const scannedKeys = (outcome: ClientOutcome): string =>
   outcome.status === 'ok' && outcome.result.type === 'scan'
     ? outcome.result.pairs.map(([key]) => key).join('')
     : outcome.status;
 
-function lettered(cuts: readonly string[]): FakeCluster {
+function clusterWithLetters(cuts: readonly string[]): FakeCluster {
   const cluster = new FakeCluster(cuts.map(encodeRawKey));
   for (const letter of LETTERS) cluster.data.set(letter, '1');
   return cluster;
 }
 
 describe('a scan', () => {
-  test('goes from Region to Region, and asks each once', () => {
-    const cluster = lettered(['d', 'm', 'm5', 'x']);
-    expect(pairsOf(cluster.run(scan('', '')))).toBe(LETTERS.join(''));
+  test('sends one request to each Region in turn', () => {
+    const cluster = clusterWithLetters(['d', 'm', 'm5', 'x']);
+    expect(scannedKeys(cluster.run(scan('', '')))).toBe(LETTERS.join(''));
     expect(cluster.calls.length).toBe(5);
-    expect(pairsOf(cluster.run(scan('e', 'n')))).toBe('efghijklm');
+    expect(scannedKeys(cluster.run(scan('e', 'n')))).toBe('efghijklm');
     expect(cluster.calls.length).toBe(8);
   });
 
-  test('ends with its limit, inside a Region and at its bound', () => {
-    const cluster = lettered(['d', 'm']);
-    expect(pairsOf(cluster.run(scan('b', '', 2)))).toBe('bc');
+  test('stops at its limit, both inside a Region and at its boundary', () => {
+    const cluster = clusterWithLetters(['d', 'm']);
+    expect(scannedKeys(cluster.run(scan('b', '', 2)))).toBe('bc');
     expect(cluster.calls.length).toBe(1);
-    expect(pairsOf(cluster.run(scan('b', '', 4)))).toBe('bcde');
+    expect(scannedKeys(cluster.run(scan('b', '', 4)))).toBe('bcde');
   });
 
-  test('finds each key once where Regions split between its steps, and what is cached is old', () => {
-    const cluster = lettered(['m']);
+  test('finds each key once, even if Regions split during the scan and the cache is stale', () => {
+    const cluster = clusterWithLetters(['m']);
     cluster.run(scan('', ''));
     const cuts = ['t', 'f', 'p', 'c', 'w'].map(encodeRawKey);
     cluster.before = () => {
       const cut = cuts.shift();
       if (cut !== undefined) cluster.split(cut);
     };
-    expect(pairsOf(cluster.run(scan('', '')))).toBe(LETTERS.join(''));
+    expect(scannedKeys(cluster.run(scan('', '')))).toBe(LETTERS.join(''));
   });
 });
 
 describe('a commit', () => {
-  const context = (keys: readonly string[]): OpenTxn => ({
+  const txnWriting = (keys: readonly string[]): OpenTxn => ({
     ...newTxn({ name: 't', startTs: 5, begunAt: 0, visibleAt: 0 }),
     writes: keys.map((key) => ({ key, value: '1', isInsert: false })),
   });
 
   test('locks Region by Region, and commits the Region of the primary first', () => {
     const cluster = new FakeCluster(['d', 'm'].map(encodeKey));
-    const outcome = cluster.run({ type: 'commit', name: null }, context(['a', 'b', 'e', 'z']));
+    const outcome = cluster.run({ type: 'commit', name: null }, txnWriting(['a', 'b', 'e', 'z']));
     expect(outcome).toMatchObject({ status: 'ok' });
     expect(cluster.calls).toEqual([
       'prewrite r100',
@@ -217,14 +217,14 @@ describe('a commit', () => {
   });
 
   test.each(Array.from({ length: 40 }, (_, i) => i + 1))(
-    'frees every key though Regions split under it, seed %i',
+    'unlocks every key even if Regions split meanwhile, seed %i',
     (seed) => {
       const rng: Rng = newRng(seed, 'splits');
       const cluster = new FakeCluster([encodeKey('m')]);
       cluster.before = () => {
         if (below(rng, 2) === 0) cluster.split(encodeKey(pick(rng, LETTERS)));
       };
-      const outcome = cluster.run({ type: 'commit', name: null }, context(LETTERS));
+      const outcome = cluster.run({ type: 'commit', name: null }, txnWriting(LETTERS));
       expect(outcome).toMatchObject({ status: 'ok' });
       expect([...cluster.locks]).toEqual([]);
       expect([...cluster.data.keys()].toSorted()).toEqual(LETTERS);
@@ -233,7 +233,7 @@ describe('a commit', () => {
 });
 
 describe('the cache', () => {
-  test('takes no older description in place of a newer one', () => {
+  test('never replaces a Region with an older version', () => {
     const { regions, cache } = new FakeCluster([]);
     const [region] = regions;
     if (region === undefined) return expect.fail('no Region');

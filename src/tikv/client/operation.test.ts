@@ -23,18 +23,18 @@ const PUT: ClientRequest = { type: 'put', key: 'a', value: '1' };
 const GET: ClientRequest = { type: 'get', key: 'a' };
 const putDone: WaitResult = { type: 'response', response: { type: 'raw-put' } };
 
-/** Feeds the answers in order, and completes waits and cache changes immediately. Returns the requests and the outcome. */
+/** Feeds the answers in order, and completes waits and cache changes immediately. Returns the waits and the outcome. */
 function play(request: ClientRequest, answers: readonly WaitResult[], maxBackoff = 20_000) {
-  const asked: string[] = [];
+  const waits: string[] = [];
   const left = [...answers];
   const outcome = drive(operation(request, maxBackoff), (wait) => {
-    asked.push(short(wait));
+    waits.push(describeWait(wait));
     return answerAtOnce(wait) ?? left.shift() ?? null;
   });
-  return { asked, outcome };
+  return { waits, outcome };
 }
 
-function short(wait: Wait): string {
+function describeWait(wait: Wait): string {
   if (wait.type === 'call') return `call s${wait.peer.storeId}`;
   if (wait.type === 'back-off') return `${wait.kind} ${wait.attempt}`;
   if (wait.type === 'set-leader') return `leader s${wait.leader.storeId}`;
@@ -46,38 +46,38 @@ function answerAtOnce(wait: Wait): WaitResult | null {
   return wait.type === 'call' || wait.type === 'locate' ? null : { type: 'done' };
 }
 
-test('the straight way: look up, call the leader, done', () => {
+test('without errors, a put locates the Region and calls its leader once', () => {
   expect(play(PUT, [located(), putDone])).toEqual({
-    asked: ['locate', 'call s1'],
+    waits: ['locate', 'call s1'],
     outcome: { status: 'ok', result: { type: 'put' } },
   });
 });
 
 test('an unknown leader is guessed, and remembered once it has answered', () => {
-  const { asked } = play(PUT, [located(null), putDone]);
-  expect(asked).toEqual(['locate', 'call s1', 'leader s1']);
+  const { waits } = play(PUT, [located(null), putDone]);
+  expect(waits).toEqual(['locate', 'call s1', 'leader s1']);
 });
 
-describe('definite refusals are tried again', () => {
+describe('definite errors are retried', () => {
   const cases: [string, readonly WaitResult[], readonly string[]][] = [
-    ['NotLeader with a leader: at once', [notLeader(p3)], ['leader s3', 'call s3']],
+    ['NotLeader with a hint: calls that leader at once', [notLeader(p3)], ['leader s3', 'call s3']],
     [
-      'NotLeader without: the next replica, after a wait',
+      'NotLeader without a hint: backs off and calls the next replica',
       [notLeader(null)],
       ['regionScheduling 0', 'call s2', 'leader s2'],
     ],
     [
-      'StaleCommand: the same one',
+      'StaleCommand: calls the same store again',
       [error({ type: 'StaleCommand' })],
       ['staleCommand 0', 'call s1'],
     ],
     [
-      'ServerIsBusy: the same one, after a long wait',
+      'ServerIsBusy: calls the same store after a long backoff',
       [error({ type: 'ServerIsBusy', reason: '', backoffMs: 0 })],
       ['serverBusy 0', 'call s1'],
     ],
     [
-      'no connection: the next replica',
+      'no connection: calls the next replica',
       [{ type: 'unreachable' }],
       ['avoid-store', 'tikvRPC 0', 'call s2', 'leader s2'],
     ],
@@ -87,7 +87,7 @@ describe('definite refusals are tried again', () => {
       ['invalidate', 'regionMiss 0', 'locate', 'call s2'],
     ],
     [
-      'EpochNotMatch with Regions: they are taken in, and the key is looked up again',
+      'EpochNotMatch with Regions: caches them, and looks up the key again',
       [
         error({
           type: 'EpochNotMatch',
@@ -98,12 +98,12 @@ describe('definite refusals are tried again', () => {
       ['invalidate', 'insert', 'locate', 'call s2'],
     ],
     [
-      'EpochNotMatch without: PD is asked',
+      'EpochNotMatch without Regions: PD is asked',
       [error({ type: 'EpochNotMatch', currentRegions: [] }), located(p2)],
       ['invalidate', 'regionMiss 0', 'locate', 'call s2'],
     ],
     [
-      'EpochNotMatch of a store that lags behind: wait',
+      'EpochNotMatch from a lagging store: backs off and calls it again',
       [
         error({
           type: 'EpochNotMatch',
@@ -113,7 +113,7 @@ describe('definite refusals are tried again', () => {
       ['regionMiss 0', 'call s1'],
     ],
     [
-      'every replica in vain: PD is asked',
+      'no replica is the leader: PD is asked',
       [notLeader(null), notLeader(null), notLeader(null), located(p2)],
       [
         'regionScheduling 0',
@@ -128,26 +128,26 @@ describe('definite refusals are tried again', () => {
     ],
   ];
   test.each(cases)('%s', (_name, answers, expected) => {
-    const { asked, outcome } = play(PUT, [located(), ...answers, putDone]);
-    expect(asked).toEqual(['locate', 'call s1', ...expected]);
+    const { waits, outcome } = play(PUT, [located(), ...answers, putDone]);
+    expect(waits).toEqual(['locate', 'call s1', ...expected]);
     expect(outcome?.status).toBe('ok');
   });
 
-  test('PD that does not answer is asked again', () => {
-    const { asked } = play(GET, [{ type: 'timed-out' }, { type: 'unreachable' }, located()]);
-    expect(asked).toEqual(['locate', 'pdRPC 0', 'locate', 'pdRPC 1', 'locate', 'call s1']);
+  test('an unanswered request to PD is retried', () => {
+    const { waits } = play(GET, [{ type: 'timed-out' }, { type: 'unreachable' }, located()]);
+    expect(waits).toEqual(['locate', 'pdRPC 0', 'locate', 'pdRPC 1', 'locate', 'call s1']);
   });
 
-  test('two stores that point at each other do not hold a client for ever', () => {
+  test('two stores that name each other as leader do not keep a client looping forever', () => {
     const circle = Array.from({ length: 40 }, (_, i) => notLeader(i % 2 === 0 ? p2 : p1));
-    const { asked } = play(PUT, [located(), ...circle]);
-    const calls = asked.slice(0, asked.indexOf('locate', 1)).filter((wait) => /^call/.test(wait));
+    const { waits } = play(PUT, [located(), ...circle]);
+    const calls = waits.slice(0, waits.indexOf('locate', 1)).filter((wait) => /^call/.test(wait));
     expect(calls.length).toBe(20);
   });
 });
 
-describe('ends', () => {
-  test('a write without an answer is undetermined, a read is asked again', () => {
+describe('outcomes', () => {
+  test('an unanswered write is undetermined, and an unanswered read is retried', () => {
     expect(play(PUT, [located(), { type: 'timed-out' }]).outcome).toMatchObject({
       status: 'undetermined',
     });
@@ -157,10 +157,10 @@ describe('ends', () => {
       play({ type: 'delete', key: 'a' }, [located(), { type: 'timed-out' }]).outcome?.status,
     ).toBe('undetermined');
     const read = play(GET, [located(), { type: 'timed-out' }]);
-    expect(read.asked).toEqual(['locate', 'call s1', 'avoid-store', 'tikvRPC 0', 'call s2']);
+    expect(read.waits).toEqual(['locate', 'call s1', 'avoid-store', 'tikvRPC 0', 'call s2']);
   });
 
-  test('an undetermined result of the store is one of the client', () => {
+  test('a store’s UndeterminedResult makes the operation undetermined', () => {
     const answer = error({ type: 'UndeterminedResult', why: 'peer-removed' });
     expect(play(PUT, [located(), answer]).outcome).toEqual({
       status: 'undetermined',
@@ -168,10 +168,10 @@ describe('ends', () => {
     });
   });
 
-  test('patience ends: the last error is the reason', () => {
+  test('when the backoff budget runs out, the operation fails with the last error', () => {
     const stale = Array.from({ length: 10 }, () => error({ type: 'StaleCommand' }));
-    const { asked, outcome } = play(PUT, [located(), ...stale], 300);
-    expect(asked.filter((wait) => wait.startsWith('staleCommand')).length).toBe(3);
+    const { waits, outcome } = play(PUT, [located(), ...stale], 300);
+    expect(waits.filter((wait) => wait.startsWith('staleCommand')).length).toBe(3);
     expect(outcome).toEqual({
       status: 'failed',
       why: { type: 'gave-up', waitedMs: 300, last: { type: 'refused', error: 'StaleCommand' } },
@@ -179,7 +179,7 @@ describe('ends', () => {
   });
 });
 
-test('a scan goes from Region to Region until it has enough', () => {
+test('a scan continues across Regions until it reaches its limit or its end key', () => {
   const left: Region = { ...region, endKey: encodeRawKey('m') };
   const right: Region = { ...region, id: 2, startKey: encodeRawKey('m') };
   const at = (region: Region): WaitResult => ({

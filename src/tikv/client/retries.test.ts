@@ -86,7 +86,7 @@ test.each<[string, ClientRequest[], ClientHarness['meddle']]>([
   expect(unbounded).toBeNull();
 });
 
-test('a client forgets a commit that the primary’s lock contradicts', () => {
+test('a client discards a cached commit status that the primary’s lock contradicts', () => {
   const after = (requests: ClientRequest[], broken: string[]) => {
     const bench = withLocks('a', broken);
     // Client 2 is told that the transaction committed, as if by a replica that is then lost with all its entries.

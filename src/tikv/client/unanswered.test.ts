@@ -42,13 +42,13 @@ test.each([{ asyncCommit: true }, { onePc: true }, { asyncCommit: true, onePc: t
   },
 );
 
-test('a one-phase commit that never arrived goes on in two phases', () => {
+test('a one-phase commit that was lost falls back to two phases after a split', () => {
   const { bench, op } = splitAfter('lose', { onePc: true });
   expect(bench.end(op)).toMatchObject({ status: 'ok', result: { path: '2pc' } });
   expect(bench.value('a')).toBe('1');
 });
 
-test('a refused commit proves nothing once the record of the primary is collected', () => {
+test('a rejected commit is undetermined if GC has removed the primary’s commit record', () => {
   const bench = new ClientHarness();
   bench.do(1, begin(), put('a'));
   bench.meddle = intercept('commit', 'a', 'mute');

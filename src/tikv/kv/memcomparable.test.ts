@@ -1,3 +1,5 @@
+// Tests TiKV's memcomparable encoding, which preserves the order of byte strings.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeBytes, encodeBytes } from './memcomparable.ts';
@@ -6,13 +8,13 @@ const bytes = fc
   .array(fc.oneof(fc.integer({ min: 0, max: 255 }), fc.constantFrom(0, 255)), { maxLength: 30 })
   .map((units) => String.fromCharCode(...units));
 
-test('the examples of TiKV', () => {
+test('encodes TiKV’s examples', () => {
   expect(encodeBytes('')).toBe(`${'\0'.repeat(8)}\xf7`);
   expect(encodeBytes('abc')).toBe('abc\0\0\0\0\0\xfa');
   expect(encodeBytes('12345678')).toBe(`12345678\xff${'\0'.repeat(8)}\xf7`);
 });
 
-test('order is kept, nothing is lost, and no encoding begins another', () => {
+test('the encoding preserves order, round-trips, and is never a prefix of another encoding', () => {
   fc.assert(
     fc.property(bytes, bytes, (a, b) => {
       const x = encodeBytes(a);
@@ -31,4 +33,4 @@ test.each([
   'abc\0\x01\0\0\0\xfa',
   '12345678\xff',
   'abc\0\0\0\0\0\xfax',
-])('%j is no encoding', (text) => expect(decodeBytes(text)).toBeNull());
+])('%j is not a valid encoding', (text) => expect(decodeBytes(text)).toBeNull());

@@ -60,7 +60,7 @@ const write: fc.Arbitrary<Write> = fc
   .map((fields) => ({ ...newWrite(fields.type, fields.startTs), ...fields }));
 
 describe('timestamps', () => {
-  test('physical milliseconds and 18 logical bits, without bit operators', () => {
+  test('a timestamp holds physical milliseconds and 18 logical bits, even beyond 32 bits', () => {
     const instant = composeTs(2 ** 34, 7);
     expect([physicalOf(instant), logicalOf(instant)]).toEqual([2 ** 34, 7]);
     expect(instant).toBeLessThan(Number.MAX_SAFE_INTEGER);
@@ -79,11 +79,11 @@ describe('keys', () => {
     ['', '0000000000000000f7'],
     ['616263', '6162630000000000fa'],
     ['0102030405060708', '0102030405060708ff0000000000000000f7'],
-  ])('the groups of %s', (key, encoded) => {
+  ])('%s is encoded in padded groups of eight bytes', (key, encoded) => {
     expect(hexOf(encodeBytes(bytesOfHex(key) as Bytes))).toBe(encoded);
   });
 
-  test('a later timestamp sorts first: bytes of the bitwise inverse', () => {
+  test('a later timestamp sorts first, because its bits are inverted', () => {
     expect(hexOf(appendTs('', 5))).toBe('fffffffffffffffa');
     expect(hexOf(appendTs('', TS_MAX))).toBe('0000000000000000');
     expect(hexOf(appendTs('', 2 ** 32))).toBe('fffffffeffffffff');
@@ -114,7 +114,7 @@ describe('keys', () => {
     );
   });
 
-  test('a key that nobody encoded is refused', () => {
+  test('a key that is not a valid encoding is rejected', () => {
     fc.assert(
       fc.property(bytes(30), (garbage) => {
         const key = decodeBytes(garbage);
@@ -127,7 +127,7 @@ describe('keys', () => {
 });
 
 describe('numbers', () => {
-  test('var u64: seven bits a byte, low first', () => {
+  test('a var u64 has seven bits per byte, with the low bits first', () => {
     expect(hexOf(encodeVarU64(300))).toBe('ac02');
     expect(hexOf(encodeVarU64(TS_MAX))).toBe('ffffffffffffffffff01');
     expect(hexOf(encodeU64(258))).toBe('0000000000000102');
@@ -145,7 +145,7 @@ describe('numbers', () => {
 });
 
 describe('records', () => {
-  test('the bytes of a lock', () => {
+  test('a lock encodes to the expected bytes', () => {
     const put = newLock({ type: 'Put', primary: 'pk', startTs: 300, ttl: 3, shortValue: 'v1' });
     expect(hexOf(encodeLock(put))).toBe('5004706bac020376027631');
     const all = newLock({
@@ -164,7 +164,7 @@ describe('records', () => {
     );
   });
 
-  test('the bytes of writes', () => {
+  test('write records encode to the expected bytes', () => {
     expect(hexOf(encodeWrite(newWrite('Put', 5, 'v')))).toBe('5005760176');
     expect(hexOf(encodeWrite(newRollback(5, false)))).toBe('5205');
     expect(hexOf(encodeWrite(newRollback(5, true)))).toBe('5205760170');
@@ -182,7 +182,7 @@ describe('records', () => {
   });
 
   test('a damaged record is refused with family, key and offset, or is another valid record', () => {
-    const judge = (family: 'lock' | 'write', record: Bytes) => {
+    const expectValidOrDamaged = (family: 'lock' | 'write', record: Bytes) => {
       try {
         const decoded =
           family === 'lock'
@@ -202,12 +202,15 @@ describe('records', () => {
         const family = 'primary' in one ? 'lock' : 'write';
         const record = 'primary' in one ? encodeLock(one) : encodeWrite(one);
         const place = at % record.length;
-        judge(family, record.slice(0, place));
-        judge(family, record.slice(0, place) + String.fromCharCode(code) + record.slice(place + 1));
+        expectValidOrDamaged(family, record.slice(0, place));
+        expectValidOrDamaged(
+          family,
+          record.slice(0, place) + String.fromCharCode(code) + record.slice(place + 1),
+        );
       }),
     );
-    fc.assert(fc.property(bytes(60), (garbage) => judge('lock', garbage)));
-    fc.assert(fc.property(bytes(60), (garbage) => judge('write', garbage)));
+    fc.assert(fc.property(bytes(60), (garbage) => expectValidOrDamaged('lock', garbage)));
+    fc.assert(fc.property(bytes(60), (garbage) => expectValidOrDamaged('write', garbage)));
   });
 
   test.each([
@@ -217,9 +220,12 @@ describe('records', () => {
     ['P\x02p\x05\x00v\x09abc', 7, 'ends inside the short value'],
     ['P\x02p\x05\x00?', 5, 'no field of a lock'],
     [`P\x02p\x05\x00f${'\x7f'.repeat(8)}`, 6, 'for_update_ts is above 2^53'],
-  ])('a damaged lock says where: %j', (record, offset, what) => {
-    expect(() => decodeLock(record, 'k')).toThrow(
-      expect.objectContaining({ family: 'lock', key: 'k', offset, what }),
-    );
-  });
+  ])(
+    'the error for a damaged lock gives the offset and the problem: %j',
+    (record, offset, what) => {
+      expect(() => decodeLock(record, 'k')).toThrow(
+        expect.objectContaining({ family: 'lock', key: 'k', offset, what }),
+      );
+    },
+  );
 });

@@ -29,7 +29,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
 );
 
 /** A store with a version history, and the expected value of every key at every timestamp. */
-class StoreWithPast {
+class StoreWithHistory {
   readonly store = new MustStore();
   readonly commits: { key: string; commitTs: number; value: string | null }[] = [];
   readonly locked = new Map<string, number>();
@@ -79,10 +79,10 @@ class StoreWithPast {
   }
 }
 
-test('a point read is what the list of commits says, or names the lock', () => {
+test('a point read matches the list of commits, or reports the lock', () => {
   fc.assert(
     fc.property(steps, fc.nat({ max: 260 }), (list, ts) => {
-      const past = new StoreWithPast();
+      const past = new StoreWithHistory();
       for (const step of list) past.apply(step);
       for (const key of KEYS) {
         const lockTs = past.locked.get(key);
@@ -94,7 +94,7 @@ test('a point read is what the list of commits says, or names the lock', () => {
   );
 });
 
-test('a scan says of every key what a point read says, forward and in reverse', () => {
+test('a scan agrees with point reads on every key, forward and in reverse', () => {
   fc.assert(
     fc.property(
       steps,
@@ -102,7 +102,7 @@ test('a scan says of every key what a point read says, forward and in reverse', 
       fc.constantFrom(...KEYS),
       fc.constantFrom(...KEYS, null),
       (list, ts, startKey, endKey) => {
-        const past = new StoreWithPast();
+        const past = new StoreWithHistory();
         for (const step of list) past.apply(step);
         const { store } = past;
         const all = past.all(ts);
@@ -119,10 +119,10 @@ test('a scan says of every key what a point read says, forward and in reverse', 
   );
 });
 
-test('GC changes no answer at or above the safe point, and leaves nothing that nobody can see', () => {
+test('GC changes no read at or above the safe point, and removes all unreachable data', () => {
   fc.assert(
     fc.property(steps, fc.nat({ max: 130 }), (list, half) => {
-      const past = new StoreWithPast();
+      const past = new StoreWithHistory();
       for (const step of list) past.apply(step);
       const { store } = past;
       const safePoint = half * 2;
@@ -143,7 +143,7 @@ test('GC changes no answer at or above the safe point, and leaves nothing that n
   );
 });
 
-test('many versions, locks and rollbacks between two keys are jumped over', () => {
+test('reads and scans skip over many versions of a key', () => {
   const store = new MustStore();
   for (const key of ['a', 'b']) {
     for (let ts = 10; ts < 400; ts += 10) store.mustPut(key, `${ts}`, [ts, ts + 5]);
@@ -173,7 +173,7 @@ test('a snapshot does not change while the store does', () => {
   expect(store.mustGet('k', 5)).toBe('new');
 });
 
-test('a scan stays inside the Region', () => {
+test('a key-only scan returns every key without its value', () => {
   const store = new MustStore();
   for (const key of ['a', 'b', 'c']) store.mustPut(key, key, [1, 2]);
   expect(store.execute(scanRequest('', TS_MAX, { keyOnly: true })).response).toEqual({
@@ -182,7 +182,7 @@ test('a scan stays inside the Region', () => {
   });
 });
 
-test('a batch tells what it does, in its order, with the greatest timestamp in words', () => {
+test('a batch’s events describe its writes in order', () => {
   const store = new MustStore();
   const long = store.dryRun(
     prewriteRequest({

@@ -1,3 +1,5 @@
+// Tests that the list of the engine's rules is consistent with the editions, mutations and exercises.
+
 import { expect, test } from 'vitest';
 import { NEWEST_EDITION } from '../editions.ts';
 import { ALL_RULES, lackedBy } from './all-rules.ts';
@@ -11,7 +13,7 @@ test('every id is declared once', () => {
   expect(new Set(ALL_RULES.map(({ id }) => id)).size).toBe(ALL_RULES.length);
 });
 
-test('a rule that an edition or a mutation switches off says what decides instead', () => {
+test('a rule that an edition or a mutation switches off defines its fallback', () => {
   const switched = ALL_RULES.filter(
     (rule) => rule.edition !== undefined || rule.mutation !== undefined,
   );

@@ -14,8 +14,8 @@ const splits = (w: TestCluster) => w.eventsOf('s1', 'raftstore/region-split').le
 const refusals = (w: TestCluster, store: NodeId) =>
   w.eventsOf(store, 'raftstore/request-refused').flatMap(({ error }) => error);
 
-describe('the disk of the leader', () => {
-  test('store:R3 hangs, and the others have the entry: it is applied and answered', async () => {
+describe('the leader’s disk', () => {
+  test('store:R3 is stuck: an entry that the followers have persisted is still applied and answered', async () => {
     const world = await ledCluster();
     await world.do(put('a', '1'));
     await world.run(500);
@@ -24,7 +24,7 @@ describe('the disk of the leader', () => {
     expect(await world.do({ type: 'get', key: 'a' })).toMatchObject({ result: { value: '2' } });
   });
 
-  test('store:R3 loses its power when it has applied more than its log has', async () => {
+  test('store:R3 loses power with more entries applied than logged: the store still recovers', async () => {
     const world = await ledCluster();
     await world.fault('s1', { type: 'slow', by: 3_000_000 });
     for (const value of ['1', '2', '3'])
@@ -44,24 +44,24 @@ describe('the disk of the leader', () => {
     expect(await world.do({ type: 'get', key: 'a' })).toMatchObject({ result: { value: '3' } });
   });
 
-  test('store:P10 is slow, and writes a split: the leader goes on leading, and committing', async () => {
+  test('store:P10 is stuck while writing a split: no new election takes place', async () => {
     const world = await ledCluster();
     for (const key of ['a', 'z']) await world.do(put(key));
     const elected = () =>
       world.eventsOf(null, 'raft/became-leader').filter(({ region }) => region === 1).length;
     const applied = () => world.eventsOf('s1', 'raftstore/applied').length;
     const before = elected();
-    const so = applied();
+    const appliedBefore = applied();
     await world.admin('s1', splitAt('m'));
-    await world.until(() => applied() > so);
+    await world.until(() => applied() > appliedBefore);
     await world.hold('s1');
     await world.run(2500);
     expect(elected()).toBe(before);
   });
 });
 
-describe('disks without room', () => {
-  test('store:R5 a full leader takes no writes and hands over, and its members may change', async () => {
+describe('full disks', () => {
+  test('store:R5 a full leader rejects writes and transfers leadership, but allows membership changes', async () => {
     const w = await ledCluster({ stores: 4, settings: { 'replication.max-replicas': 3 } });
     await w.do(put('a'));
     await w.fault('s1', FULL);
@@ -86,7 +86,7 @@ describe('disks without room', () => {
     expect(members).toEqual([4, 3]);
   });
 
-  test('store:R5 an almost full leader is divided, and takes what ends a transaction', async () => {
+  test('store:R5 an almost full leader can still split, and a transaction still commits', async () => {
     const w = await ledCluster();
     await w.do({ type: 'begin', name: 'T' });
     await w.do({ type: 'txn-put', key: 't', value: '1' });
@@ -100,7 +100,7 @@ describe('disks without room', () => {
     expect(refusals(w, 's1')).toContainEqual({ type: 'DiskFull', storeIds: [1] });
   });
 
-  test('store:R6 a follower without room takes no leadership and no entries, but votes', async () => {
+  test('store:R6 a full follower accepts neither leadership nor entries, but still votes', async () => {
     const w = await ledCluster();
     for (const fault of [ALMOST_FULL, FULL]) {
       await w.fault('s2', fault);
@@ -127,7 +127,7 @@ describe('disks without room', () => {
     await w.until(() => w.leader() === 's3');
   });
 
-  test('store:R7 with two full followers a leader refuses writes, and still changes its members', async () => {
+  test('store:R7 with two full followers, a leader rejects writes but allows membership changes', async () => {
     const w = await ledCluster({ stores: 4, settings: { 'replication.max-replicas': 3 } });
     for (const store of ['s2', 's3']) await w.fault(store, FULL);
     await w.run(500);

@@ -7,7 +7,7 @@ import type { RequestedChange } from '../raftstore/admin-command.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 /** Starts four stores with a Region on S1 to S3, led by S1, and with PD's balancing off. */
-const led = ({ settings, ...options }: ClusterOptions = {}) =>
+const startCluster = ({ settings, ...options }: ClusterOptions = {}) =>
   ledCluster({ stores: 4, ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
 /** Requests a change, and returns why it was refused, or null on success. */
@@ -20,8 +20,8 @@ async function change(w: TestCluster, ...changes: RequestedChange[]): Promise<st
 }
 
 describe('store:P9 no change leaves a Region without a majority', () => {
-  test('a voter that answers stays while another one is silent, which may go', async () => {
-    const w = await led();
+  test('while one voter is down, it can be removed but a healthy voter cannot', async () => {
+    const w = await startCluster();
     await w.kill('s3');
     await w.run(5000);
     const refused = await change(w, { do: 'remove-peer', store: 2 });
@@ -34,8 +34,8 @@ describe('store:P9 no change leaves a Region without a majority', () => {
     expect(await change(w, { do: 'remove-peer', store: 2 })).toBeNull();
   });
 
-  test('a leader that does not know yet who has the log changes nothing that needs it', async () => {
-    const w = await led();
+  test('a change is rejected if too few of the resulting voters would have the log', async () => {
+    const w = await startCluster();
     await w.do(put('a'));
     await w.run(500);
     // Compact the log while S3 is down. Only two of three stores are then up to date, and a new voter would need a
@@ -57,8 +57,8 @@ const members = (w: TestCluster) =>
     ?.to.peers.map(({ storeId, role }) => `s${storeId} ${role}`)
     .toSorted();
 
-test('store:P5 a joint change is made and left while the new and one old voter are cut off', async () => {
-  const w = await led();
+test('store:P5 a joint configuration can be left while the new voter and one old voter are cut off', async () => {
+  const w = await startCluster();
   expect(await change(w, { do: 'add-learner', store: 4 })).toBeNull();
   await w.run(1500);
   const swap = await change(w, { do: 'promote', store: 4 }, { do: 'demote', store: 3 });
@@ -69,8 +69,8 @@ test('store:P5 a joint change is made and left while the new and one old voter a
   expect(members(w)).toEqual(['s1 Voter', 's2 Voter', 's3 Learner', 's4 Voter']);
 });
 
-test('store:P6 a leader that is to become a learner leads on, and hands over before the change is left', async () => {
-  const w = await led();
+test('store:P6 a leader that is being demoted keeps leading, and must transfer before leaving the joint state', async () => {
+  const w = await startCluster();
   await change(w, { do: 'add-learner', store: 4 });
   await w.run(1500);
   expect(await change(w, { do: 'promote', store: 4 }, { do: 'demote', store: 1 })).toBeNull();
@@ -85,7 +85,7 @@ test('store:P6 a leader that is to become a learner leads on, and hands over bef
 });
 
 test('store:P8 a joint configuration outlives its leader, and can be left', async () => {
-  const w = await led();
+  const w = await startCluster();
   await change(w, { do: 'add-learner', store: 4 });
   await w.run(1500);
   await change(w, { do: 'promote', store: 4 }, { do: 'demote', store: 3 });
@@ -97,8 +97,8 @@ test('store:P8 a joint configuration outlives its leader, and can be left', asyn
   await w.until(() => members(w)?.includes('s3 Learner') === true);
 });
 
-test('store:P11 a learner that was promoted while it was down votes by its snapshot, and can lead', async () => {
-  const w = await led();
+test('store:P11 a learner that was promoted while down becomes a voter through its snapshot, and can lead', async () => {
+  const w = await startCluster();
   await change(w, { do: 'add-learner', store: 4 });
   await w.run(1500);
   await w.kill('s4');
@@ -113,7 +113,7 @@ test('store:P11 a learner that was promoted while it was down votes by its snaps
 });
 
 test('store:P16 a peer that never got its snapshot leaves nothing on its disk', async () => {
-  const w = await led();
+  const w = await startCluster();
   w.lose = (_from, to, message) => to === 's4' && message.type === 'snapshot-chunk';
   await change(w, { do: 'add-learner', store: 4 });
   await w.run(1000);
@@ -128,8 +128,8 @@ test('store:P16 a peer that never got its snapshot leaves nothing on its disk', 
   expect(w.eventsOf('s4', 'raftstore/peer-created')).toHaveLength(1);
 });
 
-test('store:P17 leadership goes to no learner and no stranger, and writes go on', async () => {
-  const w = await led();
+test('store:P17 leadership cannot be transferred to a learner or a non-member, and writes continue', async () => {
+  const w = await startCluster();
   await change(w, { do: 'add-learner', store: 4 });
   await w.run(1500);
   await w.admin('s1', { type: 'transfer-leader', to: 4 });
@@ -145,8 +145,8 @@ test('store:P17 leadership goes to no learner and no stranger, and writes go on'
   expect((await w.do(put('a'))).status).toBe('ok');
 });
 
-test('store:P18 a transfer that is lost holds writes up for one election timeout at most', async () => {
-  const w = await led();
+test('store:P18 a lost transfer blocks writes for at most one election timeout', async () => {
+  const w = await startCluster();
   await w.do(put('a'));
   w.lose = (_from, _to, message) =>
     message.type === 'raft' && message.message.msgType === 'MsgTimeoutNow';
@@ -162,7 +162,7 @@ test('store:P18 a transfer that is lost holds writes up for one election timeout
 });
 
 test('store:T1 store:T2 a removed peer leaves a tombstone, and a later one takes its place', async () => {
-  const w = await led();
+  const w = await startCluster();
   await w.do(put('a'));
   for (const round of [1, 2]) {
     await change(w, { do: 'add-learner', store: 4 });
@@ -178,8 +178,8 @@ test('store:T1 store:T2 a removed peer leaves a tombstone, and a later one takes
   expect(ids[1]).toBeGreaterThan(ids[0] ?? 0);
 });
 
-test('store:T6 what stands in the log behind its own removal a peer does not apply', async () => {
-  const w = await led();
+test('store:T6 a peer applies no entry that follows its own removal', async () => {
+  const w = await startCluster();
   await w.do(put('a'));
   // S3 receives nothing for a while, and then gets everything at once.
   w.lose = (_from, to, message) => to === 's3' && message.type === 'raft';
@@ -195,7 +195,7 @@ test('store:T6 what stands in the log behind its own removal a peer does not app
 });
 
 test('store:P15 a learner that is cut off stays until it is removed', async () => {
-  const w = await led();
+  const w = await startCluster();
   await change(w, { do: 'add-learner', store: 4 });
   await w.run(1500);
   w.lose = (from, to) => from === 's4' || to === 's4';
@@ -209,8 +209,8 @@ test('store:P15 a learner that is cut off stays until it is removed', async () =
   await w.until(() => w.eventsOf('s4', 'raftstore/peer-destroyed').length > 0, 20_000);
 });
 
-test('store:T3 data that a removal has left behind are gone before new ones come', async () => {
-  const w = await led();
+test('store:T3 a removed peer’s leftover data is deleted before a new peer’s data arrives', async () => {
+  const w = await startCluster();
   for (const key of ['a', 'b', 'c']) await w.do(put(key));
   await change(w, { do: 'add-learner', store: 4 });
   await w.run(1500);
@@ -226,8 +226,8 @@ test('store:T3 data that a removal has left behind are gone before new ones come
   expect(w.disk('s4').cf_default).toEqual(w.disk('s1').cf_default);
 });
 
-test('store:T4 a store that never knew the members tells nobody that it is gone', async () => {
-  const w = await led({ stores: 5 });
+test('store:T4 a store whose removed peer was never initialized does not make another peer destroy itself', async () => {
+  const w = await startCluster({ stores: 5 });
   await w.do(put('a'));
   await change(w, { do: 'add-learner', store: 5 });
   await w.run(1500);
@@ -241,10 +241,10 @@ test('store:T4 a store that never knew the members tells nobody that it is gone'
   expect(w.disk('s5').cf_default).toHaveLength(1);
 });
 
-describe('an election that waits for a slow disk does not bring back who was removed meanwhile', () => {
-  test.each(['MsgRequestVote', 'MsgRequestPreVote'] as const)('%s', async (asks) => {
-    const prevote = asks === 'MsgRequestPreVote';
-    const w = await led({ stores: 3, settings: { 'raftstore.prevote': prevote } });
+describe('an election delayed by a slow disk does not recreate a peer that was removed meanwhile', () => {
+  test.each(['MsgRequestVote', 'MsgRequestPreVote'] as const)('%s', async (requestType) => {
+    const prevote = requestType === 'MsgRequestPreVote';
+    const w = await startCluster({ stores: 3, settings: { 'raftstore.prevote': prevote } });
     // Let the other two stores lead in turn, so that S2 has heard from each of them.
     for (const store of ['s3', 's1']) await w.lead(store);
     await w.do(put('a'));
@@ -257,7 +257,7 @@ describe('an election that waits for a slow disk does not bring back who was rem
     await change(w, { do: 'remove-peer', store: 3 });
     await w.until(() => w.eventsOf('s3', 'raftstore/peer-destroyed').length === 1, 5000);
     w.lose = (from, to) => from === 's1' && to === 's2';
-    const hears = (msgType: MessageType, rest: Partial<Message>) =>
+    const injectFromS1 = (msgType: MessageType, rest: Partial<Message>) =>
       w.inject('s2', {
         type: 'message',
         now: w.now,
@@ -272,21 +272,21 @@ describe('an election that waits for a slow disk does not bring back who was rem
         },
       });
     await w.fault('s2', { type: 'slow', by: 500_000 });
-    if (prevote) await hears('MsgHeartbeat', { term: term + 1 });
+    if (prevote) await injectFromS1('MsgHeartbeat', { term: term + 1 });
     await w.campaign('s2');
     await w.fault('s2', { type: 'none' });
     // S2 learns of the commit from another candidate's vote request, even though it rejects that request.
     const commit = { commit: known + 1, commitTerm: term };
-    await hears('MsgRequestVote', { term: term + 1, index: 1, logTerm: 1, ...commit });
+    await injectFromS1('MsgRequestVote', { term: term + 1, index: 1, logTerm: 1, ...commit });
     await w.run(100);
     expect(w.eventsOf('s2', 'raftstore/region-changed')).toHaveLength(1);
-    const asked: NodeId[] = [];
+    const recipients: NodeId[] = [];
     w.watch = (from, to, message) => {
-      if (from === 's2' && message.type === 'raft' && message.message.msgType === asks)
-        asked.push(to);
+      if (from === 's2' && message.type === 'raft' && message.message.msgType === requestType)
+        recipients.push(to);
     };
     await w.run(450);
-    expect(asked).toContain('s1');
+    expect(recipients).toContain('s1');
     expect(w.eventsOf('s3', 'raftstore/peer-created')).toEqual([]);
   });
 });

@@ -15,13 +15,13 @@ import { regionStatesOn } from '../raftstore/engines.ts';
 const STORES = ['s1', 's2', 's3'];
 
 /** The Regions that have a live replica on the store's disk. */
-const living = ({ w }: MergeCluster, store: NodeId): number[] =>
+const liveRegions = ({ w }: MergeCluster, store: NodeId): number[] =>
   regionStatesOn(w.disk(store)).flatMap(({ state, region }) =>
     state === 'Tombstone' ? [] : [region.id],
   );
 
 /** Compacts the target Region's log, so that a store that is down can no longer catch up from it. */
-async function shiftLog({ w }: MergeCluster): Promise<void> {
+async function compactTargetLog({ w }: MergeCluster): Promise<void> {
   for (const value of ['1', '2']) await w.do(put('z', value));
   const applied = w.eventsOf('s1', 'raftstore/applied').findLast(({ region }) => region === TARGET);
   await w.admin('s1', { type: 'compact-log', index: (applied?.index ?? 0) - 1 }, TARGET);
@@ -31,7 +31,7 @@ async function shiftLog({ w }: MergeCluster): Promise<void> {
 const removal = (store: number) =>
   ({ type: 'change-peer', changes: [{ do: 'remove-peer', store }] }) as const;
 
-test('store:M11 a merge goes on by itself after the whole cluster has stopped', async () => {
+test('store:M11 a merge resumes by itself after the whole cluster restarts', async () => {
   const c = await MergeCluster.start();
   await c.freeze();
   await c.w.kill(...STORES);
@@ -82,31 +82,31 @@ test('store:M13 CommitMerge tells a source that its entries are committed', asyn
 
 test.each([false, true])(
   'store:M15 M16 an isolated store follows two merges, by snapshot: %s',
-  async (shifts) => {
+  async (isCompacted) => {
     const c = await MergeCluster.start();
     const { w } = c;
     await w.admin('s1', splitAt('f'), SOURCE);
     await w.run(1000);
-    const first = living(c, 's1').at(-1) ?? 0;
+    const first = liveRegions(c, 's1').at(-1) ?? 0;
     c.isolate('s3');
     await w.do(put('b'));
     expect(await c.order(SOURCE, TARGET)).toBeNull();
     await c.merged(['s1', 's2']);
     expect(await c.order(first, TARGET)).toBeNull();
     await c.merged(['s1', 's2'], first);
-    if (shifts) await shiftLog(c);
+    if (isCompacted) await compactTargetLog(c);
     await w.run(2000);
     c.heal();
     await c.merged();
     await c.merged(STORES, first);
-    expect(w.eventsOf('s3', 'raftstore/region-merged')).toHaveLength(shifts ? 0 : 2);
-    expect(w.eventsOf('s3', 'raftstore/snapshot-installed')).toHaveLength(shifts ? 1 : 0);
-    expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
+    expect(w.eventsOf('s3', 'raftstore/region-merged')).toHaveLength(isCompacted ? 0 : 2);
+    expect(w.eventsOf('s3', 'raftstore/snapshot-installed')).toHaveLength(isCompacted ? 1 : 0);
+    expect([liveRegions(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
   },
 );
 
 test.each(['kv', 'raft', 'data'])(
-  'store:M17 a power loss at the stage %s of such a snapshot leaves both Regions or one',
+  'store:M17 a power loss at stage %s of a post-merge snapshot leaves either both Regions or the merged one',
   async (stage) => {
     const c = await MergeCluster.start();
     const { w } = c;
@@ -114,21 +114,21 @@ test.each(['kv', 'raft', 'data'])(
     await w.do(put('b'));
     await c.order();
     await c.merged(['s1', 's2']);
-    await shiftLog(c);
+    await compactTargetLog(c);
     c.heal();
     await w.until(() =>
       w.eventsOf('s3', 'raftstore/snapshot-installing').some((each) => each.stage === stage),
     );
     await w.kill('s3');
-    expect(living(c, 's3')).toEqual(stage === 'kv' ? [TARGET, SOURCE] : [TARGET]);
+    expect(liveRegions(c, 's3')).toEqual(stage === 'kv' ? [TARGET, SOURCE] : [TARGET]);
     expect(c.region('s3', TARGET).startKey === '').toBe(stage !== 'kv');
     await w.restart('s3');
     await w.until(() => w.eventsOf('s3', 'raftstore/snapshot-installed').length > 0);
-    expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
+    expect([liveRegions(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
   },
 );
 
-test('store:M18 a store that never got the target gives the source up, and gets the parts by snapshot', async () => {
+test('store:M18 a store that never had the target destroys its source peer, and gets the new Regions by snapshot', async () => {
   const c = await MergeCluster.start({ stores: 4, settings: { 'replication.max-replicas': 3 } });
   const { w } = c;
   w.lose = (_from, to, message) => to === 's4' && isOf(TARGET, message);
@@ -145,10 +145,14 @@ test('store:M18 a store that never got the target gives the source up, and gets 
   expect(w.eventsOf('s4', 'raftstore/peer-destroyed')).toMatchObject([
     { region: SOURCE, reason: 'merged' },
   ]);
-  expect([living(c, 's4'), c.keys('s4'), c.violated]).toEqual([living(c, 's1'), 'a z', []]);
+  expect([liveRegions(c, 's4'), c.keys('s4'), c.violated]).toEqual([
+    liveRegions(c, 's1'),
+    'a z',
+    [],
+  ]);
 });
 
-test('store:M19 a removed peer hears that it is gone, although its Region no longer exists', async () => {
+test('store:M19 a removed peer learns of its removal, even though its Region no longer exists', async () => {
   const c = await MergeCluster.start();
   c.isolate('s3');
   for (const region of [SOURCE, TARGET]) await c.w.admin('s1', removal(3), region);
@@ -176,7 +180,7 @@ test('store:M20 a source destroys itself when its target has left the store', as
     'told',
     'merged',
   ]);
-  expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[], '', []]);
+  expect([liveRegions(c, 's3'), c.keys('s3'), c.violated]).toEqual([[], '', []]);
 });
 
 test.each(['s1', 's3'])(
@@ -196,7 +200,8 @@ test.each(['s1', 's3'])(
       await w.kill(store);
       await w.restart(store);
       await c.merged();
-      for (const each of STORES) expect([living(c, each), c.keys(each)]).toEqual([[TARGET], 'a z']);
+      for (const each of STORES)
+        expect([liveRegions(c, each), c.keys(each)]).toEqual([[TARGET], 'a z']);
       expect(c.violated).toEqual([]);
     }
     expect(cuts).toBeGreaterThanOrEqual(4);

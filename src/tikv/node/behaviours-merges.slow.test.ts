@@ -153,11 +153,11 @@ test('store:M7 writes wait for each step of a merge, are refused in between, and
   expect(c.violated).toEqual([]);
 });
 
-describe('a rollback', () => {
+describe('a merge rollback', () => {
   test.each([
     ['splits', splitAt('t')],
     ['changes its members', { type: 'change-peer', changes: [{ do: 'demote', store: 2 }] }],
-  ] as const)('store:M8 follows when the target %s', async (_, request) => {
+  ] as const)('store:M8 happens when the target %s', async (_, request) => {
     const c = await MergeCluster.start();
     await c.freeze();
     await c.w.admin('s3', request, TARGET);
@@ -175,22 +175,27 @@ describe('a rollback', () => {
     expect(c.violated).toEqual([]);
   });
 
-  test.each([true, false])('store:M9 needs a majority that wants it, rule on: %s', async (isOn) => {
-    const c = await MergeCluster.start({ broken: isOn ? [] : ['raftstore/merge-rollback-quorum'] });
-    await c.freeze();
-    const { lose } = c.w;
-    c.w.lose = (from, to, message) =>
-      lose(from, to, message) ||
-      (message.type === 'raft' && message.extra === 'want-rollback-merge');
-    await c.w.admin('s3', splitAt('t'), TARGET);
-    await c.w.run(800);
-    expect(c.state('s1', SOURCE)?.state).toBe(isOn ? 'Merging' : 'Normal');
-    c.w.lose = lose;
-    await c.w.run(400);
-    expect(c.state('s1', SOURCE)?.state).toBe('Normal');
-  });
+  test.each([true, false])(
+    'store:M9 must be requested by a majority, rule on: %s',
+    async (isOn) => {
+      const c = await MergeCluster.start({
+        broken: isOn ? [] : ['raftstore/merge-rollback-quorum'],
+      });
+      await c.freeze();
+      const { lose } = c.w;
+      c.w.lose = (from, to, message) =>
+        lose(from, to, message) ||
+        (message.type === 'raft' && message.extra === 'want-rollback-merge');
+      await c.w.admin('s3', splitAt('t'), TARGET);
+      await c.w.run(800);
+      expect(c.state('s1', SOURCE)?.state).toBe(isOn ? 'Merging' : 'Normal');
+      c.w.lose = lose;
+      await c.w.run(400);
+      expect(c.state('s1', SOURCE)?.state).toBe('Normal');
+    },
+  );
 
-  test('store:M10 does not follow because the target’s leader cannot propose for a while', async () => {
+  test('store:M10 does not happen just because the target’s leader cannot propose for a while', async () => {
     const c = await MergeCluster.start();
     c.w.lose = (_from, _to, message) =>
       message.type === 'raft' && message.message.msgType === 'MsgTimeoutNow';
@@ -207,17 +212,17 @@ describe('a rollback', () => {
     expect(c.violated).toEqual([]);
   });
 
-  test('store:M21 and a second attempt reach a store in that order', async () => {
+  test('store:M21 and a second merge attempt are applied in that order by a lagging store', async () => {
     const c = await MergeCluster.start();
     await c.freeze();
     await c.w.admin('s3', splitAt('t'), TARGET);
     await c.w.until(() => c.w.eventsOf('s1', 'raftstore/merge-rolled-back').length > 0);
     await c.w.do(put('b'));
-    const beside = c.w.eventsOf('s1', 'raftstore/region-split').at(-1)?.regions[0]?.id;
-    expect(await c.order(SOURCE, beside)).toMatch(/does not know yet/);
+    const neighbor = c.w.eventsOf('s1', 'raftstore/region-split').at(-1)?.regions[0]?.id;
+    expect(await c.order(SOURCE, neighbor)).toMatch(/does not know yet/);
     c.heal();
     await c.w.run(1500);
-    expect(await c.order(SOURCE, beside)).toBeNull();
+    expect(await c.order(SOURCE, neighbor)).toBeNull();
     await c.merged();
     const steps = c.w.emitted.filter(
       ({ node, event }) => node === 's3' && /merge-(prep|roll)|merged/.test(event.type),
@@ -232,7 +237,7 @@ describe('a rollback', () => {
   });
 });
 
-test('store:M14 a compaction behind PrepareMerge has no effect, even after a restart', async () => {
+test('store:M14 a compaction after PrepareMerge has no effect, even after a restart', async () => {
   const c = await MergeCluster.start();
   await c.w.do(put('b'));
   await c.hand(TARGET, 3);
@@ -250,7 +255,7 @@ test('store:M14 a compaction behind PrepareMerge has no effect, even after a res
   expect([c.w.eventsOf(null, 'raftstore/log-compacted'), c.violated]).toEqual([[], []]);
 });
 
-test('store:M22 an isolated old leader writes nothing with the epoch of a rollback that never came', async () => {
+test('store:M22 an isolated old leader rejects a write with the epoch of a rollback that never happened', async () => {
   const c = await MergeCluster.start();
   await c.freeze();
   c.isolate('s1');
@@ -267,7 +272,7 @@ test('store:M22 an isolated old leader writes nothing with the epoch of a rollba
   expect(STORES.map((store) => c.keys(store))).toEqual(['a z', 'a z', 'a z']);
 });
 
-test('without merge-freezes-source, a frozen Region takes a write that the merge does not carry', async () => {
+test('without merge-freezes-source, a frozen Region accepts a write that the merge does not carry over', async () => {
   const c = await MergeCluster.start({ broken: ['raftstore/merge-freezes-source'] });
   await c.freeze();
   expect(await c.w.do(put('b'))).toMatchObject({ status: 'ok' });
@@ -318,7 +323,7 @@ test('store:T7 a read that waits at a leader whose Region is merged away gets Re
 });
 
 describe('transactions', () => {
-  test('store:M24 a pessimistic lock of the source holds in the target', async () => {
+  test('store:M24 a pessimistic lock in the source is still held in the target', async () => {
     const c = await MergeCluster.start({}, 'txn');
     const { w } = c;
     await c.hand(TARGET, 2);
@@ -366,11 +371,11 @@ describe('transactions', () => {
 test('hibernating Regions wake for a merge, and the target hibernates again', async () => {
   const c = await MergeCluster.start({ settings: { 'raftstore.hibernate-regions': true } });
   await c.hand(TARGET, 2);
-  const sleeps = () => c.w.eventsOf(null, 'raftstore/hibernated').length;
-  await c.w.until(() => sleeps() >= 6);
+  const hibernations = () => c.w.eventsOf(null, 'raftstore/hibernated').length;
+  await c.w.until(() => hibernations() >= 6);
   await c.order();
   await c.merged();
-  const before = sleeps();
-  await c.w.until(() => sleeps() >= before + 3);
+  const before = hibernations();
+  await c.w.until(() => hibernations() >= before + 3);
   expect(c.violated).toEqual([]);
 });

@@ -15,20 +15,22 @@ const get = (read?: ReadPath): ClientRequest => ({
 });
 const LEASE: ReadPath = { type: 'lease' };
 const ON_S3: ReadPath = { type: 'replica', store: 3 };
-const is = (message: NodeMessage, msgType: MessageType): boolean =>
+const isRaftMessage = (message: NodeMessage, msgType: MessageType): boolean =>
   message.type === 'raft' && message.message.msgType === msgType;
 
 /** Starts a cluster in which S1 leads, the key `a` is written, and PD's balancing is off. */
-const led = (options?: ClusterOptions) => ledCluster({ clients: 2, ...options }, ['a']);
+const startCluster = (options?: ClusterOptions) => ledCluster({ clients: 2, ...options }, ['a']);
 
 const refusals = (w: TestCluster, store: NodeId) =>
   w.eventsOf(store, 'raftstore/request-refused').map(({ error }) => error.type);
-const paths = (w: TestCluster, store: NodeId) =>
+const readPaths = (w: TestCluster, store: NodeId) =>
   w.eventsOf(store, 'raftstore/read-served').map(({ path }) => path);
 
-test('store:L4 after a transfer that came to nothing, a read makes the lease good again', async () => {
-  const w = await led({ settings: { 'raftstore.check-leader-lease-interval': 3_600_000 } });
-  w.lose = (_from, _to, message) => is(message, 'MsgTimeoutNow');
+test('store:L4 after a failed leader transfer, a read restores the lease', async () => {
+  const w = await startCluster({
+    settings: { 'raftstore.check-leader-lease-interval': 3_600_000 },
+  });
+  w.lose = (_from, _to, message) => isRaftMessage(message, 'MsgTimeoutNow');
   await w.admin('s1', { type: 'transfer-leader', to: 2 });
   await w.run(200);
   // Raft accepts no proposals during a leader transfer.
@@ -38,7 +40,7 @@ test('store:L4 after a transfer that came to nothing, a read makes the lease goo
   await w.do(get(LEASE));
   await w.run(100);
   await w.do(get(LEASE));
-  expect(paths(w, 's1')).toEqual(['read-index', 'read-index', 'read-index', 'local']);
+  expect(readPaths(w, 's1')).toEqual(['read-index', 'read-index', 'read-index', 'local']);
   const taken = w.eventsOf('s1', 'raftstore/entries-taken').slice(before);
   expect(taken.map(({ entries }) => entries.map(({ content }) => content.type))).toEqual([
     ['empty'],
@@ -46,24 +48,24 @@ test('store:L4 after a transfer that came to nothing, a read makes the lease goo
 });
 
 test('store:L10 a replica far behind refuses a read, and the client asks the leader', async () => {
-  const w = await led({ settings: { 'raftstore.raft-log-gc-count-limit': 100_000 } });
-  w.lose = (_from, to, message) => to === 's3' && is(message, 'MsgAppend');
+  const w = await startCluster({ settings: { 'raftstore.raft-log-gc-count-limit': 100_000 } });
+  w.lose = (_from, to, message) => to === 's3' && isRaftMessage(message, 'MsgAppend');
   for (let i = 0; i < 20; i++) await w.do(put('a', String(i)));
   expect(await w.do(get(ON_S3))).toMatchObject({ result: { value: '19' } });
   expect(refusals(w, 's3')).toEqual(['ReadIndexNotReady']);
-  expect(paths(w, 's1')).toEqual(['read-index']);
+  expect(readPaths(w, 's1')).toEqual(['read-index']);
 });
 
-test('store:L10 a client that got no answer from a replica names it, and asks the leader', async () => {
-  const w = await led();
+test('store:L10 if a replica does not answer, the client reports the timeout and asks the leader', async () => {
+  const w = await startCluster();
   w.lose = (_from, to) => to === 's3';
   expect(await w.do(get(ON_S3))).toMatchObject({ result: { value: 'a' } });
   const errors = w.eventsOf('c1', 'client/backed-off').map(({ error }) => error);
   expect(errors.at(-1)).toEqual({ type: 'timed-out', node: 's3' });
 });
 
-test('store:L12 a replica that knows no leader says so at once, and wakes the group', async () => {
-  const w = await led({ settings: { 'raftstore.hibernate-regions': true } });
+test('store:L12 a replica that knows no leader returns NotLeader at once, and wakes the group', async () => {
+  const w = await startCluster({ settings: { 'raftstore.hibernate-regions': true } });
   const asleep = (store: NodeId) =>
     w.eventsOf(store, 'raftstore/hibernated').length > w.eventsOf(store, 'raftstore/woken').length;
   await w.until(() => ['s1', 's2', 's3'].every(asleep), 20_000);
@@ -76,11 +78,13 @@ test('store:L12 a replica that knows no leader says so at once, and wakes the gr
   await w.run(100);
   expect(asleep('s1')).toBe(false);
   await w.do(get(ON_S3));
-  expect(paths(w, 's3')).toEqual(['replica']);
+  expect(readPaths(w, 's3')).toEqual(['replica']);
 });
 
-test('store:L1 a lease answers alone, and ends when nothing renews it', async () => {
-  const w = await led({ settings: { 'raftstore.check-leader-lease-interval': 3_600_000 } });
+test('store:L1 a leader with a lease reads locally, and the lease expires unless it is renewed', async () => {
+  const w = await startCluster({
+    settings: { 'raftstore.check-leader-lease-interval': 3_600_000 },
+  });
   await w.do(get(LEASE));
   await w.run(1500);
   await w.do(get(LEASE));
@@ -88,21 +92,21 @@ test('store:L1 a lease answers alone, and ends when nothing renews it', async ()
   await w.run(1500);
   await w.do(put('a'));
   await w.do(get(LEASE));
-  expect(paths(w, 's1')).toEqual(['local', 'read-index', 'local', 'local']);
+  expect(readPaths(w, 's1')).toEqual(['local', 'read-index', 'local', 'local']);
 });
 
 test('store:L2 an idle leader renews its lease by itself', async () => {
-  const w = await led();
+  const w = await startCluster();
   await w.run(5000);
   await w.do(get(LEASE));
-  expect(paths(w, 's1')).toEqual(['local']);
+  expect(readPaths(w, 's1')).toEqual(['local']);
 });
 
 test('store:L8 a replica waits for a new leader that has committed nothing yet', async () => {
-  const w = await led();
+  const w = await startCluster();
   await w.do(put('a', '2'));
   await w.run(300);
-  w.lose = (_from, to, message) => to === 's2' && is(message, 'MsgAppendResponse');
+  w.lose = (_from, to, message) => to === 's2' && isRaftMessage(message, 'MsgAppendResponse');
   await w.admin('s1', { type: 'transfer-leader', to: 2 });
   await w.until(() => w.leader() === 's2');
   await w.run(50);
@@ -112,11 +116,11 @@ test('store:L8 a replica waits for a new leader that has committed nothing yet',
   w.lose = () => false;
   await w.until(() => w.outcome(op) !== null, 2000);
   expect(w.outcome(op)).toMatchObject({ result: { value: '2' } });
-  expect(paths(w, 's3')).toEqual(['replica']);
+  expect(readPaths(w, 's3')).toEqual(['replica']);
 });
 
 test('store:L9 a replica answers once it has applied what was acknowledged', async () => {
-  const w = await led();
+  const w = await startCluster();
   await w.run(500);
   await w.hold('s3');
   await w.do(put('a', '2'));
@@ -126,12 +130,12 @@ test('store:L9 a replica answers once it has applied what was acknowledged', asy
   await w.hold('s3', false);
   await w.until(() => w.outcome(op) !== null, 1000);
   expect(w.outcome(op)).toMatchObject({ result: { value: '2' } });
-  expect(paths(w, 's3')).toEqual(['replica']);
+  expect(readPaths(w, 's3')).toEqual(['replica']);
 });
 
-test('store:L6 reads before and behind a write do not share a round', async () => {
-  const w = await led();
-  w.lose = (_from, _to, message) => is(message, 'MsgHeartbeat');
+test('store:L6 reads before and after a write do not share a ReadIndex round', async () => {
+  const w = await startCluster();
+  w.lose = (_from, _to, message) => isRaftMessage(message, 'MsgHeartbeat');
   const first = await w.request(get({ type: 'read-index' }));
   await w.run(50);
   expect(await w.do(put('a', '2'), 'c2')).toMatchObject({ status: 'ok' });
@@ -144,9 +148,11 @@ test('store:L6 reads before and behind a write do not share a round', async () =
 
 test('a leader answers its own read while it confirms the first read of a follower', async () => {
   // Disable lease renewal, so that the lease expires and each read is the first ReadIndex request at its peer.
-  const w = await led({ settings: { 'raftstore.check-leader-lease-interval': 3_600_000 } });
+  const w = await startCluster({
+    settings: { 'raftstore.check-leader-lease-interval': 3_600_000 },
+  });
   await w.run(1500);
-  w.lose = (_from, _to, message) => is(message, 'MsgHeartbeat');
+  w.lose = (_from, _to, message) => isRaftMessage(message, 'MsgHeartbeat');
   const atFollower = await w.request(get(ON_S3));
   await w.run(100);
   const atLeader = await w.request(get({ type: 'read-index' }), 'c2');
@@ -158,8 +164,8 @@ test('a leader answers its own read while it confirms the first read of a follow
   expect(w.eventsOf('s1', 'raft/read-index-confirmed')).toHaveLength(2);
 });
 
-test('store:L7 an old leader that hears nothing of a transfer gives no old value', async () => {
-  const w = await led();
+test('store:L7 an old leader that is cut off during a transfer serves no stale value', async () => {
+  const w = await startCluster();
   await w.admin('s1', { type: 'transfer-leader', to: 3 });
   const suspect = () =>
     w.eventsOf('s1', 'raftstore/lease-changed').some(({ state }) => state === 'suspect');
@@ -171,14 +177,14 @@ test('store:L7 an old leader that hears nothing of a transfer gives no old value
   expect(await w.do(put('a', '2'), 'c2')).toMatchObject({ status: 'ok' });
   const later = await w.request(get(LEASE));
   await w.run(500);
-  expect(paths(w, 's1')).toEqual([]);
+  expect(readPaths(w, 's1')).toEqual([]);
   w.lose = () => false;
   await w.until(() => [op, later].every((each) => w.outcome(each) !== null), 10_000);
   expect(w.outcome(later)).toMatchObject({ result: { value: '2' } });
 });
 
-test('store:L11 a leader that has not applied a split gives no value of the part that left', async () => {
-  const w = await led();
+test('store:L11 a leader that has not applied a split serves no read for the part that was split off', async () => {
+  const w = await startCluster();
   await w.do(put('z'));
   const applied = w.eventsOf('s1', 'raftstore/applied').length;
   const keys = [boundOf('raw', 'm')];
@@ -194,12 +200,12 @@ test('store:L11 a leader that has not applied a split gives no value of the part
     const outcome = w.outcome(op);
     if (outcome?.status === 'ok') expect(outcome).toMatchObject({ result: { value: '2' } });
   }
-  expect(paths(w, 's1')).toEqual([]);
+  expect(readPaths(w, 's1')).toEqual([]);
 });
 
-test('store:T7 a read that waits at a replica which is removed is sent away', async () => {
-  const w = await led();
-  w.lose = (_from, to, message) => to === 's3' && is(message, 'MsgReadIndexResp');
+test('store:T7 a read that is waiting at a replica gets RegionNotFound when the replica is removed', async () => {
+  const w = await startCluster();
+  w.lose = (_from, to, message) => to === 's3' && isRaftMessage(message, 'MsgReadIndexResp');
   const op = await w.request(get(ON_S3));
   await w.run(100);
   const changes = [{ do: 'remove-peer', store: 3 }] as const;

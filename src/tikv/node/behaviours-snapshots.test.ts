@@ -10,7 +10,7 @@ import type { NodeMessage } from './message.ts';
 import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 
 /** Starts a cluster in which S1 leads and PD's balancing is off. */
-const led = ({ settings, ...options }: ClusterOptions = {}) =>
+const startCluster = ({ settings, ...options }: ClusterOptions = {}) =>
   ledCluster({ ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
 async function change(w: TestCluster, wanted: RequestedChange, region = 1): Promise<void> {
@@ -22,8 +22,8 @@ const installed = (w: TestCluster) => w.eventsOf('s4', 'raftstore/snapshot-insta
 const compacted = (w: TestCluster, store: NodeId) =>
   w.eventsOf(store, 'raftstore/log-compacted').at(-1)?.index ?? 0;
 
-test('store:N6 nobody makes a snapshot for a store that has no room for it', async () => {
-  const w = await led({
+test('store:N6 no snapshot is generated for a store that has reached its receive limit', async () => {
+  const w = await startCluster({
     stores: 4,
     settings: {
       'server.concurrent-recv-snap-limit': 1,
@@ -43,9 +43,9 @@ test('store:N6 nobody makes a snapshot for a store that has no room for it', asy
   expect(w.eventsOf(null, 'raftstore/snapshot-broken')).toEqual([]);
 });
 
-test('store:N7 a peer that is told that it is gone while it installs a snapshot goes afterwards', async () => {
+test('store:N7 a peer that learns of its removal while installing a snapshot is destroyed afterward', async () => {
   // Disable the removal lease, which would keep this peer alive until it is told a second time to remove itself.
-  const w = await led({ stores: 4, broken: ['raftstore/removal-lease'] });
+  const w = await startCluster({ stores: 4, broken: ['raftstore/removal-lease'] });
   await w.do(put('a'));
   const members = w.eventsOf('s1', 'raftstore/peer-started')[0]?.region.peers ?? [];
   const fromPeer = members.find(({ storeId }) => storeId === 1) as Peer;
@@ -75,8 +75,8 @@ test('store:N7 a peer that is told that it is gone while it installs a snapshot 
   expect(w.disk('s4').region_state).toMatchObject([[1, { state: 'Tombstone' }]]);
 });
 
-test('store:G1 a log is given up by its length', async () => {
-  const w = await led({
+test('store:G1 a log is compacted when it has too many entries', async () => {
+  const w = await startCluster({
     settings: {
       'raftstore.raft-log-gc-count-limit': 30,
       'raftstore.raft-log-gc-threshold': 500,
@@ -91,8 +91,8 @@ test('store:G1 a log is given up by its length', async () => {
   for (const store of ['s1', 's2', 's3']) expect(compacted(w, store)).toBeGreaterThan(10);
 });
 
-test('store:G2 a log is given up by its size, also where one store lacks it', async () => {
-  const w = await led({
+test('store:G2 a log is compacted when it is too large, even if one store lacks the entries', async () => {
+  const w = await startCluster({
     settings: {
       'raftstore.raft-log-gc-count-limit': 100_000,
       'raftstore.raft-log-gc-size-limit': 4000,
@@ -107,8 +107,8 @@ test('store:G2 a log is given up by its size, also where one store lacks it', as
   expect(compacted(w, 's1')).toBeGreaterThan(10);
 });
 
-test('store:G3 a short log is given up when it has waited long enough', async () => {
-  const w = await led({
+test('store:G3 a short log is compacted after enough ticks', async () => {
+  const w = await startCluster({
     settings: {
       'raftstore.raft-log-gc-count-limit': 100_000,
       'raftstore.raft-log-gc-threshold': 500,
@@ -120,8 +120,8 @@ test('store:G3 a short log is given up when it has waited long enough', async ()
   for (const store of ['s1', 's2', 's3']) expect(compacted(w, store)).toBeGreaterThan(10);
 });
 
-test('store:N2 a snapshot that was for an earlier peer is ignored', async () => {
-  const w = await led({ stores: 4 });
+test('store:N2 a snapshot addressed to an earlier peer is ignored', async () => {
+  const w = await startCluster({ stores: 4 });
   await w.do(put('a'));
   const chunks: NodeMessage[] = [];
   w.watch = (_from, _to, message) => {
@@ -142,8 +142,11 @@ test('store:N2 a snapshot that was for an earlier peer is ignored', async () => 
   await w.until(() => installed(w).length === 2, 10_000);
 });
 
-test('store:N4 a snapshot that the log has overtaken is not sent', async () => {
-  const w = await led({ stores: 4, settings: { 'server.snap-io-max-bytes-per-sec': 200 } });
+test('store:N4 a snapshot that is older than the compacted log is not sent', async () => {
+  const w = await startCluster({
+    stores: 4,
+    settings: { 'server.snap-io-max-bytes-per-sec': 200 },
+  });
   await w.do(put('a', 'x'.repeat(150)));
   await w.admin('s1', { type: 'change-peer', changes: [{ do: 'add-learner', store: 4 }] });
   await w.until(() => w.eventsOf('s1', 'raftstore/snapshot-generating').length > 0, 5000);

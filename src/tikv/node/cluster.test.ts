@@ -20,7 +20,7 @@ const cas = (key: string, previous: string | null, value: string): ClientRequest
 const value = (text: string | null) => ({ status: 'ok', result: { type: 'get', value: text } });
 
 describe.each([1, 2, 3, 5, 7])('%i stores', async (stores) => {
-  test('elect a leader, answer, and agree', async () => {
+  test('elect a leader, serve requests, and apply the same entries', async () => {
     const world = await TestCluster.start({ stores });
     await world.untilLeader(3000);
     expect(await world.do(put('a', '1'))).toEqual({ status: 'ok', result: { type: 'put' } });
@@ -49,7 +49,7 @@ test('a lone store leads as soon as it has started', async () => {
   await world.untilLeader(500);
 });
 
-test('what was acknowledged is read from the next leader, and after every store lost its power', async () => {
+test('acknowledged writes survive a leader change and a power loss on every store', async () => {
   const world = await TestCluster.start();
   const first = await world.untilLeader();
   for (const key of ['a', 'b', 'c'])
@@ -77,7 +77,7 @@ test('what was acknowledged is read from the next leader, and after every store 
   expect(started?.lastIndex).toBeGreaterThanOrEqual(9);
 });
 
-test('a store that was away replays its log and catches up', async () => {
+test('a store that was down replays its log and catches up', async () => {
   const world = await TestCluster.start();
   const leader = await world.untilLeader();
   const away = ['s1', 's2', 's3'].find((id) => id !== leader) as string;
@@ -93,7 +93,7 @@ test('a store that was away replays its log and catches up', async () => {
   expect(last()?.state).toBe(wanted?.state);
 });
 
-test('without a majority nothing is answered as done', async () => {
+test('without a majority, no request succeeds', async () => {
   const world = await TestCluster.start();
   const leader = await world.untilLeader();
   expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -102,7 +102,7 @@ test('without a majority nothing is answered as done', async () => {
   expect(await world.do(get('a'))).toMatchObject({ status: 'failed' });
 });
 
-test('PD down: what a client has cached goes on; a client without a cache fails, with the reason', async () => {
+test('while PD is down, a client with a cached Region works, and one without fails with the reason', async () => {
   const world = await TestCluster.start({ clients: 2 });
   await world.untilLeader();
   expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -116,7 +116,7 @@ describe('commands', async () => {
   const world = await TestCluster.start();
   await world.untilLeader();
 
-  test('delete takes a key away, and scans pass over it', async () => {
+  test('delete removes a key, and scans skip it', async () => {
     for (const key of ['a', 'b', 'c', 'd']) await world.do(put(key, key));
     expect(await world.do({ type: 'delete', key: 'b' })).toEqual({
       status: 'ok',
@@ -138,7 +138,7 @@ describe('commands', async () => {
     expect(await pairs(scan('', '', 0))).toMatchObject({ result: { pairs: [] } });
   });
 
-  test('keys of any bytes, and the empty value', async () => {
+  test('keys may contain any bytes, and keys and values may be empty', async () => {
     const odd = '\0\xff\0\0\0\0\0\0\0r';
     expect((await world.do(put(odd, ''))).status).toBe('ok');
     expect(await world.do(get(odd))).toEqual(value(''));
@@ -153,7 +153,7 @@ describe('commands', async () => {
     });
   });
 
-  test('compare-and-swap compares, and says what it found', async () => {
+  test('compare-and-swap writes only on a match, and returns the previous value', async () => {
     const done = (succeeded: boolean, previous: string | null) => ({
       status: 'ok',
       result: { type: 'cas', succeeded, previous },
@@ -165,14 +165,14 @@ describe('commands', async () => {
     expect(await world.do(get('n'))).toEqual(value('2'));
   });
 
-  test('an entry that is too large fails, and says the limit', async () => {
+  test('an entry that is too large fails with the size limit', async () => {
     const outcome = await world.do(put('big', 'x'.repeat(70_000)));
     expect(outcome).toMatchObject({ status: 'failed', why: { limit: 65536 } });
     expect(await world.do(get('big'))).toEqual(value(null));
   });
 });
 
-test('of many compare-and-swaps at one moment exactly one finds what it expects', async () => {
+test('of many concurrent compare-and-swaps, exactly one succeeds', async () => {
   const world = await TestCluster.start({ clients: 3 });
   await world.untilLeader();
   expect((await world.do(put('k', '0'))).status).toBe('ok');

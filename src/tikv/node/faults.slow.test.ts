@@ -30,7 +30,7 @@ describe('the disk', async () => {
     expect(world.outcome(op)).toMatchObject({ status: 'ok' });
   });
 
-  test('a leader counts itself only once its disk has the entry; followers may commit without it', async () => {
+  test('a leader counts toward the majority only once its disk has the entry', async () => {
     const world = await TestCluster.start();
     const leader = await world.untilLeader();
     const others = STORES.filter((id) => id !== leader) as [NodeId, NodeId];
@@ -45,7 +45,7 @@ describe('the disk', async () => {
     expect(world.outcome(alone)).toMatchObject({ status: 'ok' });
   });
 
-  test('store:R3 with a limit of 0 a leader applies only what its own disk has', async () => {
+  test('store:R3 with max-apply-unpersisted-log-limit 0, a leader applies only what its own disk has', async () => {
     const settings = { 'raftstore.max-apply-unpersisted-log-limit': 0 };
     const world = await TestCluster.start({ settings });
     const leader = await world.untilLeader();
@@ -120,7 +120,7 @@ describe('a write whose answer is lost', async () => {
     expect(world.eventsOf('c1', 'client/op-ended').length).toBe(1);
   });
 
-  test('a read whose answer is lost is asked again', async () => {
+  test('a read whose answer is lost is retried', async () => {
     const world = await TestCluster.start();
     const leader = await world.untilLeader();
     expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -130,7 +130,7 @@ describe('a write whose answer is lost', async () => {
     expect(lost).toBeGreaterThan(1);
   });
 
-  test('a call that could not be delivered is no loss: it is sent to another store', async () => {
+  test('a call that could not be delivered is safely retried on another store', async () => {
     const world = await TestCluster.start();
     const leader = await world.untilLeader();
     expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -146,7 +146,7 @@ describe('a leader that is cut off', async () => {
     world.lose = (from, to, message) => message.type === 'raft' && inside(from) !== inside(to);
   };
 
-  test('store:L3 answers no read: its client is served by the next one', async () => {
+  test('store:L3 serves no read, and the next leader serves its client', async () => {
     const world = await TestCluster.start();
     const old = await world.untilLeader();
     expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -159,7 +159,7 @@ describe('a leader that is cut off', async () => {
     expect(world.eventsOf(old, 'raftstore/read-served').length).toBe(0);
   });
 
-  test('store:R4 does not refuse its proposals: the log decides, and a dead one is refused for certain', async () => {
+  test('store:R4 keeps its proposals pending, and rejects them only once the log has overwritten them', async () => {
     const world = await TestCluster.start({ settings: { 'client.rpc-timeout': 20_000 } });
     const old = await world.untilLeader();
     expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -176,7 +176,7 @@ describe('a leader that is cut off', async () => {
     expect(await valueOf(world, 'a')).toBe('2');
   });
 
-  test('a proposal that the next leader carries on is answered as done', async () => {
+  test('reports success for a proposal that the next leader commits', async () => {
     const world = await TestCluster.start({ settings: { 'client.rpc-timeout': 20_000 } });
     const old = await world.untilLeader();
     await world.run(500);
@@ -194,7 +194,7 @@ describe('a leader that is cut off', async () => {
     expect(puts.length).toBe(1);
   });
 
-  test('a proposal that a snapshot has overtaken may be in it, and is not made again', async () => {
+  test('leaves a proposal undetermined if a snapshot may contain it, and the client does not retry', async () => {
     const world = await TestCluster.start({
       clients: 2,
       settings: { 'client.rpc-timeout': 20_000 },
@@ -219,7 +219,7 @@ describe('a leader that is cut off', async () => {
 });
 
 describe('reads', async () => {
-  test('a lost round is asked again with the next heartbeat', async () => {
+  test('a lost ReadIndex round is repeated with the next heartbeat', async () => {
     const world = await TestCluster.start();
     const leader = await world.untilLeader();
     expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -238,7 +238,7 @@ describe('reads', async () => {
     expect(world.eventsOf('c1', 'client/backed-off').length).toBe(0);
   });
 
-  test('a read waits until its index is applied here', async () => {
+  test('a read waits until its index is applied locally', async () => {
     const settings = { 'raftstore.max-apply-unpersisted-log-limit': 0 };
     const world = await TestCluster.start({ settings });
     const leader = await world.untilLeader();
@@ -255,7 +255,7 @@ describe('reads', async () => {
     expect(world.outcome(op)).toEqual({ status: 'ok', result: { type: 'get', value: '1' } });
   });
 
-  test('a leader without a committed entry of its term sends its readers away at once', async () => {
+  test('a leader without a committed entry in its term rejects reads at once', async () => {
     const world = await TestCluster.start();
     const old = await world.untilLeader();
     expect((await world.do(put('a', '1'))).status).toBe('ok');
@@ -276,8 +276,8 @@ describe('reads', async () => {
   });
 });
 
-describe('the start', async () => {
-  test('a store whose disk was lost stays out, and says why', async () => {
+describe('startup', async () => {
+  test('a store whose disk was wiped refuses to start', async () => {
     const world = await TestCluster.start();
     const leader = await world.untilLeader();
     const lost = STORES.find((id) => id !== leader) as NodeId;
@@ -290,7 +290,7 @@ describe('the start', async () => {
     expect((await world.do(put('a', '1'))).status).toBe('ok');
   });
 
-  test('store:L5 a store that has just started takes no votes for one election time-out', async () => {
+  test('store:L5 a store that has just started ignores vote requests for one election timeout', async () => {
     const world = await TestCluster.start();
     const leader = await world.untilLeader();
     const [a, b] = STORES.filter((id) => id !== leader) as [NodeId, NodeId];
@@ -309,7 +309,7 @@ describe('the start', async () => {
     expect(votes()).toBeGreaterThan(before);
   });
 
-  test('store:R1 whenever the power goes while the cluster is made, it is made in the end', async () => {
+  test('store:R1 the cluster finishes bootstrapping, no matter when power is lost', async () => {
     for (let ms = 0; ms <= 140; ms += 5) {
       const world = await TestCluster.start({ seed: ms + 1 });
       await world.run(ms);

@@ -12,7 +12,7 @@ const STORES = ['s1', 's2', 's3'] as const;
 const asleep = (w: TestCluster, store: NodeId) =>
   w.eventsOf(store, 'raftstore/hibernated').length > w.eventsOf(store, 'raftstore/woken').length;
 
-async function sleeping() {
+async function hibernatingCluster() {
   const settings = { ...QUIET_PD, 'raftstore.hibernate-regions': true };
   const w = await TestCluster.start({ settings });
   const leader = await w.untilLeader();
@@ -30,8 +30,8 @@ const raftMessages = async (w: TestCluster, ms: number): Promise<string[]> => {
   return seen;
 };
 
-test('store:H1 nobody ticks, nobody is elected, and the leader says now and then that it is there', async () => {
-  const { w } = await sleeping();
+test('store:H1 a hibernating Region holds no election, and its leader sends only occasional heartbeats', async () => {
+  const { w } = await hibernatingCluster();
   const elections = w.eventsOf(null, 'raft/became-pre-candidate').length;
   const seen = await raftMessages(w, 8000);
   expect(new Set(seen)).toEqual(new Set(['MsgHeartbeat', 'MsgHeartbeatResponse']));
@@ -40,30 +40,30 @@ test('store:H1 nobody ticks, nobody is elected, and the leader says now and then
   expect(w.eventsOf(null, 'raft/became-pre-candidate').length).toBe(elections);
 });
 
-test('without the setting nobody sleeps', async () => {
+test('Regions do not hibernate unless the setting is on', async () => {
   const w = await TestCluster.start();
   await w.untilLeader();
   await w.run(5000);
   expect(w.eventsOf(null, 'raftstore/hibernated')).toEqual([]);
 });
 
-test('a write wakes everybody, and afterwards they sleep again', async () => {
-  const { w } = await sleeping();
+test('a write wakes every peer, and they hibernate again afterward', async () => {
+  const { w } = await hibernatingCluster();
   expect((await w.do(put('a', '1'))).status).toBe('ok');
   expect(STORES.some((store) => asleep(w, store))).toBe(false);
   await w.until(() => STORES.every((store) => asleep(w, store)), 20_000);
   expect(await w.do({ type: 'get', key: 'a' })).toMatchObject({ result: { value: '1' } });
 });
 
-test('store:H5 a leader that dies in its sleep is found out', async () => {
-  const { w, leader } = await sleeping();
+test('store:H5 followers detect a leader that dies while hibernating', async () => {
+  const { w, leader } = await hibernatingCluster();
   await w.kill(leader);
   await w.until(() => w.leader() !== null && w.leader() !== leader, 20_000);
   expect(w.eventsOf(null, 'raftstore/woken').map(({ why }) => why)).toContain('doubt');
   expect((await w.do(put('a', '1'))).status).toBe('ok');
 });
 
-test('store:H3 a peer that is away keeps the others awake until it counts as down', async () => {
+test('store:H3 an unreachable peer keeps the others awake until it counts as down', async () => {
   const settings = { ...QUIET_PD, 'raftstore.hibernate-regions': true };
   const w = await TestCluster.start({ settings });
   const leader = await w.untilLeader();
@@ -81,7 +81,7 @@ test('store:H3 a peer that is away keeps the others awake until it counts as dow
   await w.until(() => last(away) === last(leader), 5000);
 });
 
-test('store:H4 who has everything is no majority: nobody sleeps', async () => {
+test('store:H4 a Region does not hibernate unless a majority is up to date', async () => {
   const settings = { ...QUIET_PD, 'raftstore.hibernate-regions': true };
   const w = await TestCluster.start({ settings: { ...settings, 'raftstore.check-quorum': false } });
   const leader = await w.untilLeader();
@@ -92,15 +92,15 @@ test('store:H4 who has everything is no majority: nobody sleeps', async () => {
   expect(w.eventsOf(leader, 'raftstore/hibernated')).toEqual([]);
 });
 
-test('saved and loaded at any moment, a store sleeps and wakes in the same way', async () => {
-  const { w } = await sleeping();
+test('hibernation behaves the same after a save and restore at any moment', async () => {
+  const { w } = await hibernatingCluster();
   await w.do(put('a', '1'));
   await w.run(6000);
   expect(await w.isSameWhenSaved()).toBe(true);
 });
 
-test('store:H2 a group does not fall asleep over a write that is not done', async () => {
-  const { w, leader } = await sleeping();
+test('store:H2 a Region does not hibernate while a write is pending', async () => {
+  const { w, leader } = await hibernatingCluster();
   w.lose = (from) => from === leader;
   await w.request(put('a', '1'), 'c1');
   await w.until(() => !asleep(w, leader), 3000);
@@ -111,8 +111,8 @@ test('store:H2 a group does not fall asleep over a write that is not done', asyn
   expect(await w.do({ type: 'get', key: 'a' })).toMatchObject({ result: { value: '1' } });
 });
 
-test('store:H6 a follower that restarts wakes the others, and takes nobody the leadership', async () => {
-  const { w, leader } = await sleeping();
+test('store:H6 a follower that restarts wakes the others without causing an election', async () => {
+  const { w, leader } = await hibernatingCluster();
   const follower = STORES.find((store) => store !== leader) as NodeId;
   const elected = w.eventsOf(null, 'raft/became-leader').length;
   await w.kill(follower);
@@ -122,7 +122,7 @@ test('store:H6 a follower that restarts wakes the others, and takes nobody the l
   expect(w.eventsOf(null, 'raft/became-leader')).toHaveLength(elected);
 });
 
-test('store:H7 a learner that was away for a split gets both parts from leaders that sleep', async () => {
+test('store:H7 a learner that missed a split gets both Regions from hibernating leaders', async () => {
   const settings = {
     ...QUIET_PD,
     'raftstore.hibernate-regions': true,
@@ -140,6 +140,6 @@ test('store:H7 a learner that was away for a split gets both parts from leaders 
   await w.run(12_000);
   expect(asleep(w, 's1')).toBe(true);
   w.lose = () => false;
-  const has = () => JSON.stringify(w.disk('s4').cf_default ?? []);
-  await w.until(() => has() === JSON.stringify(w.disk('s1').cf_default), 30_000);
+  const dataOnS4 = () => JSON.stringify(w.disk('s4').cf_default ?? []);
+  await w.until(() => dataOnS4() === JSON.stringify(w.disk('s1').cf_default), 30_000);
 });

@@ -12,54 +12,54 @@ import type { RequestedChange } from '../raftstore/admin-command.ts';
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 
 /** Starts five stores, with the Region on three of them. */
-async function world(): Promise<TestCluster> {
-  const made = await TestCluster.start({
+async function startCluster(): Promise<TestCluster> {
+  const cluster = await TestCluster.start({
     stores: 5,
     settings: { ...QUIET_PD, 'replication.max-replicas': 3 },
   });
-  await made.untilLeader();
-  await made.run(500);
-  return made;
+  await cluster.untilLeader();
+  await cluster.run(500);
+  return cluster;
 }
 
 async function change(w: TestCluster, ...changes: RequestedChange[]): Promise<void> {
   await w.admin(w.leader() as NodeId, { type: 'change-peer', changes });
 }
 
-const changed = (w: TestCluster) => w.eventsOf(w.leader(), 'raftstore/region-changed').at(-1);
+const lastChange = (w: TestCluster) => w.eventsOf(w.leader(), 'raftstore/region-changed').at(-1);
 const roles = (w: TestCluster) =>
-  changed(w)
+  lastChange(w)
     ?.to.peers.map(({ storeId, role }) => `s${storeId} ${role}`)
     .toSorted();
-const refused = (w: TestCluster) => w.eventsOf(null, 'raftstore/admin-refused').at(-1)?.reason;
-const last = (w: TestCluster, store: NodeId) =>
+const lastRefusal = (w: TestCluster) => w.eventsOf(null, 'raftstore/admin-refused').at(-1)?.reason;
+const appliedIndex = (w: TestCluster, store: NodeId) =>
   Math.max(
     w.eventsOf(store, 'raftstore/applied').at(-1)?.index ?? 0,
     w.eventsOf(store, 'raftstore/snapshot-installed').at(-1)?.index ?? 0,
   );
 
-async function settle(w: TestCluster, ...stores: NodeId[]): Promise<void> {
+async function untilCaughtUp(w: TestCluster, ...stores: NodeId[]): Promise<void> {
   await w.until(
-    () => stores.every((store) => last(w, store) === last(w, w.leader() as NodeId)),
+    () => stores.every((store) => appliedIndex(w, store) === appliedIndex(w, w.leader() as NodeId)),
     20_000,
   );
 }
 
-test('stores without a part in the first Region stand ready', async () => {
-  const w = await world();
+test('stores outside the first Region start normally, with no Regions', async () => {
+  const w = await startCluster();
   expect(w.eventsOf('s4', 'raftstore/store-started')).toMatchObject([{ regions: [] }]);
   expect(w.eventsOf('s4', 'raftstore/start-refused')).toEqual([]);
 });
 
-test('store:P1 a learner comes, catches up by a snapshot, votes, and is taken out again', async () => {
-  const w = await world();
+test('store:P1 a learner is added, catches up by snapshot, is promoted, and is removed', async () => {
+  const w = await startCluster();
   expect((await w.do(put('a', '1'))).status).toBe('ok');
   await change(w, { do: 'add-learner', store: 4 });
   await w.until(() => w.eventsOf('s4', 'raftstore/snapshot-installed').length > 0, 10_000);
-  await settle(w, 's4');
+  await untilCaughtUp(w, 's4');
   expect(roles(w)).toContain('s4 Learner');
   expect(w.eventsOf('s4', 'raftstore/peer-created')).toHaveLength(1);
-  expect(changed(w)?.to.epoch.confVer).toBe(2);
+  expect(lastChange(w)?.to.epoch.confVer).toBe(2);
   await change(w, { do: 'promote', store: 4 });
   await w.until(() => roles(w)?.includes('s4 Voter') === true, 5000);
   expect((await w.do(put('b', '2'))).status).toBe('ok');
@@ -74,85 +74,85 @@ test('store:P1 a learner comes, catches up by a snapshot, votes, and is taken ou
   await w.until(() => w.eventsOf('s4', 'raftstore/snapshot-installed').length > 1, 20_000);
   const [first, second] = w.eventsOf('s4', 'raftstore/peer-created');
   expect(second?.peer).toBeGreaterThan(first?.peer ?? 0);
-  await settle(w, 's4');
+  await untilCaughtUp(w, 's4');
 });
 
 test('store:P3 store:P4 a joint change needs both majorities until it is left', async () => {
-  const w = await world();
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const away = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   const storeId = Number(away.slice(1));
   await change(w, { do: 'add-peer', store: 4 }, { do: 'demote', store: storeId });
-  await w.until(() => changed(w) !== undefined, 5000);
+  await w.until(() => lastChange(w) !== undefined, 5000);
   expect(roles(w)).toContain('s4 IncomingVoter');
   expect(roles(w)).toContain(`${away} DemotingVoter`);
-  await settle(w, 's4');
+  await untilCaughtUp(w, 's4');
   await change(w, { do: 'add-peer', store: 5 });
   await w.run(100);
-  expect(refused(w)).toContain('leave it first');
+  expect(lastRefusal(w)).toContain('leave it first');
   await change(w);
   await w.until(() => roles(w)?.includes('s4 Voter') === true, 5000);
   expect(roles(w)).toContain(`${away} Learner`);
-  expect(changed(w)?.to.epoch.confVer).toBe(1 + 2 + 2);
+  expect(lastChange(w)?.to.epoch.confVer).toBe(1 + 2 + 2);
   await change(w, { do: 'remove-peer', store: storeId });
   await w.until(() => w.eventsOf(away, 'raftstore/peer-destroyed').length > 0, 20_000);
   expect((await w.do(put('c', '3'))).status).toBe('ok');
 });
 
-test('store:P2 store:P7 what TiKV refuses is refused, with the reason', async () => {
-  const w = await world();
+test('store:P2 store:P7 invalid membership changes are rejected with a reason, as in TiKV', async () => {
+  const w = await startCluster();
   const leader = Number((w.leader() as NodeId).slice(1));
   await change(w, { do: 'remove-peer', store: leader });
-  expect(refused(w)).toContain('transfer its leadership first');
+  expect(lastRefusal(w)).toContain('transfer its leadership first');
   await change(w, { do: 'promote', store: 2 });
-  expect(refused(w)).toContain('no learner');
+  expect(lastRefusal(w)).toContain('no learner');
   await change(w);
-  expect(refused(w)).toContain('not in a joint configuration');
+  expect(lastRefusal(w)).toContain('not in a joint configuration');
   await w.admin(leader === 1 ? 's2' : 's1', { type: 'change-peer', changes: [] });
-  expect(refused(w)).toContain('not the leader');
+  expect(lastRefusal(w)).toContain('not the leader');
   await change(w, { do: 'add-learner', store: 4 });
   await change(w, { do: 'add-learner', store: 5 });
   await w.run(50);
-  expect(refused(w)).toContain('not applied yet');
+  expect(lastRefusal(w)).toContain('not applied yet');
 });
 
-test('store:P13 a peer that was removed while it was away is told when it asks', async () => {
-  const w = await world();
+test('store:P13 a peer that was removed while down learns of its removal when it contacts the others', async () => {
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const away = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   await w.kill(away);
   await change(w, { do: 'remove-peer', store: Number(away.slice(1)) });
-  await w.until(() => changed(w) !== undefined, 5000);
+  await w.until(() => lastChange(w) !== undefined, 5000);
   await w.restart(away);
   await w.until(() => w.eventsOf(away, 'raftstore/peer-destroyed').length > 0, 20_000);
   expect(w.eventsOf(away, 'raftstore/peer-destroyed')[0]?.reason).toBe('told');
 });
 
-test('nobody hears of a membership change before the disk of the teller has it', async () => {
-  const w = await world();
+test('a store does not reveal a membership change before its own disk has it', async () => {
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const behind = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   // This store learns that the change is committed only when the next entry arrives, so both are persisted together.
   w.lose = (_from, to, message) =>
     to === behind && message.type === 'raft' && message.message.entries.length === 0;
   await change(w, { do: 'add-learner', store: 4 });
-  await w.until(() => changed(w) !== undefined, 5000);
-  const told: { readonly confVer: number; readonly known: boolean }[] = [];
+  await w.until(() => lastChange(w) !== undefined, 5000);
+  const sentEpochs: { readonly confVer: number; readonly known: boolean }[] = [];
   w.watch = (from, _to, message) => {
     if (from !== behind || message.type !== 'raft') return;
     const known = w.eventsOf(behind, 'raftstore/region-changed').length > 0;
-    told.push({ confVer: message.regionEpoch.confVer, known });
+    sentEpochs.push({ confVer: message.regionEpoch.confVer, known });
   };
   expect((await w.do(put('a', '1'))).status).toBe('ok');
   w.lose = () => false;
   await w.run(400);
-  expect(told.filter(({ known }) => !known).length).toBeGreaterThan(0);
-  for (const { confVer, known } of told) expect(confVer).toBe(known ? 2 : 1);
-  expect(told.at(-1)?.known).toBe(true);
+  expect(sentEpochs.filter(({ known }) => !known).length).toBeGreaterThan(0);
+  for (const { confVer, known } of sentEpochs) expect(confVer).toBe(known ? 2 : 1);
+  expect(sentEpochs.at(-1)?.known).toBe(true);
 });
 
 test('a transfer is answered only when the disk has the term', async () => {
-  const w = await world();
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const follower = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   const acknowledged = () => w.eventsOf(follower, 'raftstore/persisted').length;
@@ -183,22 +183,22 @@ test('a transfer is answered only when the disk has the term', async () => {
   expect(terms).toContain(99);
 });
 
-test('nobody hears of the Region that a snapshot brings before the disk has it', async () => {
-  const w = await world();
+test('a store does not reveal a snapshot’s Region epoch before its disk has it', async () => {
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const away = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   await w.kill(away);
   await change(w, { do: 'add-learner', store: 4 });
-  await w.until(() => changed(w) !== undefined, 5000);
+  await w.until(() => lastChange(w) !== undefined, 5000);
   expect((await w.do(put('a', '1'))).status).toBe('ok');
-  await w.admin(leader, { type: 'compact-log', index: changed(w)?.index ?? 0 });
+  await w.admin(leader, { type: 'compact-log', index: lastChange(w)?.index ?? 0 });
   await w.run(500);
   await w.restart(away);
   await w.until(() => w.eventsOf(away, 'raftstore/snapshot-installing').length > 0, 10_000);
   await w.hold(away);
-  const told = new Set<number>();
+  const sentConfVers = new Set<number>();
   w.watch = (from, _to, message) => {
-    if (from === away && message.type === 'raft') told.add(message.regionEpoch.confVer);
+    if (from === away && message.type === 'raft') sentConfVers.add(message.regionEpoch.confVer);
   };
   // A removed peer sends a message with an old epoch, and a peer with a newer epoch tells it that it was removed.
   const [region] = w.eventsOf(away, 'raftstore/peer-started').map((event) => event.region);
@@ -209,19 +209,19 @@ test('nobody hears of the Region that a snapshot brings before the disk has it',
   const sent = { type: 'raft', regionId: 1, regionEpoch, fromPeer, toPeer, message } as const;
   await w.inject(away, { type: 'message', now: w.now, from: 's5', message: sent });
   await w.run(100);
-  expect(told).not.toContain(2);
+  expect(sentConfVers).not.toContain(2);
   await w.hold(away, false);
-  await settle(w, away);
-  expect(told).toContain(2);
+  await untilCaughtUp(w, away);
+  expect(sentConfVers).toContain(2);
 });
 
-test('a voter that knows nothing of its Region yet keeps its vote over a power loss', async () => {
-  const w = await world();
+test('an uninitialized voter keeps its vote across a power loss', async () => {
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const other = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   w.lose = (_from, to, message) => to === 's4' && message.type === 'snapshot-chunk';
   await change(w, { do: 'add-peer', store: 4 });
-  await w.until(() => changed(w) !== undefined, 5000);
+  await w.until(() => lastChange(w) !== undefined, 5000);
   await w.kill(leader);
   await w.run(3000);
   await w.campaign(other);
@@ -244,8 +244,8 @@ test('a voter that knows nothing of its Region yet keeps its vote over a power l
   expect(again.every((vote) => vote.candidate === candidate)).toBe(true);
 });
 
-test('a snapshot is not asked for while the leader may need the log', async () => {
-  const w = await world();
+test('a follower cannot request a snapshot while the leader may need its log', async () => {
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const [near, away] = ['s1', 's2', 's3'].filter((id) => id !== leader) as [NodeId, NodeId];
   await w.kill(away);
@@ -253,7 +253,7 @@ test('a snapshot is not asked for while the leader may need the log', async () =
   await w.request(put('a', '1'));
   await w.run(150);
   await w.admin(near, { type: 'request-snapshot' });
-  expect(refused(w)).toContain('not known to be committed');
+  expect(lastRefusal(w)).toContain('not known to be committed');
 });
 
 test('a membership change that a slow disk finishes late is not applied over a newer snapshot', async () => {
@@ -277,7 +277,7 @@ test('a membership change that a slow disk finishes late is not applied over a n
   await change(w, { do: 'promote', store });
   await w.until(() => roles(w)?.includes(`${changing} Voter`) === true, 5000);
   expect((await w.do(put('a', '1'))).status).toBe('ok');
-  await w.admin(leader, { type: 'compact-log', index: changed(w)?.index ?? 0 });
+  await w.admin(leader, { type: 'compact-log', index: lastChange(w)?.index ?? 0 });
   await w.run(100);
   w.lose = () => false;
   // The connection broke, so the leader resumes from what the slow store has acknowledged.
@@ -289,13 +289,13 @@ test('a membership change that a slow disk finishes late is not applied over a n
   expect(restored()).toBe(true);
   expect(w.eventsOf(slow, 'raftstore/region-changed')).toEqual([]);
   await w.hold(slow, false);
-  await settle(w, slow);
+  await untilCaughtUp(w, slow);
   expect(w.eventsOf(slow, 'raftstore/region-changed')).toHaveLength(1);
   expect(w.eventsOf(slow, 'raft/conf-changed').at(-1)?.confState.voters).toHaveLength(5);
 });
 
-test('store:P13 a learner that was removed while it was away is told when it asks whether it is a member', async () => {
-  const w = await world();
+test('store:P13 a learner that was removed while down learns of its removal when it checks its membership', async () => {
+  const w = await startCluster();
   await change(w, { do: 'add-learner', store: 4 });
   await w.until(() => w.eventsOf('s4', 'raftstore/snapshot-installed').length > 0, 10_000);
   await w.run(2500);
@@ -307,8 +307,8 @@ test('store:P13 a learner that was removed while it was away is told when it ask
   expect(w.eventsOf('s4', 'raftstore/peer-destroyed')[0]?.reason).toBe('told');
 });
 
-test('leadership is handed over, without a gap of an election time-out', async () => {
-  const w = await world();
+test('a leader transfer takes less than an election timeout', async () => {
+  const w = await startCluster();
   const leader = w.leader() as NodeId;
   const to = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   await w.admin(leader, { type: 'transfer-leader', to: Number(to.slice(1)) });
@@ -317,11 +317,11 @@ test('leadership is handed over, without a gap of an election time-out', async (
     'suspect',
   );
   await w.admin(to, { type: 'transfer-leader', to: 4 });
-  expect(refused(w)).toContain('no replica');
+  expect(lastRefusal(w)).toContain('no replica');
 });
 
-test('the log is given up by hand, and a snapshot may be asked for', async () => {
-  const w = await world();
+test('the log can be compacted manually, and a follower can request a snapshot', async () => {
+  const w = await startCluster();
   for (let i = 0; i < 6; i++) await w.do(put(`k${i}`, 'v'));
   await w.run(200);
   const leader = w.leader() as NodeId;
@@ -329,15 +329,15 @@ test('the log is given up by hand, and a snapshot may be asked for', async () =>
   await w.run(500);
   expect(w.eventsOf(leader, 'raftstore/log-compacted')[0]).toMatchObject({ firstIndex: 9 });
   await w.admin(leader, { type: 'compact-log', index: 900 });
-  expect(refused(w)).toContain('only entries below');
+  expect(lastRefusal(w)).toContain('only entries below');
   const follower = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
   await w.admin(follower, { type: 'request-snapshot' });
   await w.until(() => w.eventsOf(follower, 'raftstore/snapshot-installed').length > 0, 10_000);
-  await settle(w, follower);
+  await untilCaughtUp(w, follower);
 });
 
-test('saved and loaded at any moment, it goes on in the same way', async () => {
-  const w = await world();
+test('membership changes behave the same after a save and restore at any moment', async () => {
+  const w = await startCluster();
   await change(w, { do: 'add-peer', store: 4 }, { do: 'add-peer', store: 5 });
   await w.run(3000);
   await change(w);

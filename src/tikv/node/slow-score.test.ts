@@ -1,3 +1,5 @@
+// Tests a store's slow score, which rises while its disk writes are late and falls when they are not.
+
 import { expect, test } from 'vitest';
 import { SlowScore } from './slow-score.ts';
 

@@ -13,7 +13,7 @@ const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, 
 const STORES = ['s1', 's2', 's3'];
 
 /** Takes one store down while the others compact the log entries that it needs. */
-async function behind(options: { settings?: SettingChanges } = {}) {
+async function withLaggingStore(options: { settings?: SettingChanges } = {}) {
   const settings = { ...QUIET_PD, ...NO_SPLITS, ...options.settings };
   const world = await TestCluster.start({ ...options, settings });
   const leader = await world.untilLeader();
@@ -37,7 +37,7 @@ function states(world: TestCluster): Map<number, Set<number>> {
 const installed = (world: TestCluster, store: NodeId) =>
   world.eventsOf(store, 'raftstore/snapshot-installed').at(-1);
 
-test('the log is given up by threshold, and what is left is what the store says', async () => {
+test('the log is compacted at the threshold, and a restarted store reports the remaining entries', async () => {
   const world = await TestCluster.start();
   const leader = await world.untilLeader();
   for (let i = 0; i < 20; i++) expect((await world.do(put(`k${i}`, 'v'))).status).toBe('ok');
@@ -59,8 +59,8 @@ test('the log is given up by threshold, and what is left is what the store says'
   expect(leader).toBeTruthy();
 });
 
-test('store:N1 a store that is behind the log gets a snapshot, and the same data', async () => {
-  const { world, leader, away } = await behind();
+test('store:N1 a store that is behind the compacted log gets a snapshot, and ends up with the same data', async () => {
+  const { world, leader, away } = await withLaggingStore();
   await world.restart(away);
   await world.until(() => installed(world, away) !== undefined, 10_000);
   expect(world.eventsOf(leader, 'raftstore/snapshot-generated').length).toBeGreaterThan(0);
@@ -77,8 +77,8 @@ test('store:N1 a store that is behind the log gets a snapshot, and the same data
   });
 });
 
-test('a store that installs a snapshot and hears nobody does not stand for election', async () => {
-  const { world, away } = await behind();
+test('an isolated store does not campaign while it installs a snapshot', async () => {
+  const { world, away } = await withLaggingStore();
   await world.restart(away);
   const installing = () => world.eventsOf(away, 'raftstore/snapshot-installing').length > 0;
   await world.until(installing, 10_000);
@@ -91,8 +91,8 @@ test('a store that installs a snapshot and hears nobody does not stand for elect
   await world.until(() => installed(world, away) !== undefined, 1000);
 });
 
-test('nothing is acknowledged before the data are there', async () => {
-  const { world, away } = await behind();
+test('a snapshot is not acknowledged before it is installed', async () => {
+  const { world, away } = await withLaggingStore();
   const answers: number[] = [];
   world.watch = (from, _to, message) => {
     if (from !== away || message.type !== 'raft' || installed(world, away) !== undefined) return;
@@ -108,7 +108,7 @@ test('nothing is acknowledged before the data are there', async () => {
 
 describe.each(['kv', 'raft', 'data'] as const)('store:N8 power lost in stage %s', async (stage) => {
   test.each([0, 3, 6])('%i ms into it', async (ms) => {
-    const { world, leader, away } = await behind();
+    const { world, leader, away } = await withLaggingStore();
     await world.restart(away);
     const reached = () =>
       world.eventsOf(away, 'raftstore/snapshot-installing').some((each) => each.stage === stage);
@@ -130,13 +130,13 @@ describe('chunks', async () => {
     message.type === 'snapshot-chunk' && message.chunk === chunk;
   const reports = (world: TestCluster, leader: NodeId) =>
     world.eventsOf(leader, 'raft/snapshot-reported').map(({ status }) => status);
-  const broken = (world: TestCluster, store: NodeId) =>
+  const streamFailures = (world: TestCluster, store: NodeId) =>
     world.eventsOf(store, 'raftstore/snapshot-broken').map(({ side, why }) => `${side}: ${why}`);
   const received = (world: TestCluster, store: NodeId) =>
     world.eventsOf(store, 'raftstore/snapshot-receiving');
 
-  test('a snapshot comes in the order of its chunks, none longer than the setting says', async () => {
-    const { world, leader, away } = await behind();
+  test('chunks arrive in order, and none exceeds the configured size', async () => {
+    const { world, leader, away } = await withLaggingStore();
     const chunks: SnapshotChunk[] = [];
     world.watch = (_from, _to, message) => {
       if (message.type === 'snapshot-chunk') chunks.push(message);
@@ -145,9 +145,11 @@ describe('chunks', async () => {
     await world.restart(away);
     await world.until(() => installed(world, away) !== undefined, 10_000);
     const [sending] = world.eventsOf(leader, 'raftstore/snapshot-sending');
-    const of = sending?.chunks ?? 0;
-    expect(of).toBeGreaterThan(3);
-    expect(chunks.map(({ chunk }) => chunk)).toEqual(Array.from({ length: of + 1 }, (_, i) => i));
+    const chunkCount = sending?.chunks ?? 0;
+    expect(chunkCount).toBeGreaterThan(3);
+    expect(chunks.map(({ chunk }) => chunk)).toEqual(
+      Array.from({ length: chunkCount + 1 }, (_, i) => i),
+    );
     const lengths = chunks.map(({ data }) => data.length);
     expect(lengths[0]).toBe(0);
     expect(lengths.slice(1, -1).every((length) => length === 128)).toBe(true);
@@ -160,19 +162,19 @@ describe('chunks', async () => {
   test.each([0, 1, 3])(
     'store:N5 chunk %i is lost twice: it fails twice, and is sent again',
     async (lost) => {
-      const { world, leader, away } = await behind();
+      const { world, leader, away } = await withLaggingStore();
       let times = 0;
       world.lose = (_from, _to, message) => isChunk(message, lost) && ++times <= 2;
       await world.restart(away);
       await world.until(() => installed(world, away) !== undefined, 20_000);
       await world.run(500);
       expect(reports(world, leader)).toEqual(['Failure', 'Failure', 'Finish']);
-      expect(broken(world, leader)).toEqual(Array(2).fill('sender: the connection broke'));
+      expect(streamFailures(world, leader)).toEqual(Array(2).fill('sender: the connection broke'));
     },
   );
 
-  test('a chunk that comes before its turn breaks the stream', async () => {
-    const { world, leader, away } = await behind();
+  test('a chunk that arrives out of order breaks the stream', async () => {
+    const { world, leader, away } = await withLaggingStore();
     await world.restart(away);
     await world.until(() => received(world, away).at(-1)?.chunk === 1, 20_000);
     // Simulate a user holding back chunk 2.
@@ -180,37 +182,37 @@ describe('chunks', async () => {
     const chunk = { type: 'snapshot-chunk', regionId: 1, stream, of: 9, bytes: 9 } as const;
     const late = { ...chunk, chunk: 3, head: null, data: 'x' };
     await world.inject(away, { type: 'message', now: world.now, from: leader, message: late });
-    expect(broken(world, away)).toEqual(['receiver: chunk 2 is missing']);
+    expect(streamFailures(world, away)).toEqual(['receiver: chunk 2 is missing']);
     await world.until(() => installed(world, away) !== undefined, 20_000);
     await world.run(500);
     expect(reports(world, leader)).toEqual(['Failure', 'Finish']);
   });
 
-  test('a copy of a chunk, and one of a stream that is over, change nothing', async () => {
-    const { world, leader, away } = await behind();
+  test('duplicate chunks, and chunks of a finished stream, are ignored', async () => {
+    const { world, leader, away } = await withLaggingStore();
     const chunks: SnapshotChunk[] = [];
     world.watch = (_from, _to, message) => {
       if (message.type === 'snapshot-chunk') chunks.push(message);
     };
-    const again = async (chunk: number) => {
+    const resend = async (chunk: number) => {
       const message = chunks.find((each) => each.chunk === chunk) as SnapshotChunk;
       await world.inject(away, { type: 'message', now: world.now, from: leader, message });
     };
     await world.restart(away);
     await world.until(() => received(world, away).at(-1)?.chunk === 2, 20_000);
-    for (const chunk of [0, 1, 2]) await again(chunk);
+    for (const chunk of [0, 1, 2]) await resend(chunk);
     await world.until(() => installed(world, away) !== undefined, 10_000);
-    await again(2);
-    await again(0);
+    await resend(2);
+    await resend(0);
     await world.run(10_000);
     expect(reports(world, leader)).toEqual(['Finish']);
     for (const [, found] of states(world)) expect(found.size).toBe(1);
   });
 
   test.each(['receiver', 'sender'] as const)(
-    'the %s loses its power in the middle',
+    'a snapshot is eventually installed if the %s loses power midway',
     async (who) => {
-      const { world, leader, away } = await behind();
+      const { world, leader, away } = await withLaggingStore();
       await world.restart(away);
       await world.until(() => received(world, away).at(-1)?.chunk === 2, 20_000);
       const dying = who === 'receiver' ? away : leader;
@@ -221,25 +223,25 @@ describe('chunks', async () => {
       await world.run(4000);
       for (const [, found] of states(world)) expect(found.size).toBe(1);
       if (who === 'receiver') expect(reports(world, leader)).toEqual(['Failure', 'Finish']);
-      else expect(broken(world, away).length).toBeGreaterThan(0);
+      else expect(streamFailures(world, away).length).toBeGreaterThan(0);
       expect((await world.do(put('new', '2'))).status).toBe('ok');
     },
   );
 
-  test('store:N5 an answer that never comes is a failure for Raft, and harms nothing', async () => {
-    const { world, leader, away } = await behind();
+  test('store:N5 a lost snapshot response counts as a failure, but the follower still catches up', async () => {
+    const { world, leader, away } = await withLaggingStore();
     world.lose = (_from, _to, message) => message.type === 'snapshot-answer';
     await world.restart(away);
-    await world.until(() => broken(world, leader).length > 0, 20_000);
-    expect(broken(world, leader)).toEqual(['sender: no answer arrived']);
+    await world.until(() => streamFailures(world, leader).length > 0, 20_000);
+    expect(streamFailures(world, leader)).toEqual(['sender: no answer arrived']);
     await world.run(1000);
     const last = (store: NodeId) => world.eventsOf(store, 'raftstore/applied').at(-1)?.index;
     expect((await world.do(put('new', '2'))).status).toBe('ok');
     await world.until(() => last(away) === last(leader), 5000);
   });
 
-  test('a receiver that is asked for too many says so, and is asked again', async () => {
-    const { world, leader, away } = await behind({
+  test('a receiver rejects snapshots beyond its limit, and discards stalled ones', async () => {
+    const { world, leader, away } = await withLaggingStore({
       settings: { 'server.concurrent-send-snap-limit': 1 },
     });
     await world.restart(away);
@@ -256,8 +258,14 @@ describe('chunks', async () => {
         regionEpoch: { confVer: 1, version: 1 },
         message: { ...message, snapshot: { data: '', metadata } },
       } as const;
-      const of = { type: 'snapshot-chunk', regionId: 50 + n, chunk: 0, of: 2, bytes: 200 } as const;
-      return { ...of, stream: 77 + n, head: raft, data: '' };
+      const firstChunk = {
+        type: 'snapshot-chunk',
+        regionId: 50 + n,
+        chunk: 0,
+        of: 2,
+        bytes: 200,
+      } as const;
+      return { ...firstChunk, stream: 77 + n, head: raft, data: '' };
     };
     const answers: SnapshotAnswer[] = [];
     world.watch = (_from, _to, message) => {
@@ -268,14 +276,14 @@ describe('chunks', async () => {
     expect(answers.map(({ why }) => why)).toEqual(Array(2).fill('too many snapshots are arriving'));
     // Partial snapshots that receive no more chunks are discarded.
     await world.run(5000);
-    expect(broken(world, away)).toEqual(
+    expect(streamFailures(world, away)).toEqual(
       Array(4).fill('receiver: the next chunk did not arrive in time'),
     );
   });
 });
 
-test('saved and loaded at any moment, it goes on in the same way', async () => {
-  const { world, away } = await behind();
+test('a snapshot transfer behaves the same after a save and restore at any moment', async () => {
+  const { world, away } = await withLaggingStore();
   await world.restart(away);
   await world.until(() => installed(world, away) !== undefined, 10_000);
   await world.run(1000);

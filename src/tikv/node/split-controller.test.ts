@@ -1,3 +1,5 @@
+// Tests how load-based splitting chooses a split key from a sample of reads. `a-c` is a scan from a to c.
+
 import { expect, test } from 'vitest';
 import { splitKey } from './split-controller.ts';
 
@@ -11,7 +13,7 @@ test.each([
   ['a-z b c', 'c'],
   ['a-z a-z b c', null],
   ['a-z a-z', null],
-])('the reads %s are divided at %s', (reads, key) => {
+])('the reads %s are split at %s', (reads, key) => {
   const sample = reads.split(' ').map((read) => ({ startKey: read[0]!, endKey: read.at(-1)! }));
   expect(splitKey(sample)).toBe(key);
 });

@@ -14,11 +14,11 @@ import { encodeSnapshotData } from '../raftstore/snapshot-data.ts';
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 const get = (key: string): ClientRequest => ({ type: 'get', key });
 
-async function world(options: ClusterOptions = {}): Promise<TestCluster> {
-  const made = await TestCluster.start(options);
-  await made.untilLeader();
-  await made.run(500);
-  return made;
+async function startCluster(options: ClusterOptions = {}): Promise<TestCluster> {
+  const cluster = await TestCluster.start(options);
+  await cluster.untilLeader();
+  await cluster.run(500);
+  return cluster;
 }
 
 async function split(w: TestCluster, ...keys: string[]): Promise<void> {
@@ -29,11 +29,11 @@ async function split(w: TestCluster, ...keys: string[]): Promise<void> {
 
 const parts = (w: TestCluster, store: NodeId) =>
   w.eventsOf(store, 'raftstore/region-split').at(-1)?.regions;
-const refused = (w: TestCluster) => w.eventsOf(null, 'raftstore/admin-refused').at(-1)?.reason;
+const lastRefusal = (w: TestCluster) => w.eventsOf(null, 'raftstore/admin-refused').at(-1)?.reason;
 const STORES = ['s1', 's2', 's3'] as const;
 
 test('store:S2 the right part keeps the id, all parts have one new version, every store agrees', async () => {
-  const w = await world();
+  const w = await startCluster();
   for (const key of ['a', 'k', 'z']) expect((await w.do(put(key, key))).status).toBe('ok');
   await split(w, 'k', 'p');
   await w.until(() => STORES.every((store) => parts(w, store) !== undefined), 5000);
@@ -50,7 +50,7 @@ test('store:S2 the right part keeps the id, all parts have one new version, ever
 });
 
 test('store:S10 the new Regions are led by the store that led the old one, at once, and hold its data', async () => {
-  const w = await world();
+  const w = await startCluster();
   for (const key of ['a', 'k', 'z']) await w.do(put(key, key));
   const leader = w.leader() as NodeId;
   await split(w, 'k');
@@ -66,8 +66,8 @@ test('store:S10 the new Regions are led by the store that led the old one, at on
   expect(await w.do(get('a'))).toMatchObject({ result: { value: '2' } });
 });
 
-test('store:S6 a client that believes in the old Region is told of all that came of it', async () => {
-  const w = await world();
+test('store:S6 a client with the old Region gets an error that lists all the new Regions', async () => {
+  const w = await startCluster();
   await w.do(put('a', '1'));
   await split(w, 'k', 'p');
   await w.run(1000);
@@ -85,8 +85,8 @@ test('store:S6 a client that believes in the old Region is told of all that came
   ]);
 });
 
-test('store:S7 a write that is proposed behind a split waits for it and is refused', async () => {
-  const w = await world();
+test('store:S7 a write that follows a split waits for it, and succeeds without applying a rejected entry', async () => {
+  const w = await startCluster();
   await w.do(put('a', '1'));
   const leader = w.leader() as NodeId;
   await split(w, 'k');
@@ -99,20 +99,20 @@ test('store:S7 a write that is proposed behind a split waits for it and is refus
   expect(await w.do(get('a'))).toMatchObject({ result: { value: '2' } });
 });
 
-test('what makes no sense is refused, with the reason', async () => {
-  const w = await world();
+test('invalid splits are rejected with a reason', async () => {
+  const w = await startCluster();
   await split(w);
-  expect(refused(w)).toContain('holds no data');
+  expect(lastRefusal(w)).toContain('holds no data');
   await w.do(put('a', '1'));
   await w.admin(w.leader() as NodeId, { type: 'split', policy: 'usekey', keys: [''] });
-  expect(refused(w)).toContain('inside the Region');
+  expect(lastRefusal(w)).toContain('inside the Region');
   const follower = STORES.find((store) => store !== w.leader()) as NodeId;
   await w.admin(follower, { type: 'split', policy: 'scan', keys: [] });
-  expect(refused(w)).toContain('not the leader');
+  expect(lastRefusal(w)).toContain('not the leader');
 });
 
-test('a Region is split by itself when it has too many keys, and in halves when asked', async () => {
-  const w = await world({
+test('a Region splits automatically when it has too many keys', async () => {
+  const w = await startCluster({
     settings: { 'coprocessor.region-split-keys': 4, 'coprocessor.region-max-keys': 6 },
   });
   const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
@@ -123,8 +123,8 @@ test('a Region is split by itself when it has too many keys, and in halves when 
   for (const key of keys) expect(await w.do(get(key))).toMatchObject({ result: { value: key } });
 });
 
-test('a power loss after the split is applied and before it is on the disk undoes it, and the log does it again', async () => {
-  const w = await world();
+test('a split that was applied but not persisted is redone from the log after a power loss', async () => {
+  const w = await startCluster();
   for (const key of ['a', 'k', 'z']) await w.do(put(key, key));
   const leader = w.leader() as NodeId;
   const other = STORES.find((store) => store !== leader) as NodeId;
@@ -141,8 +141,8 @@ test('a power loss after the split is applied and before it is on the disk undoe
   expect(w.disk(other).region_state).toHaveLength(2);
 });
 
-test('store:S14 stores that were away for the split make the new Regions when they have caught up', async () => {
-  const w = await world();
+test('store:S14 a store that missed the split creates the new Regions once it has caught up', async () => {
+  const w = await startCluster();
   for (const key of ['a', 'k', 'z']) await w.do(put(key, key));
   const away = STORES.find((store) => store !== w.leader()) as NodeId;
   await w.kill(away);
@@ -158,8 +158,8 @@ test('store:S14 stores that were away for the split make the new Regions when th
   );
 });
 
-test('saved and loaded at any moment, it goes on in the same way through a split', async () => {
-  const w = await world();
+test('a split behaves the same after a save and restore at any moment', async () => {
+  const w = await startCluster();
   for (const key of ['a', 'k', 'z']) await w.do(put(key, key));
   await split(w, 'k');
   await w.run(700);
@@ -169,8 +169,8 @@ test('saved and loaded at any moment, it goes on in the same way through a split
   expect(await w.isSameWhenSaved()).toBe(true);
 });
 
-test('an order of PD is obeyed by the leader that it means, and by nobody else', async () => {
-  const w = await world();
+test('an order from PD is obeyed only if its peer, Region and epoch match', async () => {
+  const w = await startCluster();
   for (const key of ['a', 'k', 'z']) await w.do(put(key, key));
   const leader = w.leader() as NodeId;
   const [region] = w.eventsOf(leader, 'raftstore/peer-started').map((event) => event.region);
@@ -204,7 +204,7 @@ test('an order of PD is obeyed by the leader that it means, and by nobody else',
  * Splits the Region while a fourth replica is being added on s4. The new Region requests a vote there, which creates an
  * uninitialized peer. Returns that Region, and a function that sends the peer a message from its leader.
  */
-async function splitOnTheWay(w: TestCluster) {
+async function splitDuringSnapshot(w: TestCluster) {
   for (const key of ['a', 'k', 'z']) await w.do(put(key, key));
   const leader = w.leader() as NodeId;
   await w.admin(leader, { type: 'change-peer', changes: [{ do: 'add-peer', store: 4 }] });
@@ -212,19 +212,20 @@ async function splitOnTheWay(w: TestCluster) {
   await split(w, 'k');
   await w.until(() => parts(w, leader) !== undefined, 5000);
   const left = parts(w, leader)?.[0] as Region;
-  const made = () => w.eventsOf('s4', 'raftstore/peer-created').map(({ region }) => region);
-  await w.until(() => made().includes(left.id), 5000);
-  const say = (region: Region, term: number, words: Partial<Message>) => {
+  const createdRegions = () =>
+    w.eventsOf('s4', 'raftstore/peer-created').map(({ region }) => region);
+  await w.until(() => createdRegions().includes(left.id), 5000);
+  const sendToS4 = (region: Region, term: number, fields: Partial<Message>) => {
     const peerOn = (store: NodeId) =>
       region.peers.find(({ storeId }) => `s${storeId}` === store) as Peer;
     const fromPeer = peerOn(leader);
     const toPeer = peerOn('s4');
     const heartbeat = { ...newMessage('MsgHeartbeat', toPeer.id), from: fromPeer.id, term };
     const envelope = { type: 'raft', regionId: region.id, regionEpoch: region.epoch } as const;
-    const message = { ...envelope, fromPeer, toPeer, message: { ...heartbeat, ...words } };
+    const message = { ...envelope, fromPeer, toPeer, message: { ...heartbeat, ...fields } };
     return w.inject('s4', { type: 'message', now: w.now, from: leader, message });
   };
-  return { left, say };
+  return { left, sendToS4 };
 }
 
 const SLOW_SNAPSHOTS = {
@@ -233,9 +234,9 @@ const SLOW_SNAPSHOTS = {
   'server.snap-io-max-bytes-per-sec': 300,
 };
 
-test('store:S17 a new peer tells of no term that the peer without data before it has not yet on its disk', async () => {
-  const w = await world({ stores: 4, settings: SLOW_SNAPSHOTS });
-  const { left, say } = await splitOnTheWay(w);
+test('store:S17 a new peer does not reveal a term that the uninitialized peer before it has not persisted', async () => {
+  const w = await startCluster({ stores: 4, settings: SLOW_SNAPSHOTS });
+  const { left, sendToS4 } = await splitDuringSnapshot(w);
   await w.until(() => w.eventsOf('s4', 'raftstore/applied').length > 0, 5000);
   expect(parts(w, 's4')).toBeUndefined();
   const early: string[] = [];
@@ -245,17 +246,17 @@ test('store:S17 a new peer tells of no term that the peer without data before it
     if (!JSON.stringify(kept ?? {}).includes('"term":99')) early.push(message.message.msgType);
   };
   await w.run(3);
-  await say(left, 99, {});
+  await sendToS4(left, 99, {});
   await w.until(() => parts(w, 's4') !== undefined, 10);
-  await say(left, 99, {});
+  await sendToS4(left, 99, {});
   await w.run(20);
   expect(early).toEqual([]);
 });
 
-test('a snapshot that waits for the disk keeps others off its keys', async () => {
-  const w = await world({ stores: 4, settings: SLOW_SNAPSHOTS });
-  const { left, say } = await splitOnTheWay(w);
-  const whole = w.eventsOf(null, 'raftstore/region-changed').at(-1)?.to as Region;
+test('a snapshot that is waiting for the disk blocks overlapping snapshots', async () => {
+  const w = await startCluster({ stores: 4, settings: SLOW_SNAPSHOTS });
+  const { left, sendToS4 } = await splitDuringSnapshot(w);
+  const parent = w.eventsOf(null, 'raftstore/region-changed').at(-1)?.to as Region;
   const snapshotOf = (region: Region): Partial<Message> => {
     const data = encodeSnapshotData({ region, pairs: [] });
     const voters = region.peers.map(({ id }) => id);
@@ -263,9 +264,9 @@ test('a snapshot that waits for the disk keeps others off its keys', async () =>
     return { msgType: 'MsgSnapshot', snapshot: { data, metadata } };
   };
   await w.hold('s4');
-  await say(left, 99, {});
-  await say(left, 99, snapshotOf(left));
-  await say(whole, 6, snapshotOf(whole));
+  await sendToS4(left, 99, {});
+  await sendToS4(left, 99, snapshotOf(left));
+  await sendToS4(parent, 6, snapshotOf(parent));
   expect(w.eventsOf('s4', 'raft/snapshot-restored').map(({ region }) => region)).toEqual([left.id]);
   expect(w.eventsOf('s4', 'raftstore/snapshot-refused')).toMatchObject([{ region: 1 }]);
 });

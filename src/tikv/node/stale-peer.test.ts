@@ -8,14 +8,14 @@ import type { NodeId } from '../ids.ts';
 import type { RequestedChange } from '../raftstore/admin-command.ts';
 import { newMessage } from '../raft/message.ts';
 
-async function world(settings: SettingChanges = {}): Promise<TestCluster> {
-  const made = await TestCluster.start({
+async function startCluster(settings: SettingChanges = {}): Promise<TestCluster> {
+  const cluster = await TestCluster.start({
     stores: 5,
     settings: { ...QUIET_PD, 'replication.max-replicas': 3, ...settings },
   });
-  await made.untilLeader();
-  await made.run(500);
-  return made;
+  await cluster.untilLeader();
+  await cluster.run(500);
+  return cluster;
 }
 
 const members = (w: TestCluster) =>
@@ -32,11 +32,12 @@ async function change(w: TestCluster, wanted: RequestedChange, until: string): P
   await w.run(300);
 }
 
-const ends = (w: TestCluster, store: NodeId) => w.eventsOf(store, 'raftstore/peer-destroyed');
+const destroyedPeers = (w: TestCluster, store: NodeId) =>
+  w.eventsOf(store, 'raftstore/peer-destroyed');
 
 /** Keeps S3 down while its Region moves to S4 and S5. S3 is removed last, so S1 and S2 never learn of its removal. */
-async function movedOn(settings: SettingChanges = {}): Promise<TestCluster> {
-  const w = await world(settings);
+async function withStaleS3(settings: SettingChanges = {}): Promise<TestCluster> {
+  const w = await startCluster(settings);
   if (w.leader() === 's3') {
     await w.admin('s3', { type: 'transfer-leader', to: 1 });
     await w.until(() => w.leader() === 's1');
@@ -55,28 +56,28 @@ async function movedOn(settings: SettingChanges = {}): Promise<TestCluster> {
   await change(w, { do: 'remove-peer', store: 1 }, 's2 s3 s4 s5');
   await change(w, { do: 'remove-peer', store: 2 }, 's3 s4 s5');
   await change(w, { do: 'remove-peer', store: 3 }, 's4 s5');
-  expect([ends(w, 's1').length, ends(w, 's2').length]).toEqual([1, 1]);
+  expect([destroyedPeers(w, 's1').length, destroyedPeers(w, 's2').length]).toEqual([1, 1]);
   return w;
 }
 
-test('store:P12 whose Region has moved on to others asks its way to them, without PD', async () => {
-  const w = await movedOn();
-  const heard: string[] = [];
+test('store:P12 a stale peer finds the new members through the old ones, without PD', async () => {
+  const w = await withStaleS3();
+  const messages: string[] = [];
   w.watch = (from, to, message) => {
     if (message.type !== 'raft' || (from !== 's3' && to !== 's3')) return;
     const kind = message.isTombstone === true ? 'tombstone' : message.extra;
-    if (kind !== undefined) heard.push(`${from} ${to} ${kind}`);
+    if (kind !== undefined) messages.push(`${from} ${to} ${kind}`);
   };
   w.lose = (_from, _to, message) =>
     message.type === 'pd-request' && message.call.type === 'get-region-by-id';
   await w.restart('s3');
-  await w.until(() => ends(w, 's3').length > 0, 9000);
-  expect(ends(w, 's3')[0]?.reason).toBe('told');
+  await w.until(() => destroyedPeers(w, 's3').length > 0, 9000);
+  expect(destroyedPeers(w, 's3')[0]?.reason).toBe('told');
   // The old members refer S3 to the new members, which it did not know about.
-  expect(heard).toContain('s1 s3 check-stale-peer-response');
-  expect(heard).toContain('s2 s3 check-stale-peer-response');
-  expect(heard).not.toContain('s3 s1 tombstone');
-  expect(heard.at(-1)).toMatch(/^s[45] s3 tombstone$/);
+  expect(messages).toContain('s1 s3 check-stale-peer-response');
+  expect(messages).toContain('s2 s3 check-stale-peer-response');
+  expect(messages).not.toContain('s3 s1 tombstone');
+  expect(messages.at(-1)).toMatch(/^s[45] s3 tombstone$/);
   expect(w.eventsOf('s3', 'raftstore/leader-missing')[0]).toMatchObject({
     region: 1,
     state: 'LeaderMissing',
@@ -85,20 +86,20 @@ test('store:P12 whose Region has moved on to others asks its way to them, withou
   expect(JSON.stringify(w.disk('s3'))).toContain('Tombstone');
 });
 
-test('store:P14 who reaches no peer asks PD after max-leader-missing-duration, and not again at once', async () => {
-  const w = await movedOn();
-  const asked: number[] = [];
+test('store:P14 a peer that reaches no other peer asks PD once, after max-leader-missing-duration', async () => {
+  const w = await withStaleS3();
+  const pdQueryTimes: number[] = [];
   w.lose = (from, to, message) => (from === 's3' || to === 's3') && message.type === 'raft';
   w.watch = (from, _to, message) => {
     if (from !== 's3' || message.type !== 'pd-request') return;
-    if (message.call.type === 'get-region-by-id') asked.push(w.now);
+    if (message.call.type === 'get-region-by-id') pdQueryTimes.push(w.now);
   };
-  const back = w.now;
+  const restartedAt = w.now;
   await w.restart('s3');
-  await w.until(() => ends(w, 's3').length > 0, 20_000);
-  expect(ends(w, 's3')[0]?.reason).toBe('forgotten');
-  expect(asked).toHaveLength(1);
-  expect((asked[0] as number) - back).toBeGreaterThanOrEqual(12_000_000);
+  await w.until(() => destroyedPeers(w, 's3').length > 0, 20_000);
+  expect(destroyedPeers(w, 's3')[0]?.reason).toBe('forgotten');
+  expect(pdQueryTimes).toHaveLength(1);
+  expect((pdQueryTimes[0] as number) - restartedAt).toBeGreaterThanOrEqual(12_000_000);
   expect(w.eventsOf('s3', 'raftstore/leader-missing').map(({ state }) => state)).toEqual([
     'LeaderMissing',
     'LeaderMissing',
@@ -108,27 +109,27 @@ test('store:P14 who reaches no peer asks PD after max-leader-missing-duration, a
   ]);
 });
 
-test('a member that nobody leads asks, is answered by nobody, and stays', async () => {
-  const w = await world();
+test('a member without a leader keeps checking its membership, and is not destroyed', async () => {
+  const w = await startCluster();
   const [other, left] = ['s1', 's2', 's3'].filter((id) => id !== w.leader()) as [NodeId, NodeId];
   await w.kill(w.leader() as NodeId, other);
   await w.run(40_000);
   const states = w.eventsOf(left, 'raftstore/leader-missing').map(({ state }) => state);
   expect(states.filter((state) => state === 'ToValidate').length).toBe(3);
-  expect(ends(w, left)).toEqual([]);
+  expect(destroyedPeers(w, left)).toEqual([]);
 });
 
-test('a member that asks wakes a Region that sleeps', async () => {
-  const w = await world({ 'raftstore.hibernate-regions': true });
+test('a member’s stale-peer check wakes a hibernating leader', async () => {
+  const w = await startCluster({ 'raftstore.hibernate-regions': true });
   const leader = w.leader() as NodeId;
   const asleep = (store: NodeId) =>
     w.eventsOf(store, 'raftstore/hibernated').length > w.eventsOf(store, 'raftstore/woken').length;
   await w.until(() => ['s1', 's2', 's3'].every(asleep), 20_000);
   const [other] = ['s1', 's2', 's3'].filter((id) => id !== leader) as [NodeId];
   const peers = w.eventsOf(leader, 'raftstore/peer-started')[0]?.region.peers ?? [];
-  const at = (store: NodeId) => peers.find(({ storeId }) => `s${storeId}` === store);
-  const fromPeer = at(other);
-  const toPeer = at(leader);
+  const peerOn = (store: NodeId) => peers.find(({ storeId }) => `s${storeId}` === store);
+  const fromPeer = peerOn(other);
+  const toPeer = peerOn(leader);
   if (fromPeer === undefined || toPeer === undefined) return expect.fail('no peers');
   await w.inject(leader, {
     type: 'message',

@@ -20,7 +20,7 @@ async function contend(seed: number): Promise<TestCluster> {
   const world = await TestCluster.start({ seed, clients: 3 });
   const rng = newRng(seed, 'quarrel');
   const ops: number[] = [];
-  const lines = async (client: string) => {
+  const startTxn = async (client: string) => {
     const a = `k${below(rng, 4)}`;
     const b = `k${below(rng, 4)}`;
     for (const request of [begin, get(a), put(a, `${client} ${ops.length}`), put(b, '1'), commit])
@@ -31,7 +31,7 @@ async function contend(seed: number): Promise<TestCluster> {
     const store = `s${1 + below(rng, 3)}`;
     const fails = below(rng, 2) === 0;
     if (fails) await world.kill(store);
-    for (const client of ['c1', 'c2', 'c3']) await lines(client);
+    for (const client of ['c1', 'c2', 'c3']) await startTxn(client);
     await world.run(below(rng, 1500));
     if (fails) await world.restart(store);
   }
@@ -40,7 +40,7 @@ async function contend(seed: number): Promise<TestCluster> {
 }
 
 test.each(sampled([1], [1, 2, 3]))(
-  'saved and loaded at any moment, storm %i is the same',
+  'contention with seed %i behaves the same after a save and restore at any moment',
   async (seed) => {
     const plain = await contend(seed);
     expect(await plain.isSameWhenSaved()).toBe(true);
@@ -55,28 +55,28 @@ test.each(sampled([1], [1, 2, 3]))(
   },
 );
 
-test('client:X11 a circle of waiting is found though Regions split and their leaders move', async () => {
+test('client:X11 a deadlock is detected even while Regions split and their leaders move', async () => {
   const cluster = new TxnCluster({ stores: 3, splitAt: ['m'], clients: 2 });
-  const keys = (...names: string[]) => ({ type: 'lock', keys: names });
-  const ends = async (client: number, request: object) =>
+  const lockKeys = (...names: string[]) => ({ type: 'lock', keys: names });
+  const runToEnd = async (client: number, request: object) =>
     cluster.finish(await cluster.start(client, request));
   for (const [client, key] of [
     [1, 'a'],
     [2, 'x'],
   ] as const) {
-    await ends(client, { type: 'begin', pessimistic: true });
-    expect(await ends(client, keys(key))).toMatchObject({ status: 'ok' });
+    await runToEnd(client, { type: 'begin', pessimistic: true });
+    expect(await runToEnd(client, lockKeys(key))).toMatchObject({ status: 'ok' });
   }
-  const waiting = await cluster.start(1, keys('x'));
+  const waiting = await cluster.start(1, lockKeys('x'));
   await cluster.pass('moment');
   await cluster.moveLeader('');
   await cluster.split('c');
-  const closing = await cluster.start(2, keys('a'));
+  const closing = await cluster.start(2, lockKeys('a'));
   // Exactly one transaction gets the deadlock error. Which one depends on which retries first after the leader moves.
-  const isTold = () => [waiting, closing].map((op) => cluster.outcome(op)?.error);
-  for (let n = 0; n < 40 && isTold().every((error) => error === undefined); n++)
+  const errors = () => [waiting, closing].map((op) => cluster.outcome(op)?.error);
+  for (let n = 0; n < 40 && errors().every((error) => error === undefined); n++)
     await cluster.pass('moment');
-  expect(isTold().filter((error) => error !== undefined)).toEqual(['Deadlock']);
+  expect(errors().filter((error) => error !== undefined)).toEqual(['Deadlock']);
 });
 
 describe('a store', async () => {
@@ -127,7 +127,7 @@ describe('a store', async () => {
   });
   const now = () => Math.floor(world.now / 1000) * 2 ** 18;
 
-  test('that does not lead names the one that does', async () => {
+  test('that is not the leader returns NotLeader with a hint', async () => {
     const other = region.peers.find(({ storeId }) => `s${storeId}` !== leader);
     expect(await ask(prewrite('x', now()), other)).toMatchObject({
       ok: false,
@@ -135,7 +135,7 @@ describe('a store', async () => {
     });
   });
 
-  test('commits in one phase above every read it has served', async () => {
+  test('commits a one-phase transaction at a timestamp above every read that it has served', async () => {
     const readTs = now() + 500_000_000;
     const read = {
       version: readTs,
@@ -159,17 +159,17 @@ describe('a store', async () => {
     const at = region.peers.find(
       ({ storeId }) => `s${storeId}` === first,
     ) as (typeof region.peers)[0];
-    const heard: TxnKvResponse[] = [];
+    const responses: TxnKvResponse[] = [];
     fresh.watch = (_from, _to, message) => {
-      if (message.type === 'txn-response') heard.push(message);
+      if (message.type === 'txn-response') responses.push(message);
     };
     const send = async (id: number) => {
       const context = { regionId: 1, regionEpoch: region.epoch, peer: at, term: 0 };
       const request = prewrite('k', 300_000_000, { tryOnePc: true });
       const message = { type: 'txn-request', id, context, request } as const;
       await fresh.inject(first, { type: 'message', now: fresh.now, from: 'c1', message });
-      await fresh.until(() => heard.some((one) => one.id === id), 3000);
-      return heard.find((one) => one.id === id)?.result;
+      await fresh.until(() => responses.some((one) => one.id === id), 3000);
+      return responses.find((one) => one.id === id)?.result;
     };
     expect(await send(1)).toMatchObject({
       response: { type: 'refused', errors: [{ kind: 'MaxTimestampNotSynced' }] },
@@ -179,7 +179,7 @@ describe('a store', async () => {
     expect(await send(2)).toMatchObject({ response: { type: 'prewrite' } });
   });
 
-  test('lets a waiter for a pessimistic lock go when its time is over', async () => {
+  test('rejects a waiter for a pessimistic lock when its wait times out', async () => {
     const lock = (startTs: number): TxnRequest => ({
       type: 'acquire-pessimistic-lock',
       keys: [{ key: 'p', shouldNotExist: false }],

@@ -15,7 +15,7 @@ const SEEDS = Array.from(
   (_, i) => i + 1,
 );
 
-function grown(seed: number): { pd: PdHarness; stores: number } {
+function randomCluster(seed: number): { pd: PdHarness; stores: number } {
   const rng = newRng(seed, 'cluster');
   // Every other seed moves many replicas at a time.
   const pd = new PdHarness(
@@ -27,8 +27,8 @@ function grown(seed: number): { pd: PdHarness; stores: number } {
   for (let i = between(rng, 3, 24); i > 0; i--)
     pd.split(1, encodeRawKey(`k${String(30 - i).padStart(3, '0')}`));
   // For one seed in four, all Regions have the same size, so that miscounting a store by one replica is noticed.
-  const alike = seed % 4 === 3;
-  for (const hand of pd.regions.values()) hand.size = alike ? 100 : between(rng, 0, 600);
+  const isUniform = seed % 4 === 3;
+  for (const fake of pd.regions.values()) fake.size = isUniform ? 100 : between(rng, 0, 600);
   const stores = between(rng, 4, 7);
   for (let id = 4; id <= stores; id++) pd.addStore(id);
   return { pd, stores };
@@ -49,7 +49,7 @@ function expectEven(pd: PdHarness, serving: readonly number[]): void {
 }
 
 /** Waits until ten seconds pass without any operator ending. */
-function rest(pd: PdHarness): void {
+function untilIdle(pd: PdHarness): void {
   for (let round = 0; round < 60; round++) {
     const before = pd.ended.length;
     pd.pass(10_000);
@@ -58,9 +58,9 @@ function rest(pd: PdHarness): void {
   expect.fail('PD never rests');
 }
 
-test.each(SEEDS)('balance comes to rest, and is even, seed %i', (seed) => {
-  const { pd, stores } = grown(seed);
-  rest(pd);
+test.each(SEEDS)('balancing eventually stops with an even cluster, seed %i', (seed) => {
+  const { pd, stores } = randomCluster(seed);
+  untilIdle(pd);
   expectEven(
     pd,
     Array.from({ length: stores }, (_, i) => i + 1),
@@ -69,10 +69,10 @@ test.each(SEEDS)('balance comes to rest, and is even, seed %i', (seed) => {
 });
 
 test.each(SEEDS)(
-  'a store that goes ends as a tombstone, one that dies is replaced, seed %i',
+  'a deleted store becomes a tombstone, and a dead store’s replicas are replaced, seed %i',
   (seed) => {
     const rng = newRng(seed, 'losses');
-    const { pd, stores } = grown(seed);
+    const { pd, stores } = randomCluster(seed);
     if (stores < 5) pd.addStore(5);
     const all = Array.from({ length: Math.max(stores, 5) }, (_, i) => i + 1);
     pd.pass(between(rng, 0, 8000));
@@ -84,7 +84,7 @@ test.each(SEEDS)(
     if (below(rng, 2) === 0) pd.reboot();
     pd.kill(dead);
     pd.pass(90_000);
-    rest(pd);
+    untilIdle(pd);
     expect(pd.stateOf(gone)).toBe('Tombstone');
     expect(pd.stateOf(dead)).toBe('Down');
     expectEven(

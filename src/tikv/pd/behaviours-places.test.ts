@@ -41,22 +41,22 @@ describe('replicas', () => {
 
   test.each([
     ['the emptiest store', () => undefined, 3],
-    ['the next one where that is dead', (pd: PdHarness) => pd.kill(3), 4],
+    ['the next store if the emptiest is dead', (pd: PdHarness) => pd.kill(3), 4],
     [
-      'the next one where that is busy with snapshots',
+      'the next store if the emptiest is busy with snapshots',
       (pd: PdHarness) => void (pd.snapshots = (store) => (store === 3 ? 99 : 0)),
       4,
     ],
-  ])('store:C1 a missing replica goes to %s', (_, happens, store) => {
+  ])('store:C1 a missing replica goes to %s', (_, prepare, store) => {
     const pd = uneven();
-    happens(pd);
+    prepare(pd);
     pd.pass(4000);
     pd.settings['schedule.replica-schedule-limit'] = 2;
     pd.pass(600);
     expect(target(pd)).toBe(store);
   });
 
-  test('store:C3 a dead replica is just removed where there are enough others', () => {
+  test('store:C3 a dead replica is removed without replacement if there are enough others', () => {
     const pd = startPd(5);
     setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 1);
     pd.kill(2);
@@ -65,7 +65,7 @@ describe('replicas', () => {
     expect(pd.storesOf(1)).toEqual([1, 3, 4]);
   });
 
-  test('of several replicas too many, one that does not answer goes first', () => {
+  test('among surplus replicas, an unresponsive one is removed first', () => {
     const pd = startPd(5);
     setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Voter', 5: 'Voter' }, 1);
     pd.kill(5);
@@ -73,7 +73,7 @@ describe('replicas', () => {
     expect(createdOperators(pd)[0]?.steps).toMatchObject([{ type: 'RemovePeer', fromStore: 5 }]);
   });
 
-  test('store:C4 a store that is deleted gives the leadership away first, then its replica', () => {
+  test('store:C4 a deleted store loses its leadership first, and then its replica', () => {
     const pd = startPd(4);
     pd.ask({ type: 'delete-store', store: 1 });
     pd.pass(6000);
@@ -88,7 +88,7 @@ describe('replicas', () => {
     expect(pd.storesOf(1)).toEqual([2, 3, 4]);
   });
 
-  test('store:C8 a store that is more than 80 % full gets none, however far away it is', () => {
+  test('store:C8 a store that is more than 80 % full gets no replica, even if it has the best location', () => {
     const pd = startPd(5);
     labelled(pd, 'zone', ['a', 'b', 'c', 'd', 'a']);
     pd.free = (store) => (store === 4 ? 190_000 : 900_000);
@@ -98,7 +98,7 @@ describe('replicas', () => {
     expect(pd.storesOf(1)).toEqual([1, 2, 5]);
   });
 
-  test('store:C9 a learner that has caught up is promoted where a voter is missing', () => {
+  test('store:C9 a learner that has caught up is promoted if a voter is missing', () => {
     const pd = startPd(3);
     setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Learner' }, 1);
     pd.lags = ({ storeId }) => storeId === 3;
@@ -109,7 +109,7 @@ describe('replicas', () => {
     expect(pd.ended).toEqual(['fix-peer-role: SUCCESS']);
   });
 
-  test('store:C10 a leader that is losing its vote hands over before the joint configuration is left', () => {
+  test('store:C10 a leader that is being demoted transfers leadership before the joint configuration is left', () => {
     const pd = startPd(4);
     setRoles(pd, { 1: 'DemotingVoter', 2: 'Voter', 3: 'Voter', 4: 'IncomingVoter' }, 1);
     pd.beat();
@@ -122,7 +122,7 @@ describe('replicas', () => {
 
 describe('balance', () => {
   /** `counts` gives the number of Regions that each store leads, in order. */
-  const leading = (stores: number, counts: readonly number[]): PdHarness => {
+  const withLeaders = (stores: number, counts: readonly number[]): PdHarness => {
     const pd = startPd(stores);
     splitRegions(pd, counts.reduce((sum, count) => sum + count, 0) - 1);
     const ids = [...pd.regions.keys()];
@@ -143,7 +143,7 @@ describe('balance', () => {
     [[3, 2, 2], 0],
     [[4, 2, 2], 1],
   ])('store:B1 leaders %j: %i transfers at a time', (counts, moves) => {
-    const pd = leading(3, counts);
+    const pd = withLeaders(3, counts);
     pd.obeys = false;
     pd.settings['schedule.leader-schedule-limit'] = 1;
     pd.pass(4000);
@@ -153,15 +153,15 @@ describe('balance', () => {
   test.each([
     ['is S1', () => undefined, '3 to 1'],
     [
-      'is S2 where S1 must not lead',
+      'is S2 if S1 must not lead',
       (pd: PdHarness) => void pd.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 }),
       '3 to 2',
     ],
   ])(
-    'store:B2 B3 from the fullest store to its emptiest follower, which %s',
-    (_, happens, first) => {
-      const pd = leading(3, [0, 1, 8]);
-      happens(pd);
+    'store:B2 B3 leadership moves from the store with the most leaders to the follower with the fewest, which %s',
+    (_, prepare, first) => {
+      const pd = withLeaders(3, [0, 1, 8]);
+      prepare(pd);
       pd.pass(3500);
       pd.settings['schedule.leader-schedule-limit'] = 1;
       pd.pass(4000);
@@ -170,7 +170,7 @@ describe('balance', () => {
   );
 
   test('store:B2 a store that is being emptied still gives leaders away', () => {
-    const pd = leading(4, [1, 1, 8]);
+    const pd = withLeaders(4, [1, 1, 8]);
     pd.settings['schedule.replica-schedule-limit'] = 0;
     expect(pd.ask({ type: 'delete-store', store: 3 })).toBeNull();
     pd.obeys = false;
@@ -191,9 +191,9 @@ describe('balance', () => {
     expect(from).toContain(1);
   });
 
-  test('a hot Region keeps its leader, unless its heat is what moves it', () => {
-    const pd = leading(3, [3, 3, 5]);
-    for (const hand of pd.regions.values()) if (hand.leader.storeId === 3) hand.writes = 5000;
+  test('leader balancing does not move the leader of a hot Region', () => {
+    const pd = withLeaders(3, [3, 3, 5]);
+    for (const fake of pd.regions.values()) if (fake.leader.storeId === 3) fake.writes = 5000;
     pd.pass(10_000);
     pd.obeys = false;
     pd.settings['schedule.leader-schedule-limit'] = 1;
@@ -201,15 +201,15 @@ describe('balance', () => {
     expect(transfers(pd)).toEqual([]);
   });
 
-  test('store:B4 transfers under way count: three, and none in vain', () => {
-    const pd = leading(3, [2, 3, 7]);
+  test('store:B4 leader balancing counts pending transfers, and creates only the three that are needed', () => {
+    const pd = withLeaders(3, [2, 3, 7]);
     pd.obeys = false;
     pd.settings['schedule.leader-schedule-limit'] = 20;
     pd.pass(6000);
     expect(transfers(pd).toSorted()).toEqual(['3 to 1', '3 to 1', '3 to 2']);
   });
 
-  test('store:B5 a replica leaves the fullest store for the emptiest; the checker comes first', () => {
+  test('store:B5 a replica moves from the fullest store to the emptiest, unless its Region needs repair', () => {
     const pd = startPd(4);
     splitRegions(pd, 3);
     pd.settings['schedule.region-schedule-limit'] = 1;
@@ -223,7 +223,7 @@ describe('balance', () => {
     expect(descs(lacking)).toEqual([]);
   });
 
-  test('store:B6 the emptiest store gets nothing where that would bring replicas closer together', () => {
+  test('store:B6 balancing never puts two replicas of a Region in the same zone', () => {
     const pd = startPd(5);
     labelled(pd, 'zone', ['a', 'b', 'c', 'b', 'a']);
     splitRegions(pd, 5);
@@ -238,7 +238,7 @@ describe('balance', () => {
 });
 
 describe('stores', () => {
-  test('store:X1 one that is being emptied may be kept, and no other', () => {
+  test('store:X1 only the deletion of an Offline store can be canceled', () => {
     const pd = startPd(6);
     const keep = (store: StoreId) => pd.ask({ type: 'cancel-delete-store', store });
     pd.obeys = false;
@@ -258,12 +258,12 @@ test.each([
   ['the new left part', [1, 0]],
   ['the old right part', [0, 1]],
 ])(
-  'store:E4 until both parts of a split have told, some keys belong to nobody: first %s',
+  'store:E4 until both halves of a split have reported, some keys have no Region: first %s',
   (_, order) => {
     const pd = startPd(3);
-    const hand = pd.regions.get(1);
-    if (hand === undefined) return expect.fail('no Region');
-    const { region, leader } = hand;
+    const fake = pd.regions.get(1);
+    if (fake === undefined) return expect.fail('no Region');
+    const { region, leader } = fake;
     const epoch = { ...region.epoch, version: 2 };
     const key = encodeRawKey('m');
     const right = { ...region, startKey: key, epoch };
@@ -297,7 +297,7 @@ test.each([
 );
 
 describe('operators', () => {
-  test('store:Z2 one that the next heartbeat contradicts is canceled', () => {
+  test('store:Z2 an operator is canceled if a later heartbeat invalidates it', () => {
     const pd = startPd(4);
     pd.obeys = false;
     pd.ask({ type: 'remove-peer', region: 1, store: 2 });
@@ -311,7 +311,7 @@ describe('operators', () => {
     expect(other.ended).toEqual(['admin-transfer-leader: CANCELED']);
   });
 
-  test('store:Z7 the leadership goes only to a replica that votes and will go on voting', () => {
+  test('store:Z7 leadership can be transferred only to another voter', () => {
     const pd = startPd(5);
     pd.obeys = false;
     setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);

@@ -17,24 +17,24 @@ import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import type { PlacementRule } from './placement-rules.ts';
 
 describe('heartbeats', () => {
-  test('store:E6 a size of 0 is one that the leader does not know yet: PD keeps the last one', () => {
+  test('store:E6 a reported size of 0 means unknown, so PD keeps the previous size', () => {
     const pd = startPd(3);
     const sizes = () =>
       pd.events.flatMap((event) =>
         event.type === 'pd/region-measured' ? [event.flow.approximateSize] : [],
       );
     expect(sizes()).toEqual([200]);
-    const hand = pd.regions.get(1);
-    if (hand === undefined) return expect.fail('no Region');
-    hand.size = 0;
+    const fake = pd.regions.get(1);
+    if (fake === undefined) return expect.fail('no Region');
+    fake.size = 0;
     pd.beat();
     expect(sizes()).toEqual([200]);
-    hand.size = 1;
+    fake.size = 1;
     pd.beat();
     expect(sizes()).toEqual([200, 1]);
   });
 
-  test('store:E7 nothing is scheduled before nine of ten Regions, and of each store, have told', () => {
+  test('store:E7 PD schedules nothing until 90 % of the Regions have reported', () => {
     const pd = startPd(4, {});
     splitRegions(pd, 9);
     pd.pass(20_000);
@@ -52,7 +52,7 @@ describe('heartbeats', () => {
     const before = createdOperators(pd).length;
     pd.pass(4000);
     expect(createdOperators(pd).length, '8 of 10').toBe(before);
-    for (const hand of silent) pd.regions.set(hand.region.id, hand);
+    for (const fake of silent) pd.regions.set(fake.region.id, fake);
     pd.pass(2000);
     expect(createdOperators(pd).length, 'all').toBeGreaterThan(before);
   });
@@ -61,7 +61,7 @@ describe('heartbeats', () => {
 const EVERYWHERE = { from: null, to: null, space: 'raw' } as const;
 
 describe('placement rules', () => {
-  test('store:C11 a replica that a person has replaced stays replaced: the learner that is left goes', () => {
+  test('store:C11 after a manual replacement, PD removes the leftover learner', () => {
     const pd = startPd(4);
     setRoles(pd, { 1: 'Learner', 2: 'Voter', 3: 'Voter', 4: 'Voter' }, 2);
     pd.pass(10_000);
@@ -69,7 +69,7 @@ describe('placement rules', () => {
     expect(pd.ended).toEqual(['remove-orphan-peer: SUCCESS']);
   });
 
-  test('store:C11 the learner of an operator that ran out of time goes before an offline replica is replaced', () => {
+  test('store:C11 a leftover learner is removed before an offline replica is replaced', () => {
     const pd = startPd(5);
     setRoles(pd, { 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }, 1);
     pd.beat();
@@ -79,7 +79,7 @@ describe('placement rules', () => {
     expect(pd.storesOf(1)).not.toContain(3);
   });
 
-  test('store:C12 the leadership goes to a store that a rule lets lead', () => {
+  test('store:C12 leadership moves to a store that the rules allow to lead', () => {
     const pd = startPd(3);
     labelled(pd, 'role', ['voter', 'follower', 'follower']);
     ledBy(pd, 2);
@@ -92,7 +92,7 @@ describe('placement rules', () => {
     expect(pd.ask({ type: 'transfer-leader', region: 1, store: 3 })).toMatch(/follower/);
   });
 
-  test('store:C13 PD splits where rules begin and end, and each part has its own', () => {
+  test('store:C13 PD splits at a rule’s boundaries, and each Region follows its own rules', () => {
     const pd = startPd(5);
     labelled(pd, 'zone', ['a', 'a', 'a', 'b', 'b']);
     pd.ask({ type: 'location-labels', labels: [] });
@@ -153,7 +153,7 @@ describe('placement rules', () => {
     expect(pd.ask({ type: 'unpin-regions', id: 'archive' })).toMatch(/No Regions/);
   });
 
-  test('learners come on top of the voters, and stay', () => {
+  test('a learner rule adds a replica besides the voters, until the rule is removed', () => {
     const pd = startPd(4);
     const rules = [rule('learner', 1)];
     pd.ask({ type: 'set-rules', group: 'copy', rules, ...EVERYWHERE });
@@ -167,7 +167,7 @@ describe('placement rules', () => {
     expect(pd.ask({ type: 'remove-rules', group: 'copy' })).toMatch(/no placement rules/);
   });
 
-  test('that let nobody lead, or two, are refused', () => {
+  test('rules that allow no leader, or require two, are rejected', () => {
     const pd = startPd(3);
     const set = (group: string, ...rules: PlacementRule[]) =>
       pd.ask({ type: 'set-rules', group, rules, ...EVERYWHERE });
@@ -178,7 +178,7 @@ describe('placement rules', () => {
 });
 
 describe('operators', () => {
-  test('store:Z3 a learner that is there and takes its data is not ordered again', () => {
+  test('store:Z3 PD does not repeat the order to add a learner that is still catching up', () => {
     const pd = startPd(4);
     pd.lags = ({ storeId }) => storeId === 4;
     pd.ask({ type: 'add-peer', region: 1, store: 4 });
@@ -193,11 +193,11 @@ describe('operators', () => {
     expect(pd.ended).toContain('admin-add-peer: SUCCESS');
   });
 
-  test('store:Z5 a step that copies data has ten times as long, and an operator as long as its steps together', () => {
+  test('store:Z5 a step that copies data has ten times the timeout, and an operator’s timeout is the sum of its steps’', () => {
     const pd = startPd(4);
     pd.broken.rules = ['pd/step-makes-progress'];
     pd.obeys = false;
-    const lasts = (command: Parameters<PdHarness['ask']>[0]): number => {
+    const secondsUntilTimeout = (command: Parameters<PdHarness['ask']>[0]): number => {
       const from = pd.now;
       const ended = pd.ended.length;
       expect(pd.ask(command)).toBeNull();
@@ -205,36 +205,36 @@ describe('operators', () => {
       expect(pd.ended.at(-1)).toMatch(/: TIMEOUT$/);
       return Math.round((pd.now - from) / 1_000_000);
     };
-    const transfer = lasts({ type: 'transfer-leader', region: 1, store: 2 });
+    const transfer = secondsUntilTimeout({ type: 'transfer-leader', region: 1, store: 2 });
     expect(transfer).toBeCloseTo(20, -1);
-    const learner = lasts({ type: 'add-learner', region: 1, store: 4 });
+    const learner = secondsUntilTimeout({ type: 'add-learner', region: 1, store: 4 });
     expect(learner).toBeCloseTo(200, -1);
-    const voter = lasts({ type: 'add-peer', region: 1, store: 4 });
+    const voter = secondsUntilTimeout({ type: 'add-peer', region: 1, store: 4 });
     expect(voter).toBeCloseTo(learner + transfer, -1);
   });
 });
 
 describe('store limits', () => {
-  test('store:Z6 at 60 replicas a minute a store gets five small ones at once, and the sixth when time has passed', () => {
+  test('store:Z6 at 60 replicas a minute, a store gets at most five small ones at once, and the rest later', () => {
     const pd = startPd(4);
     splitRegions(pd, 9);
-    for (const hand of pd.regions.values()) hand.size = 50;
+    for (const fake of pd.regions.values()) fake.size = 50;
     expect(pd.ask({ type: 'store-limit', store: 4, limit: 'add-peer', rate: 60 })).toBeNull();
     pd.settings['schedule.replica-schedule-limit'] = 64;
     pd.settings['schedule.max-snapshot-count'] = 64;
     pd.beat();
-    const given = () => createdOperators(pd).length;
+    const operatorCount = () => createdOperators(pd).length;
     pd.ask({ type: 'delete-store', store: 1 });
     pd.pass(400);
-    const first = given();
+    const first = operatorCount();
     expect(first).toBeGreaterThan(0);
     expect(first).toBeLessThanOrEqual(5);
     pd.pass(30_000);
-    expect(given()).toBe(10);
+    expect(operatorCount()).toBe(10);
     expect(pd.stateOf(1)).toBe('Tombstone');
   });
 
-  test('what a person asks for does not wait', () => {
+  test('manual operators ignore store limits', () => {
     const pd = startPd(4);
     splitRegions(pd, 3);
     pd.ask({ type: 'store-limit', store: null, limit: null, rate: 1 });
@@ -248,17 +248,17 @@ describe('balance', () => {
     const pd = startPd(5);
     splitRegions(pd, 5);
     ledBy(pd, 2);
-    const sick = [...pd.regions.keys()][2];
-    pd.lags = ({ storeId }, region) => storeId === 1 && region === sick;
+    const lagging = [...pd.regions.keys()][2];
+    pd.lags = ({ storeId }, region) => storeId === 1 && region === lagging;
     pd.beat();
     pd.settings['schedule.region-schedule-limit'] = 1;
     pd.pass(5000);
-    expect(createdOperators(pd)[0]?.regionId).toBe(sick);
+    expect(createdOperators(pd)[0]?.regionId).toBe(lagging);
   });
 });
 
 describe('scattering', () => {
-  test('store:V1 fifty Regions, each scattered once, are spread as evenly as can be', () => {
+  test('store:V1 fifty Regions, each scattered once, are spread evenly', () => {
     const pd = startPd(5);
     splitRegions(pd, 49);
     for (const region of pd.regions.keys()) {
@@ -268,9 +268,9 @@ describe('scattering', () => {
     pd.pass(5000);
     const spread = (counts: readonly number[]) => Math.max(...counts) - Math.min(...counts);
     const stores = [1, 2, 3, 4, 5];
-    const on = (store: StoreId) =>
+    const replicasOn = (store: StoreId) =>
       [...pd.regions.keys()].filter((id) => pd.storesOf(id).includes(store)).length;
-    expect(spread(stores.map(on))).toBeLessThanOrEqual(1);
+    expect(spread(stores.map(replicasOn))).toBeLessThanOrEqual(1);
     expect(spread(stores.map(pd.leadersOn))).toBeLessThanOrEqual(2);
   });
 
@@ -287,7 +287,7 @@ describe('scattering', () => {
 });
 
 describe('leaders', () => {
-  test('store:V4 grant-leader makes a store lead what it holds, and balance takes nothing from it', () => {
+  test('store:V4 grant-leader makes a store lead all its Regions, and balancing does not move them away', () => {
     const pd = startPd(3, { 'schedule.region-schedule-limit': 0 });
     splitRegions(pd, 5);
     ledBy(pd, 1);
@@ -305,7 +305,7 @@ describe('leaders', () => {
   test.each([
     ['lacks a part of the log', 2, 0, 3],
     ['does not answer', 0, 3, 2],
-  ])('store:V3 evict-leader passes over a follower that %s', (_, behind, dead, to) => {
+  ])('store:V3 evict-leader skips a follower that %s', (_, behind, dead, to) => {
     const pd = startPd(3);
     pd.lags = ({ storeId }) => storeId === behind;
     if (dead !== 0) pd.kill(dead);
@@ -317,18 +317,18 @@ describe('leaders', () => {
     ]);
   });
 
-  test('store:V3 evict-leader waits where no follower is well, and balance gives the store nothing', () => {
+  test('store:V3 evict-leader waits if no follower is healthy, and balancing gives the store no leader', () => {
     const pd = startPd(3, { 'schedule.region-schedule-limit': 0 });
     splitRegions(pd, 5);
     ledBy(pd, 2);
     pd.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 });
     pd.pass(10_000);
     expect(pd.leadersOn(1)).toBe(0);
-    const sick = startPd(3);
-    sick.lags = ({ storeId }) => storeId !== 1;
-    sick.beat();
-    sick.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 });
-    sick.pass(10_000);
-    expect(createdOperators(sick)).toEqual([]);
+    const lagging = startPd(3);
+    lagging.lags = ({ storeId }) => storeId !== 1;
+    lagging.beat();
+    lagging.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 });
+    lagging.pass(10_000);
+    expect(createdOperators(lagging)).toEqual([]);
   });
 });

@@ -106,14 +106,14 @@ const repairsOf = ({ disks, links }: SlowParts): string[] => [
 function removalOf(world: World, diagnosis: Bottleneck): string[] {
   const { limit } = diagnosis;
   const { client, load } = must(trafficLoad(world), 'a load');
-  const free = ['config set cpu.request-time 0'];
+  const freeCpu = ['config set cpu.request-time 0'];
   const scatter = [
     printCommand({ type: 'load', client, load: changedLoad(load, { keys: 'all' }) }),
   ];
   // Also remove the secondary limits that the diagnosis names, which would otherwise become the next bottleneck.
   const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, diagnosis);
-  const second = [
-    ...(processors.length > 0 ? free : []),
+  const secondary = [
+    ...(processors.length > 0 ? freeCpu : []),
     ...(isQueueShort ? [LONG_QUEUES] : []),
     ...(isLatchBusy ? scatter : []),
     ...(faults === null ? [] : repairsOf(faults)),
@@ -130,22 +130,22 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
         status === 'down' ? `restart ${id}` : [],
       );
     case 'latch':
-      return [...scatter, ...second];
+      return [...scatter, ...secondary];
     case 'short-queue':
-      return [LONG_QUEUES, ...second];
+      return [LONG_QUEUES, ...secondary];
     case 'slowed':
-      return [...repairsOf(limit), ...second];
+      return [...repairsOf(limit), ...secondary];
     case 'round-trips':
-      return [...Object.keys(world.nodes).map((node) => `lag ${node} 11ms`), ...second];
+      return [...Object.keys(world.nodes).map((node) => `lag ${node} 11ms`), ...secondary];
     default:
-      return [...free, ...second];
+      return [...freeCpu, ...secondary];
   }
 }
 
 const UNDECIDED = ['measuring', 'moving'];
 /** Seconds to wait for a remedy to take effect. A suggested step gets more time, because PD may have to move Regions. */
-const SETTLES = { removal: 6, step: 20 };
-const MEASURED = 8;
+const SETTLE_SECONDS = { removal: 6, step: 20 };
+const MEASURED_SECONDS = 8;
 /** A change helps if the cluster then keeps up, or if its throughput grows by this factor. */
 const GAIN = 1.1;
 
@@ -179,10 +179,10 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
     if (changes.length === 0) return null;
     const copy = await fork(() => undefined);
     await runAll(copy, changes);
-    const end = lab.conductor.now + (settles + MEASURED) * SECOND;
+    const end = lab.conductor.now + (settles + MEASURED_SECONDS) * SECOND;
     for (const each of [copy, untouched]) await each.pass(end - each.conductor.now);
-    const { done, wanted } = measureTraffic(copy.world, MEASURED);
-    const without = measureTraffic(untouched.world, MEASURED).done;
+    const { done, wanted } = measureTraffic(copy.world, MEASURED_SECONDS);
+    const without = measureTraffic(untouched.world, MEASURED_SECONDS).done;
     return {
       lines: changes,
       done,
@@ -193,8 +193,8 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
   return {
     script,
     diagnosis,
-    removal: await attempt(removal, SETTLES.removal),
-    step: await attempt(offered === null ? [] : [lineOf(offered)], SETTLES.step),
+    removal: await attempt(removal, SETTLE_SECONDS.removal),
+    step: await attempt(offered === null ? [] : [lineOf(offered)], SETTLE_SECONDS.step),
   };
 }
 

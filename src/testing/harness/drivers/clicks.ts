@@ -32,38 +32,39 @@ export function click(
   a: number,
   b: number,
 ): readonly Command[] {
-  const one = <T>(list: readonly T[], n: number): T => list[n % list.length] as T;
+  const nthOf = <T>(list: readonly T[], n: number): T => list[n % list.length] as T;
   const stores = storesOf(world);
-  const node = one([...stores, ...stores, ...pdMembers(world)], b);
+  const node = nthOf([...stores, ...stores, ...pdMembers(world)], b);
   switch (gesture) {
     case 'tool':
       return (
-        commandsOf(world, one(['kill', 'kill', 'pause', 'cut'] as const, a), {
+        commandsOf(world, nthOf(['kill', 'kill', 'pause', 'cut'] as const, a), {
           type: 'node',
           node,
         }) ?? []
       );
     case 'link':
       return (
-        commandsOf(world, 'cut', { type: 'link', from: one(stores, a), to: node, both: true }) ?? []
+        commandsOf(world, 'cut', { type: 'link', from: nthOf(stores, a), to: node, both: true }) ??
+        []
       );
     case 'button': {
       const retire = { commands: commandsOf(world, 'retire', { type: 'node', node }) ?? [] };
       const changes = clusterChanges(world, true).filter(({ id }) => !id.startsWith('heal'));
-      const region = one(Object.keys(world.regions), b);
+      const region = nthOf(Object.keys(world.regions), b);
       const onBar = regionActions(world, Number(region)).filter((each) => each.section === 'act');
-      return one([retire, ...changes, ...onBar], a).commands ?? [];
+      return nthOf([retire, ...changes, ...onBar], a).commands ?? [];
     }
     case 'suggestion':
       return tryNext(world, 1)?.commands ?? [];
     case 'request': {
-      const key = one(['a', 'k', 'z'], b);
+      const key = nthOf(['a', 'k', 'z'], b);
       const requests: ClientRequest[] = [
         { type: 'put', key, value: `${b}` },
         { type: 'get', key },
         { type: 'move', amount: 1 + (b % 5), from: 'ann', to: 'bob' },
       ];
-      return [{ type: 'request', client: 'c1', request: one(requests, a) }];
+      return [{ type: 'request', client: 'c1', request: nthOf(requests, a) }];
     }
     case 'heal':
       return repairAll(world);

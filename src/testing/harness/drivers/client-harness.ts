@@ -67,6 +67,7 @@ export class ClientHarness {
   readonly pdCalls: PdCall[] = [];
   readonly clients: KvClient[] = [];
   regions: Region[] = [];
+  /** Tests set this hook to intercept calls. A null result lets the call through. */
   meddle: (call: ClientCall) => Interception = () => null;
   now: Micros = 1_000_000;
   /** The safety rules that are currently disabled for the clients. */
@@ -107,7 +108,7 @@ export class ClientHarness {
       get now() {
         return now();
       },
-      emit: (event: ClientEvent) => this.#hear(client, event),
+      emit: (event: ClientEvent) => this.#onEvent(client, event),
       send: (to: NodeId, message: ClientMessage) => this.#send(client, to, message),
       write: () => 0,
       timer: (name: string, at: Micros | null) => this.#setTimer(client, name, at),
@@ -131,7 +132,7 @@ export class ClientHarness {
 
   // ---- time ------------------------------------------------------------------------------------------------
 
-  #at(at: Micros, run: () => void): void {
+  #schedule(at: Micros, run: () => void): void {
     this.#queue.push({ at, n: this.#n++, run });
     this.#queue.sort((a, b) => a.at - b.at || a.n - b.n);
   }
@@ -140,7 +141,7 @@ export class ClientHarness {
     const timer = `${client} ${name}`;
     if (at === null) return void this.#timers.delete(timer);
     this.#timers.set(timer, at);
-    this.#at(at, () => {
+    this.#schedule(at, () => {
       if (this.#timers.get(timer) !== at) return;
       this.#timers.delete(timer);
       this.#client(client).onTimer(name);
@@ -177,7 +178,7 @@ export class ClientHarness {
 
   // ---- requests --------------------------------------------------------------------------------------------
 
-  #hear(client: number, event: ClientEvent): void {
+  #onEvent(client: number, event: ClientEvent): void {
     this.events.push({ client, event });
     if (event.type === 'client/op-ended') this.#outcomes.set(event.op, event.outcome);
   }
@@ -219,74 +220,75 @@ export class ClientHarness {
     const { id } = message;
     if (message.type === 'pd-request') {
       this.pdCalls.push(message.call);
-      this.#at(this.now + LATENCY, () => {
+      this.#schedule(this.now + LATENCY, () => {
         const answer = this.#askPd(message.call);
-        this.#back(() =>
+        this.#afterLatency(() =>
           this.#client(client).onPdResponse('pd1', { type: 'pd-response', id, answer }),
         );
       });
     } else if (message.type === 'txn-request') {
       const { request, context } = message;
       const region = this.regions.find((each) => each.id === context.regionId);
-      const asked = { ...must(region, 'a Region'), epoch: context.regionEpoch };
-      const call: ClientCall = { client, request, region: asked, to, at: this.now };
+      const requested = { ...must(region, 'a Region'), epoch: context.regionEpoch };
+      const call: ClientCall = { client, request, region: requested, to, at: this.now };
       this.calls.push(call);
-      this.#meddle(call, id);
+      this.#dispatch(call, id);
     }
   }
 
-  #back(run: () => void): void {
-    this.#at(this.now + LATENCY, run);
+  #afterLatency(run: () => void): void {
+    this.#schedule(this.now + LATENCY, run);
   }
 
-  #meddle(call: ClientCall, id: number): void {
-    const meddling = this.meddle(call);
+  #dispatch(call: ClientCall, id: number): void {
+    const interception = this.meddle(call);
     const client = this.#client(call.client);
-    const arrive = () => this.#arrive(call, id, meddling === 'mute');
-    if (meddling === 'lose') return;
-    if (meddling === 'hold') this.#held.push(arrive);
-    else if (meddling === 'unreachable') this.#back(() => client.onSendFailed(id));
-    else if (meddling === null || meddling === 'mute') this.#at(this.now + LATENCY, arrive);
-    else if ('refuse' in meddling)
-      this.#at(this.now + LATENCY, () => this.#refuse(call, id, meddling.refuse));
+    const arrive = () => this.#arrive(call, id, interception === 'mute');
+    if (interception === 'lose') return;
+    if (interception === 'hold') this.#held.push(arrive);
+    else if (interception === 'unreachable') this.#afterLatency(() => client.onSendFailed(id));
+    else if (interception === null || interception === 'mute')
+      this.#schedule(this.now + LATENCY, arrive);
+    else if ('refuse' in interception)
+      this.#schedule(this.now + LATENCY, () => this.#refuse(call, id, interception.refuse));
     else {
-      const result = { ok: true, response: meddling.answer } as const;
+      const result = { ok: true, response: interception.answer } as const;
       const regionId = call.region.id;
-      this.#back(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
+      this.#afterLatency(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
     }
   }
 
   /** Delivers the calls that were held back. */
   letGo(): void {
     this.meddle = () => null;
-    for (const arrive of this.#held.splice(0)) this.#at(this.now, arrive);
+    for (const arrive of this.#held.splice(0)) this.#schedule(this.now, arrive);
   }
 
   #refuse(call: ClientCall, id: number, error: RegionError): void {
     const result = { ok: false, error } as const;
     const regionId = call.region.id;
     const client = this.#client(call.client);
-    this.#back(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
+    this.#afterLatency(() => client.onKvResponse({ type: 'txn-response', id, regionId, result }));
   }
 
   #arrive(call: ClientCall, id: number, isMuted: boolean): void {
     const { region } = call;
-    const now = must(
+    const current = must(
       this.regions.find((each) => each.id === region.id),
       'a Region',
     );
-    if (now.epoch.version !== region.epoch.version) {
+    if (current.epoch.version !== region.epoch.version) {
       const currentRegions = this.regions.filter((each) => regionsOverlap(each, region));
       return isMuted
         ? undefined
         : this.#refuse(call, id, { type: 'EpochNotMatch', currentRegions });
     }
-    const cookie = must(this.store.submit(clipped(call.request, now)), 'room for a command');
+    const cookie = must(this.store.submit(clipped(call.request, current)), 'room for a command');
     this.#waiting.set(cookie, (response) => {
       if (isMuted) return;
       const result = { ok: true, response } as const;
       const client = this.#client(call.client);
-      this.#back(() =>
+      this.#afterLatency(() =>
         client.onKvResponse({ type: 'txn-response', id, regionId: region.id, result }),
       );
     });

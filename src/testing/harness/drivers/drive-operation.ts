@@ -12,10 +12,10 @@ export function drive(
   operation: OperationBody,
   answer: (wait: Wait) => WaitResult | null,
 ): ClientOutcome | null {
-  const parts = new Fibers(operation);
-  for (let asked = parts.take(); asked !== null; asked = parts.take()) {
-    const given = answer(asked.wait);
-    if (given !== null) parts.feed(asked.fiber, given);
+  const fibers = new Fibers(operation);
+  for (let next = fibers.take(); next !== null; next = fibers.take()) {
+    const response = answer(next.wait);
+    if (response !== null) fibers.feed(next.fiber, response);
   }
-  return parts.outcome;
+  return fibers.outcome;
 }

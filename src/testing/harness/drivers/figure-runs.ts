@@ -87,22 +87,24 @@ const COMBINATIONS_MAX = 150;
  * lists only single moves and pairs.
  */
 export function movesOf(tried: StepTry): HandleMove[][] {
-  const each = tried.handles.map(({ name, values }) => values.map((value) => ({ name, value })));
-  const single = each.flat();
+  const movesByHandle = tried.handles.map(({ name, values }) =>
+    values.map((value) => ({ name, value })),
+  );
+  const single = movesByHandle.flat();
   const pairs = single.flatMap((first) => single.map((second) => [first, second]));
-  const all = each.reduce<HandleMove[][]>(
+  const all = movesByHandle.reduce<HandleMove[][]>(
     (lists, moves) => lists.flatMap((list) => moves.map((move) => [...list, move])),
     [[]],
   );
-  const isFew = tried.from !== undefined && all.length <= COMBINATIONS_MAX;
-  const lists = (isFew ? all : [...single.map((move) => [move]), ...pairs]).map((list) =>
+  const isExhaustive = tried.from !== undefined && all.length <= COMBINATIONS_MAX;
+  const lists = (isExhaustive ? all : [...single.map((move) => [move]), ...pairs]).map((list) =>
     list.reduce<HandleMove[]>((moves, move) => withMove(tried, moves, move), []),
   );
   return [...new Map(lists.map((list) => [JSON.stringify(list), list])).values()];
 }
 
 /** The maximum number of positions per “Try it” step that are also replayed from scratch, to compare journal hashes. */
-const REPLAYED = 3;
+const REPLAYED_MAX = 3;
 
 /** Calls `visit` for each position of the diagram's draggable controls. */
 export async function atEachMove(
@@ -125,7 +127,7 @@ export async function atEachMove(
     const player = await startTry(scene, i, () => true);
     const all = positions(step.try);
     const rng = newRng(i, scene.id);
-    const sample = Array.from({ length: REPLAYED }, () => pick(rng, all));
+    const sample = Array.from({ length: REPLAYED_MAX }, () => pick(rng, all));
     for (const moves of all) {
       const where = `${scene.id}/${step.id} ${moves.map((m) => `${m.name}=${m.value}`).join(' ')}`;
       const { lab, tried } = await playFrom(player, moves);

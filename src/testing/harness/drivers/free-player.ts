@@ -48,8 +48,8 @@ export async function playFreely(seed: number): Promise<ClusterLab> {
   }
   await lab.pass(pause(rng));
   const { world, conductor } = lab;
-  const rests = (): boolean => narrate(world, conductor.now).pace === 'rest';
-  if (!rests()) await conductor.advance(conductor.now + 60 * SECOND, rests, 'window');
+  const isIdle = (): boolean => narrate(world, conductor.now).pace === 'rest';
+  if (!isIdle()) await conductor.advance(conductor.now + 60 * SECOND, isIdle, 'window');
   return lab;
 }
 

@@ -29,8 +29,8 @@ export interface NarrationListener {
   ) => Promise<TimedNarration[]>;
 }
 
-export const narrationText = (heard: TimedNarration | undefined): string =>
-  `${heard?.what} / ${heard?.then}`;
+export const narrationText = (narration: TimedNarration | undefined): string =>
+  `${narration?.what} / ${narration?.then}`;
 
 /** Replays the initial recording in a new lab, which also forwards its journal records to the oracle. */
 export async function watchedLab(opening: Recording, oracle: NarrationOracle): Promise<ClusterLab> {
@@ -54,17 +54,17 @@ export async function listener(seed: number): Promise<NarrationListener> {
   const problems: string[] = [];
   const hear: NarrationListener['hear'] = async (lines, isDone = ({ pace }) => pace === 'rest') => {
     await runAll(lab, lines);
-    const heard: TimedNarration[] = [];
+    const narrations: TimedNarration[] = [];
     for (const end = lab.conductor.now + 40e6; lab.conductor.now < end; await lab.pass(5000)) {
       const at = lab.conductor.now;
       const now = { ...narrate(lab.world, at), at };
       problems.push(...oracle.check(now, at));
       if (now.what.length > LONGEST_HEADLINE) problems.push(`“${now.what}” is too long`);
-      if (narrationText(now) !== narrationText(heard.at(-1))) heard.push(now);
-      if (isDone(now)) return heard;
+      if (narrationText(now) !== narrationText(narrations.at(-1))) narrations.push(now);
+      if (isDone(now)) return narrations;
     }
-    problems.push(`“${narrationText(heard.at(-1))}” does not end`);
-    return heard;
+    problems.push(`“${narrationText(narrations.at(-1))}” does not end`);
+    return narrations;
   };
   return { lab, oracle, problems, hear };
 }

@@ -23,6 +23,7 @@ export const splitAt = (key: string, space: 'raw' | 'txn' = 'raw'): AdminRequest
   keys: [boundOf(space, key)],
 });
 
+/** Whether this is a Raft message of the Region. */
 export const isOf = (region: RegionId, message: NodeMessage): boolean =>
   message.type === 'raft' && message.regionId === region;
 
@@ -67,6 +68,7 @@ export class MergeCluster {
       .join(' ');
   }
 
+  /** Transfers the Region's leadership from S1 to store `to`. */
   async hand(region: RegionId, to: number): Promise<void> {
     await this.w.admin('s1', { type: 'transfer-leader', to }, region);
     await this.w.run(400);

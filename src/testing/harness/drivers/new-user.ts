@@ -13,6 +13,7 @@ import { keysIn } from '../../../projections/pictures/cluster/replica-keys.ts';
 import { replayOn } from '../../../sim/replay.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 
+/** Starts the cluster that a new user sees, with the sample keys written. */
 export async function firstVisit(
   seed: number,
   onRecords: InMemory['onRecords'] = () => undefined,

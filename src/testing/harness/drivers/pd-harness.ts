@@ -37,7 +37,7 @@ interface FakeRegion {
   pending: readonly Peer[];
 }
 
-interface HandStore {
+interface FakeStore {
   labels: readonly StoreLabel[];
   /** Whether the store sends heartbeats and its leaders execute orders. */
   alive: boolean;
@@ -47,7 +47,7 @@ interface HandStore {
 export class PdHarness {
   readonly settings: { -readonly [Name in keyof Settings]: Settings[Name] };
   readonly events: PdEvent[] = [];
-  readonly stores = new Map<StoreId, HandStore>();
+  readonly stores = new Map<StoreId, FakeStore>();
   readonly regions = new Map<RegionId, FakeRegion>();
   /** Rules that are switched off. */
   readonly broken: { rules: readonly string[] } = { rules: [] };
@@ -97,7 +97,7 @@ export class PdHarness {
     const disk: DiskImage = { meta: rows };
     pd.boot(disk);
     this.#pd = pd;
-    this.#take();
+    this.#processOutput();
     return pd;
   }
 
@@ -115,7 +115,7 @@ export class PdHarness {
     this.answers = [];
     this.#out.now = this.now;
     this.#pd.onRequest('s1', { type: 'pd-request', id: ++this.#calls, call });
-    this.#take();
+    this.#processOutput();
     return this.answers[0];
   }
 
@@ -124,7 +124,7 @@ export class PdHarness {
     const before = this.events.length;
     this.#out.now = this.now;
     this.#pd.command(command);
-    this.#take();
+    this.#processOutput();
     for (const event of this.events.slice(before))
       if (event.type === 'pd/command-refused') return event.reason;
     return null;
@@ -133,7 +133,7 @@ export class PdHarness {
   configured(name: Parameters<PlacementDriver['configured']>[0]): void {
     this.#out.now = this.now;
     this.#pd.configured(name);
-    this.#take();
+    this.#processOutput();
   }
 
   /** Starts the stores, with one Region whose replicas are on the first `replicas` stores. */
@@ -177,18 +177,20 @@ export class PdHarness {
   beat(): void {
     for (const [id, store] of this.stores)
       if (store.alive) this.call({ type: 'store-heartbeat', store: id, stats: this.#statsOf(id) });
-    for (const hand of this.regions.values()) {
-      hand.pending = [];
-      this.#beatOf(hand);
+    for (const fake of this.regions.values()) {
+      fake.pending = [];
+      this.#sendRegionHeartbeat(fake);
     }
   }
 
   #statsOf(id: StoreId): StoreStats {
-    const on = [...this.regions.values()].filter(({ region }) => peerOn(region, id) !== undefined);
+    const hosted = [...this.regions.values()].filter(
+      ({ region }) => peerOn(region, id) !== undefined,
+    );
     return {
-      regionCount: on.length,
-      leaderCount: on.filter(({ leader }) => leader.storeId === id).length,
-      usedBytes: on.reduce((sum, { size }) => sum + size, 0),
+      regionCount: hosted.length,
+      leaderCount: hosted.filter(({ leader }) => leader.storeId === id).length,
+      usedBytes: hosted.reduce((sum, { size }) => sum + size, 0),
       capacityBytes: 1_000_000,
       availableBytes: this.free(id),
       sendingSnapCount: this.snapshots(id),
@@ -198,15 +200,15 @@ export class PdHarness {
 
   #alive = (peer: Peer): boolean => this.stores.get(peer.storeId)?.alive === true;
 
-  #beatOf(hand: FakeRegion): void {
-    const voters = hand.region.peers.filter(({ role }) => role !== 'Learner');
+  #sendRegionHeartbeat(fake: FakeRegion): void {
+    const voters = fake.region.peers.filter(({ role }) => role !== 'Learner');
     const living = voters.filter(this.#alive);
     if (living.length * 2 <= voters.length) return;
-    if (!this.#alive(hand.leader)) {
-      hand.leader = must(living[0], 'a living voter');
-      hand.term += 1;
+    if (!this.#alive(fake.leader)) {
+      fake.leader = must(living[0], 'a living voter');
+      fake.term += 1;
     }
-    const { region, leader, term, size, writes, pending } = hand;
+    const { region, leader, term, size, writes, pending } = fake;
     const dead = region.peers.filter((peer) => !this.#alive(peer));
     const downPeers = dead.map((peer) => ({
       peer,
@@ -244,12 +246,12 @@ export class PdHarness {
       const name = must(next, 'a timer')[0];
       this.#timers.delete(name);
       this.#pd.onTimer(name);
-      this.#take();
+      this.#processOutput();
     }
     this.now = this.#out.now = end;
   }
 
-  #take(): void {
+  #processOutput(): void {
     const orders: PdOrder[] = [];
     for (;;) {
       const { events, messages, writes, timers } = this.#out.take();
@@ -274,26 +276,26 @@ export class PdHarness {
 
   /** As in TiKV, the leader obeys an order only if the order is valid and its epoch matches. */
   #obey({ regionId, regionEpoch, targetPeer, order }: PdOrder): void {
-    const hand = this.regions.get(regionId);
-    if (hand === undefined || hand.leader.id !== targetPeer.id) return;
-    const { epoch, peers } = hand.region;
+    const fake = this.regions.get(regionId);
+    if (fake === undefined || fake.leader.id !== targetPeer.id) return;
+    const { epoch, peers } = fake.region;
     if (epoch.confVer !== regionEpoch.confVer || epoch.version !== regionEpoch.version) return;
     if (order.type === 'SplitRegion' || order.type === 'Merge') return;
     if (order.type === 'TransferLeader') {
       const to = peers.find(({ id }) => id === order.peer.id);
       if (to === undefined || !this.#alive(to)) return;
-      hand.leader = to;
-      hand.term += 1;
-      return this.#beatOf(hand);
+      fake.leader = to;
+      fake.term += 1;
+      return this.#sendRegionHeartbeat(fake);
     }
-    const next = regionAfter(hand.region, order.changes);
+    const next = regionAfter(fake.region, order.changes);
     if (typeof next === 'string') return;
-    hand.region = next;
+    fake.region = next;
     if (this.copiesTakeTime)
-      hand.pending = next.peers.filter(({ id }) => peers.every((peer) => peer.id !== id));
-    const leader = next.peers.find(({ id }) => id === hand.leader.id);
-    hand.leader = must(leader, 'a leader is never taken away');
-    this.#beatOf(hand);
+      fake.pending = next.peers.filter(({ id }) => peers.every((peer) => peer.id !== id));
+    const leader = next.peers.find(({ id }) => id === fake.leader.id);
+    fake.leader = must(leader, 'a leader is never taken away');
+    this.#sendRegionHeartbeat(fake);
   }
 
   leadersOn = (store: StoreId): number =>

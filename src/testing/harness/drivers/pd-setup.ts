@@ -29,10 +29,10 @@ export const createdOperators = (pd: PdHarness) =>
 
 /** Makes this store the leader of one Region, or of all Regions. */
 export function ledBy(pd: PdHarness, store: StoreId, region?: RegionId): void {
-  for (const [id, hand] of pd.regions) {
+  for (const [id, fake] of pd.regions) {
     if (region !== undefined && id !== region) continue;
-    hand.leader = peerOn(hand.region, store) ?? hand.leader;
-    hand.term += 1;
+    fake.leader = peerOn(fake.region, store) ?? fake.leader;
+    fake.term += 1;
   }
   pd.beat();
 }
@@ -43,22 +43,28 @@ export function setRoles(
   roles: Readonly<Record<StoreId, Peer['role']>>,
   leader: StoreId,
 ): void {
-  const hand = pd.regions.get(1);
-  if (hand === undefined) throw new Error('no Region');
-  const { epoch } = hand.region;
+  const fake = pd.regions.get(1);
+  if (fake === undefined) throw new Error('no Region');
+  const { epoch } = fake.region;
   const peers = Object.entries(roles).map(([store, role]) => {
     const storeId = Number(store);
-    return { id: peerOn(hand.region, storeId)?.id ?? 700 + storeId, storeId, role };
+    return { id: peerOn(fake.region, storeId)?.id ?? 700 + storeId, storeId, role };
   });
-  hand.region = { ...hand.region, peers, epoch: { ...epoch, confVer: epoch.confVer + 2 } };
-  hand.leader = peerOn(hand.region, leader) ?? hand.leader;
-  hand.term += 1;
+  fake.region = { ...fake.region, peers, epoch: { ...epoch, confVer: epoch.confVer + 2 } };
+  fake.leader = peerOn(fake.region, leader) ?? fake.leader;
+  fake.term += 1;
 }
+
+/** The description of each operator that PD has created. */
 export const descs = (pd: PdHarness): string[] => createdOperators(pd).map(({ desc }) => desc);
+
+/** Sets the label `key` on stores 1, 2 and so on, with one value for each store. */
 export const labelled = (pd: PdHarness, key: string, values: readonly string[]): void => {
   for (const [i, value] of values.entries())
     pd.ask({ type: 'label-store', store: i + 1, labels: [{ key, value }] });
 };
+
+/** Builds a placement rule. Each label is written as `zone=z1` or `zone!=z1`. */
 export const rule = (
   role: PlacementRule['role'],
   count: number,

@@ -58,12 +58,12 @@ export async function withSaves(
     const { commands } = conductor.recording();
     conductor = await Conductor.load({ seed: recording.seed, cluster, hosts }, saved, commands);
   };
-  const comeTo = async (end: number): Promise<void> => {
+  const advanceWithSaves = async (end: number): Promise<void> => {
     for (; conductor.now + every < end; await reload())
       await conductor.advance(conductor.now + every);
   };
   for (const timed of recording.commands) {
-    await comeTo(timed.at);
+    await advanceWithSaves(timed.at);
     while (below(rng, 3) > 0 && (conductor.nextAt() ?? timed.at) < timed.at) {
       await conductor.step();
       if (below(rng, 4) === 0) await reload();
@@ -72,7 +72,7 @@ export async function withSaves(
     await reload();
     await conductor.give(timed.command);
   }
-  await comeTo(recording.end?.at ?? 0);
+  await advanceWithSaves(recording.end?.at ?? 0);
   if (recording.end !== null) await goTo(conductor, recording.end);
   return conductor.hash();
 }

@@ -39,7 +39,7 @@ export async function stepper(): Promise<Stepper> {
     'split bob --txn',
     'wait 2s',
   ]);
-  const rest = async (): Promise<string> => {
+  const settle = async (): Promise<string> => {
     for (const end = lab.conductor.now + 800_000; ; await lab.pass(10_000)) {
       const narration = narrate(lab.world, lab.conductor.now);
       const problems = oracle.check(narration, lab.conductor.now);
@@ -56,7 +56,7 @@ export async function stepper(): Promise<Stepper> {
       let text = '';
       for (const line of lines.split('; ')) {
         await runAll(lab, [line]);
-        text = await rest();
+        text = await settle();
       }
       return text;
     },
@@ -68,7 +68,7 @@ export async function stepper(): Promise<Stepper> {
           { type: 'request', client, request },
           { mark: i === 0 ? { step } : { continues: true, step: { ...step, follows: true } } },
         );
-      return rest();
+      return settle();
     },
     async why(subject = '') {
       const answer = await lab.run(`why ${subject}`);

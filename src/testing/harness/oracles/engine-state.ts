@@ -93,25 +93,26 @@ const logOn = (disk: DiskImage, region: RegionId): Entry[] =>
 
 function versionsIn(events: readonly MvccEvent[]): Map<Bytes, EngineKeyState> {
   const keys = new Map<Bytes, EngineKeyState>();
-  const long = new Map<string, Bytes>();
+  const longValues = new Map<string, Bytes>();
   for (const event of events)
-    if (event.type === 'mvcc/value-written') long.set(`${event.startTs} ${event.key}`, event.value);
+    if (event.type === 'mvcc/value-written')
+      longValues.set(`${event.startTs} ${event.key}`, event.value);
   for (const event of events) {
     if (event.type !== 'mvcc/lock-written' && event.type !== 'mvcc/write-written') continue;
     const bound = boundOf('txn', event.key);
-    const held = keys.get(bound) ?? { value: null };
-    keys.set(bound, held);
-    const does = 'lockType' in event ? event.lockType : event.writeType;
+    const keyState = keys.get(bound) ?? { value: null };
+    keys.set(bound, keyState);
+    const changeType = 'lockType' in event ? event.lockType : event.writeType;
     const value =
-      does === 'Put'
-        ? (event.shortValue ?? long.get(`${event.startTs} ${event.key}`) ?? null)
+      changeType === 'Put'
+        ? (event.shortValue ?? longValues.get(`${event.startTs} ${event.key}`) ?? null)
         : null;
     if ('lockType' in event)
-      held.lock = { startTs: Number(event.startTs), isPrimary: event.primary === event.key };
-    if (does !== 'Put' && does !== 'Delete') continue;
-    if ('lockType' in event) held.next = value;
-    else if (Number(event.commitTs) > (held.commitTs ?? 0))
-      Object.assign(held, { value, commitTs: event.commitTs });
+      keyState.lock = { startTs: Number(event.startTs), isPrimary: event.primary === event.key };
+    if (changeType !== 'Put' && changeType !== 'Delete') continue;
+    if ('lockType' in event) keyState.next = value;
+    else if (Number(event.commitTs) > (keyState.commitTs ?? 0))
+      Object.assign(keyState, { value, commitTs: event.commitTs });
   }
   return keys;
 }

@@ -14,6 +14,7 @@ export interface SeenEvent<Event = LoomEvent> {
   readonly chapter: number;
 }
 
+/** Whether a load generator issued this operation, rather than the user. */
 export const isOfLoad = (op: number): boolean => op > 1e9;
 
 export class JournalFacts {
@@ -174,6 +175,7 @@ export class JournalFacts {
       .filter(({ role }) => !without.includes(role))
       .map(({ storeId }) => `s${storeId}`);
 
+  /** Whether both nodes are up, and the link between them is open in both directions. */
   talk = (a: string, b: string): boolean =>
     [a, b].every((node) => this.status.get(node) === 'up') &&
     !this.#cut.has(`${a} ${b}`) &&
@@ -194,6 +196,7 @@ export class JournalFacts {
       (voter) => voter !== lost && !this.badDisks.has(voter) && this.talk(store, voter),
     );
 
+  /** Whether this store can reach a majority of the Region's voters, without counting the store `lost`. */
   couldLead(region: number, store: string, lost = ''): boolean {
     const reached = this.reached(region, store, lost);
     const sets = ['IncomingVoter', 'DemotingVoter'].map((role) =>

@@ -145,21 +145,21 @@ function isBalanced(facts: Evidence, startTs: number): boolean {
   return changes.size === 2 && [...changes.values()].reduce((a, b) => a + b) === 0;
 }
 
-function isVersion(
+function versionClaimHolds(
   facts: Evidence,
   { key, startTs, commitTs, value }: ClaimOf<'version'>,
 ): boolean {
-  const own = [...facts.all('mvcc/write-written'), ...facts.all('mvcc/lock-written')]
+  const txnEvents = [...facts.all('mvcc/write-written'), ...facts.all('mvcc/lock-written')]
     .map(({ event }) => event)
     .filter((event) => event.startTs === startTs);
-  const commits = own.flatMap((event) => ('commitTs' in event ? event.commitTs : []));
+  const commits = txnEvents.flatMap((event) => ('commitTs' in event ? event.commitTs : []));
   return (
-    own.some((event) => event.key === key && (event.shortValue ?? value) === value) &&
+    txnEvents.some((event) => event.key === key && (event.shortValue ?? value) === value) &&
     (commits.length > 0 ? commits.includes(commitTs) : isCommitted(facts, startTs))
   );
 }
 
-function isRegion(facts: Evidence, { region, is }: ClaimOf<'region'>): boolean {
+function regionClaimHolds(facts: Evidence, { region, is }: ClaimOf<'region'>): boolean {
   if (!facts.regions.has(region)) return false;
   switch (is) {
     case 'working':
@@ -219,7 +219,7 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
         facts.ids().filter((id) => facts.holders(id).includes(claim.store)).length === claim.count
       );
     case 'region':
-      return isRegion(facts, claim);
+      return regionClaimHolds(facts, claim);
     case 'leads':
     case 'led': {
       const { store, region, key } = claim;
@@ -259,7 +259,7 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
     case 'key':
       return (facts.stages.get(`${claim.startTs} ${claim.key}`) ?? 'untouched') === claim.is;
     case 'version':
-      return isVersion(facts, claim);
+      return versionClaimHolds(facts, claim);
     case 'met':
       return facts.meetings.has(`${claim.startTs} ${claim.key} ${claim.holder}`);
     case 'operator': {

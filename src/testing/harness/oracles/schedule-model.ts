@@ -123,9 +123,9 @@ export class ScheduleModel {
     const index = all.findIndex((step, i) => !this.steps[i] && txnOf(step).open === null);
     if (index < 0) return false;
     const txn = txnOf(all[index]!);
-    const at = (this.steps[index] = turnOf(all[index]!));
+    const current = (this.steps[index] = turnOf(all[index]!));
     if (txn.startTs === 0 || this.#mode === 'none') txn.startTs = ++this.#clock;
-    txn.open = { run: this.#run(txn, at, index), at, keys: [] };
+    txn.open = { run: this.#run(txn, current, index), at: current, keys: [] };
     this.#resume(txn);
     return true;
   }
@@ -138,9 +138,9 @@ export class ScheduleModel {
       open.at.met.push(...keys.map((key) => ({ key, holder: this.#locks.get(key)!.id })));
       const waiters = this.#txns.filter((each) => each.open !== null);
       const hasScan = waiters.some((each) => each.open?.at.step.does === 'scan');
-      const isCircle = this.#waitsFor(txn, txn);
-      this.isRace ||= hasScan && (keys.length > 1 || (waiters.length > 1 && !isCircle));
-      if (!isCircle) return void (open.at.hasWaited = true);
+      const isDeadlock = this.#waitsFor(txn, txn);
+      this.isRace ||= hasScan && (keys.length > 1 || (waiters.length > 1 && !isDeadlock));
+      if (!isDeadlock) return void (open.at.hasWaited = true);
       open.at.failure = 'deadlock';
     }
     txn.open = null;
@@ -227,8 +227,8 @@ export class ScheduleModel {
     const holds = evaluateOver(step.condition ?? '1==1', names);
     if (holds.ok && !isTrue(holds.value)) return void (at.skipped = 'condition');
     if (holds.ok && step.does === 'delete') return null;
-    const own = defaultWriteValues(this.#schedule).get(index);
-    const value = holds.ok ? (own ?? computeValue(step.value!, names)) : null;
+    const defaultValue = defaultWriteValues(this.#schedule).get(index);
+    const value = holds.ok ? (defaultValue ?? computeValue(step.value!, names)) : null;
     return value ?? void (at.failure = 'no-value');
   }
 

@@ -8,7 +8,7 @@ import { endValues, playToEnd } from '../../../schedules/runs/outcome.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { permutations, ScheduleModel, type ModelStep, type ModelValues } from './schedule-model.ts';
 
-const present = (values: Iterable<readonly [string, string | null]> | undefined) =>
+const withoutNulls = (values: Iterable<readonly [string, string | null]> | undefined) =>
   values && [...values].filter(([, value]) => value !== null);
 
 function expectEveryStepOnce({ steps }: Schedule, { table }: RunPicture): void {
@@ -47,7 +47,7 @@ export async function checkRun(plan: RunPlan): Promise<string[]> {
     run.player.results.map(
       (result, index) =>
         isKnown(model.steps[index]) && {
-          read: present(result?.values),
+          read: withoutNulls(result?.values),
           skipped: result?.skipped,
           hasWaited: result?.hasWaited === true,
           hasFailed: result?.hasFailed === true,
@@ -57,7 +57,7 @@ export async function checkRun(plan: RunPlan): Promise<string[]> {
     model.steps.map(
       (at) =>
         isKnown(at) && {
-          read: present(at.read),
+          read: withoutNulls(at.read),
           skipped: at.failure === 'no-value' ? at.failure : at.skipped,
           hasWaited: at.hasWaited,
           hasFailed: at.failure !== undefined,
@@ -77,23 +77,24 @@ export async function checkRun(plan: RunPlan): Promise<string[]> {
 
 /** Each claim is a pattern and a check that must hold if the text matches. Only one-letter keys are recognized. */
 function claimsAbout(model: ScheduleModel): [RegExp, (...parts: string[]) => boolean][] {
-  const of = (txn: string) => model.steps.flatMap((at) => (at?.step.txn === Number(txn) ? at : []));
+  const stepsOf = (txn: string) =>
+    model.steps.flatMap((at) => (at?.step.txn === Number(txn) ? at : []));
   const commits = (txn: string) => model.committed.includes(Number(txn));
   const fails = (txn: string, ...how: ModelStep['failure'][]) =>
-    of(txn).some(({ failure }) => how.includes(failure));
+    stepsOf(txn).some(({ failure }) => how.includes(failure));
   const writes = (txn: string, key: string) =>
-    of(txn).flatMap(({ step, written }) =>
+    stepsOf(txn).flatMap(({ step, written }) =>
       isChange(step) && step.key === key && written !== undefined ? [written] : [],
     );
   const reads = (txn: string, key: string) =>
-    of(txn).flatMap(({ read }) => (read?.has(key) ? [read.get(key)] : []));
+    stepsOf(txn).flatMap(({ read }) => (read?.has(key) ? [read.get(key)] : []));
   const changes = (txn: string, key: string) => commits(txn) && writes(txn, key).length > 0;
   const sees = (txn: string, key: string, other: string) =>
     reads(txn, key).some((value) => writes(other, key).includes(value ?? null));
   const misses = (txn: string, key: string, other: string) =>
     changes(other, key) && reads(txn, key).length > 0;
   const met = (txn: string, holder: string, key?: string) =>
-    of(txn).some((at) =>
+    stepsOf(txn).some((at) =>
       at.met.some((lock) => lock.holder === Number(holder) && lock.key === (key ?? lock.key)),
     );
   const isOrder = (names: string) => {
@@ -108,8 +109,8 @@ function claimsAbout(model: ScheduleModel): [RegExp, (...parts: string[]) => boo
     [
       /T(\d+) waits for T(\d+).* lock on (\w).*both would read/g,
       (txn, holder, key) => {
-        const wait = of(txn).find(({ hasWaited }) => hasWaited);
-        const first = of(holder).find(({ step, read, written }) =>
+        const wait = stepsOf(txn).find(({ hasWaited }) => hasWaited);
+        const first = stepsOf(holder).find(({ step, read, written }) =>
           isChange(step) ? step.key === key && written !== undefined : read?.has(key),
         );
         return wait?.step.does === 'read' && ['read', 'scan'].includes(first?.step.does ?? '');
@@ -134,7 +135,7 @@ function claimsAbout(model: ScheduleModel): [RegExp, (...parts: string[]) => boo
     [
       /Lost update: T(\d+) .* changed (\w).*computed from a plain read/g,
       (txn, key) =>
-        of(txn).some(
+        stepsOf(txn).some(
           ({ step, written }) =>
             isChange(step) &&
             step.key === key &&
@@ -175,6 +176,7 @@ function claimsAbout(model: ScheduleModel): [RegExp, (...parts: string[]) => boo
   ];
 }
 
+/** The pattern that the headline must match, for each outcome. */
 const OPENINGS: Readonly<Record<string, RegExp>> = {
   right: /^(?:Same result|The result is as if|None of the).*No step had to wait, and none failed/,
   waited: /^T\d+ waits for T\d+, and the result is right/,
@@ -202,9 +204,9 @@ export function checkCrash(
   if (plan.mode !== 'none' && answer === 'failed') expect(left).toBe('nothing');
   const model = new ScheduleModel(plan.schedule, plan.mode);
   if (model.isRace) return;
-  const own = model.steps.flatMap((at) => (at?.step.txn === txn ? at : []));
-  const ending = own.find(({ step }) => isEnding(step))!;
-  const written = own.flatMap(({ step, written: value }) =>
+  const txnSteps = model.steps.flatMap((at) => (at?.step.txn === txn ? at : []));
+  const ending = txnSteps.find(({ step }) => isEnding(step))!;
+  const written = txnSteps.flatMap(({ step, written: value }) =>
     isChange(step) && value !== undefined ? [[step.key, value] as const] : [],
   );
   let expected: ModelValues = ending.before;

@@ -93,17 +93,17 @@ export class StoredTruth {
   #apply({ n, at, event }: JournalRecord): void {
     if (!('key' in event) || typeof event.key !== 'string') return;
     const { key } = event;
-    const held = this.locks.findLast((lock) => lock.key === key && lock.endN === null);
-    const startTs = Number('startTs' in event ? event.startTs : held?.startTs);
+    const currentLock = this.locks.findLast((lock) => lock.key === key && lock.endN === null);
+    const startTs = Number('startTs' in event ? event.startTs : currentLock?.startTs);
     const note = (type: Change['type']) => this.changes.set(n, { type, n, at, key, startTs });
     if (event.type === 'mvcc/lock-written') {
-      if (held?.row.lockType !== event.lockType)
+      if (currentLock?.row.lockType !== event.lockType)
         note(event.lockType === 'Pessimistic' ? 'locked' : 'prewritten');
-      if (held) held.row = event;
+      if (currentLock) currentLock.row = event;
       else this.locks.push({ n, key, startTs, endN: null, row: event });
       this.#decideAsync(startTs);
-    } else if (event.type === 'mvcc/lock-removed' && held) {
-      held.endN = n;
+    } else if (event.type === 'mvcc/lock-removed' && currentLock) {
+      currentLock.endN = n;
       note('unlocked');
     } else if (event.type === 'mvcc/write-written' && !event.overlappedRollback) {
       if (event.writeType === 'Rollback') return void this.rolledBack.add(startTs);
@@ -111,7 +111,7 @@ export class StoredTruth {
       this.commits.set(startTs, commitTs);
       if (event.writeType !== 'Lock')
         this.versions.push({ n, key, startTs, commitTs, value: event.shortValue });
-      if (held) held.endN = n;
+      if (currentLock) currentLock.endN = n;
       note('committed');
     }
   }

@@ -130,8 +130,8 @@ export class TrafficOracle {
       },
       limit.type,
     );
-    const needs = (what: string, isSo: boolean): void =>
-      void (isSo || problems.push(`${limit.type} needs ${what}`));
+    const needs = (what: string, isMet: boolean): void =>
+      void (isMet || problems.push(`${limit.type} needs ${what}`));
     const from = at - seconds * SECOND;
     const isWithin = (each: { readonly at: number }): boolean => each.at >= from && each.at < at;
     needs(
@@ -190,7 +190,7 @@ export class TrafficOracle {
         used.some(({ id, leader }) => id === region && leader === store),
       );
       needs('a full leader, unless a latch is the limit', type === 'latch' || full.includes(store));
-      const own = measured[store]?.served ?? 0;
+      const servedByStore = measured[store]?.served ?? 0;
       const followers = stores.filter(
         (each) => each !== store && measured[each]?.replicas[region]?.served,
       );
@@ -202,9 +202,10 @@ export class TrafficOracle {
       else if (type === 'hot-region')
         needs(
           'a Region that is most of its store’s work, and another busy one',
-          (measured[store]?.replicas[region]?.served ?? 0) >= 0.8 * own && used.length > 1,
+          (measured[store]?.replicas[region]?.served ?? 0) >= 0.8 * servedByStore &&
+            used.length > 1,
         );
-      else needs('nearly all answers from it', type === 'latch' || own >= 0.8 * served);
+      else needs('nearly all answers from it', type === 'latch' || servedByStore >= 0.8 * served);
       needs(
         'another number of keys',
         new Set(keys).size <= 1 === (type === 'latch' || type === 'one-key'),
@@ -215,7 +216,8 @@ export class TrafficOracle {
           keys.every((key) => key > 'zoe') &&
             written.every((key, i) => key > (written[i - 1] ?? '')),
         );
-      if (type === 'latch') needs('one write after another', this.#inRaft(store, from, at));
+      if (type === 'latch')
+        needs('one write after another', this.#hasOneProposalInFlight(store, from, at));
     }
     if (limit.type === 'replicas-full') {
       const servers = stores.filter((store) => measured[store]?.replicas[limit.region]?.served);
@@ -245,7 +247,7 @@ export class TrafficOracle {
   }
 
   /** Checks whether the store had about one uncommitted Raft proposal, on average, during this interval. */
-  #inRaft(store: string, from: number, to: number): boolean {
+  #hasOneProposalInFlight(store: string, from: number, to: number): boolean {
     const commits = this.#facts
       .all('raft/committed')
       .filter(({ node, at }) => node === store && at >= from);

@@ -30,7 +30,7 @@ export const usedCalls = ({ calls, to }: OracleOp): OracleCall[] =>
       ),
   );
 
-function waysOf({ reads, store, region }: OracleCall, truth: GroundTruth): string[] {
+function readPathsOf({ reads, store, region }: OracleCall, truth: GroundTruth): string[] {
   return reads.map(({ n, at, event: { path } }) => {
     if (path === 'stale' || path === 'local') return path;
     const state = truth.states.of({ store, region, at, n });
@@ -54,8 +54,8 @@ export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: GroundTruth]> = {
   listed: ({ store, n, role }, { records }) => {
     const event = records[n]?.event;
     const peers = event?.type === 'raftstore/region-changed' ? event.to.peers : null;
-    const own = peers?.find(({ storeId }) => `s${storeId}` === store);
-    return { 'the change gave it another role': peers !== null && (own?.role ?? null) === role };
+    const peer = peers?.find(({ storeId }) => `s${storeId}` === store);
+    return { 'the change gave it another role': peers !== null && (peer?.role ?? null) === role };
   },
   served: ({ op, store, way }, truth) => {
     const found = truth.operations.get(op);
@@ -63,10 +63,10 @@ export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: GroundTruth]> = {
     const calls = (truth.hasRead(op) ? usedCalls(found) : found.calls).filter(
       (call) => call.store === store,
     );
-    const ways = calls.flatMap((call) => waysOf(call, truth));
+    const paths = calls.flatMap((call) => readPathsOf(call, truth));
     return {
-      'the client used no answer from that store': ways.length > 0,
-      'it read in another way': way === null || ways.length === 0 || ways.includes(way),
+      'the client used no answer from that store': paths.length > 0,
+      'it read in another way': way === null || paths.length === 0 || paths.includes(way),
     };
   },
   won: ({ store, region, term, voters, unwon }, truth) => {
@@ -119,7 +119,7 @@ function roleIn(claim: WhyClaim): string {
   return claim.type === 'was' ? claim.state : '';
 }
 
-const is =
+const hasRole =
   (...roles: string[]) =>
   (claim: WhyClaim): boolean =>
     roles.includes(roleIn(claim));
@@ -134,11 +134,11 @@ const PHRASES: readonly (readonly [RegExp, (claim: WhyClaim) => boolean])[] = [
     isLeader,
   ],
   [/it was not the leader/, (claim) => claim.type === 'was' && !isLeader(claim)],
-  [/(?:is|as) a follower|healthy follower/, is('follower', 'candidate')],
-  [/became a follower/, is('follower', 'candidate', 'empty', 'absent', 'down')],
-  [/(?:is|as|became) a learner|healthy learner/, is('learner')],
-  [/ask its leader/, is('follower', 'learner')],
-  [/(?:^|it) (?:is|was) still starting/, is('starting')],
+  [/(?:is|as) a follower|healthy follower/, hasRole('follower', 'candidate')],
+  [/became a follower/, hasRole('follower', 'candidate', 'empty', 'absent', 'down')],
+  [/(?:is|as|became) a learner|healthy learner/, hasRole('learner')],
+  [/ask its leader/, hasRole('follower', 'learner')],
+  [/(?:^|it) (?:is|was) still starting/, hasRole('starting')],
   [/it had no replica/, (claim) => claim.type === 'was' && claim.state !== 'starting'],
   [/^ won /, ({ type }) => type === 'won'],
   [/^ (?:served|answered) /, ({ type }) => type === 'served'],
@@ -149,7 +149,9 @@ export const unclaimedIn = (sentences: readonly string[], claims: readonly WhyCl
   sentences
     .flatMap((sentence) => [...sentence.matchAll(/\bS(\d+)((?:(?!\bS\d|\. ).)*)/g)])
     .filter(([, number, rest = '']) => {
-      const own = claims.filter((claim) => 'store' in claim && claim.store === `s${number}`);
-      return PHRASES.some(([phrase, bearsOut]) => phrase.test(rest) && !own.some(bearsOut));
+      const storeClaims = claims.filter(
+        (claim) => 'store' in claim && claim.store === `s${number}`,
+      );
+      return PHRASES.some(([phrase, supports]) => phrase.test(rest) && !storeClaims.some(supports));
     })
     .map(([phrase]) => `a sentence has no claim (${phrase})`);

@@ -15,16 +15,16 @@ export function safeTsChecks(
   const { store, region, at, safeTs, hold, n } = claim;
   const record = truth.records[n ?? -1];
   const { event, at: since = at } = record ?? {};
-  const isOurs = (each: JournalRecord & { event: { region: number } }) =>
+  const isOfReplica = (each: JournalRecord & { event: { region: number } }) =>
     each.at <= at && each.id.node === store && each.event.region === region;
-  const changes = truth.all('raftstore/safe-ts-changed').filter(isOurs);
+  const changes = truth.all('raftstore/safe-ts-changed').filter(isOfReplica);
   const values = changes.filter((_, i) => (changes[i + 1]?.at ?? at) === at);
   const issued = truth.all('pd/tso-given').find((each) => each.event.timestamp >= safeTs)?.at ?? 0;
   const hop = truth.hopAt(n ?? -1);
   const leaders = hop?.sent.message.type === 'check-leader' ? hop.sent.message.leaders : [];
   const { ts = 0, index = 0 } = leaders.find(({ regionId }) => regionId === region)?.state ?? {};
   const hasArrived = hop?.isDelivered === true && hop.to <= at;
-  const stamps = (hold === 'pd' ? [...truth.hops.values()] : []).filter(
+  const tsoResponses = (hold === 'pd' ? [...truth.hops.values()] : []).filter(
     ({ sent: { to, message }, isDelivered }) =>
       isDelivered &&
       to === record?.id.node &&
@@ -32,16 +32,17 @@ export function safeTsChecks(
       message.answer.type === 'tso' &&
       isRoutineCall(message.id),
   );
-  const isSo: Partial<Record<typeof hold, boolean>> = {
+  const reasonHolds: Partial<Record<typeof hold, boolean>> = {
     ordinary: safeTs > 0 && at - issued < 2.5 * ROUND,
     link: ts > safeTs && !hasArrived,
     unapplied:
       ts > safeTs &&
       hasArrived &&
-      (truth.all('raftstore/applied').findLast(isOurs)?.event.index ?? 0) < index,
+      (truth.all('raftstore/applied').findLast(isOfReplica)?.event.index ?? 0) < index,
     lock: event?.type === 'resolved-ts/resolved' && event.lock !== null && at - since < 3 * ROUND,
     pd:
-      stamps.filter(({ from, to }) => since < to && to <= at && to - from < ROUND / 8).length <
+      tsoResponses.filter(({ from, to }) => since < to && to <= at && to - from < ROUND / 8)
+        .length <
       (at - since) / ROUND,
     majority:
       !truth
@@ -71,7 +72,7 @@ export function safeTsChecks(
   return {
     'it had another safe-ts': safeTs === 0 || values.some((each) => each.event.safeTs === safeTs),
     'the reason came afterward': since <= at,
-    [`the reason is not ${hold}`]: isSo[hold] ?? !(isOvercome && hold !== 'off'),
+    [`the reason is not ${hold}`]: reasonHolds[hold] ?? !(isOvercome && hold !== 'off'),
   };
 }
 

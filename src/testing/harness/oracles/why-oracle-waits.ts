@@ -6,6 +6,7 @@ import { overlap, within } from './why-oracle-truth.ts';
 import type { OracleCall, Checks, OracleOp, OracleSpan, GroundTruth } from './why-oracle-truth.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
 
+/** Lists the checks that failed. Each check's name describes the problem. */
 export const failed = (checks: Checks): string[] =>
   Object.keys(checks).filter((flaw) => !checks[flaw]);
 
@@ -64,12 +65,12 @@ function lockChecks(waited: Waited, truth: GroundTruth): Checks {
     op.calls.some((call) =>
       processorOf(truth, call.store).stays.some((stay) => isStayOf(call, stay)),
     );
-  const isMeant = (block: OracleCall['blocks'][number]) =>
+  const isThisLock = (block: OracleCall['blocks'][number]) =>
     block.key === key &&
     (lockTs ?? block.lockTs) === block.lockTs &&
     (isCrowded || block.from <= waited.to);
-  const blocked = op.calls.filter(({ blocks }) => blocks.some(isMeant));
-  const holders = blocked.flatMap(({ blocks }) => blocks.filter(isMeant).map((b) => b.lockTs));
+  const blocked = op.calls.filter(({ blocks }) => blocks.some(isThisLock));
+  const holders = blocked.flatMap(({ blocks }) => blocks.filter(isThisLock).map((b) => b.lockTs));
   const tenures = (truth.locks.get(key ?? '') ?? []).filter(({ startTs }) =>
     holders.includes(startTs),
   );
@@ -134,14 +135,14 @@ const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) =>
           from < waited.to && to >= Math.min(since, waited.from) && (error !== null || to >= op.to),
       ),
     ];
-    const whole = {
+    const combined = {
       from: Math.min(...intervals.map(({ from }) => from)),
       to: Math.max(...intervals.map(({ to }) => to)),
     };
     return {
       'one store led all that time': regionsOf(waited).some(
         (region) =>
-          !isLedThrough(truth, region, { ...whole, to: Math.min(whole.to, waited.op.to) }),
+          !isLedThrough(truth, region, { ...combined, to: Math.min(combined.to, waited.op.to) }),
       ),
     };
   },
@@ -371,8 +372,8 @@ function waitsIn(
   waits: Waited[] = [],
 ) {
   for (const { kind, cost, from, to, facts, children } of spans.filter((s) => s.isDeciding)) {
-    const own = (kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;
-    if (cost === null) waitsIn(children, own, truth, waits);
+    const spanOp = (kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;
+    if (cost === null) waitsIn(children, spanOp, truth, waits);
     if (cost === null || cost === 'network' || cost === 'disk' || cost === 'cpu' || cost === 'idle')
       continue;
     const { region = null, op: behind = null, lock } = facts;
@@ -380,10 +381,10 @@ function waitsIn(
     const last = waits.at(-1);
     const isSame =
       last?.wait === cost &&
-      last.op === own &&
+      last.op === spanOp &&
       Object.entries(about).every(([name, value]) => last[name as keyof Waited] === value);
     if (isSame && last.to === from) last.to = to;
-    else waits.push({ from, to, op: own, wait: cost, ...about });
+    else waits.push({ from, to, op: spanOp, wait: cost, ...about });
   }
   return waits;
 }
