@@ -68,7 +68,7 @@ const files = FOLDERS.flatMap((floor) =>
     .map((path) => join(floor, path)),
 );
 
-test('no sentence on the screen uses a phrase that we replaced', () => {
+test('no sentence on the screen uses a banned phrase', () => {
   const found = files.flatMap((path) => {
     const source = readFileSync(join(src, path), 'utf8');
     const flat = source.replace(/\s+/g, ' ');
@@ -84,7 +84,7 @@ test('no sentence on the screen uses a phrase that we replaced', () => {
   expect(found).toEqual([]);
 });
 
-test('no README, guide or help page uses one', () => {
+test('no README, guide or help page uses a banned phrase', () => {
   const documents = filesUnder(src).filter((path) => path.endsWith('.md'));
   const found = [...documents, '../README.md', '../e2e/README.md', '../.ci/README.md'].flatMap(
     (path) => {

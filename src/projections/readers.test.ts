@@ -1,3 +1,5 @@
+// Tests the text derived from handwritten journals: the event list, status, narration and number formats.
+
 import { describe, expect, test } from 'vitest';
 import { HandJournal } from '../testing/fixtures/hand-journal.ts';
 import { ringFixture } from '../testing/fixtures/ring-fixture.ts';
@@ -16,7 +18,7 @@ import { narrate } from './explanations/narrator/narrate.ts';
 import { ruleWords } from './topics/rules/rule-words.ts';
 import { ALL_RULES } from '../tikv/node/all-rules.ts';
 
-function read(fixture: HandJournal): { world: World; list: EventList } {
+function foldAndList(fixture: HandJournal): { world: World; list: EventList } {
   const world = newWorld();
   const list = newEventList();
   for (const record of fixture.records) {
@@ -33,10 +35,10 @@ const linesOf = (list: EventList) =>
 /** Replaces the non-breaking spaces that join numbers to their units. */
 const plain = (text: string) => text.replaceAll('\u00a0', ' ');
 
-describe('the picture "ring", in words', () => {
-  const { world, list } = read(ringFixture());
+describe('the text for the ring fixture', () => {
+  const { world, list } = foldAndList(ringFixture());
 
-  test('every line has a name of its own', () => {
+  test('every line has a unique key', () => {
     expect(new Set(list.lines.map(lineKey)).size).toBe(list.lines.length);
     const [line] = list.lines;
     if (line === undefined) throw new Error('the fixture has lines');
@@ -60,7 +62,7 @@ describe('the picture "ring", in words', () => {
     ]);
   });
 
-  test('what a line is about can be found on the picture', () => {
+  test('a line names the nodes and the Region that it is about', () => {
     const line = list.lines.findLast(({ glyph }) => glyph === 'vote-asked');
     expect(line).toMatchObject({ family: 'elections', region: 1, nodes: ['s2', 's1', 's3'] });
     expect(list.lines.findLast(({ glyph }) => glyph === 'fault')?.parts).toEqual([
@@ -73,14 +75,14 @@ describe('the picture "ring", in words', () => {
     expect(plain(statusPhrase(world, 1, 13_705_000))).toBe('no leader for 1.2 s, electing');
   });
 
-  test('what happened, in two sentences', () => {
+  test('the narrator gives a headline and a second line', () => {
     const { what, then } = narrate(world, 13_705_000);
     expect(what).toBe('The write waits for a leader.');
     expect(then).toMatch(/^S1 is down\. Every request needs a leader/);
   });
 
-  test('what somebody asked of PD, of a client or of a message is said as it was', () => {
-    const says = (command: Command) => {
+  test('the story describes commands to PD, to a client and on a message', () => {
+    const storyLineOf = (command: Command) => {
       const after = keepWorld(world);
       const event = { type: 'command/given', command, op: null } as const;
       const id = { node: WORLD, n: 0 };
@@ -88,27 +90,27 @@ describe('the picture "ring", in words', () => {
       return storyOf(after)[0]?.text;
     };
     const split = { type: 'split-region', policy: 'approximate', keys: [], space: 'raw' } as const;
-    expect(says({ type: 'pd', request: { ...split, region: 1 } })).toMatch(
+    expect(storyLineOf({ type: 'pd', request: { ...split, region: 1 } })).toMatch(
       /^You asked PD to split Region 1/,
     );
-    expect(says({ type: 'load-stop', client: 'c1' })).toMatch(/c1\.$/);
-    expect(says({ type: 'drop', message: { node: 's1', n: 9999 } })).toMatch(
+    expect(storyLineOf({ type: 'load-stop', client: 'c1' })).toMatch(/c1\.$/);
+    expect(storyLineOf({ type: 'drop', message: { node: 's1', n: 9999 } })).toMatch(
       /^You dropped .*S1\.$/,
     );
   });
 
-  test('the reason of a doom', () => {
+  test('explains why a message will be lost', () => {
     const doomed = world.flights.find(({ kind, to }) => kind === 'vote' && to === 's1');
     expect(doomed && pendingLossWords(doomed)).toContain('S1 is down');
   });
 });
 
-describe('the list', () => {
-  test('a run of heartbeats is one line with a count; a lost one is said', () => {
+describe('the event list', () => {
+  test('consecutive heartbeats share one line that counts them and their losses', () => {
     const fixture = new HandJournal();
     for (let i = 0; i < 116; i++)
       fixture.go(1 + i / 10).send('s1', 's2', { term: 6 }, i === 50 ? null : 30);
-    const { lines } = read(fixture).list;
+    const { lines } = foldAndList(fixture).list;
     expect(lines.map(lineText)).toEqual(['116 heartbeats, 1 lost']);
   });
 
@@ -126,39 +128,41 @@ describe('the list', () => {
       granted: false,
       verdicts,
     });
-    const [line] = read(fixture).list.lines.map(lineText);
+    const [line] = foldAndList(fixture).list.lines.map(lineText);
     expect(line).toMatch(/^S3 refused .*S2 .*term 7: .*entry 9 of term 6.*entry 12 of term 6/);
   });
 
-  test('a Region falls asleep, and wakes for a reason', () => {
+  test('hibernation and each reason for waking get distinct lines', () => {
     const fixture = new HandJournal();
     fixture.go(3).tell('s2', { type: 'raftstore/hibernated', region: 1 });
     for (const why of ['message', 'request', 'doubt'] as const)
       fixture.go(4).tell('s2', { type: 'raftstore/woken', region: 1, why });
-    const lines = read(fixture).list.lines.map(lineText);
+    const lines = foldAndList(fixture).list.lines.map(lineText);
     expect(new Set(lines).size).toBe(4);
     for (const line of lines) expect(line).toMatch(/^S2 .*Region 1: ./);
   });
 
-  test('keys that look like markup stay what they are', () => {
+  test('keys that look like markup are shown literally', () => {
     const fixture = new HandJournal();
     const request = { type: 'put', key: '*a*', value: '(b)' } as const;
     fixture.go(1).tell('c1', { type: 'client/op-started', op: 1, request });
-    expect(read(fixture).list.lines.map(lineText)).toEqual([expect.stringContaining('*a* = (b)')]);
+    expect(foldAndList(fixture).list.lines.map(lineText)).toEqual([
+      expect.stringContaining('*a* = (b)'),
+    ]);
   });
 
   test('it keeps the newest lines', () => {
     const fixture = new HandJournal();
     for (let op = 1; op <= 26_000; op++)
       fixture.tell('c1', { type: 'client/op-started', op, request: { type: 'get', key: `${op}` } });
-    const { list } = read(fixture);
+    const { list } = foldAndList(fixture);
     expect(list.lines).toHaveLength(20_999);
     expect(list.dropped).toBe(5001);
     expect(lineText(list.lines.at(-1) as (typeof list.lines)[0])).toContain('26000');
   });
 });
 
-test('every rule has words', () => {
+test('every rule has a description', () => {
   const ids = ALL_RULES.map(({ id }) => id).filter((id) => !id.startsWith('mut:'));
   expect(ids.filter((id) => ruleWords(id) === id)).toEqual([]);
 });

@@ -71,9 +71,9 @@ async function* endings(player: SchedulePlayer, chance = 1): AsyncGenerator<Endi
     return;
   }
   for (const index of nexts) {
-    const own = index === nexts.at(-1) ? player : await player.fork();
-    await own.playNext({ index });
-    yield* endings(own, chance / nexts.length);
+    const branch = index === nexts.at(-1) ? player : await player.fork();
+    await branch.playNext({ index });
+    yield* endings(branch, chance / nexts.length);
   }
 }
 
@@ -82,7 +82,7 @@ const readBy = ({ plan, results }: SchedulePlayer, txn: number) =>
   plan.schedule.steps.flatMap((step, i) => (step.txn === txn ? (results[i]?.values ?? []) : []));
 
 /** The anomaly that each puzzle asks for, as a condition on a run's values. */
-const HARMS: Record<string, (player: SchedulePlayer) => boolean> = {
+const ANOMALIES: Record<string, (player: SchedulePlayer) => boolean> = {
   'lost-deposit': (run) => Number(end(run)['ann']) < 170,
   'last-seat': (run) => run.results.every((result) => !result?.skipped && !result?.hasFailed),
   'quiet-audit': (run) => readBy(run, 2).reduce((sum, [, value]) => sum + Number(value), 0) === 230,
@@ -92,7 +92,7 @@ const HARMS: Record<string, (player: SchedulePlayer) => boolean> = {
 };
 
 test(
-  'exactly the breaking orders do the story’s harm, and random clicks find them as rarely as the manual says',
+  'exactly the breaking orders cause the puzzle’s anomaly, and random clicks find them as rarely as the manual says',
   async () => {
     const manual = readFileSync(join(import.meta.dirname, '../manual/puzzles.md'), 'utf8');
     const chances: number[] = [];
@@ -101,7 +101,7 @@ test(
       const start = await SchedulePlayer.start(planOfPuzzle(puzzle));
       for await (const { chance, player } of endings(start)) {
         const isBroken = happensIn(orderResultOf(player), puzzle.breaksWith);
-        expect(HARMS[puzzle.id]!(player), puzzle.id).toBe(isBroken);
+        expect(ANOMALIES[puzzle.id]!(player), puzzle.id).toBe(isBroken);
         sums.all += chance;
         if (isBroken) sums.broken += chance;
       }

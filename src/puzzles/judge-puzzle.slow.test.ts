@@ -1,3 +1,5 @@
+// Tests how the two halves of a puzzle's answer are judged: an order that breaks the schedule, and a fix.
+
 import { expect, test } from 'vitest';
 import { LOCKING_FIX as FIX, puzzleWith } from '../testing/fixtures/custom-puzzle.ts';
 import { unchangedFix } from './fixes.ts';
@@ -6,8 +8,8 @@ import type { PuzzleAnswer } from './puzzle.ts';
 
 const allow = { modes: ['optimistic'], locks: true, moves: true };
 const PUZZLE = puzzleWith({ allow });
-const NOTHING = { isBroken: false, isFixed: false };
-const SAME = [0, 1, 2];
+const NO_CREDIT = { isBroken: false, isFixed: false };
+const ORIGINAL_ORDER = [0, 1, 2];
 
 test('each half is judged by running it', async () => {
   expect(await judgeAnswer(PUZZLE, { order: '010011', fix: null })).toEqual({
@@ -20,7 +22,7 @@ test('each half is judged by running it', async () => {
   });
 });
 
-test('a failed fix names the order that beats it, and the goal that it misses', async () => {
+test('a failed fix reports the order that breaks it, and the goal that it misses', async () => {
   expect(await findFlaw(PUZZLE, { ...FIX, locked: ['1.0'] })).toMatchObject({
     order: '001011',
     hazard: { kind: 'wrong' },
@@ -33,22 +35,25 @@ test('a failed fix names the order that beats it, and the goal that it misses', 
 test.each<unknown>(['', '0101', '0100112', '010010', '01001x', '0'.repeat(1e5), 10011, {}])(
   'malformed order %# earns nothing',
   async (order) => {
-    expect(await judgeAnswer(PUZZLE, { order, fix: null } as PuzzleAnswer)).toEqual(NOTHING);
+    expect(await judgeAnswer(PUZZLE, { order, fix: null } as PuzzleAnswer)).toEqual(NO_CREDIT);
   },
 );
 
 test.each<[string, object]>([
   ['a mode that is not offered', { mode: 'lock-reads' }],
-  ['a deleted write', { programs: [[0, 2], SAME] }],
-  ['a read in place of the write', { programs: [[0, 0, 2], SAME] }],
-  ['a deleted transaction', { programs: [SAME] }],
-  ['a write before its read, which would fail every time', { programs: [[1, 0, 2], SAME] }],
-  ['a commit before the write', { programs: [[0, 2, 1], SAME] }],
-  ['a step that does not exist', { programs: [[0, -1, 2], SAME] }],
+  ['a deleted write', { programs: [[0, 2], ORIGINAL_ORDER] }],
+  ['a read in place of the write', { programs: [[0, 0, 2], ORIGINAL_ORDER] }],
+  ['a deleted transaction', { programs: [ORIGINAL_ORDER] }],
+  [
+    'a write before its read, which would fail every time',
+    { programs: [[1, 0, 2], ORIGINAL_ORDER] },
+  ],
+  ['a commit before the write', { programs: [[0, 2, 1], ORIGINAL_ORDER] }],
+  ['a step that does not exist', { programs: [[0, -1, 2], ORIGINAL_ORDER] }],
   ['a lock on a write', { locked: ['1.0', '1.1', '2.0'] }],
   ['fields of other types', { locked: 7, programs: null }],
 ])('a fix with %s earns nothing', async (_, change) => {
-  expect(await judgeAnswer(PUZZLE, { order: null, fix: { ...FIX, ...change } })).toEqual(NOTHING);
+  expect(await judgeAnswer(PUZZLE, { order: null, fix: { ...FIX, ...change } })).toEqual(NO_CREDIT);
 });
 
 test('locks and moves count only where the puzzle allows them', async () => {
@@ -69,7 +74,7 @@ test.each([
   if (!isKept) expect(await findFlaw(puzzle, fix)).toEqual({ type: 'other-work' });
 });
 
-test('the search says which half is missing', async () => {
+test('checking a puzzle reports whether it cannot be broken or cannot be fixed', async () => {
   expect(await checkPuzzle(puzzleWith({ mode: 'lock-reads' }))).toEqual({
     order: null,
     fix: null,

@@ -1,3 +1,5 @@
+// Tests reading and writing puzzle files and links, listing fixes, and parsing typed answers.
+
 import { expect, test } from 'vitest';
 import { CUSTOM_PUZZLE, puzzleWith } from '../testing/fixtures/custom-puzzle.ts';
 import { PUZZLES } from './built-in.ts';
@@ -10,7 +12,7 @@ import { readFix, readOrder } from './typed-answer.ts';
 const ANY_CHANGE = { modes: ['optimistic'], locks: true, moves: true };
 
 test.each([...PUZZLES, puzzleWith({ break: 't2 WAITS', title: { en: 'Likes', zh: '点赞' } })])(
-  '$id is the same after its file and its link',
+  '$id survives a round trip through a file and a link',
   (puzzle) => {
     const text = writePuzzleText(puzzle);
     expect(isPuzzleText(text)).toBe(true);

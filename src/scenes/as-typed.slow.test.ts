@@ -52,7 +52,7 @@ function sceneOf(text: string) {
 }
 
 /** Returns the parse error or, if there is none, the warnings that `check` and the editor give without playing the scene. */
-function said(text: string): string {
+function problemsIn(text: string): string {
   const read = readSceneText(text);
   if (!read.ok) return `refused: ${read.reason}`;
   return [...(read.cuts ?? []), ...typosOf(read.scene)].map(({ message }) => message).join('\n');
@@ -110,17 +110,17 @@ describe('a lesson', () => {
     ["store('s3').up", "seen('raft/became-leeder')", /^There is no event .*`raft\/became-leader`/],
     ['wait 10ms', '"wait until store(2).dead"', /^`store\(2\)` has no field `dead`/],
     ['kill s2', '"kill {store(2).name}"', /^`store\(2\)` has no field `name`/],
-  ])('with %s as %s is told the cause', (clean, typed, cause) => {
-    expect(said(CLEAN)).toBe('');
-    expect(said(CLEAN.replace(clean, () => typed))).toMatch(cause);
+  ])('with %s typed as %s gets a message that names the cause', (clean, typed, cause) => {
+    expect(problemsIn(CLEAN)).toBe('');
+    expect(problemsIn(CLEAN.replace(clean, () => typed))).toMatch(cause);
   });
 
   test('with a misspelled field plays, but fails `check`', async () => {
     const { scene } = sceneOf(CLEAN.replace("store('s3').up", "store('s3').running"));
-    const strangers = new Set<string>();
+    const unknownFields = new Set<string>();
     const played = await playScene(scene, {
       onRecord: (_, { event }) =>
-        visit(event, EVENT_SHAPES[event.type] ?? 0, event.type, strangers),
+        collectUnknownFields(event, EVENT_SHAPES[event.type] ?? 0, event.type, unknownFields),
     });
     expect(played.steps.map(({ ok }) => ok)).toEqual([true, true]);
     expect((await checkScene({ ...scene, challenge: null }, played))[0]).toEqual({
@@ -128,21 +128,27 @@ describe('a lesson', () => {
       says: expect.stringMatching(/^script\[1\] \(second\)\.ask\.answer: .* no field `running`/),
     });
     // Every field of a real event must be accepted by the checker.
-    expect([...strangers]).toEqual([]);
+    expect([...unknownFields]).toEqual([]);
   });
 });
 
-function visit(
+/** Collects the paths of the fields in `value` that `shape` does not declare. */
+function collectUnknownFields(
   value: unknown,
   shape: Shape | undefined,
   path: string,
-  strangers: Set<string>,
+  unknownFields: Set<string>,
 ): void {
-  if (shape === undefined) strangers.add(path);
+  if (shape === undefined) unknownFields.add(path);
   if (shape === undefined || shape === null || typeof value !== 'object' || value === null) return;
   const fields = shape as Readonly<Record<string, Shape>>;
   for (const [name, inner] of Object.entries(value))
-    visit(inner, fields[Array.isArray(value) ? 0 : name], `${path}.${name}`, strangers);
+    collectUnknownFields(
+      inner,
+      fields[Array.isArray(value) ? 0 : name],
+      `${path}.${name}`,
+      unknownFields,
+    );
 }
 
 describe('a console line', () => {
@@ -175,7 +181,7 @@ describe('a console line', () => {
   });
 });
 
-test('a script’s head takes capitals and units, and any line end', () => {
+test('a script’s header accepts capitals, units and any line ending', () => {
   expect(readScript('# Five\rStores 5\rSET network.latency 40 ms\rStores')).toMatchObject({
     script: { cluster: { stores: 5, settings: { 'network.latency': 40 } }, lines: [{ number: 4 }] },
   });
@@ -187,7 +193,7 @@ test('a script that the page opens is refused at its first wrong line', async ()
   });
 });
 
-test('a recording is read with a mark, wrapped, or in curly quotes', async () => {
+test('a recording can be read with a byte order mark, wrapped lines or curly quotes', async () => {
   const clean = (await playScene(sceneOf(CLEAN).scene, { steps: 1 })).lab.export();
   const curly = clean.replace(/"(.*?)"/g, '“$1”');
   expect(readRecording(clean).ok).toBe(true);

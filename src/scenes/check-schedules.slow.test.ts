@@ -1,3 +1,5 @@
+// Tests how `check` validates the `schedule` field of a lesson's step.
+
 import { expect, test } from 'vitest';
 import { checkScene } from './check-scene.ts';
 import { readSceneText } from './scene-yaml.ts';
@@ -28,6 +30,6 @@ test.each([
   ['schedule: { text: lost-update, mode: strict }', /mode.*must be one of: none/],
   ['schedule: { text: lost-update, show: all }', /show.*must be one of: run/],
   ['picture: schedule', /needs a schedule/],
-])('%s is refused with its place and a remedy', async (fields, words) => {
+])('%s is rejected with its location and a remedy', async (fields, words) => {
   expect(await problemsWith(fields)).toEqual([expect.stringMatching(words)]);
 });

@@ -1,3 +1,5 @@
+// Tests that a failure found by playing a lesson draft is reported on the right line.
+
 import { assert, expect, test } from 'vitest';
 import { checkDraft } from './draft-check.ts';
 import { onLines, readSceneText } from './scene-yaml.ts';
@@ -37,13 +39,16 @@ test.each([
   ["store('s1').up", "store('s9').up", false, [18]],
   ['op(3).ok', 'op(3).okay', false, [19]],
   ['[kill s1]', '[wait 1s]', true, [26]],
-])('with %s as %s, the check finds its line', async (was, becomes, plays, lines) => {
-  const text = LESSON.replace(was, becomes);
-  const read = readSceneText(text);
-  assert(read.ok);
-  const found = await checkDraft(read.scene);
-  expect([found.plays, onLines(found.mistakes, text).map(({ line }) => line)]).toEqual([
-    plays,
-    lines,
-  ]);
-});
+])(
+  'with %s changed to %s, the check reports the right line',
+  async (was, becomes, plays, lines) => {
+    const text = LESSON.replace(was, becomes);
+    const read = readSceneText(text);
+    assert(read.ok);
+    const found = await checkDraft(read.scene);
+    expect([found.plays, onLines(found.mistakes, text).map(({ line }) => line)]).toEqual([
+      plays,
+      lines,
+    ]);
+  },
+);

@@ -143,7 +143,7 @@ test.each([
     LESSON.replace(/ {2}- id: one[^]*?}}/, (step) => step.replaceAll(/^/gm, ' ')),
   ],
   [/Line 24,.*an id and a text/, LESSON.replaceAll(/{ id: (\w+).*/g, '$1')],
-])('a habit in many lines is one mistake: %s', async (report, text) => {
+])('a mistake that is repeated on many lines is reported once: %s', async (report, text) => {
   expect(await reportsOn(text.replace('seed: 1', 'seed: one'))).toEqual([
     expect.stringMatching(/^Line 5/),
     expect.stringMatching(report),

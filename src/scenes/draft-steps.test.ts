@@ -1,3 +1,5 @@
+// Tests finding a step in a lesson's YAML, and adding fields to it without disturbing the rest of the text.
+
 import { assert, expect, test } from 'vitest';
 import { addToStep, stepAt, withEdits } from './draft-steps.ts';
 import type { Scene } from './scene-format.ts';
@@ -37,10 +39,10 @@ function sceneIn(text: string): Scene {
   return read.scene;
 }
 
-const added = (text: string): string => withEdits(text, addToStep(text, 1, FIELDS) ?? []);
+const withFields = (text: string): string => withEdits(text, addToStep(text, 1, FIELDS) ?? []);
 
 test('new fields go in the manual’s order, and each comment stays with its line', () => {
-  expect(added(USUAL)).toContain(`
+  expect(withFields(USUAL)).toContain(`
   - id: second # It kills.
     ask:
       question: "Now: who, if anybody?"
@@ -55,7 +57,9 @@ test('new fields go in the manual’s order, and each comment stays with its lin
     # Keep this short.
     say: Two.
 `);
-  expect(added(USUAL.replaceAll('\n', '\r\n'))).toBe(added(USUAL).replaceAll('\n', '\r\n'));
+  expect(withFields(USUAL.replaceAll('\n', '\r\n'))).toBe(
+    withFields(USUAL).replaceAll('\n', '\r\n'),
+  );
 });
 
 test.each(
@@ -77,7 +81,7 @@ test.each(
   const scene = sceneIn(text);
   const [first, second] = scene.script;
   const wanted = readScene({ ...scene, script: [first, { ...second, ...FIELDS }] });
-  expect(readSceneText(added(text))).toEqual({ ...wanted, cuts: [] });
+  expect(readSceneText(withFields(text))).toEqual({ ...wanted, cuts: [] });
 });
 
 test('a step begins at the start of its line', () => {

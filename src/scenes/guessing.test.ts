@@ -1,3 +1,5 @@
+// Tests the advice that `check` gives when the length or notes of a question's options reveal its answer.
+
 import { expect, test } from 'vitest';
 import type { LocalizedText } from '../language/authored.ts';
 import { checkScene } from './check-scene.ts';

@@ -1,3 +1,5 @@
+// Tests the handout that is generated from a lesson.
+
 // @ci
 import { expect, test } from 'vitest';
 import { leaderOf } from '../projections/topics/cluster/selectors.ts';

@@ -23,18 +23,18 @@ async function outcome(step: object): Promise<string> {
 }
 
 /** Forty nested lists that share their elements. They are quick to build, but have 2^40 elements when written out. */
-const ENDLESS = `[1]${'.map(a => [a, a])'.repeat(40)}`;
+const HUGE_LIST = `[1]${'.map(a => [a, a])'.repeat(40)}`;
 
-const TEXT = `['ab']${'.map(x => x + x)'.repeat(9)}[0]`;
+const LONG_TEXT = `['ab']${'.map(x => x + x)'.repeat(9)}[0]`;
 
 test.each([
   [
     'is bound and said',
-    { bind: { $x: ENDLESS }, say: 'It is {{$x}}.' },
+    { bind: { $x: HUGE_LIST }, say: 'It is {{$x}}.' },
     'This value has more than',
   ],
-  ['is not true', { expect: [`!${ENDLESS}`] }, 'is a list of 1.'],
-  ['is not equal', { expect: [`${ENDLESS} == ${ENDLESS}`] }, 'is a list of 1.'],
+  ['is not true', { expect: [`!${HUGE_LIST}`] }, 'is a list of 1.'],
+  ['is not equal', { expect: [`${HUGE_LIST} == ${HUGE_LIST}`] }, 'is a list of 1.'],
   [
     'grows from name to name',
     {
@@ -49,20 +49,23 @@ test.each([
   ],
   [
     'holds one long text often',
-    { bind: { $t: TEXT, $x: `[1,1,1,1,1,1,1,1,1,1].map(a => [$t,$t,$t,$t])` } },
+    { bind: { $t: LONG_TEXT, $x: `[1,1,1,1,1,1,1,1,1,1].map(a => [$t,$t,$t,$t])` } },
     'bind.$x',
   ],
   [
     'is long in a sentence',
-    { bind: { $t: TEXT }, say: 'It is {{$t}}.' },
+    { bind: { $t: LONG_TEXT }, say: 'It is {{$t}}.' },
     /^It is (ab){50,150}a?…\.$/,
   ],
-])('a value that %s', async (_, step, words) => {
+])('handles a huge value that %s', async (_, step, words) => {
   expect(await outcome(step)).toMatch(words);
 });
 
-test.each(['[', '{a: ', '&a ', '!', 'a:\n '])('a text of nothing but %j', (piece) => {
-  const read = readSceneText(`format: loom/1\nid: evil\n${piece.repeat(40_000 / piece.length)}`);
-  expect(read).toMatchObject({ ok: false, reason: expect.stringMatching(/^[^]{20,400}$/) });
-  expect(read).not.toMatchObject({ reason: expect.stringMatching(/call stack/) });
-});
+test.each(['[', '{a: ', '&a ', '!', 'a:\n '])(
+  'rejects a text that only repeats %j, with a short message',
+  (piece) => {
+    const read = readSceneText(`format: loom/1\nid: evil\n${piece.repeat(40_000 / piece.length)}`);
+    expect(read).toMatchObject({ ok: false, reason: expect.stringMatching(/^[^]{20,400}$/) });
+    expect(read).not.toMatchObject({ reason: expect.stringMatching(/call stack/) });
+  },
+);

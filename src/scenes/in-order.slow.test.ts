@@ -49,7 +49,7 @@ test.each([
 
 const SCHEDULE = 'clients 2; wait 3s; begin; put x 6; commit; c2: begin; c2: get x; wait 3s';
 
-async function saidAbout(lines: string): Promise<string> {
+async function messagesFor(lines: string): Promise<string> {
   const made = await recordingOfScript(textOf(lines));
   return made.ok ? made.notes.join('\n') : made.reason;
 }
@@ -69,16 +69,16 @@ test.each([
   ['wait until {false} within 1ms', []],
   ['history --x', ['edition 1']],
   ['edition 2; history --x', []],
-])('`%s` is advised of %j', async (lines, remedies) => {
-  expect([...new Set((await saidAbout(lines)).match(/in-order|edition \d/g))]).toEqual(remedies);
+])('`%s` gets the suggestions %j', async (lines, remedies) => {
+  expect([...new Set((await messagesFor(lines)).match(/in-order|edition \d/g))]).toEqual(remedies);
 });
 
 test('a line that cannot take effect says why, and holds up no later line', async () => {
-  expect(await saidAbout('in-order; pause pd1; begin; kill s1')).toMatch(
+  expect(await messagesFor('in-order; pause pd1; begin; kill s1')).toMatch(
     /^Line 3: This line did not take effect within 30\.0.s.*PD.*&\.$/,
   );
 });
 
 test.each(['put a 1; in-order', 'in-order false; put a 1'])('`%s` is refused', async (lines) => {
-  expect(await saidAbout(lines)).toContain('Write in-order alone on a line');
+  expect(await messagesFor(lines)).toContain('Write in-order alone on a line');
 });

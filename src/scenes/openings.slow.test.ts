@@ -20,7 +20,8 @@ const FAILING_CHECKS: Readonly<Record<string, string>> = {
   'majorities-opening': 'state-machine-safety',
 };
 
-async function judged(scene: Scene) {
+/** Plays the scene, and lists the invariants that it violates. */
+async function playWithJudges(scene: Scene) {
   const monitor = new InvariantMonitor();
   const played = await playScene(scene, {
     onRecord: (_, record) => void monitor.observe([record]),
@@ -52,10 +53,10 @@ describe.each(PAIRED)('%s', (chapter) => {
     }
   });
 
-  test.each([1, 2, 3, 4, 5])('only the opening does harm with seed %i', async (seed) => {
+  test.each([1, 2, 3, 4, 5])('only the opening goes wrong with seed %i', async (seed) => {
     const harm = must(opening.script.at(-1), 'a last step').expect.join(' && ');
     for (const scene of [opening, closing]) {
-      const played = await judged({ ...scene, seed });
+      const played = await playWithJudges({ ...scene, seed });
       expect((await checkScene(scene, played)).filter(({ ok }) => !ok)).toEqual([]);
       expect(played.lab.evaluate(harm)).toMatchObject({ value: scene === opening });
       const check = FAILING_CHECKS[scene.id];
@@ -66,7 +67,7 @@ describe.each(PAIRED)('%s', (chapter) => {
 
 test.each([1, 2, 3, 4, 5])('two separate writes lose money with seed %i', async (seed) => {
   const scene = { ...sceneNamed('transactions-opening'), seed };
-  const played = await judged(scene);
+  const played = await playWithJudges(scene);
   expect((await checkScene(scene, played)).filter(({ ok }) => !ok)).toEqual([]);
   expect(played.lab.evaluate("client('c2').last.sum")).toMatchObject({ value: 170 });
   expect(played.failing).toEqual([]);

@@ -34,8 +34,8 @@ async function linesAt(
   const last = await (world === undefined ? run.next() : run.other(world));
   expect(last.ok).toBe(true);
   const done = [...steps, last].filter((step) => step.ok);
-  const asked = { world: lab.world, records: recordsOf(records) };
-  const decision = stepDecision(asked, link, done);
+  const query = { world: lab.world, records: recordsOf(records) };
+  const decision = stepDecision(query, link, done);
   // When opened from a principle, the rule panel shows what the check found and why the rule exists, so both texts are
   // required.
   const { rule, values } = decision;
@@ -45,7 +45,7 @@ async function linesAt(
   if (!canSwitchOff || !ROAD.some(({ id }) => id === scene.id)) return lineOf(decision);
   const { sentence } = await whatIf(
     { ...lab.conductor.recording(), end: { at: lab.conductor.now + 5_000_000, after: null } },
-    { type: 'rule-off', rule, at: switchOffTime(asked, decision) },
+    { type: 'rule-off', rule, at: switchOffTime(query, decision) },
   );
   return `${lineOf(decision)}\n  without it: ${sentence}`;
 }

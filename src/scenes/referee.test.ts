@@ -43,7 +43,7 @@ test('a goal for the end counts only while it holds', async () => {
   expect(says).toContain('solution 1: not solved: There is no leader');
 });
 
-test('the referee refuses what is not allowed, and counts what is done', async () => {
+test('the referee rejects commands that are not allowed, and counts the others', async () => {
   const { lab, referee } = await playScene(sceneOf(SOURCE));
   const reasonOf = async (line: string) => {
     const answer = await lab.run(line);
@@ -63,7 +63,7 @@ test('the referee refuses what is not allowed, and counts what is done', async (
   );
 });
 
-test('the budget of actions ends after the last one that it allows', async () => {
+test('the action budget rejects any action beyond its limit', async () => {
   const { lab, referee } = await playScene(sceneOf(SOURCE));
   const taken = [];
   for (const line of ['put a 1', 'put b 1', 'put c 1']) taken.push((await lab.run(line)).ok);
@@ -120,7 +120,7 @@ test.each([
   expect(read.ok ? '' : read.problem.message).toContain(message);
 });
 
-test('a goal for the end is ticked for as long as it holds', async () => {
+test('a goal for the end is checked off only while it holds', async () => {
   const goals: ChallengeSource['goals'] = [
     { text: 'A store is down', when: 'stores().some(s => !s.up)', end: true },
     { text: 'a is saved', when: "key('a').exists" },
@@ -162,7 +162,7 @@ test('a win is explained by the first reason that fits the run', async () => {
   });
 });
 
-test('the referee knows when time alone would win, and only then', async () => {
+test('the referee predicts when waiting alone would win, and otherwise predicts nothing', async () => {
   const challenge: ChallengeSource = {
     task: 'Write a, and keep S3 down for two seconds.',
     solved: 'S3 was down.',

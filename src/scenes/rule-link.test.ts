@@ -53,7 +53,7 @@ test.each<[string, RegExp, string?]>([
   ['{ rule: raft/vote-log, step: idle }', /earlier one: leads, first.* both/],
   ['raft/vote-log', /Add `rule`/, ''],
   ['raft/vote-log', /ask\.rule/, 'rule: [One, Two]'],
-])('%s is one mistake, with its place and remedy', (link, wanted, principle) => {
+])('%s is reported as one mistake, with its location and a remedy', (link, wanted, principle) => {
   const text = textOf(link, principle);
   const read = readSceneText(text);
   expect(read).toMatchObject({ reason: expect.stringMatching(wanted) });
@@ -73,10 +73,10 @@ test.each(['raft/vote-log', '{ rule: raft/vote-log, holds: false, step: leads }'
 
 test('a link finds the step’s own decision, and never guesses', async () => {
   const { lab, steps } = await playScene(sceneIn(textOf(null)));
-  const asked = queryOf(lab.world, lab.journal, lab.conductor.now);
+  const query = queryOf(lab.world, lab.journal, lab.conductor.now);
   const entryAt = (step: number, link: Partial<RuleLink> = {}, highlight: string[] = []) => {
     const done = steps.slice(0, step).flatMap((each) => (each.ok ? { ...each, highlight } : []));
-    return stepDecision(asked, { rule: 'raft/commit-quorum', ...link }, done).values?.['index'];
+    return stepDecision(query, { rule: 'raft/commit-quorum', ...link }, done).values?.['index'];
   };
   expect(entryAt(2)).toBe(7);
   expect(entryAt(2, { rule: 'raft/commit-current-term', holds: false })).toBeUndefined();
@@ -87,7 +87,7 @@ test('a link finds the step’s own decision, and never guesses', async () => {
   expect(entryAt(4, { step: 'first' })).toBe(7);
 });
 
-test('only a line that breaks a rule names it', () => {
+test('only a line that switches a rule off counts as naming it', () => {
   expect(rulesSwitchedIn(['mutate M01 on', 'mutate M03 off', 'get M03'])).toEqual([
     'raft/vote-log',
   ]);

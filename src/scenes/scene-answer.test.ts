@@ -1,3 +1,5 @@
+// Tests a question's `answer` field, which is either an option's id or an expression.
+
 import { expect, test } from 'vitest';
 import { checkScene } from './check-scene.ts';
 import { forStudents } from './for-students.ts';
@@ -46,7 +48,7 @@ test.each(['yes', 'no', 'true', 'false', '0', '2', '1-2', 'two-stores', 's1', 'n
 test.each([
   ['2', 'stores().length'],
   ['true', 'now > 0'],
-])('the option %s wins by %s', async (id, answer) => {
+])('the option %s is selected by the expression %s', async (id, answer) => {
   expect(await lastStep(sceneOf(lesson(id, answer)))).toMatchObject({ answer: id });
 });
 
@@ -56,7 +58,7 @@ test('a withheld answer does not become the option null', async () => {
 });
 
 test.each(['yse', 'Yes', 'true', '1', 's2', 'two-store', 'This one'])(
-  'the answer %s gets the list of options',
+  'the answer %s is rejected with the list of options',
   (answer) => {
     expect(() => sceneOf(lesson('yes', answer))).toThrow(/^Line 13.*an option: other, yes\.$/);
   },

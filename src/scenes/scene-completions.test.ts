@@ -1,3 +1,5 @@
+// Tests the lesson editor's autocompletion.
+
 import { expect, test } from 'vitest';
 import { newWorld } from '../projections/state/world.ts';
 import { sceneCompletions } from './scene-completions.ts';
@@ -42,7 +44,7 @@ test.each([
   expect(wanted.startsWith(text.slice(from, to))).toBe(true);
 });
 
-test('nothing is offered where any text may stand', () => {
+test('nothing is offered inside free text', () => {
   const text = `${START}    say: Now`;
   expect(sceneCompletions(text, text.length, newWorld()).options).toEqual([]);
 });

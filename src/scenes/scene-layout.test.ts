@@ -1,3 +1,5 @@
+// Tests the YAML that Loom writes for a lesson: its layout, and that unusual text survives a round trip.
+
 import fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
 import { bytesOf } from '../base/bytes.ts';

@@ -53,10 +53,10 @@ test('a move from the checkpoint gives the journal of a run from the start', asy
   ] as const) {
     const moves = [{ name: '$wait', value }];
     const { lab, tried } = await player.play(moves);
-    const { lab: whole } = await playScene(scene, { steps: 1 });
-    await playMoves(whole, tryOf(scene, 1), moves, {});
-    expect(tried.hash).toBe(whole.hash());
-    expect(lab.world).toEqual(whole.world);
+    const { lab: fromStart } = await playScene(scene, { steps: 1 });
+    await playMoves(fromStart, tryOf(scene, 1), moves, {});
+    expect(tried.hash).toBe(fromStart.hash());
+    expect(lab.world).toEqual(fromStart.world);
     expect(lab.evaluate("leader('r1')")).toMatchObject({ value: leader });
   }
   expect((await player.play([])).tried.hash).toBe((await playScene(scene)).hash);
@@ -145,7 +145,7 @@ test.each<[Partial<StepSource>, string, RegExp]>([
   expect(answer.ok ? '' : answer.problem.message).toMatch(message);
 });
 
-test('marks are not said, and other brackets stay text', () => {
+test('mark links render as their text, and other brackets stay as they are', () => {
   const text = '[Entry {{$x}}](entry:{{$x}}) is [new](really).';
   expect(renderSceneText(text, { $x: 7 })).toBe('Entry 7 is [new](really).');
   expect(markedText(text, { $x: 7 })[0]).toEqual({ text: 'Entry 7', ref: 'entry:7' });

@@ -1,3 +1,5 @@
+// Tests how bound values and mark links are rendered in a lesson's text.
+
 import { expect, test } from 'vitest';
 import type { Value } from '../base/expression.ts';
 import { markedText, renderSceneText } from './scene-words.ts';
@@ -9,7 +11,7 @@ test.each<[Value, string]>([
   [10_000, '10,000'],
   [2 / 3, '0.667'],
   [['s2', 'ann'], 'S2 and ann'],
-])('the bound value %j is said as %s', (value, words) => {
+])('the bound value %j is rendered as %s', (value, words) => {
   expect(renderSceneText('{{ $it }}', { $it: value })).toBe(words);
 });
 

@@ -1,3 +1,5 @@
+// Tests reading a scene from YAML and playing it, and the error message for each kind of mistake.
+
 import { expect, test } from 'vitest';
 import { playScene } from './play-scene.ts';
 import { writeScene } from './scene-reader.ts';
@@ -44,7 +46,7 @@ test('YAML and its canonical JSON are the same scene', () => {
   expect(yaml.scene.script[1]?.do).toEqual(['put ann 43']);
 });
 
-test('an older scene may say hi for highlight', () => {
+test('accepts `hi`, the older name of `highlight`', () => {
   expect(readSceneText(SCENE.replace('highlight:', 'hi:'))).toEqual(readSceneText(SCENE));
 });
 
@@ -57,7 +59,7 @@ test('an operation that failed says why', async () => {
   );
 });
 
-test('a scene is played step by step, with what it bound in its words', async () => {
+test('a scene plays step by step, with bound values filled into its text', async () => {
   const read = readSceneText(SCENE);
   if (!read.ok) throw new Error(read.reason);
   const { steps, lab } = await playScene(read.scene);
@@ -131,7 +133,7 @@ test.each([
   ["until: leader('r1') == 's1'", "until: leader('r1') == 's9'", 'Step leads, until', "is 's1'"],
   ['op(1).ok', 'op(1).attempts == 9', 'Step writes, expect[0]', 'op(1).attempts is 1.'],
   ['do: put ann 43', 'do: restart s1', 'Step writes, do[0]', 'Kill it first'],
-])('%s as %s', async (was, becomes, place, remedy) => {
+])('changing %s to %s reports the location and a remedy', async (was, becomes, place, remedy) => {
   const text = SCENE.replace(was, becomes);
   expect(text).not.toBe(SCENE);
   const words = await outcome(text);
@@ -139,7 +141,7 @@ test.each([
   expect(words.toLowerCase()).toContain(remedy.toLowerCase());
 });
 
-test('what is no scene at all is refused', () => {
+test('rejects text that is not a scene', () => {
   for (const text of ['', '7', '[]', 'null', '- a', '{{{', '\u0000', '['.repeat(50_000)])
     expect(readSceneText(text)).toMatchObject({
       ok: false,

@@ -1,3 +1,5 @@
+// Tests a step's `action` field: how it is parsed and written, and which commands count as performing it.
+
 import { expect, test } from 'vitest';
 import { commandMatcher } from './command-matcher.ts';
 import { examineDraft } from './draft-mistakes.ts';
@@ -35,7 +37,7 @@ test.each([
   ['do: heal, action: { on: "store:s1" }', '', /label/],
   ['do: heal, action: true', '', /action.*Kill S1/],
   ['do: heal, action: [Go]', '', /action.*Kill S1/],
-])('%s %s is one mistake, with its place and remedy', (second, first, wanted) => {
+])('%s %s is reported as one mistake, with its location and a remedy', (second, first, wanted) => {
   const text = textOf(second, first);
   const read = readSceneText(text);
   const reasons = read.ok ? [] : examineDraft(text, read).mistakes.map(({ reason }) => reason);
@@ -59,17 +61,17 @@ test.each([
   expect(sceneIn(writeSceneText(scene))).toEqual(scene);
 });
 
-test('a copy for students keeps the action, and a handout says it', async () => {
+test('a copy for students keeps the action, and a handout mentions it', async () => {
   const acts = 'do: kill s1, action: "Kill {{$old}}"';
   const ask = 'ask: { question: Q, options: [{ id: a, text: A }, { id: b, text: B }], answer: a }';
-  const asked = sceneIn(textOf(`${acts}, ${ask}`));
-  expect(forStudents(asked, 'hidden').script[1]?.action).toEqual({ label: 'Kill {{$old}}' });
+  const withQuestion = sceneIn(textOf(`${acts}, ${ask}`));
+  expect(forStudents(withQuestion, 'hidden').script[1]?.action).toEqual({ label: 'Kill {{$old}}' });
   expect(await handoutOf(sceneIn(textOf(acts)))).toMatchObject({
     handout: { end: ['One.', 'Kill S1. Two.'] },
   });
 });
 
-test('a command is recognized in any spelling, and a line that only steers is none', async () => {
+test('an action’s command is recognized in any spelling, but a steering line is not', async () => {
   const lines = `['kill {$old}', 'partition s1|s2,s3', put ann 1, set-timer s2 1s]`;
   const scene = sceneIn(textOf(`action: Go, do: ${lines}`));
   const { lab } = await playScene(scene, { steps: 1 });

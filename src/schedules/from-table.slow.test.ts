@@ -16,13 +16,13 @@ import { hasCrashedCommit, scheduleFromTable, type ExtractedSchedule } from './f
 import { readSchedule } from './notation/read-schedule.ts';
 import { playToEnd } from './runs/outcome.ts';
 
-function taken({ world }: ClusterLab): ExtractedSchedule {
+function extractSchedule({ world }: ClusterLab): ExtractedSchedule {
   const read = scheduleFromTable(world);
   if (!read.ok) throw new Error(read.reason);
   return read;
 }
 
-async function played({
+async function playSchedule({
   text,
   mode,
 }: Pick<ExtractedSchedule, 'text' | 'mode'>): Promise<ClusterLab> {
@@ -64,15 +64,15 @@ test.each<[steps: string, text: string, mode?: Mode]>([
     `${START} r1(ann) r1(bob) c1 r2(bob) r2(ann) w2(bob=bob-5) w2(ann=ann+5) c2`,
   ],
 ])('%s', async (steps, text, mode = 'optimistic') => {
-  expect(taken(await byHand(steps, mode))).toMatchObject({ text, mode });
+  expect(extractSchedule(await byHand(steps, mode))).toMatchObject({ text, mode });
 });
 
-test('a transfer that started over is taken once', async () => {
+test('a transfer that was retried appears once', async () => {
   const lab = await byHand('1 read ann, 1 commit');
   await runAll(lab, ['try conflict', 'wait 5s']);
   expect(unitsOf(lab.world).at(-1)?.name).toMatch(/-2$/);
   expect(
-    taken(lab)
+    extractSchedule(lab)
       .text.match(/[wc]\d\S*/g)
       ?.toSorted(),
   ).toEqual([
@@ -84,25 +84,25 @@ test('a transfer that started over is taken once', async () => {
   ]);
 });
 
-test('a client that died in its commit gets that commit', async () => {
+test('a client that died during its commit still gets a commit step', async () => {
   const lab = await byHand('1 write ann 70, 1 write bob 130, 1 commit --step');
   expect(hasCrashedCommit(lab.world)).toBe(false);
   await runAll(lab, ['kill c1', 'settle']);
   expect(hasCrashedCommit(lab.world)).toBe(true);
-  expect(taken(lab).text).toBe(`${START} w1(ann=70) w1(bob=130) c1`);
+  expect(extractSchedule(lab).text).toBe(`${START} w1(ann=70) w1(bob=130) c1`);
 });
 
 test('a schedule’s own run keeps its sums, and any other computed value as a number', async () => {
   const text = 'x=9 y=-5 r1(x) r1(y) w1(x=x+1) w1(x=x+1) w1(x=y) r2(x) w2(x=x*2) c1 c2';
-  expect(taken(await played({ text, mode: 'optimistic' })).text).toBe(
+  expect(extractSchedule(await playSchedule({ text, mode: 'optimistic' })).text).toBe(
     'x=9 y=-5 r1(x) r1(y) w1(x=x+1) w1(x=x+1) w1(x=-5) r2(x) w2(x=18) c1 c2',
   );
 });
 
-test('the note says what changed, and a refusal what to do', async () => {
+test('the note says what changed, and a rejection gives its reason', async () => {
   const lab = await byHand('1 read cat');
   await runAll(lab, ['c2: try step read ann --mode pessimistic']);
-  expect(taken(lab).note).toBe(
+  expect(extractSchedule(lab).note).toBe(
     'In this schedule, A is now T1 and B is now T2. Their modes differed, so all take the last one’s: pessimistic. cat had no value, and starts at 0 here.',
   );
   await runAll(
@@ -159,9 +159,9 @@ test.each(SEEDS)('the schedule of seed %i has the table’s reads and final valu
     await lab.run(`${client}: try step ${step} --mode ${mode}`);
     if (step === 'commit' || step === 'rollback') left.delete(client);
   }
-  const schedule = taken(lab);
+  const schedule = extractSchedule(lab);
   const keys = ['ann', 'bob'].filter((key) => schedule.text.includes(key));
-  expect(resultOf((await played(schedule)).world, keys), `${mode} ${schedule.text}`).toEqual(
+  expect(resultOf((await playSchedule(schedule)).world, keys), `${mode} ${schedule.text}`).toEqual(
     resultOf(lab.world, keys),
   );
 });

@@ -51,7 +51,7 @@ test.each([
 const PAUSES = sampled([0, 9, 18, 27], [...Array(31).keys()]);
 
 test.each(PAUSES)(
-  'the step that closes a circle of four is its victim, %i steps later',
+  'the step that closes a cycle of four is the deadlock’s victim, %i steps later',
   async (count) => {
     const pause = (length: number): string => 'r4(z) '.repeat(length);
     const before = pause(Math.floor(count / 3));

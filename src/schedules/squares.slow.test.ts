@@ -31,7 +31,7 @@ async function expectReplay(ask: RunPictureArgs): Promise<void> {
   expect((await labOfRecording(text)).hash()).toBe(JSON.parse(text).hash);
 }
 
-const fewOf = <T>(all: readonly T[], count: number, seed: number): T[] => {
+const randomSubset = <T>(all: readonly T[], count: number, seed: number): T[] => {
   const length = Math.min(count, all.length);
   const some = fc.shuffledSubarray([...all], { minLength: length, maxLength: length });
   return fc.sample(fc.noBias(some), { numRuns: 1, seed })[0]!;
@@ -64,7 +64,7 @@ test(
       const crashes = (await findCrashPoints({ plan, txn })).flatMap((point) =>
         victimsOf(schedule).map((victim) => ({ txn, point, victim })),
       );
-      for (const [place, crash] of fewOf(crashes, SQUARES, seed).entries())
+      for (const [place, crash] of randomSubset(crashes, SQUARES, seed).entries())
         try {
           const { result } = await playCrash(plan, crash);
           const kind = `${plan.mode === 'none' ? 'none' : 'others'}: ${result.left}, ${result.answer}`;
@@ -94,7 +94,7 @@ test(
   async () => {
     for (const [seed, schedule] of fc.sample(smallSchedules, Math.max(5, COUNT / 10)).entries()) {
       const plan = planOf(schedule, MODES[seed % MODES.length]!);
-      const orders = fewOf(listOrders(schedule).orders, 3, seed);
+      const orders = randomSubset(listOrders(schedule).orders, 3, seed);
       const squares = new Map<string, OrderResult>();
       await runEveryOrder(plan, orders, {
         threads: thisThread(SCHEDULE_JOBS),

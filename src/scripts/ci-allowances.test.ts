@@ -1,3 +1,5 @@
+// Tests CI's time budget: each part's allowance, and the table of measured costs that is checked against it.
+
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkAllowances, remeasured, costRowsOf, type Costs } from './ci-allowances.mjs';
@@ -22,7 +24,7 @@ test('the allowances add up to less than 25 minutes', () => {
   expect(Object.values<number>(alone).reduce((a, b) => a + b, longerLane)).toBeLessThan(25 * 60);
 });
 
-test('the time that a run took never decides', () => {
+test('a slow run alone never exceeds an allowance', () => {
   expect(problemsOf({ quick: [100, 9000] })).toEqual([]);
 });
 
@@ -51,7 +53,7 @@ test('tests that ran side by side share their part’s time', () => {
   });
 });
 
-test('measuring on a machine twice as fast makes no room, and drops the rows of untagged tests', () => {
+test('remeasuring on a machine twice as fast frees no budget, and drops the rows of untagged tests', () => {
   const files = (seconds: number): Costs =>
     Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`slow/unit: ${i}`, [1, seconds]]));
   const table: Costs = { ...TABLE, ...files(4), 'slow/unit: untagged': [1, 9] };

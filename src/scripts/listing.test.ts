@@ -1,3 +1,5 @@
+// Tests the directory listings that the scripts use.
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

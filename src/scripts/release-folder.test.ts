@@ -67,7 +67,7 @@ test('a tag or the committed version is enough, because a shallow clone lacks th
   expectRefusal('1.2.0', 'already released');
 });
 
-test('an uncommitted version can be prepared again by following the refusal', () => {
+test('an uncommitted version can be prepared again by following the error’s instructions', () => {
   store('1.1.0', 'first');
   expectRefusal('1.1.0', `delete ${TESTDATA}/1.1.0, run “git checkout HEAD -- ${NAMES_FILE}”`);
   remove(at('1.1.0'));

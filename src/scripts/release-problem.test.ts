@@ -1,3 +1,5 @@
+// Tests which version numbers may be prepared as a release.
+
 import { expect, test } from 'vitest';
 import { releaseProblem } from './release-problem.mjs';
 

@@ -1,3 +1,5 @@
+// Tests extracting each rule's comments, facts and predicates from the engine's source.
+
 import { expect, test } from 'vitest';
 import { ALL_RULES } from '../tikv/node/all-rules.ts';
 import { readRuleCode, rulesIn } from './rule-code.mjs';
@@ -54,7 +56,7 @@ test.each([
   ["variants: { 'mut:M99': ({ a }) => a[i] }", 'cannot use `i`'],
   ['holds: ({ a }) => a', 'uses `a`, which has no comment'],
   ["variants: { 'mut:M99': ({ b }) => b }", 'uses `b`, which has no comment'],
-])('%s is refused with its place', (field, problem) => {
+])('%s is rejected with its location', (field, problem) => {
   const source = `export const rule = {\nid: 'a/b', ${field} };`;
   expect(() => rulesIn('rules.ts', source)).toThrow(`rules.ts:2: A predicate ${problem}`);
 });

@@ -1,3 +1,5 @@
+// Tests how the system tools that tests need are installed, using a fake installer.
+
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,17 +24,20 @@ function missingTool(installer: string) {
   };
 }
 
-test.skipIf(process.platform === 'win32')('the installer is heard only if it fails', async () => {
-  const good = missingTool(': >saw');
-  expect(await ensureTool(good.tool, true)).toBe('there');
-  expect(good.printed).toEqual(["Installing Saw for the tests, from Debian's saw …"]);
+test.skipIf(process.platform === 'win32')(
+  'the installer’s output is printed only if it fails',
+  async () => {
+    const good = missingTool(': >saw');
+    expect(await ensureTool(good.tool, true)).toBe('there');
+    expect(good.printed).toEqual(["Installing Saw for the tests, from Debian's saw …"]);
 
-  const bad = missingTool('exit 100');
-  expect(await ensureTool(bad.tool, true)).toBe('failed');
-  expect(bad.printed.join()).toContain('install -y --no-install-recommends saw');
-});
+    const bad = missingTool('exit 100');
+    expect(await ensureTool(bad.tool, true)).toBe('failed');
+    expect(bad.printed.join()).toContain('install -y --no-install-recommends saw');
+  },
+);
 
-test('another system downloads what it can, and names what it lacks', async () => {
+test('a system other than Debian downloads the tool if it can, and otherwise reports it as missing', async () => {
   const { tool, file, printed } = missingTool(': >saw');
   expect(await ensureTool(tool, false)).toBe('absent');
   expect(printed).toEqual(['These tests need Saw. On Debian: apt-get install saw']);

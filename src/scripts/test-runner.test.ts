@@ -1,3 +1,5 @@
+// Tests which steps `npm test` runs for its arguments, CI's summary, and the list of the slowest files.
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -47,7 +49,7 @@ test('the last line of CI counts what was skipped, flaky or known', () => {
   expect(stdout).toMatch(/go +skipped: this system lacks Go/);
 });
 
-test('a part of CI fails if it counts nothing, or ends badly', () => {
+test('a part of CI fails if it counts no tests or exits with an error', () => {
   expect(
     summaryOf(
       'silent\t1\t0\t',

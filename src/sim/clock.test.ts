@@ -1,3 +1,5 @@
+// Tests a node's clock under skew and drift.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { instantOf, newClock, readClock, setClock } from './clock.ts';
@@ -23,7 +25,7 @@ test('a clock never runs backwards, however it is set', () => {
   );
 });
 
-test('a timer falls due at the first instant at which the clock shows its moment', () => {
+test('a timer is due at the first instant at which the clock reaches its time', () => {
   fc.assert(
     fc.property(micros, skew, micros, (at, set, ahead) => {
       const clock = newClock();

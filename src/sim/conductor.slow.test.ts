@@ -1,3 +1,5 @@
+// Tests the conductor with toy nodes: exact replays, checkpoints, faults, and hosts or nodes that crash.
+
 // @ci
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
@@ -26,7 +28,7 @@ function options(seed: number, handling: NodeIoHandling = 'plain'): ConductorOpt
 function randomCommand(rng: Rng, sent: readonly RecordId[]): Command {
   const node = pick(rng, NODES);
   const b = pick(rng, NODES);
-  if (below(rng, 2) === 0 && sent.length > 0) return randomWire(rng, node, b, sent);
+  if (below(rng, 2) === 0 && sent.length > 0) return randomNetworkCommand(rng, node, b, sent);
   switch (below(rng, 12)) {
     case 0:
       return { type: 'kill', node };
@@ -67,7 +69,12 @@ const FAULTS: readonly DiskFault[] = [
   { type: 'full' },
 ];
 
-function randomWire(rng: Rng, from: string, to: string, sent: readonly RecordId[]): Command {
+function randomNetworkCommand(
+  rng: Rng,
+  from: string,
+  to: string,
+  sent: readonly RecordId[],
+): Command {
   const message = sent[sent.length - 1 - below(rng, Math.min(4, sent.length))] as RecordId;
   switch (below(rng, 10)) {
     case 0:
@@ -111,7 +118,7 @@ async function session(seed: number, given: ConductorOptions): Promise<Conductor
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
 test.each(SEEDS)(
-  'a recording gives the same journal again, in one go and in any cut (seed %i)',
+  'a recording replays to the same journal, whether at once or in pieces (seed %i)',
   async (seed) => {
     const live = await session(seed, options(seed));
     const recording = live.recording();
@@ -130,21 +137,21 @@ test.each(SEEDS)('cloning and freezing hosts give the same journal (seed %i)', a
 });
 
 test.each(SEEDS)(
-  'saved and loaded at random moments, it goes on the same (seed %i)',
+  'saving and loading at random moments gives the same journal (seed %i)',
   async (seed) => {
     const whole = await session(seed, options(seed));
     expect(await withSaves(whole.recording(), seed, TOYS)).toBe(whole.hash());
   },
 );
 
-test('a message that is under way dies when its link is cut, and its sender hears of it later', async () => {
+test('a message in flight is lost when its link is cut', async () => {
   const records: JournalRecord[] = [];
   const conductor = await Conductor.start({
     ...options(9),
     onRecords: (batch) => records.push(...batch),
   });
-  await conductor.advance(20_000_000, () => underWay(records).length > 0);
-  const sent = underWay(records)[0] as JournalRecord;
+  await conductor.advance(20_000_000, () => inFlight(records).length > 0);
+  const sent = inFlight(records)[0] as JournalRecord;
   const event = sent.event as Extract<JournalRecord['event'], { type: 'network/sent' }>;
   await conductor.give({ type: 'partition', groups: [[event.from], [event.to]], oneWay: false });
   await conductor.advance(conductor.now + 1_000_000);
@@ -158,7 +165,7 @@ test('a message that is under way dies when its link is cut, and its sender hear
   expect(outcomes[0]?.event).toMatchObject({ reason: 'cut' });
 });
 
-function underWay(records: readonly JournalRecord[]): JournalRecord[] {
+function inFlight(records: readonly JournalRecord[]): JournalRecord[] {
   return records.filter((record) => {
     if (record.event.type !== 'network/sent' || record.event.arrivesAt === null) return false;
     const { id } = record;
@@ -237,7 +244,7 @@ test.each([
   { node: 's1', nth: 40, committed: true },
   { node: 's2', nth: 41, committed: false },
   { node: 'pd1', nth: 77, committed: true },
-])('a host that dies unasked is a recorded crash that replays: $node', async (death) => {
+])('a host that dies unexpectedly is recorded as a crash that replays: $node', async (death) => {
   const memory = memoryHosts({ create: createToyNode });
   const live = await Conductor.start({ seed: 5, cluster, hosts: crashingHosts(memory, death) });
   await live.advance(6_000_000);
@@ -272,7 +279,7 @@ function failingAtBoot(hosts: Hosts, dies: readonly string[], at: 'start' | 'boo
   };
 }
 
-interface Stillborn {
+interface FailedBoot {
   readonly dies: readonly string[];
   readonly before: readonly Command[];
   readonly command: Command;
@@ -282,7 +289,7 @@ interface Stillborn {
 }
 
 describe.each(['start', 'boot'] as const)('a host that dies at its %s', (at) => {
-  test.each<Stillborn>([
+  test.each<FailedBoot>([
     {
       dies: ['s2#2'],
       before: [{ type: 'kill', node: 's2' }],
@@ -307,9 +314,9 @@ describe.each(['start', 'boot'] as const)('a host that dies at its %s', (at) => 
   ])('is down again, and the recording says so: $command.type', async (example) => {
     const memory = memoryHosts({ create: createToyNode });
     const hosts = failingAtBoot(memory, example.dies, at);
-    const told: [string, number][] = [];
+    const storedCommands: [string, number][] = [];
     const beforeCommand = (timed: TimedCommand, index: number) =>
-      void told.push([timed.command.type, index]);
+      void storedCommands.push([timed.command.type, index]);
     const live = await Conductor.start({ seed: 6, cluster, hosts, beforeCommand });
     await live.advance(1_000_000);
     for (const command of example.before) await live.give(command);
@@ -322,7 +329,7 @@ describe.each(['start', 'boot'] as const)('a host that dies at its %s', (at) => 
     });
     // The database holds the same commands as the recording.
     const index = example.before.length;
-    expect(told.filter(([, n]) => n === index)).toHaveLength(1 + example.missed.length);
+    expect(storedCommands.filter(([, n]) => n === index)).toHaveLength(1 + example.missed.length);
     await live.advance(2_000_000);
     for (const node of example.missed)
       expect(await live.give({ type: 'restart', node })).toMatchObject({ ok: true });
@@ -335,7 +342,7 @@ describe.each(['start', 'boot'] as const)('a host that dies at its %s', (at) => 
   });
 });
 
-test('a node that throws is down from that input on, and everything else goes on', async () => {
+test('a node that throws goes down at that input, and the others keep running', async () => {
   const records: JournalRecord[] = [];
   const hosts = memoryHosts({
     create: (given) => {

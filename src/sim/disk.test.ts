@@ -1,3 +1,5 @@
+// Tests when the simulated disk completes synced and unsynced writes, including when it is slow, stuck or lying.
+
 import { expect, test } from 'vitest';
 import { newRng } from '../base/rng.ts';
 import type { DiskQueue, DiskWrite } from '../tikv/node/node.ts';
@@ -52,7 +54,7 @@ test('an unsynced write alone is durable after half a second', () => {
   expect(drain(state)).toEqual([[1, 7 + UNSYNCED_AFTER]]);
 });
 
-test('a complete write does not complete again, and is soon forgotten', () => {
+test('a completed write does not complete again, and is soon dropped from the queue', () => {
   const state = disk({ type: 'slow', by: 900_000 });
   submit(state, write(1, 'kv', true), 0, null);
   const [[, done] = [0, 0]] = drain(state);
@@ -74,14 +76,14 @@ test('writes of a queue complete in the order in which they were made', () => {
   expect(order.every(([, at], i) => i === 0 || at >= (order[i - 1]?.[1] ?? 0))).toBe(true);
 });
 
-test('an fsync takes what the disk says, give or take its jitter', () => {
+test('an fsync takes the configured time, within its jitter', () => {
   const state = disk();
   const due = submit(state, write(1, 'raft', true), 0, null).dueAt;
   expect(due).toBeGreaterThanOrEqual(8000);
   expect(due).toBeLessThanOrEqual(12_000);
 });
 
-test('a stuck disk completes nothing until it is set right, a slow one later', () => {
+test('a stuck disk completes nothing until it is repaired, and a slow disk completes writes late', () => {
   const state = disk({ type: 'stuck' });
   submit(state, write(1, 'raft', true), 0, null);
   expect(nextCompletion(state)).toBeUndefined();
@@ -94,13 +96,13 @@ test('a stuck disk completes nothing until it is set right, a slow one later', (
   expect(late).toBeGreaterThanOrEqual(1_008_000);
 });
 
-test('a lying disk calls a write durable before it is, and keeps the order of what it writes', () => {
+test('a lying disk reports a write as durable too early, but keeps the order of writes', () => {
   const state = disk({ type: 'lying' });
   const op = { type: 'put', store: 'meta', key: 'k', value: 1 } as const;
   submit(state, { ...write(1, 'raft', true), ops: [op] }, 0, null);
-  const told = nextCompletion(state);
-  expect(told?.flushed).toBe(false);
-  expect(completeWrite(state, told as NonNullable<typeof told>)).toEqual([]);
+  const reported = nextCompletion(state);
+  expect(reported?.flushed).toBe(false);
+  expect(completeWrite(state, reported as NonNullable<typeof reported>)).toEqual([]);
   faultDisk(state, 20_000, { type: 'none' });
   submit(state, { ...write(2, 'raft', true), ops: [op] }, 20_000, null);
   const second = nextCompletion(state);

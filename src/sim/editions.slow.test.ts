@@ -1,3 +1,5 @@
+// Tests that an upgrade in a recording switches to exactly the edition that it names.
+
 // @ci
 import { expect, test } from 'vitest';
 import { Conductor } from './conductor.ts';

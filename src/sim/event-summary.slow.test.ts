@@ -1,3 +1,5 @@
+// Tests that the optimized, cached hashes of events equal a generic hash of all their fields.
+
 // @ci
 import { expect, test } from 'vitest';
 import { mix, ofInteger, ofIntegerField, ofName, ofPlain, ofText } from '../base/field-hash.ts';
@@ -7,7 +9,7 @@ import { newMessage } from '../tikv/raft/message.ts';
 import type { RaftMessage } from '../tikv/raftstore/message.ts';
 import { ofEvent, ofId } from './event-summary.ts';
 
-test('fields added up by name give what a walk over all fields gives', async () => {
+test('the specialized hash of each event equals the generic hash of its fields', async () => {
   const cluster = { stores: 5, settings: { 'raftstore.hibernate-regions': true } };
   const records = await recorded(7, cluster, [
     4,
@@ -52,14 +54,14 @@ test('fields added up by name give what a walk over all fields gives', async () 
   expect(differs).toBeUndefined();
 });
 
-test('a remembered summary is never that of another name or entry', () => {
+test('a cached result is never reused for another name or entry', () => {
   for (const name of ['term', 'form', '', 'term', 'form']) expect(ofName(name)).toBe(ofText(name));
   const entry = { entryType: 'EntryNormal', term: 6, index: 9, data: 'a' } as const;
   const dataOf = onceForEntry(({ data }) => data);
   expect([entry, { ...entry, data: 'b' }, entry].map(dataOf)).toEqual(['a', 'b', 'a']);
 });
 
-test('a remembered address is never that of another message', () => {
+test('the cached hash of a message’s address is never reused for another address', () => {
   const usual: RaftMessage = {
     type: 'raft',
     regionId: 1,
@@ -87,7 +89,7 @@ test('a remembered address is never that of another message', () => {
   }
 });
 
-test('the shortcut for a field of integers gives what the long way gives', () => {
+test('the shortcut for hashing an integer field equals the general method', () => {
   for (const value of [0, 1, -1, 2 ** 31 - 1, -(2 ** 31), 2 ** 31, 2 ** 53 - 1])
     expect(ofIntegerField(-7, value)).toBe(mix(-7, ofInteger(value, 'value')));
 });

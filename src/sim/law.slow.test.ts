@@ -17,7 +17,7 @@ const cluster = { stores: 3, clients: 2, settings: {} };
 /** A few keys are enough to make a Region split. */
 const SMALL_REGIONS = { 'coprocessor.region-split-keys': 3, 'coprocessor.region-max-keys': 5 };
 
-function command(rng: Rng, i: number): Command {
+function randomCommand(rng: Rng, i: number): Command {
   const node = pick(rng, ['s1', 's2', 's3', 's1', 's2', 's3', 'pd1', 'c2']);
   const client = pick(rng, ['c1', 'c2']);
   const key = pick(rng, ['a', 'b', 'c']);
@@ -49,7 +49,7 @@ function command(rng: Rng, i: number): Command {
 }
 
 /** A random command that changes the cluster: adding a store, sending PD a request, or starting a client load. */
-function growth(rng: Rng): Command {
+function randomGrowthCommand(rng: Rng): Command {
   const node = pick(rng, ['s4', 's5']);
   const client = pick(rng, ['c1', 'c2']);
   switch (below(rng, 10)) {
@@ -79,10 +79,10 @@ function growth(rng: Rng): Command {
   }
 }
 
-async function session(seed: number, grows: boolean, told: LoomEvent[]): Promise<Conductor> {
+async function session(seed: number, grows: boolean, events: LoomEvent[]): Promise<Conductor> {
   const config = grows ? { ...cluster, settings: SMALL_REGIONS } : cluster;
   const onRecords = (records: readonly JournalRecord[]) =>
-    void told.push(...records.map(({ event }) => event));
+    void events.push(...records.map(({ event }) => event));
   const conductor = await Conductor.start({
     seed,
     cluster: config,
@@ -92,7 +92,7 @@ async function session(seed: number, grows: boolean, told: LoomEvent[]): Promise
   const rng = newRng(seed, 'law');
   await conductor.advance(2_500_000);
   for (let i = 0; i < 50; i++) {
-    await conductor.give(grows && i % 3 === 0 ? growth(rng) : command(rng, i));
+    await conductor.give(grows && i % 3 === 0 ? randomGrowthCommand(rng) : randomCommand(rng, i));
     await conductor.advance(conductor.now + between(rng, 1, 400_000));
   }
   return conductor;
@@ -107,20 +107,23 @@ test.each(
     [5, true],
     [6, true],
   ] as const),
-)('one recording, one journal, over real nodes (seed %i, growing: %s)', async (seed, grows) => {
-  const told: LoomEvent[] = [];
-  const live = await session(seed, grows, told);
-  if (grows) expect(told.some(({ type }) => type === 'raftstore/region-split')).toBe(true);
-  const recording = live.recording();
-  expect(recording.commands.length).toBeGreaterThan(20);
-  expect(live.records).toBeGreaterThan(600);
-  const hashes = {
-    again: (await replay(recording, { hosts: memoryHosts() })).hash(),
-    cloned: (await replay(recording, { hosts: memoryHosts({ handling: 'clone' }) })).hash(),
-    frozen: (await replay(recording, { hosts: memoryHosts({ handling: 'freeze' }) })).hash(),
-    cut: await inCuts(recording, seed),
-    saved: await withSaves(recording, seed),
-  };
-  const hash = live.hash();
-  expect(hashes).toEqual({ again: hash, cloned: hash, frozen: hash, cut: hash, saved: hash });
-});
+)(
+  'a recording of real nodes always gives the same journal (seed %i, growing: %s)',
+  async (seed, grows) => {
+    const events: LoomEvent[] = [];
+    const live = await session(seed, grows, events);
+    if (grows) expect(events.some(({ type }) => type === 'raftstore/region-split')).toBe(true);
+    const recording = live.recording();
+    expect(recording.commands.length).toBeGreaterThan(20);
+    expect(live.records).toBeGreaterThan(600);
+    const hashes = {
+      again: (await replay(recording, { hosts: memoryHosts() })).hash(),
+      cloned: (await replay(recording, { hosts: memoryHosts({ handling: 'clone' }) })).hash(),
+      frozen: (await replay(recording, { hosts: memoryHosts({ handling: 'freeze' }) })).hash(),
+      cut: await inCuts(recording, seed),
+      saved: await withSaves(recording, seed),
+    };
+    const hash = live.hash();
+    expect(hashes).toEqual({ again: hash, cloned: hash, frozen: hash, cut: hash, saved: hash });
+  },
+);

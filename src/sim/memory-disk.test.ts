@@ -1,8 +1,10 @@
+// Tests the in-memory disk's Raft log against a plain map.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MemoryDisk } from './memory-disk.ts';
 
-test('a log holds what a map would, however it is written and cut', () => {
+test('the log matches a map after any sequence of puts and range deletes', () => {
   const change = fc.tuple(fc.constantFrom('put', 'put', 'delete-range'), fc.nat(8), fc.nat(8));
   fc.assert(
     fc.property(fc.array(change, { minLength: 30 }), (changes) => {

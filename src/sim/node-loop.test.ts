@@ -1,3 +1,5 @@
+// Tests how a node's timers are set, replaced, canceled and ordered.
+
 import { expect, test } from 'vitest';
 import type { TimerRequest } from '../tikv/node/node.ts';
 import { Conductor } from './conductor.ts';
@@ -37,7 +39,7 @@ test('a timer fires once, unless it sets itself again; the last setting counts',
   expect(await fired(script)).toEqual(['a@10', 'a@20', 'a@40']);
 });
 
-test('a timer that takes itself away leaves the next one alone', async () => {
+test('a timer that cancels itself does not affect the next one', async () => {
   const script = { boot: [set('a', 10), set('b', 10), set('c', 20)], 'a@10': [set('a', null)] };
   expect(await fired(script)).toEqual(['a@10', 'b@10', 'c@20']);
 });

@@ -1,3 +1,5 @@
+// Tests that journal records survive being packed for transfer between threads.
+
 import { expect, test } from 'vitest';
 import { equalPlain } from '../base/plain.ts';
 import type { JournalRecord } from './record.ts';
@@ -5,13 +7,13 @@ import { labOf, recorded } from '../testing/harness/drivers/lab-of.ts';
 import { packRecords, unpackRecords } from './packed-records.ts';
 import { Packer, Unpacker } from './packing.ts';
 
-test('records arrive as they left, from any place in the journal', async () => {
+test('any range of records survives packing and unpacking', async () => {
   const records = await recorded(7, {}, [3, 'put größe 🧵', 'begin', 'put a 1', 'commit', 4]);
   for (const batch of [records, records.slice(101, 140), []])
     expect(unpackRecords(packRecords(batch))).toStrictEqual(batch);
 });
 
-test('so do those of a cluster in trouble, whose clock needs more than 32 bits', async () => {
+test('the records of a run with faults survive too, with times beyond 32 bits', async () => {
   const records: JournalRecord[] = [];
   const cluster = {
     stores: 5,
@@ -29,7 +31,7 @@ test('so do those of a cluster in trouble, whose clock needs more than 32 bits',
   expect(records.find((record, i) => !equalPlain(record, arrived[i]))).toBeUndefined();
 });
 
-test('every safe integer arrives, however little room was expected', () => {
+test('every safe integer survives, even if the buffer starts empty', () => {
   const edges = [30, 31, 32, 52].flatMap((bits) => [-1, 0, 1].map((by) => 2 ** bits + by));
   const numbers = [0, ...[1, ...edges, Number.MAX_SAFE_INTEGER].flatMap((n) => [n, -n])];
   const packed = new Packer(0).list(numbers, (out, n) => out.int(n)).finish();

@@ -52,7 +52,7 @@ const hosts = () => memoryHosts();
 describe('a recording is run again up to a past moment', async () => {
   const { recording, records } = await recordRun();
 
-  test('by records: the hash is that of the records up to there; an input is not torn apart', async () => {
+  test('replaying to a record count gives the hash of those records, and never splits an input', async () => {
     for (let count = 1; count <= records.length; count += 61) {
       const at = records[count - 1]?.at ?? 0;
       const then = await replayTo(recording, { at, records: count }, { hosts: hosts() });
@@ -68,7 +68,7 @@ describe('a recording is run again up to a past moment', async () => {
     }
   });
 
-  test('each record around commands that share an instant', async () => {
+  test('replaying works for each record around commands that share an instant', async () => {
     const first = records.findIndex(({ event }) => event.type === 'command/given');
     for (let count = first - 3; count < first + 24; count++) {
       const at = records[count - 1]?.at ?? 0;
@@ -78,7 +78,7 @@ describe('a recording is run again up to a past moment', async () => {
     }
   });
 
-  test('by an instant, also one at which nothing happens: all up to it', async () => {
+  test('replaying to an instant includes everything up to it, even if nothing happens then', async () => {
     for (const at of [0, 1, 1_234_567, 2_500_000, 4_000_001, 6_000_000, 7_000_000]) {
       const then = await replayTo(recording, { at, records: null }, { hosts: hosts() });
       const count = records.filter((record) => record.at <= at).length;
@@ -86,7 +86,7 @@ describe('a recording is run again up to a past moment', async () => {
     }
   });
 
-  test('what stands there is a recording that leads there again', async () => {
+  test('the replayed cluster’s own recording leads to the same state', async () => {
     const at = records[700]?.at ?? 0;
     const then = await replayTo(recording, { at, records: 701 }, { hosts: hosts() });
     const part = then.recording();
@@ -96,7 +96,7 @@ describe('a recording is run again up to a past moment', async () => {
   });
 });
 
-test('a command or an end that other inputs come before is refused by name', async () => {
+test('a command or an end that does not fit the replay is rejected and identified', async () => {
   const { recording } = await recordRun();
   const late = (timed: TimedCommand) => ({ ...timed, at: timed.at + 500_000 });
   const commands = recording.commands.map((timed, i, all) =>

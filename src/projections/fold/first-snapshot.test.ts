@@ -1,3 +1,5 @@
+// Tests the fold of a new peer that receives Raft messages while it installs its first snapshot.
+
 import { expect, test } from 'vitest';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -7,7 +9,7 @@ import { foldRecord } from './fold.ts';
 const isStart = ({ id, event }: JournalRecord): boolean =>
   id.node === 's4' && event.type === 'raftstore/peer-started';
 
-test('a peer keeps what it has heard while it installed its first snapshot', async () => {
+test('a peer keeps the Raft state that it received while installing its first snapshot', async () => {
   const lab = await labOf(1, { stores: 3 });
   await runAll(lab, ['wait 3s', 'join s4', 'wait 2s', 'operator add add-peer r1 s4', 'wait 5s']);
   const { records } = lab.events();

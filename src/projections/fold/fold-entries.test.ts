@@ -1,3 +1,5 @@
+// Tests how the fold classifies the transactional entries of a log.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
@@ -20,7 +22,7 @@ test('the prewrite of an async commit that fell back is a prewrite on every stor
   );
 });
 
-test('a reader’s push stays a push', async () => {
+test('a reader’s push of a lock’s min_commit_ts is classified as a push on every store', async () => {
   const locked = 'begin; put x 1; wait 300ms; kill c1 at before-primary-commit; commit; wait 500ms';
   expect(await meaningsAfter(`${locked}; c2: begin; c2: get x; wait 1s`)).toEqual(
     Array(3).fill('prewrite,push'),

@@ -1,3 +1,5 @@
+// Tests that the fold keeps only PD's durable changes after a power loss.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 

@@ -1,3 +1,5 @@
+// Tests the fold on handwritten journals. In the ring fixture, the leader has just died and an election is under way.
+
 import { flightById } from '../state/flights.ts';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
@@ -14,10 +16,10 @@ import { messageLabel } from '../topics/network/message-label.ts';
 
 const replica = (world: World, store: string): Replica => must(world.replicas[store]?.[1], store);
 
-describe('the picture "ring"', () => {
+describe('the ring fixture', () => {
   const world = worldOf(ringFixture());
 
-  test('the dead leader: what its disk holds, and what it last knew', () => {
+  test('the dead leader keeps its disk and its last known state', () => {
     expect(world.nodes['s1']).toMatchObject({ status: 'down', since: 12_528_578, writes: [] });
     const dead = replica(world, 's1');
     expect(dead).toMatchObject({ role: 'leader', term: 6, persistedIndex: 11, timer: null });
@@ -27,7 +29,7 @@ describe('the picture "ring"', () => {
     ]);
   });
 
-  test('the candidate: its votes, its log, its timer', () => {
+  test('the candidate has its votes, log and timer', () => {
     const candidate = replica(world, 's2');
     expect(candidate).toMatchObject({
       role: 'candidate',
@@ -56,12 +58,12 @@ describe('the picture "ring"', () => {
     expect(candidate.timer?.endsAt).toBe(14_705_509);
   });
 
-  test('the voter', () => {
+  test('the voter has stored its vote', () => {
     expect(replica(world, 's3')).toMatchObject({ role: 'follower', term: 7, votedFor: 's2' });
     expect(replica(world, 's3').disk).toMatchObject({ term: 7, vote: 102 });
   });
 
-  test('the messages under way: one will be lost, one will arrive', () => {
+  test('one message in flight will be lost, and one will arrive', () => {
     const flights = world.flights.filter((flight) => flight.term === 7);
     expect(
       flights.map(({ from, to, message, sign, doomed }) => [
@@ -77,13 +79,13 @@ describe('the picture "ring"', () => {
     ]);
   });
 
-  test('data are those of the highest applied entry', () => {
+  test('the Region’s data reflects the highest applied entry', () => {
     const region = must(world.regions[1], 'Region 1');
     expect(region).toMatchObject({ applied: 11, whole: true });
     expect(['a', 'b', 'c', 'd'].map((key) => dataAt(region, key))).toEqual(['2', '8', '5', null]);
   });
 
-  test('the timeline', () => {
+  test('the timeline lists terms, campaigns, writes and faults', () => {
     expect(world.timeline.terms[1]).toEqual([
       { term: 5, from: 217_612, leader: null, leaderFrom: null, leaderTo: null },
       {
@@ -115,7 +117,7 @@ describe('the picture "ring"', () => {
     });
   });
 
-  test('a restart lifts the forecast', () => {
+  test('a restart clears the prediction that messages to the store will be lost', () => {
     const fixture = ringFixture();
     fixture.go(13.7).boot('s1', 2);
     fixture.start('s1', { term: 6, vote: 101, lastIndex: 11 });
@@ -140,16 +142,16 @@ test('a leader that was killed does not lead when it starts, even before it has 
 });
 
 describe('folding', () => {
-  test('a keyframe goes on as the world it was made from', () => {
+  test('folding on from a keyframe gives the same world as folding without one', () => {
     const { records } = ringFixture();
-    const whole = newWorld();
+    const continuous = newWorld();
     let branch = newWorld();
     for (const [i, record] of records.entries()) {
-      foldRecord(whole, record);
+      foldRecord(continuous, record);
       foldRecord(branch, record);
       if (i % 7 === 3) branch = keepWorld(branch);
     }
-    expect(equalPlain(whole, branch)).toBe(true);
+    expect(equalPlain(continuous, branch)).toBe(true);
   });
 
   test('a record is never changed', () => {
@@ -159,7 +161,7 @@ describe('folding', () => {
     expect(JSON.stringify(fixture.records)).toBe(before);
   });
 
-  test('a record out of its place is a bug', () => {
+  test('throws on a record that is out of order', () => {
     const world = newWorld();
     expect(() => foldRecord(world, must(ringFixture().records[1], 'record'))).toThrow(
       /record 1 is folded where 0/,
@@ -168,7 +170,7 @@ describe('folding', () => {
 });
 
 describe('messages', () => {
-  test('what arrives at a paused store waits, and is heard on resume', () => {
+  test('a message to a paused store waits, and is processed on resume', () => {
     const fixture = new HandJournal();
     fixture.go(1).raft('s1', { type: 'raft/became-follower', term: 6, leader: 0 });
     fixture.tell('world', { type: 'node/paused', node: 's1' });
@@ -201,7 +203,7 @@ describe('messages', () => {
 });
 
 describe('disks', () => {
-  test('a power loss leaves what was durable, not what was under way', () => {
+  test('a power loss keeps durable writes and drops pending ones', () => {
     const fixture = new HandJournal();
     fixture.go(1).append('s1', [6, 5, 'a=1']);
     fixture.tell('s1', {
@@ -231,7 +233,7 @@ describe('disks', () => {
 });
 
 describe('logs', () => {
-  test('a conflict takes entries out, and they can still be shown', () => {
+  test('a conflict truncates entries, which remain available for display', () => {
     const fixture = new HandJournal();
     fixture.go(1).append('s1', [6, 6, 'x=1'], [7, 6, 'x=2'], [8, 6, 'x=3']);
     fixture.go(2).raft('s1', { type: 'raft/truncated', from: 7 });
@@ -269,7 +271,7 @@ test('a client that loses its power abandons its operations', () => {
   expect(world.timeline.writes.at(-1)).toMatchObject({ outcome: 'abandoned' });
 });
 
-test('a replica that no disk knew is gone after a power loss', () => {
+test('a replica that was never persisted is gone after a power loss', () => {
   const fixture = new HandJournal({ stores: 4 });
   const verdict = { rule: 'raftstore/creates-peer', holds: true, facts: {} } as const;
   fixture.tell('s4', { type: 'raftstore/peer-destroyed', region: 1, peer: 104, reason: 'removed' });

@@ -1,9 +1,11 @@
+// Tests the leader's lease as the fold reports it.
+
 import { expect, test } from 'vitest';
 import { microsOf } from '../../tikv/config.ts';
 import { leaderOf, leaseOf } from '../topics/cluster/selectors.ts';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 
-async function led() {
+async function clusterWithLease() {
   const { world, conductor } = await labOf(1, { clients: 1 });
   await conductor.advance(10_000_000, () => (leaderOf(world, 1)?.lease ?? null) !== null);
   await conductor.advance(conductor.now + 3_000_000);
@@ -11,7 +13,7 @@ async function led() {
 }
 
 test('an idle leader’s lease is renewed before it ends, and is as long as the setting says', async () => {
-  const { world, conductor } = await led();
+  const { world, conductor } = await clusterWithLease();
   const leader = leaderOf(world, 1);
   const lease = leader && leaseOf(world, leader, world.at);
   expect(lease?.state).toBe('valid');
@@ -21,8 +23,8 @@ test('an idle leader’s lease is renewed before it ends, and is as long as the 
   expect(lease?.until).toBeGreaterThan(conductor.now);
 });
 
-test('a clock that stands apart moves nothing: the lease is shown in virtual time', async () => {
-  const { world, conductor } = await led();
+test('a lease is shown in virtual time, regardless of clock skew', async () => {
+  const { world, conductor } = await clusterWithLease();
   const store = leaderOf(world, 1)?.store ?? '';
   await conductor.give({ type: 'skew', node: store, offset: 5_000_000, ppm: 0 });
   await conductor.advance(conductor.now + 2_000_000);

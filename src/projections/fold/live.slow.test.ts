@@ -17,35 +17,35 @@ import { liveWorld } from '../../testing/fixtures/world-of.ts';
 
 const STORES = ['s1', 's2', 's3', 's4', 's5'];
 
-/** Runs a cluster with kills, pauses and cut links, and calls `look` before each record is applied. */
+/** Runs a cluster with kills, pauses and cut links, and calls `onRecord` before each record is applied. */
 async function watch(
   seed: number,
-  look: (world: World, record: JournalRecord) => void,
+  onRecord: (world: World, record: JournalRecord) => void,
 ): Promise<World> {
-  const chance = newRng(seed, 'live');
-  const { world, conductor } = await liveWorld(seed, { stores: 5 }, look);
+  const rng = newRng(seed, 'live');
+  const { world, conductor } = await liveWorld(seed, { stores: 5 }, onRecord);
   await conductor.advance(3_000_000);
   for (let i = 0; i < 150; i++) {
-    const node = pick(chance, STORES);
+    const node = pick(rng, STORES);
     const { status } = world.nodes[node] ?? { status: 'down' };
     const toggle =
       status === 'down'
         ? 'restart'
         : status === 'paused'
           ? 'resume'
-          : below(chance, 2) === 0
+          : below(rng, 2) === 0
             ? 'kill'
             : 'pause';
     const cut = {
-      type: below(chance, 2) === 0 ? 'cut' : 'mend',
+      type: below(rng, 2) === 0 ? 'cut' : 'mend',
       from: node,
-      to: pick(chance, STORES),
+      to: pick(rng, STORES),
     } as const;
     const put = { type: 'put', key: `k${i % 7}`, value: `v${i}` } as const;
-    if (below(chance, 3) === 0) await conductor.give({ type: toggle, node });
-    if (below(chance, 4) === 0) await conductor.give(cut);
+    if (below(rng, 3) === 0) await conductor.give({ type: toggle, node });
+    if (below(rng, 4) === 0) await conductor.give(cut);
     await conductor.give({ type: 'request', client: 'c1', request: put });
-    await conductor.advance(conductor.now + below(chance, 400_000));
+    await conductor.advance(conductor.now + below(rng, 400_000));
   }
   return world;
 }
@@ -89,22 +89,22 @@ describe.each([1, 2, 3, 4])('seed %d', (seed) => {
     });
   });
 
-  test('a timer runs out when the dial says', () => {
+  test('an election timer expires when predicted', () => {
     expect(predictions.wrongTimers).toEqual([]);
     expect(predictions.timers).toBeGreaterThan(0);
   });
 
-  test('a disk holds after a power loss what was said of it', () => {
+  test('after a power loss, a disk holds what was predicted', () => {
     expect(predictions.wrongDisks).toEqual([]);
     expect(predictions.disks).toBeGreaterThan(3);
   });
 
-  test('a message that is not doomed arrives when it was said to, and a doomed one does not', () => {
+  test('each message arrives or is lost as predicted', () => {
     expect(outcomes.wrong).toEqual([]);
     expect(outcomes.lost).toBeGreaterThan(10);
   });
 
-  test('what the client was told is what the world holds, unless it was overwritten since', () => {
+  test('each key holds a value that the client wrote to it', () => {
     const region = world.regions[1];
     const writes = world.clients['c1']?.ended ?? [];
     expect(writes.length).toBeGreaterThan(20);
@@ -141,11 +141,11 @@ test('in a quiet cluster no heartbeat is ever overdue', async () => {
   expect(late).toEqual([]);
 });
 
-test('of a Region that sleeps no heartbeat is due, and none is overdue when it wakes', async () => {
+test('no heartbeat is due while a Region hibernates, and none is overdue when it wakes', async () => {
   const world = newWorld();
   const list = newEventList();
   let slept = 0;
-  const ran: [dial: number | undefined, at: number][] = [];
+  const timeouts: [dial: number | undefined, at: number][] = [];
   const conductor = await Conductor.start({
     seed: 9,
     cluster: { stores: 3, clients: 1, settings: { 'raftstore.hibernate-regions': true } },
@@ -156,7 +156,7 @@ test('of a Region that sleeps no heartbeat is due, and none is overdue when it w
         const { event, id, at } = record;
         const timer = world.replicas[id.node]?.[1]?.timer;
         const dial = timer?.setAt === at ? timer.ended : timer?.endsAt;
-        if (event.type === 'raft/became-pre-candidate') ran.push([dial, at]);
+        if (event.type === 'raft/became-pre-candidate') timeouts.push([dial, at]);
         foldRecord(world, record);
         if (record.event.type === 'raftstore/hibernated') slept += 1;
       }
@@ -190,6 +190,6 @@ test('of a Region that sleeps no heartbeat is due, and none is overdue when it w
   await conductor.advance(conductor.now + 7_000_000);
   expect(overdue()).not.toEqual([]);
   // The election timer was paused during hibernation, and must expire exactly when its on-screen dial predicted.
-  expect(ran.length).toBeGreaterThan(1);
-  for (const [dial, at] of ran) expect(dial).toBe(at);
+  expect(timeouts.length).toBeGreaterThan(1);
+  for (const [dial, at] of timeouts) expect(dial).toBe(at);
 });

@@ -16,10 +16,10 @@ const copies = (world: World, id: string): Flight[] =>
   world.flights.filter((flight) => flight.id === id || flight.twinOf === id);
 
 describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
-  test('what is dropped, held, delayed, doubled and hurried ends as the world says', async () => {
+  test('dropped, held, delayed, duplicated and expedited messages end as predicted', async () => {
     const world = newWorld();
-    const chance = newRng(seed, 'moved');
-    const ends = { told: 0, moved: 0 };
+    const rng = newRng(seed, 'moved');
+    const ends = { asPredicted: 0, moved: 0 };
     const check = ({ at, event }: JournalRecord) => {
       if (event.type !== 'network/delivered' && event.type !== 'network/lost') return;
       const known = copies(world, idText(event.sent));
@@ -28,7 +28,7 @@ describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
       if (event.type === 'network/lost' && event.reason !== 'chance') return;
       const due = known.map((flight) => flight.arrivesAt ?? flight.lostAt);
       expect(due).toContain(at);
-      ends.told += 1;
+      ends.asPredicted += 1;
       if (known.some((flight) => flight.leg.done > 0)) ends.moved += 1;
     };
     const conductor = await Conductor.start({
@@ -45,10 +45,10 @@ describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
     await conductor.advance(1_500_000);
     await conductor.give({ type: 'loss', a: 's1', b: 's2', perMillion: 200_000 });
     for (let i = 0; i < 200; i++) {
-      await conductor.advance(conductor.now + below(chance, 30_000));
+      await conductor.advance(conductor.now + below(rng, 30_000));
       const { flights } = world;
       if (flights.length === 0) continue;
-      const { sent: message } = pick(chance, flights);
+      const { sent: message } = pick(rng, flights);
       const before = new Map(flights.map((each) => [each.id, doneAt(each, conductor.now)]));
       const commands: readonly Command[] = [
         { type: 'hold', message },
@@ -58,14 +58,14 @@ describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
         { type: 'drop', message },
         { type: 'release', message: null },
       ];
-      await conductor.give(pick(chance, commands));
+      await conductor.give(pick(rng, commands));
       for (const flight of world.flights) {
         const was = before.get(flight.id);
         const arrived = flight.arrivesAt !== null && flight.arrivesAt <= conductor.now;
         if (was !== undefined && !arrived) expect(doneAt(flight, conductor.now)).toBe(was);
       }
     }
-    expect(ends.told).toBeGreaterThan(60);
+    expect(ends.asPredicted).toBeGreaterThan(60);
     expect(ends.moved).toBeGreaterThan(10);
   });
 });

@@ -44,7 +44,7 @@ function split(node: NodeId): void {
   journal.begin({ ...SPEC, id: 2, to: 'm', version: 5, last: 5 }, [Number(node.slice(1))]);
 }
 
-function generate({ id: region }: Region): void {
+function generateSnapshot({ id: region }: Region): void {
   const size = { keys: 0, bytes: 0 };
   journal.tell('s1', {
     type: 'raftstore/snapshot-generated',
@@ -56,10 +56,10 @@ function generate({ id: region }: Region): void {
   });
 }
 
-function install(node: NodeId, to: Region): void {
+function installSnapshot(node: NodeId, to: Region): void {
   const peer = to.peers[0]?.id ?? 0;
-  const told = { peer, term: 6, vote: 0, commit: 9, applied: 9, firstIndex: 10, lastIndex: 9 };
-  journal.tell(node, { type: 'raftstore/peer-started', region: to, ...told, log: [] });
+  const raftState = { peer, term: 6, vote: 0, commit: 9, applied: 9, firstIndex: 10, lastIndex: 9 };
+  journal.tell(node, { type: 'raftstore/peer-started', region: to, ...raftState, log: [] });
   const snapshot = { to, index: 9, term: 6, state: 0 };
   journal.tell(node, { type: 'raftstore/snapshot-installed', region: to.id, ...snapshot });
 }
@@ -76,17 +76,17 @@ test('a store that left a Region, and comes back after its split, has what the s
   expect(rowsOn('s3')).toEqual([]);
   for (const store of ['s1', 's2']) split(store);
   for (const store of ['s1', 's2']) write(store, 2, 'ann', 'new');
-  generate(LEFT);
+  generateSnapshot(LEFT);
   write('s1', 2, 'ann', 'too new');
-  install('s3', LEFT);
+  installSnapshot('s3', LEFT);
   expect(rowsOn('s3')).toEqual([['ann', 2, 'new']]);
 });
 
-test('a snapshot of before a split that the others have applied brings both parts', () => {
+test('a snapshot from before a split brings the keys of both halves', () => {
   for (const store of ['s1', 's2']) write(store, 1, 'zoe', 'old');
-  generate(WHOLE);
+  generateSnapshot(WHOLE);
   for (const store of ['s1', 's2']) split(store);
-  install('s4', WHOLE);
+  installSnapshot('s4', WHOLE);
   expect(rowsOn('s4')).toEqual([
     ['ann', 1, 'old'],
     ['zoe', 1, 'old'],

@@ -6,7 +6,7 @@ import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { liveWorld } from '../../testing/fixtures/world-of.ts';
 import { storyOf } from '../explanations/story/story.ts';
 
-test('folding writes no sentence', async () => {
+test('folding translates no text', async () => {
   const written: string[] = [];
   setLanguage({ locale: 'en-US', translate: (message) => void written.push(message) });
   try {

@@ -1,3 +1,5 @@
+// Tests that past worlds are rebuilt exactly from keyframes, and that later folds never change a kept world.
+
 // @ci
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
@@ -14,7 +16,8 @@ import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
 import { everyNth } from '../../testing/harness/whole-matrix.ts';
 
-async function lively(): Promise<JournalRecord[]> {
+/** The journal of a minute of writes, during which S1 is killed and restarted three times. */
+async function busyJournal(): Promise<JournalRecord[]> {
   const records: JournalRecord[] = [];
   const conductor = await Conductor.start({
     seed: 7,
@@ -51,42 +54,42 @@ test.each(everyNth(3, ['regions', 'messages', 'power'] as const))(
   },
 );
 
-describe('looking back', async () => {
-  const records = await lively();
-  const chance = newRng(3, 'moments');
-  const moments = Array.from({ length: 12 }, () => between(chance, 0, records.length));
+describe('past worlds', async () => {
+  const records = await busyJournal();
+  const rng = newRng(3, 'moments');
+  const moments = Array.from({ length: 12 }, () => between(rng, 0, records.length));
   const past = new WorldHistory();
   const world = newWorld();
-  const whole = new Map<number, World>();
+  const expectedWorlds = new Map<number, World>();
   for (const record of records) {
-    if (moments.includes(world.records)) whole.set(world.records, clonePlain(world));
+    if (moments.includes(world.records)) expectedWorlds.set(world.records, clonePlain(world));
     foldRecord(world, record);
     past.note(world);
   }
-  whole.set(records.length, clonePlain(world));
+  expectedWorlds.set(records.length, clonePlain(world));
 
-  test('a past world is the one that was, message by message', () => {
-    for (const [count, expected] of whole)
+  test('a rebuilt world equals the original', () => {
+    for (const [count, expected] of expectedWorlds)
       expect(equalPlain(past.worldAfter(records, count), expected), `after ${count}`).toBe(true);
   });
 
-  test('a world of before is folded on where that is nearer, and taken back where it is not', () => {
-    const ordered = [...whole.keys()].toSorted((a, b) => a - b);
+  test('rebuilding from another world works both forward and backward', () => {
+    const ordered = [...expectedWorlds.keys()].toSorted((a, b) => a - b);
     let from: World | null = null;
     for (const count of [...ordered, ...ordered.toReversed()]) {
       from = past.worldAfter(records, count, from);
-      expect(equalPlain(from, must(whole.get(count), 'a world'))).toBe(true);
+      expect(equalPlain(from, must(expectedWorlds.get(count), 'a world'))).toBe(true);
     }
   });
 
-  test('the newest world and the keyframes are left alone', () => {
+  test('rebuilding does not change the newest world or the keyframes', () => {
     const before = JSON.stringify(world);
     foldRecord(past.worldAfter(records, 2), must(records[2], 'a record'));
     past.worldAfter(records, records.length - 1);
     expect(JSON.stringify(world)).toBe(before);
   });
 
-  test('where old records are gone, the past begins at a keyframe, and is whole from there', () => {
+  test('once old records are dropped, the past begins at a keyframe and is exact from there', () => {
     const kept = records.slice(2500);
     const begins = must(past.begins(kept), 'a beginning');
     expect(begins.records).toBeGreaterThanOrEqual(2500);
@@ -98,7 +101,7 @@ describe('looking back', async () => {
     expect(() => past.worldAfter(kept, 100)).toThrow(/2500 is the first/);
   });
 
-  test('the records up to an instant', () => {
+  test('recordsUntil counts the records up to a given time', () => {
     const last = must(records.at(-1), 'a record');
     expect(recordsUntil(records, last.at)).toBe(records.length);
     expect(recordsUntil(records, -1)).toBe(0);

@@ -1,3 +1,5 @@
+// Tests the lookups and counts over the messages in flight.
+
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../../base/rng.ts';
 import {
@@ -19,6 +21,7 @@ function flightOf(i: number): Flight {
   return { id: `${i}`, sent, region: i % 5, twinOf: null, heldAt: null, message } as Flight;
 }
 
+/** Checks each lookup against a plain scan of the list. */
 function check(world: World): void {
   expect(raftFlightsOf(world, 3)).toEqual(world.flights.filter(({ region }) => region === 3));
   const held = world.flights.filter(({ heldAt }) => heldAt !== null);
@@ -27,7 +30,7 @@ function check(world: World): void {
   expect(world.flights.every((flight) => flightSentBy(world, flight.sent) === flight)).toBe(true);
 }
 
-test('answers follow the list while it grows and shrinks, also in worlds that were kept', () => {
+test('lookups stay correct while the list grows and shrinks, including in kept worlds', () => {
   const rng = newRng(1, 'flights');
   const world = newWorld();
   const kept: World[] = [];

@@ -1,3 +1,5 @@
+// Tests which peers form a quorum, including in a joint configuration.
+
 import { describe, expect, test } from 'vitest';
 import { isQuorum, majoritiesOf, membersOf } from './membership.ts';
 import { leaderOf } from '../topics/cluster/selectors.ts';
@@ -13,15 +15,15 @@ const region = (
   peers: Object.entries(roles).map(([id, role]) => ({ id: +id, storeId: +id, role })),
 });
 
-describe('who decides', () => {
-  test('learners do not', () => {
+describe('quorums', () => {
+  test('learners do not count', () => {
     const members = membersOf(region({ 1: 'Voter', 2: 'Voter', 3: 'Voter', 4: 'Learner' }));
     expect(majoritiesOf(members)).toEqual([{ side: 'only', voters: [1, 2, 3], needed: 2 }]);
     expect(isQuorum(members, (peer) => peer >= 3)).toBe(false);
     expect(isQuorum(members, (peer) => peer <= 2)).toBe(true);
   });
 
-  test('while it is joint, a majority of the old and one of the new', () => {
+  test('a joint configuration needs a majority of both the old and the new voters', () => {
     const members = membersOf(
       region({
         1: 'DemotingVoter',

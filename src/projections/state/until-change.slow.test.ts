@@ -1,3 +1,5 @@
+// Tests that values cached with `untilChange` are recomputed whenever the state that they may read changes.
+
 // @ci
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
@@ -24,12 +26,12 @@ const readable = (world: World) => ({
   links: blank(world.links, { sent: 0, delivered: 0, rateSecond: 0, rateNow: 0, rateBefore: 0 }),
   nodes: blank(world.nodes, { waiting: 0 }),
   clients: blank(world.clients, { open: 0 }),
-  replicas: Object.values(world.replicas).map((held) =>
-    blank(held, { heardAt: 0, leader: 0, leaderId: 0 }),
+  replicas: Object.values(world.replicas).map((regions) =>
+    blank(regions, { heardAt: 0, leader: 0, leaderId: 0 }),
   ),
 });
 
-test('while the mark stays, messages have changed nothing else', () => {
+test('while the cache stays valid, only message-related state has changed', () => {
   const world = newWorld();
   let stayed = 0;
   for (const record of records) {
@@ -43,7 +45,7 @@ test('while the mark stays, messages have changed nothing else', () => {
   expect(stayed).toBeGreaterThan(100);
 });
 
-test('alarms are those of a world that was never asked before', () => {
+test('cached alarms equal freshly computed ones', () => {
   const world = newWorld();
   for (const record of records) {
     foldRecord(world, record);

@@ -21,7 +21,8 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { demoFromRun } from './demo-from-run.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
-async function opened(address: string, edition = NEWEST_EDITION): Promise<ClusterLab> {
+/** Starts the cluster that the page would open at this address. */
+async function labAt(address: string, edition = NEWEST_EDITION): Promise<ClusterLab> {
   const link = readLink(address);
   if (link.ok) return replayedLab(link.moment.recording, { loom: 'test', build: 'test' });
   const pairs = [...new URLSearchParams(address)].map(([name, text]) => [
@@ -38,13 +39,13 @@ const demoOf = (lab: ClusterLab, hash: string | null = lab.hash()) =>
   demoFromRun({ recording: lab.conductor.recording(), hash }, 'test');
 
 /** Exports this run as a demo, and checks that the demo gives the same journal. */
-async function exported(original: ClusterLab) {
+async function exportAndVerify(original: ClusterLab) {
   const made = await demoOf(original);
   if (!made.ok) expect.fail(made.reason);
   let lab!: ClusterLab;
   const demo = {
     open: async (address: string, { edition }: { edition: number }) =>
-      (lab = await opened(address, edition)).conductor.goLive(edition),
+      (lab = await labAt(address, edition)).conductor.goLive(edition),
     run: (line: string) => runAll(lab, [line]),
     wait: (time: string) => runAll(lab, [`wait ${time}`]),
     view: () => undefined,
@@ -55,7 +56,7 @@ async function exported(original: ClusterLab) {
   return { ...made, lab };
 }
 
-async function after(...lines: string[]): Promise<ClusterLab> {
+async function labAfter(...lines: string[]): Promise<ClusterLab> {
   const lab = await labOf();
   await runAll(lab, ['wait 3s', ...lines]);
   return lab;
@@ -63,31 +64,34 @@ async function after(...lines: string[]): Promise<ClusterLab> {
 
 const seeds = (count: number, from = 0) => Array.from({ length: count }, (_, i) => from + i);
 
-test.each(seeds(sampled(8, 40)))('free play with seed %i becomes lines alone', async (seed) => {
-  const rng = newRng(seed, 'free-play');
-  const lab = await (seed % 2
-    ? firstVisit(seed)
-    : opened(`?bench&seed=${seed}&stores=5&clients=2&network.zones=3`));
-  const began = lab.conductor.now;
-  for (let move = 0; move < 30; move++) {
-    const kind = below(rng, 25);
-    if (kind === 0) await undoNewest(lab);
-    else if (kind === 1)
-      await lab.run(`back to ${began + below(rng, lab.conductor.now - began + 1)}us`);
-    else await lab.run(anyLine(rng));
-  }
-  expect((await exported(lab)).text).not.toContain('#m=');
-});
-
-test.each([...seeds(sampled(1, 4)), ...seeds(sampled(1, 2), FIRST_STALE_SEED)])(
-  'so do the requests and faults of seed %i',
+test.each(seeds(sampled(8, 40)))(
+  'free play with seed %i is exported as console lines, without a link',
   async (seed) => {
-    for await (const { lab, isOver } of whyRun(seed))
-      if (isOver) expect((await exported(lab)).warnings).toEqual([]);
+    const rng = newRng(seed, 'free-play');
+    const lab = await (seed % 2
+      ? firstVisit(seed)
+      : labAt(`?bench&seed=${seed}&stores=5&clients=2&network.zones=3`));
+    const began = lab.conductor.now;
+    for (let move = 0; move < 30; move++) {
+      const kind = below(rng, 25);
+      if (kind === 0) await undoNewest(lab);
+      else if (kind === 1)
+        await lab.run(`back to ${began + below(rng, lab.conductor.now - began + 1)}us`);
+      else await lab.run(anyLine(rng));
+    }
+    expect((await exportAndVerify(lab)).text).not.toContain('#m=');
   },
 );
 
-test('so does every command that a button can give', async () => {
+test.each([...seeds(sampled(1, 4)), ...seeds(sampled(1, 2), FIRST_STALE_SEED)])(
+  'the requests and faults of seed %i are exported without warnings',
+  async (seed) => {
+    for await (const { lab, isOver } of whyRun(seed))
+      if (isOver) expect((await exportAndVerify(lab)).warnings).toEqual([]);
+  },
+);
+
+test('every command that a button can issue is exported without a link', async () => {
   for (const { before = [], line } of SAME_LINES) {
     const lab = await labOf();
     await runAll(lab, [
@@ -99,51 +103,55 @@ test('so does every command that a button can give', async () => {
       lab,
       [...before, line].map((each) => each.replace('MESSAGE', id)),
     );
-    expect((await exported(lab)).text, line).not.toContain('#m=');
+    expect((await exportAndVerify(lab)).text, line).not.toContain('#m=');
   }
 });
 
-test('the first screen’s actions stay whole, so their setup stays hidden', async () => {
+test('the first screen’s actions are exported whole, so their setup stays hidden', async () => {
   const lab = await firstVisit(7);
   for (const action of ['kill', 'write --restart', 'split', 'move', 'conflict', 'put amy 1'])
     await runAll(lab, [`try ${action}`, 'wait 9s']);
-  const demo = await exported(lab);
+  const demo = await exportAndVerify(lab);
   expect(demo.lab.export()).toBe(lab.export());
   expect(demo.text.match(/demo\.run/g)).toHaveLength(6);
 });
 
 test('odd keys stay text', async () => {
-  const { text } = await exported(await after(...ODD_KEYS.map((key) => `put ${key} ${key}`)));
+  const { text } = await exportAndVerify(
+    await labAfter(...ODD_KEYS.map((key) => `put ${key} ${key}`)),
+  );
   expect(text.match(/^ {2}await demo\.run\(.put .*\);$/gm)).toHaveLength(ODD_KEYS.length);
 });
 
 test('a command between two inputs of one instant is reached by steps', async () => {
-  const { text } = await exported(
-    await after('wait 999.999ms', 'step', 'step', 'kill s3', 'wait 1s'),
+  const { text } = await exportAndVerify(
+    await labAfter('wait 999.999ms', 'step', 'step', 'kill s3', 'wait 1s'),
   );
   expect(text).toContain("i < 2; i++) await demo.run('step');\n  await demo.run('kill s3');");
 });
 
-test('so is one in the past, where an instant’s inputs had not run yet', async () => {
+test('a command issued in the past, before an instant’s inputs ran, is reached with `step --before`', async () => {
   const past = { at: 3_100_000, records: 0 };
-  const whole = (await after('wait 1s')).conductor.recording();
+  const whole = (await labAfter('wait 1s')).conductor.recording();
   const then = await replayTo(whole, past, { hosts: memoryHosts() });
   const lab = await labOfRecording(writeRecording(then.recording()));
   await runAll(lab, ['kill s3', 'wait 1s']);
-  const demo = await exported(lab);
+  const demo = await exportAndVerify(lab);
   expect(demo.text).toContain("run('step --before');\n  await demo.run('kill s3');");
   expect(demo.lab.export()).toBe(lab.export());
 });
 
-test('a command that PD refused is given again', async () => {
-  const lab = await after();
+test('a command that PD rejected is exported too', async () => {
+  const lab = await labAfter();
   expect(await lab.run('store cancel-delete s1')).toMatchObject({ kind: 'pd-refused' });
-  expect((await exported(lab)).text).toContain("cancel-delete s1').catch(");
+  expect((await exportAndVerify(lab)).text).toContain("cancel-delete s1').catch(");
 });
 
 test('more than a day takes several waits', async () => {
   const kills = ['s1', 's2', 's3', 'pd', 'c1', 'c2'].map((node) => `kill ${node}`);
-  await exported(await after(...kills, 'wait 1440m', 'wait 1440m', 'wait 1us', 'restart s1'));
+  await exportAndVerify(
+    await labAfter(...kills, 'wait 1440m', 'wait 1440m', 'wait 1us', 'restart s1'),
+  );
 });
 
 test.each<[string, (lab: ClusterLab) => Promise<unknown>]>([
@@ -160,19 +168,19 @@ test.each<[string, (lab: ClusterLab) => Promise<unknown>]>([
       }),
   ],
 ])('the run up to %s is a link, and a warning says so', async (_, act) => {
-  const lab = await after('put a 1');
+  const lab = await labAfter('put a 1');
   await act(lab);
   await runAll(lab, ['kill s2', 'wait 1.25s']);
-  const { text, warnings } = await exported(lab);
+  const { text, warnings } = await exportAndVerify(lab);
   expect(text).toMatch(/'#m=.*\n.*run\('kill s2'\);\n.*wait\('1.25s'\);\n.*expect/);
   expect(warnings).toEqual([expect.stringMatching(/begins at 3\.000/)]);
 });
 
-test('a start that no query gives is a link that skips nothing', async () => {
+test('a start that URL parameters cannot express is exported as a link that skips nothing', async () => {
   for (const cluster of [{}, { accounts: ['a'] }, { broken: ['raft/vote-log'] }]) {
     const lab = await labOf(7, cluster);
     await runAll(lab, ['put a 1', 'wait 3s']);
-    expect(await exported(lab)).toMatchObject({
+    expect(await exportAndVerify(lab)).toMatchObject({
       text: expect.stringContaining('put a 1'),
       warnings: [],
     });
@@ -182,14 +190,14 @@ test('a start that no query gives is a link that skips nothing', async () => {
 test('a demo names its edition, and is a link up to an upgrade', async () => {
   const file = new URL('../../testing/testdata/820c564/raft-faults.json', import.meta.url);
   const lab = await labOfRecording(readFileSync(file, 'utf8'));
-  expect((await exported(lab)).text).toMatch(/edition: 1 .*demo.wait/s);
+  expect((await exportAndVerify(lab)).text).toMatch(/edition: 1 .*demo.wait/s);
   lab.conductor.goLive(3);
   await runAll(lab, ['wait 1s', 'put new 1', 'wait 1s']);
-  expect((await exported(lab)).text).toMatch(/#m=.*edition: 3 .*'put new 1'/s);
+  expect((await exportAndVerify(lab)).text).toMatch(/#m=.*edition: 3 .*'put new 1'/s);
 });
 
 test('no demo is made for another hash, or with a link that Loom would not read', async () => {
-  const lab = await after('kill s1');
+  const lab = await labAfter('kill s1');
   expect(await demoOf(lab, null)).toMatchObject({ hash: lab.hash() });
   expect(await demoOf(lab, '0'.repeat(16))).toMatchObject({ ok: false });
   const rng = newRng(1, 'noise');

@@ -61,7 +61,7 @@ test('four clicks become four actions and two turning points, and any action can
   });
 });
 
-test('a transfer’s outcome is told once, although another action has taken the headline', async () => {
+test('a transfer’s outcome is reported once, even if another action has replaced the headline', async () => {
   const lab = await firstVisit(5);
   const interrupted = ['try move', 'wait until locks().length == 2', 'join s4', 'wait 2s'];
   for (const line of [...interrupted, 'try write', 'wait 1s'])
@@ -82,10 +82,10 @@ test('a lesson can end at a past moment, and reports each action that it works o
   expect(reports).toEqual([1, 2].map((action) => ({ action, count: 2, isAgain: false })));
 });
 
-test('what cannot be a scene says what to do', async () => {
+test('a run that cannot become a scene is rejected with a remedy', async () => {
   const idle = (await labAfter(['wait 1s'])).conductor.recording();
-  const reason = async (of: typeof idle) => {
-    const made = await sceneFromRun(of, NAMED);
+  const reason = async (recording: typeof idle) => {
+    const made = await sceneFromRun(recording, NAMED);
     return made.ok ? '' : made.reason;
   };
   expect(await reason(idle)).toBe('You have done nothing in this cluster yet.');

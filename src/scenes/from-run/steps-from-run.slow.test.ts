@@ -36,14 +36,14 @@ const RUNS = Object.entries({
   ],
 });
 
-async function played(lines: readonly string[]): Promise<ClusterLab> {
+async function labAfterSteps(lines: readonly string[]): Promise<ClusterLab> {
   const lab = await firstVisit(5);
   for (const line of lines) await runAll(lab, [line, 'settle']);
   return lab;
 }
 
 test.each(RUNS)('a lesson repeats %s', async (_, lines) => {
-  const run = await played(lines);
+  const run = await labAfterSteps(lines);
   const { scene, table } = await savedLesson(run);
   expect(scene.script.slice(1).map((step) => step.do.join())).toEqual(lines);
   expect(scene.picture).toBe('steps');
@@ -51,7 +51,7 @@ test.each(RUNS)('a lesson repeats %s', async (_, lines) => {
 });
 
 test.each(MODES)('in the mode %s, each step is a button and a slide', async (mode) => {
-  const run = await played([
+  const run = await labAfterSteps([
     `try step read ann --mode ${mode}`,
     `c2: try step write bob +20 --mode ${mode}`,
     `try step write joe 31 --mode ${mode}`,
@@ -76,9 +76,9 @@ test.each(MODES)('in the mode %s, each step is a button and a slide', async (mod
   expect(table).toBe(tableOf(run));
 });
 
-test('a wait’s end is told once, and the last slide has the verdict', async () => {
+test('the end of a wait is reported once, and the last slide has the verdict', async () => {
   const { slides } = await savedLesson(
-    await played([
+    await labAfterSteps([
       'try step read ann --mode pessimistic',
       'c2: try step write ann 5 --mode pessimistic',
       'try step write ann +10',
@@ -92,7 +92,7 @@ test('a wait’s end is told once, and the last slide has the verdict', async ()
 
 test('a deadlock’s victim has no value on its button, because it never sent one', async () => {
   const { buttons, slides } = await savedLesson(
-    await played([
+    await labAfterSteps([
       'try step write ann 1 --mode pessimistic',
       'c2: try step write bob 2 --mode pessimistic',
       'try step write bob 3',
@@ -107,7 +107,7 @@ test('a deadlock’s victim has no value on its button, because it never sent on
 test.each(['optimistic', 'pessimistic'])(
   'letting a dead %s lock expire is a step',
   async (mode) => {
-    const run = await played([
+    const run = await labAfterSteps([
       `try step write ann 70 --mode ${mode}`,
       'try step write bob 130',
       'try step commit --step',
@@ -128,7 +128,7 @@ test.each(['optimistic', 'pessimistic'])(
   },
 );
 
-test('requests that were typed at once are not told as uncommitted after their commit', async () => {
+test('requests that were typed at once are not described as uncommitted after their commit', async () => {
   const run = await firstVisit(5);
   await runAll(run, ['begin', 'put eve 1', 'commit', 'wait 1s']);
   expect((await savedLesson(run)).slides.at(-1)).toMatch(/is committed(?!.*only c1 knows)/);
@@ -158,12 +158,12 @@ test.each([1, 3, 4])('PD’s balancing gets no slide in a table of %i steps', as
   const { slides, table } = await savedLesson(run);
   expect(slides).toHaveLength(count + 1);
   expect(slides.join()).not.toMatch(/leader|Region/);
-  const undisturbed = await played(OVERLAP.slice(0, count));
+  const undisturbed = await labAfterSteps(OVERLAP.slice(0, count));
   expect(withoutTimestamps(table)).toBe(withoutTimestamps(tableOf(undisturbed)));
 });
 
 test('a reload between steps is one slide, without its elections', async () => {
-  const run = await played(OVERLAP.slice(0, 3));
+  const run = await labAfterSteps(OVERLAP.slice(0, 3));
   await reload(run);
   await runAll(run, ['wait 8s', ...OVERLAP.slice(3)]);
   const { buttons, slides, table } = await savedLesson(run);
@@ -173,12 +173,12 @@ test('a reload between steps is one slide, without its elections', async () => {
 });
 
 test('a write’s title has one name for its author', async () => {
-  const { scene } = await savedLesson(await played(OVERLAP.slice(0, 2)));
+  const { scene } = await savedLesson(await labAfterSteps(OVERLAP.slice(0, 2)));
   expect(scene.script[2]?.title).toBe('B wrote ann = 55.');
 });
 
 test('a lesson keeps the picture that its author was looking at', async () => {
-  const run = await played(['try step write ann 1', 'try step commit']);
+  const run = await labAfterSteps(['try step write ann 1', 'try step commit']);
   const pictures = {
     race: 'race',
     versions: 'versions',
@@ -192,7 +192,7 @@ test('a lesson keeps the picture that its author was looking at', async () => {
 });
 
 test('a figure keeps the Region that its author chose', async () => {
-  const run = await played(['wait 1s', 'put ann 1', 'split bob', 'wait 3s', 'put ann 2']);
+  const run = await labAfterSteps(['wait 1s', 'put ann 1', 'split bob', 'wait 3s', 'put ann 2']);
   const found = run.evaluate("key('ann').region");
   const region = Number(found.ok && found.value);
   const { scene } = await savedLesson(run, { view: 'logs', region });
@@ -202,7 +202,7 @@ test('a figure keeps the Region that its author chose', async () => {
 });
 
 test.each(RUNS)('a demo repeats %s', async (_, lines) => {
-  const lab = await played(lines);
+  const lab = await labAfterSteps(lines);
   const made = await demoFromRun({ recording: lab.conductor.recording(), hash: lab.hash() }, '');
   if (!made.ok) expect.fail(made.reason);
   expect(made.text.match(/(?<=demo\.run\(').*(?='\))/g)).toEqual(lines);

@@ -1,3 +1,5 @@
+// Tests the questions that are suggested for a lesson's steps, and their answers.
+
 import { expect, test } from 'vitest';
 import { sceneOf } from '../../testing/harness/drivers/figure-runs.ts';
 import { suggestQuestions } from './suggest-questions.ts';

@@ -38,13 +38,14 @@ function summaryOf({ fields: { ask }, right }: QuestionSuggestion): string {
 }
 
 /** Adds each step's first suggested question, checks the lesson, and returns the summaries of all suggestions. */
-async function offered(scene: Scene): Promise<string[]> {
+async function checkSuggestions(scene: Scene): Promise<string[]> {
   const steps = await suggestQuestions(scene);
   let asking = scene;
   for (const [index, { questions }] of steps.entries()) {
-    const own = questions.filter(isAboutTransaction);
-    expect(questions.slice(0, own.length)).toEqual(own);
-    if (own[0] !== undefined) asking = withQuestion(asking, index, own[0]);
+    const transactionQuestions = questions.filter(isAboutTransaction);
+    expect(questions.slice(0, transactionQuestions.length)).toEqual(transactionQuestions);
+    if (transactionQuestions[0] !== undefined)
+      asking = withQuestion(asking, index, transactionQuestions[0]);
   }
   expect((await checkScene(asking)).filter(({ ok }) => !ok)).toEqual([]);
   return steps.flatMap(({ questions }) => questions.filter(isAboutTransaction).map(summaryOf));
@@ -62,7 +63,7 @@ test('snapshot reads, scans and a write conflict', SLOW, async () => {
     'try step read ann',
     'try step commit',
   ]);
-  expect(await offered(scene)).toMatchInlineSnapshot(`
+  expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
       "c1 starts A now (optimistic). What does A read for ann? It must wait / It finds none / [It reads 100] | A read ann = 100. A started at timestamp 7, and got ann’s newest version, from 4. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
       "What does A read for bob? It must wait / It reads 120 / [It reads 70] | A started at timestamp 7, and got bob’s newest version, from 4. B had not committed, so the read could not see its write. B wrote 120, but had not committed it. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
@@ -89,7 +90,7 @@ test('locking reads that wait, deadlock and get the newest value', SLOW, async (
     'c2: try step read ann --mode none',
     'try step commit',
   ]);
-  expect(await offered(scene)).toMatchInlineSnapshot(`
+  expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
       "c1 starts A now (lock reads too). A asks to lock and read joe. What does it read? It must wait / It finds none / [It reads 30] | A read joe = 30. This locking read ignored the snapshot, and got joe’s newest version, from 4. | A locking read waits until the key is free, and then gets its newest committed value. (txn/lock-blocks-write)",
       "A scans the keys. What does it read for bob? It reads 70 / [It must wait] / It is refused / It reads 120 | A must wait. B holds the lock on bob. B wrote 120, but had not committed it. | A locking read waits until the key is free, and then gets its newest committed value. (txn/lock-blocks-write)",
@@ -119,7 +120,7 @@ test('held commits: one that is waited for, and one whose client dies', SLOW, as
     'wait 5s',
     'c2: try step read bob',
   ]);
-  expect(await offered(scene)).toMatchInlineSnapshot(`
+  expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
       "B asks to commit. Does it commit? It fails / [It must wait] / It commits | B must wait. A holds the lock on ann. | A commit must lock its keys, and a key has only one lock at a time. (txn/lock-blocks-write)",
       "Suppose we let c1 finish its commit. Does B commit? It commits / [It fails] / It must wait | B did not commit. B started at 8, and A changed ann at 11. | A commit fails if another transaction has written or locked one of its keys since it began. (txn/write-conflict)",
@@ -172,7 +173,7 @@ test('no write or commit that overlaps the reader answers its question', SLOW, a
 
 test('a typed run asks too, and no earlier step gives its answer away', SLOW, async () => {
   const scene = await lessonOf([...TYPED, 'c2: commit', 'get bob', 'commit'], 'wait 1s');
-  expect(await offered(scene)).toMatchInlineSnapshot(`
+  expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
       "T2 asks to commit. Does it commit? It fails / It must wait / [It commits] | T2 is committed. No other transaction has changed bob since T2 began. | An optimistic commit checks only the keys that it writes or locks. (txn/write-conflict)",
       "What does T1 read for bob? It reads 120 / [It reads 70] / It must wait | T1 read bob = 70. T1 started at timestamp 6, so it got bob’s version from 5. T2 changed bob at 8, too late for this read. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
@@ -181,7 +182,7 @@ test('a typed run asks too, and no earlier step gives its answer away', SLOW, as
   `);
 
   const read = scene.script.findIndex((step) => step.do.join().endsWith('get bob'));
-  const sayBefore = (of: Scene): string => mainText(of.script[read - 1]!.say);
+  const sayBefore = (lesson: Scene): string => mainText(lesson.script[read - 1]!.say);
   expect(sayBefore(scene)).toContain('older snapshots do not');
   const asking = await ask(scene, read);
   expect(sayBefore(asking)).toBe('T1 is still open.');

@@ -8,7 +8,7 @@ import { printSchedule, printStep } from './print-schedule.ts';
 import { readSchedule } from './read-schedule.ts';
 import { TEXT_MAX, txnsOf, type Schedule, type ScheduleStep } from './schedule.ts';
 
-const MORE = sampled(1, 30);
+const RUN_FACTOR = sampled(1, 30);
 const schedules = fc.oneof(oddSchedules, oddSchedules, smallSchedules);
 
 function expectRead(text: string, schedule: Schedule): void {
@@ -16,7 +16,7 @@ function expectRead(text: string, schedule: Schedule): void {
 }
 
 /** Returns the schedule in canonical form, or else the offending text and the error message. */
-function reading(text: string): string {
+function canonicalOrError(text: string): string {
   const read = readSchedule(text);
   return read.ok
     ? printSchedule(read.schedule)
@@ -70,7 +70,7 @@ describe('a random schedule', () => {
   test('survives printing and reading', () => {
     fc.assert(
       fc.property(schedules, (schedule) => expectRead(printSchedule(schedule), schedule)),
-      { numRuns: 300 * MORE },
+      { numRuns: 300 * RUN_FACTOR },
     );
   });
 
@@ -89,7 +89,7 @@ describe('a random schedule', () => {
         const text = `${label}${start}${start && between}${steps}`;
         expectRead(isWide ? fullWidth(text) : text, schedule);
       }),
-      { numRuns: 600 * MORE },
+      { numRuns: 600 * RUN_FACTOR },
     );
   });
 
@@ -118,7 +118,7 @@ describe('a random schedule', () => {
         fc.pre(text.length <= TEXT_MAX);
         expectRead(text, schedule);
       }),
-      { numRuns: 100 * MORE },
+      { numRuns: 100 * RUN_FACTOR },
     );
   });
 });
@@ -155,7 +155,7 @@ test.each([
   ['T1: R(P) T2: W(P)\n    T1: W(P)', 'r1(P) w2(P) w1(P) c1 c2'],
   ['T1: R(P) T2: W(P) T1: R(Q)\nT1:       W(P)', 'r1(P) w2(P) r1(Q) w1(P) c1 c2'],
 ])('%j is read as %s', (text, expected) => {
-  expect(reading(text)).toBe(expected);
+  expect(canonicalOrError(text)).toBe(expected);
 });
 
 const READS = 'r1(x) '.repeat(40);
@@ -190,18 +190,18 @@ test.each([
   ["r1('my key') w1('my key'+=1)", "«w1('my key'+=1)» A step has one key"],
   ['r1(7) w1(7+=1)', '«w1(7+=1)» A step has one key'],
 ])('%j is refused: %s', (text, expected) => {
-  expect(reading(text).slice(0, expected.length)).toBe(expected);
-  expectAnswer(text);
+  expect(canonicalOrError(text).slice(0, expected.length)).toBe(expected);
+  expectRoundTripOrError(text);
 });
 
 test('a schedule at the limit of steps can be read again with its implied commits', () => {
-  const printed = reading(READS);
+  const printed = canonicalOrError(READS);
   expect(readSchedule(printed, { isPrinted: true }).ok).toBe(true);
   expect(readSchedule(printed).ok).toBe(false);
 });
 
 /** Checks that a schedule can be printed and parsed again, or that its error has a position and an example. */
-function expectAnswer(text: string): void {
+function expectRoundTripOrError(text: string): void {
   const read = readSchedule(text);
   if (read.ok) {
     const printed = printSchedule(read.schedule);
@@ -245,7 +245,7 @@ describe('no text makes the reader throw', () => {
       fc.string({ unit: 'binary' }),
       fc.string({ unit: fragment, maxLength: 12 }),
     );
-    fc.assert(fc.property(texts, expectAnswer), { numRuns: 1000 * MORE });
+    fc.assert(fc.property(texts, expectRoundTripOrError), { numRuns: 1000 * RUN_FACTOR });
   });
 
   test('damaged schedules', () => {
@@ -260,9 +260,9 @@ describe('no text makes the reader throw', () => {
           const at = place % (text.length + 1);
           text = text.slice(0, at) + added + text.slice(at + cut);
         }
-        expectAnswer(text);
+        expectRoundTripOrError(text);
       }),
-      { numRuns: 400 * MORE },
+      { numRuns: 400 * RUN_FACTOR },
     );
   });
 
@@ -275,7 +275,7 @@ describe('no text makes the reader throw', () => {
     ['w1(x=', '(', ''],
     ['', 'ﷺ', ''],
   ])('%j, many times %j, and %j', (before, unit, after) => {
-    expectAnswer(before + unit.repeat(TEXT_MAX - before.length - after.length) + after);
+    expectRoundTripOrError(before + unit.repeat(TEXT_MAX - before.length - after.length) + after);
   });
 
   test('a text that is too long', () => {

@@ -73,7 +73,7 @@ describe('orders', () => {
     [[2, 2, 2], 90],
     [[3, 3, 3], 1680],
     [[2, 2, 2, 2], 2520],
-  ])('programs of %j steps have %i', (lengths, count) => {
+  ])('programs of %j steps have %i orders', (lengths, count) => {
     const schedule = withLengths(lengths);
     const { total, orders, isSample } = listOrders(schedule);
     expect([total, isSample]).toEqual([count, count > ORDERS_MAX]);
@@ -94,7 +94,7 @@ describe('orders', () => {
       );
   });
 
-  test('a schedule is its programs in its order', () => {
+  test('a schedule can be rebuilt from its serial form and its interleaving', () => {
     fc.assert(
       fc.property(smallSchedules, (schedule) => {
         expect(inOrder(serialForm(schedule), interleavingOf(schedule))).toEqual(schedule);
@@ -115,7 +115,7 @@ describe('conflicts', () => {
     fc.assert(
       fc.property(smallSchedules, (schedule) => {
         const steps = programsOf(schedule)
-          .filter((own) => own.at(-1)?.does === 'commit')
+          .filter((program) => program.at(-1)?.does === 'commit')
           .flat();
         const isBefore = (a: ScheduleStep, b: ScheduleStep): boolean =>
           clash(a, b) && schedule.steps.indexOf(a) < schedule.steps.indexOf(b);
@@ -136,7 +136,7 @@ describe('conflicts', () => {
     );
   });
 
-  test('the words name the cycle and its conflicts', () => {
+  test('the explanation names the cycle and its conflicts', () => {
     expect(conflictWords(testConflicts(scheduleOf('r1(x) w2(x=5) w1(x)')))).toBe(
       'As written, it is not conflict-serializable: T1 → T2 → T1 is a cycle (r1(x) before w2(x), w2(x) before w1(x)).',
     );

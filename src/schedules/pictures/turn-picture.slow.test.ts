@@ -63,7 +63,7 @@ test.each<[string, Mode]>([
   }
 });
 
-test('after a deadlock, the words ask for the remaining steps', async () => {
+test('after a deadlock, the text asks for the remaining steps', async () => {
   const { words } = await drawTurns({ plan: planOf('deadlock', 'pessimistic'), given: '0101' });
   expect(words.then).toBe('T2 had to roll back. Give the remaining steps to finish this order.');
 });

@@ -1,3 +1,5 @@
+// Tests the invariant checkers for applied entries, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -10,7 +12,7 @@ import {
 import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
 
 describe('R5 state machine safety', () => {
-  test('an entry is applied again after a power loss', () => {
+  test('allows applying an entry again after a power loss', () => {
     const journal = settledJournal([NOOP, PUT]);
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 7, applied: 5, log: [NOOP, PUT] });
@@ -19,7 +21,7 @@ describe('R5 state machine safety', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('another entry, of another term', () => {
+  test('detects an entry of another term applied at the same index', () => {
     const journal = settledJournal([NOOP, PUT]);
     const id = journal.apply('s3', [7, 7, 'a=1']);
     const found = firstViolation(stateMachineSafety(), journal);
@@ -28,7 +30,7 @@ describe('R5 state machine safety', () => {
     expect(found?.witnesses[1]?.node).toBe('s1');
   });
 
-  test('another entry of the same term, by the same store', () => {
+  test('detects a store that applies a different entry with the same index and term', () => {
     const journal = settledJournal([NOOP, PUT]);
     journal.kill('s1');
     journal.start('s1', { term: 6, vote: 101, commit: 7, applied: 6, log: [NOOP, PUT] });
@@ -52,7 +54,7 @@ function committedByOthers() {
 }
 
 describe('R10 applied bound', () => {
-  test('a leader applies what others have before its own disk has it, and may start with that', () => {
+  test('allows a leader to apply a committed entry before its own disk has it, and to restart in that state', () => {
     const journal = committedByOthers();
     journal.apply('s1', NOOP);
     journal.kill('s1');
@@ -60,7 +62,7 @@ describe('R10 applied bound', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('its disk may get the entry later, and still not know that it is committed', () => {
+  test('allows that leader’s disk to get the entry later, without the commit index', () => {
     const journal = committedByOthers();
     journal.apply('s1', NOOP);
     journal.persist('s1', 6, 6);
@@ -79,7 +81,7 @@ describe('R10 applied bound', () => {
     expect(firstViolation(appliedBound(), journal)).toBeNull();
   });
 
-  test('what it had on disk before it was applied is known to be committed after a restart', () => {
+  test('detects a restart without the commit index of an entry that was on disk before it was applied', () => {
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2', 's3']);
     journal.store('s1', NOOP);
@@ -93,14 +95,14 @@ describe('R10 applied bound', () => {
     );
   });
 
-  test('a leader that steps down still applies what it had taken up', () => {
+  test('allows a leader that has stepped down to apply what it had committed', () => {
     const journal = committedByOthers();
     journal.follow('s1', 7);
     journal.apply('s1', NOOP);
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('beyond the commit index', () => {
+  test('detects applying beyond the commit index', () => {
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2', 's3']);
     journal.store('s1', NOOP);
@@ -108,7 +110,7 @@ describe('R10 applied bound', () => {
     expect(firstViolation(appliedBound(), journal)?.text).toMatch(/S1.*6.*5/);
   });
 
-  test('before the own disk has it', () => {
+  test('detects a follower that applies an entry before its disk has it', () => {
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2', 's3']);
     journal.append('s2', NOOP);
@@ -117,7 +119,7 @@ describe('R10 applied bound', () => {
     expect(firstViolation(appliedBound(), journal)?.text).toMatch(/S2.*6.*6/);
   });
 
-  test('a store starts with more applied than it knows committed', () => {
+  test('detects a store that starts with its applied index above its commit index', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     journal.start('s3', { term: 6, commit: 6, applied: 7, log: [NOOP, PUT] });
@@ -129,7 +131,7 @@ describe('R10 applied bound', () => {
 });
 
 describe('S8 replicas agree', () => {
-  test('replicas that have applied differently far hold different data', () => {
+  test('allows different data at different applied indexes', () => {
     const journal = settledJournal([NOOP, PUT]);
     journal.store('s1', [8, 6, 'b=1']);
     journal.store('s2', [8, 6, 'b=1']);
@@ -138,7 +140,7 @@ describe('S8 replicas agree', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('the same entry, other data', () => {
+  test('detects different data after the same entry', () => {
     const journal = settledJournal([NOOP, PUT]);
     journal.apply('s3', PUT, 99);
     expect(firstViolation(replicaAgreement(), journal)?.text).toMatch(/S3.*S1.*7.*1/);
@@ -155,7 +157,7 @@ describe('S8 replicas agree', () => {
     });
   });
 
-  test('a snapshot brings the data of its last entry', () => {
+  test('a snapshot’s data must match the data after its last entry', () => {
     const journal = settledJournal([NOOP, PUT]);
     journal.restore('s3', 7, 6);
     journal.install('s3', PUT);

@@ -1,3 +1,5 @@
+// Tests the invariant checker that the total of the bank's accounts never changes.
+
 import { describe, expect, test } from 'vitest';
 import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
@@ -28,14 +30,14 @@ function pay(
 }
 
 describe('the total of a bank', () => {
-  test('money moves, and half a commit is a whole one', () => {
+  test('allows transfers, and counts a partly finished commit as complete', () => {
     const journal = bank();
     pay(journal, [30, 40], { ann: '70', bob: '130' });
     pay(journal, [50, 60], { bob: '0', ann: '200' });
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('an old amount that is written again with a rollback is not paid again', () => {
+  test('does not count a commit record again when it is rewritten with a rollback flag', () => {
     const journal = bank();
     pay(journal, [30, 40], { ann: '70', bob: '130' });
     journal.write('ann', [10, 20], { shortValue: '100', overlappedRollback: true, gcFence: 40 });
@@ -51,7 +53,7 @@ describe('the total of a bank', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('money appears', () => {
+  test('detects a transfer that creates money', () => {
     const journal = bank();
     journal.beginTxn(30, 't7');
     pay(journal, [30, 40], { ann: '70', bob: '140' });

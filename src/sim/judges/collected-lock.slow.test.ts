@@ -1,3 +1,5 @@
+// Tests that the invariant checkers report no false lost update after garbage collection.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';

@@ -1,3 +1,5 @@
+// Tests the invariant checkers for committed entries, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -8,8 +10,8 @@ import {
 } from '../../testing/fixtures/hand-journal.ts';
 import { commitStable, currentTermCommit, quorumDurability } from './commits.ts';
 
-describe('R6 what is committed stays', () => {
-  test('knowing less after a restart is a new run', () => {
+describe('R6 committed entries never change', () => {
+  test('allows a lower commit index after a restart', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2', 's3'], NOOP, PUT);
     journal.kill('s2');
@@ -27,28 +29,28 @@ describe('R6 what is committed stays', () => {
     expect(firstViolation(commitStable(), journal)).toBeNull();
   });
 
-  test('a commit index falls', () => {
+  test('detects a commit index that decreases', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2', 's3'], NOOP, PUT);
     journal.commit('s2', 6, 6);
     expect(firstViolation(commitStable(), journal)?.text).toMatch(/S2.*7.*6/);
   });
 
-  test('a committed entry is cut off', () => {
+  test('detects a truncated committed entry', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2', 's3'], NOOP, PUT);
     journal.truncate('s3', 7);
     expect(firstViolation(commitStable(), journal)?.text).toMatch(/S3.*7/);
   });
 
-  test('a committed entry is written over', () => {
+  test('detects an overwritten committed entry', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2', 's3'], NOOP, PUT);
     journal.append('s3', [7, 7, 'b=2']);
     expect(firstViolation(commitStable(), journal)?.facts).toMatchObject({ from: 7, committed: 7 });
   });
 
-  test('two peers know different entries committed', () => {
+  test('detects two peers that commit different entries at one index', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2'], NOOP, PUT);
     journal.store('s3', NOOP, [7, 7, 'b=2']);
@@ -56,14 +58,14 @@ describe('R6 what is committed stays', () => {
     expect(firstViolation(commitStable(), journal)?.text).toMatch(/S3.*7/);
   });
 
-  test('a peer knows committed what it does not have', () => {
+  test('detects a peer that commits an entry that it does not have', () => {
     const journal = journalWithLeader();
     journal.store('s1', NOOP);
     journal.commit('s1', 7, 6, 'quorum');
     expect(firstViolation(commitStable(), journal)?.text).toMatch(/no entry 7\.$/);
   });
 
-  test('a disk holds another entry below its commit index', () => {
+  test('detects a restart with a different entry at a committed index', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2'], NOOP, PUT);
     journal.kill('s3');
@@ -73,7 +75,7 @@ describe('R6 what is committed stays', () => {
 });
 
 describe('R7 commit by counting', () => {
-  test('an earlier entry is committed with one of the own term', () => {
+  test('allows committing an entry of the leader’s own term', () => {
     const journal = journalWithLeader();
     journal.store('s1', NOOP);
     journal.elect('s2', 7, ['s3']);
@@ -81,7 +83,7 @@ describe('R7 commit by counting', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a follower takes any term from its leader', () => {
+  test('allows a follower to commit an entry of any term', () => {
     const journal = journalWithLeader();
     journal.store('s3', NOOP);
     journal.follow('s3', 7);
@@ -89,7 +91,7 @@ describe('R7 commit by counting', () => {
     expect(firstViolation(currentTermCommit(), journal)).toBeNull();
   });
 
-  test('a leader counts replicas of an earlier entry', () => {
+  test('detects a leader that commits an entry of an earlier term by counting replicas', () => {
     const journal = journalWithLeader();
     for (const node of journal.stores) journal.store(node, NOOP);
     journal.elect('s2', 7, ['s3'], 6);
@@ -97,7 +99,7 @@ describe('R7 commit by counting', () => {
     expect(firstViolation(currentTermCommit(), journal)?.text).toMatch(/S2.*7.*6.*6/);
   });
 
-  test('also when its own entry is there, uncommitted', () => {
+  test('detects that even if the leader has appended an entry of its own term', () => {
     const journal = journalWithLeader();
     for (const node of journal.stores) journal.store(node, NOOP);
     journal.elect('s2', 7, ['s3'], 6);
@@ -111,7 +113,7 @@ describe('R7 commit by counting', () => {
 });
 
 describe('R8 quorum durability', () => {
-  test('the leader need not be among those who have it on disk', () => {
+  test('the quorum of disks need not include the leader’s', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP);
     journal.store('s2', NOOP);
@@ -129,7 +131,7 @@ describe('R8 quorum durability', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('two of four meet every majority of three', () => {
+  test('two disks of four are enough, because they overlap every majority', () => {
     const journal = journalWithLeader(4);
     journal.store('s1', NOOP);
     journal.store('s2', NOOP);
@@ -137,7 +139,7 @@ describe('R8 quorum durability', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  const replaced = () => {
+  const journalWithReplacedEntry = () => {
     const journal = journalWithLeader();
     journal.append('s3', [6, 5, 'x=1']);
     journal.truncate('s3', 6);
@@ -147,20 +149,20 @@ describe('R8 quorum durability', () => {
     return journal;
   };
 
-  test('what has come to the disk may be an entry that memory has replaced', () => {
-    const journal = replaced();
+  test('a disk does not count if it has only persisted an entry that was since replaced in memory', () => {
+    const journal = journalWithReplacedEntry();
     journal.commit('s1', 6, 6, 'quorum');
     expect(firstViolation(quorumDurability(), journal)?.facts).toMatchObject({ holders: ['s1'] });
   });
 
-  test('the next write brings the one that replaced it', () => {
-    const journal = replaced();
+  test('that disk counts once it has persisted the replacement', () => {
+    const journal = journalWithReplacedEntry();
     journal.persist('s3', 6, 6);
     journal.commit('s1', 6, 6, 'quorum');
     expect(firstViolation(quorumDurability(), journal)).toBeNull();
   });
 
-  test('memory is no disk', () => {
+  test('a copy in memory does not count', () => {
     const journal = journalWithLeader();
     journal.store('s1', NOOP);
     journal.append('s2', NOOP);
@@ -171,7 +173,7 @@ describe('R8 quorum durability', () => {
     });
   });
 
-  test('two of five leave a majority without it', () => {
+  test('two disks of five are not enough', () => {
     const journal = journalWithLeader(5);
     journal.store('s1', NOOP);
     journal.store('s2', NOOP);
@@ -181,7 +183,7 @@ describe('R8 quorum durability', () => {
     );
   });
 
-  test('another entry of the same index is not it', () => {
+  test('a different entry at the same index does not count', () => {
     const journal = journalWithLeader();
     journal.store('s1', NOOP);
     journal.store('s2', [6, 5, 'old=1']);

@@ -1,3 +1,5 @@
+// Tests the invariant checkers that nothing is acknowledged before it is on disk, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -20,7 +22,7 @@ describe('R11 persist before reply', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a refusal promises nothing but its term', () => {
+  test('a rejection needs only its term on disk', () => {
     const journal = journalWithLeader();
     journal.send('s3', 's2', { msgType: 'MsgRequestVoteResponse', term: 6, reject: true });
     journal.send('s3', 's1', { msgType: 'MsgAppendResponse', term: 6, index: 9, reject: true });
@@ -34,7 +36,7 @@ describe('R11 persist before reply', () => {
     expect(firstViolation(persistBeforeReply(), journal)).toBeNull();
   });
 
-  test('an old leader is told of the log as it was in its term', () => {
+  test('an acknowledgment to an old leader is checked against that leader’s term', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP);
     journal.store('s2', NOOP);
@@ -44,7 +46,7 @@ describe('R11 persist before reply', () => {
     expect(firstViolation(persistBeforeReply(), journal)).toBeNull();
   });
 
-  test('a term is told that is on no disk', () => {
+  test('detects a term that is sent before it is on disk', () => {
     const journal = judgedJournal();
     journal.follow('s2', 6);
     journal.send('s2', 's1', { msgType: 'MsgHeartbeatResponse', term: 6 });
@@ -53,7 +55,7 @@ describe('R11 persist before reply', () => {
     );
   });
 
-  test('a vote is told that is on no disk', () => {
+  test('detects a vote that is sent before it is on disk', () => {
     const journal = judgedJournal();
     journal.follow('s2', 6);
     journal.grant('s2', 's1', 6);
@@ -62,7 +64,7 @@ describe('R11 persist before reply', () => {
     expect(firstViolation(persistBeforeReply(), journal)?.text).toMatch(/S2.*S1.*6/);
   });
 
-  test('a write that is not durable yet is no disk', () => {
+  test('a write that is not yet durable does not count as on disk', () => {
     const journal = judgedJournal();
     journal.tell('s2', { type: 'raft/became-candidate', region: 1, term: 6 });
     journal.tell('s2', {
@@ -79,7 +81,7 @@ describe('R11 persist before reply', () => {
     });
   });
 
-  test('an entry is acknowledged that is only in memory', () => {
+  test('detects an acknowledged entry that is only in memory', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP);
     journal.append('s2', NOOP);
@@ -87,7 +89,7 @@ describe('R11 persist before reply', () => {
     expect(firstViolation(persistBeforeReply(), journal)?.text).toMatch(/S2.*6.*5/);
   });
 
-  test('an entry is acknowledged in whose place the disk has another', () => {
+  test('detects an acknowledgment while the disk has a different entry at that index', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP);
     journal.store('s2', [6, 5, 'x=1']);
@@ -95,7 +97,7 @@ describe('R11 persist before reply', () => {
     expect(firstViolation(persistBeforeReply(), journal)?.text).toMatch(/S2.*6.*6.*5/);
   });
 
-  test('a snapshot is acknowledged when its data are there', () => {
+  test('a snapshot may be acknowledged only after it is installed', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2'], NOOP, PUT);
     journal.restore('s3', 7, 6);
@@ -118,7 +120,7 @@ describe('R11 persist before reply', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a peer that a message has made promises nothing before its first snapshot', () => {
+  test('a peer that a message created need not persist anything before its first snapshot', () => {
     const journal = journalWithLeader();
     journal.region = {
       ...journal.region,
@@ -130,7 +132,7 @@ describe('R11 persist before reply', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a disk lied: a committed entry is gone after the restart', () => {
+  test('detects a lying disk that loses a committed entry in a restart', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2', 's3'], NOOP, PUT);
     journal.kill('s2');
@@ -138,7 +140,7 @@ describe('R11 persist before reply', () => {
     expect(firstViolation(persistBeforeReply(), journal)?.text).toMatch(/S2.*7/);
   });
 
-  test('an entry that nobody had committed may be gone: another one took its place unseen', () => {
+  test('allows an uncommitted entry to be missing after a restart, because another may have replaced it', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2', 's3'], NOOP);
     journal.store('s2', PUT);
@@ -149,7 +151,7 @@ describe('R11 persist before reply', () => {
 });
 
 describe('durable acknowledgement', () => {
-  const proposed = () => {
+  const journalWithProposal = () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2', 's3'], NOOP);
     journal.propose('s1', 'c1', 1, PUT);
@@ -158,8 +160,8 @@ describe('durable acknowledgement', () => {
     return journal;
   };
 
-  test('committed and on a quorum of disks', () => {
-    const journal = proposed();
+  test('allows acknowledging a write that is committed and on a quorum of disks', () => {
+    const journal = journalWithProposal();
     journal.persist('s1', 7, 6);
     journal.commit('s1', 7, 6, 'quorum');
     journal.apply('s1', PUT);
@@ -167,44 +169,44 @@ describe('durable acknowledgement', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('an answer that never comes, and a write that is committed all the same: nobody has lied', () => {
-    const journal = proposed();
+  test('allows a write that commits without ever being acknowledged', () => {
+    const journal = journalWithProposal();
     journal.kill('s1');
     journal.elect('s2', 7, ['s3'], 7);
     journal.settle(['s2', 's3'], [8, 7, '']);
     expect(firstViolation(durableAck(), journal)).toBeNull();
   });
 
-  test('a comparison that failed, and a read, acknowledge no write', () => {
-    const journal = proposed();
+  test('a failed compare-and-swap and a read do not count as acknowledged writes', () => {
+    const journal = journalWithProposal();
     journal.reply('s1', 'c1', 2, { type: 'raw-cas', succeeded: false, previous: 'x' });
     journal.reply('s1', 'c1', 3, { type: 'raw-get', value: null });
     expect(firstViolation(durableAck(), journal)).toBeNull();
   });
 
-  test('not committed', () => {
-    const journal = proposed();
+  test('detects an acknowledged write that is not committed', () => {
+    const journal = journalWithProposal();
     journal.reply('s1', 'c1', 1, { type: 'raw-put' });
     expect(firstViolation(durableAck(), journal)?.text).toMatch(/S1.*c1.*7.*6/);
   });
 
-  test('committed is another entry of that index', () => {
-    const journal = proposed();
+  test('detects an acknowledged write whose index was committed with a different entry', () => {
+    const journal = journalWithProposal();
     journal.elect('s2', 7, ['s3'], 6);
     journal.settle(['s2', 's3'], [7, 7, '']);
     journal.reply('s1', 'c1', 1, { type: 'raw-put' });
     expect(firstViolation(durableAck(), journal)?.facts).toMatchObject({ index: 7, term: 6 });
   });
 
-  test('on too few disks', () => {
-    const journal = proposed();
+  test('detects an acknowledged write that is on too few disks', () => {
+    const journal = journalWithProposal();
     journal.commit('s1', 7, 6, 'quorum');
     journal.reply('s1', 'c1', 1, { type: 'raw-put' });
     expect(firstViolation(durableAck(), journal)?.text).toMatch(/S1.*c1.*1.*3.*7/);
   });
 
-  test('who votes since does not count', () => {
-    const journal = proposed();
+  test('ignores a change of voters after the commit', () => {
+    const journal = journalWithProposal();
     journal.persist('s1', 7, 6);
     journal.commit('s1', 7, 6, 'quorum');
     const voters = [101, 103, 104];
@@ -217,8 +219,8 @@ describe('durable acknowledgement', () => {
     expect(firstViolation(durableAck(), journal)).toBeNull();
   });
 
-  test('a transaction is told too early', () => {
-    const journal = proposed();
+  test('detects a transactional write that is acknowledged before its commit', () => {
+    const journal = journalWithProposal();
     journal.tell('s1', {
       type: 'network/sent',
       from: 's1',
@@ -235,8 +237,8 @@ describe('durable acknowledgement', () => {
     expect(firstViolation(durableAck(), journal)?.text).toContain('is not committed');
   });
 
-  test('never proposed', () => {
-    const journal = proposed();
+  test('detects an acknowledged write that was never proposed', () => {
+    const journal = journalWithProposal();
     journal.reply('s1', 'c2', 8, { type: 'raw-delete' });
     expect(firstViolation(durableAck(), journal)?.text).toContain('never proposed it');
   });

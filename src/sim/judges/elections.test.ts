@@ -1,3 +1,5 @@
+// Tests the invariant checkers for leaders, terms and votes, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -14,14 +16,14 @@ describe('R1 election safety', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('the same peer may be told twice as the leader of a term', () => {
+  test('allows the same peer to be recorded twice as the leader of a term', () => {
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2']);
     journal.lead('s1', 6, 5);
     expect(firstViolation(electionSafety(), journal)).toBeNull();
   });
 
-  test('two leaders of one term', () => {
+  test('detects two leaders in one term', () => {
     const journal = judgedJournal();
     const first = journal.lead('s1', 6, 5);
     const second = journal.lead('s3', 6, 5);
@@ -33,7 +35,7 @@ describe('R1 election safety', () => {
     });
   });
 
-  test('the past counts: the first leader is dead by now', () => {
+  test('detects a second leader of a term even after the first has died', () => {
     const journal = judgedJournal();
     journal.lead('s1', 6, 5);
     journal.kill('s1');
@@ -79,7 +81,7 @@ describe('R9 terms and votes', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a term goes back while the peer runs', () => {
+  test('detects a term that decreases while the peer is running', () => {
     const journal = judgedJournal();
     journal.follow('s1', 7);
     journal.follow('s1', 6);
@@ -88,13 +90,13 @@ describe('R9 terms and votes', () => {
     });
   });
 
-  test('two votes in one term', () => {
+  test('detects two votes in one term', () => {
     const journal = journalOfVote();
     journal.grant('s2', 's3', 6);
     expect(firstViolation(termMonotonic(), journal)?.text).toMatch(/S2.*S3.*6.*S1/);
   });
 
-  test('a candidate has voted for itself', () => {
+  test('detects a candidate that also votes for another peer', () => {
     const journal = judgedJournal();
     journal.candidate('s2', 6);
     journal.grant('s2', 's1', 6);
@@ -104,21 +106,21 @@ describe('R9 terms and votes', () => {
     });
   });
 
-  test('a vote that was told is gone after the restart', () => {
+  test('detects a vote that was sent but is gone after a restart', () => {
     const journal = journalOfVote();
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 0 });
     expect(firstViolation(termMonotonic(), journal)?.text).toMatch(/S2.*6.*S1/);
   });
 
-  test('a term that was told is gone after the restart', () => {
+  test('detects a term that was sent but is gone after a restart', () => {
     const journal = journalOfVote();
     journal.kill('s2');
     journal.start('s2');
     expect(firstViolation(termMonotonic(), journal)?.text).toMatch(/S2.*5.*6/);
   });
 
-  test('two candidates are told of one vote', () => {
+  test('detects a vote that is sent to two candidates', () => {
     const journal = journalOfVote();
     journal.answer('s2', 's3', 6);
     expect(firstViolation(termMonotonic(), journal)?.facts).toMatchObject({

@@ -1,14 +1,17 @@
+// Tests the invariant checker that garbage collection removes nothing that a reader still needs.
+
 import { describe, expect, test } from 'vitest';
 import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { onlyGarbage } from './garbage.ts';
 
-const AT = { arrivesAt: null, lostAt: null };
+const UNTIMED = { arrivesAt: null, lostAt: null };
 
-class Collected extends TxnJournal {
+/** A handwritten journal with helpers for garbage collection. */
+class GcJournal extends TxnJournal {
   #calls = 0;
 
-  move(txnSafePoint: number, gcSafePoint: number): void {
+  moveSafePoint(txnSafePoint: number, gcSafePoint: number): void {
     this.tell('pd1', { type: 'pd/safe-point-moved', txnSafePoint, gcSafePoint });
   }
 
@@ -25,7 +28,7 @@ class Collected extends TxnJournal {
     const id = ++this.#calls;
     const call = { type: 'report-min-start-ts', startTs } as const;
     const request = { type: 'pd-request', id, call } as const;
-    this.tell('c1', { type: 'network/sent', from: 'c1', to: 'pd1', message: request, ...AT });
+    this.tell('c1', { type: 'network/sent', from: 'c1', to: 'pd1', message: request, ...UNTIMED });
     if (isAnswered) this.takeReport(id);
     return id;
   }
@@ -33,7 +36,7 @@ class Collected extends TxnJournal {
   takeReport(id: number): void {
     const answer = { type: 'gc-state', txnSafePoint: 0, gcSafePoint: 0 } as const;
     const message = { type: 'pd-response', id, answer } as const;
-    this.tell('pd1', { type: 'network/sent', from: 'pd1', to: 'c1', message, ...AT });
+    this.tell('pd1', { type: 'network/sent', from: 'pd1', to: 'c1', message, ...UNTIMED });
   }
 
   remove(key: string, commitTs: number): void {
@@ -42,25 +45,25 @@ class Collected extends TxnJournal {
 }
 
 describe('M14 only garbage', () => {
-  test('the safe point passes somebody who reads, and has said so', () => {
-    const journal = new Collected();
+  test('detects a safe point that reaches a read timestamp that was reported to PD', () => {
+    const journal = new GcJournal();
     journal.open(40);
     journal.report(40);
     journal.collect(null);
-    journal.move(39, 0);
+    journal.moveSafePoint(39, 0);
     expect(failedJudges(journal)).toEqual([]);
-    journal.move(40, 0);
+    journal.moveSafePoint(40, 0);
     expect(firstViolation(onlyGarbage(), journal)?.text).toMatch(/40.*c1/);
   });
 
-  test('a silent reader may be passed only if it died, was paused, or reported in vain', () => {
-    const isPassable = (meanwhile: (journal: Collected) => unknown) => {
-      const journal = new Collected();
+  test('the safe point may pass a silent reader only if it died or was paused, its report was lost, or the user forced it', () => {
+    const isPassable = (meanwhile: (journal: GcJournal) => unknown) => {
+      const journal = new GcJournal();
       journal.open(40);
       journal.report(40);
       journal.go(20);
       meanwhile(journal);
-      journal.move(50, 0);
+      journal.moveSafePoint(50, 0);
       return firstViolation(onlyGarbage(), journal) === null;
     };
     expect(isPassable(() => null)).toBe(false);
@@ -70,39 +73,39 @@ describe('M14 only garbage', () => {
       expect(isPassable((journal) => journal.tell('world', { type, node: 'c1' }))).toBe(true);
   });
 
-  test('a lock from before the safe point is still there', () => {
-    const journal = new Collected();
+  test('detects a lock that is left from before the safe point', () => {
+    const journal = new GcJournal();
     journal.lock('a', 10);
     journal.lock('b', 11, { lockType: 'Pessimistic' });
-    journal.move(20, 0);
+    journal.moveSafePoint(20, 0);
     journal.lock('c', 12);
     const settled = journal.records.length;
-    journal.move(20, 20);
+    journal.moveSafePoint(20, 20);
     expect(firstViolation(onlyGarbage(), journal)?.text).toMatch(/T10.*\ba\b/);
     journal.records.length = settled;
     journal.rollbackKey('a', 10);
-    journal.move(20, 20);
+    journal.moveSafePoint(20, 20);
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('each of two overlapping rounds answers only for the locks that it could find', () => {
-    const journal = new Collected();
+  test('each of two overlapping rounds is responsible only for the locks that it could find', () => {
+    const journal = new GcJournal();
     journal.lock('a', 25);
-    journal.move(20, 0);
+    journal.moveSafePoint(20, 0);
     journal.lock('b', 12);
-    journal.move(30, 0);
-    journal.move(30, 20);
+    journal.moveSafePoint(30, 0);
+    journal.moveSafePoint(30, 20);
     expect(failedJudges(journal)).toEqual([]);
-    journal.move(30, 30);
+    journal.moveSafePoint(30, 30);
     expect(firstViolation(onlyGarbage(), journal)?.facts).toMatchObject({
       key: 'a',
       safePoint: 30,
     });
-    const skipped = new Collected();
+    const skipped = new GcJournal();
     skipped.lock('a', 10);
-    skipped.move(20, 0);
-    skipped.move(30, 0);
-    skipped.move(30, 20);
+    skipped.moveSafePoint(20, 0);
+    skipped.moveSafePoint(30, 0);
+    skipped.moveSafePoint(30, 20);
     expect(firstViolation(onlyGarbage(), skipped)?.facts).toMatchObject({
       key: 'a',
       safePoint: 20,
@@ -110,33 +113,33 @@ describe('M14 only garbage', () => {
   });
 
   test('a reader’s silence is measured on PD’s clock', () => {
-    const after = (node: 'pd1' | 's1', offset: number) => {
-      const journal = new Collected();
+    const violationAfterSkew = (node: 'pd1' | 's1', offset: number) => {
+      const journal = new GcJournal();
       journal.open(40);
       journal.report(40);
       journal.tell('world', { type: 'node/clock-set', node, offset, ppm: 0 });
-      journal.move(50, 0);
+      journal.moveSafePoint(50, 0);
       return firstViolation(onlyGarbage(), journal)?.facts ?? null;
     };
-    expect(after('pd1', 16_000_000)).toBeNull();
-    expect(after('pd1', 5_000_000)).toMatchObject({ readTs: 40 });
-    expect(after('s1', 16_000_000)).toMatchObject({ readTs: 40 });
+    expect(violationAfterSkew('pd1', 16_000_000)).toBeNull();
+    expect(violationAfterSkew('pd1', 5_000_000)).toMatchObject({ readTs: 40 });
+    expect(violationAfterSkew('s1', 16_000_000)).toMatchObject({ readTs: 40 });
   });
 
-  test('a late withdrawal of the previous transaction is no excuse', () => {
-    const journal = new Collected();
+  test('a late withdrawal of the previous transaction’s report does not excuse passing the reader', () => {
+    const journal = new GcJournal();
     const late = journal.report(null, false);
     journal.open(40);
     journal.report(40);
     journal.takeReport(late);
-    journal.move(50, 0);
+    journal.moveSafePoint(50, 0);
     expect(firstViolation(onlyGarbage(), journal)?.facts).toMatchObject({ readTs: 40 });
   });
 
-  test('a version that is still read is removed', () => {
-    const journal = new Collected();
+  test('detects the removal of a version that is still visible', () => {
+    const journal = new GcJournal();
     for (const startTs of [10, 20, 30]) journal.put('a', [startTs, startTs + 5]);
-    journal.move(28, 28);
+    journal.moveSafePoint(28, 28);
     journal.remove('a', 15);
     journal.read('a', 26, null);
     expect(failedJudges(journal)).toEqual([]);
@@ -147,13 +150,13 @@ describe('M14 only garbage', () => {
     });
   });
 
-  test('deletes and rollbacks go with what they hide', () => {
-    const journal = new Collected();
+  test('allows removing deletes and rollbacks along with the versions that they hide', () => {
+    const journal = new GcJournal();
     journal.put('a', [10, 15]);
     journal.commitKey('a', [20, 25], { writeType: 'Delete', shortValue: null });
     journal.rollbackKey('a', 27);
     journal.rollbackKey('a', 40);
-    journal.move(30, 30);
+    journal.moveSafePoint(30, 30);
     for (const ts of [15, 27, 25, 40]) journal.remove('a', ts);
     expect(failedJudges(journal)).toEqual([]);
   });

@@ -1,3 +1,5 @@
+// Tests the invariant checkers for Region epochs and peer ids, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -9,7 +11,7 @@ import { WORLD } from '../record-id.ts';
 import { epochMonotonic, noZombie, peerIdentity } from './identities.ts';
 
 describe('S4 epochs', () => {
-  const changed = (journal: HandJournal, node: string, version: number, confVer = 1) =>
+  const changeEpoch = (journal: HandJournal, node: string, version: number, confVer = 1) =>
     journal.tell(node, {
       type: 'raftstore/region-changed',
       region: 1,
@@ -17,39 +19,39 @@ describe('S4 epochs', () => {
       to: { ...journal.region, epoch: { confVer, version } },
     });
 
-  const tell = (journal: HandJournal, version: number, confVer = 1) => {
+  const sendEpoch = (journal: HandJournal, version: number, confVer = 1) => {
     journal.region = { ...journal.region, epoch: { confVer, version } };
     return journal.send('s1', 's2', { term: 5 });
   };
 
-  test('a store learns of a change later than another', () => {
+  test('allows a store to learn of a change later than another', () => {
     const journal = judgedJournal();
-    changed(journal, 's1', 2);
-    changed(journal, 's1', 3);
-    changed(journal, 's2', 2);
+    changeEpoch(journal, 's1', 2);
+    changeEpoch(journal, 's1', 3);
+    changeEpoch(journal, 's2', 2);
     expect(firstViolation(epochMonotonic(), journal)).toBeNull();
   });
 
-  test('a change that was told to nobody may be lost with the power', () => {
+  test('allows a power loss to undo a change that was never sent', () => {
     const journal = judgedJournal();
-    changed(journal, 's1', 2);
+    changeEpoch(journal, 's1', 2);
     journal.kill('s1');
     journal.start('s1');
     expect(firstViolation(epochMonotonic(), journal)).toBeNull();
   });
 
-  test('a store goes back while it runs', () => {
+  test('detects an epoch that decreases while the store is running', () => {
     const journal = judgedJournal();
-    changed(journal, 's1', 2);
-    changed(journal, 's1', 1, 2);
+    changeEpoch(journal, 's1', 2);
+    changeEpoch(journal, 's1', 1, 2);
     expect(firstViolation(epochMonotonic(), journal)?.text).toMatch(/S1.*version 2.*version 1/);
   });
 
-  test('a store starts with less than it has told', () => {
+  test('detects a store that restarts with an older epoch than it has sent', () => {
     const journal = judgedJournal();
     const before = journal.region;
-    tell(journal, 1, 3);
-    tell(journal, 2, 2);
+    sendEpoch(journal, 1, 3);
+    sendEpoch(journal, 2, 2);
     journal.kill('s1');
     journal.start('s1', { region: { ...before, epoch: { confVer: 2, version: 9 } } });
     expect(firstViolation(epochMonotonic(), journal)?.facts).toMatchObject({
@@ -60,7 +62,7 @@ describe('S4 epochs', () => {
 });
 
 describe('S6 no zombie', () => {
-  test('a killed store comes back; a destroyed one under a new peer', () => {
+  test('allows a killed store to return, and a destroyed one to return with a new peer', () => {
     const journal = judgedJournal();
     journal.kill('s1');
     journal.start('s1');
@@ -69,21 +71,22 @@ describe('S6 no zombie', () => {
     expect(firstViolation(noZombie(), journal)).toBeNull();
   });
 
-  test('a destroyed peer starts again', () => {
+  test('detects a destroyed peer that starts again', () => {
     const journal = judgedJournal();
     journal.tell(WORLD, { type: 'node/destroyed', node: 's3' });
     journal.start('s3');
     expect(firstViolation(noZombie(), journal)?.text).toMatch(/S3.*103/);
   });
 
-  test('on another store as well', () => {
+  test('detects a destroyed peer that starts on another store', () => {
     const journal = judgedJournal();
     journal.tell(WORLD, { type: 'node/destroyed', node: 's3' });
     journal.start('s2', { peer: 103 });
     expect(firstViolation(noZombie(), journal)?.facts).toMatchObject({ node: 's2', peer: 103 });
   });
 
-  const leave = (journal: HandJournal) => {
+  /** Removes S3's peer, and returns a function that makes the removal durable. */
+  const removePeer = (journal: HandJournal) => {
     journal.tell('s3', {
       type: 'raftstore/peer-destroyed',
       region: 1,
@@ -97,29 +100,29 @@ describe('S6 no zombie', () => {
 
   test('a removal that had not reached the disk is undone by a power loss', () => {
     const journal = judgedJournal();
-    leave(journal);
+    removePeer(journal);
     journal.kill('s3');
     journal.start('s3');
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a removed peer starts again', () => {
+  test('detects a removed peer that starts again', () => {
     const journal = judgedJournal();
-    leave(journal)();
+    removePeer(journal)();
     journal.kill('s3');
     journal.start('s3');
     expect(firstViolation(noZombie(), journal)?.facts).toMatchObject({ node: 's3', peer: 103 });
   });
 
-  test('a removed peer is created again by a message', () => {
+  test('detects a removed peer that a message creates again', () => {
     const journal = judgedJournal();
-    leave(journal)();
+    removePeer(journal)();
     journal.create('s3', 103);
     expect(firstViolation(noZombie(), journal)?.text).toMatch(/S3.*103/);
   });
 });
 
-describe('S7 who is who', () => {
+describe('S7 peer identity', () => {
   test('a peer may be replaced by another one after its end', () => {
     const journal = judgedJournal();
     journal.kill('s3');
@@ -127,14 +130,14 @@ describe('S7 who is who', () => {
     expect(firstViolation(peerIdentity(), journal)).toBeNull();
   });
 
-  test('one id on two stores', () => {
+  test('detects one peer id on two stores', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     journal.start('s3', { peer: 102 });
     expect(firstViolation(peerIdentity(), journal)?.text).toMatch(/102.*1.*S2.*1.*S3/);
   });
 
-  test('one id in two Regions', () => {
+  test('detects one peer id in two Regions', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     journal.start('s3', { region: { ...journal.region, id: 9 } });
@@ -144,19 +147,19 @@ describe('S7 who is who', () => {
     });
   });
 
-  test('a peer starts a second time in one life', () => {
+  test('detects a peer that starts twice without a restart', () => {
     const journal = judgedJournal();
     journal.start('s3');
     expect(firstViolation(peerIdentity(), journal)?.text).toMatch(/S3.*103.*1/);
   });
 
-  test('two peers of a Region live on one store', () => {
+  test('detects two running peers of a Region on one store', () => {
     const journal = judgedJournal();
     journal.start('s3', { peer: 1001 });
     expect(firstViolation(peerIdentity(), journal)?.text).toMatch(/S3.*1001.*1.*103/);
   });
 
-  test('a Region names two peers on one store', () => {
+  test('detects a Region that lists two peers on one store', () => {
     const journal = judgedJournal();
     journal.kill('s3');
     const peers = [...journal.region.peers, { id: 104, storeId: 3, role: 'Learner' as const }];

@@ -1,3 +1,5 @@
+// Tests the monitor that runs all judges (invariant checkers), and the Raft history that they share.
+
 import { describe, expect, test } from 'vitest';
 import {
   judgedJournal,
@@ -20,7 +22,7 @@ function twoLeaders(): HandJournal {
 }
 
 describe('the monitor', () => {
-  test('judges have ids and names of their own', () => {
+  test('judges have unique ids and names', () => {
     const judges = allJudges();
     for (const field of ['id', 'name'] as const)
       expect(new Set(judges.map((judge) => judge[field])).size).toBe(judges.length);
@@ -43,19 +45,19 @@ describe('the monitor', () => {
     expect(JSON.parse(JSON.stringify(found))).toEqual(found);
   });
 
-  test('a judge that has found something rests, the others go on', () => {
+  test('a judge stops after its first violation, and the others continue', () => {
     const journal = twoLeaders();
-    const bench = new InvariantMonitor();
-    expect(bench.observe(journal.records).map(({ judge }) => judge)).toEqual(['inv:R1']);
+    const monitor = new InvariantMonitor();
+    expect(monitor.observe(journal.records).map(({ judge }) => judge)).toEqual(['inv:R1']);
     journal.follow('s1', 5);
     const later = journal.records.slice(-1);
-    expect(bench.observe(later).map(({ judge }) => judge)).toEqual(['inv:R9']);
-    const broken = bench.verdicts().filter(({ holds }) => !holds);
+    expect(monitor.observe(later).map(({ judge }) => judge)).toEqual(['inv:R9']);
+    const broken = monitor.verdicts().filter(({ holds }) => !holds);
     expect(broken.map(({ id }) => id)).toEqual(['inv:R1', 'inv:R9']);
     expect(broken[0]?.violation?.facts).toEqual({ region: 1, term: 6, leaders: ['s1', 's2'] });
   });
 
-  test('records may come in any pieces', () => {
+  test('the verdicts do not depend on how the records are batched', () => {
     const journal = twoLeaders();
     const whole = new InvariantMonitor();
     whole.observe(journal.records);
@@ -64,7 +66,7 @@ describe('the monitor', () => {
     expect(pieces.verdicts()).toEqual(whole.verdicts());
   });
 
-  test('a judge alone sees what it sees among the others', () => {
+  test('a judge gives the same verdict alone as with the others', () => {
     const journal = twoLeaders();
     const all = new InvariantMonitor();
     all.observe(journal.records);
@@ -80,34 +82,34 @@ describe('the monitor', () => {
     const late = judgedJournal().records.length;
     journal.elect('s1', 6, ['s2']);
     journal.settle(['s1', 's2'], NOOP);
-    const bench = new InvariantMonitor();
-    expect(bench.observe(journal.records.slice(late))).toEqual([]);
+    const monitor = new InvariantMonitor();
+    expect(monitor.observe(journal.records.slice(late))).toEqual([]);
   });
 
-  test('nothing at all', () => {
+  test('every invariant holds for an empty journal', () => {
     expect(new InvariantMonitor().verdicts().every(({ holds }) => holds)).toBe(true);
   });
 });
 
 describe('what judges remember', () => {
-  const remember = (journal: HandJournal) => {
+  const pastOf = (journal: HandJournal) => {
     const past = new RaftPast();
     for (const record of journal.records) past.take(record);
     return past;
   };
 
-  test('what every log has given up is forgotten', () => {
+  test('entries that every log has compacted are forgotten', () => {
     const rows = Array.from({ length: 20 }, (_, i) => [6 + i, 6, `k=${i}`] as const);
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2', 's3']);
     journal.settle(journal.stores, ...rows);
-    expect(remember(journal).region(1)?.committed).toMatchObject({ base: 5, last: 25 });
+    expect(pastOf(journal).region(1)?.committed).toMatchObject({ base: 5, last: 25 });
     for (const [i, node] of journal.stores.entries()) {
       journal.kill(node);
       const firstIndex = 16 + i;
       journal.start(node, { term: 6, vote: 101, commit: 25, firstIndex, log: rows.slice(10 + i) });
     }
-    const region = remember(journal).region(1);
+    const region = pastOf(journal).region(1);
     expect(region?.committed).toMatchObject({ base: 15, last: 25 });
     expect(region?.applied).toMatchObject({ base: 15, last: 25 });
     expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
@@ -119,13 +121,13 @@ describe('what judges remember', () => {
     journal.elect('s1', 6, ['s2', 's3']);
     for (let i = 0; i < rows.length; i += 10)
       journal.settle(journal.stores, ...rows.slice(i, i + 10));
-    const past = remember(journal);
-    const held: (IndexedLog<unknown> | undefined)[] = [
+    const past = pastOf(journal);
+    const logs: (IndexedLog<unknown> | undefined)[] = [
       past.region(1)?.committed,
       past.region(1)?.applied,
     ];
-    for (const node of journal.stores) held.push(past.peer(1, node)?.log, past.peer(1, node)?.disk);
-    for (const list of held) {
+    for (const node of journal.stores) logs.push(past.peer(1, node)?.log, past.peer(1, node)?.disk);
+    for (const list of logs) {
       expect(list?.last).toBe(10_005);
       expect(10_005 - (list?.base ?? 0)).toBeLessThan(6000);
     }
@@ -139,28 +141,28 @@ describe('what judges remember', () => {
     );
   });
 
-  test('a peer that lies behind keeps what it may still be compared with; a destroyed one keeps nothing', () => {
+  test('entries are kept for a lagging peer, but not for a destroyed one', () => {
     const rows = Array.from({ length: 8000 }, (_, i) => [6 + i, 6, `k=${i}`] as const);
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2', 's3']);
     for (let i = 0; i < rows.length; i += 10)
       journal.settle(['s1', 's2'], ...rows.slice(i, i + 10));
-    expect(remember(journal).region(1)?.committed.base).toBe(5);
+    expect(pastOf(journal).region(1)?.committed.base).toBe(5);
     journal.tell(WORLD, { type: 'node/destroyed', node: 's3' });
     for (let i = 8006; i < 9100; i++) journal.settle(['s1', 's2'], [i, 6, 'k=1']);
-    expect(remember(journal).region(1)?.committed.base).toBeGreaterThan(3000);
+    expect(pastOf(journal).region(1)?.committed.base).toBeGreaterThan(3000);
   });
 
-  test('a power loss takes memory and leaves the disk', () => {
+  test('a power loss clears a peer’s memory and keeps its disk', () => {
     const journal = judgedJournal();
     journal.elect('s1', 6, ['s2', 's3']);
     journal.store('s1', NOOP);
     journal.append('s1', [7, 6, 'a=1']);
     journal.kill('s1');
-    const dead = remember(journal).peer(1, 's1');
+    const dead = pastOf(journal).peer(1, 's1');
     expect([dead?.alive, dead?.role, dead?.disk.last]).toEqual([false, 'Follower', 6]);
     journal.start('s1', { term: 6, vote: 101, log: [NOOP] });
-    const back = remember(journal).peer(1, 's1');
+    const back = pastOf(journal).peer(1, 's1');
     expect([back?.alive, back?.log.last, back?.disk.last]).toEqual([true, 6, 6]);
   });
 
@@ -169,7 +171,7 @@ describe('what judges remember', () => {
     journal.append('s2', [6, 5, 'x=1'], [7, 5, 'x=2']);
     journal.truncate('s2', 7);
     journal.append('s2', [7, 6, 'y=1']);
-    const term = () => remember(journal).peer(1, 's2')?.disk.at(7)?.term;
+    const term = () => pastOf(journal).peer(1, 's2')?.disk.at(7)?.term;
     expect(term()).toBeUndefined();
     journal.persist('s2', 7, 5);
     expect(term()).toBe(5);
@@ -196,18 +198,18 @@ describe('what judges remember', () => {
     journal.commit('s4', 9, 6);
     for (const row of late) journal.apply('s4', row);
     expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
-    expect(remember(journal).peer(1, 's4')?.disk).toMatchObject({ base: 7, last: 9 });
+    expect(pastOf(journal).peer(1, 's4')?.disk).toMatchObject({ base: 7, last: 9 });
   });
 
   test('a peer that never had a snapshot does not survive a power loss', () => {
     const journal = judgedJournal();
     journal.create('s4', 1001);
-    expect(remember(journal).peersOn('s4')).toHaveLength(1);
+    expect(pastOf(journal).peersOn('s4')).toHaveLength(1);
     journal.kill('s4');
-    expect(remember(journal).peersOn('s4')).toHaveLength(0);
+    expect(pastOf(journal).peersOn('s4')).toHaveLength(0);
   });
 
-  test('a peer that is taken out makes room for the next one', () => {
+  test('a removed peer can be replaced by a new one', () => {
     const journal = judgedJournal();
     journal.tell('s3', {
       type: 'raftstore/peer-destroyed',
@@ -215,24 +217,24 @@ describe('what judges remember', () => {
       peer: 103,
       reason: 'removed',
     });
-    expect(remember(journal).peer(1, 's3')).toBeUndefined();
+    expect(pastOf(journal).peer(1, 's3')).toBeUndefined();
     journal.create('s3', 1001);
     journal.follow('s3', 4);
-    expect(remember(journal).peer(1, 's3')?.id).toBe(1001);
+    expect(pastOf(journal).peer(1, 's3')?.id).toBe(1001);
     expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
   });
 
   test('peers on other nodes than the one that died live on', () => {
     const journal = judgedJournal();
     journal.tell(WORLD, { type: 'node/panicked', node: 's1', message: 'a bug' });
-    const past = remember(journal);
+    const past = pastOf(journal);
     expect(past.peersOn('s1').map(({ alive }) => alive)).toEqual([false]);
     expect(past.peersOn('s2').map(({ alive }) => alive)).toEqual([true]);
   });
 });
 
-describe('a numbered stretch', () => {
-  test('is cut, overwritten, forgotten from the front', () => {
+describe('IndexedLog', () => {
+  test('can be truncated, overwritten and compacted', () => {
     const list = new IndexedLog(5, ['a', 'b', 'c']);
     expect([list.base, list.last, list.at(5), list.at(6), list.at(9)]).toEqual([
       5,
@@ -251,7 +253,7 @@ describe('a numbered stretch', () => {
     expect([list.at(7), list.last]).toEqual(['y', 7]);
   });
 
-  test('beyond a hole only what comes after it is known', () => {
+  test('writing beyond a gap drops everything before the gap', () => {
     const list = new IndexedLog(5, ['a']);
     list.put(9, 'z');
     expect([list.base, list.at(9), list.at(6)]).toEqual([8, 'z', undefined]);

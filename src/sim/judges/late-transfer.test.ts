@@ -1,3 +1,5 @@
+// Tests that the lease checker tells a violation caused by a late MsgTimeoutNow from other lease violations.
+
 import { expect, test } from 'vitest';
 import { recorded } from '../../testing/harness/drivers/lab-of.ts';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';

@@ -1,3 +1,5 @@
+// Tests the invariant checker that no lease outlasts the election of the next leader, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -13,10 +15,11 @@ import { leaseExclusivity } from './leases.ts';
 
 const SECOND = 1_000_000;
 
-const USED = { 'client.lease-reads': true };
+const LEASE_READS_ON = { 'client.lease-reads': true };
 
 /** Builds a journal in which S1 leads term 6 and has applied its first entry. */
-const led = (settings: SettingChanges = USED): HandJournal => settledJournal([NOOP], settings);
+const leaderJournal = (settings: SettingChanges = LEASE_READS_ON): HandJournal =>
+  settledJournal([NOOP], settings);
 
 const lease = (journal: HandJournal, node: string, until: number | null, state = 'valid') =>
   journal.tell(node, {
@@ -36,12 +39,12 @@ const serve = (journal: HandJournal, node: string, path: 'local' | 'read-index')
     request: 1,
   });
 
-const clock = (journal: HandJournal, node: string, offset: number) =>
+const skewClock = (journal: HandJournal, node: string, offset: number) =>
   journal.tell(WORLD, { type: 'node/clock-set', node, offset, ppm: 0 });
 
 describe('R14 leases', () => {
-  test('the lease has run out when the next leader comes', () => {
-    const journal = led();
+  test('allows a new leader once the old lease has expired', () => {
+    const journal = leaderJournal();
     lease(journal, 's1', journal.at + SECOND);
     serve(journal, 's1', 'local');
     journal.at += SECOND;
@@ -49,13 +52,13 @@ describe('R14 leases', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a lease that is suspect, given up or lost with the power binds nobody', () => {
+  test('ignores a lease that is suspect, given up or lost in a power cut', () => {
     for (const end of [
       (journal: HandJournal) => void lease(journal, 's1', journal.at + SECOND, 'suspect'),
       (journal: HandJournal) => void lease(journal, 's1', null, 'none'),
       (journal: HandJournal) => journal.kill('s1'),
     ]) {
-      const journal = led();
+      const journal = leaderJournal();
       lease(journal, 's1', journal.at + SECOND);
       end(journal);
       journal.lead('s2', 7, 6);
@@ -63,38 +66,38 @@ describe('R14 leases', () => {
     }
   });
 
-  test('a new leader answers nothing from its lease before it has applied an entry of its own', () => {
-    const journal = judgedJournal(3, USED);
+  test('ignores the lease of a leader that has not yet applied an entry of its own term', () => {
+    const journal = judgedJournal(3, LEASE_READS_ON);
     journal.elect('s1', 6, ['s2', 's3']);
     lease(journal, 's1', journal.at + SECOND);
     journal.elect('s2', 7, ['s3']);
     expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
-  test('an old round is confirmed late: that lease has run out already', () => {
-    const journal = led();
+  test('allows a late renewal that has already expired', () => {
+    const journal = leaderJournal();
     journal.elect('s2', 7, ['s3'], 6);
     lease(journal, 's1', journal.at - 1);
     expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
   test('a read by read index needs no lease', () => {
-    const journal = led();
+    const journal = leaderJournal();
     journal.elect('s2', 7, ['s3'], 6);
     serve(journal, 's1', 'read-index');
     expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
-  test('a later leader that is dead again does no harm', () => {
-    const journal = led();
+  test('allows a lease read if the newer leader has already died', () => {
+    const journal = leaderJournal();
     journal.elect('s2', 7, ['s3'], 6);
     journal.kill('s2');
     serve(journal, 's1', 'local');
     expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
   });
 
-  test('nobody reads from leases', () => {
-    const journal = led({});
+  test('with lease reads off, only an actual lease read is a violation', () => {
+    const journal = leaderJournal({});
     lease(journal, 's1', journal.at + SECOND);
     journal.elect('s2', 7, ['s3'], 6);
     expect(firstViolation(leaseExclusivity(), journal)).toBeNull();
@@ -102,8 +105,8 @@ describe('R14 leases', () => {
     expect(firstViolation(leaseExclusivity(), journal)).not.toBeNull();
   });
 
-  test('reads from leases are switched on', () => {
-    const journal = led({});
+  test('notices when lease reads are switched on during the run', () => {
+    const journal = leaderJournal({});
     journal.tell(WORLD, {
       type: 'command/given',
       command: { type: 'config-set', name: 'client.lease-reads', value: true },
@@ -114,8 +117,8 @@ describe('R14 leases', () => {
     expect(firstViolation(leaseExclusivity(), journal)).not.toBeNull();
   });
 
-  test('the next leader comes while the lease is good', () => {
-    const journal = led();
+  test('detects a new leader while the old lease is valid', () => {
+    const journal = leaderJournal();
     lease(journal, 's1', journal.at + SECOND);
     journal.elect('s2', 7, ['s3'], 6);
     expect(firstViolation(leaseExclusivity(), journal)).toMatchObject({
@@ -124,18 +127,18 @@ describe('R14 leases', () => {
     });
   });
 
-  test('the holder has a slow clock', () => {
-    const journal = led();
+  test('detects a lease that a slow clock has extended', () => {
+    const journal = leaderJournal();
     lease(journal, 's1', journal.at + SECOND);
     journal.at += SECOND / 2;
-    clock(journal, 's1', -SECOND);
+    skewClock(journal, 's1', -SECOND);
     journal.at += SECOND;
     journal.elect('s2', 7, ['s3'], 6);
     expect(firstViolation(leaseExclusivity(), journal)).not.toBeNull();
   });
 
-  test('a lease is renewed behind the back of a later leader', () => {
-    const journal = led();
+  test('detects a lease that is renewed after a newer leader was elected', () => {
+    const journal = leaderJournal();
     journal.elect('s2', 7, ['s3'], 6);
     lease(journal, 's1', journal.at + SECOND);
     expect(firstViolation(leaseExclusivity(), journal)?.facts).toMatchObject({
@@ -144,8 +147,8 @@ describe('R14 leases', () => {
     });
   });
 
-  test('a read is answered from a lease that has run out', () => {
-    const journal = led();
+  test('detects a lease read at a replaced leader', () => {
+    const journal = leaderJournal();
     journal.elect('s2', 7, ['s3'], 6);
     serve(journal, 's1', 'local');
     expect(firstViolation(leaseExclusivity(), journal)?.text).toContain(
@@ -153,8 +156,8 @@ describe('R14 leases', () => {
     );
   });
 
-  test('a follower has no lease', () => {
-    const journal = led();
+  test('detects a lease read at a follower', () => {
+    const journal = leaderJournal();
     serve(journal, 's3', 'local');
     expect(firstViolation(leaseExclusivity(), journal)?.text).toContain('not the leader');
   });

@@ -1,3 +1,5 @@
+// Tests the linearizability checker on handwritten histories, and against a brute-force search on random ones.
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isInRange } from '../../base/bytes.ts';
@@ -207,7 +209,7 @@ describe('operation histories that no single copy could have produced', () => {
   });
 });
 
-test('a violation is said in words', () => {
+test('a violation has a readable description', () => {
   const found = checkLinearizable(operationHistory('c1 put 1 0 1\nc1 put 2 2 9\nc2 get - 3 4'));
   expect(found).toMatchObject({
     verdict: 'violated',
@@ -217,7 +219,7 @@ test('a violation is said in words', () => {
   });
 });
 
-test('before an operation history that does not begin with empty disks a key may have held anything', () => {
+test('with `fromEmpty: false`, a key may start with any value', () => {
   const late = operationHistory('c1 get 7 0 1\nc1 put 1 2 3\nc2 get 1 4 5');
   expect(checkLinearizable(late).verdict).toBe('violated');
   expect(checkLinearizable(late, { fromEmpty: false }).verdict).toBe('linearizable');
@@ -236,7 +238,7 @@ test('a long operation history with many clients and lost answers is decided', (
   expect(checkLinearizable(operationHistory(lines.join('\n'))).verdict).toBe('linearizable');
 });
 
-test('many lost answers of one kind are one case', () => {
+test('many undetermined operations of the same kind do not blow up the search', () => {
   const lines = ['c1 put 1 0 1'];
   for (let i = 0; i < 40; i++) lines.push('c2 delete 2 ..', `c3 cas ->x${i} 2 ..`);
   for (let i = 0; i < 20; i++) {
@@ -282,9 +284,9 @@ describe('against trying all orders', () => {
     const verdicts = { linearizable: 0, violated: 0 };
     fc.assert(
       fc.property(fc.array(drawnEntry, { maxLength: 6 }), (drawn) => {
-        const entries = drawn.map((of, i) => made(of as Drawn, i + 1));
+        const entries = drawn.map((spec, i) => entryFromSpec(spec as OperationSpec, i + 1));
         const found = checkLinearizable(entries).verdict;
-        const expected = someOrder(entries, null) ? 'linearizable' : 'violated';
+        const expected = hasValidOrder(entries, null) ? 'linearizable' : 'violated';
         verdicts[expected] += 1;
         expect(found).toBe(expected);
       }),
@@ -299,10 +301,10 @@ describe('against trying all orders', () => {
     const ranges = fc.array(fc.tuple(drawn, bound, bound), { maxLength: 8 });
     fc.assert(
       fc.property(fc.array(drawn, { maxLength: 3 }), ranges, (others, deletes) => {
-        const ranged = others.map((of, i) => made(of as Drawn, i));
+        const ranged = others.map((spec, i) => entryFromSpec(spec as OperationSpec, i));
         const single = [...ranged];
-        for (const [of, from, to] of deletes) {
-          const one = made({ ...of, kind: 'delete' }, ranged.length);
+        for (const [spec, from, to] of deletes) {
+          const one = entryFromSpec({ ...spec, kind: 'delete' }, ranged.length);
           ranged.push({ ...one, operation: 'delete-range', key: from, to, value: null });
           if (isInRange('k', { from, to })) single.push(one);
         }
@@ -313,7 +315,7 @@ describe('against trying all orders', () => {
   });
 });
 
-interface Drawn {
+interface OperationSpec {
   readonly kind: 'put' | 'delete' | 'get' | 'cas' | 'cas-fails';
   readonly value: string | null;
   readonly next: string;
@@ -322,7 +324,10 @@ interface Drawn {
   readonly status: OperationEntry['status'];
 }
 
-function made({ kind, value, next, call, length, status }: Drawn, op: number): OperationEntry {
+function entryFromSpec(
+  { kind, value, next, call, length, status }: OperationSpec,
+  op: number,
+): OperationEntry {
   const end = status === 'unknown' ? null : call + length;
   const times = { call, return: end, calledAt: call, returnedAt: end };
   const common = { op, client: `c${op}`, key: 'k', status, ...times };
@@ -338,20 +343,20 @@ function made({ kind, value, next, call, length, status }: Drawn, op: number): O
  * A brute-force linearizability check. It tries every order that the times allow, with and without each undetermined
  * operation.
  */
-function someOrder(rest: readonly OperationEntry[], value: string | null): boolean {
+function hasValidOrder(rest: readonly OperationEntry[], value: string | null): boolean {
   if (rest.every(({ status }) => status !== 'ok')) return true;
   return rest.some((entry) => {
     const others = rest.filter((other) => other !== entry);
     if (others.some((other) => other.status === 'ok' && (other.return ?? 0) < entry.call))
       return false;
     if (entry.status === 'fail') return false;
-    const after = done(entry, value);
-    return after !== undefined && someOrder(others, after);
+    const after = valueAfter(entry, value);
+    return after !== undefined && hasValidOrder(others, after);
   });
 }
 
 /** Returns the value after the operation, or undefined if its result is inconsistent with `value`. */
-function done(entry: OperationEntry, value: string | null): string | null | undefined {
+function valueAfter(entry: OperationEntry, value: string | null): string | null | undefined {
   const known = entry.status === 'ok';
   switch (entry.operation) {
     case 'put':

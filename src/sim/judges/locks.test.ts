@@ -1,9 +1,11 @@
+// Tests the invariant checkers for transaction locks, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { noLostLock, noOrphanLock, oneLock, pessimisticLock } from './locks.ts';
 
-test('M1 one lock', () => {
+test('M1 detects two transactions that lock one key', () => {
   const journal = new TxnJournal();
   const first = journal.lock('a', 10);
   journal.lock('a', 10, { minCommitTs: 30 });
@@ -28,7 +30,7 @@ test('M1 forgets a replayed lock if another store starts beyond that entry', () 
 });
 
 describe('M2 no lost lock', () => {
-  test('a lock goes without a record', () => {
+  test('detects a lock that is removed without a commit or rollback record', () => {
     const journal = new TxnJournal();
     const lock = journal.lock('a', 10);
     journal.unlock('a');
@@ -37,7 +39,7 @@ describe('M2 no lost lock', () => {
     expect(found?.witnesses[1]).toEqual(lock);
   });
 
-  test('a pessimistic lock may go, and a commit may have the place of a rollback', () => {
+  test('allows removing a pessimistic lock, or a lock whose rollback timestamp is taken by a commit', () => {
     const journal = new TxnJournal();
     journal.lock('a', 10, { lockType: 'Pessimistic' });
     journal.unlock('a');
@@ -48,7 +50,7 @@ describe('M2 no lost lock', () => {
   });
 });
 
-test('M11 pessimistic lock', () => {
+test('M11 detects a commit on a key that another transaction has locked pessimistically', () => {
   const journal = new TxnJournal();
   journal.beginTxn(10, 'mine');
   journal.lock('a', 10, { lockType: 'Pessimistic', forUpdateTs: 12 });
@@ -59,7 +61,7 @@ test('M11 pessimistic lock', () => {
 });
 
 describe('M13 no orphan lock', () => {
-  test('a late prewrite locks the primary of a transaction that is over', () => {
+  test('detects a late prewrite that locks the primary of a finished transaction', () => {
     const journal = new TxnJournal();
     journal.lock('b', 10, { primary: 'a' });
     journal.tell('s1', {
@@ -73,7 +75,7 @@ describe('M13 no orphan lock', () => {
     expect(firstViolation(noOrphanLock(), journal)?.text).toMatch(/T10/);
   });
 
-  test('a writer meets a lock again and again, and its transaction is over', () => {
+  test('detects a finished transaction’s lock that a writer keeps running into', () => {
     const journal = new TxnJournal();
     journal.lock('a', 10);
     const settle = () =>

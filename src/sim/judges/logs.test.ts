@@ -1,3 +1,5 @@
+// Tests the invariant checkers for Raft logs, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -20,14 +22,14 @@ describe('R2 leader append-only', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a leader takes an entry away', () => {
+  test('detects a leader that truncates its log', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP, [7, 6, 'a=1']);
     journal.truncate('s1', 7);
     expect(firstViolation(leaderAppendOnly(), journal)?.text).toMatch(/S1.*6.*7/);
   });
 
-  test('a leader writes over an entry', () => {
+  test('detects a leader that overwrites an entry', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP, [7, 6, 'a=1']);
     journal.append('s1', [7, 6, 'a=2']);
@@ -47,7 +49,7 @@ describe('R3 log matching', () => {
     expect(firstViolation(logMatching(), journal)).toBeNull();
   });
 
-  test('an entry that a power loss took is no witness any more', () => {
+  test('ignores an entry that was lost in a power cut', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP);
     journal.kill('s1');
@@ -56,14 +58,14 @@ describe('R3 log matching', () => {
     expect(firstViolation(logMatching(), journal)).toBeNull();
   });
 
-  test('one place, one term, two contents', () => {
+  test('detects different entries with the same index and term', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP, [7, 6, 'a=1']);
     journal.append('s2', NOOP, [7, 6, 'a=2']);
     expect(firstViolation(logMatching(), journal)?.text).toMatch(/S2.*S1.*7.*6/);
   });
 
-  test('the same entry after different ones', () => {
+  test('detects equal entries that follow different ones', () => {
     const journal = journalWithLeader();
     journal.append('s1', NOOP);
     journal.elect('s2', 7, ['s3']);
@@ -96,7 +98,7 @@ describe('R4 leader completeness', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('an old leader that misses a later commit leads no later term', () => {
+  test('allows an old leader to lack a commit from a later term', () => {
     const journal = journalWithLeader();
     journal.settle(all, NOOP);
     journal.elect('s2', 7, ['s3'], 6);
@@ -105,7 +107,7 @@ describe('R4 leader completeness', () => {
     expect(firstViolation(leaderCompleteness(), journal)).toBeNull();
   });
 
-  test('a leader is short of a committed entry', () => {
+  test('detects a leader that lacks a committed entry', () => {
     const journal = journalWithLeader();
     journal.settle(['s1', 's2'], NOOP, [7, 6, 'a=1']);
     journal.store('s3', NOOP);
@@ -116,7 +118,7 @@ describe('R4 leader completeness', () => {
     });
   });
 
-  test('a leader holds another entry in its place', () => {
+  test('detects a leader that has a different entry at a committed index', () => {
     const journal = journalWithLeader();
     journal.store('s3', NOOP);
     journal.store('s3', [7, 5, 'z=9']);
@@ -125,7 +127,7 @@ describe('R4 leader completeness', () => {
     expect(firstViolation(leaderCompleteness(), journal)?.text).toMatch(/one of term 5 there\.$/);
   });
 
-  test('an entry is committed in a term that a leader without it has overtaken', () => {
+  test('detects a commit in an old term that a newer leader lacks', () => {
     const journal = journalWithLeader();
     journal.settle(all, NOOP);
     journal.elect('s2', 7, ['s3'], 6);

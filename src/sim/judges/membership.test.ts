@@ -1,3 +1,5 @@
+// Tests the invariant checkers for membership changes and peer roles, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -12,9 +14,10 @@ import type { PeerRole, Region } from '../../tikv/raftstore/region.ts';
 import { WORLD } from '../record.ts';
 import { confConsistency, peerRoles, singleConfChange } from './membership.ts';
 
+/** An entry that changes the membership. */
 const CHANGE: EntrySpec = [7, 6, '!'];
 
-const change = (journal: HandJournal, node: string, conf: Partial<ConfState>) =>
+const changeConf = (journal: HandJournal, node: string, conf: Partial<ConfState>) =>
   journal.tell(node, {
     type: 'raft/conf-changed',
     region: 1,
@@ -29,7 +32,7 @@ const change = (journal: HandJournal, node: string, conf: Partial<ConfState>) =>
   });
 
 describe('R12 one membership change at a time', () => {
-  test('the next one follows the applied one', () => {
+  test('allows a change after the previous one is applied', () => {
     const journal = settledJournal();
     journal.settle(['s1', 's2', 's3'], CHANGE);
     journal.append('s1', [8, 6, '!']);
@@ -44,7 +47,7 @@ describe('R12 one membership change at a time', () => {
     expect(firstViolation(singleConfChange(), journal)).toBeNull();
   });
 
-  test('one that was cut off does not count', () => {
+  test('a truncated change does not count', () => {
     const journal = settledJournal();
     journal.store('s2', CHANGE);
     journal.elect('s2', 7, ['s3'], 7);
@@ -53,7 +56,7 @@ describe('R12 one membership change at a time', () => {
     expect(firstViolation(singleConfChange(), journal)).toBeNull();
   });
 
-  test('one that a power loss took away does not count', () => {
+  test('a change that was lost in a power cut does not count', () => {
     const journal = settledJournal();
     journal.store('s2', CHANGE);
     journal.start('s2', { term: 6, commit: 6, log: [NOOP] });
@@ -62,14 +65,14 @@ describe('R12 one membership change at a time', () => {
     expect(firstViolation(singleConfChange(), journal)).toBeNull();
   });
 
-  test('a second one before the first is applied', () => {
+  test('detects a second change before the first is applied', () => {
     const journal = settledJournal();
     journal.append('s1', CHANGE);
     journal.append('s1', [8, 6, '!']);
     expect(firstViolation(singleConfChange(), journal)?.text).toMatch(/S1.*8.*7/);
   });
 
-  test('two in one batch', () => {
+  test('detects two changes in one batch', () => {
     const journal = settledJournal();
     journal.append('s1', CHANGE, [8, 6, '!']);
     expect(firstViolation(singleConfChange(), journal)?.facts).toMatchObject({
@@ -78,12 +81,12 @@ describe('R12 one membership change at a time', () => {
     });
   });
 
-  test('joint inside joint', () => {
+  test('detects entering a joint configuration from another one', () => {
     const journal = settledJournal();
-    change(journal, 's1', { votersOutgoing: [101, 102, 103] });
-    change(journal, 's1', {});
-    change(journal, 's1', { votersOutgoing: [101, 102] });
-    change(journal, 's1', { votersOutgoing: [101, 103] });
+    changeConf(journal, 's1', { votersOutgoing: [101, 102, 103] });
+    changeConf(journal, 's1', {});
+    changeConf(journal, 's1', { votersOutgoing: [101, 102] });
+    changeConf(journal, 's1', { votersOutgoing: [101, 103] });
     expect(firstViolation(singleConfChange(), journal)?.facts).toMatchObject({
       before: [
         [101, 102, 103],
@@ -95,18 +98,18 @@ describe('R12 one membership change at a time', () => {
 
 test('inv:R12 a snapshot may bring the joint configuration that is in force already, or the next one', () => {
   const journal = settledJournal();
-  change(journal, 's3', { votersOutgoing: [101, 102, 103] });
+  changeConf(journal, 's3', { votersOutgoing: [101, 102, 103] });
   journal.restore('s3', 9, 6);
-  change(journal, 's3', { votersOutgoing: [101, 102] });
+  changeConf(journal, 's3', { votersOutgoing: [101, 102] });
   expect(firstViolation(singleConfChange(), journal)).toBeNull();
-  change(journal, 's3', { votersOutgoing: [101, 103] });
+  changeConf(journal, 's3', { votersOutgoing: [101, 103] });
   expect(firstViolation(singleConfChange(), journal)).not.toBeNull();
 });
 
 describe('R13 configurations', () => {
-  test('a demoted voter waits on its way out', () => {
+  test('allows a demoted voter to remain an outgoing voter in a joint configuration', () => {
     const journal = settledJournal();
-    change(journal, 's1', {
+    changeConf(journal, 's1', {
       voters: [101, 102],
       votersOutgoing: [101, 102, 103],
       learnersNext: [103],
@@ -120,13 +123,13 @@ describe('R13 configurations', () => {
     [{ learners: [102] }, 'peer 102 is both'],
     [{ votersOutgoing: [101, 104], learners: [104] }, 'peer 104 is both'],
     [{ votersOutgoing: [101], learnersNext: [104] }, 'peer 104 should become a learner'],
-  ])('%j', (conf, words) => {
+  ])('detects the invalid configuration %j', (conf, words) => {
     const journal = settledJournal();
-    change(journal, 's1', conf);
+    changeConf(journal, 's1', conf);
     expect(firstViolation(confConsistency(), journal)?.text).toContain(words);
   });
 
-  test('a Region in which nobody votes', () => {
+  test('detects a Region without voters', () => {
     const journal = settledJournal();
     const peers = journal.region.peers.map((peer) => ({ ...peer, role: 'Learner' as const }));
     journal.kill('s1');
@@ -136,26 +139,26 @@ describe('R13 configurations', () => {
 });
 
 describe('R13 Raft and the Region', () => {
-  const changed = (journal: HandJournal, node: string, ...roles: PeerRole[]): Region => {
+  const changeRoles = (journal: HandJournal, node: string, ...roles: PeerRole[]): Region => {
     const peers = journal.region.peers.map((peer, i) => ({ ...peer, role: roles[i] ?? peer.role }));
     const to = { ...journal.region, peers: peers.slice(0, roles.length) };
     journal.tell(node, { type: 'raftstore/region-changed', region: 1, index: 7, to });
     return to;
   };
 
-  test('two changes in one round are told Region by Region, then configuration by configuration', () => {
+  test('allows two Region changes to be recorded before their two Raft configurations', () => {
     const journal = settledJournal();
-    changed(journal, 's1', 'Voter', 'Voter', 'Learner');
-    changed(journal, 's1', 'Voter', 'Voter');
-    change(journal, 's1', { voters: [101, 102], learners: [103] });
-    change(journal, 's1', { voters: [101, 102] });
+    changeRoles(journal, 's1', 'Voter', 'Voter', 'Learner');
+    changeRoles(journal, 's1', 'Voter', 'Voter');
+    changeConf(journal, 's1', { voters: [101, 102], learners: [103] });
+    changeConf(journal, 's1', { voters: [101, 102] });
     expect(firstViolation(confConsistency(), journal)).toBeNull();
   });
 
-  test('in between, who comes and who goes have roles of their own', () => {
+  test('allows incoming and demoting voters in a joint configuration', () => {
     const journal = settledJournal();
-    changed(journal, 's1', 'Voter', 'IncomingVoter', 'DemotingVoter');
-    change(journal, 's1', {
+    changeRoles(journal, 's1', 'Voter', 'IncomingVoter', 'DemotingVoter');
+    changeConf(journal, 's1', {
       voters: [101, 102],
       votersOutgoing: [101, 103],
       learnersNext: [103],
@@ -163,69 +166,69 @@ describe('R13 Raft and the Region', () => {
     expect(firstViolation(confConsistency(), journal)).toBeNull();
   });
 
-  test('Raft counts a voter that the Region calls a learner', () => {
+  test('detects a Raft voter that the Region lists as a learner', () => {
     const journal = settledJournal();
-    changed(journal, 's1', 'Voter', 'Voter', 'Learner');
-    change(journal, 's1', {});
+    changeRoles(journal, 's1', 'Voter', 'Voter', 'Learner');
+    changeConf(journal, 's1', {});
     expect(firstViolation(confConsistency(), journal)?.text).toMatch(/S1/);
   });
 
-  test('Raft switches at once where the Region goes through a joint configuration', () => {
+  test('detects Raft skipping the Region’s joint configuration', () => {
     const journal = settledJournal();
-    changed(journal, 's1', 'Voter', 'IncomingVoter', 'DemotingVoter');
-    change(journal, 's1', { voters: [101, 102], learners: [103] });
+    changeRoles(journal, 's1', 'Voter', 'IncomingVoter', 'DemotingVoter');
+    changeConf(journal, 's1', { voters: [101, 102], learners: [103] });
     expect(firstViolation(confConsistency(), journal)).not.toBeNull();
   });
 
-  test('a snapshot brings both books', () => {
+  test('a snapshot’s Raft configuration must match its Region', () => {
     const journal = settledJournal();
-    const bring = (voters: number[]) => {
+    const installSnapshot = (voters: number[]) => {
       journal.restore('s3', 9, 6);
-      change(journal, 's3', { voters });
+      changeConf(journal, 's3', { voters });
       journal.install('s3', [9, 6, '']);
     };
-    bring([101, 102, 103]);
+    installSnapshot([101, 102, 103]);
     expect(firstViolation(confConsistency(), journal)).toBeNull();
-    bring([101, 102]);
+    installSnapshot([101, 102]);
     expect(firstViolation(confConsistency(), journal)?.facts).toMatchObject({ voters: [101, 102] });
   });
 });
 
 describe('R13 snapshots', () => {
-  const learning = (journal: HandJournal, voters: readonly number[]): Region => {
+  const withVoters = (journal: HandJournal, voters: readonly number[]): Region => {
     const peers = journal.region.peers.map((peer) =>
       voters.includes(peer.id) ? peer : { ...peer, role: 'Learner' as const },
     );
     return { ...journal.region, peers };
   };
 
-  test('a change from before a snapshot is applied over it', () => {
+  test('detects a change from before a snapshot that is applied on top of it', () => {
     const journal = settledJournal();
     journal.restore('s3', 9, 6);
-    change(journal, 's3', {});
-    const to = learning(journal, [102, 103]);
+    changeConf(journal, 's3', {});
+    const to = withVoters(journal, [102, 103]);
     journal.tell('s3', { type: 'raftstore/region-changed', region: 1, index: 7, to });
-    change(journal, 's3', { voters: [102, 103], learners: [101] });
+    changeConf(journal, 's3', { voters: [102, 103], learners: [101] });
     expect(firstViolation(confConsistency(), journal)).toBeNull();
     journal.install('s3', [9, 6, '']);
     expect(firstViolation(confConsistency(), journal)?.facts).toMatchObject({ voters: [102, 103] });
   });
 
-  test('the first snapshot of a new peer is looked at too', () => {
+  test('the first snapshot of a new peer is checked too', () => {
     const journal = settledJournal();
     journal.restore('s3', 9, 6);
-    change(journal, 's3', { voters: [102, 103], learners: [101] });
+    changeConf(journal, 's3', { voters: [102, 103], learners: [101] });
     journal.start('s3', { commit: 9, firstIndex: 10 });
     journal.install('s3', [9, 6, '']);
     expect(firstViolation(confConsistency(), journal)?.facts).toMatchObject({ voters: [102, 103] });
   });
 
-  test('a second one may come while the first is installed; a power loss takes both', () => {
+  test('allows a second snapshot while the first is being installed, and forgets both after a power loss', () => {
     const journal = settledJournal();
     journal.restore('s3', 9, 6);
-    change(journal, 's3', {});
+    changeConf(journal, 's3', {});
     journal.restore('s3', 12, 6);
-    change(journal, 's3', { voters: [102, 103], learners: [101] });
+    changeConf(journal, 's3', { voters: [102, 103], learners: [101] });
     journal.install('s3', [9, 6, '']);
     expect(firstViolation(confConsistency(), journal)).toBeNull();
     journal.kill('s3');
@@ -237,17 +240,17 @@ describe('R13 snapshots', () => {
 });
 
 describe('S9 peers and roles', () => {
-  const learning = (region: Region, confVer: number): Region => ({
+  const withLearner = (region: Region, confVer: number): Region => ({
     ...region,
     epoch: { ...region.epoch, confVer },
     peers: region.peers.map((peer, i) => (i === 2 ? { ...peer, role: 'Learner' } : peer)),
   });
 
-  test('a change of roles has a conf_ver of its own, and an old copy may come later', () => {
+  test('allows new roles with a new conf_ver, even if an old copy of the Region arrives later', () => {
     const journal = settledJournal();
     const before = journal.region;
     journal.kill('s1');
-    journal.start('s1', { region: learning(before, 2) });
+    journal.start('s1', { region: withLearner(before, 2) });
     journal.tell('pd1', {
       type: 'pd/region-learned',
       region: before,
@@ -264,14 +267,14 @@ describe('S9 peers and roles', () => {
     expect(firstViolation(peerRoles(), journal)).toBeNull();
   });
 
-  test('one conf_ver, two roles', () => {
+  test('detects different roles under one conf_ver', () => {
     const journal = settledJournal();
     journal.kill('s2');
-    journal.start('s2', { region: learning(journal.region, 1) });
+    journal.start('s2', { region: withLearner(journal.region, 1) });
     expect(firstViolation(peerRoles(), journal)?.text).toMatch(/S2.*S1.*1.*1/);
   });
 
-  test('PD knows other peers', () => {
+  test('detects PD listing different peers under one conf_ver', () => {
     const journal = settledJournal();
     const region = { ...journal.region, peers: journal.region.peers.slice(1) };
     journal.tell('pd1', {

@@ -1,3 +1,5 @@
+// Tests building the history of client operations from the journal, for the linearizability check.
+
 import { expect, test } from 'vitest';
 import { judgedJournal, type HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
@@ -10,13 +12,13 @@ const start = (journal: HandJournal, client: string, op: number, request: Client
 const end = (
   journal: HandJournal,
   client: string,
-  of: { op: number; request: ClientRequest; outcome: ClientOutcome },
-) => journal.tell(client, { type: 'client/op-ended', ...of });
+  fields: { op: number; request: ClientRequest; outcome: ClientOutcome },
+) => journal.tell(client, { type: 'client/op-ended', ...fields });
 
 const put = { type: 'put', key: 'k', value: '1' } as const;
 const get = { type: 'get', key: 'k' } as const;
 
-test('calls and ends are places in the journal, answers are there where they were given', () => {
+test('an operation’s call and return are journal positions, and its result is kept', () => {
   const journal = judgedJournal();
   const first = journal.records.length;
   start(journal, 'c1', 1, put);
@@ -38,7 +40,7 @@ test('calls and ends are places in the journal, answers are there where they wer
   ]);
 });
 
-test('a definite failure, a lost answer and an operation that still runs', () => {
+test('a definite failure is `fail`, and a lost response or an open operation is `unknown`', () => {
   const journal = judgedJournal();
   start(journal, 'c1', 1, put);
   end(journal, 'c1', {
@@ -70,7 +72,7 @@ test('a client that dies leaves its operation undetermined; the others go on', (
   ]);
 });
 
-test('comparisons and scans keep what they asked and what they found', () => {
+test('compare-and-swaps and scans keep their arguments and results', () => {
   const journal = judgedJournal();
   const cas = { type: 'cas', key: 'k', previous: null, value: '2' } as const;
   const scan = { type: 'scan', from: 'a', to: '', limit: 10 } as const;

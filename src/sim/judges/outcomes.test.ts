@@ -1,3 +1,5 @@
+// Tests the invariant checkers that a transaction's reported outcome matches what was stored.
+
 import { expect, test } from 'vitest';
 import { firstViolation } from '../../testing/fixtures/hand-journal.ts';
 import { recorded } from '../../testing/harness/drivers/lab-of.ts';
@@ -25,7 +27,7 @@ const ANSWER_LOST = [
 test.each([
   ['inv:true-commit', []],
   ['inv:true-failure', ['kill pd1']],
-])('%s objects only while the correction is switched off', async (judge, fault) => {
+])('%s reports a violation only while the correction is switched off', async (judge, fault) => {
   const run = async (first: readonly string[]) => {
     const lines = [...first, ...ANSWER_LOST, ...fault, 'wait until {op(5).ended} within 120s'];
     const records = await recorded(1, {}, lines);
@@ -36,7 +38,7 @@ test.each([
   expect((await run(['mutate client/certain-outcome on'])).judges).toEqual([judge]);
 });
 
-test('a version that appears after a reported failure', () => {
+test('detects a version that appears after a reported failure', () => {
   const journal = new TxnJournal();
   journal.beginTxn(10, 't');
   const failed = { status: 'failed', commitTs: null, path: null } as const;
@@ -45,7 +47,7 @@ test('a version that appears after a reported failure', () => {
   expect(firstViolation(trueFailure(), journal)).toMatchObject({ facts: { commitTs: 20 } });
 });
 
-test('a reported commit without a version', () => {
+test('detects a reported commit without a version', () => {
   const journal = new TxnJournal();
   journal.beginTxn(10, 't');
   journal.endTxn(10, 20);

@@ -1,3 +1,5 @@
+// Tests the invariant checkers for Regions' key ranges and splits, on handwritten journals.
+
 import { expect, test } from 'vitest';
 import {
   firstViolation,
@@ -37,40 +39,40 @@ function split(journal: HandJournal, node: string, regions?: readonly Region[]):
   });
 }
 
-const bringUp = (journal: HandJournal, node: string, region: Region) =>
+const startPeer = (journal: HandJournal, node: string, region: Region) =>
   journal.start(node, { region, peer: region.peers[0]?.id ?? 0 });
 
-test('a split that every store makes alike draws no objection', () => {
+test('allows a split that is the same on every store', () => {
   const journal = judgedJournal();
   const [, left] = parts(journal);
   for (const node of journal.stores) split(journal, node);
-  bringUp(journal, 's1', left);
+  startPeer(journal, 's1', left);
   expect(failedJudges(journal)).toEqual([]);
 });
 
-test('a new Region beside one that has not shrunk', () => {
+test('detects a new Region that overlaps its unsplit parent', () => {
   const journal = judgedJournal();
   const [, left] = parts(journal);
-  bringUp(journal, 's1', left);
+  startPeer(journal, 's1', left);
   expect(firstViolation(noOverlap(), journal)?.facts).toMatchObject({
     node: 's1',
     regions: [2, 1],
   });
 });
 
-test('two leaders of one version for one key', () => {
+test('detects two leaders for one key in Regions of the same version', () => {
   const journal = judgedJournal();
   const [, , right] = parts(journal);
   const whole = { ...right, id: 2, startKey: '' };
   split(journal, 's1');
-  bringUp(journal, 's2', whole);
+  startPeer(journal, 's2', whole);
   const became = { type: 'raft/became-leader', term: 6, lastIndex: 5 } as const;
   journal.tell('s1', { ...became, region: 1 });
   journal.tell('s2', { ...became, region: 2 });
   expect(firstViolation(leadersDisjoint(), journal)?.facts).toMatchObject({ regions: [2, 1] });
 });
 
-test('one version of a Region, two ranges', () => {
+test('detects two different ranges for one version of a Region', () => {
   const journal = judgedJournal();
   const [, left, right] = parts(journal);
   split(journal, 's1');
@@ -80,14 +82,14 @@ test('one version of a Region, two ranges', () => {
   expect(firstViolation(splitConservation(), journal)?.text).toContain('different parts');
 });
 
-test('parts that leave a gap', () => {
+test('detects a split that leaves a gap', () => {
   const journal = judgedJournal();
   const [, left, right] = parts(journal);
   split(journal, 's1', [left, { ...right, startKey: boundOf('raw', 'n') }]);
   expect(firstViolation(splitConservation(), journal)?.text).toContain('does not start');
 });
 
-test('a write beyond the range', () => {
+test('detects a write outside the Region’s range', () => {
   const journal = judgedJournal();
   split(journal, 's1');
   journal.append('s1', [6, 6, 'a=1']);

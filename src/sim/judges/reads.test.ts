@@ -1,3 +1,5 @@
+// Tests the invariant checker for read indexes, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import {
   firstViolation,
@@ -8,7 +10,7 @@ import {
 } from '../../testing/fixtures/hand-journal.ts';
 import { readIndex } from './reads.ts';
 
-const ask = (journal: HandJournal, node: string, index: number, ctx = 'r1') =>
+const requestIndex = (journal: HandJournal, node: string, index: number, ctx = 'r1') =>
   journal.tell(node, {
     type: 'raft/read-index-requested',
     region: 1,
@@ -33,22 +35,22 @@ const get = (journal: HandJournal, node: string, call: number) =>
 const serve = (
   journal: HandJournal,
   node: string,
-  of: { index: number; call: number; path?: 'read-index' | 'replica' | 'local' },
+  read: { index: number; call: number; path?: 'read-index' | 'replica' | 'local' },
 ) =>
   journal.tell(node, {
     type: 'raftstore/read-served',
     region: 1,
-    path: of.path ?? 'read-index',
-    readIndex: of.index,
+    path: read.path ?? 'read-index',
+    readIndex: read.index,
     client: 'c1',
-    request: of.call,
+    request: read.call,
   });
 
 describe('R15 read index', () => {
-  test('what is committed while the read is under way may be missing', () => {
+  test('allows a read to miss what is committed while it is under way', () => {
     const journal = settledJournal();
     get(journal, 's1', 1);
-    ask(journal, 's1', 6);
+    requestIndex(journal, 's1', 6);
     journal.settle(['s1', 's2'], PUT);
     confirm(journal, 's1', 6);
     serve(journal, 's1', { index: 6, call: 1 });
@@ -57,9 +59,9 @@ describe('R15 read index', () => {
 
   test('a replica that asks again for the same read may get the answer to its first question', () => {
     const journal = settledJournal();
-    ask(journal, 's1', 6);
+    requestIndex(journal, 's1', 6);
     journal.settle(['s1', 's2'], PUT);
-    ask(journal, 's1', 7);
+    requestIndex(journal, 's1', 7);
     confirm(journal, 's1', 6);
     expect(firstViolation(readIndex(), journal)).toBeNull();
   });
@@ -68,7 +70,7 @@ describe('R15 read index', () => {
     const journal = settledJournal();
     journal.elect('s2', 7, ['s3'], 6);
     journal.settle(['s2', 's3'], [7, 7, '']);
-    ask(journal, 's1', 6);
+    requestIndex(journal, 's1', 6);
     journal.tell('s1', {
       type: 'raft/read-index-dropped',
       region: 1,
@@ -81,30 +83,30 @@ describe('R15 read index', () => {
 
   test('two stores may use the same context', () => {
     const journal = settledJournal();
-    ask(journal, 's1', 6);
+    requestIndex(journal, 's1', 6);
     journal.settle(['s1', 's2'], PUT);
-    ask(journal, 's2', 7);
+    requestIndex(journal, 's2', 7);
     confirm(journal, 's1', 6);
     expect(firstViolation(readIndex(), journal)).toBeNull();
   });
 
-  test('a deposed leader confirms itself', () => {
+  test('detects a deposed leader that confirms a read index', () => {
     const journal = settledJournal();
     journal.elect('s2', 7, ['s3'], 6);
     journal.settle(['s2', 's3'], [7, 7, '']);
-    const asked = ask(journal, 's1', 6);
+    const asked = requestIndex(journal, 's1', 6);
     const confirmed = confirm(journal, 's1', 6);
     const found = firstViolation(readIndex(), journal);
     expect(found?.text).toMatch(/S1.*6.*7/);
     expect(found?.witnesses.slice(0, 2)).toEqual([confirmed, asked]);
   });
 
-  test('a new leader that has committed nothing yet does not know what is committed', () => {
+  test('detects a stale read index from a new leader that has committed nothing yet', () => {
     const journal = settledJournal();
     journal.settle(['s1', 's2'], PUT);
     journal.store('s3', PUT);
     journal.elect('s3', 7, ['s2'], 7);
-    ask(journal, 's3', 6);
+    requestIndex(journal, 's3', 6);
     confirm(journal, 's3', 6);
     expect(firstViolation(readIndex(), journal)?.facts).toMatchObject({
       node: 's3',
@@ -113,7 +115,7 @@ describe('R15 read index', () => {
     });
   });
 
-  test('the store serves an earlier index than the call needs', () => {
+  test('detects a read that is served below the commit index at the time of its call', () => {
     const journal = settledJournal();
     journal.settle(['s1', 's2', 's3'], PUT);
     get(journal, 's1', 1);
@@ -121,7 +123,7 @@ describe('R15 read index', () => {
     expect(firstViolation(readIndex(), journal)?.facts).toMatchObject({ index: 6, committed: 7 });
   });
 
-  test('the store serves before it has applied', () => {
+  test('detects a read that is served before its index is applied', () => {
     const journal = settledJournal();
     journal.store('s1', PUT);
     journal.store('s2', PUT);
@@ -131,7 +133,7 @@ describe('R15 read index', () => {
     expect(firstViolation(readIndex(), journal)?.text).toMatch(/S1.*7.*6/);
   });
 
-  test('a replica asks its leader, and answers as of what it was told', () => {
+  test('a replica read is checked against the commit index too', () => {
     const journal = settledJournal();
     journal.settle(['s1', 's2', 's3'], PUT);
     get(journal, 's3', 1);

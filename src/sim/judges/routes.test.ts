@@ -1,10 +1,12 @@
+// Tests the invariant checker that PD's routes never go back to older information.
+
 import { describe, expect, test } from 'vitest';
 import { firstViolation, HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { WORLD } from '../record-id.ts';
 import { routeMonotonic } from './routes.ts';
 
-interface Word {
+interface RegionReport {
   readonly id?: number;
   readonly version?: number;
   readonly confVer?: number;
@@ -12,10 +14,17 @@ interface Word {
   readonly range?: readonly [string, string];
 }
 
-class Heard extends HandJournal {
+/** A handwritten journal with helpers for PD's routes. */
+class PdJournal extends HandJournal {
   #writes = 0;
 
-  heard({ id = 1, version = 1, confVer = 1, term = 6, range = ['', ''] }: Word): void {
+  learnRegion({
+    id = 1,
+    version = 1,
+    confVer = 1,
+    term = 6,
+    range = ['', ''],
+  }: RegionReport): void {
     const [startKey, endKey] = range;
     const region: Region = { ...this.region, id, startKey, endKey, epoch: { confVer, version } };
     this.tell('pd1', { type: 'pd/region-learned', region, leader: this.peer('s1'), term });
@@ -32,66 +41,66 @@ class Heard extends HandJournal {
   }
 }
 
-const objection = (journal: HandJournal) => firstViolation(routeMonotonic(), journal);
+const violationIn = (journal: HandJournal) => firstViolation(routeMonotonic(), journal);
 
 describe('PD’s routes', () => {
-  test('go on by splits, members and elections', () => {
-    const journal = new Heard();
-    journal.heard({});
-    journal.heard({ term: 7 });
-    journal.heard({ term: 7, confVer: 2 });
-    journal.heard({ id: 2, version: 2, range: ['m', ''] });
-    journal.heard({ version: 2, term: 8, range: ['', 'm'] });
-    expect(objection(journal)).toBeNull();
+  test('may advance through splits, membership changes and elections', () => {
+    const journal = new PdJournal();
+    journal.learnRegion({});
+    journal.learnRegion({ term: 7 });
+    journal.learnRegion({ term: 7, confVer: 2 });
+    journal.learnRegion({ id: 2, version: 2, range: ['m', ''] });
+    journal.learnRegion({ version: 2, term: 8, range: ['', 'm'] });
+    expect(violationIn(journal)).toBeNull();
   });
 
-  test.each<Word>([
+  test.each<RegionReport>([
     { version: 1, confVer: 4, term: 9 },
     { version: 4, confVer: 1, term: 9 },
     { version: 4, confVer: 4, term: 7 },
-  ])('go back to an older word of the same Region: %o', (older) => {
-    const journal = new Heard();
-    journal.heard({ version: 3, confVer: 3, term: 8 });
-    journal.heard(older);
-    expect(objection(journal)).toMatchObject({
+  ])('must not go back to an older report of the same Region: %o', (older) => {
+    const journal = new PdJournal();
+    journal.learnRegion({ version: 3, confVer: 3, term: 8 });
+    journal.learnRegion(older);
+    expect(violationIn(journal)).toMatchObject({
       judge: 'inv:route-monotonic',
       facts: { regions: [1, 1], before: [3, 3, 8] },
     });
-    expect(objection(journal)?.witnesses).toHaveLength(2);
+    expect(violationIn(journal)?.witnesses).toHaveLength(2);
   });
 
-  test('go back to the Region that was split, over the keys of the new one', () => {
-    const journal = new Heard();
-    journal.heard({});
-    journal.heard({ id: 2, version: 2, range: ['m', ''] });
-    journal.heard({ term: 9 });
-    expect(objection(journal)?.text).toMatch(/2.*2.*1.*6.*1.*1.*1.*9/);
+  test('must not go back to a Region’s range from before its split', () => {
+    const journal = new PdJournal();
+    journal.learnRegion({});
+    journal.learnRegion({ id: 2, version: 2, range: ['m', ''] });
+    journal.learnRegion({ term: 9 });
+    expect(violationIn(journal)?.text).toMatch(/2.*2.*1.*6.*1.*1.*1.*9/);
   });
 
-  test('a Region whose keys others have taken is no longer known: nothing compares with it', () => {
-    const journal = new Heard();
-    journal.heard({ term: 9 });
-    journal.heard({ id: 2, version: 2, range: ['m', ''] });
-    journal.heard({ version: 2, term: 6, range: ['', 'm'] });
-    expect(objection(journal)).toBeNull();
+  test('are not compared with a Region that an overlapping one has replaced', () => {
+    const journal = new PdJournal();
+    journal.learnRegion({ term: 9 });
+    journal.learnRegion({ id: 2, version: 2, range: ['m', ''] });
+    journal.learnRegion({ version: 2, term: 6, range: ['', 'm'] });
+    expect(violationIn(journal)).toBeNull();
   });
 
-  test('a power loss takes terms, and what no disk had', () => {
-    const journal = new Heard();
-    journal.heard({ term: 8 });
+  test('may lose terms and unpersisted changes in a power cut', () => {
+    const journal = new PdJournal();
+    journal.learnRegion({ term: 8 });
     journal.durable();
-    journal.heard({ version: 2, term: 8 });
+    journal.learnRegion({ version: 2, term: 8 });
     journal.restartPd();
-    journal.heard({ term: 6 });
-    expect(objection(journal)).toBeNull();
+    journal.learnRegion({ term: 6 });
+    expect(violationIn(journal)).toBeNull();
   });
 
-  test('a power loss takes nothing that the disk had', () => {
-    const journal = new Heard();
-    journal.heard({ version: 2 });
+  test('must not lose persisted changes in a power cut', () => {
+    const journal = new PdJournal();
+    journal.learnRegion({ version: 2 });
     journal.durable();
     journal.restartPd();
-    journal.heard({});
-    expect(objection(journal)?.facts).toMatchObject({ before: [2, 1, 0], now: [1, 1, 6] });
+    journal.learnRegion({});
+    expect(violationIn(journal)?.facts).toMatchObject({ before: [2, 1, 0], now: [1, 1, 6] });
   });
 });

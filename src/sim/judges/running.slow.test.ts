@@ -44,56 +44,56 @@ const THREE_OF_FIVE: SettingChanges = { ...QUICK, 'replication.max-replicas': 3 
 
 async function run(storm: Storm) {
   const { seed, stores = 3, rounds = 60, settings = QUICK } = storm;
-  const bench = new InvariantMonitor();
+  const monitor = new InvariantMonitor();
   const operationHistory = new OperationHistory();
-  const objections: string[] = [];
-  const told = { panics: [] as string[], elections: 0 };
+  const firedJudges: string[] = [];
+  const observed = { panics: [] as string[], elections: 0 };
   const conductor = await Conductor.start({
     seed,
     cluster: { stores, clients: 3, settings: { ...QUIET_PD, ...settings } },
     hosts: memoryHosts(),
     onRecords: (records) => {
       operationHistory.observe(records);
-      for (const { judge } of bench.observe(records)) objections.push(judge);
+      for (const { judge } of monitor.observe(records)) firedJudges.push(judge);
       for (const { event } of records) {
-        if (event.type === 'node/panicked') told.panics.push(event.message);
-        if (event.type === 'raft/became-leader') told.elections += 1;
+        if (event.type === 'node/panicked') observed.panics.push(event.message);
+        if (event.type === 'raft/became-leader') observed.elections += 1;
       }
     },
   });
   const rng = newRng(seed, 'weather');
   const nodes = Array.from({ length: stores }, (_, i) => `s${i + 1}`);
   const give = (command: Command) => conductor.give(command);
-  const over = () => storm.until !== undefined && objections.includes(storm.until);
+  const over = () => storm.until !== undefined && firedJudges.includes(storm.until);
   const stop = storm.until === undefined ? undefined : over;
   const wait = (most: number) => conductor.advance(conductor.now + between(rng, 1, most), stop);
   if (storm.broken !== undefined) await give({ type: 'mutate', rule: storm.broken, on: true });
-  if (storm.doubled === true) for (const command of doubling(nodes)) await give(command);
+  if (storm.doubled === true) for (const command of unreliableLinks(nodes)) await give(command);
   for (let round = 0; round < rounds && !over(); round++) {
-    for (const command of sides(rng, nodes)) await give(command);
+    for (const command of partitionAndCrash(rng, nodes)) await give(command);
     for (let k = below(rng, 4); k > 0; k--) {
       await wait(60_000);
       if (storm.unforced !== true)
         await give({ type: 'campaign', node: pick(rng, nodes), region: 1 });
       if (storm.members === true)
         for (const node of nodes)
-          await give({ type: 'admin', node, region: 1, request: administration(rng, stores) });
+          await give({ type: 'admin', node, region: 1, request: randomAdminRequest(rng, stores) });
     }
     for (let k = below(rng, 5); k > 0; k--) {
       await wait(100_000);
-      await give(request(rng, round * 10 + k));
+      await give(randomRequest(rng, round * 10 + k));
     }
     if (below(rng, 3) === 0) await wait(1_500_000);
   }
   return {
-    ...told,
-    objections,
-    verdicts: bench.verdicts(),
+    ...observed,
+    firedJudges,
+    verdicts: monitor.verdicts(),
     operationHistory: operationHistory.entries(),
   };
 }
 
-function* sides(rng: Rng, nodes: readonly NodeId[]): Generator<Command> {
+function* partitionAndCrash(rng: Rng, nodes: readonly NodeId[]): Generator<Command> {
   yield { type: 'heal', node: null };
   const order = nodes
     .map((node) => [below(rng, 1000), node] as const)
@@ -106,7 +106,7 @@ function* sides(rng: Rng, nodes: readonly NodeId[]): Generator<Command> {
   for (const node of nodes) if (chance(rng, 500_000)) yield { type: 'restart', node };
 }
 
-function* doubling(nodes: readonly NodeId[]): Generator<Command> {
+function* unreliableLinks(nodes: readonly NodeId[]): Generator<Command> {
   for (const from of nodes)
     for (const to of nodes)
       if (from !== to)
@@ -122,7 +122,7 @@ function* doubling(nodes: readonly NodeId[]): Generator<Command> {
         };
 }
 
-function request(rng: Rng, n: number): Command {
+function randomRequest(rng: Rng, n: number): Command {
   const client = pick(rng, ['c1', 'c2', 'c3']);
   const key = pick(rng, ['a', 'b']);
   const value = `v${n}`;
@@ -142,7 +142,7 @@ function request(rng: Rng, n: number): Command {
 }
 
 /** Returns a random admin request to send to every store. The leader executes it if it can, and the others reject it. */
-function administration(rng: Rng, stores: number): AdminRequest {
+function randomAdminRequest(rng: Rng, stores: number): AdminRequest {
   const store = between(rng, 1, stores);
   switch (below(rng, 10)) {
     case 0:
@@ -166,7 +166,7 @@ function administration(rng: Rng, stores: number): AdminRequest {
   }
 }
 
-describe('sound nodes', () => {
+describe('correct nodes', () => {
   const storms: [string, Storm][] = [
     ['three stores, elections all the time', { seed: 1 }],
     ['three stores, messages doubled and out of order', { seed: 2, doubled: true }],
@@ -212,23 +212,20 @@ describe('a broken rule', () => {
     ['mut:M12', 'inv:R1', { seed: 8, stores: 4, doubled: true }],
     ['mut:M13', 'inv:R15', { seed: 8 }],
     ['mut:M14', 'inv:R15', { seed: 7 }],
-  ] satisfies [string, string, Storm][])(
-    '%s draws an objection of %s',
-    async (id, judge, storm) => {
-      const seeds = Array.from({ length: TRIES }, (_, i) => storm.seed + i);
-      for (const seed of seeds) {
-        const { objections } = await run({ ...storm, seed, broken: id, until: judge });
-        if (objections.includes(judge)) return;
-      }
-      expect.fail(`no objection with the seeds ${seeds.join(', ')}`);
-    },
-  );
+  ] satisfies [string, string, Storm][])('%s is detected by %s', async (id, judge, storm) => {
+    const seeds = Array.from({ length: TRIES }, (_, i) => storm.seed + i);
+    for (const seed of seeds) {
+      const { firedJudges } = await run({ ...storm, seed, broken: id, until: judge });
+      if (firedJudges.includes(judge)) return;
+    }
+    expect.fail(`no objection with the seeds ${seeds.join(', ')}`);
+  });
 
   test.each(['mut:M04', 'mut:M05', 'mut:M06', 'raft/must-sync', 'raft/persist-before-send'])(
     '%s is noticed before anything is lost',
     async (id) => {
-      const { objections } = await run({ seed: 1, broken: id, until: 'inv:R11' });
-      expect(objections).toEqual(['inv:R11']);
+      const { firedJudges } = await run({ seed: 1, broken: id, until: 'inv:R11' });
+      expect(firedJudges).toEqual(['inv:R11']);
     },
   );
 
@@ -241,10 +238,10 @@ describe('a broken rule', () => {
   });
 });
 
-describe('what only looks dangerous', () => {
+describe('a change that only looks dangerous violates nothing', () => {
   test.each(['mut:D1', 'mut:D2', 'mut:D3', 'mut:D4', 'mut:D5'])('%s', async (id) => {
     const stores = id === 'mut:D5' ? 4 : 3;
-    const { objections, panics } = await run({ seed: 1, stores, broken: id });
-    expect([objections, panics]).toEqual([[], []]);
+    const { firedJudges, panics } = await run({ seed: 1, stores, broken: id });
+    expect([firedJudges, panics]).toEqual([[], []]);
   });
 });

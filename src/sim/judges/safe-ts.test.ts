@@ -1,3 +1,5 @@
+// Tests that the invariant checkers detect each resolved-ts rule being switched off.
+
 import { RULE_NAMES } from '../broken-rules.ts';
 import { expect, test } from 'vitest';
 import { labAfter, problemsOf, type ScriptStep } from '../../testing/harness/drivers/lab-after.ts';
@@ -17,7 +19,8 @@ const RELEASE = ['release all', 2];
 const SPLIT = ['split m --txn', 2];
 const MERGE = 'operator add merge-region r1001 r1';
 
-const HARMS: Record<string, readonly ScriptStep[]> = {
+/** For each rule, a script that goes wrong without it. */
+const SCRIPTS: Record<string, readonly ScriptStep[]> = {
   'resolved-ts/raise-max-ts': ['hold kv-prewrite', ...write('1pc'), 1, ...RELEASE],
   'resolved-ts/count-memory-locks': ['hold MsgAppend', ...write('1pc'), 1, ...RELEASE],
   'resolved-ts/confirm-leader': ['partition s1 | s2 s3', 5, ...write(), 2],
@@ -90,15 +93,18 @@ const HARMS: Record<string, readonly ScriptStep[]> = {
 
 const SAFE_TS_RULES = RULE_NAMES.filter((id) => id.startsWith('resolved-ts/'));
 
-test.each(SAFE_TS_RULES)('a run does harm without %s, and none with it', async (rule) => {
-  const judge = rule === 'resolved-ts/read-within-safe-ts' ? 'snapshot-read' : 'safe-ts';
-  expect(problemsOf(await labAfter(HARMS[rule]!, [], SETTINGS))).toEqual([]);
-  expect(problemsOf(await labAfter(HARMS[rule]!, [rule], SETTINGS))).toEqual([judge]);
-});
+test.each(SAFE_TS_RULES)(
+  'a run violates an invariant without %s, and none with it',
+  async (rule) => {
+    const judge = rule === 'resolved-ts/read-within-safe-ts' ? 'snapshot-read' : 'safe-ts';
+    expect(problemsOf(await labAfter(SCRIPTS[rule]!, [], SETTINGS))).toEqual([]);
+    expect(problemsOf(await labAfter(SCRIPTS[rule]!, [rule], SETTINGS))).toEqual([judge]);
+  },
+);
 
 test('the judge remembers each safe-ts when it is saved and loaded', async () => {
   const rule = 'resolved-ts/stop-at-locks';
-  const records = (await labAfter(HARMS[rule]!, [rule], SETTINGS)).journal.since(0);
+  const records = (await labAfter(SCRIPTS[rule]!, [rule], SETTINGS)).journal.since(0);
   const commit = records.findIndex(({ event }) => event.type === 'mvcc/write-written');
   const before = new InvariantMonitor();
   before.observe(records.slice(0, commit));

@@ -1,3 +1,5 @@
+// Tests the invariant checkers for the atomicity of transactions, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
@@ -13,7 +15,7 @@ function prewritten(more = {}): TxnJournal {
   return journal;
 }
 
-test('a transaction commits, another one is rolled back', () => {
+test('allows one transaction to commit and another to roll back', () => {
   const journal = prewritten();
   journal.commitKey('a', [10, 20]);
   journal.endTxn(10, 20);
@@ -23,7 +25,7 @@ test('a transaction commits, another one is rolled back', () => {
   expect(failedJudges(journal)).toEqual([]);
 });
 
-test('replicas repeat what the first one has done', () => {
+test('allows other replicas to repeat the first replica’s writes', () => {
   const journal = prewritten();
   journal.commitKey('a', [10, 20]);
   journal.commitKey('b', [10, 20]);
@@ -34,7 +36,7 @@ test('replicas repeat what the first one has done', () => {
 });
 
 describe('M3 one outcome', () => {
-  test('committed where it was rolled back', () => {
+  test('detects a commit after a rollback', () => {
     const journal = prewritten();
     const rollback = journal.rollbackKey('a', 10);
     journal.lock('a', 10);
@@ -44,7 +46,7 @@ describe('M3 one outcome', () => {
     expect(found?.witnesses[1]).toEqual(rollback);
   });
 
-  test('rolled back where it has committed, by the record of another transaction', () => {
+  test('detects a rollback after a commit, but not another transaction’s overlapped rollback', () => {
     const journal = new TxnJournal();
     journal.put('a', [10, 20]);
     journal.put('a', [30, 40]);
@@ -56,7 +58,7 @@ describe('M3 one outcome', () => {
 });
 
 describe('M4 primary first', () => {
-  test('a secondary commits on its own', () => {
+  test('detects a secondary that commits before its primary', () => {
     const journal = prewritten();
     journal.commitKey('b', [10, 20]);
     expect(firstViolation(primaryDecides(), journal)?.text).toMatch(/c1’s transaction t5/);
@@ -78,14 +80,14 @@ describe('M4 primary first', () => {
 });
 
 describe('M5 all or nothing', () => {
-  test('a secondary is rolled back after the commit', () => {
+  test('detects a secondary that is rolled back after the commit', () => {
     const journal = prewritten();
     journal.commitKey('a', [10, 20]);
     journal.rollbackKey('b', 10);
     expect(firstViolation(allOrNothing(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 
-  test('what a client was told is not taken back', () => {
+  test('detects a rollback after the client was told of a commit', () => {
     const journal = prewritten({ useAsyncCommit: true, secondaries: ['b'] });
     journal.endTxn(10, 11);
     journal.rollbackKey('b', 10);
@@ -95,7 +97,7 @@ describe('M5 all or nothing', () => {
     });
   });
 
-  test('it commits after one of its keys was rolled back', () => {
+  test('detects a commit after one of its keys was rolled back', () => {
     const journal = prewritten();
     journal.rollbackKey('b', 10);
     journal.commitKey('a', [10, 20]);
@@ -103,7 +105,7 @@ describe('M5 all or nothing', () => {
   });
 });
 
-test('M6 one commit_ts', () => {
+test('M6 detects two commit timestamps in one transaction', () => {
   const journal = prewritten();
   journal.commitKey('a', [10, 20]);
   journal.commitKey('b', [10, 21]);
@@ -111,7 +113,7 @@ test('M6 one commit_ts', () => {
 });
 
 describe('M12 async commit', () => {
-  test('the highest timestamp of the locks', () => {
+  test('detects a commit below the highest min_commit_ts of its locks', () => {
     const async = { useAsyncCommit: true, secondaries: ['b'] };
     const journal = prewritten({ ...async, minCommitTs: 15 });
     journal.lock('b', 10, { ...async, primary: 'a', secondaries: [], minCommitTs: 17 });
@@ -119,7 +121,7 @@ describe('M12 async commit', () => {
     expect(firstViolation(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5.*15.*17/);
   });
 
-  test('a key was never locked', () => {
+  test('detects a commit although a key was never locked', () => {
     const journal = prewritten({ useAsyncCommit: true, secondaries: ['b', 'c'] });
     journal.commitKey('a', [10, 11]);
     expect(firstViolation(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5/);

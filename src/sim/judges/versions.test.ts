@@ -1,3 +1,5 @@
+// Tests the invariant checkers for MVCC versions and snapshot reads, on handwritten journals.
+
 import { describe, expect, test } from 'vitest';
 import { firstViolation, failedJudges } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
@@ -10,14 +12,14 @@ import {
 } from './versions.ts';
 
 describe('M7 version stays', () => {
-  test('another transaction commits at the same timestamp', () => {
+  test('detects another transaction that commits at the same timestamp', () => {
     const journal = new TxnJournal();
     journal.put('a', [10, 20]);
     journal.write('a', [15, 20]);
     expect(firstViolation(versionStays(), journal)?.text).toMatch(/T15.*20.*T10/);
   });
 
-  test('a rollback that nobody needs gives its place up, one of a primary does not', () => {
+  test('a commit may overwrite an unprotected rollback record, but not a protected one', () => {
     const journal = new TxnJournal();
     journal.write('a', [20, 20], { writeType: 'Rollback' });
     journal.write('a', [15, 20]);
@@ -39,7 +41,7 @@ describe('M7 version stays', () => {
 });
 
 describe('M8 no lost update', () => {
-  test('a write from an old snapshot', () => {
+  test('detects a write that is based on an old snapshot', () => {
     const journal = new TxnJournal();
     journal.beginTxn(10, 'one');
     journal.beginTxn(11, 'two', 'c2');
@@ -88,7 +90,7 @@ describe('M9 snapshot read', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a version is missed', () => {
+  test('detects a read that misses a version', () => {
     const journal = new TxnJournal();
     journal.put('a', [10, 20]);
     journal.put('a', [30, 40]);
@@ -119,7 +121,7 @@ describe('M9 snapshot read', () => {
     expect(failedJudges(journal)).toEqual([]);
   });
 
-  test('a lock is passed whose transaction has committed', () => {
+  test('detects a read that ignores the lock of a committed transaction', () => {
     const journal = new TxnJournal();
     journal.put('b', [5, 6]);
     journal.lock('a', 10);
@@ -133,7 +135,7 @@ describe('M9 snapshot read', () => {
   });
 });
 
-test('M10 commit after reads', () => {
+test('M10 detects a commit below the timestamp of an earlier read', () => {
   const journal = new TxnJournal();
   journal.put('a', [10, 20]);
   journal.read('a', 50, 10);
@@ -142,7 +144,7 @@ test('M10 commit after reads', () => {
   expect(firstViolation(commitAfterReads(), journal)?.text).toMatch(/T30.*45.*50/);
 });
 
-test('M15 sees acknowledged commits', () => {
+test('M15 detects a transaction that starts below an acknowledged commit', () => {
   const journal = new TxnJournal();
   journal.endTxn(10, 20);
   journal.beginTxn(21, 'later');

@@ -105,7 +105,7 @@ test.each([
   ['pd/outrank-missed-split', 730_522],
   ['pd/bury-with-whole-map', 740_132],
   ['pd/bury-with-whole-map', 770_085],
-])('a storm finds the harm without %s', async (rule, seed) => {
+])('a storm finds a violation without %s', async (rule, seed) => {
   expect((await stormWithout(rule, seed, 60)).breaches).not.toEqual([]);
 });
 
@@ -137,7 +137,7 @@ const inTxns =
 
 const keysOf = ({ kept, lost, undecided }: TxnForecast) => [...kept, ...lost, ...undecided];
 
-const WRONG: readonly (readonly [what: string, change: Change, found: RegExp])[] = [
+const WRONG_FORECASTS: readonly (readonly [what: string, change: Change, found: RegExp])[] = [
   [
     'leaves out a lost raw write',
     inRegions(({ lost }) => ({ lost: lost.filter(({ space }) => space === 'txn') })),
@@ -186,7 +186,7 @@ const WRONG: readonly (readonly [what: string, change: Change, found: RegExp])[]
   ],
 ];
 
-test.each(WRONG)('the oracle fails a forecast that %s', (_what, change, found) => {
+test.each(WRONG_FORECASTS)('the oracle fails a forecast that %s', (_what, change, found) => {
   const problems = trials.flatMap(({ promised, ...trial }) =>
     forecastProblems({ ...trial, promised: { ...promised, forecast: change(promised.forecast) } }),
   );

@@ -177,22 +177,22 @@ const DERIVED = [
 ];
 
 type Facts = Readonly<Record<string, unknown>>;
-type Question = readonly [rule: string, facts: Facts];
+type RuleCall = readonly [rule: string, facts: Facts];
 
 /** Spies on the `DERIVED` rules, and returns a list that collects the facts that the engine passes to them. */
-function listenToRules(): Question[] {
-  const questions: Question[] = [];
+function spyOnRules(): RuleCall[] {
+  const calls: RuleCall[] = [];
   for (const id of DERIVED) {
     const rule = ruleById(id) as Rule<Facts>;
     const { holds } = rule;
     const listening = (facts: Facts): boolean => {
-      questions.push([id, { ...facts }]);
+      calls.push([id, { ...facts }]);
       return holds(facts);
     };
     Object.assign(rule, { holds: listening });
     onTestFinished(() => void Object.assign(rule, { holds }));
   }
-  return questions;
+  return calls;
 }
 
 /** Converts a fact to its displayed form: the highest timestamp becomes `max`, and a route's keys are decoded. */
@@ -201,8 +201,8 @@ function asShown(rule: string, fact: unknown): unknown {
   return fact === Infinity ? 'max' : fact;
 }
 
-const wasAsked = ({ rule, values }: Decision, questions: readonly Question[]): boolean =>
-  questions.some(
+const matchesRuleCall = ({ rule, values }: Decision, calls: readonly RuleCall[]): boolean =>
+  calls.some(
     ([id, facts]) =>
       id === rule &&
       Object.entries(values ?? {}).every(
@@ -245,22 +245,22 @@ test('the shown code gives the recorded verdict on the shown values', async () =
     row[column] = (row[column] ?? 0) + 1;
   };
   const wrong: string[] = [];
-  const questions = listenToRules();
+  const calls = spyOnRules();
   for (const seed of SEEDS) {
     const journal: (readonly [record: JournalRecord, from: number, to: number])[] = [];
-    questions.length = 0;
+    calls.length = 0;
     const end = await play(seed, (batch) => {
       const from = journal.at(-1)?.[2] ?? 0;
-      for (const record of batch) journal.push([record, from, questions.length]);
+      for (const record of batch) journal.push([record, from, calls.length]);
     });
-    const asked = { ...end, records: recordsOf(journal.map(([record]) => record)) };
+    const query = { ...end, records: recordsOf(journal.map(([record]) => record)) };
     for (const [record, from, to] of journal)
-      for (const [i, decision] of decisionsIn(asked, record).entries()) {
+      for (const [i, decision] of decisionsIn(query, record).entries()) {
         const { rule, holds, values, override } = decision;
         count(rule, values === null ? 'no values' : String(holds));
         if (values === null) continue;
         if (override !== null) count(rule, override.type);
-        const { pieces, result } = shownCode(RULE_CODE[rule]!, decision, asked.world.transactions)!;
+        const { pieces, result } = shownCode(RULE_CODE[rule]!, decision, query.world.transactions)!;
         const recorded = verdictsIn(record)[i]?.holds ?? holds;
         const found = evaluate(pieces, override?.type === 'written');
         // Transaction events are emitted only after the disk write. All other events immediately follow their rule
@@ -269,7 +269,7 @@ test('the shown code gives the recorded verdict on the shown values', async () =
         const isReal =
           !DERIVED.includes(rule) ||
           override?.type === 'written' ||
-          wasAsked(decision, questions.slice(isLate ? 0 : from, to));
+          matchesRuleCall(decision, calls.slice(isLate ? 0 : from, to));
         if (found !== recorded || result !== recorded || !isReal)
           wrong.push(
             `Seed ${seed}, ${record.event.type}: ${JSON.stringify({ ...decision, found, isReal })}`,

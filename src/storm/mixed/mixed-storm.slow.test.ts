@@ -14,7 +14,7 @@ import {
 } from './mix.ts';
 import { runSwarm, swarmViolation } from './mixed-storm.ts';
 
-test('every ingredient is drawn by some storms and left out by others', () => {
+test('every feature is drawn by some storms and left out by others', () => {
   const mixes = Array.from({ length: 200 }, (_, i) =>
     (i % 4 === 0 ? staleReadMix : drawMix)(i + 1),
   );
@@ -49,7 +49,7 @@ test.each<[seed: number, names: MixFeatureName[], cause: 'lateTimeoutNow' | 'mis
   // The survivor's log holds a commit that the lost majority had dropped.
   [5122, ['lost-majority', '1pc'], null],
 ])(
-  'storm %i with %j breaks nothing and replays to its hash; counted apart: %s',
+  'storm %i with %j violates nothing and replays to its hash; known issue: %s',
   async (seed, names, cause) => {
     const mix = drawMix(seed);
     expect(mix.drawn).toEqual(expect.arrayContaining(names));
@@ -96,7 +96,7 @@ test.each<[rule: string, judge: string, seed: number]>([
 );
 
 test.each([206, 315, 345])(
-  'storm %i keeps every promise on busy stores, and recovers',
+  'storm %i violates no invariant on busy stores, and recovers',
   async (seed) => {
     const mix = trafficMix(seed);
     const drawn = mix.drawn.filter((name) => name !== 'load-splits');

@@ -1,3 +1,5 @@
+// Tests stale reads in storms (randomized fault runs), and the oracle that checks them.
+
 import { expect, test } from 'vitest';
 import { labAfter } from '../../testing/harness/drivers/lab-after.ts';
 import { withSaves } from '../../testing/harness/drivers/replays.ts';
@@ -25,19 +27,19 @@ test.each<[seed: number, names: MixFeatureName[]]>([
   120_000,
 );
 
-test('a storm with stale reads goes on from a checkpoint as it would have without', async () => {
+test('a storm with stale reads gives the same hash when resumed from checkpoints', async () => {
   const mix = safeTsMix('stale-reads', 'zones', 'merges', 'slow-disks', 'switched-rounds')();
   const { breaches, recording, hash } = await runSwarmOnce(1, [], { ...mix, seconds: 4 });
   expect(breaches).toEqual([]);
   expect(await withSaves(recording, 1)).toBe(hash);
 }, 120_000);
 
-test('a rule of resolved-ts gets a storm that shows its harm', async () => {
+test('a storm finds a violation when a resolved-ts rule is off', async () => {
   const { breaches } = await stormWithout('resolved-ts/merge-takes-minimum', 1, 0);
   expect(breaches[0]).toMatch(/^inv:safe-ts/);
 }, 120_000);
 
-test('a storm notices a stale read that fails beside a replica that could answer', async () => {
+test('a storm notices a stale read that fails although a replica could answer', async () => {
   const { breaches } = await stormWithout('client/try-every-replica', 1, 0);
   expect(breaches[0]).toMatch(/^progress:stale-read/);
 }, 120_000);

@@ -1,3 +1,5 @@
+// Tests bank transfers in storms (randomized fault runs), and that each injected transaction bug is detected.
+
 import { expect, test } from 'vitest';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
@@ -40,7 +42,7 @@ test.each([
   { rule: 'mut:M27', judge: 'inv:M10', profile: 'bank', seed: 7 },
   { rule: 'mut:M28', judge: 'inv:M14', profile: 'garbage', seed: 1 },
 ] as const)(
-  '$rule draws an objection of $judge',
+  '$rule is detected by $judge',
   async ({ rule, judge, profile, seed }) => {
     // Run the `garbage` profile longer, because versions become collectable only after 20 s.
     const seconds = profile === 'garbage' ? 60 : 30;
@@ -54,7 +56,7 @@ test.each([
   300_000,
 );
 
-test('judges that are saved and loaded say the same of transactions', async () => {
+test('transaction judges find the same violations when they are saved and loaded', async () => {
   const { recording } = await runStorm({ ...plan, seed: 6, broken: ['mut:M19', 'mut:M20'] });
   const found: [Violation[], Violation[]] = [[], []];
   const whole = new InvariantMonitor();

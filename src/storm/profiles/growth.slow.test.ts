@@ -9,13 +9,14 @@ import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { evennessProblems, regionWeights } from './balance-invariants.ts';
 
 /** A cluster of three stores that was filled until it split many times. */
-async function filled(seed: number): Promise<Growth> {
-  const growth = await Growth.begin(seed);
-  await runAll(growth.lab, ["wait until {leader('r1')}", 'load append 40/s for 6s', 'wait 12s']);
-  return growth;
+async function filledCluster(seed: number): Promise<CheckedCluster> {
+  const cluster = await CheckedCluster.begin(seed);
+  await runAll(cluster.lab, ["wait until {leader('r1')}", 'load append 40/s for 6s', 'wait 12s']);
+  return cluster;
 }
 
-class Growth {
+/** A cluster that remembers its acknowledged writes, and fails the test on any invariant violation. */
+class CheckedCluster {
   readonly lab: ClusterLab;
   readonly #written = new Map<string, string>();
 
@@ -23,19 +24,19 @@ class Growth {
     this.lab = lab;
   }
 
-  static async begin(seed: number): Promise<Growth> {
-    const bench = new InvariantMonitor();
-    const growths: Growth[] = [];
+  static async begin(seed: number): Promise<CheckedCluster> {
+    const monitor = new InvariantMonitor();
+    const clusters: CheckedCluster[] = [];
     const judge = (records: readonly JournalRecord[]): void => {
-      const [objection] = bench.observe(records);
-      expect(objection, JSON.stringify(objection)).toBeUndefined();
-      for (const { event } of records) growths[0]?.note(event);
+      const [violation] = monitor.observe(records);
+      expect(violation, JSON.stringify(violation)).toBeUndefined();
+      for (const { event } of records) clusters[0]?.note(event);
     };
     const settings = { 'replication.max-replicas': 3 };
     const lab = await labOf(seed, { stores: 3, clients: 2, settings }, judge);
-    const growth = new Growth(lab);
-    growths.push(growth);
-    return growth;
+    const cluster = new CheckedCluster(lab);
+    clusters.push(cluster);
+    return cluster;
   }
 
   note(event: JournalRecord['event']): void {
@@ -65,12 +66,12 @@ class Growth {
   }
 
   /** Checks that the stores are balanced, so that PD has no replica move or leader transfer left to make. */
-  expectEven(stores: readonly number[]): void {
+  expectBalanced(stores: readonly number[]): void {
     expect(evennessProblems(regionWeights(this.lab.world), stores)).toEqual([]);
   }
 
   /** Waits until PD has been idle for a while. */
-  async rest(within: string): Promise<void> {
+  async waitForIdlePd(within: string): Promise<void> {
     for (let i = 0; i < 3; i++) {
       const answer = await this.lab.until('operators().length == 0', { within });
       expect(answer).toMatchObject({ met: true });
@@ -87,18 +88,18 @@ test(
   'stores that join take their share; a store that is emptied ends as a tombstone; nothing is lost',
   LONG,
   async () => {
-    const growth = await filled(3);
-    const { lab } = growth;
-    expect(growth.regions.length).toBeGreaterThan(10);
-    expect(growth.written.length).toBeGreaterThan(200);
-    expect(await growth.scanned()).toEqual(growth.written);
-    await growth.rest('20s');
-    growth.expectEven([1, 2, 3]);
+    const cluster = await filledCluster(3);
+    const { lab } = cluster;
+    expect(cluster.regions.length).toBeGreaterThan(10);
+    expect(cluster.written.length).toBeGreaterThan(200);
+    expect(await cluster.scanned()).toEqual(cluster.written);
+    await cluster.waitForIdlePd('20s');
+    cluster.expectBalanced([1, 2, 3]);
 
     await runAll(lab, ['join s4 zone=z4', 'join s5', 'wait 2s']);
-    await growth.rest('60s');
-    growth.expectEven([1, 2, 3, 4, 5]);
-    expect(await growth.scanned()).toEqual(growth.written);
+    await cluster.waitForIdlePd('60s');
+    cluster.expectBalanced([1, 2, 3, 4, 5]);
+    expect(await cluster.scanned()).toEqual(cluster.written);
     const moved = lab.world.pd.ended.filter(({ plan }) => plan.desc === 'balance-region-scheduler');
     expect(moved.length).toBeGreaterThan(5);
     for (const { plan, status, stepsAt } of moved)
@@ -108,8 +109,8 @@ test(
     expect(await lab.until("store('s1').pd == 'Tombstone'", { within: '90s' })).toMatchObject({
       met: true,
     });
-    expect(await growth.scanned()).toEqual(growth.written);
-    for (const { peers } of growth.regions) {
+    expect(await cluster.scanned()).toEqual(cluster.written);
+    for (const { peers } of cluster.regions) {
       const on = peers.map(({ storeId }) => storeId);
       expect(new Set(on).size).toBe(3);
       expect(on).not.toContain(1);
@@ -118,18 +119,18 @@ test(
 );
 
 test(
-  'a store that dies for good is replaced after PD’s patience; with two of three gone, nothing answers, and a store that comes back brings everything',
+  'a dead store is replaced after PD’s timeout; without a majority writes fail, and one restart brings all data back',
   LONG,
   async () => {
-    const growth = await filled(4);
-    const { lab } = growth;
+    const cluster = await filledCluster(4);
+    const { lab } = cluster;
     await runAll(lab, ['join s4', 'wait 2s']);
-    await growth.rest('60s');
-    const written = growth.written;
+    await cluster.waitForIdlePd('60s');
+    const written = cluster.written;
 
     await runAll(lab, ['kill s2', 'wait 14s']);
     const onDead = () =>
-      growth.regions.filter(({ peers }) => peers.some(({ storeId }) => storeId === 2)).length;
+      cluster.regions.filter(({ peers }) => peers.some(({ storeId }) => storeId === 2)).length;
     expect(onDead()).toBeGreaterThan(5);
     expect(lab.world.pd.ended.some(({ plan }) => plan.desc.startsWith('replace-rule-down'))).toBe(
       false,
@@ -142,7 +143,7 @@ test(
     );
     expect(replaced.length).toBeGreaterThan(5);
     expect(replaced.every(({ plan }) => plan.reason.type === 'store-down')).toBe(true);
-    expect(await growth.scanned()).toEqual(written);
+    expect(await cluster.scanned()).toEqual(written);
 
     await runAll(lab, ['kill s3', 'kill s4']);
     const given = await lab.run('put log000000 new');
@@ -150,6 +151,6 @@ test(
     await lab.until(`op(${given.op}).ended`, { within: '60s' });
     expect(lab.evaluate(`op(${given.op}).ok`)).toMatchObject({ value: false });
     await runAll(lab, ['restart s3', 'wait 5s']);
-    expect((await growth.scanned()) as unknown[]).toHaveLength(written.length);
+    expect((await cluster.scanned()) as unknown[]).toHaveLength(written.length);
   },
 );

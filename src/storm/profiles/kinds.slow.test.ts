@@ -1,19 +1,21 @@
+// Runs short storms (randomized fault runs) with the `generic` and `splits` profiles.
+
 import { expect, test } from 'vitest';
 import { runStorm } from './kinds.ts';
 
 // Samples two of the 64 configurations. `npm run storm -- --profile generic` tries them all.
-test.each([0, 63])('clients read what they were told is written: seed %d', async (seed) => {
+test.each([0, 63])('clients read their acknowledged writes: seed %d', async (seed) => {
   const { breaches, counts } = await runStorm({ seed, profile: 'generic', seconds: 8 });
   expect(breaches).toEqual([]);
   expect(counts.ok).toBeGreaterThan(5);
 });
 
-test('a store that forgets what it acknowledged is found out', async () => {
+test('a store that forgets what it acknowledged is detected', async () => {
   const plan = { seed: 8, profile: 'generic', seconds: 8, broken: ['mut:M05'] } as const;
   expect((await runStorm(plan)).breaches.length).toBeGreaterThan(0);
 });
 
-test('a cluster that splits under faults ends even, with all that was acknowledged', async () => {
+test('a cluster that splits under faults ends up balanced, with every acknowledged write', async () => {
   // A short run. `npm run storm -- --profile splits` runs seed after seed, each up to fifty splits.
   const { breaches, counts } = await runStorm({ seed: 5, profile: 'splits', seconds: 15 });
   expect(breaches).toEqual([]);

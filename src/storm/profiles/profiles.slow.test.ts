@@ -1,8 +1,10 @@
+// Runs a short storm (randomized fault run) for each profile, and checks that injected bugs are detected.
+
 import { describe, expect, test } from 'vitest';
 import { firstViolationOf, runStorm } from './kinds.ts';
 import { PROFILES } from './profiles.ts';
 
-describe('a few storms; the many are for `npm run storm`', () => {
+describe('one short storm per profile (`npm run storm` runs many more)', () => {
   test.each(PROFILES.map((profile, i) => [profile, i + 1] as const))(
     '%s, seed %d',
     async (profile, seed) => {
@@ -35,7 +37,7 @@ test.each([
     seed: 1,
     stores: 5,
   },
-] as const)('$rule draws an objection of $judge', async ({ rule, judge, seed, ...storm }) => {
+] as const)('$rule is detected by $judge', async ({ rule, judge, seed, ...storm }) => {
   for (let tried = seed; tried < seed + 10; tried++) {
     const plan = { ...storm, seed: tried, clients: 3, seconds: 60, broken: [rule] };
     if ((await firstViolationOf(plan))?.startsWith(judge) === true) return;
@@ -43,18 +45,18 @@ test.each([
   expect.fail(`no objection from seed ${seed} on`);
 });
 
-test('who no longer leads asks nobody to lead, in a term that its disk does not hold', async () => {
+test('a former leader does not ask another peer to lead in a term that is not on its disk', async () => {
   const plan = { seed: 50_289, stores: 5, clients: 3, profile: 'raft', seconds: 15 } as const;
   expect((await runStorm(plan)).breaches).toEqual([]);
 });
 
-test('a disk that lies is found out', async () => {
+test('a lying disk is detected', async () => {
   const plan = { seed: 1, stores: 3, clients: 3, profile: 'liars', seconds: 15 } as const;
   const { breaches } = await runStorm(plan);
   expect(breaches[0]).toMatch(/^inv:R11 at record \d+: S\d lost entry \d+ .*on disk and committed/);
 });
 
-test('the same seed is the same storm', async () => {
+test('the same seed gives the same storm', async () => {
   const plan = { seed: 77, stores: 3, clients: 2, profile: 'mixed', seconds: 10 } as const;
   const one = await runStorm(plan);
   const two = await runStorm(plan);

@@ -1,3 +1,5 @@
+// Tests the check that the optimized hashing and packing of records lose no field.
+
 import { expect, test } from 'vitest';
 import type { RequiredField } from '../../base/all-fields.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
@@ -38,7 +40,7 @@ const envelope: RaftMessage = {
   message: append,
 };
 
-test('the shortcuts keep each optional field, even when it is the only one', () => {
+test('the fast paths keep each optional field, even when it is the only one set', () => {
   const entries = variants<Entry>(
     { entryType: 'EntryNormal', term: 6, index: 9, data: 'a' },
     { context: 'b' },

@@ -1,9 +1,11 @@
+// Tests the progress checks at the end of a storm (a randomized fault run), and the repairs that precede them.
+
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { unfinished } from './progress.ts';
 import { Storm } from './storm-run.ts';
 
-test('the judges of progress name what is stuck', async () => {
+test('the progress checks name what is stuck', async () => {
   const settings = { 'replication.max-replicas': 3, 'schedule.replica-schedule-limit': 0 };
   const storm = await Storm.start(1, { stores: 4, clients: 1, settings });
   const { conductor, world } = storm;
@@ -29,7 +31,7 @@ test('the judges of progress name what is stuck', async () => {
   );
 });
 
-test('the calm restarts a store only while it waits for a snapshot that the storm ordered', async () => {
+test('the final repair restarts a store only while it waits for a snapshot that the storm requested', async () => {
   const killsAfter = async (isHeld: boolean): Promise<number> => {
     const storm = await Storm.start(1, { stores: 3, clients: 1, settings: {} });
     const { conductor, world } = storm;

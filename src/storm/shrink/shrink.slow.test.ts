@@ -1,3 +1,5 @@
+// Tests shrinking a recording to a short reproduction of a violation or a condition.
+
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';
@@ -52,7 +54,7 @@ test('a condition keeps only the command, the nodes and the time that it needs',
   await expectReplays(stopped);
 });
 
-test('long pauses go first, so that the other runs are quick', async () => {
+test('long pauses are removed first, so that later runs are quick', async () => {
   const target = conditions(["key('ann').value == '43'"]);
   const recording = await recordingOf('wait 40s; put ann 43; wait 1s');
   const reproduction = must((await tryRecording(recording, target)).reproduction, 'a reproduction');
@@ -60,11 +62,11 @@ test('long pauses go first, so that the other runs are quick', async () => {
   expect(recordingEnd(shrunk.recording)).toBeLessThan(11_000_000);
 });
 
-test('a run that keeps every invariant has no harm', async () => {
+test('a run that keeps every invariant has no violation to shrink', async () => {
   expect(await firstHarm(await recordingOf('wait 2s; put a 1; wait 1s'))).toBeNull();
 });
 
-test('a stale read shrinks as an operation history that no order explains', async () => {
+test('a stale read is shrunk as a non-linearizable history', async () => {
   const lab = await labOf(7, {
     broken: ['mut:M13'],
     settings: { 'raftstore.check-quorum': false },
@@ -82,7 +84,7 @@ test('a stale read shrinks as an operation history that no order explains', asyn
   await expectReplays(shrunk);
 });
 
-test('storms find a short reproduction that does harm only with the rule off', async () => {
+test('storms find a short reproduction that fails only with the rule off', async () => {
   const found = await findReproduction('mut:M19', { from: 1, seeds: 1, seconds: 10 });
   const reproduction = must(found.reproduction, 'a reproduction');
   expect(found.first?.breach).toContain(`${reproduction.harm.id} at record`);

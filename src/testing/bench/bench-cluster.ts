@@ -34,19 +34,19 @@ const start = (
 /** Measures five stores for a minute, both idle and with a put every 20 virtual milliseconds. */
 export const measureCluster = (rounds: number): Promise<Measurement[]> =>
   medians(rounds, async (seed) => {
-    const bench = new InvariantMonitor();
+    const monitor = new InvariantMonitor();
     let judging = 0;
     const conductor = await start(seed, 5, (records) => {
       const began = performance.now();
-      bench.observe(records);
+      monitor.observe(records);
       judging += performance.now() - began;
     });
     await conductor.advance(5 * SECOND);
-    const idle = await minute(conductor, 'idle', () =>
+    const idle = await measureMinute(conductor, 'idle', () =>
       conductor.advance(conductor.now + 60 * SECOND),
     );
     judging = 0;
-    const loaded = await minute(conductor, '50 puts a virtual second', () =>
+    const loaded = await measureMinute(conductor, '50 puts a virtual second', () =>
       putOften(conductor, 60 * 50, SECOND / 50),
     );
     const share = (100 * judging) / loaded.wall;
@@ -57,10 +57,10 @@ export const measureCluster = (rounds: number): Promise<Measurement[]> =>
     ];
   });
 
-async function minute(conductor: Conductor, how: string, work: () => Promise<unknown>) {
+async function measureMinute(conductor: Conductor, label: string, work: () => Promise<unknown>) {
   const before = conductor.records;
   const { wall } = await timed(work);
-  const name = `five stores in Node, ${how}`;
+  const name = `five stores in Node, ${label}`;
   const records = (conductor.records - before) / 60;
   const figures = [
     { name, value: 60_000 / wall, unit: 'virtual s/s' },
@@ -78,7 +78,7 @@ async function putOften(conductor: Conductor, times: number, every: Micros): Pro
 }
 
 /** This duration is a whole multiple of every timer interval in a hibernating store. */
-const STRETCH = 4;
+const MEASURED_SECONDS = 4;
 /** The number of keys per split request. */
 const BATCH = 50;
 
@@ -95,10 +95,12 @@ export async function measureRegions(rounds: number): Promise<Measurement[]> {
       const name = `three stores, idle Regions ${sleeps ? 'asleep' : 'awake'}: ${regions}`;
       const cost = async () => {
         const before = conductor.records;
-        const { wall } = await timed(() => conductor.advance(conductor.now + STRETCH * SECOND));
-        const records = (conductor.records - before) / STRETCH;
+        const { wall } = await timed(() =>
+          conductor.advance(conductor.now + MEASURED_SECONDS * SECOND),
+        );
+        const records = (conductor.records - before) / MEASURED_SECONDS;
         return [
-          { name, value: (wall * 1000) / STRETCH, unit: 'µs/virtual s' },
+          { name, value: (wall * 1000) / MEASURED_SECONDS, unit: 'µs/virtual s' },
           { name, value: records, unit: 'records/virtual s' },
         ];
       };
@@ -127,10 +129,10 @@ async function idleRegions(regions: number, sleeps: boolean): Promise<Conductor>
     }
   };
   const replicas = () => storesOf(world).flatMap((id) => Object.values(world.replicas[id] ?? {}));
-  const areLed = (count: number) => () =>
+  const haveLeaders = (count: number) => () =>
     replicas().length === 3 * count &&
     Object.values(world.regions).every(({ region }) => leaderOf(world, region.id) !== null);
-  await until('a leader', areLed(1));
+  await until('a leader', haveLeaders(1));
   for (let made = 1; made < regions;) {
     const count = Math.min(BATCH, regions - made);
     const keys = Array.from({ length: count }, (_, i) =>
@@ -140,7 +142,7 @@ async function idleRegions(regions: number, sleeps: boolean): Promise<Conductor>
     const request = { type: 'split', policy: 'usekey', keys } as const;
     await conductor.give({ type: 'admin', node, region: 1, request });
     made += count;
-    await until('a split', areLed(made));
+    await until('a split', haveLeaders(made));
   }
   if (sleeps) await until('sleep', () => replicas().every(({ sleep }) => sleep.asleep));
   isWatched = false;
@@ -175,9 +177,9 @@ export async function measurePast(): Promise<Measurement[]> {
       await timed(() => (from = past.worldAfter(records, recordsUntil(records, at), from))),
     );
   const name = `looking back in ten minutes, ${records.length} records: a seek, p95`;
-  const p95 = (of: 'wall' | 'thread') =>
+  const p95 = (clock: 'wall' | 'thread') =>
     percentile(
-      times.map((time) => time[of]),
+      times.map((time) => time[clock]),
       95,
     );
   return [

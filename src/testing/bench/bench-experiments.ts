@@ -23,6 +23,7 @@ export async function measureExperiments(rounds: number): Promise<Measurement[]>
   return inNode.concat(await inBrowser(measurePlots));
 }
 
+/** An implementation under comparison, with the process that runs it. */
 interface Contender {
   readonly name: string;
   readonly library: string | null;
@@ -66,16 +67,16 @@ async function bundle(checkout: string, entry: string, parent: string): Promise<
   return pathToFileURL(join(folder, `${basename(entry, '.ts')}.mjs`));
 }
 
-const play = (
+const runTurn = (
   { name, library, child }: Contender,
   turn: Omit<BenchTurn, 'library'>,
 ): Promise<TurnCost> =>
-  new Promise((settle, refuse) => {
-    const onExit = (): void => refuse(new Error(`The runs through ${name} failed.`));
+  new Promise((fulfill, reject) => {
+    const onExit = (): void => reject(new Error(`The runs through ${name} failed.`));
     child.once('exit', onExit);
     child.once('message', (cost: TurnCost) => {
       child.off('exit', onExit);
-      settle(cost);
+      fulfill(cost);
     });
     child.send({ library, ...turn });
   });
@@ -88,7 +89,7 @@ async function ratesInTurns(
   const used = new Map<Contender, number>();
   for (let done = 0; done < runs; done += RUNS_PER_TURN)
     for (const each of contenders) {
-      const { seconds } = await play(each, { seeds: RUNS_PER_TURN });
+      const { seconds } = await runTurn(each, { seeds: RUNS_PER_TURN });
       used.set(each, (used.get(each) ?? 0) + seconds);
     }
   return new Map([...used].map(([each, seconds]) => [each, runs / seconds]));
@@ -102,10 +103,10 @@ function rateFigures(
   const old = baseline && rates.get(baseline);
   return [...rates].flatMap(([each, value]) => {
     const name = `short runs through ${each.name}, ${stage}`;
-    const own = { name, value, unit: 'per processor s' };
+    const rate = { name, value, unit: 'per processor s' };
     return !old || each === baseline
-      ? [own]
-      : [own, { name, value: value / old, unit: '× the baseline' }];
+      ? [rate]
+      : [rate, { name, value: value / old, unit: '× the baseline' }];
   });
 }
 
@@ -116,13 +117,13 @@ function rateFigures(
 async function tenTimesTheSeeds(runner: Contender): Promise<Measurement[]> {
   const fiveSmall = async (): Promise<number> => {
     let seconds = 0;
-    for (let i = 0; i < 5; i++) seconds += (await play(runner, { seeds: FEW_SEEDS })).seconds;
+    for (let i = 0; i < 5; i++) seconds += (await runTurn(runner, { seeds: FEW_SEEDS })).seconds;
     return seconds;
   };
   const before = await fiveSmall();
-  const many = await play(runner, { seeds: 10 * FEW_SEEDS });
+  const many = await runTurn(runner, { seeds: 10 * FEW_SEEDS });
   const few = (before + (await fiveSmall())) / 10;
-  const { bytes } = await play(runner, { seeds: 10 * FEW_SEEDS, isWeighed: true });
+  const { bytes } = await runTurn(runner, { seeds: 10 * FEW_SEEDS, isWeighed: true });
   const { kept, row } = must(bytes, 'the bytes of a weighed turn');
   return [
     { name: 'ten times the seeds, time', value: many.seconds / few, unit: '×' },

@@ -13,16 +13,17 @@ const STRIDE = 8;
 const FRAME_MS = 16;
 /** Simulates the time that a user spends reading the “Try it” prompt before dragging. */
 const READING_MS = 1500;
+/** Simulates the pause between hovering over the control and pressing it. */
 const REACHING_MS = 500;
 
 /** The key map view's draggable controls. This benchmark skips them, because that view is not a lesson diagram. */
-const HANDLES_OF_KEYS: readonly string[] = VIEWS.map.handles;
+const KEY_MAP_HANDLES: readonly string[] = VIEWS.map.handles;
 
 function isDragged(tried: TrySource | undefined): boolean {
   const handle = tried?.handles[0];
   if (tried?.from === undefined || handle === undefined) return false;
   // Skip controls with only two positions, which are toggled rather than dragged.
-  return handle.values.length > 2 && !HANDLES_OF_KEYS.some((place) => place === handle.on);
+  return handle.values.length > 2 && !KEY_MAP_HANDLES.some((place) => place === handle.on);
 }
 
 const TRIES = SCRIPTED.flatMap(({ id, script }) =>

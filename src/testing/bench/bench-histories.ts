@@ -20,7 +20,7 @@ const ACT = { line: 'pause s2' };
  * Measure with and without viewing the fork point first. Viewing it lets the page prepare the fork in advance, which does
  * not happen with the `back to` console command or a script.
  */
-const WAYS = [
+const VARIANTS = [
   ['without a look', false],
   ['after looking at the moment', true],
 ] as const;
@@ -31,7 +31,7 @@ function moments(count: number): Micros[] {
   return Array.from({ length: count }, () => below(rng, 600 * SECOND)).toSorted((a, b) => b - a);
 }
 
-const spread = (name: string, times: readonly number[]): Measurement[] =>
+const percentilesOf = (name: string, times: readonly number[]): Measurement[] =>
   [50, 95].map((p) => ({ name: `${name}, p${p}`, value: percentile(times, p), unit: 'ms' }));
 
 function heapMiB(): number {
@@ -40,7 +40,7 @@ function heapMiB(): number {
   return process.memoryUsage().heapUsed / 2 ** 20;
 }
 
-async function act({ session }: FakePage, at: Micros): Promise<void> {
+async function forkAt({ session }: FakePage, at: Micros): Promise<void> {
   const { switched } = await session.histories.actAt({ at, records: null }, ACT);
   assert(switched !== null, 'acting in the past starts a history');
 }
@@ -55,24 +55,24 @@ export async function measureHistories(rounds: number): Promise<Measurement[]> {
   const one = heapMiB() - empty;
   // Create nine more histories, each forking in the last minute and running up to the ten-minute mark.
   for (let i = 1; i < 10; i++) {
-    await act(page, (600 - 6 * i) * SECOND);
+    await forkAt(page, (600 - 6 * i) * SECOND);
     for (const line of ['resume s2', `wait ${6 * i}s`]) await page.call.run(line);
   }
   const ten = heapMiB() - empty;
   const figures: Measurement[] = [];
-  for (const [how, looks] of WAYS) {
+  for (const [label, isPrepared] of VARIANTS) {
     await page.session.histories.open(1);
     const times: Awaited<ReturnType<typeof timed>>[] = [];
     for (const at of moments(8 * rounds)) {
-      if (looks) await page.session.histories.prepare({ at, records: null });
-      times.push(await timed(() => act(page, at)));
+      if (isPrepared) await page.session.histories.prepare({ at, records: null });
+      times.push(await timed(() => forkAt(page, at)));
     }
     figures.push(
-      ...spread(
-        `acting in the past in Node, ${how}`,
+      ...percentilesOf(
+        `acting in the past in Node, ${label}`,
         times.map(({ wall }) => wall),
       ),
-      ...spread(
+      ...percentilesOf(
         'the same, on the processor',
         times.map(({ thread }) => thread),
       ),
@@ -88,13 +88,13 @@ export async function measureHistories(rounds: number): Promise<Measurement[]> {
 }
 
 /** Runs in the page. Returns the time until each new history's first frame, and until its disks are ready. */
-async function actInPage(plan: { looks: boolean; moments: Micros[]; act: typeof ACT }) {
+async function actInPage(plan: { isPrepared: boolean; moments: Micros[]; act: typeof ACT }) {
   const { lab } = window;
   await lab.histories.open(1);
   const shown: number[] = [];
   const stored: number[] = [];
   for (const at of plan.moments) {
-    if (plan.looks) await lab.histories.prepare({ at, records: null });
+    if (plan.isPrepared) await lab.histories.prepare({ at, records: null });
     const began = performance.now();
     const { switched } = await lab.histories.actAt({ at, records: null }, plan.act);
     if (switched === null) throw new Error('No history began.');
@@ -119,12 +119,12 @@ export const measureHistoriesInPage = (rounds: number): Promise<Measurement[]> =
     }, CLUSTER);
     for (const line of BUSY) await page.evaluate((text) => window.lab.run(text), line);
     const figures: Measurement[] = [];
-    for (const [how, looks] of WAYS) {
-      const plan = { looks, moments: moments(8 * rounds), act: ACT };
+    for (const [label, isPrepared] of VARIANTS) {
+      const plan = { isPrepared, moments: moments(8 * rounds), act: ACT };
       const { shown, stored } = await page.evaluate(actInPage, plan);
       figures.push(
-        ...spread(`acting in the past in Chromium, ${how}, until it is drawn`, shown),
-        ...spread('the same, until it has its disks and time goes on', stored),
+        ...percentilesOf(`acting in the past in Chromium, ${label}, until it is drawn`, shown),
+        ...percentilesOf('the same, until it has its disks and time goes on', stored),
       );
     }
     return figures;

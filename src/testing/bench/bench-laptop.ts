@@ -7,12 +7,12 @@ import { inTurns } from './bench-first-screen.ts';
 import type { Measurement } from './measurements.ts';
 import type { SlowSite } from './slow-site.ts';
 
-const WATCHED_MS = 8000;
+const SAMPLE_MS = 8000;
 /** Measure the first screen for longer. Virtual time runs so slowly there that one log entry would skew a short sample. */
 const FIRST_SCREEN_MS = 30_000;
 const SETTLING_MS = 4000;
 
-type Counting = typeof globalThis & { lab: BrowserLab; frameCount: number };
+type WithFrameCount = typeof globalThis & { lab: BrowserLab; frameCount: number };
 
 export const measureLaptop = (rounds: number): Promise<Measurement[]> => inTurns(rounds, visit);
 
@@ -25,22 +25,22 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<M
   const run = async (...lines: string[]): Promise<void> => {
     await page.locator('.stage [data-node]').first().waitFor({ timeout: 120_000 });
     for (const line of lines)
-      await page.evaluate((it) => (globalThis as Counting).lab.run(it), line);
+      await page.evaluate((it) => (globalThis as WithFrameCount).lab.run(it), line);
   };
   await page.goto(site.address);
   await run();
   // Wait for the rest of the page to download in the background, which also takes CPU time.
   do await page.waitForTimeout(SETTLING_MS);
   while (site.bytesBetween(Date.now() - SETTLING_MS, Date.now()) > 0);
-  const first = await watch(browser, page, FIRST_SCREEN_MS);
+  const first = await measureUsage(browser, page, FIRST_SCREEN_MS);
   await page.getByRole('button', { name: 'Workbench' }).first().click();
   await page.locator('.bench').waitFor();
   await run('run');
-  const idle = await watch(browser, page);
+  const idle = await measureUsage(browser, page);
   await run('stop');
-  const paused = await watch(browser, page);
+  const paused = await measureUsage(browser, page);
   await page.close();
-  const share = ({ cpu }: Watched, ms = WATCHED_MS): number => (100_000 * cpu) / ms;
+  const share = ({ cpu }: Usage, ms = SAMPLE_MS): number => (100_000 * cpu) / ms;
   return [
     {
       name: `${build}: idle first screen`,
@@ -52,7 +52,7 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<M
   ];
 }
 
-interface Watched {
+interface Usage {
   /** CPU time in seconds. */
   readonly cpu: number;
   readonly frames: number;
@@ -63,11 +63,11 @@ export async function processorSeconds(session: CDPSession): Promise<number> {
   return sum(processInfo, ({ cpuTime }) => cpuTime);
 }
 
-async function watch(browser: Browser, page: Page, forMs = WATCHED_MS): Promise<Watched> {
+async function measureUsage(browser: Browser, page: Page, forMs = SAMPLE_MS): Promise<Usage> {
   const session = await browser.newBrowserCDPSession();
-  const after = async (ms: number): Promise<Watched> => {
+  const after = async (ms: number): Promise<Usage> => {
     await page.waitForTimeout(ms);
-    const frames = await page.evaluate(() => (globalThis as Counting).frameCount);
+    const frames = await page.evaluate(() => (globalThis as WithFrameCount).frameCount);
     return { frames, cpu: await processorSeconds(session) };
   };
   const from = await after(SETTLING_MS);
@@ -80,7 +80,7 @@ async function watch(browser: Browser, page: Page, forMs = WATCHED_MS): Promise<
 
 /** This runs in the page. */
 function countFrames(): void {
-  const page = globalThis as Counting;
+  const page = globalThis as WithFrameCount;
   const request = requestAnimationFrame;
   page.frameCount = 0;
   page.requestAnimationFrame = (callback) => {

@@ -83,10 +83,10 @@ async function heapOf(session: CDPSession, targetId: string): Promise<number> {
   const { sessionId } = await session.send('Target.attachToTarget', { targetId });
   const call = (method: string): Promise<Record<string, number>> =>
     new Promise((resolve, reject) => {
-      session.on('Target.receivedMessageFromTarget', function hear(answer) {
+      session.on('Target.receivedMessageFromTarget', function onMessage(answer) {
         const { id, result } = JSON.parse(answer.message);
         if (answer.sessionId !== sessionId || id !== 1) return;
-        session.off('Target.receivedMessageFromTarget', hear);
+        session.off('Target.receivedMessageFromTarget', onMessage);
         resolve(result);
       });
       const message = JSON.stringify({ id: 1, method });

@@ -31,6 +31,7 @@ interface Run {
   readonly op?: number;
 }
 
+/** Runs the script without the commands in `leftOut`, and asks “Why?” about one operation. */
 async function play({ edition, settings = {}, script, op: wanted }: Run, leftOut = '') {
   const records: JournalRecord[] = [];
   const lab = await startInMemory({
@@ -66,15 +67,18 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
     ['a prewrite', {}, 'c4: begin; c4: put acct 2; wait 200ms; c4: commit'],
     ['a full queue', { 'cpu.queue-limit': 29 }, 'c3: lock acct'],
     ['a short timeout', { 'client.rpc-timeout': 950 }, 'c3: lock acct'],
-  ])('a wait behind a holder is the lock’s, with a load and %s', async (_, settings, request) => {
-    const script = `${BEGIN}; ${HOLD}; wait 500ms; ${SLOW_STORES}; ${LOAD}; wait 2s; ${request}; wait 8s`;
-    const run = { edition, settings, script };
-    const { summary, flaws, status } = await play(run);
-    expect(summary).toMatch(/waited [678]\.\d+ s for the lock on acct, because of c2’s request/);
-    expect([status, flaws]).toEqual(['open', []]);
-    expect((await play(run, HOLD)).status).toBe('ok');
-    expect((await play(run, LOAD)).status).toBe('open');
-  });
+  ])(
+    'blames the lock for a wait behind its holder, with a load and %s',
+    async (_, settings, request) => {
+      const script = `${BEGIN}; ${HOLD}; wait 500ms; ${SLOW_STORES}; ${LOAD}; wait 2s; ${request}; wait 8s`;
+      const run = { edition, settings, script };
+      const { summary, flaws, status } = await play(run);
+      expect(summary).toMatch(/waited [678]\.\d+ s for the lock on acct, because of c2’s request/);
+      expect([status, flaws]).toEqual(['open', []]);
+      expect((await play(run, HOLD)).status).toBe('ok');
+      expect((await play(run, LOAD)).status).toBe('open');
+    },
+  );
 
   test.each([
     [
@@ -85,7 +89,7 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
       'a lock that a read goes past',
       `c4: begin; c4: put acct 2; c4: commit --step; wait 2s; c4: continue; wait 1500ms; c2: read acct`,
     ],
-  ])('the time in the queue is the load’s after %s', async (_, lines) => {
+  ])('blames the load for the time in the queue after %s', async (_, lines) => {
     const run = {
       edition,
       script: `${BEGIN}; ${SLOW_STORES}; ${LOAD}; wait 2s; ${lines}; wait 6s`,
@@ -96,14 +100,15 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
     expect((await play(run, LOAD)).took).toBeLessThan(took / 2);
   });
 
-  test('a request that has not got through is told of the lock that awaits it', async () => {
+  test('a request that is still queued also mentions the lock that would block it', async () => {
     const script = `${BEGIN}; ${HOLD}; wait 500ms; ${SLOW_STORES}; ${LOAD}; wait 2s; c3: lock acct; wait 800ms`;
     const { text } = await play({ edition, script });
     expect(text).toMatch(/load[^\n]*\nEven if .*, transaction holder holds the lock on acct/);
   });
 
   const BYSTANDER = 'disk s3 slow 1ms';
-  function expiring(fault: string, repair: string): Run {
+  /** A run in which `fault` may keep c2 from renewing its lock while c3 waits for it. */
+  function lockExpiryRun(fault: string, repair: string): Run {
     const script = `${BEGIN}; ${HOLD}; wait 500ms; config set cpu.request-time 60; ${BYSTANDER}; ${fault}; c3: lock acct; wait until {op(4).ended || now > 28000}; ${repair}; c2: put acct 1; c2: commit; wait 5s`;
     return { edition, settings: { 'cpu.queue-limit': 8 }, script };
   }
@@ -112,7 +117,7 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
     // Try several request rates, because at some of them a transaction heartbeat happens to get through the full queue.
     for (const rate of [120, 100, 140, 160, 180, 200]) {
       const load = `load traffic ${rate}/s --reads 100%`;
-      const run = expiring(load, 'load stop');
+      const run = lockExpiryRun(load, 'load stop');
       const { summary, flaws, status } = await play(run);
       if (status !== 'failed') continue;
       expect(summary).toMatch(/a load on c1, and S1’s full queue refused the heartbeats/);
@@ -130,7 +135,7 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
     ['pause c2', 'resume c2', /You paused c2, and c3 found/],
     ['skew pd1 30s', 'wait 1ms', /clock of PD .*, and a lock’s time to live runs on PD’s clock/],
   ])('`%s` is why a lock was not renewed', async (fault, repair, words) => {
-    const run = expiring(fault, repair);
+    const run = lockExpiryRun(fault, repair);
     const { summary, flaws, status } = await play(run);
     expect(summary).toMatch(words);
     expect([status, flaws]).toEqual(['failed', []]);
@@ -153,7 +158,7 @@ test('heartbeats that waited in a queue are why a lock was not renewed', async (
   expect((await play(run, load)).status).toBe('ok');
 });
 
-test('a request that was dropped for its deadline lost its time to the queue', async () => {
+test('blames the queue for a request that was dropped at its deadline', async () => {
   const load = 'load traffic 200/s for 200ms --reads 100%';
   const script = `config set cpu.request-time 100; ${load}; wait 100ms; c2: read acct; wait 5s`;
   const run = { edition: NEWEST_EDITION, script };
@@ -167,7 +172,7 @@ test('a request that was dropped for its deadline lost its time to the queue', a
   expect((await play(run, load)).took).toBeLessThan(took / 4);
 });
 
-test('a transfer that lost to two others gives each only its own conflict', async () => {
+test('a transfer that conflicted with two others charges each only for its own conflict', async () => {
   const script = `begin; put ann 90; put bob 90; commit; wait 1s; c2: move 1 ann bob; c3: move 2 ann bob; c4: move 3 ann bob; wait 9s`;
   const { answer, summary } = await play({ edition: NEWEST_EDITION, script, op: 6 });
   const attempts = answer.brief.trace?.spans.filter(({ kind }) => kind === 'attempt') ?? [];
@@ -177,7 +182,7 @@ test('a transfer that lost to two others gives each only its own conflict', asyn
   expect(summary).toMatch(/because of c\d’s request .* \(and one more cause\)/);
 });
 
-test('a write that was dropped at its latch says so', async () => {
+test('explains a write that was dropped while it waited for a latch', async () => {
   const writes = Array.from({ length: 20 }, (_, i) => `put hot ${i}`).join('; ');
   const script = `latency s1 s2 80ms; latency s1 s3 80ms; ${writes}; wait 100ms; c2: put hot x; wait 6s`;
   const { text, flaws } = await play({ edition: NEWEST_EDITION, script });

@@ -27,7 +27,7 @@ import { atNow } from '../../topics/journal/search.ts';
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 /** Seeds that cover rare cases, such as a read that bypasses the queue, retries after a lock, or a lock error still in flight. */
-const RARE = process.env['LOOM_WHY_RUNS']
+const RARE_SEEDS = process.env['LOOM_WHY_RUNS']
   ? []
   : [
       133,
@@ -76,20 +76,20 @@ const RARE = process.env['LOOM_WHY_RUNS']
     ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 
-test('no answer is false, and few say that Loom cannot tell', async () => {
+test('no explanation is false, and few say that Loom cannot tell', async () => {
   const counts = { answers: 0, claims: 0, false: 0, cannotTell: 0 };
   const wrong: string[] = [];
-  for (const seed of [...Array.from({ length: RUNS }, (_, i) => FIRST_SEED + i), ...RARE]) {
+  for (const seed of [...Array.from({ length: RUNS }, (_, i) => FIRST_SEED + i), ...RARE_SEEDS]) {
     const truth = new GroundTruth();
     const forecasts: (() => string[])[] = [];
     let askedAt = 0;
     for await (const { lab, records, script, isOver } of whyRun(seed)) {
       const { now } = lab.conductor;
       // Apply `now` once up front, so that all questions about this moment share their cached traces.
-      const { now: _, ...asked } = atNow(queryOf(lab.world, lab.journal, now));
+      const { now: _, ...query } = atNow(queryOf(lab.world, lab.journal, now));
       truth.follow(records);
       for (const [line, subject] of subjectsOf(lab, isOver ? 0 : askedAt)) {
-        const answer = why(asked, subject);
+        const answer = why(query, subject);
         const flaws = flawsOf(subject, answer, truth, now);
         counts.answers += 1;
         counts.claims += answer.claims.length;

@@ -19,14 +19,17 @@ async function race(loser: string, lines: readonly string[]) {
   return { lab, subject: { type: 'operation', op } as const };
 }
 
-test.each(['c1', 'c2'])('the headline’s Why is about %s if it started over', async (loser) => {
-  const { lab, subject } = await race(loser, [
-    `latency ${loser} pd1 80ms`,
-    'c1: move 30 ann bob',
-    'c2: move 20 ann bob',
-  ]);
-  expect(headlineLinks(lab.world, narrate(lab.world, lab.conductor.now)).why).toEqual(subject);
-});
+test.each(['c1', 'c2'])(
+  'the headline’s “Why?” link points to %s if it had to retry',
+  async (loser) => {
+    const { lab, subject } = await race(loser, [
+      `latency ${loser} pd1 80ms`,
+      'c1: move 30 ann bob',
+      'c2: move 20 ann bob',
+    ]);
+    expect(headlineLinks(lab.world, narrate(lab.world, lab.conductor.now)).why).toEqual(subject);
+  },
+);
 
 test('a transfer starts over after the commit that it conflicts with', async () => {
   const { lab, subject } = await race('c1', [

@@ -17,7 +17,7 @@ const RECOVER = 'unsafe remove-failed-stores s1,s2';
 const DISASTER = 'destroy s1; destroy s2; wait 4s';
 
 /** Runs the lines on a cluster in which S1 leads the only Region, and every replica has ann = 1. */
-async function after(lines: string, stores = 3, edition?: number) {
+async function labAfter(lines: string, stores = 3, edition?: number) {
   const cluster = { stores, clients: 2, settings: SETTINGS };
   const lab = await startInMemory({ cluster, ...(edition && { edition }) });
   const run = (more: string) => runAll(lab, more.split('; '));
@@ -37,8 +37,8 @@ async function after(lines: string, stores = 3, edition?: number) {
 test.each([
   ['voter', 'wait 1ms'],
   ['learner', 'config set max-replicas 2; demote s3; wait 300ms'],
-])('the elections of a surviving %s lead to the recovery', async (role, before) => {
-  const { lab, run, ask, value } = await after(`${before}; ${DISASTER}`);
+])('traces the election of a surviving %s back to the recovery', async (role, before) => {
+  const { lab, run, ask, value } = await labAfter(`${before}; ${DISASTER}`);
   expect(value("region('r1').voters.includes('s3')")).toBe(role === 'voter');
   expect(/^S3 is a learner/m.test(await ask('why s3'))).toBe(role === 'learner');
   await run(`${RECOVER}; wait until {seen('raftstore/leader-forced')}`);
@@ -61,7 +61,7 @@ test.each([
 });
 
 test('an operation names the recovery that it waits for, and the disk that holds that up', async () => {
-  const { run, ask, value } = await after(
+  const { run, ask, value } = await labAfter(
     `disk s3 stuck; ${DISASTER}; ${RECOVER} --timeout 5s; wait 2s; get ann; wait 1s`,
   );
   expect(await ask('why op 2')).toMatch(
@@ -73,7 +73,7 @@ test('an operation names the recovery that it waits for, and the disk that holds
 });
 
 test('a read names the recovery that lost the last write, until the key is written again', async () => {
-  const { run, ask } = await after(
+  const { run, ask } = await labAfter(
     `isolate s3; put ann 2; wait 1s; ${DISASTER}; heal; wait 2s; ${RECOVER}; wait 3s; ${RECOVER}; wait 2s; get ann; wait 1s`,
   );
   expect(await ask('history ann')).toContain(
@@ -90,7 +90,7 @@ test.each([
   ['kv-commit', /^no answer came .*\. An unsafe recovery lost its lock on bob$/],
 ])('a lock that a recovery lost is named, with %s held back', async (kind, reason) => {
   const prewritten = `isolate s3; begin as T; put bob 5; wait 200ms; hold ${kind}; commit; wait 300ms`;
-  const { ask, value } = await after(
+  const { ask, value } = await labAfter(
     `${prewritten}; ${DISASTER}; release all; heal; wait 2s; ${RECOVER}; wait until {op(4).ended}`,
   );
   expect(value('op(4).reason')).toMatch(reason);
@@ -100,7 +100,7 @@ test.each([
 test('a lock that the client wrote again after the recovery is not called lost', async () => {
   const prewritten =
     'isolate s3; begin async as T; put bob 5; wait 200ms; hold txn-response; commit; wait 300ms';
-  const { ask, value } = await after(
+  const { ask, value } = await labAfter(
     `${prewritten}; ${DISASTER}; heal; wait 2s; ${RECOVER}; wait 6s; release all; wait until {op(4).ended}`,
   );
   expect(value("count('client/txn-fell-back')")).toBe(1);
@@ -108,8 +108,8 @@ test('a lock that the client wrote again after the recovery is not called lost',
   expect(await ask('why op 4')).not.toMatch(/lost its lock/);
 });
 
-test('a key without a route leads to the split, and to the new Region’s missing leader', async () => {
-  const { ask } = await after(
+test('traces a missing route to the split, and to the new Region’s missing leader', async () => {
+  const { ask } = await labAfter(
     'hold MsgRequestPreVote; hold MsgTimeoutNow; split m; wait 1s; c2: put bob 1; wait 1s',
   );
   expect(await ask('why op 2')).toMatch(
@@ -119,8 +119,8 @@ test('a key without a route leads to the split, and to the new Region’s missin
 
 const TWO_LEADERS = 'split m; wait 1s; transfer-leader r1 s2; wait 1s';
 
-test('an outdated route leads to the merge that PD has not heard of', async () => {
-  const { ask } = await after(
+test('traces an outdated route to the merge that PD does not know of', async () => {
+  const { ask } = await labAfter(
     `${TWO_LEADERS}; merge r1001 r1; wait until {seen('raftstore/merge-prepared')}; cut s2 pd; wait 1s; c2: get ann; wait 1s`,
   );
   expect(await ask('why op 2')).toMatch(
@@ -137,9 +137,9 @@ test.each([
     's2',
     `${TWO_LEADERS}; merge r1001 r1; wait until {seen('raftstore/admin-proposed', e => e.command == 'commit-merge')}; disk s2 stuck`,
   ],
-])('a write behind %s names the hung disk', async (change, store, lines) => {
+])('a write that waits for %s names the hung disk', async (change, store, lines) => {
   const key = change === 'CommitMerge' ? 'zed' : 'ann';
-  const { ask } = await after(`${lines}; wait 1s; put ${key} 2; wait 3s`, 4);
+  const { ask } = await labAfter(`${lines}; wait 1s; put ${key} 2; wait 3s`, 4);
   const name = store.toUpperCase();
   const answer = await ask('why op 2');
   expect(answer).toContain(`The disk of ${name} hangs`);
@@ -149,7 +149,7 @@ test.each([
 });
 
 test('a snapshot that waits for a disk is named, and a hung disk that stops nothing is not', async () => {
-  const { ask } = await after(
+  const { ask } = await labAfter(
     'disk s4 stuck; operator add add-learner r1 s4; wait 2s; put ann 2; wait 1s',
     4,
   );
@@ -161,7 +161,7 @@ test('a snapshot that waits for a disk is named, and a hung disk that stops noth
 test('a destroyed store counts among a Region’s stores until its replica is removed', async () => {
   const replace = 'destroy s3; operator add transfer-peer r1 s3 s4; wait 3s';
   const stores = async (lines: string, edition?: number) =>
-    (await after(lines, 4, edition)).value("region('r1').stores");
+    (await labAfter(lines, 4, edition)).value("region('r1').stores");
   expect(await stores('destroy s3')).toEqual(['s1', 's2', 's3']);
   expect(await stores(replace)).toEqual(['s1', 's2', 's4']);
   expect(await stores(replace, 2)).toEqual(['s1', 's2', 's3', 's4']);

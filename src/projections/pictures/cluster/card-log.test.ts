@@ -1,3 +1,5 @@
+// Tests which log entries a replica's card shows, and how it labels them.
+
 import { expect, test } from 'vitest';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { listener } from '../../../testing/harness/drivers/listener.ts';
@@ -18,7 +20,7 @@ function labelsIn(world: World, cells: number): string[] | undefined {
   return cards.findLast(({ region }) => region === 1)?.log.map(({ label }) => label);
 }
 
-test('setup is one cell, and the same request from the visitor keeps its name', async () => {
+test('setup entries share one cell, but the same request from the user keeps its label', async () => {
   const { lab } = await listener(2);
   await runAll(lab, [
     'config set raftstore.raft-log-gc-threshold 1000',
@@ -38,7 +40,7 @@ test('setup is one cell, and the same request from the visitor keeps its name', 
   ]);
 });
 
-test('housekeeping gets only a cell that is left', async () => {
+test('a housekeeping entry is shown only if a cell is free', async () => {
   const { lab } = await listener(2);
   await runAll(lab, ['put bob 1']);
   while (!labelsIn(lab.world, 9)?.includes('compact the log') && lab.world.at < 60e6)

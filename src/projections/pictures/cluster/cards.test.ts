@@ -1,3 +1,5 @@
+// Tests the replica cards of the cluster picture: their rows, key tiles, logs and timers.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -7,18 +9,19 @@ import { columnsOf } from './columns.ts';
 import { overviewOf } from './overview.ts';
 import { rowNames, shortKey, replicaTableOf } from './rows.ts';
 
-function opened(world: World, more = {}) {
+/** The picture's rows and cards with every row open. */
+function openAllRows(world: World, overrides = {}) {
   const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
   const options = { open, tiles: 2, cells: 3, chosen: [], inUse: [], detail: 'usual' as const };
-  return openRowsOf(world, world.at, { ...options, ...more });
+  return openRowsOf(world, world.at, { ...options, ...overrides });
 }
 
-test('no key stands in a row that seems to exclude it, and chosen and locked keys get the tiles', async () => {
+test('row names match their keys, and chosen and locked keys get tiles first', async () => {
   const lab = await labOf();
   const puts = ['ann', 'bob', 'joe', 'zoe'].map((key) => `put ${key} 1`);
   await runAll(lab, ['wait 4s', 'begin', ...puts, 'commit', 'wait 1s', 'split r', 'wait 2s']);
   await runAll(lab, ['begin pessimistic as A', 'lock zoe', 'wait 1s']);
-  const { rows, cards } = opened(lab.world, { chosen: [boundOf('txn', 'joe')] });
+  const { rows, cards } = openAllRows(lab.world, { chosen: [boundOf('txn', 'joe')] });
   expect(rows.map((row) => [row.space, rowNames(row)[0], row.more])).toEqual([
     ['raw', 'before r', 0],
     ['raw', 'from r on', 0],
@@ -34,12 +37,12 @@ test('no key stands in a row that seems to exclude it, and chosen and locked key
   expect(shortKey('customer-000123', 7)).toBe('cu…0123');
 });
 
-test('a partition has its sides, running timers, and then a doomed entry', async () => {
+test('a partition shows its sides, the running timers, and then an entry that will be lost', async () => {
   const lab = await labOf();
   const { world } = lab;
   const timer = () => timeLeft(world, world.replicas['s1']![1]!, world.at, false);
   const doomed = () =>
-    opened(world).cards.flatMap(({ store, log }) =>
+    openAllRows(world).cards.flatMap(({ store, log }) =>
       log.filter((cell) => cell.isDoomed).map(({ label }) => `${store} ${label}`),
     );
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s']);
@@ -56,25 +59,25 @@ test('a partition has its sides, running timers, and then a doomed entry', async
   });
   await runAll(lab, ['wait 4s']);
   expect(doomed()).toEqual(['s3 ann = 2']);
-  const secret = opened(world, { detail: 'logs', hidesDoom: true }).cards[2]!;
-  expect(secret.notes).toContain('was the leader');
-  expect(JSON.stringify(secret)).not.toMatch(/"doomed"|"isDoomed":true|lost/);
+  const cardWithoutSpoilers = openAllRows(world, { detail: 'logs', hidesDoom: true }).cards[2]!;
+  expect(cardWithoutSpoilers.notes).toContain('was the leader');
+  expect(JSON.stringify(cardWithoutSpoilers)).not.toMatch(/"doomed"|"isDoomed":true|lost/);
 });
 
 test('each side of a partition says what it can do', async () => {
   const lab = await labOf();
   const { world } = lab;
-  const told = () =>
+  const abilities = () =>
     columnsOf(world, world.at, 1).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []);
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 400ms', 'isolate s3']);
-  expect(told()[1]).toBe('Can only wait');
+  expect(abilities()[1]).toBe('Can only wait');
   await lab.run('config set client.lease-reads true');
-  expect(told()).toEqual(['Can go on', 'Can read for now']);
+  expect(abilities()).toEqual(['Can go on', 'Can read for now']);
   await runAll(lab, ['wait 4s', 'kill s1', 'wait 4s']);
-  expect(told()).toEqual(['Can only wait', 'Can only wait']);
+  expect(abilities()).toEqual(['Can only wait', 'Can only wait']);
 });
 
-test('a lesson before PD has every client with its cut links, and PD only while it is down', async () => {
+test('a lesson that hides PD shows every client with its cut links, and PD only while it is down', async () => {
   const lab = await labOf();
   const overview = () => overviewOf(lab.world, lab.world.at, 1, 'clients');
   await runAll(lab, ['wait 4s', 'isolate c1', 'cut s2 c2']);
@@ -90,7 +93,7 @@ test('a write that was acknowledged without a sync is not said to be on disk', a
   const lab = await labOf();
   await runAll(lab, ['wait 4s', 'mutate M06 on', 'kill s1', 'disk s2 slow 2s', 'put joe 30']);
   await runAll(lab, ["wait until {key('joe').value == '30'}"]);
-  const tiles = opened(lab.world).cards.flatMap(({ parts }) => parts[0]!.tiles);
+  const tiles = openAllRows(lab.world).cards.flatMap(({ parts }) => parts[0]!.tiles);
   expect(tiles.map(({ state, instead }) => instead ?? state)).toEqual([
     'missing',
     'memory',
@@ -101,7 +104,7 @@ test('a write that was acknowledged without a sync is not said to be on disk', a
 test('a follower’s lock is decided only once the leader has applied its commit', async () => {
   const lab = await labOf();
   const ann = () =>
-    opened(lab.world).cards.map(({ parts }) => {
+    openAllRows(lab.world).cards.map(({ parts }) => {
       const { state, outcome, value } = parts[0]!.tiles[0]!;
       return `${value} ${outcome ?? state}`;
     });
@@ -123,7 +126,7 @@ test('a follower’s lock is decided only once the leader has applied its commit
 test('a plain card has a tile for a chosen key that no store has', async () => {
   const lab = await labOf();
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s']);
-  const { cards } = opened(lab.world, { detail: 'plain', chosen: [boundOf('raw', 'joe')] });
+  const { cards } = openAllRows(lab.world, { detail: 'plain', chosen: [boundOf('raw', 'joe')] });
   expect(cards[0]?.parts[0]?.tiles).toMatchObject([
     { key: 'ann' },
     { key: 'joe', state: 'absent' },

@@ -1,3 +1,5 @@
+// Tests the text on a client's card in the cluster picture.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { clientCard } from './client-card.ts';

@@ -1,3 +1,5 @@
+// Tests the labels of NotLeader responses in the cluster picture.
+
 import { expect, test } from 'vitest';
 import { labAfter, type ScriptStep } from '../../../testing/harness/drivers/lab-after.ts';
 import { messageStyle } from './message-style.ts';

@@ -48,7 +48,7 @@ test('a deadlock shows both waits', async () => {
   ]);
 });
 
-test('what is kept between changes follows splits, moves, a kill and an election', async () => {
+test('cached parts stay correct through splits, moves, a kill and an election', async () => {
   const world = newWorld();
   for (const record of (await deadStoreFixture()).records) {
     foldRecord(world, record);

@@ -1,10 +1,12 @@
+// Tests the text version of the cluster picture, for screen readers.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { openRowsOf } from './cards.ts';
 import { overviewOf } from './overview.ts';
 import { actorLines, linkLines, logLines, storeLines } from './picture-text.ts';
 
-test('a listener hears each store, what a client did, a cut link and a partition', async () => {
+test('describes each store, a client’s request, a cut link and a partition', async () => {
   const lab = await labOf();
   const { world } = lab;
   const overview = () => overviewOf(world, world.at, 1);
@@ -23,7 +25,7 @@ test('a listener hears each store, what a client did, a cut link and a partition
   ]);
 });
 
-test('a log in words has only its own entries, and tells which are not committed', async () => {
+test('describes only a store’s own log entries, and marks the uncommitted ones', async () => {
   const lab = await labOf();
   const { world } = lab;
   await runAll(lab, [

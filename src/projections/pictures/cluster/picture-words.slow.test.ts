@@ -1,3 +1,5 @@
+// Tests the text in the cluster picture: client and PD cards, remarks, and the labels of messages and entries.
+
 // @ci
 import { expect, test } from 'vitest';
 import { labAfter, type ClusterLab } from '../../../testing/harness/drivers/lab-after.ts';
@@ -11,7 +13,8 @@ import { zoneOf } from '../../topics/cluster/zone.ts';
 
 const BANK = ['begin', 'put ann 100', 'put zoe 100', 'commit', 1, 'split kim --txn', 4];
 
-function card({ world }: ClusterLab, client = 'c1'): string[] {
+/** A client's card as lines of text. */
+function cardLines({ world }: ClusterLab, client = 'c1'): string[] {
   const { doing, steps, waits } = clientCard(world, client, world.at);
   return [
     doing,
@@ -22,15 +25,15 @@ function card({ world }: ClusterLab, client = 'c1'): string[] {
 
 const remarks = ({ world }: ClusterLab): string[] =>
   [...regionRemarks(world, world.at).values()].map(({ words }) => words);
-const pills = ({ world }: ClusterLab): string[] =>
+const messageLabels = ({ world }: ClusterLab): string[] =>
   world.flights.flatMap((flight) => messageStyle(world, flight).words ?? []);
 
-/** Everything that `look` finds within two seconds, in the order of first appearance. */
-async function watch(lab: ClusterLab, look: (lab: ClusterLab) => string[]): Promise<string[]> {
+/** Everything that `collect` finds within two seconds, in the order of first appearance. */
+async function watch(lab: ClusterLab, collect: (lab: ClusterLab) => string[]): Promise<string[]> {
   const seen = new Set<string>();
   for (let i = 0; i < 200; i += 1) {
     await lab.pass(10_000);
-    for (const each of look(lab)) seen.add(each);
+    for (const each of collect(lab)) seen.add(each);
     for (const flight of lab.world.flights)
       expect(messageStyle(lab.world, flight).words === null).toBe(isRoutine(flight));
   }
@@ -50,7 +53,7 @@ test('a store dies in the middle of a transfer', async () => {
   await runAll(lab, ['split eve --txn', 'wait 2s', 'split kim --txn', 'wait 30s']);
   await runAll(lab, ['move 30 ann zoe as A', "wait until {txn('A').phase == 'committing'}"]);
   await runAll(lab, ["kill {leader('r1')}", "wait until {messages().some(m => m.kind == 'vote')}"]);
-  expect(card(lab)).toEqual([
+  expect(cardLines(lab)).toEqual([
     'transfer A: 30 from ann to zoe',
     'Read both (done)',
     'Lock both (done)',
@@ -59,19 +62,19 @@ test('a store dies in the middle of a transfer', async () => {
     'no-answer s1 3',
   ]);
   expect(remarks(lab)).toEqual(['no leader', '2 of 3 are up']);
-  expect(pills(lab)).toContain('Vote for me?');
+  expect(messageLabels(lab)).toContain('Vote for me?');
   expect(pdCard(lab.world, lab.world.at).doing).toBe('last timestamp: 12');
   await lab.pass(5_000_000);
-  expect(card(lab).at(-1)).toBe('Commit zoe (committed)');
+  expect(cardLines(lab).at(-1)).toBe('Commit zoe (committed)');
 });
 
 test.each(['', 'pessimistic', 'async', '1pc'])(
   'a healthy transfer %s never looks stuck',
   async (mode) => {
     const lab = await labAfter([...BANK, `move 30 ann zoe ${mode}`], []);
-    expect((await watch(lab, card)).join()).not.toMatch(/blocked|failed|no-answer/);
-    expect(card(lab)[0]).toMatch(/^transfer \w+: 30 from ann to zoe$/);
-    expect(card(lab).join()).not.toMatch(/to-do|running/);
+    expect((await watch(lab, cardLines)).join()).not.toMatch(/blocked|failed|no-answer/);
+    expect(cardLines(lab)[0]).toMatch(/^transfer \w+: 30 from ann to zoe$/);
+    expect(cardLines(lab).join()).not.toMatch(/to-do|running/);
   },
 );
 
@@ -87,14 +90,14 @@ test('a lost answer belongs to the step that was sent', async () => {
     ],
     [],
   );
-  expect(card(lab).slice(3)).toEqual([
+  expect(cardLines(lab).slice(3)).toEqual([
     'Commit ann, the primary (committed)',
     'Commit zoe (to-do)',
     'no-answer s1 2',
   ]);
 });
 
-test('a wait for a lock has two ends, and a deadlock stays in sight', async () => {
+test('a lock wait shows on both clients’ cards, and a deadlock stays visible', async () => {
   const begun = [
     'begin pessimistic as A',
     'lock ann',
@@ -102,19 +105,19 @@ test('a wait for a lock has two ends, and a deadlock stays in sight', async () =
     'c2: lock zoe',
   ];
   const lab = await labAfter([...BANK, ...begun, 1, 'lock zoe', 0.4], []);
-  expect(card(lab).slice(1)).toEqual([
+  expect(cardLines(lab).slice(1)).toEqual([
     'Lock ann (done)',
     'Lock zoe: waits for B (blocked)',
     'waits s1 1',
   ]);
-  expect(card(lab, 'c2')).toEqual(['runs transaction B', 'Lock zoe (done)', 'holds s1 0']);
+  expect(cardLines(lab, 'c2')).toEqual(['runs transaction B', 'Lock zoe (done)', 'holds s1 0']);
   await runAll(lab, ['c2: lock ann', 'wait 300ms']);
-  expect(card(lab, 'c2')).toContain('Lock ann: deadlock (failed)');
+  expect(cardLines(lab, 'c2')).toContain('Lock ann: deadlock (failed)');
   await runAll(lab, ['c2: rollback', 'wait 1s']);
-  expect(card(lab, 'c2').slice(2)).toEqual(['Deadlock at ann (failed)', 'Roll back (done)']);
-  expect(card(lab).at(-1)).toBe('Lock zoe (done)');
+  expect(cardLines(lab, 'c2').slice(2)).toEqual(['Deadlock at ann (failed)', 'Roll back (done)']);
+  expect(cardLines(lab).at(-1)).toBe('Lock zoe (done)');
   await runAll(lab, ['rollback', 'move 500 ann zoe', 'wait 2s']);
-  expect(card(lab).slice(0, 2)).toEqual([
+  expect(cardLines(lab).slice(0, 2)).toEqual([
     expect.stringMatching(/^transfer \w+: 500 from ann to zoe$/),
     'Read both: not enough money (failed)',
   ]);
@@ -122,25 +125,25 @@ test('a wait for a lock has two ends, and a deadlock stays in sight', async () =
 
 test('an idle cluster is silent, a request keeps its outcome, and a load does not flicker', async () => {
   const lab = await labAfter([], []);
-  expect(card(lab)).toEqual(['is idle']);
-  expect(await watch(lab, pills)).toEqual([]);
+  expect(cardLines(lab)).toEqual(['is idle']);
+  expect(await watch(lab, messageLabels)).toEqual([]);
   await runAll(lab, ['put zoe 100']);
-  expect(await watch(lab, pills)).toEqual(
+  expect(await watch(lab, messageLabels)).toEqual(
     expect.arrayContaining(['zoe = 100', 'Saved', 'Written']),
   );
-  expect(card(lab)).toEqual(['write: zoe = 100', 'Written (committed)']);
+  expect(cardLines(lab)).toEqual(['write: zoe = 100', 'Written (committed)']);
   await runAll(lab, ['get zoe', 'wait 1s']);
-  expect(card(lab)).toEqual(['read: zoe', '= 100 (done)']);
-  expect(await watch(lab, pills)).toEqual([]);
+  expect(cardLines(lab)).toEqual(['read: zoe', '= 100 (done)']);
+  expect(await watch(lab, messageLabels)).toEqual([]);
   await runAll(lab, ['load append 5/s']);
-  expect(await watch(lab, card)).toEqual([
+  expect(await watch(lab, cardLines)).toEqual([
     'runs a load: append, 5 a second',
     'Waiting less than 1 s (done)',
   ]);
   expect(await watch(lab, remarks)).toContainEqual(expect.stringMatching(/of 24 keys|hot/));
 });
 
-test('a move and the faults of stores have their remarks', async () => {
+test('a replica move and store faults each get a remark', async () => {
   const lab = await labAfter(['operator add transfer-peer r1 s2 s4', 0.05], [], {
     stores: 4,
     'replication.max-replicas': 3,
@@ -182,7 +185,9 @@ test('an entry has a short label', () => {
 test('a key keeps its case on the way to the followers', async () => {
   const lab = await labOf(1);
   await runAll(lab, ['wait 3s', 'put ann 1']);
-  expect((await watch(lab, pills)).filter((words) => /ann/i.test(words))).toEqual(['ann = 1']);
+  expect((await watch(lab, messageLabels)).filter((words) => /ann/i.test(words))).toEqual([
+    'ann = 1',
+  ]);
 });
 
 test('a Region is marked as hot under a load, but not after a few transfers', async () => {

@@ -52,7 +52,7 @@ if (count === undefined) storms.push(['liars', 71399]);
 const totals: Record<string, number> = {};
 
 test.each(storms)(
-  'every card and tile is true in the %s storm of seed %d',
+  'every card and tile is accurate in the %s storm of seed %d',
   { timeout: 120_000 },
   async (kind, seed) => {
     const { faults, counts } = await comparePicture((await runKind(kind, seed)).recording);
@@ -65,7 +65,7 @@ test.each(storms)(
 const pairsOf = (length: number, value: string): [string, string][] =>
   Array.from({ length }, (_, i) => [`k${i}`, value]);
 
-test('batches, swaps, deleted ranges and long values are true through power cuts, and on stored disks', async () => {
+test('tiles stay accurate for batches, swaps, deleted ranges and long values, through power cuts and on stored disks', async () => {
   const hosts = memoryHosts();
   const lab = await startInMemory({ hosts });
   await runAll(lab, ['put ann 1', 'wait 3s', 'split k3', 'wait 1s']);
@@ -98,7 +98,7 @@ test('batches, swaps, deleted ranges and long values are true through power cuts
   }
 });
 
-test('past the limits a tile is not kept, and never wrong', async () => {
+test('beyond the key limit, a tile is marked as not kept instead of being wrong', async () => {
   const lab = await startInMemory({ cluster: { settings: NO_SPLITS } });
   const puts = pairsOf(KEYS_KEPT + 20, '1').map(([key, value]) => `put ${key} ${value}`);
   await runAll(lab, ['wait 3s', 'begin', ...puts, 'commit', 'wait 3s', 'move 1 k0 k1', 'wait 2s']);

@@ -1,9 +1,11 @@
+// Tests the short remarks on stores and Regions, and the text on PD's card.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { pdCard } from './pd-card.ts';
 import { regionRemarks, storeRemark } from './remarks.ts';
 
-test('a store’s head names the gravest of its troubles', async () => {
+test('a store’s header names its most serious problem', async () => {
   const lab = await labOf();
   await runAll(lab, ['join s4', 'wait 4s']);
 

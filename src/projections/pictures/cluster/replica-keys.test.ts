@@ -1,3 +1,5 @@
+// Tests the states that a key's tile goes through on each replica.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
@@ -26,10 +28,11 @@ async function tilesAfter(lab: Lab, line: string, store: string, name: MapKey): 
   const tiles: string[] = [];
   await runAll(lab, [line]);
   await conductor.advance(conductor.now + 8_000_000, () => {
-    const held = Object.values(world.replicas[store]!).map((each) =>
+    const replicaTiles = Object.values(world.replicas[store]!).map((each) =>
       replicaKey(world, each, name, world.at),
     );
-    const { state, value, next } = held.find((each) => each.state !== 'absent') ?? held[0]!;
+    const { state, value, next } =
+      replicaTiles.find((each) => each.state !== 'absent') ?? replicaTiles[0]!;
     const tile = `${state} ${value}${next === undefined ? '' : `→${next}`}`;
     if (tiles.at(-1) !== tile) tiles.push(tile);
     return false;
@@ -64,7 +67,7 @@ test('a store that catches up keeps its old value until then, and is not green',
   expect(isListComplete(lab.world, ALL)).toBe(true);
 });
 
-test('a write that is cut from the log is undone', async () => {
+test('a write that is truncated from the log is undone', async () => {
   const { lab, leader } = await start(['put ann 100']);
   const others = ['s1', 's2', 's3'].filter((store) => store !== leader);
   await runAll(lab, [

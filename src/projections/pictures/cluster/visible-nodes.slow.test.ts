@@ -16,7 +16,7 @@ test.each([
   [['load uniform 5/s']],
   [['destroy s2']],
   [['operator add remove-peer r1 s2']],
-])('during %j, whoever is named is drawn', async (lines) => {
+])('during %j, every node that is named is drawn', async (lines) => {
   const {
     lab: { world },
     hear,
@@ -25,12 +25,12 @@ test.each([
   const undrawn = new Set<string>();
   for (const line of lines) {
     const end = world.at + 3e6;
-    await hear([line], (heard) => {
+    await hear([line], (narration) => {
       const { clients, pd, groups } = overviewOf(world, world.at, null, visibleNodesOf(world));
       const drawn = [...clients.map(({ node }) => node), pd && 'PD'];
-      for (const text of [narrationText(heard), ...groups.map(({ company = '' }) => company)])
+      for (const text of [narrationText(narration), ...groups.map(({ company = '' }) => company)])
         if (text.match(/\b(c\d|PD)\b/g)?.some((name) => !drawn.includes(name))) undrawn.add(text);
-      return heard.at > end;
+      return narration.at > end;
     });
   }
   expect([...undrawn]).toEqual([]);

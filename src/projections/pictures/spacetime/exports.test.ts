@@ -33,7 +33,7 @@ test('Mermaid: heartbeats are folded, losses are marked, and keys stay text', ()
   expect(text).not.toContain(': heartbeat');
 });
 
-test('Mermaid: a long range is cut to its end and says so, and an empty one is still a diagram', () => {
+test('Mermaid: a long range keeps only its end and says so, and an empty range is still a valid diagram', () => {
   const diagram = new Diagram(() => true, true).take(records, worldOf({ records }));
   const text = mermaidOf(diagram, { from: 0, to: 7.54e6 });
   expect(text).toMatch(/to 7\.540 s, without \d+ earlier/);
@@ -61,22 +61,22 @@ test.for([0, 400])(
     writer.take(records.slice(first), worldOf({ records }));
     writer.end(8e6);
     const events = (JSON.parse(text) as { traceEvents: TraceEvent[] }).traceEvents;
-    const of = (phase: string) => events.filter(({ ph }) => ph === phase);
-    const slices = new Map(of('X').map((slice) => [`${slice.pid} ${slice.ts}`, slice]));
-    expect(slices.size).toBe(of('X').length);
+    const inPhase = (phase: string) => events.filter(({ ph }) => ph === phase);
+    const slices = new Map(inPhase('X').map((slice) => [`${slice.pid} ${slice.ts}`, slice]));
+    expect(slices.size).toBe(inPhase('X').length);
     const last = records.at(-1)!;
-    expect(of('X').at(-1)).toMatchObject({ dur: 1, args: { n: last.n, at: last.at } });
-    const receives = of('X').filter(({ name }) => name.startsWith('receive '));
-    const starts = new Map(of('s').map((start) => [start.id, start]));
-    expect([starts.size, of('f').length]).toEqual([receives.length, receives.length]);
-    for (const end of of('f')) {
+    expect(inPhase('X').at(-1)).toMatchObject({ dur: 1, args: { n: last.n, at: last.at } });
+    const receives = inPhase('X').filter(({ name }) => name.startsWith('receive '));
+    const starts = new Map(inPhase('s').map((start) => [start.id, start]));
+    expect([starts.size, inPhase('f').length]).toEqual([receives.length, receives.length]);
+    for (const end of inPhase('f')) {
       const start = starts.get(end.id)!;
       const { node, n } = slices.get(`${end.pid} ${end.ts}`)!.args!.event!.sent!;
       expect(slices.get(`${start.pid} ${start.ts}`)?.args?.id).toBe(`${node}#${n}`);
       expect(start.ts).toBeLessThan(end.ts);
     }
     const spans = (phase: string) =>
-      of(phase)
+      inPhase(phase)
         .map(({ id2, name }) => `${id2?.local} ${name}`)
         .toSorted();
     expect(spans('e')).toEqual(spans('b'));
@@ -100,13 +100,13 @@ test('Mermaid: exactly 240 items are kept, answers are dashed, and messages in f
 });
 
 test('Mermaid: a label is cut after 60 characters', async () => {
-  const whole = 'a'.repeat(56);
-  const cut = 'b'.repeat(57);
-  const journal = await recorded(7, {}, [4, `put ${whole} 1`, `put ${cut} 1`, 5]);
+  const fittingKey = 'a'.repeat(56);
+  const longKey = 'b'.repeat(57);
+  const journal = await recorded(7, {}, [4, `put ${fittingKey} 1`, `put ${longKey} 1`, 5]);
   const text = mermaidOf(new Diagram(() => true).take(journal, worldOf({ records: journal })), {
     from: 4e6,
     to: 5e6,
   });
-  expect(text).toContain(`: put ${whole}\n`);
-  expect(text).toContain(`: put ${cut.slice(0, 55)}…\n`);
+  expect(text).toContain(`: put ${fittingKey}\n`);
+  expect(text).toContain(`: put ${longKey.slice(0, 55)}…\n`);
 });

@@ -32,8 +32,8 @@ function vectorClocks(records: readonly JournalRecord[]) {
     const node = arrival?.to ?? (id.node === 'world' ? (event as { node?: string }).node : id.node);
     if (node === undefined) return [];
     const clock = { ...now[node] };
-    const heard = arrival === null ? {} : carried[`${arrival.sent.node} ${arrival.sent.n}`]!;
-    for (const [other, count] of Object.entries(heard))
+    const received = arrival === null ? {} : carried[`${arrival.sent.node} ${arrival.sent.n}`]!;
+    for (const [other, count] of Object.entries(received))
       clock[other] = Math.max(clock[other] ?? 0, count);
     clock[node] = (clock[node] ?? 0) + 1;
     now[node] = carried[`${id.node} ${id.n}`] = clock;
@@ -106,7 +106,7 @@ test('records taken in batches give the same diagram, and an excerpt is bounded'
   expect(itemWords(diagram.items[0]!)).toBe('c1: write a = 1');
 });
 
-test('silence is folded, and the rest of the time has one scale', () => {
+test('idle stretches are collapsed, and the rest of the axis has one scale', () => {
   const span = { from: 3e6, to: 9e6 };
   const { items } = excerptOf(diagramOf(failover), span, 500);
   const axis = axisOf(items, span, 100, 900);

@@ -77,7 +77,7 @@ test('reads outside any transaction run side by side, and beside an open one', a
   ).toEqual(['c1: Read ann → 100', 'c2: Read ann, bob → 100, 100', 'c2: Read bob → 100']);
 });
 
-test('a deleted range takes its versions and locks with it, and leaves nothing to judge', async () => {
+test('deleting a range removes its versions and locks, and the schedule is not judged', async () => {
   const lab = await byHand(
     '1 write ann 5, 2 read bob, join c3, c3: delete-range a c --txn',
     'pessimistic',
@@ -87,7 +87,7 @@ test('a deleted range takes its versions and locks with it, and leaves nothing t
   expect(tableOf(lab).verdict).toMatchObject({ why: 'unseen' });
 });
 
-test('of more than four keys, the newest step’s and the contested ones stay', async () => {
+test('with more than four keys, those of the newest step and the contested ones stay visible', async () => {
   const lab = await byHand('1 read z, 2 read z, 1 read c, 1 read d, 1 read e, 1 read f');
   expect(tableOf(lab)).toMatchObject({
     stacks: ['d', 'e', 'f', 'z'].map((key) => ({ key })),

@@ -9,25 +9,25 @@ import { tableProblems } from '../../../testing/harness/oracles/steps-oracle.ts'
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import type { StepsTable } from './steps-table.ts';
 
-const ASKED = process.env['LOOM_VISITORS'];
+const USER_COUNT = process.env['LOOM_VISITORS'];
 const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
-const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 40)) }, (_, i) => FIRST + i);
+const SEEDS = Array.from({ length: Number(USER_COUNT ?? sampled(3, 40)) }, (_, i) => FIRST + i);
 
 /** Seeds that have exposed bugs in the past. */
-const PROVEN = ASKED ? [] : [54, 2057, 2121, 3081];
+const REGRESSION_SEEDS = USER_COUNT ? [] : [54, 2057, 2121, 3081];
 
 const counts: Record<string, number> = {};
-afterAll(() => void (ASKED && process.stdout.write(`${JSON.stringify(counts)}\n`)));
+afterAll(() => void (USER_COUNT && process.stdout.write(`${JSON.stringify(counts)}\n`)));
 
-test.each([...SEEDS, ...PROVEN])(
-  'visitor %i sees only true tables, and always has a next step',
+test.each([...SEEDS, ...REGRESSION_SEEDS])(
+  'user %i sees only correct tables, and always has a next step',
   async (seed) => {
     await expect((await StepsUser.start(seed, counts)).play()).resolves.toBeUndefined();
   },
   120_000,
 );
 
-test('the oracle objects to wrong tables', async () => {
+test('the oracle rejects wrong tables', async () => {
   const visit = await StepsUser.start(1);
   const steps = '1 read bob, 2 write ann 5, 2 commit, 1 read ann, 1 write ann +10, 1 commit';
   for (const line of stepLines(steps, 'pessimistic')) await visit.run(line);

@@ -13,6 +13,7 @@ import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { columnOf, nextHelp } from '../../explanations/actions/step-column.ts';
 import { TRANSACTIONS_KEPT } from '../../state/mvcc.ts';
 
+/** Every interleaving of programs that have these numbers of steps left, as lists of program indexes. */
 const ordersOf = (left: readonly number[]): number[][] =>
   left.every((count) => count === 0)
     ? [[]]
@@ -24,7 +25,7 @@ const ordersOf = (left: readonly number[]): number[][] =>
  * Runs the programs in this order and checks for an anomaly. A blocked step delays only its own program, and a deadlock
  * victim rolls back.
  */
-async function isWrong(
+async function hasAnomaly(
   programs: readonly string[],
   order: readonly number[],
   mode: Mode,
@@ -66,13 +67,13 @@ test.each([
     const counts = MODES.map(() => 0);
     for (const [place, mode] of MODES.entries())
       for (const order of ordersOf([3, 3]))
-        if (await isWrong(programs, order, mode)) counts[place]! += 1;
+        if (await hasAnomaly(programs, order, mode)) counts[place]! += 1;
     expect(counts).toEqual(expected);
   },
   200_000,
 );
 
-test('an open transaction keeps its rows, its mode and its reads while many others pass', async () => {
+test('an open transaction keeps its rows, mode and reads while many others finish', async () => {
   const lab = await byHand(
     `1 read joe, ${'c2: move 1 ann bob, c2: move 1 bob ann, '.repeat(TRANSACTIONS_KEPT / 2)}1 write joe +10`,
     'lock-reads',

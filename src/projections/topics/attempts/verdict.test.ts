@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { byHand, tableOf } from '../../../testing/harness/drivers/by-hand.ts';
 import { RACE } from '../../pictures/figures/race/race-figure.ts';
 
-const LOST = '1 read ann, 2 write ann +20, 2 commit, 1 write ann +10, 1 commit';
-const SKEW = '1 read ann, 2 read bob, 1 write bob 0, 2 write ann 0, 1 commit, 2 commit';
+const LOST_UPDATE = '1 read ann, 2 write ann +20, 2 commit, 1 write ann +10, 1 commit';
+const WRITE_SKEW = '1 read ann, 2 read bob, 1 write bob 0, 2 write ann 0, 1 commit, 2 commit';
 const INSERTS = '1 scan x z, 2 scan x z, 1 insert x1 1, 2 insert x2 2, 1 commit, 2 commit';
 
 test.each([
-  ['lost-update', 'pessimistic', LOST],
+  ['lost-update', 'pessimistic', LOST_UPDATE],
   [
     'changed-before-write',
     'pessimistic',
@@ -29,7 +29,7 @@ test.each([
     '1 read ann, 2 write ann 5, 2 write bob 5, 2 commit, 1 read bob, 1 commit',
   ],
   ['phantom', 'read-committed', '1 scan, 2 insert joe 5, 2 commit, 1 scan, 1 commit'],
-  ['write-skew', 'optimistic', SKEW],
+  ['write-skew', 'optimistic', WRITE_SKEW],
   ['insert-skew', 'lock-reads', INSERTS],
   [
     'circle',
@@ -55,8 +55,8 @@ test.each([
 });
 
 test.each([
-  ['a lost update', 'pessimistic', LOST, /Lost update.*No serial order/],
-  ['write skew', 'optimistic', SKEW, /Write skew.*No serial order/],
+  ['a lost update', 'pessimistic', LOST_UPDATE, /Lost update.*No serial order/],
+  ['write skew', 'optimistic', WRITE_SKEW, /Write skew.*No serial order/],
   ['inserted keys', 'optimistic', INSERTS, /x1.*x2.*Write skew through an inserted key/s],
   [
     'a write that was rolled back',

@@ -28,7 +28,7 @@ const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
 const reason = ({ world, conductor }: Lab): string | null =>
   narrateKeys(world, conductor.now, KEYS)?.then ?? null;
 
-const lastChip = ({ world }: Lab, client: string): string | undefined =>
+const lastCardStep = ({ world }: Lab, client: string): string | undefined =>
   clientCard(world, client, world.at).steps.at(-1)?.words;
 
 /** The newest transaction's stages, with `!` at the commit point. */
@@ -38,7 +38,7 @@ const stages = ({ world }: Lab): string[] =>
   );
 
 /** The longest text on the leader's tile for a key. */
-function onTile({ world }: Lab, key: string): string {
+function tileText({ world }: Lab, key: string): string {
   const leader = leaderOf(world, regionOfKey(world, key) ?? 0);
   if (leader === null) return '';
   const name = { space: 'txn', key } as const;
@@ -47,27 +47,29 @@ function onTile({ world }: Lab, key: string): string {
   return [role[0], news[0]].join('; ');
 }
 
-async function bank(apart: boolean, records: JournalRecord[] = []) {
+/** Starts a cluster with two accounts, which are in different Regions if `isSplit`. */
+async function bank(isSplit: boolean, records: JournalRecord[] = []) {
   const lab = await labOf(3, { clients: 2, settings: SETTINGS }, (more) => records.push(...more));
   const open = ['begin as open', 'put ann 100', 'put bob 100', 'commit open'];
   await runAll(lab, ["wait until {leader('r1')}", ...open, 'wait until {quiet()}']);
-  if (apart) await runAll(lab, ['split bob --txn', 'wait 2s', 'read ann bob', 'c2: read ann bob']);
+  if (isSplit)
+    await runAll(lab, ['split bob --txn', 'wait 2s', 'read ann bob', 'c2: read ann bob']);
   await runAll(lab, ['wait 1s']);
   const now = () => bankOf(lab.world, lab.conductor.now, KEYS);
   const headline = () => narrateKeys(lab.world, lab.conductor.now, KEYS)?.what ?? '';
   /** Collects each distinct sentence while `ms` milliseconds pass. */
-  const watch = async (ms: number, say = headline): Promise<string[]> => {
-    const said = [say()];
+  const watch = async (ms: number, currentText = headline): Promise<string[]> => {
+    const texts = [currentText()];
     for (let i = 0; i < ms; i += 10) {
       await lab.pass(10_000);
-      if (said.at(-1) !== say()) said.push(say());
+      if (texts.at(-1) !== currentText()) texts.push(currentText());
     }
-    return said;
+    return texts;
   };
   return { lab, now, watch, headline };
 }
 
-test('a transfer over two Regions: for a while less is stored than a read returns', async () => {
+test('during a transfer across two Regions, the stored total is briefly less than a read returns', async () => {
   const { lab, now, watch, headline } = await bank(true);
   const { world } = lab;
   expect(transferPrompt(world, world.at, KEYS, narrate(world, world.at).kind)).toBe(
@@ -76,13 +78,13 @@ test('a transfer over two Regions: for a while less is stored than a read return
   await runAll(lab, ['move 30 ann bob']);
   const sums = new Set<string>();
   const reasons = new Set<string | null>();
-  const said = await watch(1200, () => {
+  const headlines = await watch(1200, () => {
     const { stored, read } = now();
     sums.add(`${stored} ${read}`);
     reasons.add(reason(lab));
     return headline();
   });
-  expect(said).toEqual([
+  expect(headlines).toEqual([
     '',
     'First, c1 reads both balances.',
     'c1 locks ann and bob.',
@@ -94,19 +96,19 @@ test('a transfer over two Regions: for a while less is stored than a read return
   expect([...reasons]).toContain(
     'Committing ann decided it all. A read that finds bob locked asks ann, and gets the new value.',
   );
-  expect(onTile(lab, 'ann')).toBe('primary: decides for all; committed · was 100');
+  expect(tileText(lab, 'ann')).toBe('primary: decides for all; committed · was 100');
   expect(stages(lab)).toEqual(['read ann bob', 'prewrite ann bob', 'commit ann!', 'finish bob']);
   await runAll(lab, ['c2: read ann bob', 'wait 1s']);
-  expect(lastChip(lab, 'c2')).toBe('ann = 70, bob = 130');
+  expect(lastCardStep(lab, 'c2')).toBe('ann = 70, bob = 130');
 });
 
 test('a reader’s card has the values that it got, and the writer’s says who finished its commit', async () => {
   const { lab } = await bank(true);
   await runAll(lab, ['kill c1 at before-secondary-commit', 'move 30 ann bob', 'wait 5s']);
-  expect(onTile(lab, 'bob')).toBe('lock says: ask ann; locked by A · counts as 130');
+  expect(tileText(lab, 'bob')).toBe('lock says: ask ann; locked by A · counts as 130');
   await runAll(lab, ['c2: begin', 'c2: get ann', 'c2: get bob', 'wait 2s']);
-  expect(lastChip(lab, 'c2')).toBe('Read ann = 70 and bob = 130');
-  expect(lastChip(lab, 'c1')).toBe('Commit bob: c2 helped');
+  expect(lastCardStep(lab, 'c2')).toBe('Read ann = 70 and bob = 130');
+  expect(lastCardStep(lab, 'c1')).toBe('Commit bob: c2 helped');
 });
 
 test('a transaction that is run by hand has only the steps that it takes', async () => {
@@ -125,12 +127,12 @@ test('in one Region both keys are locked by one entry, and committed by one', as
   expect(stages(lab)).toEqual(['read ann bob', 'prewrite ann bob', 'commit ann bob!']);
 });
 
-test('two at once: the second waits for the first, starts over, and no money is lost', async () => {
+test('of two concurrent transfers, the second waits and retries, and no money is lost', async () => {
   const { lab, now, watch } = await bank(true);
   await runAll(lab, ['move 30 ann bob', 'wait 40ms', 'c2: move 30 ann bob']);
-  const said = await watch(3000);
-  expect(said.join('\n')).toMatch(/\w+ waits for \w+’s lock on \w+/);
-  expect(said.at(-1)).toBe('Both changed. No money is lost.');
+  const headlines = await watch(3000);
+  expect(headlines.join('\n')).toMatch(/\w+ waits for \w+’s lock on \w+/);
+  expect(headlines.at(-1)).toBe('Both changed. No money is lost.');
   expect(now().accounts.map(({ stored }) => stored)).toEqual(['40', '160']);
 });
 
@@ -152,7 +154,7 @@ test('locks that were taken by hand hold no value, and show who waits for whom',
     ['locked', null],
   ]);
   await runAll(lab, ['lock bob &', 'wait 300ms']);
-  expect([lastChip(lab, 'c1'), onTile(lab, 'bob')]).toEqual([
+  expect([lastCardStep(lab, 'c1'), tileText(lab, 'bob')]).toEqual([
     'Lock bob: waits for B',
     'primary: decides for all; locked by B',
   ]);
@@ -169,7 +171,7 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   expect(accounts.map(({ read }) => read).join(' ')).toBe(then);
   expect(now().transfers.at(-1)?.killedAt).toBe(step);
   if (left.endsWith('locked'))
-    expect(onTile(lab, 'bob')).toMatch(
+    expect(tileText(lab, 'bob')).toMatch(
       now().transfers.at(-1)?.committedAt
         ? /^lock says: ask ann; locked by A · counts as 130$/
         : /^lock says: ask ann; locked by A · expires in \d s$/,
@@ -185,14 +187,14 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
 });
 
 /** Returns all the text that the bank view currently shows, in the picture and in the panel. */
-function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
+function visibleText(lab: Lab, keys: readonly string[] = KEYS): string {
   const { world } = lab;
   const shown = bankOf(world, lab.conductor.now, keys);
   const { what, then } = narrateKeys(world, lab.conductor.now, keys) ?? {};
   return [
     what,
     then,
-    ...keys.map((key) => onTile(lab, key)),
+    ...keys.map((key) => tileText(lab, key)),
     ...shown.transfers.flatMap((txn) => {
       const { doing, steps } = txnWork(world, txn);
       return [`${txn.client} ${doing}`, ...steps.map(({ words }) => words)];
@@ -211,17 +213,17 @@ function linesOf(records: readonly JournalRecord[]): string {
     .join('\n');
 }
 
-const OF_TWO_PHASES =
+const TWO_PHASE_WORDING =
   /decides for|decided it all|will decide|ann is (not )?committed|ann was (never )?committed|Only ann/;
 
 test('an async commit is decided by all its locks, and whoever recovers it only reads', async () => {
   const records: JournalRecord[] = [];
   const { lab, watch } = await bank(true, records);
   await runAll(lab, ['kill c1 at before-answer', 'move 30 ann bob async']);
-  const said = await watch(1000, () => everythingSaid(lab));
+  const texts = await watch(1000, () => visibleText(lab));
   await runAll(lab, ['c2: begin as C', 'c2: get ann', 'c2: get bob']);
-  const later = await watch(4000, () => everythingSaid(lab));
-  expect([...said, ...later].join('\n')).not.toMatch(OF_TWO_PHASES);
+  const later = await watch(4000, () => visibleText(lab));
+  expect([...texts, ...later].join('\n')).not.toMatch(TWO_PHASE_WORDING);
   expect(later.join('\n')).not.toMatch(/(c2|Both clients) moves? |A writer has to wait/);
   expect(later.at(-1)).toContain('Every key was locked, so the transfer was committed.');
   const [txn] = bankOf(lab.world, lab.world.at, KEYS).transfers;
@@ -245,8 +247,8 @@ test('a one-phase commit has no locks and no primary', async () => {
     'move 30 ann bob 1pc',
     "wait until {seen('client/txn-prewriting', e => e.path == '1pc')}",
   ]);
-  const said = await watch(600, () => everythingSaid(lab));
-  expect(said.join('\n')).not.toMatch(/decides for|[Ll]ocks (ann|bob)|Each lock|’s lock|primary/);
+  const texts = await watch(600, () => visibleText(lab));
+  expect(texts.join('\n')).not.toMatch(/decides for|[Ll]ocks (ann|bob)|Each lock|’s lock|primary/);
 });
 
 test('with a rule off, the bank does not claim that the total holds', async () => {
@@ -260,7 +262,7 @@ test('with a rule off, the bank does not claim that the total holds', async () =
   expect(now()).toMatchObject({ stored: 170, isWrong: true });
   expect(headline()).toBe('Only part of A took effect.');
   expect(reason(lab)).toMatch(/^ann is committed without the rest of A/);
-  expect(everythingSaid(lab)).not.toMatch(/had to follow|asked ann/);
+  expect(visibleText(lab)).not.toMatch(/had to follow|asked ann/);
 });
 
 test('readers that ignore locks are not said to clean up', async () => {
@@ -273,8 +275,8 @@ test('keys that hold no numbers are not called accounts', async () => {
   const { lab, watch } = await bank(false);
   const doctors = ['amy', 'ben'];
   await runAll(lab, ['begin', 'put amy on', 'put ben on', 'commit', 'wait 1s']);
-  const said = await watch(1, () => everythingSaid(lab, doctors));
+  const texts = await watch(1, () => visibleText(lab, doctors));
   await runAll(lab, ['begin', 'get amy', 'get ben', 'put amy off', 'put ben on', 'commit']);
-  said.push(...(await watch(1200, () => everythingSaid(lab, doctors))));
-  expect(said.join('\n')).not.toMatch(/account|money|transfer|total|adds? up|move/i);
+  texts.push(...(await watch(1200, () => visibleText(lab, doctors))));
+  expect(texts.join('\n')).not.toMatch(/account|money|transfer|total|adds? up|move/i);
 });

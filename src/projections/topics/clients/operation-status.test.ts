@@ -1,3 +1,5 @@
+// Tests what an open client operation is reported to be waiting for.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { operationStatus } from './operation-status.ts';

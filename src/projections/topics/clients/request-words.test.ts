@@ -1,3 +1,5 @@
+// Tests the wording of client requests.
+
 import { expect, test } from 'vitest';
 import { requestWords } from './request-words.ts';
 

@@ -1,3 +1,5 @@
+// Tests the map of Regions, the sides of a network partition, and the alarms that they raise.
+
 import { describe, expect, test } from 'vitest';
 import {
   bigFixture,
@@ -15,7 +17,7 @@ import { own, ownEntry } from '../../state/copy-on-write.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const deadStore = await deadStoreFixture();
-const torn = await partitionFixture();
+const partitioned = await partitionFixture();
 const split = await splitFixture();
 
 const alarmsIn = (fixture: HandJournal) =>
@@ -24,7 +26,7 @@ const alarmsIn = (fixture: HandJournal) =>
 describe('the map of Regions', () => {
   const world = worldOf(deadStore);
 
-  test('follows their keys, with bounds as people write them', () => {
+  test('is ordered by key, with readable bounds', () => {
     expect(mapRegions(world).map(({ id, from, to }) => [id, from, to])).toEqual([
       [1001, null, 'b'],
       [1005, 'b', 'd'],
@@ -37,7 +39,7 @@ describe('the map of Regions', () => {
     ]);
   });
 
-  test('a link that is cut one way tears nothing, but can cost a Region its majority', () => {
+  test('a one-way cut is not a partition, but can cost a Region its majority', () => {
     expect(groupsOf(world)).toEqual([['s1', 's2', 's3', 's4', 's5']]);
     expect(alarmsIn(deadStore)).toEqual([
       [1001, 'no-majority'],
@@ -47,10 +49,10 @@ describe('the map of Regions', () => {
   });
 });
 
-describe('a torn network', () => {
-  const world = worldOf(torn);
+describe('a network partition', () => {
+  const world = worldOf(partitioned);
 
-  test('has its sides, and each Region one that can write', () => {
+  test('has two sides, and each Region has its majority on one of them', () => {
     const groups = groupsOf(world);
     expect(groups).toEqual([
       ['s1', 's4'],
@@ -85,11 +87,11 @@ describe('a torn network', () => {
   });
 
   test('two leaders raise an alarm', () => {
-    expect(alarmsIn(torn)).toContainEqual([1021, 'rivals']);
+    expect(alarmsIn(partitioned)).toContainEqual([1021, 'rivals']);
   });
 });
 
-test('of 300 Regions three ask for attention, the most urgent first', () => {
+test('three of 300 Regions raise alarms, the most urgent first', () => {
   expect(alarmsIn(bigFixture())).toEqual([
     [117, 'electing'],
     [203, 'old-lock'],
@@ -97,7 +99,7 @@ test('of 300 Regions three ask for attention, the most urgent first', () => {
   ]);
 });
 
-test('too few stores for a majority is said first', () => {
+test('the alarm for a missing majority comes first', () => {
   const world = worldOf(deadStore);
   for (const store of ['s1', 's3']) {
     const node = ownEntry(world, own(world, world, 'nodes'), store);
@@ -107,7 +109,7 @@ test('too few stores for a majority is said first', () => {
   expect(first?.kind).toBe('no-majority');
 });
 
-test('in a joint configuration the alarm asks both sets of voters, as the ring does', async () => {
+test('in a joint configuration, the alarm checks both sets of voters', async () => {
   const lab = await labOf(7, { stores: 5, settings: { 'replication.max-replicas': 5 } });
   await runAll(lab, ["wait until {region('r1').stores.length == 5 && quiet()}", 'wait 1s']);
   await runAll(lab, ['joint r1 -s3,-s4']);

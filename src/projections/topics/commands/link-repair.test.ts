@@ -1,3 +1,5 @@
+// Tests that setting a link back to its normal latency is described as a repair, not as a fault.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
@@ -23,7 +25,7 @@ async function lastOf(lines: string[], repairs = false) {
   };
 }
 
-test('a link that is set back to normal reads and looks like a repair', async () => {
+test('a link that is set back to normal is described and drawn as a repair', async () => {
   const repair = { isRed: false, mark: 'mend' };
   expect(await lastOf(['latency s1 s2 200ms'], true)).toEqual({
     text: 'You restored the link S2 to S1 to its normal 30 ms',

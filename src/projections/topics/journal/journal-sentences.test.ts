@@ -1,3 +1,5 @@
+// Tests the table that recognizes the engine's English sentences in the journal, so that they can be translated.
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../language/translate.ts';
@@ -143,7 +145,7 @@ test('each sentence is read as its own kind, and its English is unchanged', () =
       ]);
 });
 
-test('another language also gets the sentence inside a sentence', () => {
+test('a nested sentence is translated too', () => {
   setLanguage({ locale: 'en-US', translate: (message) => `[${message}]` });
   expect(journalWords('it made no progress for 30 s: S2 is short of disk space')).toBe(
     '[it made no progress for 30 s: [S2 is short of disk space]]',

@@ -62,20 +62,23 @@ const FAULTS: readonly (readonly [Command, RegExp, readonly string[]])[] = [
   ],
 ];
 
-test.each(FAULTS)('$type is said, and its mending is whole', async (command, words, lines) => {
-  const { world, conductor } = await cluster();
-  expect(activeFaults(world)).toEqual([]);
-  await conductor.give(command);
-  const [thing, ...more] = activeFaults(world);
-  expect(more).toEqual([]);
-  expect(thing && faultWords(world, thing.fault).words).toMatch(words);
-  expect(thing?.mend.map(printCommand)).toEqual(lines);
-  for (const mend of thing?.mend ?? [])
-    expect(await conductor.give(mend)).toMatchObject({ ok: true });
-  if (lines.length > 0) expect(activeFaults(world)).toEqual([]);
-});
+test.each(FAULTS)(
+  '$type is described, and its repair undoes it completely',
+  async (command, words, lines) => {
+    const { world, conductor } = await cluster();
+    expect(activeFaults(world)).toEqual([]);
+    await conductor.give(command);
+    const [active, ...more] = activeFaults(world);
+    expect(more).toEqual([]);
+    expect(active && faultWords(world, active.fault).words).toMatch(words);
+    expect(active?.mend.map(printCommand)).toEqual(lines);
+    for (const mend of active?.mend ?? [])
+      expect(await conductor.give(mend)).toMatchObject({ ok: true });
+    if (lines.length > 0) expect(activeFaults(world)).toEqual([]);
+  },
+);
 
-test('everything at once is mended by one list of commands', async () => {
+test('one list of commands repairs all faults at once', async () => {
   const { world, conductor } = await cluster();
   for (const [command] of FAULTS)
     if (command.type !== 'destroy' && command.type !== 'kill') await conductor.give(command);

@@ -1,3 +1,5 @@
+// Tests the RPC names and labels of messages.
+
 import { expect, test } from 'vitest';
 import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { encodeRawKey } from '../../../tikv/raftstore/raw-codec.ts';
@@ -47,11 +49,11 @@ const CASES: readonly (readonly [NodeMessage, string])[] = [
   [{ type: 'pd-response', id: 1, answer: { type: 'store-heartbeat' } }, 'StoreHeartbeatResponse'],
 ];
 
-test.each(CASES)('a message has the name of its call', (message, name) => {
+test.each(CASES)('a message is named after its RPC', (message, name) => {
   expect(rpcName(message)).toBe(name);
 });
 
-test('a question to PD names the key as people write it', () => {
+test('a request to PD shows its key in readable form', () => {
   const call = { type: 'get-region', key: encodeRawKey('ann') } as const;
   expect(messageLabel({ type: 'pd-request', id: 1, call })).toBe('which Region holds ann?');
 });

@@ -1,10 +1,12 @@
+// Tests the text that describes a link's message rate.
+
 import { expect, test } from 'vitest';
 import { own } from '../../state/copy-on-write.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { linkSquares } from './link.ts';
 import { squareName, squareWords } from './square-words.ts';
 
-test('how busy a link is, in words: one message is one', async () => {
+test('a link’s rate uses the singular for one message and separators for thousands', async () => {
   const lab = await labOf(7);
   await runAll(lab, ["wait until {leader('r1')}"]);
   const { world } = lab;

@@ -40,7 +40,7 @@ test('a merged Region leaves the world at once, and does not come back with a st
   );
 });
 
-test('a merge whose target changes first is told as rolled back', async () => {
+test('a merge whose target changes first is reported as rolled back', async () => {
   const { lab, follower } = await twoRegions();
   await runAll(lab, [
     'merge r1001 r1',

@@ -1,3 +1,5 @@
+// Tests which leader and replica moves are credited with shifting load between stores.
+
 import { expect, test } from 'vitest';
 import type { ClusterLab } from '../../../lab/lab.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -11,7 +13,7 @@ const settings = {
 };
 
 /** Runs a workload and these console lines on a cluster where S1 leads the only Region and PD's balancing is off. */
-async function after(load: string, lines: readonly string[]): Promise<ClusterLab> {
+async function labAfter(load: string, lines: readonly string[]): Promise<ClusterLab> {
   const lab = await labOf(7, { stores: 3, settings });
   await runAll(lab, ['wait 4s']);
   await lab.run('transfer-leader r1 s1');
@@ -38,12 +40,12 @@ test.each([
     ['replica s2 s4'],
   ],
 ])('%s', async (_name, load, lines, moves) => {
-  const { carried } = moveCredits((await after(load, lines)).world, 0, Infinity);
+  const { carried } = moveCredits((await labAfter(load, lines)).world, 0, Infinity);
   expect(carried.map(({ part, from, to }) => `${part} ${from} ${to}`)).toEqual(moves);
 });
 
-test('a move that you ask PD for is yours, and has the Region’s measured rate', async () => {
-  const { world } = await after(READS, ['operator add transfer-leader r1 s2']);
+test('a move that the user requests from PD is credited to the user, with the Region’s measured rate', async () => {
+  const { world } = await labAfter(READS, ['operator add transfer-leader r1 s2']);
   expect(creditSentences(moveCredits(world, 0, Infinity))).toEqual([
     'You moved the leader of “all keys” from S1 to S2, and with it 5 requests a second.',
   ]);

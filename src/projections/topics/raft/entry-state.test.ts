@@ -6,7 +6,7 @@ import type { Replica } from '../../state/raft.ts';
 import { entryStateWords } from './entry-words.ts';
 import { entryState } from './entry-state.ts';
 
-test('a destroyed store has no entry any more, whatever it had applied', async () => {
+test('a destroyed store has no entries, regardless of what it had applied', async () => {
   const lab = await labOf(7);
   await runAll(lab, ['wait until {leader()}', 'put a 1', 'wait 500ms', 'destroy s2']);
   const replica = lab.world.replicas['s2']?.[1] as Replica;
@@ -15,7 +15,7 @@ test('a destroyed store has no entry any more, whatever it had applied', async (
   expect(entryStateWords(lab.world, replica, 6)).toBe('lost from memory');
 });
 
-test('an entry is applied, also where it is too old for its content to be kept here', async () => {
+test('an entry counts as applied even if it is too old for the world to keep its content', async () => {
   const lab = await labOf(7);
   await runAll(lab, ['wait until {leader()}', 'wait 500ms']);
   const replica = lab.world.replicas['s1']?.[1] as Replica;

@@ -13,7 +13,7 @@ import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import { CORRECTIONS } from '../../../tikv/node/all-rules.ts';
 
 const RECOVER = 'unsafe remove-failed-stores s1,s2';
-const LOSE = 'destroy s1; destroy s2; heal; wait 3500ms';
+const LOSE_MAJORITY = 'destroy s1; destroy s2; heal; wait 3500ms';
 
 /** Starts a cluster in which S1 leads Region 1001 (keys before m) and S2 leads Region 1 (the rest). */
 async function cluster(space: 'raw' | 'txn', broken: readonly string[] = []) {
@@ -49,7 +49,7 @@ test.each([
   ['begin as T', 'cut s2 s3; cut s1 c1', ['tom', 'kim'], 'c2 read kim = 2, tom = 1'],
 ])('an open commit that loses a lock is torn: %s', async (begin, cuts, [lost, other], after) => {
   const { run, read, forecast } = await cluster('txn');
-  await run(`${begin}; ${WRITE}; ${cuts}; commit; wait 400ms; ${LOSE}`);
+  await run(`${begin}; ${WRITE}; ${cuts}; commit; wait 400ms; ${LOSE_MAJORITY}`);
   const lines = await forecast();
   expect([lines[0], lines.at(-1)]).toEqual([
     'Recovery will tear transaction T if it commits.',
@@ -61,7 +61,7 @@ test.each([
 
 test('a two-phase commit that loses its primary’s lock can no longer take effect', async () => {
   const { run, read, forecast } = await cluster('txn');
-  await run(`begin as T; ${WRITE}; cut s1 s3; cut s2 c1; commit; wait 400ms; ${LOSE}`);
+  await run(`begin as T; ${WRITE}; cut s1 s3; cut s2 c1; commit; wait 400ms; ${LOSE_MAJORITY}`);
   expect((await forecast())[0]).toBe('Recovery will undo transaction T.');
   await run(`${RECOVER}; wait 6s`);
   expect(await read('c2: read kim tom')).toBe('c2 read kim = 1, tom = 1');
@@ -69,7 +69,7 @@ test('a two-phase commit that loses its primary’s lock can no longer take effe
 
 test('a lost lock that was never acknowledged is written again, and so is no loss', async () => {
   const { run, read, forecast } = await cluster('txn');
-  await run(`begin as T; ${WRITE}; cut s2 s3; cut s2 c1; commit; wait 400ms; ${LOSE}`);
+  await run(`begin as T; ${WRITE}; cut s2 s3; cut s2 c1; commit; wait 400ms; ${LOSE_MAJORITY}`);
   expect((await forecast())[0]).toBe('Recovery will lose nothing this time.');
   await run(`${RECOVER}; wait 6s`);
   expect(await read('c2: read kim tom')).toBe('c2 read kim = 2, tom = 2');
@@ -77,16 +77,16 @@ test('a lost lock that was never acknowledged is written again, and so is no los
 
 test('a lost pessimistic lock is named', async () => {
   const { run, forecast } = await cluster('txn');
-  await run(`cut s1 s3; begin pessimistic as T; lock kim tom; wait 400ms; ${LOSE}`);
+  await run(`cut s1 s3; begin pessimistic as T; lock kim tom; wait 400ms; ${LOSE_MAJORITY}`);
   expect((await forecast()).at(-1)).toBe(
     'Transaction T is still open, and will lose its lock on kim. Its commit fails if another transaction writes that key first.',
   );
 });
 
-test('the commit of a dead client is named, although nobody had it confirmed', async () => {
+test('the forecast names a dead client’s commit, although it was never confirmed', async () => {
   const { run, read, forecast } = await cluster('txn');
   await run(
-    `begin as T; ${WRITE}; cut s2 s3; kill c1 at before-answer; commit; wait 600ms; ${LOSE}`,
+    `begin as T; ${WRITE}; cut s2 s3; kill c1 at before-answer; commit; wait 600ms; ${LOSE_MAJORITY}`,
   );
   expect((await forecast())[0]).toBe('Recovery will tear transaction T.');
   await run(`${RECOVER}; wait 4s`);
@@ -103,7 +103,7 @@ test.each([
   await run(`transfer-leader r${middle} s3; wait 1s; read kim nia tom; wait 1s`);
   // The survivor has kim's lock and nia's commit record, but nothing for tom.
   await run(`begin async as T; put nia 2; ${WRITE}; cut s2 s3; hold kv-commit from c1 to s1`);
-  await run(`commit; wait 600ms; kill c1; ${LOSE}`);
+  await run(`commit; wait 600ms; kill c1; ${LOSE_MAJORITY}`);
   expect((await forecast()).at(-1)).toContain(
     'it stays on nia, but not on tom. What becomes of its write to kim',
   );
@@ -128,7 +128,7 @@ test('a CommitMerge that only the survivor has keeps the source’s writes', asy
   const { lab, run, read, forecast, verdict } = await cluster('raw');
   await run('transfer-leader r1 s3; wait 1s; put kim 2; wait 1s; merge r1001 r1');
   await run("wait until {seen('raftstore/admin-proposed', e => e.command == 'commit-merge')}");
-  await run(`isolate s3; wait 3s; ${LOSE}`);
+  await run(`isolate s3; wait 3s; ${LOSE_MAJORITY}`);
   expect((await forecast()).slice(0, 2)).toEqual([
     'Recovery will lose nothing this time.',
     'Region 1001 (keys up to m) will be merged into Region 1 on S3, which has every confirmed write.',
@@ -138,7 +138,7 @@ test('a CommitMerge that only the survivor has keeps the source’s writes', asy
   expect(valueIn(lab.world, 'raw', 'kim')).toBe('2');
 });
 
-test('an empty Region is not excused if a survivor had its keys', async () => {
+test('the checker reports an empty Region if a survivor had its keys', async () => {
   const { lab, run, verdict } = await cluster(
     'raw',
     CORRECTIONS.filter((rule) => rule !== 'pd/forget-unheld-regions'),

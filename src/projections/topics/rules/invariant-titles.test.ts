@@ -1,3 +1,5 @@
+// Tests that each invariant has a title to display.
+
 import { expect, test } from 'vitest';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { invariantTitle } from './invariant-titles.ts';

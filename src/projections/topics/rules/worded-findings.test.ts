@@ -1,3 +1,5 @@
+// Tests that an invariant violation can be translated for display while its `text` stays English.
+
 import { expect, test } from 'vitest';
 import { englishOf, phrase } from '../../../base/phrase.ts';
 import { translatePhrase } from '../../../language/translate.ts';
@@ -5,7 +7,7 @@ import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import { judgedJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
 
-test('a finding follows the language, and its text stays English', async () => {
+test('a violation’s phrase is translated, and its text stays English', async () => {
   const journal = judgedJournal();
   journal.lead('s1', 6, 5);
   journal.lead('s2', 6, 5);
@@ -20,7 +22,7 @@ test('a finding follows the language, and its text stays English', async () => {
   expect(translatePhrase(found.says)).toBe(english);
 });
 
-test('programs and the English page read the same, whatever the values hold', () => {
+test('`englishOf` and the English translation agree, even if values look like placeholders', () => {
   const inner = phrase('nothing (context: no value)');
   const says = phrase('{key} was {inner} at {ts}.', { key: '{ts} $&', inner, ts: 12_345 });
   expect(englishOf(says)).toBe('{ts} $& was nothing at 12345.');

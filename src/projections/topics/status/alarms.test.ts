@@ -1,3 +1,5 @@
+// Tests when a leftover lock raises an alarm.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { alarmsOf } from './alarms.ts';
@@ -6,7 +8,7 @@ test.each([
   ['a store', "kill {leader('r1')}", false],
   ['the client', 'kill c1', true],
 ])(
-  'after %s dies among locks, only one that readers would meet alarms',
+  'after %s dies during a commit, only a lock that would block readers raises an alarm',
   async (_, kill, alarms) => {
     const lab = await labOf(7);
     await runAll(lab, ['wait 3s', 'begin', 'put ann 100', 'put bob 70', 'commit', 'wait 2s']);

@@ -1,3 +1,5 @@
+// Tests how Regions are classified by how many more failures they can survive.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { shortfallsOf } from './availability.ts';

@@ -20,12 +20,12 @@ test.each<[ScriptStep[], string, RegExp, number?]>([
   expect(statusPhrase(world, 1, world.at)).toMatch(phrase);
 });
 
-test('the guide blames the pause for a paused leader’s silence, and not a lost majority', async () => {
+test('the narrator blames the pause for a paused leader’s silence, not a lost majority', async () => {
   const { world } = await labAfter(['pause s1', 0.2], []);
   expect(narrate(world, world.at).what).toBe('S1 is paused.');
 });
 
-test('the guide promises no new replica when PD has only removed one', async () => {
+test('the narrator promises no new replica when PD has only removed one', async () => {
   const { world } = await labAfter(['operator add remove-peer r1 s3', 1], [], {
     'schedule.replica-schedule-limit': 0,
   });

@@ -1,3 +1,5 @@
+// Tests which operation or transaction a lesson's trace shows.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { newestSubject } from './newest-subject.ts';

@@ -60,12 +60,12 @@ test.each([
       return [`transfer-leader r${id} ${other}`];
     },
   ],
-])('Loom is right to say “%s”', async (sentence, setup, options, dismissed) => {
+])('Loom is right to say “%s”', async (sentence, setup, options, dismissedRemedy) => {
   const lab = await busyCluster(1);
   await runAll(lab, setup);
   const before = await underTraffic(lab, options);
   expect(narrateBottleneck(lab.world, bottleneckOf(lab.world))?.then).toContain(sentence);
-  await runAll(lab, dismissed(lab.world));
+  await runAll(lab, dismissedRemedy(lab.world));
   const after = await underTraffic(lab, options);
   expect(after.done).toBeLessThan(1.05 * before.done);
 });
@@ -113,11 +113,11 @@ test('no limit is named while PD pauses between its moves to a new store', async
   const lab = await busyCluster(1, { regions: 6 });
   await runAll(lab, ['load traffic 100/s', 'wait 6s', 'store limit all 3', 'join s4']);
   const began = lab.conductor.now;
-  const judged = [];
+  const diagnosedAt = [];
   for (let second = 0; second < 60; second++) {
     await runAll(lab, ['wait 1s']);
     const { at, limit } = bottleneckOf(lab.world);
-    if (!['measuring', 'moving'].includes(limit.type)) judged.push(at);
+    if (!['measuring', 'moving'].includes(limit.type)) diagnosedAt.push(at);
   }
   const lastMove = Math.max(
     ...lab.world.pd.ended
@@ -125,5 +125,5 @@ test('no limit is named while PD pauses between its moves to a new store', async
       .map(({ endedAt }) => endedAt ?? 0),
   );
   expect(lastMove).toBeGreaterThan(began + 10 * SECOND);
-  expect(judged.filter((at) => at < lastMove)).toEqual([]);
+  expect(diagnosedAt.filter((at) => at < lastMove)).toEqual([]);
 });

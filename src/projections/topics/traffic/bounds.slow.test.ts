@@ -14,7 +14,7 @@ import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { everyNth } from '../../../testing/harness/whole-matrix.ts';
 
 /** Checks that throughput is close to `bound`, and that the queues obey Little's law. */
-async function atBound(seed: number, shape: BusyShape, options: string, bound: number) {
+async function expectThroughput(seed: number, shape: BusyShape, options: string, bound: number) {
   const measure = await underTraffic(await busyCluster(seed, shape), `200/s ${options}`);
   expect(measure.done / bound).toBeGreaterThanOrEqual(0.8);
   expect(measure.done / bound).toBeLessThanOrEqual(1.02);
@@ -25,8 +25,8 @@ async function atBound(seed: number, shape: BusyShape, options: string, bound: n
 
 describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) => {
   test('with 18 Regions, six stores write nearly twice as much as three, which answer ServerIsBusy', async () => {
-    const three = await atBound(seed, { regions: 18 }, '', 75);
-    const six = await atBound(seed, { stores: 6, regions: 18 }, '', 150);
+    const three = await expectThroughput(seed, { regions: 18 }, '', 75);
+    const six = await expectThroughput(seed, { stores: 6, regions: 18 }, '', 150);
     expect(six.done / three.done).toBeGreaterThanOrEqual(1.7);
     expect(three.stores.s1!.refused).toBeGreaterThan(0);
   });
@@ -36,8 +36,8 @@ describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) =
     ['one Region', {}, ''],
     ['growing keys', { regions: 18, settings: splitAt600 }, '--keys growing'],
   ])('more stores do not help with %s', async (_, shape, options) => {
-    const three = await atBound(seed, shape, options, 50);
-    const six = await atBound(seed, { ...shape, stores: 6 }, options, 50);
+    const three = await expectThroughput(seed, shape, options, 50);
+    const six = await expectThroughput(seed, { ...shape, stores: 6 }, options, 50);
     expect(six.done / three.done).toBeLessThanOrEqual(1.1);
   });
 
@@ -47,10 +47,10 @@ describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) =
     expect((await underTraffic(lab, '100/s')).done).toBeGreaterThan(97);
   });
 
-  test('more replicas cost writes', async () => {
+  test('more replicas reduce write throughput', async () => {
     const shape = { stores: 5, regions: 18 };
-    const three = await atBound(seed, shape, '', 125);
-    const five = await atBound(
+    const three = await expectThroughput(seed, shape, '', 125);
+    const five = await expectThroughput(
       seed,
       { ...shape, settings: { 'replication.max-replicas': 5 } },
       '',
@@ -60,9 +60,9 @@ describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) =
   });
 
   test('reads use every store, and so does one key if followers serve it', async () => {
-    await atBound(seed, { regions: 18 }, '--reads 100%', 150);
-    const leader = await atBound(seed, {}, '--reads 100% --keys one', 50);
-    const all = await atBound(seed, {}, '--reads 100% --keys one --path any', 150);
+    await expectThroughput(seed, { regions: 18 }, '--reads 100%', 150);
+    const leader = await expectThroughput(seed, {}, '--reads 100% --keys one', 50);
+    const all = await expectThroughput(seed, {}, '--reads 100% --keys one --path any', 150);
     expect(all.done / leader.done).toBeGreaterThanOrEqual(2.4);
   });
 
@@ -89,7 +89,7 @@ describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) =
   });
 });
 
-test('stores that mostly copy are full, and load starts no election', async () => {
+test('stores that mostly replicate count as saturated, and load starts no election', async () => {
   const settings = { 'replication.max-replicas': 5, 'schedule.hot-region-schedule-limit': 0 };
   const lab = await busyCluster(1, { stores: 5, regions: 5, settings });
   const campaigns = lab.world.timeline.campaigns.length;
@@ -100,7 +100,7 @@ test('stores that mostly copy are full, and load starts no election', async () =
   expect(lab.world.timeline.campaigns).toHaveLength(campaigns);
 });
 
-test('checkpoints hold full queues', async () => {
+test('checkpoints preserve full queues', async () => {
   const lab = await busyCluster(2, { settings: { 'cpu.queue-limit': 10 } });
   await runAll(lab, ['load traffic 200/s --reads 50% --keys growing --path any', 'wait 6s']);
   expect(

@@ -1,3 +1,5 @@
+// Tests a store's request queue when requests cost CPU time, and the traffic load that fills it.
+
 import { expect, test } from 'vitest';
 import { leaderOf } from '../cluster/selectors.ts';
 import { measureTraffic } from './measure.ts';
@@ -29,7 +31,7 @@ async function withQueue() {
 
 const requests = (events: readonly { request: number }[]) => events.map(({ request }) => request);
 
-test('requests are served in order at their cost, and each follower pays half', async () => {
+test('requests are served in order at their cost, and each follower spends half of that', async () => {
   const { lab, leader, all } = await withQueue();
   await runAll(lab, ['wait 4s']);
   const served = all('cpu/served');
@@ -55,7 +57,7 @@ test('a full queue answers ServerIsBusy, to transactions too, and the client tri
   expect(why).toMatchObject({ text: expect.stringMatching(/queue (?:is|was) full/) });
 });
 
-test('a pause holds the queue, and a kill empties it', async () => {
+test('a pause freezes the queue, and a kill empties it', async () => {
   const { lab, leader, length, all } = await withQueue();
   await runAll(lab, [`pause ${leader}`, 'wait 600ms']);
   expect(length()).toBe(5);
@@ -102,7 +104,7 @@ test('a follower that catches up is at most a second behind, and then serves its
   });
 });
 
-test('when work becomes free, the queue drains in order, and later requests skip it', async () => {
+test('when the CPU cost drops to zero, the queue drains in order, and later requests skip it', async () => {
   const { lab, all } = await withQueue();
   await runAll(lab, ['config set cpu.request-time 0', 'put a 1', 'wait 1s', 'put a 2', 'wait 1s']);
   expect(all('cpu/served').map(({ cost }) => cost)).toEqual([500_000, 0, 0, 0, 0, 0]);
@@ -144,7 +146,7 @@ test('growing keys go on from the last one, also after the client restarts', asy
   expect(['zoe', ...keys]).toEqual([...new Set([...keys, 'zoe'])].toSorted());
 });
 
-test('a load wants its rate while it runs, and nothing once its client is dead', async () => {
+test('a load’s demand equals its rate while it runs, and zero once its client is dead', async () => {
   const lab = await busyCluster(3);
   await runAll(lab, ['load traffic 100/s', 'wait 2500ms', 'kill c1', 'wait 3s']);
   expect(lab.world.traffic.seconds.map(({ wanted }) => wanted)).toEqual([100, 100, 50]);

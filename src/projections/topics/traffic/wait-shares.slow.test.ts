@@ -14,7 +14,7 @@ import { timeOf, within } from '../trace/spans.ts';
 import type { TraceSpan } from '../trace/trace.ts';
 import { ranked, waitShares } from './wait-shares.ts';
 
-const MEASURED = 4;
+const MEASURED_SECONDS = 4;
 
 test.each([
   ['a calm cluster', ['load traffic 30/s']],
@@ -33,17 +33,17 @@ test.each([
   const records: JournalRecord[] = [];
   const lab = await busyCluster(1, { onRecords: (more) => void records.push(...more) });
   await runAll(lab, [...lines, 'wait 9s']);
-  const sampled = ranked(waitShares(lab.world, MEASURED), ({ cost }) => cost);
+  const sampled = ranked(waitShares(lab.world, MEASURED_SECONDS), ({ cost }) => cost);
   const to = lab.world.traffic.current.second * SECOND;
   // Let all operations finish, because a trace cannot tell what an unfinished one is waiting for.
   await runAll(lab, ['load stop', 'wait 8s']);
 
-  const asked = { world: lab.world, records: recordsOf(records) };
-  const leaves = during(asked, 'client/op-started', { from: 0, to }, ({ event }) =>
+  const query = { world: lab.world, records: recordsOf(records) };
+  const leaves = during(query, 'client/op-started', { from: 0, to }, ({ event }) =>
     isLoadOp(event.op),
   ).flatMap(({ event }) =>
-    within(leavesOf(must(traceOperation(asked, event.op), 'a trace')), {
-      from: to - MEASURED * SECOND,
+    within(leavesOf(must(traceOperation(query, event.op), 'a trace')), {
+      from: to - MEASURED_SECONDS * SECOND,
       to,
     }),
   );

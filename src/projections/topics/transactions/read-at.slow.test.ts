@@ -14,11 +14,11 @@ const RULES = [null, 'M19', 'M20', 'M21', 'M22', 'M23', 'M24', 'M25', 'M26', 'M2
 const MODES = ['', 'async', '1pc', 'pessimistic', 'pessimistic async'];
 const SEEDS = 44;
 
-async function bank(seed: number, apart: boolean): Promise<Lab> {
+async function bank(seed: number, isSplit: boolean): Promise<Lab> {
   const lab = await labOf(seed, { clients: 3 });
   const open = ['begin as open', 'put ann 100', 'put bob 100', 'commit open'];
   await runAll(lab, ["wait until {leader('r1')}", ...open, 'wait until {quiet()}']);
-  if (apart) await runAll(lab, ['split bob --txn', 'wait until {regions().length == 2}']);
+  if (isSplit) await runAll(lab, ['split bob --txn', 'wait until {regions().length == 2}']);
   await runAll(lab, ['read ann bob', 'c2: read ann bob', 'c3: read ann bob', 'wait 1s']);
   return lab;
 }
@@ -53,9 +53,9 @@ async function realRead(lab: Lab): Promise<readonly (string | null)[]> {
   return outcome.result.pairs.map(([, value]) => value);
 }
 
-const claimOf = (lab: Lab) => bankOf(lab.world, lab.conductor.now, KEYS);
+const predictionOf = (lab: Lab) => bankOf(lab.world, lab.conductor.now, KEYS);
 
-test('a real read returns what the bank says, whatever rule is off and wherever clients stop', async () => {
+test('a real read returns what the bank predicts, whichever rule is off and wherever clients stop', async () => {
   const met = new Set<string>();
   for (let seed = 0; seed < SEEDS; seed++) {
     const rng = newRng(seed, 'reads');
@@ -64,7 +64,7 @@ test('a real read returns what the bank says, whatever rule is off and wherever 
     const rule = seed % 2 === 0 ? pick(rng, ['M20', 'M23']) : RULES[(seed >> 1) % RULES.length]!;
     const lines = interruptedTransfers(rng, rule);
     await runAll(lab, lines);
-    const { accounts, stored, read, outage } = claimOf(lab);
+    const { accounts, stored, read, outage } = predictionOf(lab);
     if (outage?.type === 'race') continue;
     const claimed = accounts.map((account) => account.read);
     expect(await realRead(lab), `seed ${seed}: ${lines.join(' / ')}`).toEqual(claimed);
@@ -85,7 +85,7 @@ test.each(['kill s1, kill s2', 'kill pd1', 'isolate s1, isolate s2', 'pause s2, 
   async (faults) => {
     const lab = await bank(1, false);
     await runAll(lab, [...faults.split(', '), 'wait 2s']);
-    const claimed = claimOf(lab).accounts.map(({ read }) => read);
+    const claimed = predictionOf(lab).accounts.map(({ read }) => read);
     expect(claimed).toEqual(await realRead(lab));
     expect(claimed).toEqual([null, null]);
   },

@@ -81,7 +81,7 @@ test('a second transfer waits for the lock of the first, and fails at its newer 
 });
 
 /** Runs the lines, and collects the narrator's headline and the client card's current step whenever either changes. */
-async function told(lines: readonly string[]): Promise<string[]> {
+async function narratedSteps(lines: readonly string[]): Promise<string[]> {
   const lab = await bank();
   await runAll(lab, lines);
   const seen = new Set<string>();
@@ -95,7 +95,7 @@ async function told(lines: readonly string[]): Promise<string[]> {
 }
 
 test.each(['pay', 'pay-1'])('the card and the narrator agree about the move %s', async (name) => {
-  expect(await told([`move 30 ann bob pessimistic as ${name}`])).toEqual([
+  expect(await narratedSteps([`move 30 ann bob pessimistic as ${name}`])).toEqual([
     'Lock: First, c1 locks both accounts.',
     'Prewrite: c1 prewrites ann and bob.',
     'Commit: Both keys are locked.',

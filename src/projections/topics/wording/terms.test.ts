@@ -1,3 +1,5 @@
+// Tests the glossary terms and how they are found in sentences, and that every rule and invariant is explained.
+
 import { expect, test } from 'vitest';
 import { ENGLISH, setLanguage } from '../../../language/translate.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
@@ -48,7 +50,7 @@ test.each([
   expect(termsIn(sentence).find(({ text }) => text === word)?.term).toBe(term);
 });
 
-test('a translation brings its own forms, which need no spaces around them', () => {
+test('a translation supplies its own word forms, which need no spaces around them', () => {
   const translate = (message: string) =>
     message === 'leader|leaders' ? '领导者|主副本' : undefined;
   setLanguage({ locale: 'zh-CN', translate });
@@ -75,6 +77,6 @@ test('each invariant has a sentence of its own', () => {
   expect(new Set(statements).size).toBe(statements.length);
 });
 
-test('each broken promise has words for people who do not know its name', () => {
+test('each invariant violation has a heading in plain words', () => {
   expect(allJudges().filter(({ name }) => violationHeading(name) === name)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// Tests that each chapter's opening and closing ends on a picture that shows the outcome, even without the lesson's text.
+// Tests that each chapter's opening and closing end on a picture that shows the outcome, even without the text.
 
 import { expect, test } from 'vitest';
 import { OPENINGS } from '../../../../lessons/openings/all.ts';

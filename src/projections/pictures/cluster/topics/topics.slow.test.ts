@@ -28,7 +28,7 @@ import { pictures } from '../../../../testing/harness/drivers/figure-runs.ts';
 
 const textOf = ({ parts }: FigureVerdict): string => parts.map(({ text }) => text).join('');
 
-function cluster({ world }: ClusterLab, { picture }: Scene) {
+function clusterPictureOf({ world }: ClusterLab, { picture }: Scene) {
   const topic = must(topicOf(picture), 'a topic');
   const overview = overviewOn(topic, world, overviewOf(world, world.at, null));
   const open = overview.rows.map(({ startKey }) => startKey);
@@ -46,7 +46,7 @@ function cluster({ world }: ClusterLab, { picture }: Scene) {
   };
 }
 
-function logs(lab: ClusterLab, scene: Scene) {
+function logsFigureOf(lab: ClusterLab, scene: Scene) {
   const facts = LOGS.facts(lab.figureRun(), figureRequestOf(shownParts(scene, undefined), [], 1));
   const read = must(facts.read, 'a read');
   const steps = readSteps(read);
@@ -54,14 +54,14 @@ function logs(lab: ClusterLab, scene: Scene) {
   return { ...read, steps, waits, columns: facts.columns, verdict: textOf(LOGS.verdict(facts)) };
 }
 
-test('the first split shows the size and the cut, and who knows of it', async () => {
+test('the first split shows the Region’s size, the split key, and who knows of the split', async () => {
   const script = [
     ...firstSplit.script.slice(0, 2),
     { id: 'first-cut', until: "seen('raftstore/region-split')", say: 'One store has split.' },
     ...firstSplit.script.slice(2),
     { id: 'read', do: ['get abe'], until: 'ops().every(o => o.ended)', say: 'c1 has read.' },
   ];
-  const after = await pictures({ ...firstSplit, script }, cluster);
+  const after = await pictures({ ...firstSplit, script }, clusterPictureOf);
   expect(after('too-large').rows).toMatchObject([{ size: { count: 30, limit: 24 } }]);
   const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
   expect(['one', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dee' }], []]);
@@ -75,8 +75,8 @@ test('the first split shows the size and the cut, and who knows of it', async ()
   ]);
 });
 
-test('the locks of an async commit decide it, and its timestamp', async () => {
-  const after = await pictures(txnAsyncRecovery, cluster);
+test('an async commit’s locks determine its outcome and timestamp', async () => {
+  const after = await pictures(txnAsyncRecovery, clusterPictureOf);
   const kinds = (step: string) => after(step).tiles.map(({ print }) => print?.kind);
   const checks = (step: string) => after(step).tiles.map(({ check }) => check);
   expect(kinds('two-locks')).toEqual(['lock', 'lock', 'none']);
@@ -95,8 +95,8 @@ test('the locks of an async commit decide it, and its timestamp', async () => {
   expect(after('undone').tiles.map(({ value }) => value)).toEqual(['80', '110', '110']);
 });
 
-test('zones stand apart by their delays, with or without labels', async () => {
-  const after = await pictures(threeZones, cluster);
+test('zones are grouped by their delays, with or without labels', async () => {
+  const after = await pictures(threeZones, clusterPictureOf);
   for (const step of ['distances', 'labels', 'spread'])
     expect(after(step)).toMatchObject({
       zoneLinks: [{ delay: 20_000 }, { delay: 80_000 }],
@@ -112,7 +112,7 @@ test('zones stand apart by their delays, with or without labels', async () => {
 });
 
 test('a read at a new leader waits for the empty entry', async () => {
-  const after = await pictures(newLeaderRead, logs);
+  const after = await pictures(newLeaderRead, logsFigureOf);
   expect(after('two').stores.map(({ value }) => value)).toEqual(['2', '1', '1']);
   expect(after('waits').stores[1]).toMatchObject({ commit: 7, applied: 7 });
   expect(after('waits').columns.at(-1)?.cells).toMatchObject([
@@ -125,7 +125,7 @@ test('a read at a new leader waits for the empty entry', async () => {
 });
 
 test('a read at a follower waits for the read index', async () => {
-  const after = await pictures(followerRead, logs);
+  const after = await pictures(followerRead, logsFigureOf);
   expect(after('asks')).toMatchObject({ attempt: { store: 's3', readIndex: 8 }, waits: [] });
   expect(after('waits').waits).toEqual(['S3 has applied up to 7, and waits for entry 8']);
   expect(after('waits').verdict).toBe(
@@ -135,8 +135,13 @@ test('a read at a follower waits for the read index', async () => {
 });
 
 test('a client that has its answer is not drawn as waiting', async () => {
-  const told = { id: 'told', do: ['hold kv-commit from c1'], until: 'op(5).ended', say: 'Look.' };
-  const scene = { ...txnTwoKeys, script: [...txnTwoKeys.script.slice(0, 4), told] };
+  const answeredStep = {
+    id: 'told',
+    do: ['hold kv-commit from c1'],
+    until: 'op(5).ended',
+    say: 'Look.',
+  };
+  const scene = { ...txnTwoKeys, script: [...txnTwoKeys.script.slice(0, 4), answeredStep] };
   const after = await pictures(scene, ({ world }) => clientCard(world, 'c1', world.at));
   const writer = after('told');
   expect(writer).toMatchObject({ doing: 'was told “committed”', waits: [] });

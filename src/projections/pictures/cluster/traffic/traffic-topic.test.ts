@@ -1,3 +1,5 @@
+// Tests the cluster picture under load: each store's rates, queue and work, and the text version.
+
 import { sum } from 'd3';
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
@@ -24,7 +26,7 @@ function cardsOf(world: World): string[] {
   return cards.map(({ role, rates }) => `${role} ${rates?.[0]?.split(' ')[0] ?? ''}`.trim());
 }
 
-test('a full leader has the queue, and no card claims the work of another role', async () => {
+test('a saturated leader shows a queue, and each card shows only the work of its own role', async () => {
   const lab = await labOf(7, TRAFFIC_CLUSTER);
   await runAll(lab, ['wait 4s', 'load traffic 100/s', 'wait 2s']);
   const { s1, s3 } = trafficPicture(lab.world).stores;
@@ -42,7 +44,7 @@ test('a full leader has the queue, and no card claims the work of another role',
   expect(trafficPicture(lab.world).sender).toMatchObject({ isRunning: false, load: { rate: 30 } });
 });
 
-test('where work costs nothing, there are no bars, and the tiles come back', async () => {
+test('without CPU costs, there are no bars, and key tiles return after the load', async () => {
   const lab = await labOf();
   const shownAfter = async (line: string): Promise<boolean> => {
     await runAll(lab, [line]);
@@ -90,8 +92,10 @@ test('writes that wait for a key and skipped requests are in the text form, with
     await runAll(lab, lines);
     return trafficText(trafficPicture(lab.world)).join('\n');
   };
-  const calm = /skipped|wait for/;
-  expect(await textAfter('wait 4s', 'load traffic 7/s --reads 100', 'wait 1s')).not.toMatch(calm);
+  const congestion = /skipped|wait for/;
+  expect(await textAfter('wait 4s', 'load traffic 7/s --reads 100', 'wait 1s')).not.toMatch(
+    congestion,
+  );
   const hot = await textAfter('load traffic 60/s --keys one', 'wait 3s');
   expect(hot).toMatch(/^4\d a second skipped\. Clients skip/m);
   expect(hot).toMatch(/^S3: .*, [23]\d wait for ann$/m);

@@ -25,20 +25,20 @@ import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 function oracle(journal: readonly JournalRecord[]) {
   const leading = new Map<string, number>();
   const votes = new Map<string, number>();
-  const stood = new Map<number, number[]>();
+  const candidacyTimes = new Map<number, number[]>();
   const wins = new Map<number, string>();
   let lostAt: number | null = null;
   let vacancy: number | null = null;
   for (const { at, id, event } of journal) {
-    const stops =
+    const formerLeader =
       event.type === 'node/killed'
         ? event.node
         : event.type === 'raft/became-follower'
           ? id.node
           : '';
-    if (leading.delete(stops)) lostAt = at;
+    if (leading.delete(formerLeader)) lostAt = at;
     if (event.type === 'raft/became-candidate')
-      stood.set(event.term, [...(stood.get(event.term) ?? []), at]);
+      candidacyTimes.set(event.term, [...(candidacyTimes.get(event.term) ?? []), at]);
     if (event.type === 'raft/vote-received' && event.granted && !event.pre) {
       const key = `${event.term} ${id.node}`;
       votes.set(key, (votes.get(key) ?? 0) + 1);
@@ -49,12 +49,15 @@ function oracle(journal: readonly JournalRecord[]) {
     vacancy = lostAt === null ? null : at - lostAt;
   }
   const [[leader, term] = [null, 0]] = [...leading].toSorted((a, b) => b[1] - a[1]);
-  const [tie] = [...stood].find(([each, times]) => times.length > 1 && !wins.has(each)) ?? [0];
-  const tieCost = (stood.get(term)?.[0] ?? 0) - (stood.get(tie)?.[0] ?? 0);
-  const isTied = tie > 0 && !wins.has(Math.max(...stood.keys()));
-  return { leader, term, vacancy, votes, wins, stood, tie, tieCost, isTied };
+  const [tie] = [...candidacyTimes].find(
+    ([each, times]) => times.length > 1 && !wins.has(each),
+  ) ?? [0];
+  const tieCost = (candidacyTimes.get(term)?.[0] ?? 0) - (candidacyTimes.get(tie)?.[0] ?? 0);
+  const isTied = tie > 0 && !wins.has(Math.max(...candidacyTimes.keys()));
+  return { leader, term, vacancy, votes, wins, stood: candidacyTimes, tie, tieCost, isTied };
 }
 
+/** Checks the figure against the oracle, and returns the kind of outcome. */
 function check({ where, run, ask, journal }: ShownFigure): string {
   const facts = electionFacts(run, ask);
   const outcome = electionOutcomeOf(facts);
@@ -145,12 +148,12 @@ test.each(
     [3, ['mut:M01']],
   ]),
 )(
-  'storm %i has sound facts and words',
+  'the figure’s facts and text are valid throughout storm %i',
   async (seed, broken) => {
     const { recording } = await runSwarmOnce(seed, broken);
     const world = newWorld();
     const records: JournalRecord[] = [];
-    const look = (now: number): void => {
+    const checkAt = (now: number): void => {
       for (const region of Object.keys(world.regions).slice(0, 3).map(Number)) {
         const show = ['client', 'store-terms'];
         const facts = electionFacts({ world, records, now }, { region, show, highlight: [] });
@@ -166,7 +169,7 @@ test.each(
         for (const record of batch) {
           foldRecord(world, record);
           if (isDrawnFrom(record)) records.push(record);
-          if (record.n % 701 === 0) look(record.at);
+          if (record.n % 701 === 0) checkAt(record.at);
         }
       },
     });

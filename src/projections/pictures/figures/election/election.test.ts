@@ -20,7 +20,8 @@ import { splitVote } from '../../../../lessons/scenes/split-vote.ts';
 
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-function read({ run, ask }: Pick<ShownFigure, 'run' | 'ask'>) {
+/** The figure's facts and text. `secret` is the text while a question is open, which must not reveal the answer. */
+function readFigure({ run, ask }: Pick<ShownFigure, 'run' | 'ask'>) {
   const facts = electionFacts(run, ask);
   return {
     facts,
@@ -35,16 +36,16 @@ function read({ run, ask }: Pick<ShownFigure, 'run' | 'ask'>) {
 }
 
 async function stepsOf(source: SceneSource) {
-  const steps: Record<string, ReturnType<typeof read>> = {};
+  const steps: Record<string, ReturnType<typeof readFigure>> = {};
   await atEachStep(sceneOf(source), 'election', (shown) => {
-    steps[shown.where.slice(source.id.length + 1)] = read(shown);
+    steps[shown.where.slice(source.id.length + 1)] = readFigure(shown);
   });
   return steps;
 }
 
-const ASK = { region: 1, show: [], highlight: [] };
+const OPTIONS = { region: 1, show: [], highlight: [] };
 
-test('a tie, and then one store is first', async () => {
+test('a split vote is resolved when one store times out first', async () => {
   const { refused, chance, elected, 'no-winner': tied } = await stepsOf(splitVote);
   expect(refused?.secret).not.toContain('I have voted');
   expect(tied?.text).toContain('S2: I have voted');
@@ -72,23 +73,26 @@ test('a tie, and then one store is first', async () => {
 test('three timers of 1.0 s tie again', async () => {
   const moves = ['$s1', '$s3'].map((name) => ({ name, value: 1000 }));
   const { tried } = await playTry(sceneOf(splitVote), 6, moves);
-  expect(read({ run: tried.run, ask: ASK }).text).toContain('Term 7: nobody wins.');
+  expect(readFigure({ run: tried.run, ask: OPTIONS }).text).toContain('Term 7: nobody wins.');
 });
 
 test('of two rivals, the one whose request arrives first wins', async () => {
   const { tried } = await playTry(sceneOf(splitVote), 6, [{ name: '$s1', value: 1000 }]);
-  const { verdict } = read({ run: tried.run, ask: ASK });
+  const { verdict } = readFigure({ run: tried.run, ask: OPTIONS });
   expect(verdict).toBe('S1 leads. Its request reached S3 first.');
 });
 
-test.each([disruptive, preVote])('the handle of $id rests where S3 returned', async (source) => {
-  const last = source.script.at(-1);
-  const [cut] = (await stepsOf(source))[last?.id ?? '']?.facts.cuts ?? [];
-  const away = ((cut?.to ?? 0) - (cut?.from ?? 0)) / 1000;
-  expect(Math.round(away / 100) * 100).toBe(last?.try?.handles[0]?.start);
-});
+test.each([disruptive, preVote])(
+  'the handle of $id starts at the time when S3 returned',
+  async (source) => {
+    const last = source.script.at(-1);
+    const [cut] = (await stepsOf(source))[last?.id ?? '']?.facts.cuts ?? [];
+    const away = ((cut?.to ?? 0) - (cut?.from ?? 0)) / 1000;
+    expect(Math.round(away / 100) * 100).toBe(last?.try?.handles[0]?.start);
+  },
+);
 
-test('the first lesson names no pre-vote, no term too early, and not the votes that it asks about', async () => {
+test('the first lesson never mentions pre-votes, mentions terms only later, and hides the votes that it asks about', async () => {
   const steps = await stepsOf(elect);
   const words = Object.values(steps).map(({ verdict, text }) => `${verdict} ${text}`);
   expect(words.join(' ')).not.toMatch(/pre-|entry|commit|Region/i);
@@ -103,7 +107,7 @@ test.each([
   [2, /differs: ann = 70 on S1.*ann = 30 on S2/],
 ])('with %i leaders, the stores show what became of two writes', async (value, verdict) => {
   const { tried } = await playTry(sceneOf(elect), 0, [{ name: '$leaders', value }]);
-  const shown = read({ run: tried.run, ask: { ...ASK, show: ['only-stores'] } });
+  const shown = readFigure({ run: tried.run, ask: { ...OPTIONS, show: ['only-stores'] } });
   expect([tried.refused, shown.facts.leaders.length]).toEqual([null, value]);
   expect(shown.verdict).toMatch(verdict);
 });
@@ -138,7 +142,10 @@ test('if stores do not compare logs, the store that lacks a write wins', async (
 });
 
 test('a cluster without a Region has no lanes', () => {
-  const { verdict, text } = read({ run: { world: newWorld(), records: [], now: 0 }, ask: ASK });
+  const { verdict, text } = readFigure({
+    run: { world: newWorld(), records: [], now: 0 },
+    ask: OPTIONS,
+  });
   expect([verdict, text]).toEqual(['No store holds a replica yet.', '']);
 });
 

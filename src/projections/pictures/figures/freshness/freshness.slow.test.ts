@@ -22,8 +22,10 @@ test('S3 answers alone exactly where its bar is green, with the value that is dr
     const facts = FRESHNESS.facts(run, ask);
     const verdict = textOfParts(FRESHNESS.verdict(facts).parts);
     const moment = must(facts.read?.moment, 'a read');
-    const own = journal.filter(({ id }) => id.node === 'c2');
-    const read = own.slice(own.findLastIndex(({ event }) => event.type === 'client/op-started'));
+    const clientRecords = journal.filter(({ id }) => id.node === 'c2');
+    const read = clientRecords.slice(
+      clientRecords.findLastIndex(({ event }) => event.type === 'client/op-started'),
+    );
     const stores = read.flatMap(({ event }) => (event.type === 'client/routed' ? event.to : []));
     const end = read.find(({ event }) => event.type === 'client/op-ended');
     const isGreen = moment <= (facts.replicas[2]?.safeUntil ?? 0);
@@ -43,7 +45,7 @@ test('S3 answers alone exactly where its bar is green, with the value that is dr
   expect(outcomes).toEqual(new Set(['alone', 'leader', 'trip to PD', 'check of a lock', 'still']));
 });
 
-test('a lesson with five stores, other keys and no zones gets true words', async () => {
+test('the text is correct in a lesson with five stores, other keys and no zones', async () => {
   const steps: [lines: string[], until: string, words: RegExp][] = [
     [['begin', 'put kiwi 1', 'put plum 2', 'commit'], '4s', /^Stale reads are off/],
     [['read kiwi --stale 1s'], '10s', /^Stale reads are off.*S5 has no safe timestamp/],

@@ -50,6 +50,7 @@ function oracle(journal: readonly JournalRecord[], index: number, term: number) 
   return { disks: [...onDisk].toSorted(), isCommitted };
 }
 
+/** What the figure says about each entry, in the oracle's terms. */
 function claims({ subject, columns, fewColumns }: LogsFacts) {
   const outcomes = [...columns, ...fewColumns].flatMap(({ outcome }) => outcome ?? []);
   return [must(subject, 'a subject'), ...outcomes].map(
@@ -145,7 +146,7 @@ test.each(
     ['a storm without the vote rule', () => runSwarmOnce(3, ['M01'])],
     ['a lost majority', () => runLostMajority({ seed: 1, isRunOnce: true })],
   ] as const),
-)('the figure has words for every Region in %s', async (_, storm) => {
+)('the figure has valid text for every Region in %s', async (_, storm) => {
   const journal: JournalRecord[] = [];
   const { recording } = await storm();
   await replay(recording, {

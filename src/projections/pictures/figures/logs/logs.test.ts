@@ -50,7 +50,7 @@ test('an old entry on four disks is not safe, and a question hides who could era
   expect(verdictOf(at('erased'))).toMatch(/ann = 1 is gone/);
 });
 
-test('two copies of the leader’s own entry move the commit point, and leave S5 two votes', async () => {
+test('two copies of the leader’s own entry advance the commit point, and leave S5 with two votes', async () => {
   const moves = ['s3', 's4'].map((value) => ({ name: '$to', value }));
   const { tried } = await playTry(sceneOf(figure8), 5, moves);
   const facts = LOGS.facts(tried.run, { region: 1, show: ['winners'], highlight: ['entry:11'] });
@@ -71,7 +71,7 @@ test('one store’s data loses a value and gets it back, while its entry stays c
   expect(verdictOf(at('elected'))).toBe('The stores’ data agrees: ann = 43.');
 });
 
-test('a power cut takes what was only in memory, and leaves the commit point', async () => {
+test('a power cut loses what was only in memory, and keeps the commit point', async () => {
   const at = await stepsOf(powerCut);
   expect(kindsIn(at('in-memory'), 0)).toEqual(['disk', 'disk', 'memory']);
   expect(kindsIn(at('in-memory'), 1)).toEqual(['disk', 'disk', 'coming']);

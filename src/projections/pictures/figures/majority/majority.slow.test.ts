@@ -66,18 +66,21 @@ function oracle(journal: readonly JournalRecord[], region: number) {
  * Lists the stores that the figure wrongly puts in a majority: those that had not written the entry or granted the vote
  * by then.
  */
-function strangersIn({ saved, elected, region }: MajorityFacts, journal: readonly JournalRecord[]) {
-  const own = journal.filter(({ event }) => 'region' in event && event.region === region);
+function falseMembersIn(
+  { saved, elected, region }: MajorityFacts,
+  journal: readonly JournalRecord[],
+) {
+  const regionRecords = journal.filter(({ event }) => 'region' in event && event.region === region);
   const index = saved?.index ?? 0;
-  const commit = own.findIndex(
+  const commit = regionRecords.findIndex(
     ({ event }) => event.type === 'raft/committed' && event.index >= index,
   );
-  const writers = own
+  const writers = regionRecords
     .slice(0, commit)
     .filter(({ event }) => event.type === 'raftstore/persisted' && event.index >= index);
-  const won = own.findLast(({ event }) => event.type === 'raft/became-leader')?.event;
+  const won = regionRecords.findLast(({ event }) => event.type === 'raft/became-leader')?.event;
   const term = won?.type === 'raft/became-leader' ? won.term : 0;
-  const electors = own.filter(
+  const electors = regionRecords.filter(
     ({ event }) =>
       (event.type === 'raft/became-leader' ||
         (event.type === 'raft/voted' && event.granted && !event.pre)) &&
@@ -97,7 +100,7 @@ function check(facts: MajorityFacts, journal: readonly JournalRecord[], where: s
   if (isPlain) expect(facts.count, where).toMatchObject({ working, spare });
   if (facts.request !== null) expect(facts.request.status === 'ok', where).toBe(isConfirmed);
   if (facts.elected !== null) expect(facts.elected.leader, where).toBe(leader);
-  expect(strangersIn(facts, journal), where).toEqual([]);
+  expect(falseMembersIn(facts, journal), where).toEqual([]);
   expect(facts.both, where).not.toEqual([]);
 }
 
@@ -183,7 +186,7 @@ test('the oracle notices a failure that the figure does not show', async () => {
 });
 
 test.each(everyNth(3, ['messages', 'regions', 'power'] as const))(
-  'every moment of a storm has words: %s',
+  'the figure has valid text throughout a storm: %s',
   async (profile) => {
     const { recording } = await runStorm({ seed: 5, stores: 5, clients: 2, profile, seconds: 10 });
     const world = newWorld();

@@ -15,7 +15,7 @@ import { storeDies } from '../../../../lessons/scenes/store-dies.ts';
 import { twoStores } from '../../../../lessons/scenes/two-stores.ts';
 import { twoLists } from '../../../../lessons/stories/two-lists.ts';
 
-const ASK = { region: 1, show: [], highlight: [] };
+const OPTIONS = { region: 1, show: [], highlight: [] };
 
 const verdictOf = (facts: MajorityFacts): string =>
   MAJORITY.verdict(facts)
@@ -68,14 +68,14 @@ test('the verdict does not repeat the size of a majority that an outline gives',
 
 test('an outline says that its write is an earlier one once a card inside shows a newer value', async () => {
   const { tried } = await playTry(sceneOf(fourStores), 5, [{ name: '$s3', value: 'kill' }]);
-  const facts = MAJORITY.facts(tried.run, { ...ASK, show: ['values', 'saved'] });
+  const facts = MAJORITY.facts(tried.run, { ...OPTIONS, show: ['values', 'saved'] });
   expect(facts.cards.map(({ copy }) => copy?.value)).toEqual(['70', '45', '70', '45']);
   expect(outlinesOf(facts).map(({ label }) => label)).toEqual([
     'These three saved ann = 70 earlier',
   ]);
 });
 
-test('without a majority the members stay as they are, also after it has returned', async () => {
+test('without a majority the membership cannot change, and stays the same once the majority returns', async () => {
   const scene = sceneOf(twoStores);
   const blocked = [
     { name: '$s2', value: 'kill' },
@@ -84,7 +84,7 @@ test('without a majority the members stay as they are, also after it has returne
   ];
   const after = async (moves: typeof blocked): Promise<string> => {
     const { tried } = await playTry(scene, scene.script.length - 1, moves);
-    return verdictOf(MAJORITY.facts(tried.run, ASK));
+    return verdictOf(MAJORITY.facts(tried.run, OPTIONS));
   };
   expect(await after(blocked)).toBe(
     'One of three is up. Changing the members needs a majority too.',
@@ -120,8 +120,8 @@ test('a leader that commits alone makes two groups that do not overlap', async (
   );
 });
 
-test('an empty cluster has no cards and no majority to speak of', () => {
-  const facts = MAJORITY.facts({ world: newWorld(), records: [], now: 0 }, ASK);
+test('an empty cluster has no cards and no majority', () => {
+  const facts = MAJORITY.facts({ world: newWorld(), records: [], now: 0 }, OPTIONS);
   expect([facts.cards, MAJORITY.text(facts, false)]).toEqual([[], []]);
   expect(verdictOf(facts)).toBe('No store has a replica yet.');
 });
@@ -146,7 +146,7 @@ test('the figure follows the zones, a replica’s move, and the Region that is m
   const after = async (show: string[], ...lines: string[]): Promise<string> => {
     await runAll(lab, lines);
     const run = { world: lab.world, records: [], now: lab.world.at };
-    const facts = MAJORITY.facts(run, { ...ASK, show });
+    const facts = MAJORITY.facts(run, { ...OPTIONS, show });
     return [verdictOf(facts), ...MAJORITY.text(facts, false)].join(' ');
   };
   const labels = ['s1 zone=a', 's2 zone=b', 's3 zone=b'].map((each) => `store label ${each}`);

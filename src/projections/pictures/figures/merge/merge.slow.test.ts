@@ -78,7 +78,7 @@ test.each(scenesWith('merge').map((scene) => [scene.id, scene] as const))(
 );
 
 test.each(sampled([2], [1, 2, 3]))(
-  'the figure has words for each moment of storm %i',
+  'the figure has valid text throughout storm %i',
   async (seed) => {
     const journal: JournalRecord[] = [];
     const { recording } = await runSwarmOnce(seed, []);

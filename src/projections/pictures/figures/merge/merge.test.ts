@@ -61,7 +61,7 @@ test('the source is drawn frozen when the lesson says that it rejects a write', 
   expect(at('one').subject).toMatchObject({ state: 'merged', lease: null });
 });
 
-test('a lease that outlives the freeze is told only once the question is answered', async () => {
+test('a lease that outlives the freeze is revealed only once the question is answered', async () => {
   const at = await factsOf(vanishedRegion.scene);
   expect(MERGE.text(at('write'), false).join(' ')).not.toContain('lease');
   expect(MERGE.text(at('stale'), true).join(' ')).not.toContain('lease');

@@ -86,6 +86,7 @@ const newestOf = (journal: readonly JournalRecord[], key: string) =>
     .toSorted((a, b) => Number(a.commitTs) - Number(b.commitTs))
     .at(-1)?.shortValue;
 
+/** Checks the figure against the oracle, and returns the kind of each round's outcome. */
 function check({ where, run, ask, journal }: ShownFigure): string[] {
   const { rounds } = RACE.facts(run, ask);
   const records = roundsIn(journal).slice(-rounds.length);
@@ -128,13 +129,13 @@ test.each(
 });
 
 test.each(everyNth(3, ['bank', 'late', 'garbage'] as const))(
-  'a %s storm has sound facts and words',
+  'the figure’s facts and text are valid throughout a %s storm',
   async (profile) => {
     const { recording } = await runStorm({ seed: 5, stores: 3, clients: 4, profile, seconds: 15 });
     const world = newWorld();
     const records: JournalRecord[] = [];
     let attempts = 0;
-    const look = (now: number, show: string[]): void => {
+    const checkAt = (now: number, show: string[]): void => {
       const facts = RACE.facts({ world, records, now }, { region: 1, show, highlight: [] });
       const words = JSON.stringify([RACE.verdict(facts), RACE.text(facts, false)]);
       expect(words).not.toMatch(/NaN|undefined|Infinity/);
@@ -151,7 +152,7 @@ test.each(everyNth(3, ['bank', 'late', 'garbage'] as const))(
           foldRecord(world, record);
           if (isDrawnFrom(record)) records.push(record);
           if (record.n % 100 === 0)
-            look(record.at, record.n % 200 === 0 ? [] : ['compare', 'keys']);
+            checkAt(record.at, record.n % 200 === 0 ? [] : ['compare', 'keys']);
         }
       },
     });

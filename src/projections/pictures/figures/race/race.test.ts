@@ -21,14 +21,15 @@ import {
 } from '../../../../testing/fixtures/race-scenes.ts';
 import { byHand } from '../../../../testing/harness/drivers/by-hand.ts';
 
-const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
+const plainSpaces = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
 
+/** The figure's text. `secret` is the text while a question is open, which must not reveal the answer. */
 function wordsOf(run: FigureRun, ask: FigureOptions) {
   const facts = RACE.facts(run, ask);
   return {
-    verdict: spaced(RACE.verdict(facts).parts.reduce((all, { text }) => all + text, '')),
-    text: spaced(RACE.text(facts, false).join('\n')),
-    secret: spaced(RACE.text(facts, true).join('\n')),
+    verdict: plainSpaces(RACE.verdict(facts).parts.reduce((all, { text }) => all + text, '')),
+    text: plainSpaces(RACE.text(facts, false).join('\n')),
+    secret: plainSpaces(RACE.text(facts, true).join('\n')),
     stages: facts.rounds.map(({ attempts }) =>
       attempts.map(({ client, stages }) => [client, ...stages.map(({ does }) => does)].join(' ')),
     ),
@@ -151,20 +152,24 @@ test('a lost update is named', async () => {
   expect(wordsOf(run, ask).verdict).toMatch(/^Lost update: B overwrote A’s/);
 });
 
-const HELD = '1 write ann 5, 1 write bob 6, 1 commit --step, continue';
-const CROSSED = '1 lock ann, 2 lock bob, 1 lock bob';
+const PAUSED_COMMIT = '1 write ann 5, 1 write bob 6, 1 commit --step, continue';
+const CROSSED_LOCKS = '1 lock ann, 2 lock bob, 1 lock bob';
 
 test.each([
   ['optimistic', '2 read ann', /^A has read ann = 100\./],
   ['optimistic', '1 write ann 5, 1 commit, 1 write ann 6, 1 commit', /^A and B commit without/],
   ['optimistic', '1 write ann 5, 2 write ann 6, 2 commit, 1 commit', /^A throws away/],
-  ['pessimistic', CROSSED, /^A waits for the lock on bob\.$/],
-  ['pessimistic', `${CROSSED}, 2 commit`, /^A waits [\d.]+ s, and need not start over/],
-  ['pessimistic', `${CROSSED}, 2 lock ann`, /^Deadlock: A waits for B, .* So B is refused\.$/],
-  ['optimistic', `${HELD}, kill c1`, /^c1 is dead/],
-  ['optimistic', `${HELD}, kill c1, wait 25s, 2 read ann, 2 read bob`, /^A is undone\./],
+  ['pessimistic', CROSSED_LOCKS, /^A waits for the lock on bob\.$/],
+  ['pessimistic', `${CROSSED_LOCKS}, 2 commit`, /^A waits [\d.]+ s, and need not start over/],
+  [
+    'pessimistic',
+    `${CROSSED_LOCKS}, 2 lock ann`,
+    /^Deadlock: A waits for B, .* So B is refused\.$/,
+  ],
+  ['optimistic', `${PAUSED_COMMIT}, kill c1`, /^c1 is dead/],
+  ['optimistic', `${PAUSED_COMMIT}, kill c1, wait 25s, 2 read ann, 2 read bob`, /^A is undone\./],
 ] as const)(
-  'outside a lesson, the verdict has the table’s names: %s, %s',
+  'outside a lesson, the verdict uses the steps table’s transaction names: %s, %s',
   async (mode, steps, words) => {
     const { world, conductor, journal } = await byHand(steps, mode);
     const run = { world, records: journal.since(0), now: conductor.now };

@@ -100,7 +100,7 @@ function expectSound(run: FigureRun, ask: FigureOptions): void {
 }
 
 test.each(everyNth(2, ['messages', 'regions', 'leases', 'bank'] as const))(
-  'a storm of %s never confuses the figure',
+  'the figure stays valid throughout a storm of %s',
   async (profile) => {
     const { recording } = await runStorm({ seed: 5, stores: 5, clients: 2, profile, seconds: 8 });
     const world = newWorld();

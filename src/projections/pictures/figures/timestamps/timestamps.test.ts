@@ -80,7 +80,7 @@ test('a lease ends before the next one begins', async () => {
   ]);
 });
 
-test('a late order gives two stores a lease, and is hidden until the question is answered', async () => {
+test('a late leader transfer gives two stores a lease, and is hidden until the question is answered', async () => {
   const at = await stepsOf('story-letter');
   expect(verdictOf(at('replaced'))).toBe('S1 and S2 have a lease at the same time.');
   expect(TIMESTAMPS.text(at('cause'), false).join(' ')).toMatch(/take over now.*votes for S2/);
@@ -89,7 +89,7 @@ test('a late order gives two stores a lease, and is hidden until the question is
 });
 
 test.each([3, 5])(
-  'of %i members, a leader that is cut off stops when its derived lease ends',
+  'with %i PD members, an isolated leader steps down when the figure says that its lease ends',
   async (pds) => {
     const run = await runOf(pds, [
       'wait 700ms',
