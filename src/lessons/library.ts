@@ -3,12 +3,12 @@
 import { readCustomRule } from '../grading/custom-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Library } from '../grading/assignment.ts';
-import { readScene } from '../scenes/scene-reader.ts';
 import { PUZZLES } from '../puzzles/built-in.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from './experiments/all.ts';
+import { readBuiltIn } from './read-built-in.ts';
 import { ITEMS } from './road.ts';
 
 const cache = new Map<string, Scene[]>();
@@ -17,11 +17,7 @@ export const LIBRARY: Library = {
   sceneIds: BUILT_IN.map(({ id }) => id),
   revisions(id) {
     const revisions =
-      cache.get(id) ??
-      [...RETIRED, ...BUILT_IN]
-        .filter((source) => source.id === id)
-        .map((source) => readScene(source))
-        .flatMap((result) => (result.ok ? [result.scene] : []));
+      cache.get(id) ?? readBuiltIn([...RETIRED, ...BUILT_IN].filter((source) => source.id === id));
     if (revisions.length > 0) cache.set(id, revisions);
     return revisions;
   },

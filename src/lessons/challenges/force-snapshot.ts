@@ -1,6 +1,7 @@
 // A challenge in which a follower must be offline during log compaction, so that it needs a snapshot.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { annIsWritten } from './ready.ts';
 
 export const forceSnapshot = defineScene({
   id: 'force-snapshot',
@@ -12,15 +13,7 @@ export const forceSnapshot = defineScene({
     config: { 'raftstore.raft-log-gc-threshold': 3, 'raftstore.raft-log-gc-count-limit': 6 },
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
-  script: [
-    {
-      id: 'ready',
-      do: ['put ann 100'],
-      until: "leader('r1') == 's1' && op(1).ended && quiet()",
-      within: '10s',
-      say: 'All three logs are the same.',
-    },
-  ],
+  script: [annIsWritten('All three logs are the same.')],
   challenge: {
     task: 'Make a store need a snapshot.',
     solved: 'The log was not enough, so the store needs a snapshot.',

@@ -2,6 +2,7 @@
 // commands, so only the measurements show which fix is needed. The student cannot change the load or a setting.
 
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
+import { STILL_PD } from '../scenes/accounts.ts';
 import { BUSY_STORES, PUT_EVERYONE, SPLIT_UNEVENLY, splitEvenly } from '../scenes/busy-stores.ts';
 
 interface Case {
@@ -88,11 +89,7 @@ export const KEEP_UP: readonly SceneSource[] = [
     id: 'keep-up-3',
     title: 'Keep up: case 3',
     briefing: 'The last cluster serves user profiles.',
-    config: {
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
-      'schedule.hot-region-schedule-limit': 0,
-    },
+    config: { ...STILL_PD, 'schedule.hot-region-schedule-limit': 0 },
     split: splitEvenly(4),
     load: 'load traffic 44/s --reads 100',
     because:

@@ -1,6 +1,7 @@
 // A challenge to cause an election that nobody wins, using an even number of stores and careful timing.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { annIsWritten } from './ready.ts';
 
 /** A condition that holds if event `a` belongs to a past term that had several candidates and no winner. */
 const IN_TIED_TERM =
@@ -14,15 +15,7 @@ export const noWinner = defineScene({
   cluster: { stores: 4, config: { 'raftstore.prevote': false } },
   picture: 'stores',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms', s4: '1900ms' } }],
-  script: [
-    {
-      id: 'ready',
-      do: ['put ann 100'],
-      until: "leader('r1') == 's1' && op(1).ended && quiet()",
-      within: '10s',
-      say: 'Four stores, and S1 is the leader.',
-    },
-  ],
+  script: [annIsWritten('Four stores, and S1 is the leader.')],
   challenge: {
     task: 'Hold an election that nobody wins.',
     solved: 'Nobody won.',

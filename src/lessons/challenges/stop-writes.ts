@@ -1,6 +1,7 @@
 // A challenge to stop writes with as few faults as possible. Killing the leader is not enough: it takes a majority.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { annIsWritten } from './ready.ts';
 
 export const stopWrites = defineScene({
   id: 'stop-writes',
@@ -12,15 +13,7 @@ export const stopWrites = defineScene({
   steer: [
     { electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms', s4: '1900ms', s5: '1900ms' } },
   ],
-  script: [
-    {
-      id: 'ready',
-      do: ['put ann 100'],
-      until: "leader('r1') == 's1' && op(1).ended && quiet()",
-      within: '10s',
-      say: 'Five stores have the same data.',
-    },
-  ],
+  script: [annIsWritten('Five stores have the same data.')],
   challenge: {
     task: 'Stop all writes, with as few actions as you can.',
     solved: 'Nobody can write anymore.',

@@ -1,6 +1,7 @@
 // A challenge to make two stores both believe they are the leader. Ordinary faults can cause this, and it is harmless.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { annIsWritten } from './ready.ts';
 
 export const twoLeaders = defineScene({
   id: 'two-leaders',
@@ -10,15 +11,7 @@ export const twoLeaders = defineScene({
   cluster: { stores: 3 },
   picture: 'cards',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
-  script: [
-    {
-      id: 'ready',
-      do: ['put ann 100'],
-      until: "leader('r1') == 's1' && op(1).ended && quiet()",
-      within: '10s',
-      say: 'S1 is the leader, and everybody follows it.',
-    },
-  ],
+  script: [annIsWritten('S1 is the leader, and everybody follows it.')],
   challenge: {
     task: 'Make two stores lead at once.',
     solved: 'Two stores led at once.',

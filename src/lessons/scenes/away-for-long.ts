@@ -1,7 +1,7 @@
 // A lesson in which a follower is down so long that the log entries it needs are compacted, so it gets a snapshot.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { powerSwitch } from './power-switch.ts';
+import { powerOf } from './store-power.ts';
 
 export const awayForLong = defineScene({
   id: 'away-for-long',
@@ -38,7 +38,7 @@ export const awayForLong = defineScene({
       say: '[S3](store:s3) loses power, and [its log](log:s3) ends at entry {{$last}}. Two of three stores are a majority, so writes go on.',
       try: {
         say: 'Switch S3 back on. Where does it get the writes that it missed?',
-        handles: [powerSwitch('s3', 'off')],
+        handles: powerOf('s3').map((handle) => ({ ...handle, start: 'kill' })),
         do: ["wait until {peer('s3').persisted == region('r1').lastIndex} within 1s"],
         goal: {
           when: "store('s3').up && peer('s3').persisted == region('r1').lastIndex && !seen('raft/snapshot-sent', e => e.t > op(1).at)",

@@ -32,7 +32,6 @@ export const hotRegion = defineScene({
       id: 'loaded',
       do: [SPLIT_UNEVENLY, 'load traffic 36/s --reads 60'],
       until: "seen('pd/region-measured', e => e.flow.hot)",
-      within: '30s',
       bind: {
         $hot: "key('joe').region",
         $wanted: 'round(traffic(2).wanted)',
@@ -51,7 +50,6 @@ export const hotRegion = defineScene({
     {
       id: 'ordered',
       until: "seen('pd/operator-created', e => e.operator.kinds.includes('hot-region'))",
-      within: '30s',
       bind: {
         $order: "last('pd/operator-created').operator.id",
         $why: "last('pd/operator-created').operator.reason",
@@ -72,7 +70,6 @@ export const hotRegion = defineScene({
       id: 'moved',
       until:
         "seen('pd/operator-ended', e => e.operator == $order) && !store($from).regions.includes($hot)",
-      within: '30s',
       bind: { $led: 'leader($hot)' },
       expect: [
         "last('pd/operator-ended', e => e.operator == $order).status == 'SUCCESS'",

@@ -1,6 +1,7 @@
 // A lesson on lease reads. An isolated leader serves reads until its lease expires, then stops rather than return stale data.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { delayHandle } from './timer-handles.ts';
 
 export const lease = defineScene({
   id: 'lease',
@@ -82,13 +83,7 @@ export const lease = defineScene({
         say: 'Drag c1’s read to the left, until it gets an answer.',
         from: 'expired',
         handles: [
-          {
-            name: '$late',
-            on: 'time:c1',
-            values: [0, 100, 200, 300, 400, 500, 600, 700, 800, 900, 1000],
-            start: 1000,
-            label: 'c1 reads {{$late}} ms later',
-          },
+          delayHandle('time:c1', 'c1 reads {{$late}} ms later', { max: 1000, start: 1000 }),
         ],
         do: ['wait {{$late}}ms', 'c1: get ann', 'wait 150ms'],
         goal: {

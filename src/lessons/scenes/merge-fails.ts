@@ -3,6 +3,7 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STEADY } from './accounts.ts';
+import { delayHandle } from './timer-handles.ts';
 
 const SETTLED = 'ops().every(o => o.ended) && regions().every(r => r.leader != null)';
 
@@ -113,15 +114,7 @@ export const mergeFails = defineScene({
       try: {
         say: 'Drag the split to the right, until the merge goes through.',
         from: 'freeze',
-        handles: [
-          {
-            name: '$late',
-            on: 'split:pam',
-            values: [0, 10, 20, 30, 40, 50, 60, 70, 80],
-            start: 0,
-            label: 'Split at pam',
-          },
-        ],
+        handles: [delayHandle('split:pam', 'Split at pam', { max: 80, step: 10 })],
         do: [
           'c1: put bob 71',
           'wait {{$late}}ms',

@@ -2,7 +2,7 @@
 // the opposite. The script drives the range-partitioned cluster, and the picture repeats its requests on a hashed one.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
+import { ALL_ENDED, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
 
 const SALES = Array.from({ length: 12 }, (_, i) => `put sale${String(i + 1).padStart(2, '0')} 1`);
 
@@ -24,7 +24,10 @@ export const rangeOrHash = defineScene({
       say: 'These two clusters hold the same twelve keys, and each is about to divide them among four Regions. One uses [ranges](mark:range), as TiKV does. The other uses a [hash](mark:hash) of each key.',
     },
     {
-      ...FOUR_REGIONS,
+      id: 'regions',
+      do: ['operator add split-region r1 --keys eve --keys joe --keys pam'],
+      until: 'regions().length == 4 && quiet()',
+      within: '5s',
       highlight: ['key:joe'],
       title: 'Both have four Regions.',
       say: 'In both clusters, a get of one key, such as [joe](key:joe), asks just one Region.',

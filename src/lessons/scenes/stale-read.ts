@@ -1,6 +1,7 @@
 // Repeats the lease lesson with the lease rule deliberately broken, so that a read misses a completed write.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { delayHandle } from './timer-handles.ts';
 
 export const staleRead = defineScene({
   id: 'stale-read',
@@ -65,13 +66,7 @@ export const staleRead = defineScene({
         say: 'Drag c1’s read to a moment at which 1 is still a correct answer.',
         from: 'written',
         handles: [
-          {
-            name: '$late',
-            on: 'time:c1',
-            values: [0, 50, 100, 150, 200, 250, 300, 350, 400, 450, 500, 550, 600, 650, 700],
-            start: 250,
-            label: 'c1 reads after {{$late}} ms',
-          },
+          delayHandle('time:c1', 'c1 reads after {{$late}} ms', { max: 700, step: 50, start: 250 }),
         ],
         do: [
           'c2: put ann 2',

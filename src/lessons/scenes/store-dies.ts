@@ -68,7 +68,6 @@ export const storeDies = defineScene({
     {
       id: 'given-up',
       until: "seen('pd/operator-created', e => e.operator.desc == 'replace-rule-down-peer')",
-      within: '30s',
       bind: {
         $silent: "last('pd/operator-created').operator.reason.silentMs",
         $seconds: '($silent + 50 - ($silent + 50) % 100) / 1000',

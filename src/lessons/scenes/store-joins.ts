@@ -66,7 +66,6 @@ export const storeJoins = defineScene({
     {
       id: 'ordered',
       until: "store('s4').regions.length == 1",
-      within: '30s',
       bind: { $moved: "store('s4').regions.at(0)" },
       expect: [
         "!region($moved).voters.includes('s4')",
@@ -103,7 +102,6 @@ export const storeJoins = defineScene({
       id: 'changed',
       until:
         "region($moved).stores.length == 3 && region($moved).stores.includes('s4') && operators().every(o => o.region != $moved)",
-      within: '30s',
       bind: { $left: 'stores().find(s => !s.regions.includes($moved)).id' },
       expect: ["region($moved).voters.includes('s4')"],
       highlight: ['region:r{{$moved}}'],

@@ -1,4 +1,4 @@
-// Defines the Majority figure's controls for store power and replica count. After each change, c1 attempts a write.
+// Defines the figures' controls for store power and replica count, and the write that c1 attempts after each change.
 
 import type { HandleSource, TrySource } from '../../scenes/scene-format.ts';
 

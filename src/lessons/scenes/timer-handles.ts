@@ -1,4 +1,4 @@
-// Defines the draggable controls that the election lessons share.
+// Defines the draggable controls for timeouts and delays that several lessons share.
 
 import type { HandleSource } from '../../scenes/scene-format.ts';
 
@@ -11,6 +11,15 @@ const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 export function timerHandle(store: string, start: number, longest = 1900): HandleSource {
   const values = stepsOf(1000, longest, 100);
   return { name: `$${store}`, on: `timer:${store}`, values, start, label: values.map(inSeconds) };
+}
+
+/** Creates a control that sets `$late` to a delay from 0 to `max` ms, for use in `wait {{$late}}ms`. */
+export function delayHandle(
+  on: string,
+  label: string,
+  { max, step = 100, start = 0 }: { max: number; step?: number; start?: number },
+): HandleSource {
+  return { name: '$late', on, values: stepsOf(0, max, step), start, label };
 }
 
 const RETURN_STEP = 400;

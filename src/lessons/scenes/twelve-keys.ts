@@ -1,18 +1,9 @@
-// The shared setup of the lessons on the ordered map: twelve keys written out of order, and four Regions.
-
-import type { StepSource } from '../../scenes/scene-format.ts';
+// The shared setup of the lessons on the ordered map: twelve keys written out of order.
 
 export const ALL_ENDED = 'ops().every(o => o.ended)';
 
 /** Holds once the leader has sent PD a heartbeat. PD cannot split the Region before that. */
 export const PD_IS_READY = 'now > 3000 && quiet()';
-
-export const FOUR_REGIONS: Omit<StepSource, 'say'> = {
-  id: 'regions',
-  do: ['operator add split-region r1 --keys eve --keys joe --keys pam'],
-  until: 'regions().length == 4 && quiet()',
-  within: '5s',
-};
 
 export const PUT_JOE = 'put joe 30';
 

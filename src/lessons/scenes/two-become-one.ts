@@ -2,6 +2,8 @@
 // writes, and each store merges its two replicas.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
+import { delayHandle } from './timer-handles.ts';
 
 const KEYS = 'ann bob cal dan dot ed eve gus joe kim max pat ray sam tom uma val zoe'.split(' ');
 
@@ -14,8 +16,7 @@ export const twoBecomeOne = defineScene({
     stores: 4,
     config: {
       'replication.max-replicas': 3,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
+      ...STILL_PD,
       'schedule.hot-region-schedule-limit': 0,
       'schedule.split-merge-interval': 1000,
     },
@@ -132,15 +133,7 @@ export const twoBecomeOne = defineScene({
       try: {
         say: 'Drag c1’s write to a moment at which it gets through without a rejection.',
         from: 'order',
-        handles: [
-          {
-            name: '$late',
-            on: 'start:c1',
-            values: [0, 30, 60, 90, 120, 150, 180, 210, 240, 270, 300],
-            start: 60,
-            label: 'c1 writes',
-          },
-        ],
+        handles: [delayHandle('start:c1', 'c1 writes', { max: 300, step: 30, start: 60 })],
         do: [
           'wait {{$late}}ms',
           'put gus 2',

@@ -2,6 +2,7 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
+import { delayHandle } from './timer-handles.ts';
 
 export const txnSplit = defineScene({
   id: 'txn-split',
@@ -72,15 +73,7 @@ export const txnSplit = defineScene({
       try: {
         say: 'Drag the split to the left, until it hits the locking instead of the commit. Does the transfer fail?',
         from: 'locked',
-        handles: [
-          {
-            name: '$late',
-            on: 'split:b',
-            values: [0, 50, 100, 150, 200, 250, 300, 350, 400, 450, 500, 550, 600],
-            start: 550,
-            label: 'Split at b',
-          },
-        ],
+        handles: [delayHandle('split:b', 'Split at b', { max: 600, step: 50, start: 550 })],
         do: [
           'hold kv-commit from c1',
           'c1: move 30 ann bob',

@@ -3,6 +3,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';
 import type { TrueStory } from './true-story.ts';
+import { delayHandle } from '../scenes/timer-handles.ts';
 
 const GUARD = 'raftstore/vote-after-start';
 const CUTS = ['cut s1 s3', 'cut s3 s1', 'cut c2 s1'];
@@ -112,15 +113,7 @@ export const forgottenPromise: TrueStory = {
         try: {
           say: 'Drag S3’s restart to the right, until c1 no longer gets old data.',
           from: 'restart',
-          handles: [
-            {
-              name: '$late',
-              on: 'time:s3',
-              values: [0, 100, 200, 300, 400, 500, 600, 700, 800],
-              start: 0,
-              label: 'S3 restarts after {{$late}} ms',
-            },
-          ],
+          handles: [delayHandle('time:s3', 'S3 restarts after {{$late}} ms', { max: 800 })],
           do: [
             ...CUTS,
             'wait {{$late}}ms',

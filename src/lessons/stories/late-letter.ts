@@ -3,6 +3,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';
 import type { TrueStory } from './true-story.ts';
+import { delayHandle } from '../scenes/timer-handles.ts';
 
 const CUTS = ['cut s2 s1', 'cut s3 s1', 'cut c2 s1'];
 
@@ -102,15 +103,7 @@ export const lateLetter: TrueStory = {
         try: {
           say: 'Drag the late order to the right, until it does no harm.',
           from: 'replaced',
-          handles: [
-            {
-              name: '$late',
-              on: 'time:s2',
-              values: [0, 100, 200, 300, 400, 500, 600, 700, 800],
-              start: 0,
-              label: 'order held {{$late}} ms longer',
-            },
-          ],
+          handles: [delayHandle('time:s2', 'order held {{$late}} ms longer', { max: 800 })],
           do: [
             ...CUTS,
             'wait {{$late}}ms',

@@ -3,6 +3,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';
 import type { TrueStory } from './true-story.ts';
+import { delayHandle } from '../scenes/timer-handles.ts';
 
 const GUARD = 'pd/tso-stays-cleared';
 
@@ -89,15 +90,7 @@ export const oracle: TrueStory = {
         try: {
           say: 'Drag the start of c1’s transaction to the right, until it sees the 130.',
           from: 'stale',
-          handles: [
-            {
-              name: '$late',
-              on: 'time:c1',
-              values: [0, 100, 200, 300, 400, 500, 600],
-              start: 0,
-              label: 'c1 begins after {{$late}} ms',
-            },
-          ],
+          handles: [delayHandle('time:c1', 'c1 begins after {{$late}} ms', { max: 600 })],
           do: [
             'wait {{$late}}ms',
             'c1: begin as R',

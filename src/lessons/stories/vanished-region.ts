@@ -3,6 +3,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';
 import type { TrueStory } from './true-story.ts';
+import { delayHandle } from '../scenes/timer-handles.ts';
 
 const GUARD = 'raftstore/merge-suspects-lease';
 
@@ -106,15 +107,7 @@ export const vanishedRegion: TrueStory = {
         try: {
           say: 'Drag c1’s read to the right, until S1 stops giving the old value.',
           from: 'stale',
-          handles: [
-            {
-              name: '$late',
-              on: 'start:c1',
-              values: [0, 100, 200, 300, 400, 500, 600, 700],
-              start: 0,
-              label: 'c1 reads',
-            },
-          ],
+          handles: [delayHandle('start:c1', 'c1 reads', { max: 700 })],
           do: ['wait {{$late}}ms', 'c1: get ann', 'wait until {op(4).ended} within 1s'],
           goal: {
             when: "op(4).value != '1'",
