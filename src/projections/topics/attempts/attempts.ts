@@ -18,7 +18,7 @@ import {
   startStep,
   valuesIn,
   type QueuedOp,
-  type LogPosition,
+  type TxnLogPosition,
 } from './steps.ts';
 
 export interface TxnHistory {
@@ -130,13 +130,13 @@ function applyEntry(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry
 
 const openAttempt = ({ last }: Session): TxnAttempt | null => (last?.end === null ? last : null);
 
-function finish(attempt: TxnAttempt, { n, at }: LogPosition, end: TxnAttempt['end']): void {
+function finish(attempt: TxnAttempt, { n, at }: TxnLogPosition, end: TxnAttempt['end']): void {
   closeStage(attempt, at);
   Object.assign(attempt, { to: at, endN: n, end });
 }
 
 /** Starts the first operation in the queue. */
-function startNext(session: Session, position: LogPosition): void {
+function startNext(session: Session, position: TxnLogPosition): void {
   const isStandalone = ({ request }: QueuedOp): boolean =>
     request.type === 'read' && (request.at !== null || openAttempt(session) === null);
   for (let [first] = session.queue; first && isStandalone(first); [first] = session.queue) {
@@ -150,7 +150,7 @@ function startNext(session: Session, position: LogPosition): void {
   start(session, position);
 }
 
-function start(session: Session, position: LogPosition): void {
+function start(session: Session, position: TxnLogPosition): void {
   const [queued] = session.queue;
   if (queued === undefined) return;
   const { request, mark } = queued;
@@ -175,7 +175,7 @@ function start(session: Session, position: LogPosition): void {
   for (const next of session.queue.slice(1)) describeStep(attempt, next);
 }
 
-function applyClientEvent(session: Session, position: LogPosition, event: ClientEvent): void {
+function applyClientEvent(session: Session, position: TxnLogPosition, event: ClientEvent): void {
   const aside = 'op' in event ? session.aside.get(event.op) : undefined;
   if (aside !== undefined) return applyClientEvent(aside, position, event);
   const attempt = openAttempt(session);
@@ -211,7 +211,7 @@ function applyClientEvent(session: Session, position: LogPosition, event: Client
 
 function endOperation(
   attempt: TxnAttempt,
-  position: LogPosition,
+  position: TxnLogPosition,
   { request, outcome }: LoggedOf<'client/op-ended'>,
 ): void {
   const stage = openStage(attempt);
@@ -224,7 +224,7 @@ function endOperation(
     finish(attempt, position, outcome.status === 'ok' ? 'read' : 'failed');
 }
 
-function advance(attempt: TxnAttempt, position: LogPosition, event: ClientEvent): void {
+function advance(attempt: TxnAttempt, position: TxnLogPosition, event: ClientEvent): void {
   followStep(attempt, position, event);
   if (event.type === 'client/txn-begun') {
     const { name, startTs, mode } = event;
@@ -258,7 +258,7 @@ function readForMove(
  */
 function applyProgramEvent(
   { client, attempts }: Session,
-  position: LogPosition,
+  position: TxnLogPosition,
   logged: LoggedOf<'program' | 'program-read'>,
 ): void {
   const { n, at } = position;

@@ -10,7 +10,7 @@ import { txnOf } from '../transactions/transaction.ts';
 import { keysNamed } from '../transactions/stages.ts';
 import type { TxnAttempt, LoggedOf, TxnStep, StepPart } from './attempt.ts';
 
-export type LogPosition = Pick<TxnLogEntry, 'n' | 'at'>;
+export type TxnLogPosition = Pick<TxnLogEntry, 'n' | 'at'>;
 
 export interface QueuedOp extends Pick<LoggedOf<'client/op-started'>, 'op' | 'request'> {
   readonly n: number;
@@ -37,7 +37,7 @@ export const isReading = ({ does }: TxnStep): boolean =>
 
 export function addStep(
   attempt: TxnAttempt,
-  { n, at }: LogPosition,
+  { n, at }: TxnLogPosition,
   fields: Pick<TxnStep, 'does' | 'op'> & Partial<TxnStep>,
 ): void {
   const blank = { keys: [], isBuffered: false, values: null, parts: [], endN: null, failure: null };
@@ -45,7 +45,7 @@ export function addStep(
 }
 
 /** Starts or continues a step when a request starts running. */
-export function startStep(attempt: TxnAttempt, position: LogPosition, queued: QueuedOp): void {
+export function startStep(attempt: TxnAttempt, position: TxnLogPosition, queued: QueuedOp): void {
   const { op, request, mark, press } = queued;
   const moveKind = attempt.mode.pessimistic ? 'lock' : 'read';
   const does = mark?.does ?? (request.type === 'move' ? moveKind : KINDS[request.type]);
@@ -100,7 +100,7 @@ export function answerStep(
 }
 
 /** Infers steps from a client's events, for a bank transfer or an external program, neither of which issues statements. */
-export function implyStep(attempt: TxnAttempt, position: LogPosition, event: ClientEvent): void {
+export function implyStep(attempt: TxnAttempt, position: TxnLogPosition, event: ClientEvent): void {
   const last = attempt.steps.at(-1);
   const startNext: typeof addStep = (...args) => {
     if (last !== undefined) last.endN ??= position.n;
@@ -121,7 +121,7 @@ export function implyStep(attempt: TxnAttempt, position: LogPosition, event: Cli
 
 export function followStep(
   { steps }: TxnAttempt,
-  { n, at }: LogPosition,
+  { n, at }: TxnLogPosition,
   event: ClientEvent | WaitEvent,
 ): void {
   const step = steps.at(-1);
