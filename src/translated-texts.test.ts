@@ -18,7 +18,7 @@ function slotsOf(text: string): string {
 const slotProblem = (text: string, translation: string): string | null =>
   slotsOf(translation) === slotsOf(text) ? null : 'has other placeholders or marks';
 
-test('the list has the texts in the order of reading, and nothing else', () => {
+test('the list has the texts in reading order, and no expressions or links', () => {
   expect(english['experiment:commit-paths']?.slice(0, 2)).toEqual([
     'What does a faster commit save?',
     'Every link gets slower. How long does a commit take?',

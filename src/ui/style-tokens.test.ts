@@ -73,7 +73,7 @@ test.each([
   'font-size: calc(26 * var(--unit))',
   'font: 600 max(0.7em, 14px) / 1.2 var(--font-code)',
   'font-size: var(--own); --own: 18px',
-])('%s is off the scale', (declarations) => {
+])('%s is reported as not using a token', (declarations) => {
   expect(straySizes(`a { ${declarations} }`)).toHaveLength(1);
 });
 
@@ -82,6 +82,6 @@ test.each([
   '@media (640px <= height < 800px)',
   '@media (max-width: 40em)',
   '@container stage (width < 800px)',
-])('%s has a breakpoint of its own', (query) => {
+])('%s is reported as not using a shared breakpoint', (query) => {
   expect(strayBreakpoints(`${query} {}`)).toHaveLength(1);
 });

@@ -31,6 +31,7 @@ const tabs: Tab[] = [];
 let quota = Infinity;
 const persist = vi.fn(async () => true);
 
+/** A fake browser tab, with its own copy of localStorage and its own instances of the page's modules. */
 class Tab {
   page!: Page;
   readonly copy: Record<string, string> = Object.create({
@@ -89,10 +90,10 @@ class Tab {
     // Ignore the incoming write if this tab has a later, unconfirmed write to the same key.
     if (this.unconfirmed.some(({ key }) => key === write.key)) return;
     this.apply(write);
-    this.hear(write.key);
+    this.fireStorageEvent(write.key);
   }
 
-  hear(key: string | null): void {
+  fireStorageEvent(key: string | null): void {
     const newValue = this.copy[key ?? ''] ?? null;
     this.act(() => this.listeners.forEach((listener) => listener({ key, newValue })));
   }
@@ -118,7 +119,7 @@ function reset(stored: Record<string, string> = {}): void {
     Object.assign(tab.copy, stored);
     for (const queue of [tab.outgoing, tab.unconfirmed, tab.incoming]) queue.length = 0;
     tab.page.useNotices.setState({ notices: [] });
-    tab.hear(null);
+    tab.fireStorageEvent(null);
   }
 }
 
@@ -152,7 +153,7 @@ const OLD_PROGRESS = { lessons: { old: { answered: ['q'], done: true } }, challe
 
 const step = fc.record({
   tab: fc.constantFrom(0, 1),
-  does: fc.constantFrom(
+  action: fc.constantFrom(
     ...'keep keep remove undo answer finish solve miss send receive'.split(' '),
   ),
   id: fc.constantFrom('old', 'x', 'y', 'constructor'),
@@ -171,32 +172,32 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
     const best = new Map([['old', 2]]);
     const fewest = new Map<string, number>();
     const undos = new Map<Tab, { title: string; undo: () => void }>();
-    steps.forEach(({ tab: index, does, id, count }, turn) => {
+    steps.forEach(({ tab: index, action, id, count }, turn) => {
       const tab = index === 0 ? a : b;
       tab.act((page) => {
         const seen = page.useCustomScenes.getState().scenes.find((scene) => scene.id === id);
-        if (seen !== undefined && (does === 'keep' || does === 'remove'))
+        if (seen !== undefined && (action === 'keep' || action === 'remove'))
           wanted.delete(mainText(seen.title));
-        if (does === 'keep')
+        if (action === 'keep')
           wanted.add(mainText(page.storeScene(lesson(id, `Lesson ${turn}`)).title));
-        if (does === 'remove' && seen !== undefined)
+        if (action === 'remove' && seen !== undefined)
           undos.set(tab, { title: mainText(seen.title), undo: page.removeScene(id) });
         const removed = undos.get(tab);
-        if (does === 'undo' && removed !== undefined) {
+        if (action === 'undo' && removed !== undefined) {
           removed.undo();
           wanted.add(removed.title);
           undos.delete(tab);
         }
-        if (does === 'answer') page.noteAnswer(id, `q${count}`);
-        if (does === 'answer') facts.add(`${id} answered q${count}`);
-        if (does === 'finish') page.noteDone(id);
-        if (does === 'finish') facts.add(`${id} done`);
-        if (does === 'solve') page.noteSolved(id, count);
-        if (does === 'solve') best.set(id, Math.min(count, best.get(id) ?? count));
-        if (does === 'miss') page.noteMissed(id, count - 1);
-        if (does === 'miss') fewest.set(id, Math.min(count - 1, fewest.get(id) ?? count));
+        if (action === 'answer') page.noteAnswer(id, `q${count}`);
+        if (action === 'answer') facts.add(`${id} answered q${count}`);
+        if (action === 'finish') page.noteDone(id);
+        if (action === 'finish') facts.add(`${id} done`);
+        if (action === 'solve') page.noteSolved(id, count);
+        if (action === 'solve') best.set(id, Math.min(count, best.get(id) ?? count));
+        if (action === 'miss') page.noteMissed(id, count - 1);
+        if (action === 'miss') fewest.set(id, Math.min(count - 1, fewest.get(id) ?? count));
       });
-      if (does === 'send' || does === 'receive') for (let i = 0; i < count; i++) tab[does]();
+      if (action === 'send' || action === 'receive') for (let i = 0; i < count; i++) tab[action]();
     });
     settle();
     expect(titles(a)).toEqual(expect.arrayContaining([...wanted]));

@@ -1,3 +1,5 @@
+// Tests when PD considers a Region hot, and when the Region cools down again.
+
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../config.ts';
 import { COLD, hotThresholds, isHot, nextHeat, TOP_N, type FlowLoad } from './hot-cache.ts';

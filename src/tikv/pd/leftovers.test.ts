@@ -1,3 +1,5 @@
+// Tests when PD lets a store delete a leftover replica, whose keys now belong to newer Regions (its successors).
+
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../config.ts';
 import type { Region } from '../raftstore/region.ts';
@@ -48,18 +50,18 @@ test('a replica from a split that PD has not heard of stays', () => {
 test.each<[string, string]>([
   ['c', 'f'],
   ['f', ''],
-])('it stays if PD knows a successor only from %j to %j', (from, to) => {
+])('a replica stays if PD knows a successor only from %j to %j', (from, to) => {
   expect(answer([regionOf(7, [from, to], 5)])).toEqual([]);
 });
 
-test('it stays while a target on its store has yet to apply the merge', () => {
+test('a replica stays while a merge target on its store has yet to apply the merge', () => {
   const target = regionOf(1, ['m', ''], 2);
   expect(answer([MERGED], { others: [target] })).toEqual([]);
   const removed = { ...target, peers: target.peers.map((peer) => ({ ...peer, id: peer.id - 5 })) };
   expect(answer([MERGED], { others: [removed] })).toEqual([1]);
 });
 
-test('it stays if its successor has lost its leader or its majority', () => {
+test('a replica stays if its successor has lost its leader or its majority', () => {
   expect(answer([MERGED], { connected: [2, 3] })).toEqual([]);
   expect(answer([MERGED], { connected: [1] })).toEqual([]);
 });

@@ -50,7 +50,7 @@ test.each([
   [[13_000, 100, 13_000], []],
   // No merge here, because the result would be split again, leaving a part as small as this one.
   [[4100, 100, 4100], []],
-])('store:Y1 of Regions with %j bytes, PD merges %j', (sizes, merge) => {
+])('store:Y1 given Regions with %j bytes, PD merges %j', (sizes, merge) => {
   const pd = withSizes(sizes, { 'coprocessor.region-max-keys': 100_000 });
   pd.pass(6000);
   expect(firstMerge(pd)).toEqual(merge);
@@ -70,7 +70,7 @@ test('PD merges nothing by default', () => {
   expect(createdOperators(pd)).toEqual([]);
 });
 
-test('store:Y2 a split and a start of PD each put merges off', () => {
+test('store:Y2 a split and a PD restart each postpone merges', () => {
   const pd = withSizes([900]);
   pd.pass(6000);
   must(pd.regions.get(1), 'a Region').size = 100;
@@ -93,7 +93,7 @@ test.each([
     space: 'raw',
   },
   { type: 'pin-regions', id: 'p', from: null, to: null, space: 'raw' },
-] as const)('store:Y2 C14 nothing is merged against $type', (command) => {
+] as const)('store:Y2 C14 $type prevents a merge', (command) => {
   const pd = withSizes([100, 100]);
   expect(pd.ask(command)).toBeNull();
   pd.pass(7000);

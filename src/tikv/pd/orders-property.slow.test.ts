@@ -13,26 +13,26 @@ const SEEDS =
     ? [14, 21, 62, 68, 133, 285]
     : Array.from({ length: Number(process.env['LOOM_SEEDS']) }, (_, i) => i + 1);
 
-test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
+test.each(SEEDS)('PD eventually stops scheduling, seed %i', (seed) => {
   const rng = newRng(seed, 'fuzz');
   const pd = new PdHarness({ 'replication.max-replicas': 3 }, seed);
   pd.copiesTakeTime = true;
   pd.begin(3);
   splitRegions(pd, between(rng, 1, 12));
-  for (const hand of pd.regions.values()) hand.size = between(rng, 0, 600);
+  for (const fakeRegion of pd.regions.values()) fakeRegion.size = between(rng, 0, 600);
   const stores = between(rng, 3, 7);
   for (let id = 4; id <= stores; id++) pd.addStore(id);
-  const asked: string[] = [];
+  const accepted: string[] = [];
   const ask = (command: PdCommand) => {
     const refused = pd.ask(command);
-    if (refused === null) asked.push(JSON.stringify(command));
+    if (refused === null) accepted.push(JSON.stringify(command));
   };
   const store = () => between(rng, 1, stores);
   const region = () => pick(rng, [...pd.regions.keys()]);
   const zone = () => pick(rng, ['a', 'b', 'c']);
   const rules = (group: string, ...some: PlacementRule[]) =>
     ask({ type: 'set-rules', group, from: null, to: null, space: 'raw', rules: some });
-  let isWhole = true;
+  let areAllStoresUp = true;
   const events = [
     () => {
       for (let id = 1; id <= stores; id++)
@@ -49,8 +49,8 @@ test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
     () => rules('i', rule('voter', between(rng, 1, 3), `zone=${zone()}`), rule('voter', 1)),
     () => ask({ type: 'delete-store', store: store() }),
     () => {
-      if (isWhole) pd.kill(store());
-      isWhole = false;
+      if (areAllStoresUp) pd.kill(store());
+      areAllStoresUp = false;
     },
     () => ask({ type: 'add-scheduler', name: 'evict-leader', store: store() }),
     () => ask({ type: 'add-scheduler', name: 'grant-leader', store: store() }),
@@ -60,8 +60,8 @@ test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
       ask({ type, region: region(), store: store() });
     },
     () => {
-      for (const hand of pd.regions.values())
-        if (below(rng, 4) === 0) hand.writes = between(rng, 0, 3000);
+      for (const fakeRegion of pd.regions.values())
+        if (below(rng, 4) === 0) fakeRegion.writes = between(rng, 0, 3000);
     },
     () => ask({ type: 'remove-rules', group: pick(rng, ['g', 'h', 'i']) }),
   ];
@@ -74,5 +74,5 @@ test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
     pd.pass(10_000);
     if (pd.ended.length === before) return;
   }
-  expect.fail(`${pd.ended.slice(-4).join(', ')} after\n${asked.join('\n')}`);
+  expect.fail(`${pd.ended.slice(-4).join(', ')} after\n${accepted.join('\n')}`);
 });

@@ -29,6 +29,7 @@ class MetaDisk {
   }
 }
 
+/** Runs one PD with a fake disk and clock, and collects its answers and events. */
 class Bench {
   readonly disk = new MetaDisk();
   readonly events: PdEvent[] = [];
@@ -109,7 +110,7 @@ beforeEach(() => {
   pd = new Bench();
 });
 const bootstrap = (store = 1): PdCall => ({ type: 'bootstrap', store, region });
-const beat = (over: Partial<Extract<PdCall, { type: 'region-heartbeat' }>> = {}): PdCall => ({
+const heartbeat = (over: Partial<Extract<PdCall, { type: 'region-heartbeat' }>> = {}): PdCall => ({
   type: 'region-heartbeat',
   region,
   leader,
@@ -126,7 +127,7 @@ const beat = (over: Partial<Extract<PdCall, { type: 'region-heartbeat' }>> = {})
 });
 
 describe('the first Region', () => {
-  test('is accepted once for ever', () => {
+  test('is accepted only once, even across restarts', () => {
     expect(pd.call({ type: 'is-bootstrapped' })).toMatchObject({ bootstrapped: false });
     expect(pd.call({ type: 'put-store', store: 1, labels: [] })).toMatchObject({ type: 'refused' });
     expect(pd.call(bootstrap())).toMatchObject({ alreadyBootstrapped: false });
@@ -136,7 +137,7 @@ describe('the first Region', () => {
     expect(pd.events.filter(({ type }) => type === 'pd/bootstrapped').length).toBe(1);
   });
 
-  test('is answered only once it is on disk, to the second one too', () => {
+  test('is acknowledged only after it is on disk, even to a second caller', () => {
     pd.send(bootstrap(1));
     pd.send(bootstrap(2));
     expect(pd.answers).toEqual([]);
@@ -144,7 +145,7 @@ describe('the first Region', () => {
     expect(pd.answers.length).toBe(2);
   });
 
-  test('that never reached the disk was never accepted', () => {
+  test('is not accepted if it never reached the disk', () => {
     pd.send(bootstrap(1));
     pd.boot();
     expect(pd.call(bootstrap(2))).toMatchObject({ alreadyBootstrapped: false });
@@ -156,27 +157,27 @@ describe('Regions', () => {
     pd.call(bootstrap());
   });
 
-  test('are found by key and by id; the leader is known from a heartbeat on', () => {
+  test('are found by key and by id, and have a leader after the first heartbeat', () => {
     expect(pd.call({ type: 'get-region', key: 'x' })).toMatchObject({ region, leader: null });
-    expect(pd.call(beat())).toBeUndefined();
+    expect(pd.call(heartbeat())).toBeUndefined();
     expect(pd.call({ type: 'get-region', key: '' })).toMatchObject({ region, leader });
     expect(pd.call({ type: 'get-region-by-id', regionId: 1 })).toMatchObject({ leader });
     expect(pd.call({ type: 'get-region-by-id', regionId: 9 })).toMatchObject({ region: null });
   });
 
   test('store:E1 E2 a heartbeat of an older term or epoch changes nothing', () => {
-    pd.call(beat({ term: 8 }));
+    pd.call(heartbeat({ term: 8 }));
     const other = region.peers[0] as Region['peers'][number];
-    expect(pd.call(beat({ leader: other, term: 7 }))).toMatchObject({ type: 'refused' });
+    expect(pd.call(heartbeat({ leader: other, term: 7 }))).toMatchObject({ type: 'refused' });
     const newer = { ...region, epoch: { confVer: 1, version: 2 } };
-    pd.call(beat({ region: newer, term: 8 }));
-    expect(pd.call(beat({ term: 9 }))).toMatchObject({ type: 'refused' });
+    pd.call(heartbeat({ region: newer, term: 8 }));
+    expect(pd.call(heartbeat({ term: 9 }))).toMatchObject({ type: 'refused' });
     expect(pd.call({ type: 'get-region', key: '' })).toMatchObject({ region: newer, leader });
   });
 
-  test('the description survives a restart, the leader is heard of again', () => {
+  test('keep their metadata across a restart, but not their leader', () => {
     const newer = { ...region, epoch: { confVer: 1, version: 2 } };
-    pd.call(beat({ region: newer }));
+    pd.call(heartbeat({ region: newer }));
     pd.boot();
     expect(pd.call({ type: 'get-region', key: '' })).toMatchObject({ region: newer, leader: null });
   });
@@ -184,10 +185,10 @@ describe('Regions', () => {
   test('store:E3 a newer Region takes the place of those it overlaps, on disk too', () => {
     const left = { ...region, endKey: 'm', epoch: { confVer: 1, version: 2 } };
     const right = { ...region, id: 7, startKey: 'm', epoch: { confVer: 1, version: 2 } };
-    pd.call(beat({ region: left }));
-    pd.call(beat({ region: right }));
+    pd.call(heartbeat({ region: left }));
+    pd.call(heartbeat({ region: right }));
     const whole = { ...region, epoch: { confVer: 1, version: 3 } };
-    pd.call(beat({ region: whole, term: 7 }));
+    pd.call(heartbeat({ region: whole, term: 7 }));
     pd.boot();
     expect(pd.call({ type: 'get-region', key: 'z' })).toMatchObject({ region: whole });
     expect(pd.call({ type: 'get-region-by-id', regionId: 7 })).toMatchObject({ region: null });
@@ -223,13 +224,13 @@ describe('stores', () => {
       type: 'store-heartbeat',
     });
     expect(states()).toEqual(['Up']);
-    const told = pd.events.flatMap((event) =>
+    const reported = pd.events.flatMap((event) =>
       event.type === 'pd/store-changed' ? [event.store.state] : [],
     );
-    expect(told).toEqual(['Up', 'Disconnected', 'Down', 'Up']);
+    expect(reported).toEqual(['Up', 'Disconnected', 'Down', 'Up']);
   });
 
-  test('an unknown one is refused; a known one outlives PD', () => {
+  test('must be registered to send heartbeats, and stay registered after PD restarts', () => {
     pd.call(bootstrap());
     expect(pd.call({ type: 'store-heartbeat', store: 4, stats })).toMatchObject({
       type: 'refused',
@@ -243,7 +244,7 @@ describe('stores', () => {
   });
 });
 
-test('store:Q10 ids are never given twice, whenever PD loses its power', () => {
+test('store:Q10 ids are never allocated twice, whenever PD loses power', () => {
   const seen = new Set<number>();
   const next = () => {
     const answer = pd.call({ type: 'alloc-id' });
@@ -262,7 +263,7 @@ test('store:Q10 ids are never given twice, whenever PD loses its power', () => {
   expect(seen.size).toBe(1007);
 });
 
-test('store:Q10 timestamps wait for the disk, and go on above everything given when PD comes back', () => {
+test('store:Q10 timestamps wait for the disk, and keep increasing after PD restarts', () => {
   const ask = () => {
     const answer = pd.call({ type: 'tso', count: 1 });
     return answer?.type === 'tso' ? answer.timestamp : Number.NaN;

@@ -15,10 +15,10 @@ import { encodeRawKey } from '../raftstore/raw-codec.ts';
 const LIVENESS = 'pd/liveness-by-heartbeat';
 const PROGRESS = 'pd/step-makes-progress';
 
-const whys = (pd: PdHarness): string[] =>
+const endReasons = (pd: PdHarness): string[] =>
   pd.events.flatMap((event) => (event.type === 'pd/operator-ended' ? (event.why ?? []) : []));
 
-describe('membership and liveness are two facts', () => {
+describe('membership and liveness are tracked separately', () => {
   test.each([
     { broken: [], restarts: false, stores: [1, 2, 4], state: 'Tombstone' },
     { broken: [], restarts: true, stores: [1, 2, 4], state: 'Tombstone' },
@@ -42,7 +42,7 @@ describe('membership and liveness are two facts', () => {
     expect({ stores: pd.storesOf(1), state: pd.stateOf(3) }).toEqual(end);
   });
 
-  test('a dead store that is kept after all is never shown as up', () => {
+  test('a dead store whose deletion is canceled is never shown as up', () => {
     const pd = startPd(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
     pd.ask({ type: 'delete-store', store: 3 });
     pd.kill(3);
@@ -80,7 +80,7 @@ describe('a step that cannot succeed', () => {
     pd.pass(5500);
     expect(pd.ended).toEqual([]);
     pd.pass(1000);
-    expect(whys(pd)).toEqual([`it made no progress for 6 s: ${why}`]);
+    expect(endReasons(pd)).toEqual([`it made no progress for 6 s: ${why}`]);
   });
 
   test.each([
@@ -96,12 +96,12 @@ describe('a step that cannot succeed', () => {
     }));
     pd.ask({ type: 'transfer-region', region: 1, peers });
     for (const storeId of [2, 1]) {
-      const hand = pd.regions.get(1)!;
-      hand.leader = hand.region.peers.find((peer) => peer.storeId === storeId)!;
-      hand.term += 1;
+      const fakeRegion = pd.regions.get(1)!;
+      fakeRegion.leader = fakeRegion.region.peers.find((peer) => peer.storeId === storeId)!;
+      fakeRegion.term += 1;
       pd.beat();
     }
-    expect(whys(pd)).toEqual(ended);
+    expect(endReasons(pd)).toEqual(ended);
   });
 
   test('a split whose key went to another Region is not called a success', () => {
@@ -112,7 +112,7 @@ describe('a step that cannot succeed', () => {
     expect(pd.ended).toEqual([]);
     pd.split(1, encodeRawKey('t'));
     pd.pass(1000);
-    expect(whys(pd)).toEqual([
+    expect(endReasons(pd)).toEqual([
       expect.stringMatching(/^another split moved the key to Region \d+$/),
     ]);
   });
@@ -131,18 +131,18 @@ describe('a step that cannot succeed', () => {
 
   test('real stores: a transfer to a full disk is given up, and a slow copy is left alone', async () => {
     const lab = await labOf(1, { stores: 4, settings: { ...IDLE, 'replication.max-replicas': 3 } });
-    const said = async (line: string) => JSON.stringify(await lab.run(line));
+    const outputOf = async (line: string) => JSON.stringify(await lab.run(line));
     await runAll(lab, ["wait until {leader('r1')}", 'transfer-leader r1 s1', 'wait 3s']);
     await runAll(lab, ['disk s2 full', 'wait 2s', 'operator add transfer-leader r1 s2', 'wait 7s']);
-    expect(await said('why pd')).toContain(
+    expect(await outputOf('why pd')).toContain(
       'S2 is short of disk space. S2 rejected the order: its own disk has no room',
     );
     await runAll(lab, ['disk s2 ok', 'scheduler add evict-leader s3', 'load uniform 10/s for 2s']);
     await runAll(lab, ['wait 3s', 'config set server.snap-io-max-bytes-per-sec 16']);
     await runAll(lab, ['operator add transfer-peer r1 s3 s4', 'wait 8s']);
-    expect(await said('operator show')).toContain('step 1 of 4');
+    expect(await outputOf('operator show')).toContain('step 1 of 4');
     await runAll(lab, ['wait until {operators().length == 0} within 200s']);
-    expect(await said('operator check r1')).toContain('ended: SUCCESS');
+    expect(await outputOf('operator check r1')).toContain('ended: SUCCESS');
   });
 });
 

@@ -32,7 +32,7 @@ function plan(survivors: Survivor[], failed = [2, 3], tombstones: Tombstone[] = 
   return nextStage({ survivors, tombstones, stores, failed, newId: () => ++id });
 }
 
-test('store:U10 the survivor with the newest last term leads, then the one that is furthest, then a voter', () => {
+test('store:U10 the leader is chosen by newest last term, then by furthest log, and then by being a voter', () => {
   const best = (...logs: [lastTerm: number, lastIndex: number, applied: number][]) =>
     bestSurvivor(
       WHOLE,

@@ -1,3 +1,5 @@
+// Tests that PD reassigns existing replicas among placement rules when that is needed to satisfy all of them.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { newFlow } from './flow.ts';

@@ -1,4 +1,4 @@
-// Tests that the cached average Region size, which every heartbeat reads, equals a fresh calculation.
+// Tests that the Region tree's cached totals of written and read bytes equal a fresh calculation.
 import { expect, test } from 'vitest';
 import { between, newRng } from '../../base/rng.ts';
 import type { Region } from '../raftstore/region.ts';
@@ -7,7 +7,7 @@ import { RegionTree } from './regions.ts';
 
 const peers = [{ id: 1, storeId: 1, role: 'Voter' }] as const;
 
-test('the total of the flows is that of the Regions in the tree, whatever came, went and was measured', () => {
+test('the total flow equals the sum over all Regions, after any additions, removals and measurements', () => {
   const rng = newRng(7, 'pd');
   let most = 0;
   let summed = 0;

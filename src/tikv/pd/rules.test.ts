@@ -19,7 +19,7 @@ function learn(beat: RegionBeat, known: readonly RegionBeat[], broken: Broken = 
   return tree.learn(beat, broken);
 }
 
-describe('a heartbeat is fresh', () => {
+describe('whether a heartbeat is fresh', () => {
   interface Case {
     readonly name: string;
     readonly beat: RegionBeat;
@@ -51,7 +51,7 @@ describe('a heartbeat is fresh', () => {
     expect(learn(beat, known ? [known] : others).type !== 'stale').toBe(holds);
   });
 
-  test('the verdict names what is newer; a broken rule lets it pass', () => {
+  test('the verdict names the newer Region, and disabling the rule accepts the heartbeat', () => {
     const under = (...broken: string[]): Learned =>
       learn(beatOf(2, 1, 4), [beatOf(3, 1, 5, 7)], broken);
     expect(under()).toHaveProperty('verdict', {
@@ -79,7 +79,7 @@ describe('a heartbeat is fresh', () => {
   });
 });
 
-test('PD refuses an old leader’s heartbeat, tells why, and knows what it knew', () => {
+test('PD rejects an old leader’s heartbeat, gives the reason, and keeps its own state', () => {
   const pd = new PdHarness();
   pd.begin(3);
   const now = pd.regions.get(1)?.region as Region;

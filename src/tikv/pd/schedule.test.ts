@@ -11,7 +11,7 @@ const begin = (stores: number, changes: SettingChanges = {}): void => {
   pd.begin(stores);
 };
 /** Splits off `count` Regions, at the keys k001, k002 and so on. */
-const cut = (count: number): void => {
+const splitOff = (count: number): void => {
   for (let i = 1; i <= count; i++) pd.split(1, encodeRawKey(`k${String(i).padStart(3, '0')}`));
 };
 const steps = (desc: string): string[] => {
@@ -24,7 +24,7 @@ const steps = (desc: string): string[] => {
 const zone = (value: string) => [{ key: 'zone', value }];
 
 describe('replicas', () => {
-  test('that are missing are made up: a learner first, then it votes', () => {
+  test('that are missing are added as learners and then promoted', () => {
     begin(2);
     expect(pd.storesOf(1)).toEqual([1, 2]);
     pd.addStore(3);
@@ -39,7 +39,7 @@ describe('replicas', () => {
     expect(pd.ended).toEqual(['add-rule-peer: SUCCESS']);
   });
 
-  test('that are too many lose one, and never the leader without a transfer', () => {
+  test('in excess of the configured count are removed', () => {
     begin(4);
     expect(pd.ask({ type: 'add-peer', region: 1, store: 4 })).toBeNull();
     pd.pass(3000);
@@ -48,7 +48,7 @@ describe('replicas', () => {
     expect(pd.ended).toContain('remove-orphan-peer: SUCCESS');
   });
 
-  test('store:C3 on a store that is dead for long are replaced through a joint configuration', () => {
+  test('store:C3 on a store that has long been down are replaced through a joint configuration', () => {
     begin(4);
     pd.pass(1000);
     pd.kill(2);
@@ -65,7 +65,7 @@ describe('replicas', () => {
     expect(pd.stateOf(2)).toBe('Down');
   });
 
-  test('stay where they are while the dead store may come back, and where nobody can take them', () => {
+  test('stay on a dead store if no other store can take them', () => {
     begin(3);
     pd.kill(3);
     pd.pass(30_000);
@@ -73,29 +73,29 @@ describe('replicas', () => {
     expect(pd.ended).toEqual([]);
   });
 
-  test('are mended no more where that is switched off', () => {
+  test('on a dead store are not replaced when that repair is disabled', () => {
     begin(4, { 'schedule.enable-remove-down-replica': false });
     pd.kill(2);
     pd.pass(30_000);
     expect(pd.storesOf(1)).toEqual([1, 2, 3]);
   });
 
-  test('store:C10 a joint configuration that somebody left behind is left', () => {
+  test('store:C10 leave a joint configuration that was abandoned', () => {
     begin(3);
-    const hand = pd.regions.get(1);
-    if (hand === undefined) return expect.fail('no Region');
-    const peers = hand.region.peers.map((peer) =>
+    const fakeRegion = pd.regions.get(1);
+    if (fakeRegion === undefined) return expect.fail('no Region');
+    const peers = fakeRegion.region.peers.map((peer) =>
       peer.storeId === 3 ? ({ ...peer, role: 'IncomingVoter' } as const) : peer,
     );
-    hand.region = { ...hand.region, peers, epoch: { confVer: 2, version: 1 } };
+    fakeRegion.region = { ...fakeRegion.region, peers, epoch: { confVer: 2, version: 1 } };
     pd.pass(3000);
     expect(pd.ended).toContain('leave-joint-state: SUCCESS');
     expect(pd.regions.get(1)?.region.peers.every(({ role }) => role === 'Voter')).toBe(true);
   });
 });
 
-describe('where replicas stand', () => {
-  test('store:C6 labels say: one zone loses its second replica to a zone that has none', () => {
+describe('replica placement', () => {
+  test('store:C6 a second replica in one zone moves to a zone that has none', () => {
     begin(3);
     for (const [id, name] of [
       [1, 'a'],
@@ -134,9 +134,9 @@ describe('where replicas stand', () => {
 });
 
 describe('balance', () => {
-  test('leaders differ by one at most in the end, each by an operator with the counts', () => {
+  test('leader counts even out, through operators that give leader counts as their reason', () => {
     begin(3);
-    cut(8);
+    splitOff(8);
     expect(pd.leadersOn(1)).toBe(9);
     pd.pass(20_000);
     expect([1, 2, 3].map(pd.leadersOn)).toEqual([3, 3, 3]);
@@ -147,10 +147,10 @@ describe('balance', () => {
     expect(new Set(pd.ended)).toEqual(new Set(['balance-leader-scheduler: SUCCESS']));
   });
 
-  test.each([1, 2, 3, 4, 5])('bytes come to a store that joins, seed %i', (seed) => {
+  test.each([1, 2, 3, 4, 5])('data moves to newly added stores, seed %i', (seed) => {
     pd = new PdHarness({ 'replication.max-replicas': 3 }, seed);
     pd.begin(3);
-    cut(11);
+    splitOff(11);
     pd.addStore(4);
     pd.addStore(5);
     pd.pass(120_000);
@@ -166,9 +166,9 @@ describe('balance', () => {
     expect(pd.ended.length, 'balance comes to rest').toBe(done);
   });
 
-  test('store:B8 a hot Region leaves the store that takes most', () => {
+  test('store:B8 a hot Region’s leader moves off the busiest store', () => {
     begin(3);
-    cut(2);
+    splitOff(2);
     pd.pass(10_000);
     const on1 = [...pd.regions.values()].filter(({ leader }) => leader.storeId === 1);
     const [first] = on1;
@@ -185,7 +185,7 @@ describe('balance', () => {
 
   test('an evicted store leads nothing until the scheduler is removed', () => {
     begin(3);
-    cut(5);
+    splitOff(5);
     pd.pass(15_000);
     expect(pd.ask({ type: 'add-scheduler', name: 'evict-leader', store: 2 })).toBeNull();
     pd.pass(10_000);
@@ -197,9 +197,9 @@ describe('balance', () => {
     expect(pd.leadersOn(2)).toBe(2);
   });
 
-  test('a paused scheduler does nothing until its time is over; a removed one comes back by hand alone', () => {
+  test('a paused scheduler resumes when its pause ends, and a removed one stays removed after a restart', () => {
     begin(3);
-    cut(5);
+    splitOff(5);
     pd.ask({ type: 'pause-scheduler', name: 'balance-leader', duration: 30_000_000 });
     const before = pd.ended.length;
     pd.pass(25_000);
@@ -213,10 +213,10 @@ describe('balance', () => {
   });
 });
 
-describe('stores that go', () => {
-  test('store:X3 are emptied, and become tombstones once they hold nothing; nothing is lost on the way', () => {
+describe('deleted stores', () => {
+  test('store:X3 are emptied without losing replicas, and then become tombstones', () => {
     begin(4);
-    cut(5);
+    splitOff(5);
     pd.pass(20_000);
     expect(pd.ask({ type: 'delete-store', store: 1 })).toBeNull();
     expect(pd.stateOf(1)).toBe('Offline');
@@ -229,7 +229,7 @@ describe('stores that go', () => {
     expect(pd.call({ type: 'put-store', store: 1, labels: [] })).toMatchObject({ type: 'refused' });
   });
 
-  test('store:X2 may not go where too few would be left, and may stay after all', () => {
+  test('store:X2 must leave enough other stores, and their deletion can be canceled', () => {
     begin(3);
     expect(pd.ask({ type: 'delete-store', store: 1 })).toMatch(/2 other stores would be left/);
     pd.addStore(4);
@@ -239,7 +239,7 @@ describe('stores that go', () => {
     expect(pd.stateOf(1)).toBe('Up');
   });
 
-  test('may go while others are silent: those have not been given up', () => {
+  test('are allowed while another store is down, because that store is still a member', () => {
     begin(4);
     pd.kill(2);
     pd.pass(20_000);
@@ -247,7 +247,7 @@ describe('stores that go', () => {
     expect(pd.ask({ type: 'delete-store', store: 1 })).toBeNull();
   });
 
-  test('store:X2 may not go where nobody else may lead', () => {
+  test('store:X2 are rejected if no other store may lead', () => {
     begin(4);
     for (const store of [2, 3, 4])
       expect(pd.ask({ type: 'add-scheduler', name: 'evict-leader', store })).toBeNull();
@@ -256,7 +256,7 @@ describe('stores that go', () => {
     expect(pd.ask({ type: 'delete-store', store: 1 })).toBeNull();
   });
 
-  test('may not go where they are alone', () => {
+  test('are rejected if there is no other store', () => {
     begin(1);
     expect(pd.ask({ type: 'delete-store', store: 1 })).toBe(
       'S1 cannot be removed: 0 other stores would be left, and every Region needs 1. Add a store first',
@@ -278,7 +278,7 @@ describe('operators', () => {
     pd.pass(1000);
   });
 
-  test('that nobody obeys are said again, and given up in the end', () => {
+  test('that are ignored are resent, and eventually canceled', () => {
     pd.obeys = false;
     pd.ask({ type: 'transfer-leader', region: 1, store: 2 });
     pd.pass(5000);
@@ -287,17 +287,17 @@ describe('operators', () => {
     expect(pd.ended).toEqual(['admin-transfer-leader: CANCELED']);
   });
 
-  test('store:Z4 end where somebody else changes the members', () => {
+  test('store:Z4 are canceled when something else changes the members', () => {
     pd.obeys = false;
     pd.ask({ type: 'add-peer', region: 1, store: 4 });
-    const hand = pd.regions.get(1);
-    if (hand === undefined) return expect.fail('no Region');
-    hand.region = { ...hand.region, epoch: { confVer: 3, version: 1 } };
+    const fakeRegion = pd.regions.get(1);
+    if (fakeRegion === undefined) return expect.fail('no Region');
+    fakeRegion.region = { ...fakeRegion.region, epoch: { confVer: 3, version: 1 } };
     pd.beat();
     expect(pd.ended).toEqual(['admin-add-peer: CANCELED']);
   });
 
-  test('store:Z1 give way to what is more urgent, and to nothing else', () => {
+  test('store:Z1 are not replaced by operators that are no more urgent', () => {
     pd.obeys = false;
     pd.ask({ type: 'transfer-leader', region: 1, store: 2 });
     expect(pd.ask({ type: 'transfer-leader', region: 1, store: 3 })).toMatch(/has an operator/);
@@ -309,7 +309,7 @@ describe('operators', () => {
     expect(pd.ended).toEqual(['admin-transfer-leader: CANCELED']);
   });
 
-  test('move a leader as they move its replica', () => {
+  test('transfer leadership when they move the leader’s replica', () => {
     expect(pd.regions.get(1)?.leader.storeId).toBe(1);
     expect(pd.ask({ type: 'transfer-peer', region: 1, from: 1, to: 4 })).toBeNull();
     expect(steps('admin-move-peer')).toEqual([
@@ -323,7 +323,7 @@ describe('operators', () => {
     expect(pd.storesOf(1)).toEqual([2, 3, 4]);
   });
 
-  test('are refused with what is there instead', () => {
+  test('that are invalid are rejected with an explanation', () => {
     expect(pd.ask({ type: 'transfer-leader', region: 1, store: 4 })).toBe(
       'Region 1 has no replica on S4. It has them on S1, S2, S3.',
     );
@@ -336,7 +336,7 @@ describe('operators', () => {
     expect(pd.ask({ type: 'add-peer', region: 1, store: 9 })).toBe('PD knows no store S9.');
   });
 
-  test('a split says its keys, encoded, to the leader of the Region that holds them', () => {
+  test('for a split send the encoded keys to the leader of the Region that holds them', () => {
     const split = { type: 'split-region', policy: 'usekey', space: 'raw' } as const;
     expect(pd.ask({ ...split, region: null, keys: ['m'] })).toBeNull();
     expect(pd.orders.at(-1)?.order).toEqual({
@@ -348,7 +348,7 @@ describe('operators', () => {
     expect(pd.ended).toEqual(['admin-split-region: SUCCESS']);
   });
 
-  test('go on from where they were when PD is saved and loaded', () => {
+  test('continue after PD is saved and loaded', () => {
     pd.obeys = false;
     pd.ask({ type: 'transfer-peer', region: 1, from: 2, to: 4 });
     pd.moveOver();
@@ -357,7 +357,7 @@ describe('operators', () => {
     expect(pd.storesOf(1)).toEqual([1, 3, 4]);
   });
 
-  test('are in memory alone: a PD that starts again has none', () => {
+  test('are kept only in memory, so a restarted PD has none', () => {
     pd.obeys = false;
     pd.ask({ type: 'transfer-leader', region: 1, store: 2 });
     pd.reboot();
@@ -366,9 +366,9 @@ describe('operators', () => {
 });
 
 describe('splits', () => {
-  test('store:E5 get ids that nobody had, once they are on disk; a stale Region gets none', () => {
+  test('store:E5 get unique ids, unless the Region is stale', () => {
     begin(3);
-    cut(1);
+    splitOff(1);
     const ids = [...pd.regions.values()].flatMap(({ region }) => region.peers.map(({ id }) => id));
     expect(new Set(ids).size).toBe(6);
     const stale = pd.regions.get(1)?.region;

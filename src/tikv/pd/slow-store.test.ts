@@ -1,3 +1,5 @@
+// Tests when PD starts and stops evicting leaders from a store with a high slow score.
+
 import { expect, test } from 'vitest';
 import { nextEviction, type Eviction } from './slow-store.ts';
 import type { KnownStore } from './stores.ts';

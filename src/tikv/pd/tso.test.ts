@@ -1,3 +1,5 @@
+// Tests PD's timestamp oracle. Timestamps always increase, and stay below the upper bound that is saved on disk.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LOGICAL_MAX, newTsoState, Tso, type TsoState } from './tso.ts';
@@ -13,7 +15,7 @@ function started(savedMs: number, nowMs: number): { tso: Tso; state: TsoState } 
   return { tso, state };
 }
 
-test('nothing is given before the bound is on disk', () => {
+test('no timestamp is issued before the bound is on disk', () => {
   const tso = new Tso(newTsoState(), WINDOW);
   expect(tso.begin(0, 500)).toBe(1500);
   expect(tso.give(1, 0)).toEqual({ type: 'wait' });
@@ -21,19 +23,19 @@ test('nothing is given before the bound is on disk', () => {
   expect(tso.give(1, 0)).toEqual({ type: 'given', timestamp: 500 * LOGICAL_MAX + 1 });
 });
 
-test('the answer is the last of the batch', () => {
+test('a request for a batch returns its last timestamp', () => {
   const { tso } = started(0, 500);
   expect(tso.give(3, 0)).toEqual({ type: 'given', timestamp: 500 * LOGICAL_MAX + 3 });
   expect(tso.give(2, 0)).toEqual({ type: 'given', timestamp: 500 * LOGICAL_MAX + 5 });
 });
 
-test('a clock behind the saved bound begins above it', () => {
+test('if the clock is behind the saved bound, timestamps start above the bound', () => {
   const { tso } = started(5000, 10);
   const given = tso.give(1, 0);
   expect(given).toEqual({ type: 'given', timestamp: 5001 * LOGICAL_MAX + 1 });
 });
 
-test('the clock moves time on, and near the bound saves a new one first', () => {
+test('physical time follows the clock, and a new bound is saved before the old one is reached', () => {
   const { tso, state } = started(0, 500);
   expect(tso.update(501)).toBeNull();
   expect(state.physical).toBe(500);
@@ -46,7 +48,7 @@ test('the clock moves time on, and near the bound saves a new one first', () => 
   expect(state.physical).toBe(1499);
 });
 
-test('store:Q8 Q9 a crowded millisecond gives way to the next, as long as the bound allows', () => {
+test('store:Q8 Q9 a full millisecond overflows into the next, as long as the bound allows', () => {
   const { tso, state } = started(0, 500);
   const many = LOGICAL_MAX - 1;
   const first = tso.give(many, 0);

@@ -10,7 +10,7 @@ import {
 } from '../../testing/harness/drivers/raft-network.ts';
 
 describe('a leader checks its quorum', () => {
-  test('etcd:C1 while one of two answers, it stays', () => {
+  test('etcd:C1 it stays the leader while one of two followers responds', () => {
     const node = new BenchNode(1, { checkQuorum: true });
     node.win();
     for (let i = 0; i < 11; i++) {
@@ -27,7 +27,7 @@ describe('a leader checks its quorum', () => {
     expect([node.role, node.term]).toEqual(['Follower', 1]);
   });
 
-  test('etcd:C10 a new member counts as heard from once', () => {
+  test('etcd:C10 a new member counts as active for the first check', () => {
     const node = new BenchNode(1, { voters: [1], checkQuorum: true });
     node.win();
     node.tick(9);
@@ -38,7 +38,7 @@ describe('a leader checks its quorum', () => {
     expect(node.role).toBe('Follower');
   });
 
-  test('etcd:C12 switched off while running, silence is no reason', () => {
+  test('etcd:C12 it does not step down while CheckQuorum is disabled at runtime', () => {
     const node = new BenchNode(1, { checkQuorum: true });
     node.win();
     node.raw.setCheckQuorum(false);
@@ -50,7 +50,7 @@ describe('a leader checks its quorum', () => {
   });
 });
 
-describe('who hears a leader does not listen to candidates', () => {
+describe('a node that hears from a leader ignores candidates', () => {
   test('etcd:C3 a vote is ignored until the leader has been silent for electionTick', () => {
     const bench = cluster(3, { checkQuorum: true });
     bench.node(2).raw.setRandomizedElectionTimeout(11);
@@ -77,7 +77,7 @@ describe('who hears a leader does not listen to candidates', () => {
     expect(bench.node(3).role).toBe('Leader');
   });
 
-  test('etcd:C5 without pre-vote a follower cut off for a while brings the leader down', () => {
+  test('etcd:C5 without PreVote, a follower that was isolated deposes the leader', () => {
     const bench = led(3, { checkQuorum: true });
     bench.isolate(3);
     for (let i = 0; i < 20; i++) bench.node(3).raw.tick();
@@ -88,7 +88,7 @@ describe('who hears a leader does not listen to candidates', () => {
     expect([bench.node(1).role, bench.node(1).term]).toEqual(['Follower', 3]);
   });
 
-  test('etcd:C6 with pre-vote and a shorter log it does not', () => {
+  test('etcd:C6 with PreVote, an isolated follower with a shorter log does not depose the leader', () => {
     const bench = led(3, { checkQuorum: true, preVote: true });
     bench.isolate(3);
     bench.propose(1, 'a', 'b', 'c');
@@ -103,7 +103,7 @@ describe('who hears a leader does not listen to candidates', () => {
 });
 
 describe('pre-votes', () => {
-  test('etcd:C7 two who campaign together split the vote, and the next round decides', () => {
+  test('etcd:C7 two simultaneous candidates split the vote, and the next round decides', () => {
     const bench = led(3, { preVote: true });
     bench.isolate(1);
     const both = [...bench.node(2).campaign(), ...bench.node(3).campaign()];

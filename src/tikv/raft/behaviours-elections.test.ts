@@ -16,7 +16,7 @@ import type { RawNode } from './raw-node.ts';
 const upTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1);
 
 describe('who wins', () => {
-  test('etcd:E1 a fresh node is a follower of nobody and has nothing to say', () => {
+  test('etcd:E1 a new node is a follower with no leader and no Ready', () => {
     const node = new BenchNode(1);
     expect([node.role, node.term, node.leader]).toEqual(['Follower', 0, 0]);
     expect(node.raw.hasReady()).toBe(false);
@@ -41,7 +41,7 @@ describe('who wins', () => {
     expect([bench.node(1).role, bench.node(1).term]).toEqual([role, 1]);
   });
 
-  test('etcd:E7 a log that is behind loses at three of five', () => {
+  test('etcd:E7 a candidate with an older log than three of five nodes loses', () => {
     const bench = cluster(
       5,
       {},
@@ -55,7 +55,7 @@ describe('who wins', () => {
     expect([bench.node(1).role, bench.node(1).term]).toEqual(['Follower', 1]);
   });
 
-  test('etcd:E8 without answers a pre-candidate stays one, and its term as it was', () => {
+  test('etcd:E8 without responses, a pre-candidate keeps its role and its term', () => {
     const bench = cluster(3, { preVote: true });
     bench.isolate(1);
     bench.campaign(1);
@@ -110,20 +110,21 @@ describe('who wins', () => {
     expect(roleAfter(5, 1, 3)).toBe('Follower');
   });
 
-  test('etcd:E19 otherwise it goes on', () => {
+  test('etcd:E19 without a majority either way, the campaign continues', () => {
     expect(roleAfter(3, 0, 0)).toBe('Candidate');
     expect(roleAfter(5, 1, 0)).toBe('Candidate');
     expect(roleAfter(5, 0, 2)).toBe('Candidate');
     expect(roleAfter(5, 0, 0)).toBe('Candidate');
   });
 
-  test('etcd:E31 a voter alone elects itself', () => {
+  test('etcd:E31 a sole voter elects itself', () => {
     const bench = cluster(1);
     bench.campaign(1);
     expect(bench.node(1).role).toBe('Leader');
   });
 });
 
+/** Returns the role of a candidate in a group of `n` voters, after this many others grant and refuse their votes. */
 function roleAfter(n: number, grants: number, refusals: number) {
   const node = new BenchNode(1, { voters: upTo(n) });
   node.campaign();
@@ -135,7 +136,7 @@ function roleAfter(n: number, grants: number, refusals: number) {
   return node.role;
 }
 
-describe('who is voted for', () => {
+describe('granting votes', () => {
   const ROLES = ['Follower', 'PreCandidate', 'Candidate', 'Leader'] as const;
 
   function nodeAs(role: (typeof ROLES)[number]): BenchNode {
@@ -146,7 +147,7 @@ describe('who is voted for', () => {
     return node;
   }
 
-  test.each(ROLES)('etcd:E11 a %s grants a later term to a log as new', (role) => {
+  test.each(ROLES)('etcd:E11 a %s votes for an up-to-date candidate in a later term', (role) => {
     const node = nodeAs(role);
     const term = node.term + 2;
     const [answer] = node.step(
@@ -180,7 +181,7 @@ describe('who is voted for', () => {
     }
   });
 
-  test('etcd:E14 a vote is given once a term, and again to the same', () => {
+  test('etcd:E14 a node votes for only one candidate per term, but may repeat that vote', () => {
     const ask = (from: number) => {
       const node = new BenchNode(1, { log: [2, 2], term: 3, vote: 2 });
       const [answer] = node.step(
@@ -193,7 +194,7 @@ describe('who is voted for', () => {
   });
 
   test.each(['PreCandidate', 'Candidate', 'Leader'] as const)(
-    'etcd:E15 a %s refuses its own term',
+    'etcd:E15 a %s rejects a vote request in its own term',
     (role) => {
       const node = new BenchNode(1, {
         log: [1],
@@ -227,10 +228,10 @@ describe('who is voted for', () => {
   });
 });
 
-describe('time', () => {
+describe('election timeouts', () => {
   const isVote = (m: Message) => m.msgType === 'MsgRequestVote';
 
-  test('etcd:E20 a follower that hears nothing stands for election', () => {
+  test('etcd:E20 a follower campaigns when its election timeout expires', () => {
     const node = new BenchNode(1, { term: 1 });
     expect(node.tick(9)).toEqual([]);
     const sent = node.tick();
@@ -241,7 +242,7 @@ describe('time', () => {
     ]);
   });
 
-  test('etcd:E21 a candidate that hears nothing stands again', () => {
+  test('etcd:E21 a candidate campaigns again when its election timeout expires', () => {
     const node = new BenchNode(1, { term: 1 });
     node.tick(10);
     const sent = node.tick(10);
@@ -310,7 +311,7 @@ describe('terms', () => {
     expect([node.role, node.term]).toEqual(['Follower', 2]);
   });
 
-  test('etcd:E24 an older term is ignored, or told the newer', () => {
+  test('etcd:E24 an append from an older term is ignored, or answered with the newer term', () => {
     const stale = message('MsgAppend', { term: 1, entries: entries([1]) });
     const plain = new BenchNode(1, { term: 2 });
     expect(plain.step(stale)).toEqual([]);
@@ -322,7 +323,7 @@ describe('terms', () => {
     }
   });
 
-  test('etcd:E28 a candidate with an older log takes everybody to its term and loses', () => {
+  test('etcd:E28 a candidate with an older log raises everyone’s term and loses', () => {
     const bench = cluster(3);
     bench.cut(1, 3);
     bench.campaign(1);
@@ -334,7 +335,7 @@ describe('terms', () => {
     expect([...bench.nodes.values()].map((n) => n.terms)).toEqual([[1], [1], []]);
   });
 
-  test('etcd:E29 with pre-votes it disturbs nobody', () => {
+  test('etcd:E29 with PreVote, a candidate with an older log disturbs nobody', () => {
     const bench = cluster(3, { preVote: true });
     bench.cut(1, 3);
     bench.campaign(1);
@@ -378,7 +379,7 @@ describe('terms', () => {
     }
   });
 
-  test('etcd:E33 a leader that campaigns stays where it is', () => {
+  test('etcd:E33 a leader that is told to campaign keeps its role and its term', () => {
     for (const preVote of [false, true]) {
       const bench = led(3, { preVote });
       bench.campaign(1);
@@ -388,7 +389,7 @@ describe('terms', () => {
 });
 
 describe('who may campaign', () => {
-  test('etcd:E34 a node that is no voter never does', () => {
+  test('etcd:E34 a non-voter never campaigns', () => {
     const node = new BenchNode(1, { voters: [2, 3, 4] });
     node.tick(30);
     node.step(message('MsgTimeoutNow', { term: 1 }));
@@ -428,7 +429,7 @@ describe('who may campaign', () => {
     expect(raw.raft.role).toBe('Candidate');
   });
 
-  test('nobody speaks of an election by messages of another kind', () => {
+  test('responses that are unrelated to elections do not change a follower’s role', () => {
     const kinds: MessageType[] = ['MsgHeartbeatResponse', 'MsgReadIndexResp', 'MsgAppendResponse'];
     const node = new BenchNode(1);
     for (const kind of kinds) node.step(message(kind, { term: 0 }));

@@ -27,14 +27,14 @@ function replicating(options = {}): BenchNode {
 const heartbeatAnswer = (node: BenchNode) => message('MsgHeartbeatResponse', { term: node.term });
 
 describe('Probe', () => {
-  test('etcd:T1 one append, and then it waits', () => {
+  test('etcd:T1 the leader sends one append and then pauses', () => {
     const node = new BenchNode(1, { voters: [1, 2] });
     expect(appends(node.win())).toHaveLength(1);
     expect(node.progress(2)).toMatchObject({ state: 'Probe', paused: true });
     expect(appends(node.propose('a', 'b'))).toEqual([]);
   });
 
-  test('etcd:T2 an answer to a heartbeat lets one more through', () => {
+  test('etcd:T2 each heartbeat response allows one more append', () => {
     const node = probing();
     node.propose('a');
     for (let i = 0; i < 3; i++) {
@@ -45,7 +45,7 @@ describe('Probe', () => {
 });
 
 describe('Replicate', () => {
-  test('etcd:T3 appends run ahead of the answers', () => {
+  test('etcd:T3 appends are sent without waiting for responses', () => {
     const node = replicating();
     const sent: Message[] = [];
     for (let i = 0; i < 10; i++) sent.push(...appends(node.propose(`p${i}`)));
@@ -62,14 +62,14 @@ describe('Replicate', () => {
     expect(node.progress(2)).toMatchObject({ state: 'Probe', matched: 1, nextIdx: 2, inflight: 0 });
   });
 
-  test('etcd:T6 a full window stops it', () => {
+  test('etcd:T6 a full inflight window pauses replication', () => {
     const node = replicating({ maxInflightMsgs: 3 });
     for (const text of ['a', 'b', 'c']) expect(appends(node.propose(text))).toHaveLength(1);
     expect(node.progress(2)).toMatchObject({ paused: true, inflight: 3 });
     for (const text of ['d', 'e']) expect(appends(node.propose(text))).toEqual([]);
   });
 
-  test('etcd:T7 an acknowledgement frees all up to it, an old one nothing', () => {
+  test('etcd:T7 an acknowledgment frees the window up to its index, and a stale one frees nothing', () => {
     const node = replicating({ maxInflightMsgs: 3 });
     for (const text of ['a', 'b', 'c']) node.propose(text);
     // Indexes 2, 3 and 4 are in flight.
@@ -87,7 +87,7 @@ describe('Replicate', () => {
     expect(node.progress(2).inflight).toBe(0);
   });
 
-  test('etcd:T8 an answer to a heartbeat frees the first place of a full window', () => {
+  test('etcd:T8 a heartbeat response frees the first slot of a full window', () => {
     const node = replicating({ maxInflightMsgs: 3, maxSizePerMsg: 0 });
     for (const text of ['a', 'b', 'c', 'd', 'e', 'f']) node.propose(text);
     for (const index of [5, 6, 7]) {

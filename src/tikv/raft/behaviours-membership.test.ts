@@ -13,7 +13,7 @@ import {
 import type { ConfChangeSingle, ConfChangeTransition, ConfChangeV2 } from './conf-change.ts';
 
 const add = (nodeId: number): ConfChangeSingle => ({ type: 'AddNode', nodeId });
-const learn = (nodeId: number): ConfChangeSingle => ({ type: 'AddLearnerNode', nodeId });
+const addLearner = (nodeId: number): ConfChangeSingle => ({ type: 'AddLearnerNode', nodeId });
 const remove = (nodeId: number): ConfChangeSingle => ({ type: 'RemoveNode', nodeId });
 
 const change = (
@@ -23,7 +23,7 @@ const change = (
 
 const LEAVE = change('Auto');
 
-const alone = (): BenchNode => {
+const soleLeader = (): BenchNode => {
   const node = new BenchNode(1, { voters: [1] });
   node.win();
   return node;
@@ -31,9 +31,9 @@ const alone = (): BenchNode => {
 
 describe('one change at a time', () => {
   test('etcd:M1 a second one before the first is applied becomes an empty entry', () => {
-    const node = alone();
-    node.raw.proposeConfChange('', { v1: learn(2) });
-    node.raw.proposeConfChange('', { v1: learn(3) });
+    const node = soleLeader();
+    node.raw.proposeConfChange('', { v1: addLearner(2) });
+    node.raw.proposeConfChange('', { v1: addLearner(3) });
     node.handle();
     expect(node.log.map((e) => e.entryType)).toEqual([
       'EntryNormal',
@@ -50,26 +50,26 @@ describe('one change at a time', () => {
     const { raw, store } = new BenchNode(1, { voters: [1], log: [1, 1], term: 1 });
     raw.campaign();
     expect(raw.status().pendingConfIndex).toBe(2);
-    raw.proposeConfChange('', { v1: learn(2) });
+    raw.proposeConfChange('', { v1: addLearner(2) });
     expect(raw.raft.log.slice(4, 5)?.[0]).toMatchObject({ entryType: 'EntryNormal', data: '' });
     const ready = raw.ready();
     store.append(ready.entries);
     raw.advanceAppend(ready);
     raw.advanceApply();
-    raw.proposeConfChange('', { v1: learn(2) });
+    raw.proposeConfChange('', { v1: addLearner(2) });
     expect(raw.raft.log.slice(5, 6)?.[0]).toMatchObject({ entryType: 'EntryConfChange' });
   });
 });
 
 describe('applying', () => {
-  test('etcd:M3 a voter more; the same again changes nothing', () => {
-    const node = alone();
+  test('etcd:M3 adding a voter is idempotent', () => {
+    const node = soleLeader();
     for (let i = 0; i < 2; i++)
       expect(node.raw.applyConfChange({ v1: add(2) })).toEqual(conf([1, 2]));
     expect([...node.raw.status().progress.keys()]).toEqual([1, 2]);
   });
 
-  test('etcd:M4 a voter less, but never the last', () => {
+  test('etcd:M4 a voter can be removed, unless it is the last', () => {
     const node = new BenchNode(1, { voters: [1, 2] });
     expect(node.raw.applyConfChange({ v1: remove(2) })).toEqual(conf([1]));
     const last = { v1: remove(1) };
@@ -77,21 +77,21 @@ describe('applying', () => {
     expect(node.raw.status().confState).toEqual(conf([1]));
   });
 
-  test('etcd:M5 a learner comes, goes and is promoted; it never counts', () => {
-    const node = alone();
-    expect(node.raw.applyConfChange({ v1: learn(2) })).toEqual(conf([1], { learners: [2] }));
+  test('etcd:M5 a learner can be added, removed and promoted, and counts toward the quorum only after promotion', () => {
+    const node = soleLeader();
+    expect(node.raw.applyConfChange({ v1: addLearner(2) })).toEqual(conf([1], { learners: [2] }));
     expect(node.progress(2).learner).toBe(true);
     node.propose('without 2');
     expect(node.committed).toBe(2);
     expect(node.raw.applyConfChange({ v1: remove(2) })).toEqual(conf([1]));
-    node.raw.applyConfChange({ v1: learn(2) });
+    node.raw.applyConfChange({ v1: addLearner(2) });
     expect(node.raw.applyConfChange({ v1: add(2) })).toEqual(conf([1, 2]));
     expect(node.progress(2).learner).toBe(false);
     node.propose('with 2');
     expect(node.committed).toBe(2);
   });
 
-  test('etcd:M5 a learner’s acknowledgement and its vote stand for nobody', () => {
+  test('etcd:M5 a learner’s acknowledgment and vote do not count', () => {
     const node = new BenchNode(1, { voters: [1, 2], learners: [3] });
     node.campaign();
     node.step(message('MsgRequestVoteResponse', { from: 3, term: 1 }));
@@ -104,7 +104,7 @@ describe('applying', () => {
     expect(node.committed).toBe(1);
   });
 
-  test('a change of a kind that nobody knows touches no member', () => {
+  test('a change of an unknown type affects no member', () => {
     const unknown = { type: 'UpdateNode', nodeId: 2 } as unknown as ConfChangeSingle;
     const node = new BenchNode(1, { voters: [1, 2] });
     expect(node.raw.applyConfChange({ v1: unknown })).toEqual(conf([1, 2]));
@@ -112,7 +112,7 @@ describe('applying', () => {
     expect(node.raw.applyConfChange(both)).toMatchObject({ voters: [1, 2, 3] });
   });
 
-  test('etcd:M6 what waits for a removed voter is committed at once', () => {
+  test('etcd:M6 entries that were waiting for a removed voter commit immediately', () => {
     const node = new BenchNode(1, { voters: [1, 2] });
     node.win();
     node.acknowledge(2, 1);
@@ -135,14 +135,14 @@ describe('learners', () => {
     expect(node.role).toBe('Follower');
   });
 
-  test('etcd:M8 it votes all the same: it may have been promoted without its knowledge', () => {
+  test('etcd:M8 a learner still votes, because it may have been promoted without knowing', () => {
     const request = { from: 3, to: 2, term: 2, logTerm: 11, index: 11 };
     const [answer] = learner().step(message('MsgRequestVote', request));
     expect(answer).toMatchObject({ msgType: 'MsgRequestVoteResponse', to: 3, term: 2 });
     expect(answer?.reject).toBeUndefined();
   });
 
-  test('etcd:M9 once promoted it can win', () => {
+  test('etcd:M9 a promoted learner can win an election', () => {
     const bench = cluster(2, { voters: [1], learners: [2] });
     bench.campaign(1);
     bench.changeConf(1, { v1: add(2) });
@@ -152,7 +152,7 @@ describe('learners', () => {
     expect(bench.roles()).toBe('1:Follower@2 2:Leader@2');
   });
 
-  test('etcd:M10 it gets entries, and nobody waits for it', () => {
+  test('etcd:M10 a learner receives entries, but commits do not wait for it', () => {
     const bench = cluster(2, { voters: [1], learners: [2] });
     bench.campaign(1);
     bench.isolate(2);
@@ -184,24 +184,31 @@ describe('joint configurations', () => {
     expect(bench.node(1).log.filter((e) => e.entryType !== 'EntryNormal')).toHaveLength(1);
   });
 
-  test.each(['Auto', 'Implicit'] as const)('etcd:M11 two changes, %s: in and out', (transition) => {
-    const bench = pair();
-    const changes = transition === 'Auto' ? [add(2), learn(3)] : [add(2)];
-    bench.changeConf(1, change(transition, ...changes));
-    expect(confOf(bench)).toEqual(transition === 'Auto' ? conf([1, 2], { learners: [3] }) : conf12);
-    const joint = bench
-      .node(1)
-      .events.find((e) => e.type === 'raft/conf-changed' && e.confState.votersOutgoing.length > 0);
-    expect(joint).toMatchObject({ confState: { votersOutgoing: [1], autoLeave: true } });
-    expect(bench.node(1).log.at(-1)).toMatchObject({ entryType: 'EntryConfChangeV2', data: '' });
-  });
+  test.each(['Auto', 'Implicit'] as const)(
+    'etcd:M11 two changes, %s: the joint configuration is entered and left automatically',
+    (transition) => {
+      const bench = pair();
+      const changes = transition === 'Auto' ? [add(2), addLearner(3)] : [add(2)];
+      bench.changeConf(1, change(transition, ...changes));
+      expect(confOf(bench)).toEqual(
+        transition === 'Auto' ? conf([1, 2], { learners: [3] }) : conf12,
+      );
+      const joint = bench
+        .node(1)
+        .events.find(
+          (e) => e.type === 'raft/conf-changed' && e.confState.votersOutgoing.length > 0,
+        );
+      expect(joint).toMatchObject({ confState: { votersOutgoing: [1], autoLeave: true } });
+      expect(bench.node(1).log.at(-1)).toMatchObject({ entryType: 'EntryConfChangeV2', data: '' });
+    },
+  );
 
   test('etcd:M11 Explicit: it stays joint until it is told to leave', () => {
     const bench = pair();
     bench.changeConf(1, change('Explicit', add(2)));
     const joint = conf([1, 2], { votersOutgoing: [1] });
     expect(confOf(bench)).toEqual(joint);
-    bench.changeConf(1, { v1: learn(3) });
+    bench.changeConf(1, { v1: addLearner(3) });
     expect(confOf(bench)).toEqual(joint);
     bench.changeConf(1, LEAVE);
     expect(confOf(bench)).toEqual(conf12);
@@ -228,9 +235,9 @@ describe('joint configurations', () => {
     },
   );
 
-  test('etcd:M12 a voter that is to become a learner waits until the end', () => {
+  test('etcd:M12 a demoted voter becomes a learner only when the joint configuration ends', () => {
     const bench = pair();
-    bench.changeConf(1, change('Explicit', add(2), learn(1), learn(3)));
+    bench.changeConf(1, change('Explicit', add(2), addLearner(1), addLearner(3)));
     expect(confOf(bench)).toEqual(
       conf([2], { votersOutgoing: [1], learners: [3], learnersNext: [1] }),
     );
@@ -238,9 +245,9 @@ describe('joint configurations', () => {
     expect(confOf(bench)).toEqual(conf([2], { learners: [1, 3] }));
   });
 
-  test('etcd:M13 a later leader leaves a joint configuration that leaves by itself', () => {
+  test('etcd:M13 a later leader completes the automatic exit from a joint configuration', () => {
     const { raw, store } = new BenchNode(1, { voters: [1] });
-    const store2 = () => {
+    const persistReadys = () => {
       while (raw.hasReady()) {
         const ready = raw.ready();
         store.append(ready.entries);
@@ -248,11 +255,11 @@ describe('joint configurations', () => {
       }
     };
     raw.campaign();
-    store2();
+    persistReadys();
     raw.advanceApply();
-    const joint = change('Implicit', learn(2));
+    const joint = change('Implicit', addLearner(2));
     raw.proposeConfChange('', joint);
-    store2();
+    persistReadys();
     // The node loses its leadership before the change is applied.
     raw.step(message('MsgAppend', { from: 2, term: raw.raft.term + 1 }));
     raw.applyConfChange(joint);
@@ -260,9 +267,9 @@ describe('joint configurations', () => {
     expect(raw.status().confState.votersOutgoing).toEqual([1]);
     expect(raw.raft.log.lastIndex()).toBe(2);
     raw.campaign();
-    store2();
+    persistReadys();
     raw.advanceApply();
-    store2();
+    persistReadys();
     const leaving = raw.raft.log.slice(4, 5)?.[0];
     expect(leaving).toMatchObject({ entryType: 'EntryConfChangeV2', data: '' });
     expect(raw.raft.log.committed).toBe(4);

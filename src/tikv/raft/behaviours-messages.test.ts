@@ -13,7 +13,7 @@ import {
 import type { Message, MessageType } from './message.ts';
 import { step } from './step.ts';
 
-const of = (messages: readonly Message[], type: MessageType) =>
+const ofType = (messages: readonly Message[], type: MessageType) =>
   messages.filter((m) => m.msgType === type);
 
 describe('an append at a follower', () => {
@@ -51,17 +51,17 @@ describe('heartbeats', () => {
     expect(answers.map((m) => m.msgType)).toEqual(['MsgHeartbeatResponse']);
   });
 
-  test('etcd:R16 an answer of a peer that is behind brings an append, until it has caught up', () => {
+  test('etcd:R16 each response from a lagging peer triggers an append, until it has caught up', () => {
     const node = new BenchNode(1, { log: [1, 1, 1], term: 1 });
     node.win();
     const answer = message('MsgHeartbeatResponse', { term: node.term });
-    expect(of(node.step(answer), 'MsgAppend')).toHaveLength(1);
-    expect(of(node.step(answer), 'MsgAppend')).toHaveLength(1);
+    expect(ofType(node.step(answer), 'MsgAppend')).toHaveLength(1);
+    expect(ofType(node.step(answer), 'MsgAppend')).toHaveLength(1);
     node.acknowledge(2, node.lastIndex);
-    expect(of(node.step(answer), 'MsgAppend')).toEqual([]);
+    expect(ofType(node.step(answer), 'MsgAppend')).toEqual([]);
   });
 
-  test('etcd:R20 every heartbeatTick, with no more of the commit index than the peer has', () => {
+  test('etcd:R20 are sent every heartbeatTick, with a commit index no higher than the peer’s match index', () => {
     const node = new BenchNode(1, { heartbeatTick: 2 });
     node.win();
     node.propose('a', 'b');
@@ -84,11 +84,11 @@ describe('heartbeats', () => {
     if (role === 'Leader') node.win();
     if (role === 'Candidate') node.campaign();
     step(node.raw.raft, message('MsgBeat', { from: 1 }));
-    expect(of(node.handle(), 'MsgHeartbeat')).toHaveLength(count);
+    expect(ofType(node.handle(), 'MsgHeartbeat')).toHaveLength(count);
   });
 });
 
-describe('an answer at the leader', () => {
+describe('an append response at the leader', () => {
   /** Creates a leader in term 1 with three entries. It knows nothing about peer 2's log, and would send it entry 3 next. */
   function leader(): BenchNode {
     const node = new BenchNode(1);
@@ -119,7 +119,7 @@ describe('an answer at the leader', () => {
     expect(sent.map((m) => [m.msgType, m.to, m.index])).toEqual([['MsgAppend', 2, 1]]);
   });
 
-  test('etcd:R17 an acceptance commits and is told to all', () => {
+  test('etcd:R17 an acceptance advances the commit index, which is sent to all followers', () => {
     const node = leader();
     node.raw.raft.tracker.mustGet(3).resume();
     const sent = node.step(answer(2, false));
@@ -154,7 +154,7 @@ describe('proposals', () => {
     for (const node of bench.nodes.values()) expect(node.appliedData).toEqual(['via 2']);
   });
 
-  test('etcd:R22 or drops them, if it is told to', () => {
+  test('etcd:R22 a follower drops them if forwarding is disabled', () => {
     const bench = led(3, { disableProposalForwarding: true });
     expect(proposeAt(bench.node(2))).toBe('ProposalDropped');
     expect(proposeAt(bench.node(1))).toBe('ok');
@@ -182,14 +182,14 @@ describe('proposals', () => {
     expect(proposeAt(bench.node(1))).toBe('ProposalDropped');
   });
 
-  test('etcd:R24 a leader that hands over drops them', () => {
+  test('etcd:R24 a leader that is transferring leadership drops them', () => {
     const bench = led(3);
     bench.isolate(3);
     bench.transfer(1, 3);
     expect(proposeAt(bench.node(1))).toBe('ProposalDropped');
   });
 
-  test('etcd:R26 a leader holds only so much uncommitted', () => {
+  test('etcd:R26 a leader limits the size of its uncommitted entries', () => {
     const bench = cluster(3, { maxUncommittedSize: 12, maxSizePerMsg: 12 });
     bench.campaign(1);
     const leader = bench.node(1);
@@ -215,7 +215,7 @@ describe('proposals', () => {
   });
 });
 
-describe('what may not come from outside', () => {
+describe('messages that RawNode rejects', () => {
   test.each(['MsgHup', 'MsgBeat', 'MsgUnreachable', 'MsgSnapStatus', 'MsgCheckQuorum'] as const)(
     'etcd:R27 %s',
     (type) => {
@@ -229,7 +229,7 @@ describe('what may not come from outside', () => {
     'MsgRequestVoteResponse',
     'MsgHeartbeatResponse',
     'MsgRequestPreVoteResponse',
-  ] as const)('etcd:R27 %s of a stranger', (type) => {
+  ] as const)('etcd:R27 %s from an unknown peer', (type) => {
     const node = new BenchNode(1);
     const stranger = message(type, { from: 9, term: 1 });
     expect(raftResult(() => node.raw.step(stranger))).toBe('StepPeerNotFound');

@@ -20,7 +20,7 @@ import { newRawNode } from './raw-node.ts';
 import { newMemStorage, type MemStorage } from './storage.ts';
 
 describe('a restart', () => {
-  test('etcd:W1 from hard state and log: nothing to send, and what is not applied comes out', () => {
+  test('etcd:W1 from a hard state and a log sends nothing, and returns the unapplied committed entries', () => {
     const { raw } = new BenchNode(1, { voters: [1], log: [1, 1], term: 1, commit: 1, applied: 0 });
     const ready = raw.ready();
     expect([ready.hs, ready.ss, ready.messages, ready.persistedMessages]).toEqual([
@@ -35,7 +35,7 @@ describe('a restart', () => {
     expect(raw.hasReady()).toBe(false);
   });
 
-  test('etcd:W2 from a snapshot: only what comes after it', () => {
+  test('etcd:W2 from a snapshot returns only the entries after it', () => {
     const node = new BenchNode(1, {
       snapshot: snapshotAt(2, 1, [1, 2]),
       log: [1],
@@ -48,7 +48,7 @@ describe('a restart', () => {
 });
 
 describe('Readys', () => {
-  test('etcd:W3 looking changes nothing', () => {
+  test('etcd:W3 status() and hasReady() do not change the node', () => {
     const { raw } = new BenchNode(1);
     raw.campaign();
     const before = JSON.stringify(raw.save());
@@ -70,7 +70,7 @@ describe('Readys', () => {
     expect(() => raw.advance(ready)).toThrow(AssertionFailed);
   });
 
-  test('etcd:W4 few committed entries at a time, none lost by a restart', () => {
+  test('etcd:W4 committed entries come in limited batches, and a restart loses none', () => {
     const log = Array.from({ length: 10 }, () => 1);
     const options = { voters: [1], log, term: 1, commit: 10, applied: 0 };
     const node = new BenchNode(1, { ...options, maxCommittedSizePerReady: 8 });
@@ -104,7 +104,7 @@ describe('Readys', () => {
     expect([ready.mustSync, ready.persistedMessages.length]).toEqual([false, 1]);
   });
 
-  test('etcd:W7 a leader’s do not, but for the Ready in which it wins alone', () => {
+  test('etcd:W7 a leader’s messages do not wait for the disk, except in the Ready in which it elects itself', () => {
     const node = new BenchNode(1, { voters: [1], learners: [2] });
     node.raw.campaign();
     const ready = node.raw.ready();
@@ -121,7 +121,7 @@ describe('Readys', () => {
   });
 });
 
-describe('the disk is slower', () => {
+describe('asynchronous persistence', () => {
   /** Creates the leader of a single-voter group. Its Readys are stored immediately, but become durable later. */
   function leader(): { raw: RawNode; store: MemStorage; store1: () => number } {
     const { raw, store } = new BenchNode(1, { voters: [1] });
@@ -148,7 +148,7 @@ describe('the disk is slower', () => {
     expect(raw.ready().committedEntries.map((e) => e.index)).toEqual([2]);
   });
 
-  test('etcd:W5 others may commit what its own disk has not got, and it applies only then', () => {
+  test('etcd:W5 followers can commit an entry before the leader persists it, but the leader applies it only afterward', () => {
     const { raw, store } = new BenchNode(1);
     const store1 = () => {
       const ready = raw.ready();
@@ -171,7 +171,7 @@ describe('the disk is slower', () => {
     expect(store1().committedEntries.map((e) => e.index)).toEqual([1]);
   });
 
-  test('etcd:W6 what is on disk is everything up to that Ready', () => {
+  test('etcd:W6 persisting a Ready also persists all earlier ones', () => {
     const { raw, store1 } = leader();
     const numbers = Array.from({ length: 10 }, (_, i) => {
       raw.propose('', `p${i}`);
@@ -185,7 +185,7 @@ describe('the disk is slower', () => {
     expect(raw.status()).toMatchObject({ persisted: 11, hs: { commit: 11 } });
   });
 
-  test('etcd:W6 an entry that was replaced meanwhile is not taken for persisted', () => {
+  test('etcd:W6 an entry that was replaced in the meantime does not count as persisted', () => {
     const { raw, store } = new BenchNode(1, { term: 1 });
     const store1 = () => {
       const ready = raw.ready();
@@ -256,7 +256,7 @@ describe('options', () => {
     expect(bench.node(1).role).toBe('Leader');
   });
 
-  test('etcd:W11 a refused vote still teaches what is committed', () => {
+  test('etcd:W11 a rejected vote still carries the commit index', () => {
     const bench = led(3, { skipBcastCommit: true });
     bench.propose(1, 'a');
     // Only node 1 knows that index 2 is committed, and it has lost its leadership.
@@ -279,7 +279,7 @@ describe('options', () => {
   });
 
   test.each([false, true])(
-    'etcd:W11 who learns so that a conf change is committed stands back (preVote %s)',
+    'etcd:W11 a candidate that learns from a vote response of a committed conf change steps down (preVote %s)',
     (preVote) => {
       for (const [changes, role] of [
         [true, 'Follower'],
@@ -300,7 +300,7 @@ describe('options', () => {
     },
   );
 
-  test('etcd:W11 of entries that it has not got, or has in another term, it learns nothing', () => {
+  test('etcd:W11 a candidate ignores a commit index for an entry that it lacks or has in another term', () => {
     const node = new BenchNode(1, { voters: [1, 2, 3, 4, 5], log: [1, 1], term: 2, commit: 1 });
     node.campaign();
     for (const [from, commit, commitTerm] of [
@@ -313,7 +313,7 @@ describe('options', () => {
     expect([node.committed, node.role]).toEqual([1, 'Candidate']);
   });
 
-  test('rs: with groups, an entry is committed when two of them have it', () => {
+  test('rs: with group commit, an entry is committed when two groups have it', () => {
     const node = new BenchNode(1);
     node.win();
     node.raw.enableGroupCommit(true);
@@ -349,18 +349,18 @@ describe('options', () => {
     [{ minElectionTick: 20 }],
     [{ maxElectionTick: 10 }],
     [{ maxSizePerMsg: 2, maxUncommittedSize: 1 }],
-  ] as [Partial<Config>][])('etcd:W12 %j is no configuration', (wrong) => {
+  ] as [Partial<Config>][])('etcd:W12 the config %j is invalid', (wrong) => {
     expect(raftResult(() => newRawNode({ ...base, ...wrong }, newMemStorage()))).toBe(
       'ConfigInvalid',
     );
   });
 
-  test('etcd:W12 the least one is', () => {
+  test('etcd:W12 the minimal config is valid', () => {
     const node = newRawNode(base, newMemStorage());
     expect([node.id, node.status().ss.raftState]).toEqual([1, 'Follower']);
   });
 
-  test('entries are handed out whole', () => {
+  test('applied entries keep both their data and their context', () => {
     const node = new BenchNode(1, { voters: [1] });
     node.win();
     node.raw.propose(bytesOf('why'), bytesOf('what'));

@@ -42,7 +42,7 @@ describe('a proposal becomes an entry everywhere', () => {
 });
 
 describe('the commit rule', () => {
-  test('etcd:R4 entries of an earlier term wait for one of the new', () => {
+  test('etcd:R4 entries from an earlier term commit only with an entry from the current term', () => {
     const bench = led(5);
     for (const id of [3, 4, 5]) bench.cut(1, id);
     bench.propose(1, 'a', 'b');
@@ -117,7 +117,7 @@ describe('the commit rule', () => {
   });
 
   test.each([[[]], [[2]], [[1, 2]], [[1]]])(
-    'etcd:R8 %j before it come out first, in order',
+    'etcd:R8 earlier entries with the terms %j are applied first, in order',
     (log) => {
       const bench = cluster(3, {}, { 1: { log, term: 2 } });
       bench.campaign(1);
@@ -142,7 +142,7 @@ describe('the commit rule', () => {
   });
 });
 
-describe('a follower compares', () => {
+describe('log matching at a follower', () => {
   const follower = (commit = 0) => new BenchNode(1, { log: [1, 2], term: 2, commit });
 
   test.each([
@@ -272,7 +272,7 @@ describe('a log that the follower cannot match', () => {
     },
   );
 
-  test('etcd:R19 a whole term is passed over in one round', () => {
+  test('etcd:R19 a rejection skips a whole term in one round trip', () => {
     const bench = cluster(
       2,
       { voters: [1, 2, 3] },

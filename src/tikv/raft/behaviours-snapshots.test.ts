@@ -13,42 +13,42 @@ import {
 } from '../../testing/harness/drivers/raft-network.ts';
 import type { Message, RaftSnapshot } from './message.ts';
 
-const give = (snapshot: RaftSnapshot, fields: Partial<Message> = {}) =>
+const snapshotMessage = (snapshot: RaftSnapshot, fields: Partial<Message> = {}) =>
   message('MsgSnapshot', { term: 11, snapshot, ...fields });
 
 const appendsTo = (messages: readonly Message[], to: number) =>
   messages.filter((m) => m.msgType === 'MsgAppend' && m.to === to);
 
-describe('who gets a snapshot', () => {
-  test('etcd:S1 its log, commit index and configuration are the snapshot’s', () => {
+describe('receiving a snapshot', () => {
+  test('etcd:S1 the node takes its log, commit index and configuration from the snapshot', () => {
     const node = new BenchNode(1, { voters: [1, 2] });
-    const [answer] = node.step(give(snapshotAt(11, 11, [1, 2, 3])));
+    const [answer] = node.step(snapshotMessage(snapshotAt(11, 11, [1, 2, 3])));
     expect(answer).toMatchObject({ msgType: 'MsgAppendResponse', index: 11 });
     expect([node.lastIndex, node.committed, node.raw.raft.log.term(11)]).toEqual([11, 11, 11]);
     expect(node.raw.status().confState.voters).toEqual([1, 2, 3]);
     expect(node.store.firstIndex()).toBe(12);
-    node.step(give(snapshotAt(11, 11, [1, 2, 3])));
+    node.step(snapshotMessage(snapshotAt(11, 11, [1, 2, 3])));
     const ignored = node.events.filter((e) => e.type === 'raft/snapshot-ignored');
     expect(ignored).toHaveLength(1);
   });
 
   test('etcd:S1 it does not campaign before the snapshot is stored', () => {
     const { raw } = new BenchNode(1, { voters: [1, 2] });
-    raw.step(give(snapshotAt(11, 11, [1, 2, 3])));
+    raw.step(snapshotMessage(snapshotAt(11, 11, [1, 2, 3])));
     for (let i = 0; i < 20; i++) raw.tick();
     expect(raw.raft.role).toBe('Follower');
   });
 
-  test('etcd:S2 an older one is ignored', () => {
+  test('etcd:S2 an older snapshot is ignored', () => {
     const node = new BenchNode(1, { log: [1, 1, 1], term: 1, commit: 3 });
-    const [answer] = node.step(give(snapshotAt(2, 1, [1, 2, 3])));
+    const [answer] = node.step(snapshotMessage(snapshotAt(2, 1, [1, 2, 3])));
     expect(answer).toMatchObject({ index: 3 });
     expect(node.committed).toBe(3);
   });
 
-  test('etcd:S2 one that the log has already moves the commit index', () => {
+  test('etcd:S2 a snapshot that the log already covers only advances the commit index', () => {
     const node = new BenchNode(1, { log: [1, 1, 1], term: 1, commit: 1 });
-    const [answer] = node.step(give(snapshotAt(2, 1, [1, 2, 3])));
+    const [answer] = node.step(snapshotMessage(snapshotAt(2, 1, [1, 2, 3])));
     expect(answer).toMatchObject({ index: 2 });
     expect([node.committed, node.lastIndex]).toEqual([2, 3]);
   });
@@ -56,28 +56,28 @@ describe('who gets a snapshot', () => {
   test('etcd:S10 learners and a joint configuration are taken over', () => {
     const node = new BenchNode(3, { voters: [3, 4, 5] });
     const rest = { learners: [6], votersOutgoing: [1, 2, 3], learnersNext: [1], autoLeave: true };
-    node.step(give(snapshotAt(11, 11, [2, 3, 4], rest), { to: 3 }));
+    node.step(snapshotMessage(snapshotAt(11, 11, [2, 3, 4], rest), { to: 3 }));
     expect(node.raw.status().confState).toEqual(conf([2, 3, 4], rest));
     expect(node.lastIndex).toBe(11);
   });
 
-  test('etcd:S10 a voter may become a learner by it, and a learner a voter', () => {
+  test('etcd:S10 a snapshot can turn a voter into a learner, and a learner into a voter', () => {
     const voter = new BenchNode(3, { voters: [1, 2, 3] });
-    voter.step(give(snapshotAt(11, 11, [1, 2], { learners: [3] }), { to: 3 }));
+    voter.step(snapshotMessage(snapshotAt(11, 11, [1, 2], { learners: [3] }), { to: 3 }));
     expect([voter.lastIndex, voter.raw.raft.promotable]).toEqual([11, false]);
     const learner = new BenchNode(3, { voters: [1, 2], learners: [3] });
-    learner.step(give(snapshotAt(11, 11, [1, 2, 3]), { to: 3 }));
+    learner.step(snapshotMessage(snapshotAt(11, 11, [1, 2, 3]), { to: 3 }));
     expect([learner.lastIndex, learner.raw.raft.promotable]).toEqual([11, true]);
   });
 
-  test('etcd:S10 one that does not name the receiver is ignored', () => {
+  test('etcd:S10 a snapshot whose configuration omits the receiver is ignored', () => {
     const node = new BenchNode(4, { voters: [1, 2, 3] });
-    node.step(give(snapshotAt(11, 11, [1, 2, 3]), { to: 4 }));
+    node.step(snapshotMessage(snapshotAt(11, 11, [1, 2, 3]), { to: 4 }));
     expect(node.lastIndex).toBe(0);
   });
 });
 
-describe('who sends it', () => {
+describe('sending a snapshot', () => {
   /** Creates the leader of a two-node group, starting from a snapshot at index 11. Entry 12 is its own empty entry. */
   function leader(): BenchNode {
     const node = new BenchNode(1, { snapshot: snapshotAt(11, 11, [1, 2]) });
@@ -94,7 +94,7 @@ describe('who sends it', () => {
     return node;
   }
 
-  test('etcd:S3 to a peer whose next entry is compacted', () => {
+  test('etcd:S3 a peer whose next entry is compacted gets a snapshot', () => {
     const node = leader();
     const refusal = { term: node.term, index: 11, reject: true, rejectHint: 0 };
     const [sent] = node.step(message('MsgAppendResponse', refusal));
@@ -103,7 +103,7 @@ describe('who sends it', () => {
     expect(node.progress(2)).toMatchObject({ state: 'Snapshot', pendingSnapshot: 11 });
   });
 
-  test('etcd:S4 not to one that was silent', () => {
+  test('etcd:S4 an inactive peer gets no snapshot', () => {
     const node = leader();
     const peer = node.raw.raft.tracker.mustGet(2);
     peer.nextIdx = 5;
@@ -112,12 +112,12 @@ describe('who sends it', () => {
     expect(node.propose('some data')).toEqual([]);
   });
 
-  test('etcd:S5 meanwhile nothing else', () => {
+  test('etcd:S5 nothing else is sent while a snapshot is in flight', () => {
     const node = sending();
     expect(node.propose('some data')).toEqual([]);
   });
 
-  test('etcd:S6 failed: probed from where it was, after the next answer to a heartbeat', () => {
+  test('etcd:S6 after a failure, probing resumes at the old index on the next heartbeat response', () => {
     const node = sending();
     node.raw.reportSnapshot(2, 'Failure');
     expect(node.progress(2)).toMatchObject({
@@ -131,7 +131,7 @@ describe('who sends it', () => {
     expect(sent.map((m) => m.msgType)).toEqual(['MsgSnapshot']);
   });
 
-  test('etcd:S7 finished: probed from after it, once it answers', () => {
+  test('etcd:S7 after a success, probing resumes after the snapshot’s index', () => {
     const node = sending();
     node.raw.reportSnapshot(2, 'Finish');
     expect(node.progress(2)).toMatchObject({
@@ -142,14 +142,14 @@ describe('who sends it', () => {
     });
   });
 
-  test('etcd:S8 an answer at its index ends it, and replication goes on', () => {
+  test('etcd:S8 an acknowledgment of the snapshot’s index resumes replication', () => {
     const node = sending();
     const sent = appendsTo(node.acknowledge(2, 11), 2);
     expect(node.progress(2)).toMatchObject({ pendingSnapshot: 0, matched: 11, state: 'Probe' });
     expect(sent.map((m) => [m.index, m.entries.length])).toEqual([[11, 1]]);
   });
 
-  test('etcd:S9 a node that was away for long comes back by one', () => {
+  test('etcd:S9 a node that was isolated for a long time catches up through a snapshot', () => {
     const bench = led(3);
     bench.isolate(3);
     for (let i = 0; i < 100; i++) bench.propose(1, `p${i}`);
@@ -162,7 +162,7 @@ describe('who sends it', () => {
     expect(bench.node(3).appliedData).toEqual(['after']);
   });
 
-  test('etcd:S11 where the store has none yet it is tried again later', () => {
+  test('etcd:S11 if the storage has no snapshot ready, the leader retries later', () => {
     const node = leader();
     node.store.setApplied(0);
     const refusal = { term: node.term, index: 11, reject: true, rejectHint: 0 };
@@ -176,24 +176,24 @@ describe('who sends it', () => {
   });
 });
 
-describe('who asks for it', () => {
+describe('requesting a snapshot', () => {
   function settled(): Bench {
     const bench = led(3);
     bench.propose(1, 'a', 'b');
     return bench;
   }
 
-  test('etcd:S12 a follower says so in a rejection, and is sent one that holds what it has', () => {
+  test('etcd:S12 a follower requests one in a rejection, and gets one that covers its log', () => {
     const bench = settled();
     const follower = bench.node(2);
     follower.raw.requestSnapshot();
-    const asked = follower.handle();
-    expect(asked).toMatchObject([
+    const requests = follower.handle();
+    expect(requests).toMatchObject([
       { msgType: 'MsgAppendResponse', to: 1, reject: true, requestSnapshot: 3, index: 3 },
     ]);
     // The request needs a snapshot at index 3 or later, so the leader sends none until it has applied that far.
     bench.node(1).store.setApplied(2);
-    expect(bench.node(1).step(asked[0] as Message)).toEqual([]);
+    expect(bench.node(1).step(requests[0] as Message)).toEqual([]);
     expect(bench.node(1).progress(2).pendingRequestSnapshot).toBe(3);
     bench.node(1).store.setApplied(3);
     const sent = bench.node(1).step(message('MsgHeartbeatResponse', { term: 1 }));
@@ -213,7 +213,7 @@ describe('who asks for it', () => {
     });
   });
 
-  test('etcd:S12 it goes on asking until it has one, and refuses appends meanwhile', () => {
+  test('etcd:S12 a follower repeats its request, and rejects appends in the meantime', () => {
     const bench = settled();
     const follower = bench.node(2);
     follower.raw.requestSnapshot();
@@ -224,7 +224,7 @@ describe('who asks for it', () => {
     expect(follower.step(append)).toMatchObject([{ reject: true, requestSnapshot: 3 }]);
   });
 
-  test('etcd:S12 it is refused at a leader, without one, and while it is asked for', () => {
+  test('etcd:S12 a request is dropped at a leader, without a leader, and while another is pending', () => {
     const ask = (node: BenchNode) => raftResult(() => node.raw.requestSnapshot());
     expect(ask(new BenchNode(1))).toBe('RequestSnapshotDropped');
     const bench = settled();

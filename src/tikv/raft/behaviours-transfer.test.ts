@@ -17,7 +17,7 @@ const leaderOf = (bench: Bench) =>
   [...bench.nodes.values()].filter((n) => n.role === 'Leader').map((n) => [n.id, n.term]);
 
 /** Node 1 is transferring leadership to node 3, which is isolated. */
-function waiting(options = {}): Bench {
+function pendingTransfer(options = {}): Bench {
   const bench = led(3, options);
   bench.isolate(3);
   bench.transfer(1, 3);
@@ -26,7 +26,7 @@ function waiting(options = {}): Bench {
 }
 
 describe('leader transfer', () => {
-  test('etcd:L1 to one that has everything: at once', () => {
+  test('etcd:L1 to an up-to-date peer is immediate', () => {
     const bench = led(3);
     bench.transfer(1, 2);
     expect(leaderOf(bench)).toEqual([[2, 2]]);
@@ -35,13 +35,13 @@ describe('leader transfer', () => {
     expect(leaderOf(bench)).toEqual([[1, 3]]);
   });
 
-  test('etcd:L1 asked of a follower, which passes it on', () => {
+  test('etcd:L1 is forwarded by a follower', () => {
     const bench = led(3);
     bench.transfer(2, 2);
     expect(leaderOf(bench)).toEqual([[2, 2]]);
   });
 
-  test('etcd:L2 in spite of the leader that voters hear', () => {
+  test('etcd:L2 succeeds even while voters still hear from the leader', () => {
     const bench = led(3, { checkQuorum: true, preVote: true });
     for (let i = 0; i < 3; i++) bench.tick(1);
     bench.transfer(1, 2);
@@ -50,7 +50,7 @@ describe('leader transfer', () => {
     expect(request?.context).toBe('CampaignTransfer');
   });
 
-  test('etcd:L3 one that lags is first brought up to date', () => {
+  test('etcd:L3 to a lagging peer first brings it up to date', () => {
     const bench = led(3);
     bench.isolate(3);
     bench.propose(1, 'a');
@@ -61,7 +61,7 @@ describe('leader transfer', () => {
     expect(bench.node(3).appliedData).toEqual(['a']);
   });
 
-  test('etcd:L4 one that needs a snapshot gets it first', () => {
+  test('etcd:L4 to a peer that needs a snapshot first sends the snapshot', () => {
     const bench = led(3);
     bench.isolate(3);
     bench.propose(1, 'a');
@@ -72,7 +72,7 @@ describe('leader transfer', () => {
     expect(leaderOf(bench)).toEqual([[3, 2]]);
   });
 
-  test('etcd:L5 to itself, a stranger or a learner: nothing happens', () => {
+  test('etcd:L5 to the leader itself, an unknown peer or a learner is ignored', () => {
     const bench = cluster(3, { voters: [1, 2], learners: [3] });
     bench.campaign(1);
     for (const to of [1, 3, 4]) bench.transfer(1, to);
@@ -83,8 +83,8 @@ describe('leader transfer', () => {
     expect(reasons).toEqual(['already-leader', 'learner', 'unknown']);
   });
 
-  test('etcd:L6 to one that cannot be reached: given up after electionTick', () => {
-    const bench = waiting();
+  test('etcd:L6 to an unreachable peer is aborted after electionTick', () => {
+    const bench = pendingTransfer();
     bench.tick(1, 9);
     expect(bench.node(1).raw.status().leadTransferee).toBe(3);
     bench.tick(1);
@@ -92,8 +92,8 @@ describe('leader transfer', () => {
     expect(leaderOf(bench)).toEqual([[1, 1]]);
   });
 
-  test('etcd:L7 another wins meanwhile', () => {
-    const bench = waiting();
+  test('etcd:L7 is aborted when another node wins an election', () => {
+    const bench = pendingTransfer();
     bench.campaign(2);
     expect(leaderOf(bench)).toEqual([[2, 2]]);
     expect(bench.node(1).raw.status().leadTransferee).toBe(0);
@@ -102,22 +102,22 @@ describe('leader transfer', () => {
   test.each([
     ['removed', { v1: { type: 'RemoveNode', nodeId: 3 } }],
     ['demoted', { v1: { type: 'AddLearnerNode', nodeId: 3 } }],
-  ] as [string, ConfChange][])('etcd:L8 the one who should take over is %s: given up', (_, to) => {
-    const bench = waiting();
+  ] as [string, ConfChange][])('etcd:L8 is aborted when its target is %s', (_, to) => {
+    const bench = pendingTransfer();
     bench.node(1).raw.applyConfChange(to);
     bench.settle();
     expect(bench.node(1).raw.status().leadTransferee).toBe(0);
     expect(leaderOf(bench)).toEqual([[1, 1]]);
   });
 
-  test('etcd:L9 to another instead: the first is dropped', () => {
-    const bench = waiting();
+  test('etcd:L9 to a second peer replaces the pending transfer', () => {
+    const bench = pendingTransfer();
     bench.transfer(1, 2);
     expect(leaderOf(bench)).toEqual([[2, 2]]);
   });
 
-  test('etcd:L9 to the same again: the time it has stays the same', () => {
-    const bench = waiting();
+  test('etcd:L9 to the same peer again does not extend the timeout', () => {
+    const bench = pendingTransfer();
     bench.tick(1, 5);
     bench.transfer(1, 3);
     bench.tick(1, 5);
@@ -128,7 +128,7 @@ describe('leader transfer', () => {
 describe('reads', () => {
   const states = (node: BenchNode) => node.readStates.map((r) => [r.index, r.requestCtx]);
 
-  test('etcd:X1 safe: one round of heartbeats, whoever asks', () => {
+  test('etcd:X1 a safe read takes one round of heartbeats, from any node', () => {
     const bench = led(3);
     let expected = 1;
     for (const asker of [1, 2, 3, 1, 2, 3]) {
@@ -148,7 +148,7 @@ describe('reads', () => {
     expect(states(bench.node(1))).toEqual([]);
   });
 
-  test('etcd:X2 by lease: at once, and only with checkQuorum', () => {
+  test('etcd:X2 a lease read needs no heartbeats, but requires checkQuorum', () => {
     const bench = led(3, { readOnlyOption: 'LeaseBased', checkQuorum: true });
     bench.propose(1, 'x');
     bench.delivered = [];
@@ -177,7 +177,7 @@ describe('reads', () => {
     expect(states(bench.node(2))).toEqual([[3, 'again']]);
   });
 
-  test('etcd:X4 late answers to an earlier round confirm nothing that was asked since', () => {
+  test('etcd:X4 late responses to an earlier round do not confirm a newer read', () => {
     const bench = led(3);
     // Node 3 requests the same read twice. The second request and one response are delayed.
     const request = message('MsgReadIndex', {
@@ -225,7 +225,7 @@ describe('reads', () => {
     expect(states(bench.node(2))).toEqual([[11, 'ctx']]);
   });
 
-  test('etcd:X6 that a learner hears the leader confirms no read', () => {
+  test('etcd:X6 a learner’s heartbeat response does not confirm a read', () => {
     const bench = cluster(3, { voters: [1, 2], learners: [3] });
     bench.campaign(1);
     bench.isolate(2);

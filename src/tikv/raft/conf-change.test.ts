@@ -1,3 +1,5 @@
+// Tests the encoding of configuration changes, and that any sequence of changes leaves a valid membership.
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hexOf } from '../../base/bytes.ts';
@@ -44,7 +46,7 @@ const asEntry = (of: ConfChange) => ({
   data: encodeConfChange(of),
 });
 
-describe('the bytes of a conf change', () => {
+describe('the encoding of a conf change', () => {
   test.each([
     [{ v1: { type: 'AddNode', nodeId: 3 } }, '1803'],
     [{ v1: { type: 'AddLearnerNode', nodeId: 300 }, context: 'c' }, '100218ac02220163'],
@@ -63,7 +65,7 @@ describe('the bytes of a conf change', () => {
     expect(hexOf(encodeConfChange(of))).toBe(hex);
   });
 
-  test('what was written is read', () => {
+  test('decoding reverses encoding', () => {
     fc.assert(
       fc.property(change, (of) => {
         expect(decodeConfChange(asEntry(of))).toEqual(of);
@@ -71,10 +73,13 @@ describe('the bytes of a conf change', () => {
     );
   });
 
-  test.each(['\x18', '\x18\x80', '\x22\x05ab', '\x10\x09', '\x1c'])('%j is none', (data) => {
-    const entry = { entryType: 'EntryConfChange', term: 1, index: 1, data } as const;
-    expect(() => decodeConfChange(entry)).toThrow(RaftError);
-  });
+  test.each(['\x18', '\x18\x80', '\x22\x05ab', '\x10\x09', '\x1c'])(
+    '%j is rejected as malformed',
+    (data) => {
+      const entry = { entryType: 'EntryConfChange', term: 1, index: 1, data } as const;
+      expect(() => decodeConfChange(entry)).toThrow(RaftError);
+    },
+  );
 });
 
 describe('memberships', () => {
@@ -88,7 +93,7 @@ describe('memberships', () => {
    * The membership change code asserts its own invariants (such as no voter being a learner), so this test only has to
    * call it.
    */
-  test('whatever is asked, each is sound, and voters stay', () => {
+  test('any sequence of changes leaves a valid membership with at least one voter', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         let members: Membership = membershipOf(conf([1, 2, 3]));

@@ -19,17 +19,17 @@ const play = (trace: boolean): Bench => {
   return bench;
 };
 
-test('a peer that collects none behaves the same', () => {
-  const loud = play(true);
+test('a peer behaves the same with tracing off', () => {
+  const traced = play(true);
   const silent = play(false);
-  expect(silent.delivered).toEqual(loud.delivered);
+  expect(silent.delivered).toEqual(traced.delivered);
   expect(silent.node(1).events).toEqual([]);
 });
 
-const of = <T extends RaftEvent['type']>(events: readonly RaftEvent[], type: T) =>
+const ofType = <T extends RaftEvent['type']>(events: readonly RaftEvent[], type: T) =>
   events.filter((e): e is Extract<RaftEvent, { type: T }> => e.type === type);
 
-test('they are plain, and their verdicts name rules', () => {
+test('events are plain data, and their verdicts name Raft rules', () => {
   const bench = play(true);
   for (const { events } of bench.nodes.values()) {
     hashPlain(newHash(), events);
@@ -41,16 +41,16 @@ test('they are plain, and their verdicts name rules', () => {
   }
 });
 
-test('an election tells who stood, who voted and why, and who leads', () => {
+test('election events report the candidate, the votes with their reasons, and the leader', () => {
   const bench = led(3);
   const leader = bench.node(1).events;
-  expect(of(leader, 'raft/became-candidate')).toMatchObject([{ term: 1 }]);
-  expect(of(leader, 'raft/vote-received').map((e) => [e.from, e.granted])).toEqual([
+  expect(ofType(leader, 'raft/became-candidate')).toMatchObject([{ term: 1 }]);
+  expect(ofType(leader, 'raft/vote-received').map((e) => [e.from, e.granted])).toEqual([
     [1, true],
     [2, true],
   ]);
-  expect(of(leader, 'raft/became-leader')).toMatchObject([{ term: 1, lastIndex: 0 }]);
-  const [vote] = of(bench.node(2).events, 'raft/voted');
+  expect(ofType(leader, 'raft/became-leader')).toMatchObject([{ term: 1, lastIndex: 0 }]);
+  const [vote] = ofType(bench.node(2).events, 'raft/voted');
   expect(vote).toMatchObject({ candidate: 1, term: 1, pre: false, granted: true });
   expect(vote?.verdicts.map((v) => v.rule)).toEqual([
     'raft/vote-once',
@@ -59,7 +59,7 @@ test('an election tells who stood, who voted and why, and who leads', () => {
   ]);
 });
 
-test('replication tells what came, what was cut and what is committed', () => {
+test('replication events report what was appended, truncated and committed', () => {
   const bench = led(3);
   bench.isolate(1);
   bench.propose(1, 'lost');
@@ -67,23 +67,27 @@ test('replication tells what came, what was cut and what is committed', () => {
   bench.recover();
   bench.tick(2);
   const { events } = bench.node(1);
-  expect(of(events, 'raft/truncated')).toMatchObject([{ from: 2 }]);
-  expect(of(events, 'raft/appended').map((e) => [e.from, e.entries.map((x) => x.term)])).toEqual([
+  expect(ofType(events, 'raft/truncated')).toMatchObject([{ from: 2 }]);
+  expect(
+    ofType(events, 'raft/appended').map((e) => [e.from, e.entries.map((x) => x.term)]),
+  ).toEqual([
     [1, [1]],
     [2, [1]],
     [2, [2]],
   ]);
-  expect(of(events, 'raft/committed').map((e) => [e.index, e.by])).toEqual([
+  expect(ofType(events, 'raft/committed').map((e) => [e.index, e.by])).toEqual([
     [1, 'quorum'],
     [2, 'leader'],
   ]);
-  const digests = [1, 2].map((id) => of(bench.node(id).events, 'raft/appended').at(-1)?.entries);
+  const digests = [1, 2].map(
+    (id) => ofType(bench.node(id).events, 'raft/appended').at(-1)?.entries,
+  );
   expect(digests[0]).toEqual(digests[1]);
 });
 
-test('the leader’s view of a peer is told when it changes, and only then', () => {
+test('a peer’s progress is reported only when it changes', () => {
   const bench = led(3);
-  const progress = () => of(bench.node(1).events, 'raft/progress-changed');
+  const progress = () => ofType(bench.node(1).events, 'raft/progress-changed');
   const before = progress().length;
   expect(progress().at(-1)).toMatchObject({ state: 'Replicate', matched: 1, nextIdx: 2 });
   bench.node(1).handle();

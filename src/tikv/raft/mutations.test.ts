@@ -234,7 +234,7 @@ const BY_MUTATION: Record<string, Scenario> = {
   },
 };
 
-function harms(scenario: Scenario, broken: readonly string[]): boolean {
+function violatesSafety(scenario: Scenario, broken: readonly string[]): boolean {
   try {
     return scenario({ broken });
   } catch (error) {
@@ -246,12 +246,12 @@ function harms(scenario: Scenario, broken: readonly string[]): boolean {
 describe('each rule is needed', () => {
   test.each(RULES.filter(({ off }) => off !== undefined).map(({ id }) => id))('%s', (rule) => {
     const scenario = BY_RULE[rule]!;
-    expect(harms(scenario, []), 'while it holds').toBe(false);
-    expect(harms(scenario, [rule]), 'while it is broken').toBe(true);
+    expect(violatesSafety(scenario, []), 'while it holds').toBe(false);
+    expect(violatesSafety(scenario, [rule]), 'while it is broken').toBe(true);
   });
 });
 
-describe('each mutation breaks what it says', () => {
+describe('each mutation breaks its rule', () => {
   const real = RULES.flatMap((rule) =>
     switchesOf(rule)
       .filter((name) => name.startsWith('mut:M'))
@@ -260,8 +260,8 @@ describe('each mutation breaks what it says', () => {
 
   test.each(real)('%s breaks %s', (id, rule) => {
     const scenario = BY_MUTATION[id] ?? BY_RULE[rule]!;
-    expect(harms(scenario, [])).toBe(false);
-    expect(harms(scenario, [id])).toBe(true);
+    expect(violatesSafety(scenario, [])).toBe(false);
+    expect(violatesSafety(scenario, [id])).toBe(true);
   });
 
   test('a broken rule says so in its verdict, and gives the same facts', () => {
@@ -278,7 +278,7 @@ describe('each mutation breaks what it says', () => {
     });
   });
 
-  test('two can be broken at once, beside those of other chapters', () => {
+  test('several mutations can be active at once, including those of other modules', () => {
     const broken = ['mut:M01', 'mut:M19', 'mut:D3'];
     const node = new BenchNode(1, { broken, log: [1], term: 1, random: (n) => n - 1 });
     expect(node.raw.status().randomizedElectionTimeout).toBe(10);
@@ -286,8 +286,8 @@ describe('each mutation breaks what it says', () => {
   });
 });
 
-describe('decoys', () => {
-  test('mut:D1 a next index at random is found right by probing', () => {
+describe('decoy mutations, which are harmless', () => {
+  test('mut:D1 probing corrects a random next index', () => {
     const bench = cluster(
       3,
       { broken: ['mut:D1'], log: [1, 1, 1, 1], term: 1, random: (n) => n >> 1 },

@@ -1,3 +1,5 @@
+// Tests the quorum arithmetic: the committed index, group commit and vote results, including in joint configurations.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { committedIndex, groupCommittedIndex, voteResult } from './quorum.ts';
@@ -17,7 +19,7 @@ function bySorting(ids: readonly number[], acked: ReadonlyMap<number, number>): 
   return sorted[Math.floor(ids.length / 2)] as number;
 }
 
-test('counting finds what sorting finds', () => {
+test('the committed index matches a reference implementation that sorts', () => {
   fc.assert(
     fc.property(voters, voters, indexes, (incoming, outgoing, record) => {
       const acked = asMap(record);
@@ -27,7 +29,7 @@ test('counting finds what sorting finds', () => {
   );
 });
 
-test('groups only hold back', () => {
+test('group commit never raises the committed index', () => {
   fc.assert(
     fc.property(voters, indexes, indexes, (ids, record, groups) => {
       const acked = asMap(record);
@@ -61,7 +63,7 @@ test.each([
   );
 });
 
-test('a vote is won by a majority of both halves, and lost as soon as one cannot be had', () => {
+test('a vote is won with a majority of both halves, and lost once either majority is impossible', () => {
   const votes = fc.dictionary(fc.integer({ min: 1, max: 9 }).map(String), fc.boolean());
   fc.assert(
     fc.property(voters, voters, votes, (incoming, outgoing, record) => {

@@ -1,3 +1,5 @@
+// Tests the Raft log, its in-memory storage, size limits on entries, and the window of inflight messages.
+
 import { describe, expect, test } from 'vitest';
 import { AssertionFailed } from '../../base/assert.ts';
 import { entries, snapshotAt } from '../../testing/harness/drivers/raft-network.ts';
@@ -6,7 +8,7 @@ import { Inflights } from './inflights.ts';
 import { RaftLog } from './raft-log.ts';
 import { newMemStorage, StorageError, type StorageErrorKind } from './storage.ts';
 
-const refusal = (act: () => unknown): StorageErrorKind | 'ok' => {
+const errorKindOf = (act: () => unknown): StorageErrorKind | 'ok' => {
   try {
     act();
     return 'ok';
@@ -16,21 +18,21 @@ const refusal = (act: () => unknown): StorageErrorKind | 'ok' => {
   }
 };
 
-describe('the store that tests drive', () => {
+describe('the in-memory storage', () => {
   const filled = () => {
     const store = newMemStorage(snapshotAt(3, 3, [1]));
     store.append(entries([4, 5, 6], 4));
     return store;
   };
 
-  test('knows what it has, and the term before it', () => {
+  test('reports its range of entries, and the term just before that range', () => {
     const store = filled();
     expect([store.firstIndex(), store.lastIndex()]).toEqual([4, 6]);
     expect([3, 4, 6].map((i) => store.term(i))).toEqual([3, 4, 6]);
-    expect(refusal(() => store.term(2))).toBe('Compacted');
-    expect(refusal(() => store.term(7))).toBe('Unavailable');
-    expect(refusal(() => store.entries(3, 5))).toBe('Compacted');
-    expect(refusal(() => store.entries(4, 8))).toBe('Unavailable');
+    expect(errorKindOf(() => store.term(2))).toBe('Compacted');
+    expect(errorKindOf(() => store.term(7))).toBe('Unavailable');
+    expect(errorKindOf(() => store.entries(3, 5))).toBe('Compacted');
+    expect(errorKindOf(() => store.entries(4, 8))).toBe('Unavailable');
     expect(store.entries(4, 7, 0).map((e) => e.index)).toEqual([4]);
   });
 
@@ -55,8 +57,10 @@ describe('the store that tests drive', () => {
     const store = filled();
     store.setApplied(5);
     expect(store.snapshot(5, 2).metadata).toMatchObject({ index: 5, term: 5 });
-    expect(refusal(() => store.snapshot(6, 2))).toBe('SnapshotTemporarilyUnavailable');
-    expect(refusal(() => newMemStorage().snapshot(0, 2))).toBe('SnapshotTemporarilyUnavailable');
+    expect(errorKindOf(() => store.snapshot(6, 2))).toBe('SnapshotTemporarilyUnavailable');
+    expect(errorKindOf(() => newMemStorage().snapshot(0, 2))).toBe(
+      'SnapshotTemporarilyUnavailable',
+    );
   });
 });
 
@@ -70,7 +74,7 @@ describe('the log', () => {
     return log;
   }
 
-  test('is read across the seam', () => {
+  test('is read across the boundary between stored and unstable entries', () => {
     const log = halfStored();
     expect([log.firstIndex(), log.lastIndex(), log.persisted]).toEqual([4, 7, 5]);
     expect([2, 3, 4, 5, 6, 7, 8].map((i) => log.term(i))).toEqual([0, 3, 4, 5, 6, 7, 0]);
@@ -82,7 +86,7 @@ describe('the log', () => {
     expect(log.slice(5, 8, two)?.map((e) => e.index)).toEqual([5, 6]);
   });
 
-  test('an entry that is not there matches nothing', () => {
+  test('matches nothing at an index that it does not have', () => {
     const log = halfStored();
     expect([log.matches(2, 0), log.matches(3, 3), log.matches(7, 7), log.matches(8, 0)]).toEqual([
       false,
@@ -92,7 +96,7 @@ describe('the log', () => {
     ]);
   });
 
-  test('replacing persisted entries takes the persisted index back', () => {
+  test('lowers the persisted index when persisted entries are replaced', () => {
     const log = halfStored();
     log.append(entries([8], 5));
     expect([log.persisted, log.lastIndex(), log.unstable.offset]).toEqual([4, 5, 5]);
@@ -112,7 +116,7 @@ describe('the log', () => {
     expect(() => log.appliedTo(5)).toThrow(AssertionFailed);
   });
 
-  test('a snapshot takes the place of all', () => {
+  test('is replaced entirely by a snapshot', () => {
     const log = halfStored();
     log.commitTo(5);
     log.restore(snapshotAt(9, 8, [1]));
@@ -124,7 +128,7 @@ describe('the log', () => {
   });
 });
 
-test('at least one entry, whatever the limit', () => {
+test('a size limit always allows at least one entry', () => {
   const some = entries([1, 1, 1]);
   const size = entrySize(some[0] as never);
   expect([0, size, 2 * size, 2 * size + 1, 99].map((max) => countWithin(some, max))).toEqual([
@@ -132,7 +136,7 @@ test('at least one entry, whatever the limit', () => {
   ]);
 });
 
-test('a window of any size, which frees from the oldest', () => {
+test('the inflight window can have any size, and frees the oldest messages first', () => {
   const window = new Inflights(2 ** 31 - 1);
   for (let i = 1; i <= 1000; i++) window.add(i);
   window.freeTo(900);

@@ -1,3 +1,5 @@
+// Tests which responses to a vote request restart the voter's election timer.
+
 import { expect, test } from 'vitest';
 import { BenchNode, message } from '../../testing/harness/drivers/raft-network.ts';
 

@@ -22,39 +22,46 @@ const REGION: Region = {
   ],
 };
 
-const at = (key: string, newPeerIds = [11, 12, 13]): SplitRequest => ({
+const splitAt = (key: string, newPeerIds = [11, 12, 13]): SplitRequest => ({
   splitKey: key === '' ? '' : boundOf('raw', key),
   newRegionId: 10,
   newPeerIds,
 });
 
-test.each([false, true])('store:S2 a learner stays one in every part, right-derive %s', (right) => {
-  const parts = regionsAfterSplit(REGION, [at('g'), { ...at('p'), newRegionId: 20 }], right);
-  if (typeof parts === 'string') return expect.fail(parts);
-  expect(parts.map(({ id }) => id)).toEqual(right ? [10, 20, 1] : [1, 10, 20]);
-  for (const part of parts) {
-    expect(part.epoch).toEqual({ confVer: 3, version: 6 });
-    expect(part.peers.map(({ role }) => role)).toEqual(['Voter', 'Voter', 'Learner']);
-  }
-});
+test.each([false, true])(
+  'store:S2 a learner stays a learner in every Region after a split, right-derive %s',
+  (right) => {
+    const parts = regionsAfterSplit(
+      REGION,
+      [splitAt('g'), { ...splitAt('p'), newRegionId: 20 }],
+      right,
+    );
+    if (typeof parts === 'string') return expect.fail(parts);
+    expect(parts.map(({ id }) => id)).toEqual(right ? [10, 20, 1] : [1, 10, 20]);
+    for (const part of parts) {
+      expect(part.epoch).toEqual({ confVer: 3, version: 6 });
+      expect(part.peers.map(({ role }) => role)).toEqual(['Voter', 'Voter', 'Learner']);
+    }
+  },
+);
 
 test.each([
-  ['an id for the voters alone', [at('g', [11, 12])]],
+  ['an id for the voters alone', [splitAt('g', [11, 12])]],
   ['no request', []],
-  ['an empty key', [at('')]],
-  ['keys that do not ascend', [at('p'), at('g')]],
-  ['a key outside', [at('y')]],
-  ['a good key before a bad one', [at('g'), at('')]],
+  ['an empty key', [splitAt('')]],
+  ['keys that do not ascend', [splitAt('p'), splitAt('g')]],
+  ['a key outside', [splitAt('y')]],
+  ['a good key before a bad one', [splitAt('g'), splitAt('')]],
 ])('store:S3 a split with %s is refused when it is applied', (_, requests) => {
   expect(regionsAfterSplit(REGION, requests, true)).toBeTypeOf('string');
 });
 
 test('store:S4 a Region is not split at its own start', () => {
-  const [, right] = regionsAfterSplit(REGION, [at('g')], true) as readonly Region[];
-  expect(regionsAfterSplit(right as Region, [at('g')], true)).toBeTypeOf('string');
+  const [, right] = regionsAfterSplit(REGION, [splitAt('g')], true) as readonly Region[];
+  expect(regionsAfterSplit(right as Region, [splitAt('g')], true)).toBeTypeOf('string');
 });
 
-test('store:S9 what depends on a change of the epoch waits for it, and only that', () => {
+test('store:S9 only commands that depend on a pending epoch change wait for it', () => {
   const checker = new CmdEpochChecker();
   const split = epochNeeds('batch-split');
   const change = epochNeeds('change-peer');

@@ -1,3 +1,5 @@
+// Tests how raftstore commands and raw keys are encoded, decoded and displayed.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { contentOf, decodeCommand, encodeCommand } from './command.ts';
@@ -20,7 +22,7 @@ const op: fc.Arbitrary<KvOp> = fc.oneof(
 );
 const epoch = fc.record({ confVer: fc.nat(), version: fc.nat(2 ** 40) });
 
-test('a command comes back from the log as it went in', () => {
+test('decoding a command reverses encoding it', () => {
   fc.assert(
     fc.property(epoch, fc.array(op, { maxLength: 5 }), (epoch, ops) => {
       expect(decodeCommand(encodeCommand({ epoch, ops }))).toEqual({ epoch, ops });
@@ -28,7 +30,7 @@ test('a command comes back from the log as it went in', () => {
   );
 });
 
-test('a command that was cut short or goes on is found out', () => {
+test('a command that is truncated or has trailing bytes is rejected', () => {
   const whole = encodeCommand({
     epoch: { confVer: 1, version: 1 },
     ops: [rawWrite('key', 'value')],
@@ -38,12 +40,12 @@ test('a command that was cut short or goes on is found out', () => {
   expect(() => decodeCommand(`${whole}x`)).toThrow('goes on');
 });
 
-test('a small write weighs little: four go into one message', () => {
+test('a small write takes fewer than 50 bytes, so that four fit in one message', () => {
   const data = encodeCommand({ epoch: { confVer: 1, version: 1 }, ops: [rawWrite('k1', 'v1')] });
   expect(data.length).toBeLessThan(50);
 });
 
-test('an entry is shown in the words of the user', () => {
+test('an entry is displayed with the user’s own key and value', () => {
   const entry = (data: string) => ({ entryType: 'EntryNormal' as const, term: 6, index: 7, data });
   const write = (key: string, value: string | null) =>
     contentOf(

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { type ClusterLab, labAfter } from '../../testing/harness/drivers/lab-after.ts';
 
-const ANSWERING = 'raftstore/room-among-answering';
-const FORCE = 'raftstore/force-feeds-survivors';
+const RESPONSIVE_STORES_RULE = 'raftstore/room-among-answering';
+const FORCED_LEADER_RULE = 'raftstore/force-feeds-survivors';
 
 const lastOutcome = ({ world }: ClusterLab) => world.clients.c1?.ended.at(-1)?.outcome;
 
@@ -19,28 +19,32 @@ test.each([
 ])('an almost full follower takes a write while another store %s', async (_, fault) => {
   const steps = ['disk s2 almost-full', 1, fault, 'put ann 1', 1.9];
   expect(lastOutcome(await labAfter(steps, []))?.status).toBe('ok');
-  expect(lastOutcome(await labAfter(steps, [ANSWERING]))?.status).toBeUndefined();
+  expect(lastOutcome(await labAfter(steps, [RESPONSIVE_STORES_RULE]))?.status).toBeUndefined();
 });
 
 test('a new leader serves reads with an almost full follower', async () => {
   const steps = ['disk s2 almost-full', 1, 'put ann 1', 1, 'kill s1', 4, 'get ann', 2];
   expect(lastOutcome(await labAfter(steps, []))).toMatchObject({ result: { value: '1' } });
-  expect(lastOutcome(await labAfter(steps, [ANSWERING]))).not.toHaveProperty('result.value');
+  expect(lastOutcome(await labAfter(steps, [RESPONSIVE_STORES_RULE]))).not.toHaveProperty(
+    'result.value',
+  );
 });
 
 test.each([false, true])(
-  'a write that needs a full disk is refused for certain (hibernation: %s)',
-  async (sleeps) => {
+  'a write that needs a full disk gets a definite failure (hibernation: %s)',
+  async (hibernates) => {
     const steps = ['disk s2 full', 3, 'kill s3', 7, 'put ann 1', 6];
-    const settings = { 'raftstore.hibernate-regions': sleeps };
+    const settings = { 'raftstore.hibernate-regions': hibernates };
     const outcome = lastOutcome(await labAfter(steps, [], settings));
     expect(outcome?.status).toBe('failed');
     expect(JSON.stringify(outcome)).toContain('DiskFull');
-    expect(lastOutcome(await labAfter(steps, [ANSWERING], settings))?.status).toBe('undetermined');
+    expect(lastOutcome(await labAfter(steps, [RESPONSIVE_STORES_RULE], settings))?.status).toBe(
+      'undetermined',
+    );
   },
 );
 
-test('a Region that wakes up does not take its followers for silent', async () => {
+test('a Region that wakes up does not treat its followers as unresponsive', async () => {
   const steps = [4, 'disk s2 full', 3.5, 'put ann 1', 0.4];
   const lab = await labAfter(steps, [], { 'raftstore.hibernate-regions': true });
   expect(lastOutcome(lab)?.status).toBe('ok');
@@ -52,7 +56,7 @@ test('PD replaces a dead voter through a joint configuration that needs a full d
   const storesAfter = async (broken: readonly string[]) =>
     (await labAfter(steps, broken, settings)).world.regions[1]?.region.peers.map((p) => p.storeId);
   expect(await storesAfter([])).toEqual([1, 2, 4]);
-  expect(await storesAfter([ANSWERING])).toEqual([1, 2, 3]);
+  expect(await storesAfter([RESPONSIVE_STORES_RULE])).toEqual([1, 2, 3]);
 });
 
 test('a forced leader gets its entries to a survivor with a full disk', async () => {
@@ -64,5 +68,5 @@ test('a forced leader gets its entries to a survivor with a full disk', async ()
     return lab.world.recovery.run?.stages.at(-1)?.stage;
   };
   expect(await stageAfter([])).toBe('Finished');
-  expect(await stageAfter([FORCE])).toBe('ForceLeader');
+  expect(await stageAfter([FORCED_LEADER_RULE])).toBe('ForceLeader');
 });

@@ -19,7 +19,7 @@ const regionsOn = ({ world }: ClusterLab, store: string): number[] =>
   Object.values(world.replicas[store] ?? {}).map(({ region }) => region);
 
 /** S3 misses both its own removal and the merge, and the stores that could inform it are gone. */
-const S3_IS_LEFT = [
+const S3_MISSES_MERGE = [
   'put ann 1',
   1,
   'split m',
@@ -34,8 +34,8 @@ const S3_IS_LEFT = [
   'destroy s2',
 ];
 
-test('a source that missed its merge goes, and its store takes the merged Region', async () => {
-  const steps = [...S3_IS_LEFT, 'heal', 7, 'operator add transfer-peer r1 s6 s3', 4];
+test('a source replica that missed its merge is deleted, and its store can then hold the merged Region', async () => {
+  const steps = [...S3_MISSES_MERGE, 'heal', 7, 'operator add transfer-peer r1 s6 s3', 4];
   const settings = { ...SETTINGS, stores: 6 };
   const lab = await labAfter(steps, [], settings);
   expect([regionsOn(lab, 's3'), membersOf(lab)]).toEqual([[1], '3V 4V 5V']);
@@ -43,12 +43,12 @@ test('a source that missed its merge goes, and its store takes the merged Region
   expect(regionsOn(without, 's3')).toEqual([1001]);
 });
 
-test('it stays if it holds the only copy of its keys', async () => {
-  const steps = [...S3_IS_LEFT, 'destroy s4', 'destroy s5', 'destroy s6', 4, 'heal', 14];
+test('a source replica that missed its merge stays if it holds the only copy of its keys', async () => {
+  const steps = [...S3_MISSES_MERGE, 'destroy s4', 'destroy s5', 'destroy s6', 4, 'heal', 14];
   expect(regionsOn(await labAfter(steps, [], { ...SETTINGS, stores: 6 }), 's3')).toContain(1001);
 });
 
-test('an empty replica of a Region that recovery replaced goes', async () => {
+test('an empty replica of a Region that recovery replaced is deleted', async () => {
   const steps = [
     'config set schedule.replica-schedule-limit 0',
     'hold snapshot-chunk',

@@ -15,14 +15,14 @@ const entry = (index: number, term = 6, data = ''): Entry => ({
 });
 const region = firstRegion(3);
 
-function disk(of: {
+function disk(state: {
   commit: number;
   applied: number;
   appliedTerm?: number;
   entries: readonly Entry[];
   term?: number;
 }): DiskImage {
-  const { commit, applied, entries } = of;
+  const { commit, applied, entries } = state;
   const lastIndex = entries.at(-1)?.index ?? 5;
   return {
     region_state: [[1, { state: 'Normal', region }]],
@@ -33,11 +33,11 @@ function disk(of: {
           ...INITIAL_APPLY_STATE,
           appliedIndex: applied,
           commitIndex: applied,
-          commitTerm: of.appliedTerm ?? (applied > 5 ? 6 : 5),
+          commitTerm: state.appliedTerm ?? (applied > 5 ? 6 : 5),
         },
       ],
     ],
-    raft_state: [[1, { hardState: { term: of.term ?? 6, vote: 0, commit }, lastIndex }]],
+    raft_state: [[1, { hardState: { term: state.term ?? 6, vote: 0, commit }, lastIndex }]],
     raft_log: entries.map((e) => [[1, e.index], { ...e }]),
   } as unknown as DiskImage;
 }
@@ -56,12 +56,12 @@ test('store:S20 a Region without a raft state begins at index 5, term 5', () => 
   expect([storage.firstIndex(), storage.lastIndex(), storage.term(5)]).toEqual([6, 5, 5]);
 });
 
-test('what was applied is committed, whatever the raft engine says', () => {
+test('applied entries count as committed, even if the raft engine’s commit index is lower', () => {
   const { storage } = open(disk({ commit: 6, applied: 7, entries: [entry(6), entry(7)] }));
   expect(storage.hardState.commit).toBe(7);
 });
 
-test('a log that cannot be is found out', () => {
+test('an inconsistent log is detected', () => {
   const cases: [string, DiskImage][] = [
     ['was applied', disk({ commit: 6, applied: 7, entries: [entry(6)] })],
     [
@@ -115,7 +115,7 @@ test('the image of the engines is what a disk would hold', () => {
   ]);
 });
 
-test('a peer that a split brings keeps the vote that it gave before', () => {
+test('a peer that a split initializes keeps the vote that it cast earlier', () => {
   const image = { ...disk({ commit: 5, applied: 5, entries: [] }) };
   const hardState = { term: 7, vote: 102, commit: 0 };
   const { storage } = open({ ...image, raft_state: [[1, { hardState, lastIndex: 0 }]] });

@@ -10,20 +10,20 @@ import { ReadIndexQueue } from './read-queue.ts';
 const at = (index: number, term: number) => ({ index, term });
 const proposal = (index: number, term: number) => ({ index, term, tag: index * 100 + term, at: 0 });
 
-test('an entry meets its proposal only where index and term agree', () => {
+test('an entry matches a proposal only if both index and term are equal', () => {
   const queue = new ProposalQueue([proposal(7, 6), proposal(8, 6)]);
   expect(queue.take(at(6, 6))).toEqual({ own: null, stale: [] });
   expect(queue.take(at(7, 6))).toEqual({ own: proposal(7, 6), stale: [] });
   expect(queue.size).toBe(1);
 });
 
-test('the first entry of a newer term ends all older proposals, above it too', () => {
+test('the first entry of a newer term makes all older proposals stale, even at higher indexes', () => {
   const queue = new ProposalQueue([proposal(8, 6), proposal(9, 6), proposal(12, 8)]);
   expect(queue.take(at(8, 7))).toEqual({ own: null, stale: [proposal(8, 6), proposal(9, 6)] });
   expect(queue.save()).toEqual([proposal(12, 8)]);
 });
 
-test('an older entry ends nothing', () => {
+test('an entry from an older term makes no proposal stale', () => {
   const queue = new ProposalQueue([proposal(9, 8)]);
   expect(queue.take(at(8, 6))).toEqual({ own: null, stale: [] });
   expect(queue.size).toBe(1);
@@ -54,7 +54,7 @@ test('a read is served once its round is confirmed and its index applied', () =>
   expect(queue.size).toBe(0);
 });
 
-test('one command has a key, the others stand in line', () => {
+test('one command at a time holds a key’s latch, and the others queue for it', () => {
   const latches = new Latches();
   const keys = (first: string, last = first) => ({ first, last });
   const take = (key: string, command: number) => latches.acquire(keys(key), command);
@@ -77,7 +77,7 @@ test('one command has a key, the others stand in line', () => {
   expect([again.release(5), again.release(3), again.release(6)]).toEqual([[], [6], [7, 8]]);
 });
 
-test('nobody hears that a read which only renewed a lease is refused', () => {
+test('a rejected read that only served to renew a lease produces no result', () => {
   const results: PeerResult[] = [];
   const read = { context: 'x', at: 0, path: 'read-index', term: 6, version: 1 } as const;
   const reads = [0, 7].map((tag) => ({ ...read, tag, readIndex: 100 }));

@@ -1,3 +1,6 @@
+// Tests that a replica is removed only when that is safe, so that a crash during a membership change does not leave the
+// Region stuck. Cases also run with the rule off, to show the failure.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
@@ -32,10 +35,10 @@ test.each([
 );
 
 const RULE = 'raftstore/safe-removal';
-const QUIET = { 'schedule.replica-schedule-limit': 0, 'schedule.leader-schedule-limit': 0 };
+const NO_SCHEDULING = { 'schedule.replica-schedule-limit': 0, 'schedule.leader-schedule-limit': 0 };
 
 async function ledByS1(stores: number, broken: readonly string[], settings = {}) {
-  const lab = await labOf(1, { stores, settings: { ...QUIET, ...settings }, broken });
+  const lab = await labOf(1, { stores, settings: { ...NO_SCHEDULING, ...settings }, broken });
   await lab.pass(3_000_000);
   await lab.run('transfer-leader r1 s1');
   await lab.pass(1_000_000);

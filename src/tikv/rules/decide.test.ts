@@ -1,3 +1,5 @@
+// Tests how a rule's verdict changes when the rule is switched off, mutated, or replaced by a learner's version.
+
 import { expect, test } from 'vitest';
 import { decide, isOn } from './decide.ts';
 import type { Rule } from './rule.ts';

@@ -64,7 +64,7 @@ describe('the outcome of a transaction', () => {
     [200, false],
     [200, true],
   ])(
-    'a lock that is forced back after the end decides nothing: at %i ms, for a pessimistic lock: %s',
+    'a lock that is force-acquired after the commit does not affect the status: at %i ms, for a pessimistic lock: %s',
     (ms, resolvingPessimisticLock) => {
       const store = new MustStore();
       store.mustPut('k', 'v', [at(1), at(2)]);
@@ -77,7 +77,7 @@ describe('the outcome of a transaction', () => {
     },
   );
 
-  test('a lock that is forced before the end decides as any other', () => {
+  test('a lock that is force-acquired before the transaction ends is treated like any other', () => {
     const store = new MustStore();
     store.mustPut('k', 'v', [at(2), at(3)]);
     store.mustLockKey('k', at(1), { wakeUpMode: 'ForceLock', lockTtl: 100 });
@@ -85,7 +85,7 @@ describe('the outcome of a transaction', () => {
     expect([ask(20), ask(200), ask(200)]).toEqual(['Uncommitted', 'TtlExpire', 'RolledBack']);
   });
 
-  test('a heart beat only lengthens', () => {
+  test('a heartbeat can only extend a lock’s time to live', () => {
     const store = new MustStore();
     store.mustPrewritePut('k', 'v', { startTs: 5, lockTtl: 50 });
     const beat = (adviseTtl: number) =>
@@ -125,7 +125,7 @@ describe('the outcome of a transaction', () => {
   });
 });
 
-describe('around the commands', () => {
+describe('properties that all commands share', () => {
   test('a damaged record is an error with family, key and offset, and nothing is changed', () => {
     const store = new MustStore();
     const key = encodeKey('k');
@@ -145,7 +145,7 @@ describe('around the commands', () => {
     expect(store.lockOf('a')).toBeNull();
   });
 
-  test('the value of a version that is gone is damage too', () => {
+  test('a version whose value is missing is reported as corrupt', () => {
     const store = new MustStore();
     store.mustPut('k', LONG, [5, 6]);
     const key = appendTs(encodeKey('k'), 5);
@@ -171,7 +171,7 @@ describe('around the commands', () => {
     }
   });
 
-  test('a command says what it decided, with every rule that it asked', () => {
+  test('a command’s event reports its decision, with the verdict of every rule that it checked', () => {
     const store = new MustStore();
     store.mustPut('k', 'v', [5, 6]);
     const mutations = [mutation('Put', 'k')];
@@ -199,7 +199,7 @@ describe('around the commands', () => {
     ]);
   });
 
-  test('what is stored of a key, by name and by transaction', () => {
+  test('MVCC data can be looked up by key and by start_ts', () => {
     const store = new MustStore();
     store.mustPut('k', LONG, [5, 6]);
     store.mustPrewritePut('k', 'w', { startTs: 8 });
@@ -211,7 +211,7 @@ describe('around the commands', () => {
     expect(store.must({ type: 'mvcc-get-by-start-ts', startTs: 8 }).key).toBeNull();
   });
 
-  test('collecting many keys goes on command after command', () => {
+  test('garbage collection of many keys continues across several commands', () => {
     const store = new MustStore();
     for (let i = 0; i < 1100; i++) {
       store.mustPut(`k${i}`, 'a', [1, 2]);

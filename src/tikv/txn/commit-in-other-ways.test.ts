@@ -42,11 +42,11 @@ describe('pessimistic transactions', () => {
     expect(store.lockOf('k')).toMatchObject({ forUpdateTs: 8, isLockedWithConflict: true });
   });
 
-  test('values and existence are told, and count as reads', () => {
+  test('a lock can return the value or its existence, which counts as a read', () => {
     const store = new MustStore();
     store.mustPut('k', 'v', [1, 2]);
-    const told = store.mustLockKey('k', 5, { forUpdateTs: 6, returnValues: true });
-    expect(told.results[0]).toMatchObject({ value: 'v', existence: true });
+    const response = store.mustLockKey('k', 5, { forUpdateTs: 6, returnValues: true });
+    expect(response.results[0]).toMatchObject({ value: 'v', existence: true });
     expect(store.concurrency.maxTs).toBe(6);
     expect(store.mustLockKey('n', 5, { checkExistence: true }).results[0]).toMatchObject({
       value: null,
@@ -54,7 +54,7 @@ describe('pessimistic transactions', () => {
     });
   });
 
-  test('a lock that is lost is amended where nobody wrote since start_ts, else missed', () => {
+  test('a lost lock is amended if nobody wrote since start_ts, and is otherwise reported as missing', () => {
     const store = new MustStore();
     store.mustPut('k', 'v', [1, 2]);
     const pessimisticAction = 'DoPessimisticCheck';
@@ -72,7 +72,7 @@ describe('pessimistic transactions', () => {
     );
   });
 
-  test('a lock at another for_update_ts than the client knows is not the one it took', () => {
+  test('a prewrite is rejected if the lock’s for_update_ts differs from the expected one', () => {
     const store = new MustStore();
     store.mustLockKey('k', 5, { forUpdateTs: 9 });
     const request = (expectedForUpdateTs: number) =>
@@ -90,7 +90,7 @@ describe('pessimistic transactions', () => {
     store.must(request(9));
   });
 
-  test('a lock that may wait becomes a wait, with the lock that is waited for', () => {
+  test('a lock request that may wait returns the lock that blocks it', () => {
     const store = new MustStore();
     store.mustLockKey('k', 5);
     const { response, batch } = store.dryRun(lockRequest(['k'], 7, { waitTimeoutMs: 0 }));
@@ -164,7 +164,7 @@ describe('async commit and one-phase commit', () => {
     ).toBe('k');
   });
 
-  test('a store that does not know how far reads have gone refuses', () => {
+  test('a store whose max_ts is not synced rejects one-phase commit', () => {
     const store = new MustStore();
     store.isMaxTsSynced = false;
     const mutations = [mutation('Put', 'k')];
@@ -173,7 +173,7 @@ describe('async commit and one-phase commit', () => {
     store.mustPrewritePut('k', 'v', { startTs: 5 });
   });
 
-  test('one key too late makes the whole request an ordinary prewrite', () => {
+  test('one key above max_commit_ts makes the whole request fall back to an ordinary prewrite', () => {
     const store = new MustStore();
     store.mustLockKey('b', 5, { primary: 'a', minCommitTs: 50 });
     const mutations = ['a', 'b'].map((key) =>

@@ -19,7 +19,7 @@ function accounts(): MustStore {
   return store;
 }
 
-describe('what never happens', () => {
+describe('what snapshot isolation prevents', () => {
   test('dirty read: what is not committed is not seen, not even through its lock', () => {
     const store = accounts();
     store.must(put('x', 'dirty', 10));
@@ -41,7 +41,7 @@ describe('what never happens', () => {
     expect(store.mustGet('x', 20)).toBe('1a');
   });
 
-  test('non-repeatable read: a snapshot answers the same for ever', () => {
+  test('non-repeatable read: a snapshot always returns the same value', () => {
     const store = accounts();
     const before = store.mustGet('x', 10);
     store.mustPut('x', '2', [11, 12]);
@@ -49,7 +49,7 @@ describe('what never happens', () => {
     expect(store.mustGet('x', 10)).toBe(before);
   });
 
-  test('a read that passed a lock cannot be overtaken by its commit', () => {
+  test('a transaction cannot commit below a read that bypassed its lock', () => {
     const store = accounts();
     store.mustPrewritePut('x', '2', { startTs: 10, minCommitTs: 11, lockTtl: 100 });
     const status = store.must(statusRequest('x', 10, { callerStartTs: 20, currentTs: 20 }));
@@ -98,7 +98,7 @@ describe('what snapshot isolation allows', () => {
     expect(sum(20)).toBe(0);
   });
 
-  test('a lock on what was only read prevents it', () => {
+  test('locking the keys that were read prevents write skew', () => {
     const store = accounts();
     store.must(lockRequest(['x', 'y'], 10));
     expect(store.mustRefuse(lockRequest(['x', 'y'], 11), 'KeyIsLocked').lockVersion).toBe(10);

@@ -90,7 +90,7 @@ describe('latches', () => {
     expect(keyHash('a')).not.toBe(keyHash('b'));
   });
 
-  test('a lock that was found is gone when its turn comes: a pessimistic one is not missed', () => {
+  test('resolving a lock that is gone by its turn fails, unless it was a pessimistic lock', () => {
     const store = new ScheduledStore();
     const resolve: TxnRequest = {
       type: 'resolve-lock',
@@ -134,7 +134,7 @@ describe('latches', () => {
   });
 });
 
-describe('locks of prewrites under way', () => {
+describe('locks of prewrites in flight', () => {
   test('a read between snapshot and applying meets the published lock, or pushes the commit above it', () => {
     const store = new ScheduledStore();
     store.submit(put('a', 5, { tryOnePc: true }));
@@ -164,7 +164,7 @@ describe('waiting for locks', () => {
     });
   });
 
-  test('the commit of the holder is what the woken one is told', () => {
+  test('a woken waiter learns the holder’s commit_ts', () => {
     const store = new ScheduledStore();
     store.ask(put('k', 5));
     const waiter = store.submit(lock('k', 7));
@@ -174,7 +174,7 @@ describe('waiting for locks', () => {
     });
   });
 
-  test('in force-lock mode the waiter goes on in the store, and the rest follows the new owner', () => {
+  test('in force-lock mode, the woken waiter gets the lock, and the others wait for it', () => {
     const store = new ScheduledStore();
     store.ask(put('k', 5));
     const forced = store.submit(lock('k', 7, { wakeUpMode: 'ForceLock' }));
@@ -204,7 +204,7 @@ describe('waiting for locks', () => {
 });
 
 describe('deadlock', () => {
-  test('the one that closes the circle of three is refused, and sees the whole chain', () => {
+  test('the transaction that closes a cycle of three is rejected, and gets the whole wait chain', () => {
     const store = new ScheduledStore();
     for (const [key, ts] of [
       ['a', 1],
@@ -249,7 +249,7 @@ describe('deadlock', () => {
     expect(detector.edges).toEqual([]);
   });
 
-  test('there is a deadlock exactly where a circle would be', () => {
+  test('a deadlock is detected exactly when a wait would close a cycle', () => {
     const edge = fc.tuple(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 5 }));
     fc.assert(
       fc.property(fc.array(edge, { maxLength: 15 }), (edges) => {
@@ -275,7 +275,7 @@ describe('deadlock', () => {
 });
 
 describe('pessimistic locks in memory', () => {
-  test('they cost no batch, block writers, and go with the prewrite', () => {
+  test('need no write batch, block writers, and are removed by the prewrite', () => {
     const store = new ScheduledStore({ memoryLocks: 8 });
     store.submit(lock('k', 5));
     expect(store.proposed).toEqual([]);
@@ -287,7 +287,7 @@ describe('pessimistic locks in memory', () => {
     expect(store.engine.entries('lock').length).toBe(1);
   });
 
-  test('beyond the limit, and while leadership moves, they are written', () => {
+  test('are written to disk beyond the limit, and during a leader transfer', () => {
     const store = new ScheduledStore({ memoryLocks: 1 });
     store.ask(lock('a', 5));
     store.ask(lock('b', 5));
@@ -300,7 +300,7 @@ describe('pessimistic locks in memory', () => {
     expect(store.engine.entries('lock').length).toBe(2);
   });
 
-  test('a crash loses them, and prewrite amends', () => {
+  test('are lost in a crash, and the prewrite then amends them', () => {
     const store = new ScheduledStore({ memoryLocks: 8 });
     store.ask(lock('k', 5));
     resetLocks(store.pessimisticLocks, 'Normal');

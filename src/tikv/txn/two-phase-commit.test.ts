@@ -14,7 +14,7 @@ describe('prewrite and commit', () => {
     expect(store.recordsOf('k')).toEqual(['Put 5→10']);
   });
 
-  test('a long value stands in default, at start_ts, and goes with a rollback', () => {
+  test('a long value is stored in the default CF at start_ts, and a rollback removes it', () => {
     const store = new MustStore();
     store.mustPrewritePut('k', LONG, { startTs: 5 });
     expect(store.engine.get('default', appendTs(encodeKey('k'), 5))).toBe(LONG);
@@ -84,7 +84,7 @@ describe('prewrite and commit', () => {
     store.must(check('Insert'));
   });
 
-  test('an assertion fails only where no other error says more', () => {
+  test('a failed assertion is reported only if there is no more important error', () => {
     const store = new MustStore();
     store.mustPrewritePut('b', 'x', { startTs: 1 });
     const mutations = [
@@ -149,7 +149,7 @@ describe('rollback', () => {
     expect(store.mustGet('k', 40)).toBeNull();
   });
 
-  test('beside the lock of an async commit, the lock remembers; its commit then carries both', () => {
+  test('a rollback is recorded in an async commit’s lock, and then in its commit record', () => {
     const store = new MustStore();
     store.mustPrewritePut('k', 'v', { startTs: 5, ...async() });
     store.mustCleanup('k', 8);
@@ -160,7 +160,7 @@ describe('rollback', () => {
     expect(store.mustRefuse(late, 'WriteConflict').reason).toBe('SelfRolledBack');
   });
 
-  test('no commit_ts is computed at or below a cleanup, so nothing lands on its record', () => {
+  test('a computed commit_ts is always above a cleanup, so it cannot overwrite the rollback record', () => {
     const store = new MustStore();
     store.mustRollback('a', 15);
     expect(store.mustPrewritePut('b', 'v', { startTs: 5, ...async() }).minCommitTs).toBe(6);
@@ -168,7 +168,7 @@ describe('rollback', () => {
     expect(store.mustPrewritePut('c', 'v', { startTs: 5, ...async() }).minCommitTs).toBe(21);
   });
 
-  test('behind a fence nothing is left, whatever record carries it', () => {
+  test('a GC fence hides older values, whichever type of record carries it', () => {
     const store = new MustStore();
     store.mustPut('k', 'v', [5, 10]);
     store.mustPrewriteLock('k', { startTs: 15 });

@@ -9,7 +9,7 @@ import { MvccReader } from '../mvcc/reader.ts';
 type Kind = 'one-phase' | 'async' | 'two-phase';
 
 interface Step {
-  readonly does: 'begin' | 'read' | 'apply' | 'go-on';
+  readonly action: 'begin' | 'read' | 'apply' | 'go-on';
   readonly key: string;
   readonly kind: Kind;
   readonly n: number;
@@ -17,7 +17,7 @@ interface Step {
 
 const steps: fc.Arbitrary<Step[]> = fc.array(
   fc.record({
-    does: fc.constantFrom('begin', 'read', 'read', 'apply', 'go-on'),
+    action: fc.constantFrom('begin', 'read', 'read', 'apply', 'go-on'),
     key: fc.constantFrom('a', 'b'),
     kind: fc.constantFrom('one-phase', 'async', 'two-phase'),
     n: fc.nat({ max: 5 }),
@@ -40,17 +40,17 @@ class World {
   }[] = [];
   tso = 0;
 
-  step({ does, key, kind, n }: Step): void {
+  step({ action, key, kind, n }: Step): void {
     const { store } = this;
-    if (does === 'apply') {
+    if (action === 'apply') {
       const one = store.proposed[n % Math.max(1, store.proposed.length)];
       if (one !== undefined) store.apply(one.id);
-    } else if (does === 'read') {
+    } else if (action === 'read') {
       const ts = ++this.tso;
       const answer = store.answers.get(store.submit(getRequest(key, ts)) ?? 0);
       if (answer?.type === 'get') this.reads.push({ key, ts, value: answer.value });
-    } else if (does === 'begin') this.#begin(key, kind);
-    else this.#goOn(n);
+    } else if (action === 'begin') this.#begin(key, kind);
+    else this.#commitOne(n);
   }
 
   #begin(key: string, kind: Kind): void {
@@ -68,7 +68,7 @@ class World {
   }
 
   /** Commits one of the transactions whose prewrite has finished. */
-  #goOn(n: number): void {
+  #commitOne(n: number): void {
     const ready = this.txns.filter(
       ({ isOver, cookie }) => !isOver && this.store.answers.get(cookie ?? 0)?.type === 'prewrite',
     );
@@ -84,23 +84,23 @@ class World {
   /** Finishes all transactions, and counts the earlier reads that disagree with the final data. */
   contradicted(): number {
     this.store.applyAll();
-    for (let n = 0; n < this.txns.length; n++) this.#goOn(0);
+    for (let n = 0; n < this.txns.length; n++) this.#commitOne(0);
     this.store.applyAll();
     const reader = new MvccReader(this.store.engine);
     return this.reads.filter(({ key, ts, value }) => reader.getValue(key, ts) !== value).length;
   }
 }
 
-function play(list: readonly Step[], spoil: (world: World) => void = () => {}): number {
+function play(list: readonly Step[], sabotage: (world: World) => void = () => {}): number {
   const world = new World();
   for (const step of list) {
-    spoil(world);
+    sabotage(world);
     world.step(step);
   }
   return world.contradicted();
 }
 
-test('what a read was told is what the records say when everything is applied', () => {
+test('every read agrees with the final records', () => {
   fc.assert(
     fc.property(steps, (list) => {
       expect(play(list)).toBe(0);
@@ -109,9 +109,9 @@ test('what a read was told is what the records say when everything is applied', 
   );
 });
 
-const contradicts = (spoil: (world: World) => void): boolean => {
+const contradicts = (sabotage: (world: World) => void): boolean => {
   const details = fc.check(
-    fc.property(steps, (list) => play(list, spoil) === 0),
+    fc.property(steps, (list) => play(list, sabotage) === 0),
     { numRuns: 2000, seed: 1 },
   );
   return details.failed;
@@ -125,6 +125,6 @@ test('without the lock table a read passes a commit that is under way', () => {
   expect(contradicts(({ store }) => store.concurrency.lockTable.clear())).toBe(true);
 });
 
-test('without looking at locks at all', () => {
+test('without lock checks, a read disagrees with the final records', () => {
   expect(contradicts(({ store }) => (store.broken = ['mut:M20']))).toBe(true);
 });

@@ -1,3 +1,5 @@
+// Tests that the bank demo's speed, form and step size apply only while the bank is open.
+
 import { expect, test } from 'vitest';
 import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session, Speed } from '../../browser/protocol/session-types.ts';
@@ -6,7 +8,7 @@ import { withPins } from '../state/view/pins.ts';
 import { useRunUntil } from './run-to-event.ts';
 import { followBankPace, applyBankPace } from './bank-pace.ts';
 
-test('a cluster after the bank has none of its speed, form or step size', () => {
+test('leaving the bank restores the speed, the form and the step size', () => {
   const state: { speed: Speed } = { speed: OPENING_SPEED };
   const setSpeed = (speed: Speed): void => void (state.speed = speed);
   const session = { state: () => state, setSpeed } as unknown as Session;

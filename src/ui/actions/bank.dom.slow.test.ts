@@ -1,3 +1,4 @@
+// Tests the bank demo in the page: its transfers, and killing a client partway through a commit.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../testing/dom/open-page.ts';

@@ -1,3 +1,5 @@
+// Tests clearing the log of commands that the user typed.
+
 import { expect, test } from 'vitest';
 import { staticSession } from '../app/static-page.ts';
 import { clearCommandLog, logLine, useCommandLog } from './command-log.ts';

@@ -1,3 +1,5 @@
+// Tests what dragging a replica onto a store, or a key onto another key, does. Also tests the actions on a key.
+
 import { expect, test } from 'vitest';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
@@ -25,7 +27,7 @@ const world = await after('join s4', 'join s5', 'wait 500ms', 'kill s5');
 const ann = keyEntity('ann');
 const rawAnn = keyEntity('ann', 'raw');
 
-test('a leader goes to a follower, and a replica to a running store without one', () => {
+test('dropping a leader on a follower transfers leadership, and dropping a replica on a free store moves it', () => {
   const leader = Number(leaderOf(world, 1)?.store.slice(1));
   const follower = (leader % 3) + 1;
   const move = (from: number, to: number) => {
@@ -62,7 +64,7 @@ test('money moves only between transactional keys that hold numbers', () => {
   });
 });
 
-test('a key’s actions keep to its kind, and say what they would do', async () => {
+test('a key’s actions depend on whether it is raw or transactional, and say what they would do', async () => {
   const split = await after('split ann --txn', 'wait 3s', 'begin', 'wait 1s');
   const action = (verb: string, key = ann, within = split) =>
     keyActions(within, key).find(({ id }) => id.startsWith(`${verb}:`));

@@ -1,3 +1,5 @@
+// Tests that console answers do not reveal which rule is switched off while the learner is meant to guess it.
+
 import { expect, test } from 'vitest';
 import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
 import { secretRuleWords } from '../../projections/topics/wording/perspective.ts';
@@ -9,12 +11,12 @@ const RULE = 'raftstore/vote-after-start';
 async function answers(lines: readonly string[], secret = RULE) {
   const lab = await labOf();
   await runAll(lab, ['wait 100ms', `mutate ${secret} on`, 'wait 100ms']);
-  const told = [];
+  const results = [];
   for (const line of lines) {
     const answer = await lab.run(line);
-    told.push({ plain: answer, kept: await hideSecretRule(line, answer, lab.world) });
+    results.push({ plain: answer, kept: await hideSecretRule(line, answer, lab.world) });
   }
-  return told;
+  return results;
 }
 
 test.each([RULE, 'M03'])('no answer names the secret rule %s', async (secret) => {
@@ -24,7 +26,7 @@ test.each([RULE, 'M03'])('no answer names the secret rule %s', async (secret) =>
   }
 });
 
-test('the list of rules says that one is off, and is the same whichever that is', async () => {
+test('the list of rules says that one is off, without revealing which', async () => {
   const [one] = await answers(['rules']);
   const [other] = await answers(['c1: RULES'], 'raft/vote-log');
   expect(one?.kept).toEqual(other?.kept);
@@ -38,9 +40,9 @@ test('help and the remedy for a wrong line keep their examples', async () => {
 });
 
 test('why does not cite the source of the rule that it blames', async () => {
-  const told = await answers(['wait 4s', 'put a 1', 'wait 2s', 'why c1'], 'M10');
-  expect(JSON.stringify(told.at(-1)?.plain)).toMatch(/on purpose/);
-  expect(told.at(-1)?.kept).toMatchObject({
+  const results = await answers(['wait 4s', 'put a 1', 'wait 2s', 'why c1'], 'M10');
+  expect(JSON.stringify(results.at(-1)?.plain)).toMatch(/on purpose/);
+  expect(results.at(-1)?.kept).toMatchObject({
     text: expect.not.stringMatching(/§|raft-rs|commit-quorum|on purpose/),
   });
 });

@@ -1,3 +1,5 @@
+// Tests that endless client traffic stops by itself when nobody is using the page.
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
 import { replaceClock, wallClock } from '../clock/wall-clock.ts';

@@ -1,3 +1,5 @@
+// Tests the console's history of typed lines, which the arrow keys recall.
+
 import { afterEach, expect, test, vi } from 'vitest';
 import { addLine, lineHistoryOf, stepThrough } from './line-history.ts';
 

@@ -1,3 +1,5 @@
+// Tests replaying a cluster's original recording when that recording cannot be read.
+
 import { expect, test, vi } from 'vitest';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';

@@ -1,3 +1,5 @@
+// Tests the notice that offers to return to the previous cluster after another one has replaced it.
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
 import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';
@@ -6,7 +8,7 @@ import { WorldSource } from '../state/cluster/world-source.ts';
 import { openRecording } from './open-recording.ts';
 import { returnOffer } from './return-offer.ts';
 
-test('a cluster that was only in memory comes back from the note that says so', async () => {
+test('the notice’s button restores a cluster that was only in memory', async () => {
   vi.stubGlobal('navigator', {});
   const { session, close } = await fakePage({ memory: 'blocked' });
   onTestFinished(close);
@@ -18,7 +20,7 @@ test('a cluster that was only in memory comes back from the note that says so', 
   expect(await session.exportRecording()).toContain('mine');
 });
 
-test('a file offers that note, unless it is refused or replaces an untouched cluster', async () => {
+test('opening a file shows the notice, unless the file is rejected or replaces an untouched cluster', async () => {
   vi.stubGlobal('navigator', {});
   const { session, close } = await fakePage({ memory: 'blocked' });
   onTestFinished(close);

@@ -1,3 +1,5 @@
+// Tests when a warning about a typed console line disappears.
+
 import { expect, test } from 'vitest';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 import { useNavigation } from '../navigation/navigate.ts';
@@ -15,14 +17,14 @@ const live = { session, source: new WorldSource(session) };
 const warnings = (): string[] =>
   noticesNow().flatMap(({ topic, text }) => (topic === undefined ? [] : text));
 
-test('a warning about a typed line goes with the next line', async () => {
+test('a warning about a typed line disappears with the next line', async () => {
   await runTyped(live, 'put a “你好”');
   expect(warnings()).toEqual([expect.stringContaining('curly quotes')]);
   await runTyped(live, 'put a 1');
   expect(warnings()).toEqual([]);
 });
 
-test('a warning about a typed line stays behind on its screen', async () => {
+test('a warning about a typed line disappears when the screen changes', async () => {
   await runTyped(live, 'put a “你好”');
   useNavigation.setState({ route: { screen: 'scene', source: 'elect' }, visit: 'next' });
   expect(warnings()).toEqual([]);

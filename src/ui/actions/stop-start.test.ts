@@ -1,8 +1,10 @@
+// Tests which node the R key kills or restarts.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { stopOrStart } from './stop-start.ts';
 
-test('R kills the leader and brings it back; of several the last one first; the chosen one before all', async () => {
+test('R acts on the selected node, or else restarts the node that was killed last, or else kills the leader', async () => {
   const lab = await labOf(7);
   const now = (chosen: string | null = null) => stopOrStart(lab.world, 1, chosen);
   expect(now()).toBeNull();

@@ -1,3 +1,4 @@
+// Tests the parts of the page that all screens share: the palette's console, Help, navigation, language and theme.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../testing/dom/dom-page.ts';

@@ -1,3 +1,4 @@
+// Tests the workbench's keyboard shortcuts for faults, time, views and panels.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../testing/dom/dom-page.ts';
@@ -13,7 +14,7 @@ async function openBench(): Promise<DomPage> {
   return page;
 }
 
-test('a fault’s key acts on the selected store, or on the stores that follow it', async () => {
+test('a fault’s shortcut acts on the selected store, or on the stores whose numbers are typed next', async () => {
   const page = await openBench();
 
   for (const [keys, command] of [
@@ -42,7 +43,7 @@ test('a fault’s key acts on the selected store, or on the stores that follow i
   expect(page.has(/^\d faults?$/)).toBe(false);
 });
 
-test('Q keeps a tool for several targets, and the count of faults repairs them', async () => {
+test('Q keeps a tool for several targets, and the faults menu repairs them', async () => {
   const page = await openBench();
 
   await page.press('kq12');
@@ -64,7 +65,7 @@ test('Q keeps a tool for several targets, and the count of faults repairs them',
   expect(await page.newCommands()).toEqual([]);
 });
 
-test('keys run, stop and pace time, unless a field or a control has them', async () => {
+test('keys start, stop and change the speed of time, unless a field or a control has the focus', async () => {
   const page = await openBench();
 
   for (const [keys, state] of [

@@ -1,3 +1,5 @@
+// Tests the page's timers on a manual clock: repeating, postponed, polled and throttled work.
+
 import { beforeEach, expect, test, vi } from 'vitest';
 import { pendingWork } from '../../browser/protocol/pending-work.ts';
 import { manualClock, type ManualClock } from './manual-clock.ts';
@@ -32,7 +34,7 @@ test('a manual clock runs each timer at its own time, and none that was canceled
   expect(wallClock.now() - began).toBe(500);
 });
 
-test('postponed work that is hurried is pending, and runs once', async () => {
+test('postponed work that is expedited counts as pending, and runs once', async () => {
   const run = vi.fn();
   const canceled = vi.fn();
   // Count from a baseline, because other test files share this process and may have left tasks pending.
@@ -54,16 +56,16 @@ test('postponed work that is hurried is pending, and runs once', async () => {
   expect(canceled).not.toHaveBeenCalled();
 });
 
-test('a poll looks on time and on demand, until it is canceled', () => {
-  const look = vi.fn();
-  const cancel = poll(100, look);
+test('a poll runs on schedule and on demand, until it is canceled', () => {
+  const check = vi.fn();
+  const cancel = poll(100, check);
   pollNow();
-  expect(look).toHaveBeenCalledOnce();
+  expect(check).toHaveBeenCalledOnce();
   clock.advance(100);
   cancel();
   pollNow();
   clock.advance(100);
-  expect(look).toHaveBeenCalledTimes(2);
+  expect(check).toHaveBeenCalledTimes(2);
 });
 
 test('a throttle serves later requests at the time of the first', () => {

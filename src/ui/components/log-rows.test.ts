@@ -1,3 +1,5 @@
+// Tests the event log's filters, its columns, and which rows are drawn while scrolling.
+
 import { describe, expect, test } from 'vitest';
 import { listRecord, newEventList } from '../../projections/explanations/events/event-list.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
@@ -36,18 +38,18 @@ describe('the event log', () => {
     line(3, { nodes: ['s3'], region: 2 }),
   ];
 
-  test('nothing chosen lets everything through, the very same list', () => {
+  test('returns the same list if no filter is set', () => {
     expect(filtered(lines, EVERYTHING)).toBe(lines);
     expect(filtered(lines, { ...EVERYTHING, text: '  ' })).toBe(lines);
   });
 
-  test('a Region is named once: before the words, or in them', () => {
+  test('names a Region once, either before the text or in it', () => {
     expect(regionBefore(line(4, { region: 12 }))).toBe(12);
     expect(regionBefore(line(4, { region: 12, namesRegion: true }))).toBeNull();
     expect(regionBefore(line(5, { region: null }))).toBeNull();
   });
 
-  test('by kind, by node, by Region, by words', () => {
+  test('filters by kind, node, Region and text', () => {
     const numbers = (filter: Partial<typeof EVERYTHING>) =>
       filtered(lines, { ...EVERYTHING, ...filter }).map(({ n }) => n);
     expect(numbers({ families: ['clients'] })).toEqual([2]);
@@ -58,11 +60,11 @@ describe('the event log', () => {
     expect(numbers({ node: 's1', text: 'sends 3' })).toEqual([]);
   });
 
-  test('stores, then PD, then clients', () => {
+  test('orders its columns as stores, then PD, then clients', () => {
     expect(logColumnsOf(['c1', 'pd1', 's10', 's2'])).toEqual(['s2', 's10', 'pd1', 'c1']);
   });
 
-  test('who acts, and whom it is about', () => {
+  test('marks the node that acts, and the other nodes involved', () => {
     const columns = ['s1', 's2', 's3', 'pd1', 'c1'];
     expect(marksOf(line(1, { nodes: ['s2', 's1', 's3', 's1'] }), columns)).toEqual({
       acts: 1,
@@ -71,7 +73,7 @@ describe('the event log', () => {
     expect(marksOf(line(1, { nodes: [] }), columns)).toEqual({ acts: null, others: [] });
   });
 
-  test('few rows are drawn of many', () => {
+  test('draws only the rows near the visible area', () => {
     expect(rowsInView({ top: 0, height: 260 }, 26, 20_000)).toEqual({ from: 0, to: 18 });
     const middle = rowsInView({ top: 260_000, height: 260 }, 26, 20_000);
     expect(middle.to - middle.from).toBeLessThan(30);
@@ -90,12 +92,12 @@ test('a Region’s lines include what clients asked of it, and their answers', a
     listRecord(list, world, record);
     foldRecord(world, record);
   }
-  const told = (region: number) =>
+  const clientLinesOf = (region: number) =>
     filtered(list.lines, { ...EVERYTHING, region })
       .filter(({ nodes }) => nodes[0] === 'c1')
       .map(lineText)
       .join('; ');
-  expect(told(1001)).toMatch(/asked to .* ann.*wrote ann/);
-  expect(told(1001)).not.toContain('zoe');
-  expect(told(1)).toMatch(/wrote zoe.*asked to commit.*committed/);
+  expect(clientLinesOf(1001)).toMatch(/asked to .* ann.*wrote ann/);
+  expect(clientLinesOf(1001)).not.toContain('zoe');
+  expect(clientLinesOf(1)).toMatch(/wrote zoe.*asked to commit.*committed/);
 });

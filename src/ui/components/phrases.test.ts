@@ -1,3 +1,5 @@
+// Tests splitting Chinese text into phrases, so that lines do not break inside a word.
+
 import { expect, test } from 'vitest';
 import { phrasesOf } from './phrases.ts';
 

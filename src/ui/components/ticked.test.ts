@@ -1,3 +1,5 @@
+// Tests that text between backticks is rendered as code.
+
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';

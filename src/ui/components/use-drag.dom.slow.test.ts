@@ -1,3 +1,5 @@
+// Tests pointer handling in `useDrag`, by dragging the drawer's edge and across the grid of links.
+
 import { expect, test } from 'vitest';
 import { openPage } from '../../testing/dom/open-page.ts';
 

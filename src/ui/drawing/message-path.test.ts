@@ -1,3 +1,5 @@
+// Tests where a message in flight is drawn along its path at a given time.
+
 import { describe, expect, test } from 'vitest';
 import { endFractionOf, progressOf, pointOn } from './message-path.ts';
 
@@ -11,7 +13,7 @@ describe('where a message is', () => {
     expect(progressOf(flying, 2000)).toBeNull();
   });
 
-  test('a message to a store that is down goes to the door', () => {
+  test('a message to a store that is down travels the whole way', () => {
     expect(progressOf(flying, 1750)).toBe(0.75);
     expect(endFractionOf(flying)).toBe(1);
   });
@@ -28,7 +30,7 @@ describe('where a message is', () => {
     expect(progressOf(held, 9000)).toBe(0.2);
   });
 
-  test('one that was delayed goes on from where it was, and slower', () => {
+  test('a delayed message continues from where it was, more slowly', () => {
     const delayed = { ...flying, leg: { at: 1500, done: 500_000 }, arrivesAt: 3500 };
     expect(progressOf(delayed, 1500)).toBe(0.5);
     expect(progressOf(delayed, 2500)).toBe(0.75);

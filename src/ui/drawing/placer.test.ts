@@ -1,3 +1,5 @@
+// Tests placing labels so that they cover neither each other nor other shapes.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { around, grown, overlaps, isWithin } from './geometry.ts';

@@ -1,3 +1,5 @@
+// Tests the text that describes a follower's replication progress.
+
 import { describe, expect, test } from 'vitest';
 import type { PeerProgress } from '../../projections/state/raft.ts';
 import { newWorld } from '../../projections/state/world.ts';

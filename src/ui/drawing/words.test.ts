@@ -1,3 +1,5 @@
+// Tests where non-breaking spaces are inserted into a picture's text.
+
 import { expect, test } from 'vitest';
 import { unbroken } from './words.ts';
 

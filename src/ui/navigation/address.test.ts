@@ -103,7 +103,7 @@ test('the page’s own parameters survive as they were written, and the last rou
   expect(print({ screen: 'course' }, search)).toBe('?course&host=one&playground&lms=a%20b');
 });
 
-test('any address gives a route that its own address gives again', () => {
+test('printing and parsing the route of any address gives the same route', () => {
   const pairs = ADDRESSES.flatMap(([address]) => address.replace(/#.*/, '').split(/[?&]/));
   const name = fc.constantFrom(...pairs.map((pair) => pair.replace(/=.*/, '')));
   const odd = fc.tuple(name, fc.string()).map(([key, text]) => `${key}=${text}`);

@@ -16,7 +16,7 @@ const RESERVED = [
 
 const isReserved = (source: string): boolean => RESERVED.some((pattern) => pattern.test(source));
 
-test('no other folder of the page does', () => {
+test('no other folder in ui uses the history, the location or global key listeners', () => {
   const ui = join(import.meta.dirname, '..');
   const offenders = filesUnder(ui)
     .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.startsWith('navigation'))

@@ -1,3 +1,5 @@
+// Tests the iframe code that embeds Loom in another page, and copying it to the clipboard.
+
 import { decodeHTMLStrict } from 'entities/decode';
 import { expect, test, vi } from 'vitest';
 import { examplesOf } from '../../testing/manual.ts';
@@ -18,7 +20,7 @@ test.each([
 });
 
 test.each([`"a" 'b'`, '`a`', '${a}', '{{a}}', '</iframe><b>', '&amp; \\n $&', '选举 🙂'])(
-  '%s stays text',
+  '%s is escaped in the iframe’s attributes',
   (text) => {
     const code = embedCode(`${HOST}?${new URLSearchParams({ say: text })}`, text);
     expect(code).toMatch(/^<iframe(?: \w+="[^"'`<>${}\\]*")+><\/iframe>$/);

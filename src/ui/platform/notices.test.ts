@@ -1,9 +1,11 @@
+// Tests which notices replace or outrank others. The last notice in the list is the one that the page shows.
+
 import { expect, test } from 'vitest';
 import { closeNotice, showCondition, showNotice, updateNotice, useNotices } from './notices.ts';
 
 const texts = (): string[] => useNotices.getState().notices.map(({ text }) => text);
 
-test('the next notice replaces a passing one, and a lasting one stays until it is closed', () => {
+test('the next notice replaces a temporary one, and a lasting one stays until it is closed', () => {
   showNotice({ text: 'killed' });
   showNotice({ text: 'full', topic: 'storage' });
   showNotice({ text: 'restarted' });
@@ -20,7 +22,7 @@ test('progress does not push a newer notice aside, or bring a closed one back', 
   expect(texts()).toEqual(['2 of 3', 'refused']);
 });
 
-test('a notice that gives way hides no other', () => {
+test('a notice with `givesWay` does not hide another', () => {
   showNotice({ text: 'disk lost', topic: 'disk' });
   showNotice({ text: 'reload', givesWay: true });
   expect(texts()).toEqual(['reload', 'disk lost']);
@@ -45,7 +47,7 @@ test.each([
   }
 });
 
-test('an urgent condition takes the line even from an error', () => {
+test('an urgent condition is shown even ahead of an error', () => {
   for (const urgent of [{ tone: 'fault' }, { cannotClose: true }] as const) {
     showNotice({ text: 'no such lesson', tone: 'fault' });
     showCondition({ text: 'not stored', topic: 'storage', ...urgent });

@@ -1,3 +1,5 @@
+// Tests parsing the address at which others reach this Loom, and the warning about very long links.
+
 import { expect, test, vi } from 'vitest';
 import { copy } from './copy.ts';
 import { useNotices } from './notices.ts';

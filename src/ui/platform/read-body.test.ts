@@ -1,3 +1,5 @@
+// Tests reading a response up to a size limit, and fetching a file that is hosted beside Loom.
+
 import { afterEach, expect, test, vi } from 'vitest';
 import { fetchBeside, readBody } from './read-body.ts';
 

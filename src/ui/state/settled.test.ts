@@ -1,3 +1,5 @@
+// Tests that `settled()` and React resolve the same copy of the `scheduler` package.
+
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 

@@ -1,3 +1,4 @@
+// Tests that a file dropped on the page opens on the right screen.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
@@ -28,7 +29,7 @@ script:
 measure:
   time: { value: op(1).at - op(1).started, label: Time for a write, unit: ms }`;
 
-test('a dropped file opens as what its text says, whatever its name', async () => {
+test('a dropped file opens according to its contents, whatever its name', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
   await page.run('kill s2', 'wait 100ms');
   const recording = await page.lab.export();

@@ -1,3 +1,5 @@
+// Tests when Previous and Next leave a lesson that is shown as one slide of a deck, instead of moving within it.
+
 import { expect, test } from 'vitest';
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { NO_SCENE, type SceneState } from '../../state/lesson/scene-store.ts';

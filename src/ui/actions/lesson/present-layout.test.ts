@@ -30,33 +30,36 @@ const SCREENS = [
 const text = (words: LocalizedText): string =>
   renderSceneText(inLanguage(words).replaceAll(/\{\{.*?\}\}/g, '12'), {});
 
-test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (_, scene) => {
-  const tooLong = (saying: SlideText, step: number): SlideText[] => {
-    const picture = scene.script[step]?.picture ?? scene.picture ?? null;
-    const arrange = isFigure(picture) ? arrangeFigure : arrangeKeys;
-    const fits = SCREENS.every((screen) =>
-      replacesCluster(resolveView(picture).view)
-        ? fitFonts(saying, arrange(screen).words).fits
-        : fitFonts(saying, CLUSTER_WORDS).fits,
-    );
-    return fits ? [] : [saying];
-  };
-  const found = scene.script.flatMap(({ title, say, ask }, i) => {
-    const head = title === undefined ? null : text(title);
-    const replies = [
-      say,
-      ...(ask?.options.flatMap(({ why }) => (why === undefined ? [] : [why])) ?? []),
-    ];
-    const said = replies.flatMap((reply) => tooLong({ head, lines: [text(reply)] }, i));
-    if (ask === undefined) return said;
-    const options = ask.options.map((option) => ({ ...option, text: text(option.text) }));
-    const question = {
-      head: text(ask.question),
-      lines: optionLines({ options: options as never }),
+test.each(SCENES.map((scene) => [scene.id, scene] as const))(
+  'the text of %s fits on a slide',
+  (_, scene) => {
+    const tooLong = (slideText: SlideText, step: number): SlideText[] => {
+      const picture = scene.script[step]?.picture ?? scene.picture ?? null;
+      const arrange = isFigure(picture) ? arrangeFigure : arrangeKeys;
+      const fits = SCREENS.every((screen) =>
+        replacesCluster(resolveView(picture).view)
+          ? fitFonts(slideText, arrange(screen).words).fits
+          : fitFonts(slideText, CLUSTER_WORDS).fits,
+      );
+      return fits ? [] : [slideText];
     };
-    // A question opens beside the previous step's picture and stays beside its own, so it must fit next to both.
-    return [...said, ...tooLong(question, i - 1), ...tooLong(question, i)];
-  });
-  expect(found).toEqual([]);
-  expect(MIN_FONT_SIZE).toBe(26);
-});
+    const found = scene.script.flatMap(({ title, say, ask }, i) => {
+      const head = title === undefined ? null : text(title);
+      const replies = [
+        say,
+        ...(ask?.options.flatMap(({ why }) => (why === undefined ? [] : [why])) ?? []),
+      ];
+      const longReplies = replies.flatMap((reply) => tooLong({ head, lines: [text(reply)] }, i));
+      if (ask === undefined) return longReplies;
+      const options = ask.options.map((option) => ({ ...option, text: text(option.text) }));
+      const question = {
+        head: text(ask.question),
+        lines: optionLines({ options: options as never }),
+      };
+      // A question opens beside the previous step's picture and stays beside its own, so it must fit next to both.
+      return [...longReplies, ...tooLong(question, i - 1), ...tooLong(question, i)];
+    });
+    expect(found).toEqual([]);
+    expect(MIN_FONT_SIZE).toBe(26);
+  },
+);

@@ -22,7 +22,7 @@ import { allActions } from '../table/action-table.ts';
 import { refereedSession } from './refereed-session.ts';
 import { watchChallenge } from '../../state/lesson/watch-challenge.ts';
 
-async function opened(id: string) {
+async function openChallenge(id: string) {
   vi.stubGlobal('navigator', {});
   const scene = sceneOf(BUILT_IN.find((each) => each.id === id));
   const { port1, port2 } = new MessageChannel();
@@ -70,7 +70,7 @@ const WITH_REMEDIES = [
 test.each(BUILT_IN.filter(({ challenge }) => challenge).map(({ id }) => id))(
   '%s refuses forbidden lines, and advises none',
   async (id) => {
-    const { session, source, run, referee, program } = await opened(id);
+    const { session, source, run, referee, program } = await openChallenge(id);
     const { allowance } = must(referee.at(null), 'a referee');
     const world = await program.state();
     const isForbidden = (line: string): boolean => {
@@ -108,8 +108,8 @@ test.each(BUILT_IN.filter(({ challenge }) => challenge).map(({ id }) => id))(
   },
 );
 
-test('a forbidden line is refused in any form and in the past, and a program may still give it', async () => {
-  const { session, run, referee, program } = await opened('replace-store');
+test('a forbidden line is rejected in any form and in the past, but a program can still run it', async () => {
+  const { session, run, referee, program } = await openChallenge('replace-store');
   const line = 'config set max-replicas 2';
   expect(wordsOf(await run('store delete 3'))).toMatch(/Add a store first$/);
   const cut = { at: session.shownAt(), records: session.kept().length };
@@ -146,13 +146,13 @@ test('a forbidden line is refused in any form and in the past, and a program may
 });
 
 test('undo is refused if its opposite command is forbidden', async () => {
-  const { run } = await opened('lose-a-zone');
+  const { run } = await openChallenge('lose-a-zone');
   await run('kill s4');
   expect(await run('undo')).toMatchObject(FORBIDDEN);
 });
 
 test('neither quick presses nor a line of several commands overdraw the budget', async () => {
-  const { run, referee } = await opened('keep-up-2');
+  const { run, referee } = await openChallenge('keep-up-2');
   await run('join s4');
   await run('join s5');
   const answers = await Promise.all(['try grow', 'try store', 'try store'].map(run));
@@ -161,7 +161,7 @@ test('neither quick presses nor a line of several commands overdraw the budget',
 });
 
 test('the election without a winner is shown before the next one begins', async () => {
-  const { session, run, referee } = await opened('no-winner');
+  const { session, run, referee } = await openChallenge('no-winner');
   for (const line of ['kill s1', 'campaign s2', 'campaign s3', 'wait 8s']) await run(line);
   const shown = session.kept().slice(0, must(referee.at(null)?.winningRecord, 'a win') + 1);
   const who = (type: string) =>

@@ -44,7 +44,7 @@ function watch(live: Live) {
 }
 
 test.each(Array.from({ length: sampled(3, 20) }, (_, place) => place + 1))(
-  'with seed %i, a replay of the tour tells every headline readably, without setup or idle time',
+  'with seed %i, a replay of the tour shows every headline long enough, and skips setup and idle time',
   async (seed) => {
     const { lab, open } = await visit(seed, 'wait 20s');
     const seen = new Set<string>();

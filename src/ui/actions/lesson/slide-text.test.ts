@@ -1,3 +1,5 @@
+// Tests which number key chooses each answer to a question on a slide.
+
 import { expect, test } from 'vitest';
 import { optionKeys, optionLines } from './slide-text.ts';
 

@@ -42,7 +42,7 @@ const effectOf = ({ unavailable, line, commands }: Action) =>
   unavailable === undefined ? (line ?? commands?.map(printCommand).join('; ')) : UNAVAILABLE;
 const byLabel = (actions: Action[]) =>
   Object.fromEntries(actions.map((it) => [it.label.replaceAll('\u00a0', ' '), effectOf(it)]));
-const offers = (live: Live, entity: Entity) => byLabel(actionsOn(live, entity));
+const effectsByLabel = (live: Live, entity: Entity) => byLabel(actionsOn(live, entity));
 
 function choose(live: Live, label: string, entity?: Entity) {
   const actions = entity ? actionsOn(live, entity) : generalActions(live);
@@ -53,7 +53,7 @@ function choose(live: Live, label: string, entity?: Entity) {
 
 test('a store offers its faults, and the changes that fit its part in the Region', async () => {
   const live = await after('join s4; wait 1s');
-  expect(offers(live, node('s2'))).toMatchObject({
+  expect(effectsByLabel(live, node('s2'))).toMatchObject({
     'Almost full': 'disk s2 almost-full',
     Full: 'disk s2 full',
     Stuck: 'disk s2 stuck',
@@ -68,16 +68,16 @@ test('a store offers its faults, and the changes that fit its part in the Region
     'Remove its replica': 'remove-peer r1 s2 at s1',
     S4: 'operator add transfer-peer r1 s2 s4',
   });
-  expect(offers(live, node('s1'))).toMatchObject({
+  expect(effectsByLabel(live, node('s1'))).toMatchObject({
     'Compact the log': 'compact r1 at s1',
     'Check that all replicas agree': 'consistency-check r1 at s1',
     'Make it a learner': UNAVAILABLE,
   });
-  expect(offers(live, node('s4'))).toMatchObject({
+  expect(effectsByLabel(live, node('s4'))).toMatchObject({
     'Add it as a voter': 'add-peer r1 s4 at s1',
     'Add it as a learner': 'add-learner r1 s4 at s1',
   });
-  expect(offers(await after('demote r1 s3; wait 150ms'), node('s3'))).toMatchObject({
+  expect(effectsByLabel(await after('demote r1 s3; wait 150ms'), node('s3'))).toMatchObject({
     'Make it a voter': 'promote r1 s3 at s1',
     'Make it the leader': UNAVAILABLE,
   });
@@ -86,7 +86,7 @@ test('a store offers its faults, and the changes that fit its part in the Region
 test('a node with faults offers their repairs, unless its disk is gone', async () => {
   const faults = 'pause s2; isolate s2; disk s2 stuck; skew s2 1s; disk s1 almost-full; destroy s3';
   const live = await after(`join s4; wait 1s; store delete s2; wait 100ms; ${faults}`);
-  expect(offers(live, node('s2'))).toMatchObject({
+  expect(effectsByLabel(live, node('s2'))).toMatchObject({
     Resume: 'resume s2',
     Reconnect: 'heal s2',
     'Repair the disk': 'disk s2 ok',
@@ -94,33 +94,36 @@ test('a node with faults offers their repairs, unless its disk is gone', async (
     'Clock gains 10 ms a second': 'skew s2 1s drift 10000',
     'Keep it after all': 'store cancel-delete s2',
   });
-  expect(offers(live, node('s1'))['Repair the disk']).toBe('disk s1 ok');
-  expect(offers(live, node('s3'))).toMatchObject({ Restart: UNAVAILABLE, Full: UNAVAILABLE });
+  expect(effectsByLabel(live, node('s1'))['Repair the disk']).toBe('disk s1 ok');
+  expect(effectsByLabel(live, node('s3'))).toMatchObject({
+    Restart: UNAVAILABLE,
+    Full: UNAVAILABLE,
+  });
 });
 
 test('a link’s actions keep its two directions apart', async () => {
   const live = await after('cut s2 s3; latency s1 s2 400ms; loss s1 s2 5%; partition s1|s2');
-  expect(offers(live, link('s2', 's3', true))).toMatchObject({
+  expect(effectsByLabel(live, link('s2', 's3', true))).toMatchObject({
     Cut: 'partition s2|s3',
     'Reconnect S2 to S3': 'mend s2 s3',
     'Cut only S3 to S2': 'cut s3 s2',
   });
-  expect(offers(live, link('s3', 's2', false))).toMatchObject({
+  expect(effectsByLabel(live, link('s3', 's2', false))).toMatchObject({
     'Cut both ways': 'partition s3|s2',
     Slow: 'link s3 s2 400ms jitter 10ms',
     Lossy: 'link s3 s2 30ms jitter 10ms loss 20%',
   });
-  expect(offers(live, link('s1', 's2', true))).toMatchObject({
+  expect(effectsByLabel(live, link('s1', 's2', true))).toMatchObject({
     Reconnect: 'mend s1 s2; mend s2 s1',
     'Normal speed': 'latency s1 s2 30ms jitter 10ms',
     'No loss': 'loss s1 s2 0%',
   });
 });
 
-test('a held message offers its own outcome, and that of messages like it', async () => {
+test('a held message has actions for itself, and for messages like it', async () => {
   const live = await after('hold MsgHeartbeat to s3; wait 300ms');
   const id = live.source.world.flights.find(({ heldAt }) => heldAt !== null)?.id ?? '';
-  expect(offers(live, { type: 'message', id })).toMatchObject({
+  expect(effectsByLabel(live, { type: 'message', id })).toMatchObject({
     Release: `release ${id}`,
     Delay: `delay ${id} 50ms`,
     'Deliver now': `deliver ${id}`,
@@ -134,7 +137,7 @@ test('a held message offers its own outcome, and that of messages like it', asyn
 test('a Region’s neighbors are those in key order', async () => {
   const live = await after('split g; wait 2s; split p; wait 2s');
   const middle: Entity = { type: 'region', region: 1005 };
-  expect(offers(live, middle)).toMatchObject({
+  expect(effectsByLabel(live, middle)).toMatchObject({
     'Merge into Region 1001': 'merge r1005 r1001',
     'Merge into Region 1': 'merge r1005 r1',
     'Align them': 'align-timers r1005',
@@ -148,16 +151,16 @@ test('a Region’s neighbors are those in key order', async () => {
   expect(choose(live, 'Look inside', node('s2')).inside).toEqual({ store: 's2' });
 });
 
-test('a key’s actions treat it as the kind that it is', async () => {
+test('a key’s actions depend on whether it is raw or transactional', async () => {
   const live = await after(`${ACCOUNTS}; put bob 5; wait 1s`);
   const raw: Entity = { type: 'key', key: 'bob', space: 'raw' };
-  expect(offers(live, key('bob'))).toMatchObject({
+  expect(effectsByLabel(live, key('bob'))).toMatchObject({
     Read: 'read bob',
     'Split here': 'try split bob',
     'Read as of 3 s ago': 'try read bob --stale 3s',
     'Read as fresh as the nearest replica can': 'try read bob --max-stale 3s',
   });
-  expect(offers(live, raw)).toMatchObject({ Read: 'get bob', Versions: UNAVAILABLE });
+  expect(effectsByLabel(live, raw)).toMatchObject({ Read: 'get bob', Versions: UNAVAILABLE });
 
   choose(live, 'Write', raw);
   expect(useFormRequest.getState().pair).toEqual({ key: 'bob', value: '5', isRaw: true });
@@ -190,7 +193,9 @@ test('a transaction leads to its snapshot and its trace', async () => {
 test('only an open transaction can be rolled back', async () => {
   const live = await after(`${ACCOUNTS}; c2: begin; wait 1s`);
   const { list } = live.source.world.transactions;
-  expect(list.map(({ startTs }) => offers(live, { type: 'transaction', startTs }))).toMatchObject([
+  expect(
+    list.map(({ startTs }) => effectsByLabel(live, { type: 'transaction', startTs })),
+  ).toMatchObject([
     { 'Kill c1': 'kill c1', 'Roll back': UNAVAILABLE },
     { 'Kill c2': 'kill c2', 'Roll back': 'c2: rollback B' },
   ]);

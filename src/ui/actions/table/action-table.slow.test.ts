@@ -33,8 +33,8 @@ import {
 import { inOneMenu, menuLevel } from './menu-level.ts';
 import { CHINESE } from '../../../testing/fixtures/chinese.ts';
 
-const LED = ["wait until {leader('r1')}", 'wait 1s'];
-const WRITTEN = [...LED, 'put ann 1', 'put bob 2', 'wait 1s'];
+const ELECTED = ["wait until {leader('r1')}", 'wait 1s'];
+const WRITTEN = [...ELECTED, 'put ann 1', 'put bob 2', 'wait 1s'];
 const IN_FLIGHT = "wait until {messages().some(m => m.kind == 'heartbeat')}";
 const SPLITS = ['load append 20/s for 14s', 'wait 18s'];
 const ACCOUNTS = ['begin', 'put ann 100', 'put bob 100', 'commit', 'wait 1s'];
@@ -62,17 +62,17 @@ const CLUSTERS = {
     [...WRITTEN, 'kill c1'],
   ],
   'a PD group': [{ settings: { 'pd.members': 3 } }, WRITTEN],
-  'the bank': [{}, [...LED, ...ACCOUNTS, 'split bob --txn', 'wait 2s', 'c2: begin', 'wait 1s']],
+  'the bank': [{}, [...ELECTED, ...ACCOUNTS, 'split bob --txn', 'wait 2s', 'c2: begin', 'wait 1s']],
 } as const satisfies Record<string, readonly [Partial<ClusterConfig>, readonly string[]]>;
 
 type Name = keyof typeof CLUSTERS;
 
-interface Walked extends Live {
+interface RecordingLive extends Live {
   /** The commands that actions have issued. */
   readonly given: Command[];
 }
 
-const lives = new Map<Name, Walked>();
+const liveClusters = new Map<Name, RecordingLive>();
 const show = (route: Route): void => useNavigation.setState({ route });
 
 beforeAll(async () => {
@@ -85,12 +85,12 @@ beforeAll(async () => {
         return { ok: true, op: null } as const;
       },
     });
-    lives.set(name as Name, { session, source: new WorldSource(session), given });
+    liveClusters.set(name as Name, { session, source: new WorldSource(session), given });
   }
 });
 
-function open(name: Name): Walked {
-  const live = lives.get(name);
+function open(name: Name): RecordingLive {
+  const live = liveClusters.get(name);
   if (live === undefined) throw new Error(`There is no cluster “${name}”.`);
   live.given.length = 0;
   show({ screen: 'bench' });
@@ -124,13 +124,13 @@ const repeated = (words: readonly (string | undefined)[]) =>
   words.filter((word, i) => word !== undefined && words.indexOf(word) !== i);
 
 /** Walks a menu and its submenus, and checks that each is short and has no duplicate entries. */
-function reached(actions: readonly Action[], path: readonly string[] = []): Action[] {
+function reachableActions(actions: readonly Action[], path: readonly string[] = []): Action[] {
   const entries = menuLevel(actions, path).flat();
   const labels = entries.map(({ action, submenu }) => submenu ?? action.label);
   expect(labels.length, labels.join()).toBeLessThanOrEqual(8);
   expect(repeated(labels)).toEqual([]);
   return entries.flatMap(({ action, submenu }) =>
-    submenu === undefined ? action : reached(actions, [...path, submenu]),
+    submenu === undefined ? action : reachableActions(actions, [...path, submenu]),
   );
 }
 
@@ -164,7 +164,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
     expect(ids(allActions(live))).toEqual(expect.arrayContaining(ids(generalActions(live))));
   });
 
-  test('a thing shows five actions at most, and each level of its menus eight entries', () => {
+  test('an entity’s bar shows at most five actions, and each menu level at most eight entries', () => {
     const live = open(name);
     for (const entity of entitiesIn(live.source.world)) {
       const actions = actionsOn(live, entity);
@@ -175,8 +175,8 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
       expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(5);
       expect(onBar.at(-1)?.label).toBe('Why?');
       expect(inMore.filter(({ heading }) => heading === undefined)).toEqual([]);
-      expect(reached(inMore)).toHaveLength(inMore.length);
-      expect(reached(inOneMenu(actions))).toHaveLength(actions.length);
+      expect(reachableActions(inMore)).toHaveLength(inMore.length);
+      expect(reachableActions(inOneMenu(actions))).toHaveLength(actions.length);
     }
     const inMenus = (['cluster', 'share', 'speed', 'views', 'page'] as const).flatMap((menu) =>
       menuActions(live, menu),
@@ -201,7 +201,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
     }
   });
 
-  test('an action on a thing gives the commands that it shows, unless it is unavailable', async () => {
+  test('an action on an entity issues the commands that it shows, unless it is unavailable', async () => {
     const live = open(name);
     for (const action of everyAction(live).filter(({ entity, commands }) => entity && commands)) {
       live.given.length = 0;
@@ -289,7 +289,7 @@ test('a link’s tool asks for the other end', () => {
   expect(useViewer.getState().tool).toBeNull();
 });
 
-test('a cost says what would happen, also to PD', () => {
+test('an action’s cost describes what would happen, including for PD', () => {
   const costOf = (name: Name, id: string) =>
     everyAction(open(name))
       .find((action) => action.id === id)
@@ -401,5 +401,5 @@ test('Share has every way to pass a run on, and says why a lesson needs an actio
   live.source.lookBack.to(0);
   live.source.lookBack.frame(0);
   expect(whyNoLesson(live)).toContain('before your first action');
-  expect(whyNoLesson(await open(LED))).toContain('First do something');
+  expect(whyNoLesson(await open(ELECTED))).toContain('First do something');
 });

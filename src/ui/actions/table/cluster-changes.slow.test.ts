@@ -26,7 +26,7 @@ async function labAfter(lines: readonly string[]): Promise<ClusterLab> {
   return lab;
 }
 
-async function use(lab: ClusterLab, tool: 'kill' | 'pause' | 'cut' | 'retire', node: string) {
+async function applyTool(lab: ClusterLab, tool: 'kill' | 'pause' | 'cut' | 'retire', node: string) {
   for (const command of commandsOf(lab.world, tool, { type: 'node', node }) ?? [])
     expect((await lab.give(command)).ok).toBe(true);
 }
@@ -70,15 +70,15 @@ test('each change works, or says why it would not', async () => {
   await press('load', '5s');
   const held = mapRegions(lab.world).filter(({ stores }) => stores.includes('s1')).length;
   expect(costWords(lab.world, 'retire', 's1').sentence).toMatch(`PD moves its ${held} replica`);
-  await use(lab, 'retire', 's1');
+  await applyTool(lab, 'retire', 's1');
   await lab.run('wait 10s');
   expect(lab.world.pd.stores[1]?.state).toBe('Tombstone');
 });
 
-test('a store whose replicas have nowhere to go is said to stay, and stays', async () => {
+test('retiring a store whose replicas have nowhere to go warns of that, and leaves them in place', async () => {
   const lab = await labAfter(['join s4', 'wait 1s', 'kill s4', 'wait 4s']);
   expect(costWords(lab.world, 'retire', 's1').sentence).toMatch(/can’t move yet/);
-  await use(lab, 'retire', 's1');
+  await applyTool(lab, 'retire', 's1');
   await lab.run('wait 10s');
   expect(mapRegions(lab.world)[0]?.stores).toContain('s1');
 });
@@ -110,19 +110,22 @@ async function commitsIn(lab: ClusterLab): Promise<boolean[]> {
   return commits().map((index, i) => index > (before[i] ?? 0));
 }
 
-test.each(Object.entries(SITUATIONS))('the cost of a tool is real with %s', async (name, lines) => {
-  const present = await labAfter(lines);
-  if (name.includes('joint')) expect(isJoint(membersIn(present.world, 1))).toBe(true);
-  const outcomes = new Set<boolean>();
-  for (const [i, store] of storesOf(present.world).entries()) {
-    const tool = (['kill', 'pause', 'cut'] as const)[(i + lines.length) % 3] ?? 'kill';
-    if (lossOf(present.world, tool, store) === null) continue;
-    const predicted = costOfLosing(present.world, store).map(({ after }) => after.hasMajority);
-    // Fork the cluster by running the same lines again, which is deterministic.
-    const fork = await labAfter(lines);
-    await use(fork, tool, store);
-    expect(await commitsIn(fork), `${tool} ${store}`).toEqual(predicted);
-    for (const outcome of predicted) outcomes.add(outcome);
-  }
-  expect(outcomes).toContain(false);
-});
+test.each(Object.entries(SITUATIONS))(
+  'a tool’s predicted cost matches its real effect with %s',
+  async (name, lines) => {
+    const present = await labAfter(lines);
+    if (name.includes('joint')) expect(isJoint(membersIn(present.world, 1))).toBe(true);
+    const outcomes = new Set<boolean>();
+    for (const [i, store] of storesOf(present.world).entries()) {
+      const tool = (['kill', 'pause', 'cut'] as const)[(i + lines.length) % 3] ?? 'kill';
+      if (lossOf(present.world, tool, store) === null) continue;
+      const predicted = costOfLosing(present.world, store).map(({ after }) => after.hasMajority);
+      // Fork the cluster by running the same lines again, which is deterministic.
+      const fork = await labAfter(lines);
+      await applyTool(fork, tool, store);
+      expect(await commitsIn(fork), `${tool} ${store}`).toEqual(predicted);
+      for (const outcome of predicted) outcomes.add(outcome);
+    }
+    expect(outcomes).toContain(false);
+  },
+);

@@ -1,3 +1,5 @@
+// Tests the actions on a network link between two zones.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { linkActions } from './network-actions.ts';

@@ -1,3 +1,4 @@
+// Tests the keyboard shortcuts that inject faults.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
@@ -26,7 +27,7 @@ test('a fault’s key acts on the selection, or else picks up a tool that asks f
   }
 });
 
-test('Shift keeps a tool in hand for one more target', async () => {
+test('Shift keeps a tool active for one more target', async () => {
   const page = await openPage('?seed=1&storage=memory');
 
   await page.press('k{Shift>}');

@@ -1,3 +1,5 @@
+// Tests how Help lists and renders the manual's Markdown pages and their translations.
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPage } from './markdown.ts';

@@ -1,3 +1,5 @@
+// Tests Help's Back button.
+
 import { expect, test } from 'vitest';
 import { goBack, goTo, noteScroll, useReader } from './reader-store.ts';
 

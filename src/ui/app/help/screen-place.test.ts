@@ -1,3 +1,5 @@
+// Tests which section of the manual Help opens on each screen.
+
 import { expect, test } from 'vitest';
 import { TEACHERS_PAGES, type Route } from '../../navigation/route.ts';
 import { allPages } from './pages.ts';
@@ -10,7 +12,7 @@ const on = (route: Route, more: Partial<HelpContext> = {}): string =>
 const BENCH: Route = { screen: 'bench' };
 const SCENE: Route = { screen: 'scene', source: 'elect' };
 
-test('each screen has a place of its own, and the manual has that place', () => {
+test('each screen maps to a different section, which exists in the manual', () => {
   const own = [
     on({ screen: 'first' }),
     on({ screen: 'bench' }, { isPlayground: true }),
@@ -38,7 +40,7 @@ test('each screen has a place of its own, and the manual has that place', () => 
   expect([...own, ...teachers].filter((place) => !places.includes(place))).toEqual([]);
 });
 
-test('Help goes on where it was closed, until it is opened on another screen', () => {
+test('Help reopens where it was closed, unless it is opened on another screen', () => {
   const opened = (named: string, forScreen: string): string => {
     enterManual(named, forScreen);
     return useReader.getState().visit.place;

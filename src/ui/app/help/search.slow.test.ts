@@ -1,3 +1,4 @@
+// Tests searching the manual: the order of the results, and their excerpts.
 // @ci
 import { expect, test } from 'vitest';
 import { isAboutSource } from './pages.ts';
@@ -39,19 +40,19 @@ test.each(['leader', 'timer', 'worker', 'snapshot'])(
   },
 );
 
-test('a search needs every word, and signs alone find nothing', () => {
+test('a search must match every word, and punctuation alone finds nothing', () => {
   for (const query of ['', '  ', '.*', '[', '\\', '李😀', 'lease xylophone'])
     expect(places(query), query).toEqual([]);
 });
 
-test('an excerpt shows where the words stand together, and marks them', () => {
+test('an excerpt shows where the words appear together, and marks them', () => {
   expect(excerptOf('One op(7). Two ', 'one OP')).toEqual(['', 'One', ' ', 'op', '(7). Two']);
   const far = `A lease. ${'Nothing. '.repeat(30)}Leases expire. ${'Nothing. '.repeat(30)}`;
   const [before, ...rest] = excerptOf(far, 'lease expires');
   expect([before?.[0], rest[0], rest[2], rest[3]?.at(-1)]).toEqual(['…', 'Leases', 'expire', '…']);
 });
 
-test('the row to show is the first with the most of the query', () => {
+test('the best row is the first one that matches the most words of the query', () => {
   const rows = ['Online', 'hibernate-regions', 'hibernate-regions again'];
   expect(bestOf(rows, 'online hibernate-regions')).toBe(1);
   expect(bestOf(rows, 'lease')).toBe(-1);

@@ -1,3 +1,5 @@
+// Tests that the palette's search finds the right lesson first.
+
 import { expect, test } from 'vitest';
 import { ITEMS } from '../../../lessons/road.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
@@ -76,7 +78,7 @@ test('expressions and bindings are not words of a lesson', () => {
   for (const query of ['electionTimeout', 'xylophone', '{{', '']) expect(found(query)).toEqual([]);
 });
 
-test('one’s own lesson is found by a word of an answer', () => {
+test('a custom lesson is found by a word in one of its answers', () => {
   const options = [
     { id: 'a', text: 'Yes', why: 'A zebra ate it.' },
     { id: 'b', text: 'No' },

@@ -1,3 +1,5 @@
+// Tests which rows the palette lists for the typed text, and which row Enter chooses.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Action } from '../../actions/table/action.ts';
@@ -109,7 +111,7 @@ test.each([
   expect(sections[0]?.rows[0]).toMatchObject({ id: lead, effect: { type: 'line', line } });
 });
 
-test('a line that an action would record is that action’s row, once', () => {
+test('a line that equals an action’s command is listed once, as that action', () => {
   expect(titles('kill 3')[0]).toEqual(['Do', 'Kill S3, the leader']);
   expect(titles('kill s3')[0]).toEqual(['Do', 'Kill S3, the leader']);
   expect(listing('kill s9').sections[0]?.rows[0]?.note).toContain('Stores: s1 to s3');
@@ -128,7 +130,7 @@ test('a word lists what can be done, learned and looked up, and the unavailable 
   expect(titles('kill', { unfolded: ['learn'] })[1]?.length).toBeGreaterThan(4);
 });
 
-test('empty, it lists the selection’s actions and then every other one, once', () => {
+test('with no text, the palette lists the selection’s actions and then all others, once each', () => {
   expect(titles('', { selected: actions.slice(2, 3) })).toEqual([
     ['For the selection', 'Kill S1'],
     ['Cluster', 'Cut S1 off', 'Put the tool down', 'Move money between two accounts'],
@@ -138,7 +140,7 @@ test('empty, it lists the selection’s actions and then every other one, once',
   ]);
 });
 
-test('in the course, words find lessons even where they are a line too', () => {
+test('in the course, words find lessons even if they are also a valid console line', () => {
   const isSearch = true;
   expect(listing('split brain', { isSearch }).lead).toBe('lesson:partition');
   expect(listing('split brain').lead).toBe('line');
@@ -193,7 +195,7 @@ test.each([
   expect(rows.map((row) => row.id)).toContain(`schedule:${id}`);
 });
 
-test('a schedule leads with or without a cluster, and a console line keeps its meaning', () => {
+test('a typed schedule is the default row with or without a cluster, and a console line keeps its meaning', () => {
   for (const text of ['r1(x) r2(x) w1(x) w2(x) c1 c2', 'S: R1(A), W2(A)', 'T1: R(A) T2: W(A'])
     for (const more of [{}, { world: null, isSearch: true, library: null }])
       expect(listing(text, more).lead).toBe('schedule');

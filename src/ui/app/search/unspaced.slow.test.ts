@@ -16,7 +16,7 @@ const WORDS: Readonly<Record<string, string>> = {
   'replica|replicas': '副本',
 };
 
-const speak = (): void =>
+const switchToChinese = (): void =>
   setLanguage({ locale: 'zh-Hans', translate: (english) => WORDS[english] });
 
 const index = new TextIndex(
@@ -44,7 +44,7 @@ test.each([
 });
 
 test('a lesson is found by the names of its idea in both languages, and a term in the glossary', () => {
-  speak();
+  switchToChinese();
   const lessons = new TextIndex(builtInLessons());
   for (const query of ['加锁顺序', 'lock order'])
     expect(lessons.search(query)[0]).toMatchObject({ item: { id: 'txn-deadlock' }, fit: 'name' });
@@ -57,14 +57,14 @@ test('an excerpt marks only the words that were sought, and starts near them', (
   expect(pieces.join('')).toMatch(/^… (这里无关紧要，){1,7}要等多数派确认。$/);
 });
 
-test('only its verb names an action', () => {
+test('only a match on its verb counts as naming an action', () => {
   const action = { id: 'restart', label: '重启所有节点', place: 'cluster' } as Action;
   expect(searchActions([action], '重启')).toMatchObject([{ isNamed: true }]);
   expect(searchActions([action], '节点')).toMatchObject([{ isNamed: false }]);
 });
 
 test('terms are linked in mixed text', () => {
-  speak();
+  switchToChinese();
   expect(termsIn('三个副本选举Leader。').filter(({ term }) => term !== null)).toEqual([
     { text: '副本', term: 'replica' },
     { text: 'Leader', term: 'leader' },

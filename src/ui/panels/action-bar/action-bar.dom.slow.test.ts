@@ -1,3 +1,4 @@
+// Tests a store's action bar and context menu, with the mouse, the keyboard and touch.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

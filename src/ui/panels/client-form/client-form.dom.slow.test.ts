@@ -1,3 +1,4 @@
+// Tests that the client form sends the request that its fields describe.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

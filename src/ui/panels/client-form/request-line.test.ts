@@ -1,3 +1,5 @@
+// Tests that the client form's fields become a console line that parses into the intended request.
+
 import { expect, test } from 'vitest';
 import { readLine } from '../../../lab/console/console.ts';
 import type { Command } from '../../../sim/command.ts';

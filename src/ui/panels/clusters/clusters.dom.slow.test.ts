@@ -1,3 +1,4 @@
+// Tests creating, opening, deleting, restoring and reloading clusters in the page.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -14,7 +15,7 @@ async function fromMenu(page: DomPage, entry: RegExp): Promise<void> {
   await page.click(entry, { role: 'menuitem' });
 }
 
-test('the address shapes the first cluster', async () => {
+test('URL parameters configure the first cluster', async () => {
   const page = await openPage(
     '?bench&stores=4&zones=2&pds=3&network.latency=40&seed=7&edition=4&storage=memory',
   );

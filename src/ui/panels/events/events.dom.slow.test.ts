@@ -1,3 +1,4 @@
+// Tests filtering and navigating events, both in the side panel's list and in the log with a column for each node.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

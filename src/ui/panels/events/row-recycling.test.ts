@@ -1,3 +1,5 @@
+// Tests how the event list reuses its DOM rows as lines come and go.
+
 import { expect, test } from 'vitest';
 import { Slots } from './row-recycling.ts';
 

@@ -1,3 +1,4 @@
+// Tests branching, switching, undoing and sharing a cluster's histories in the page.
 // @ci
 import { expect, test } from 'vitest';
 import { readLink } from '../../../lab/recording/moment-link.ts';

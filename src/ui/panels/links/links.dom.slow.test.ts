@@ -1,3 +1,4 @@
+// Tests selecting, cutting and editing network links in the Links panel.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

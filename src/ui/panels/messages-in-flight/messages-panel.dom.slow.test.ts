@@ -1,3 +1,4 @@
+// Tests holding and dropping messages from the panel that lists the messages in flight.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

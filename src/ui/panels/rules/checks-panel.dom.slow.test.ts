@@ -1,3 +1,4 @@
+// Tests the safety checks panel: breaking and restoring a rule, and finding a run that shows the harm.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

@@ -1,3 +1,6 @@
+// Tests how the rule panel shows a rule's code with a decision's values, and how it hides rules that are the answer to
+// an unsolved exercise.
+
 import { RULE_CODE } from 'virtual:rule-code';
 import { expect, test, vi } from 'vitest';
 import { must } from '../../../base/assert.ts';
@@ -50,21 +53,21 @@ const hiddenIn = (query: Query): string[] =>
     .toSorted();
 
 test('a decision shows its values, and a rule without one says why it has none', async () => {
-  const asked = await after('wait 3s');
-  const { ran, finding, note } = modelOf(asked, 'raft/vote-log');
+  const query = await after('wait 3s');
+  const { ran, finding, note } = modelOf(query, 'raft/vote-log');
   expect([textOf(ran), filled(ran)]).toEqual([VOTE_LOG, '5 > 5 || (5 === 5 && 5 >= 5)']);
   expect([ran?.result, note]).toEqual([true, null]);
   expect(finding).toMatch(/^S\d decided this at .*entry 5 of term 5/);
-  const bare = modelOf(asked, 'raft/vote-log', { values: null });
+  const bare = modelOf(query, 'raft/vote-log', { values: null });
   expect([filled(bare.ran), bare.ran?.result]).toEqual([VOTE_LOG, null]);
   expect(bare.note).toMatch(/does not record/);
-  expect(modelOf(asked, 'txn/gc-removes-version').note).toBe(bare.note);
+  expect(modelOf(query, 'txn/gc-removes-version').note).toBe(bare.note);
   const procedure = must(
     ALL_RULES.find(({ holds }) => holds === undefined),
     'a procedure',
   );
-  expect(modelOf(asked, procedure.id).note).toMatch(/series of steps/);
-  const old = modelOf(asked, 'client/bound-retries', { override: { type: 'edition', edition: 1 } });
+  expect(modelOf(query, procedure.id).note).toMatch(/series of steps/);
+  const old = modelOf(query, 'client/bound-retries', { override: { type: 'edition', edition: 1 } });
   expect([textOf(old.ran), old.change]).toEqual(['false', expect.stringContaining('edition 1')]);
 });
 
@@ -81,42 +84,42 @@ test.each([
 });
 
 test('the usual code has no values unless the decision has all of them', async () => {
-  const asked = await after('mutate M02 on', 'wait 3s');
-  const { usual } = modelOf(asked, 'raft/vote-log', { values: { index: 5, myIndex: 5 } });
+  const query = await after('mutate M02 on', 'wait 3s');
+  const { usual } = modelOf(query, 'raft/vote-log', { values: { index: 5, myIndex: 5 } });
   expect(filled(usual)).toBe(VOTE_LOG);
 });
 
 test('the legend follows the expression’s order and the reader’s language', async () => {
-  const asked = await after();
-  const legend = () => modelOf(asked, 'raft/vote-log').meanings;
+  const query = await after();
+  const legend = () => modelOf(query, 'raft/vote-log').meanings;
   expect(legend().map(({ name }) => name)).toEqual(['term', 'myTerm', 'index', 'myIndex']);
   expect(legend()[0]?.about).toBe('The term of the candidate’s last entry.');
   expect((await inScrambled(legend))[0]?.about).not.toContain('candidate');
 });
 
 test('a peer’s id comes with its store, and other numbers do not', async () => {
-  const asked = await after('wait 3s');
+  const query = await after('wait 3s');
   const values = { vote: 102, candidate: 103, leader: 0, pre: false, term: 101, messageTerm: 101 };
   const both = 'Peer 102 is on S2. Peer 103 is on S3.';
-  expect(modelOf(asked, 'raft/vote-once', { values }).peers).toBe(both);
-  const withoutRegion = { ...asked, world: { ...asked.world, regions: {} } };
+  expect(modelOf(query, 'raft/vote-once', { values }).peers).toBe(both);
+  const withoutRegion = { ...query, world: { ...query.world, regions: {} } };
   expect(modelOf(withoutRegion, 'raft/vote-once', { values }).peers).toBe(both);
   const override = { type: 'written', name: 'vote-again', text: 'votedFor == candidate' } as const;
   const answer = { override, values: { votedFor: 102, candidate: 103 } };
-  expect(modelOf(asked, 'raft/vote-once', answer).peers).toBe(both);
-  expect(modelOf(asked, 'raft/vote-once', { values: null }).peers).toBe('');
+  expect(modelOf(query, 'raft/vote-once', answer).peers).toBe(both);
+  expect(modelOf(query, 'raft/vote-once', { values: null }).peers).toBe('');
 });
 
 test('timestamps have the page’s numbers, unless those would change the result', async () => {
-  const asked = await after('wait 3s', 'begin', 'wait 1s');
-  const { timestamp: ts, n } = must(asked.world.transactions.given.at(-1), 'a timestamp');
+  const query = await after('wait 3s', 'begin', 'wait 1s');
+  const { timestamp: ts, n } = must(query.world.transactions.given.at(-1), 'a timestamp');
   const conflict = (values: Decision['values'], override: Decision['override'] = null) =>
-    filled(modelOf(asked, 'txn/write-conflict', { holds: true, values, override }).ran);
+    filled(modelOf(query, 'txn/write-conflict', { holds: true, values, override }).ran);
   expect(conflict({ conflictCommitTs: ts + 1, ts })).toBe(`${n}½ > ${n}`);
   expect(conflict({ conflictCommitTs: 'max', ts })).toBe(`TS_MAX > ${n}`);
   expect(conflict({ conflictCommitTs: ts + 2, ts: ts + 1 })).toBe(`${ts + 2} > ${ts + 1}`);
   const legend = (values: Decision['values']) =>
-    modelOf(asked, 'txn/write-conflict', { holds: true, values }).meanings.map(({ name }) => name);
+    modelOf(query, 'txn/write-conflict', { holds: true, values }).meanings.map(({ name }) => name);
   const names = ['conflictCommitTs', 'ts'];
   expect(legend({ conflictCommitTs: 'max', ts: ts + 1 })).toEqual(['TS_MAX', `${n}½`, ...names]);
   expect(legend({ conflictCommitTs: ts + 2, ts: ts + 1 })).toEqual(names);
@@ -125,7 +128,7 @@ test('timestamps have the page’s numbers, unless those would change the result
   expect(written('myStart > 0')).toBe(`${n} > 0`);
   expect(written('myStart > 100')).toBe(`${ts} > 100`);
   const values = { lockTs: 7 * 2 ** 18, ttl: 30, currentTs: 50 * 2 ** 18 + 1 };
-  expect(filled(modelOf(asked, 'txn/lock-expired', { holds: true, values }).ran)).toBe(
+  expect(filled(modelOf(query, 'txn/lock-expired', { holds: true, values }).ran)).toBe(
     '7 + 30 < 50',
   );
 });
@@ -142,23 +145,23 @@ test('a line breaks at the weakest operator first', async () => {
 test('an attempt hides its rule in every cluster, until the exercise is solved', async () => {
   noteWork('vote', { text: 'index >= myIndex' });
   noteWork('conflict', { hints: 1 });
-  const asked = await after('rule vote {index >= myIndex}', 'wait 3s');
-  const model = modelOf(asked, 'raft/vote-log');
+  const query = await after('rule vote {index >= myIndex}', 'wait 3s');
+  const model = modelOf(query, 'raft/vote-log');
   expect(filled(model.ran)).toBe('5 >= 5');
   expect(JSON.stringify(model)).not.toMatch(/myTerm|up to date/);
   expect(hiddenIn(await after())).toEqual(['raft/vote-log']);
   noteWork('vote', { solved: VOTE_LOG });
-  expect(textOf(modelOf(asked, 'raft/vote-log').usual)).toBe(VOTE_LOG);
+  expect(textOf(modelOf(query, 'raft/vote-log').usual)).toBe(VOTE_LOG);
 });
 
-test('an assignment hides the rules that it asks for, with their twins and their mutations', async () => {
-  const asked = await after('mutate M02 on', 'wait 3s');
+test('an assignment hides the rules that it asks for, their mutations, and other rules with the same code', async () => {
+  const query = await after('mutate M02 on', 'wait 3s');
   const assign = (id: string): void =>
     noteAssignment({ tasks: [{ kind: 'rule', id, own: null }] }, '1.a');
-  expect(hiddenIn(asked)).toEqual([]);
+  expect(hiddenIn(query)).toEqual([]);
   for (const { name } of builtInExercises()) {
     assign(name);
-    const hidden = hiddenIn(asked);
+    const hidden = hiddenIn(query);
     const answers = hidden.map((id) => RULE_CODE[id]?.holds?.text);
     const twins = Object.keys(RULE_CODE).filter((id) =>
       answers.includes(RULE_CODE[id]?.holds?.text),
@@ -167,7 +170,7 @@ test('an assignment hides the rules that it asks for, with their twins and their
     expect(twins.toSorted()).toEqual(hidden);
   }
   assign('vote');
-  expect(modelOf(asked, 'raft/vote-log')).toMatchObject({
+  expect(modelOf(query, 'raft/vote-log')).toMatchObject({
     ran: null,
     usual: null,
     words: null,
@@ -178,7 +181,7 @@ test('an assignment hides the rules that it asks for, with their twins and their
   });
 });
 
-const OWN = JSON.stringify({
+const CUSTOM_EXERCISE = JSON.stringify({
   format: 'loom-rule/1',
   name: 'epochs',
   title: 'Is the route current?',
@@ -190,7 +193,10 @@ const OWN = JSON.stringify({
 });
 
 test.each<[string, () => unknown]>([
-  ['stored and started', () => [storeExercise(OWN), noteWork('epochs', { text: 'true' })]],
+  [
+    'stored and started',
+    () => [storeExercise(CUSTOM_EXERCISE), noteWork('epochs', { text: 'true' })],
+  ],
   [
     'tested before a reload',
     () => noteWork('epochs-1', { tries: 1, rule: 'raftstore/epoch-current' }),
@@ -198,14 +204,14 @@ test.each<[string, () => unknown]>([
   [
     'assigned',
     () => {
-      const read = readCustomRule(OWN);
+      const read = readCustomRule(CUSTOM_EXERCISE);
       if (!read.ok) throw new Error(read.reason);
       noteAssignment({ tasks: [read.task] }, '1.a');
     },
   ],
 ])('a teacher’s exercise that was %s hides its rule', async (_, pose) => {
-  const asked = await after();
-  expect(hiddenIn(asked)).toEqual([]);
+  const query = await after();
+  expect(hiddenIn(query)).toEqual([]);
   pose();
-  expect(hiddenIn(asked)).toEqual(['raftstore/epoch-current']);
+  expect(hiddenIn(query)).toEqual(['raftstore/epoch-current']);
 });

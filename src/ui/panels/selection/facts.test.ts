@@ -1,3 +1,5 @@
+// Tests the details that the side panel shows for each kind of selection, such as a store, a Region or a message.
+
 import { expect, test } from 'vitest';
 import type { ClusterLab } from '../../../lab/lab.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
@@ -77,7 +79,7 @@ test('a store has its role in each Region, and a long list keeps the Region in f
 });
 
 test('a call and its answer link to the client’s operation; a request to PD links to none', async () => {
-  const led = new Map<string, Set<string | undefined>>();
+  const linkedRequests = new Map<string, Set<string | undefined>>();
   const followed = newWorld();
   const lab = await labOf(7, { clients: 1 }, (records) => {
     for (const record of records) {
@@ -94,17 +96,17 @@ test('a call and its answer link to the client’s operation; a request to PD li
       )?.[1];
       if (op === undefined) continue;
       const [, request] = linesOf(followed, { type: 'operation', op: Number(op) }, record.at);
-      led.set(what, (led.get(what) ?? new Set()).add(request));
+      linkedRequests.set(what, (linkedRequests.get(what) ?? new Set()).add(request));
     }
   });
   await runAll(lab, ["wait until {leader('r1')}", 'wait 2s', 'put a 1', 'put b 2', 'wait 1s']);
   // Both puts are retried at the same stores until there is a new leader.
   await runAll(lab, ["kill {leader('r1')}", 'put a 1', 'put b 2', 'wait 5s']);
-  const under = (key: string) => [...(led.get(key) ?? [])];
+  const under = (key: string) => [...(linkedRequests.get(key) ?? [])];
   expect([under('a'), under('b')]).toEqual([['put a 1'], ['put b 2']]);
-  const answers = [...led.keys()].filter((key) => /^s\d c1$/.test(key));
+  const answers = [...linkedRequests.keys()].filter((key) => /^s\d c1$/.test(key));
   expect(answers.length).toBeGreaterThan(0);
-  expect(led.size).toBe(2 + answers.length);
+  expect(linkedRequests.size).toBe(2 + answers.length);
 });
 
 test('PD shows its orders with their reasons, and the rule by which a store rejected one', async () => {
@@ -167,20 +169,20 @@ test('a PD member has the group’s roles, and counts down a scheduler’s pause
   expect(ofNode(lab, 'pd2').join()).not.toContain('paused');
 });
 
-test('a locked key names its transaction and primary, and its raw namesake does not', async () => {
+test('a locked key names its transaction and primary, and a raw key with the same name does not', async () => {
   const lab = await labOf(1);
   await runAll(lab, ['wait 3s', 'put bob 5', 'wait 1s', 'begin', 'put ann 1', 'put bob 2']);
   await runAll(lab, ['kill c1 at before-primary-commit', 'commit', 'wait 1s']);
-  const home = ['Region | Region 1', 'leader | S1'];
+  const regionLines = ['Region | Region 1', 'leader | S1'];
   expect(linesOf(lab.world, { type: 'key', key: 'bob' }, 0).slice(3)).toEqual([
     'lock | Transaction A',
     'primary | ann',
-    ...home,
+    ...regionLines,
   ]);
   expect(linesOf(lab.world, { type: 'key', key: 'bob', space: 'raw' }, 0).slice(1)).toEqual([
     'bob = 5',
     '',
-    ...home,
+    ...regionLines,
   ]);
 });
 

@@ -1,8 +1,9 @@
+// Tests the side panel that shows the selection's details: its links, its actions and its keyboard focus.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 
-test('a selection has its thing’s numbers, and a name among them selects that thing', async () => {
+test('the panel shows the selection’s details, and clicking a name in them selects that entity', async () => {
   const page = await openPage('?seed=1&storage=memory');
   await page.run('wait 1s', 'cut s1 s3', 'put ann 1', 'wait 400ms', 'get ann', 'wait 300ms');
   const facts = () => page.texts('.selection .field-pair, .selection tbody tr');

@@ -127,7 +127,7 @@ function flawsOf(world: World, txn: TrackedTxn, oracle: StageOracle): string[] {
   );
 }
 
-test('every place shows the stage that the journal confirms', { timeout: 600_000 }, async () => {
+test('every view shows the stage that the journal confirms', { timeout: 600_000 }, async () => {
   const flaws = new Set<string>();
   const seen = new Map<string, number>();
   const count = (what: string): void => void seen.set(what, (seen.get(what) ?? 0) + 1);
@@ -175,7 +175,7 @@ test('a selected transaction has its timestamps, what it read, and what becomes 
   await runAll(lab, [...OPENING, 'begin', 'get ann', 'put ann 70', 'put bob 130', 'wait 300ms']);
   const { world } = lab;
   const only = world.transactions.list[1]?.startTs ?? 0;
-  const look = () => transactionModel(world, world.at, only);
+  const model = () => transactionModel(world, world.at, only);
   const rows = () => rowLines(stepsTable(world, world.at, { only }));
   expect(rows()).toMatchInlineSnapshot(`
     [
@@ -185,7 +185,7 @@ test('a selected transaction has its timestamps, what it read, and what becomes 
       "B: Write bob = 130 (not sent yet)",
     ]
   `);
-  expect(look()).toMatchObject({ isUnfinished: true, writes: true });
+  expect(model()).toMatchObject({ isUnfinished: true, writes: true });
   await runAll(lab, ['commit', 'wait 1s']);
   expect(rows().slice(4)).toMatchInlineSnapshot(`
     [
@@ -193,6 +193,6 @@ test('a selected transaction has its timestamps, what it read, and what becomes 
       "B: Commit ann, bob at 5 (B is committed)",
     ]
   `);
-  expect(look()?.isUnfinished).toBe(false);
-  expect(look()?.fields.flat().join(' ')).toBe('start_ts 4 commit_ts 5 primary ann path 2pc');
+  expect(model()?.isUnfinished).toBe(false);
+  expect(model()?.fields.flat().join(' ')).toBe('start_ts 4 commit_ts 5 primary ann path 2pc');
 });

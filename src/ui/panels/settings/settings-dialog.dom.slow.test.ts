@@ -1,3 +1,4 @@
+// Tests searching for and changing cluster settings in the Settings dialog.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

@@ -21,9 +21,12 @@ import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
-const ASKED = process.env['LOOM_LESSON_RUNS'];
+const REQUESTED_RUNS = process.env['LOOM_LESSON_RUNS'];
 const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
-const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 50)) }, (_, i) => FIRST_SEED + i);
+const SEEDS = Array.from(
+  { length: Number(REQUESTED_RUNS ?? sampled(3, 50)) },
+  (_, i) => FIRST_SEED + i,
+);
 const SLOW = { timeout: 120_000 };
 
 const leadersIn = ({ world }: ClusterLab): unknown =>
@@ -70,7 +73,7 @@ test.each(SEEDS)('free play %i becomes a lesson with the same end', SLOW, async 
   const run = await playFreely(seed);
   if (actionsOf(run.conductor.commands).length === 0) await runAll(run, ['join c2', 'wait 5s']);
   const { scene, warnings, text, lab } = await lessonOf(run);
-  if (ASKED !== undefined) {
+  if (REQUESTED_RUNS !== undefined) {
     const setup = scene.script.flatMap((step) => step.setup ?? []);
     const verbs = new Set(setup.map((line) => line.split(' ')[0]));
     const durations = scene.script.filter(({ until }) => /^\d/.test(until ?? '')).length;
@@ -87,19 +90,23 @@ test.each([
   ['timer', 2042, /^set-timer/],
   ['handover', 2004, /^transfer-leader|^wait until leader/],
   ['new seed', 2007, /^reseed/],
-])('an unseen %s brings a lesson to the leaders of its run', SLOW, async (_, seed, steering) => {
-  const run = await playFreely(seed);
-  const { scene, lab, text } = await lessonOf(run);
-  expect(leadersIn(lab), text).toEqual(leadersIn(run));
-  const script = scene.script.map((step) => ({
-    ...step,
-    setup: (step.setup ?? []).filter((line) => !steering.test(line)),
-  }));
-  const unsteered = await playScene({ ...scene, script });
-  expect(leadersIn(unsteered.lab), text).not.toEqual(leadersIn(run));
-});
+])(
+  'a hidden %s makes a lesson end with the same leaders as its run',
+  SLOW,
+  async (_, seed, steering) => {
+    const run = await playFreely(seed);
+    const { scene, lab, text } = await lessonOf(run);
+    expect(leadersIn(lab), text).toEqual(leadersIn(run));
+    const script = scene.script.map((step) => ({
+      ...step,
+      setup: (step.setup ?? []).filter((line) => !steering.test(line)),
+    }));
+    const unsteered = await playScene({ ...scene, script });
+    expect(leadersIn(unsteered.lab), text).not.toEqual(leadersIn(run));
+  },
+);
 
-test('the search goes back when its first round misplaces a replica', SLOW, async () => {
+test('the search backtracks when its first round misplaces a replica', SLOW, async () => {
   const { warnings, text } = await lessonOf(await playFreely(2039));
   expect(warnings, text).toEqual([]);
 });
@@ -114,15 +121,15 @@ test('a split that had to create keys creates them in the lesson too', SLOW, asy
 
 test('odd keys and values stay text', SLOW, async () => {
   const run = await firstVisit(1);
-  const said: string[] = [];
+  const headlines: string[] = [];
   for (const word of ODD_WORDS) {
     await runAll(run, [`put ${word} ${word}`, 'wait 300ms', `get ${word}`, 'wait 300ms']);
-    said.push(narrate(run.world, run.conductor.now).what);
+    headlines.push(narrate(run.world, run.conductor.now).what);
     await runAll(run, [`delete ${word}`, 'wait 300ms']);
   }
   const { words, warnings } = await lessonOf(run);
   expect(warnings).toEqual([]);
-  expect(words.map(({ title }) => title)).toEqual(expect.arrayContaining(said));
+  expect(words.map(({ title }) => title)).toEqual(expect.arrayContaining(headlines));
 });
 
 test(

@@ -18,7 +18,7 @@ const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 2);
 const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
 const PDS = Number(process.env['LOOM_GUIDE_PDS'] ?? 1);
 /** The delays in milliseconds between checks of the page after a click: immediately, during an election, and after it. */
-const GLANCES = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
+const CHECK_DELAYS_MS = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
 
 test('every headline and row is true in free play', { timeout: 60_000 * MINUTES }, async () => {
   const facts = new JournalFacts();
@@ -75,7 +75,9 @@ test('every headline and row is true in free play', { timeout: 60_000 * MINUTES 
         lab.conductor.now,
       );
     }
-    for (const ms of gesture === 'wait' ? Array.from({ length: 16 }, () => 1000) : GLANCES) {
+    for (const ms of gesture === 'wait'
+      ? Array.from({ length: 16 }, () => 1000)
+      : CHECK_DELAYS_MS) {
       await lab.pass(ms * 1000);
       read();
     }

@@ -62,7 +62,7 @@ interface Reader {
 const NO_ALARM = /^$|old-lock|lag/;
 const GUIDE_VACANT = /^(leader-out|electing|tied|unled)$/;
 const GUIDE_CALM = /^(?!(starting|stopped|forced|leader-out|electing|tied|unled)$)/;
-const BAND_NOBODY = /^no (working )?leader$/;
+const BAND_NO_LEADER = /^no (working )?leader$/;
 const BAND_LED = /is the leader$|locked$/;
 
 const READERS: Readonly<Record<string, Reader>> = {
@@ -117,13 +117,13 @@ const READERS: Readonly<Record<string, Reader>> = {
     isAboutCluster: true,
     read: (world) => clusterStateOf(world).words,
     claims: {
-      starting: BAND_NOBODY,
-      absent: BAND_NOBODY,
-      forced: BAND_NOBODY,
-      'no-majority': BAND_NOBODY,
-      electing: BAND_NOBODY,
-      leaderless: BAND_NOBODY,
-      impaired: BAND_NOBODY,
+      starting: BAND_NO_LEADER,
+      absent: BAND_NO_LEADER,
+      forced: BAND_NO_LEADER,
+      'no-majority': BAND_NO_LEADER,
+      electing: BAND_NO_LEADER,
+      leaderless: BAND_NO_LEADER,
+      impaired: BAND_NO_LEADER,
       rivals: BAND_LED,
       led: BAND_LED,
     },
@@ -239,7 +239,7 @@ function interruptNextStorm(oneIn: number, tally: Tally): void {
 
 afterEach(() => void vi.restoreAllMocks());
 
-test('all readers and the engine agree on each status', { timeout: 30_000 * STORMS }, async () => {
+test('all views and the engine agree on each status', { timeout: 30_000 * STORMS }, async () => {
   const tally = new Tally();
   for (let seed = FIRST_SEED; seed < FIRST_SEED + STORMS; seed++) {
     const [oneIn, run] = KINDS[seed % KINDS.length] ?? [];

@@ -1,3 +1,4 @@
+// Tests the story panel: its headline, and its list of what happened.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

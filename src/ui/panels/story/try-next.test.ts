@@ -1,3 +1,5 @@
+// Tests which next action the story panel suggests in each situation.
+
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { tryNext } from './try-next.ts';

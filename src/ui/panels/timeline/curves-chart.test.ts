@@ -1,3 +1,5 @@
+// Tests the timeline's throughput and latency curves, and their labels.
+
 import { expect, test } from 'vitest';
 import type { MoveMark } from '../../../projections/state/timeline.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
@@ -22,7 +24,7 @@ function worldOf(from: number, count: number): World {
   return { ...world, traffic: { ...world.traffic, seconds } };
 }
 
-test('an outage has no time, and a pause has no curve at all', () => {
+test('an outage has no latency curve, and a pause in the load has no curve at all', () => {
   const rows = { ...curveRows(170), done: { top: 0, foot: 100 }, time: { top: 100, foot: 200 } };
   const seconds = [secondOf(1, 50, 5e5), secondOf(2, 0, null), secondOf(5, 100, 1e6)];
   expect(curvePaths(seconds, layout, rows)).toMatchObject({

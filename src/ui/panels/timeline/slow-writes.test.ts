@@ -1,3 +1,5 @@
+// Tests which writes the timeline counts as slow, and which of them “Why so slow?” asks about.
+
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -36,18 +38,18 @@ test('a write during an election lasts from its start in the journal to its answ
   await runAll(lab, ['wait 3s', 'put b 1', 'wait 1s', 'kill leader', 'wait 200ms', 'put a 1']);
   await runAll(lab, ['wait 4s']);
   const { writes, faults } = lab.world.timeline;
-  const asked = latestProblemWrite(writes, slowWrites(writes));
-  if (asked === null) throw new Error('no write was slow');
+  const slowWrite = latestProblemWrite(writes, slowWrites(writes));
+  if (slowWrite === null) throw new Error('no write was slow');
   const at = (type: string) => records.findLast(({ event }) => event.type === type)?.at;
-  expect(asked).toMatchObject({
+  expect(slowWrite).toMatchObject({
     op: 2,
     startedAt: at('client/op-started'),
     endedAt: at('client/op-ended'),
   });
-  expect(storyStart(lab.world, asked)).toBe(faults.at(-1)?.at);
-  expect(hasCommandSince(lab.world, asked)).toBe(false);
+  expect(storyStart(lab.world, slowWrite)).toBe(faults.at(-1)?.at);
+  expect(hasCommandSince(lab.world, slowWrite)).toBe(false);
   await runAll(lab, ['get a']);
-  expect(hasCommandSince(lab.world, asked)).toBe(true);
+  expect(hasCommandSince(lab.world, slowWrite)).toBe(true);
 });
 
 test.each([1, 2, 3, 4])(

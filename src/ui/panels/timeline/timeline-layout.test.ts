@@ -1,3 +1,5 @@
+// Tests how the timeline converts between time and position, and places labels and marks without overlap.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { extentAround, layoutTimeline, placeTexts, snapped, spread } from './timeline-layout.ts';
@@ -6,14 +8,14 @@ const size = { width: 1040, left: 100, rightMargin: 40 };
 const layout = layoutTimeline({ from: 0, to: 16_000_000 }, size);
 const bounds = { from: 0, to: 400 };
 
-test('an instant and its place belong together, also where time is squeezed', () => {
+test('converting a time to a position and back gives the same time, even where time is squeezed', () => {
   const squeezed = layoutTimeline({ from: 0, squeezedFrom: 4_000_000, to: 90_000_000 }, size);
   expect(layout.at(layout.x(3_250_000))).toBe(3_250_000);
   expect(squeezed.at(squeezed.x(60_000_000))).toBe(60_000_000);
   expect(squeezed.x(4_000_000)).toBeGreaterThan(800);
 });
 
-test('words never overlap, and the newest is kept', () => {
+test('labels never overlap, and the newest is kept', () => {
   const requests = [100, 110, 120, 130].map((x, i) => ({ key: `${i}`, x, width: 60 }));
   const places = placeTexts(requests, bounds, []);
   expect(places.map((place) => place.key)).toContain('3');
@@ -23,7 +25,7 @@ test('words never overlap, and the newest is kept', () => {
   });
 });
 
-test('words give way to the playhead', () => {
+test('labels move out of the playhead’s way', () => {
   const placed = (x: number, head: number, width: number) =>
     placeTexts([{ key: 'kill', x, width }], bounds, [extentAround(head, 12)])[0];
   expect(placed(100, 300, 60)).toMatchObject({ x: 33 });
@@ -50,7 +52,7 @@ test('numbered marks never overlap, stay in view, and move only if they must', (
   );
 });
 
-test('a touch beside a mark means the mark; elsewhere it means its own instant', () => {
+test('a touch near a mark snaps to it, and a touch elsewhere does not', () => {
   const marks = [3_000_000, 3_050_000, 9_000_000];
   expect(snapped(layout, layout.x(3_050_000) + 3, marks)).toBe(3_050_000);
   expect(snapped(layout, layout.x(5_000_000), marks)).toBe(5_000_000);

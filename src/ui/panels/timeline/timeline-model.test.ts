@@ -1,3 +1,5 @@
+// Tests the timeline's model: the bands that show who leads, and the marks for elections, splits and commands.
+
 import { describe, expect, test } from 'vitest';
 import { commandMark } from '../../../projections/topics/commands/command-words.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
@@ -10,12 +12,12 @@ const layoutFrom = (from: number) =>
   layoutTimeline({ from, to: from + 16_000_000 }, { width: 1040, left: 100, rightMargin: 40 });
 const layout = layoutFrom(0);
 
-describe('the timeline of the first picture', () => {
+describe('the timeline of one Region whose leader is killed', () => {
   const world = worldOf(ringFixture());
   const subject = { region: 1, showsTerms: true };
   const model = timelineModel(world, layout, subject);
 
-  test('nobody, then S1, then nobody', () => {
+  test('the bands show no leader, then S1, and then no leader again', () => {
     expect(model.bands.map((band) => [band.kind, band.texts[0], band.to])).toEqual([
       ['before', 'no leader yet', 1_723_760],
       ['led', 'S1, term 6', 12_528_578],
@@ -42,7 +44,7 @@ describe('the timeline of the first picture', () => {
     expect(late.bands.map((band) => band.kind)).toEqual(['nobody']);
   });
 
-  test('breaking, mending and asking are told apart', () => {
+  test('commands are classified as faults, repairs or requests', () => {
     expect(commandMark({ type: 'heal', node: null }).kind).toBe('mend');
     expect(commandMark({ type: 'loss', a: 's1', b: 's2', perMillion: 0 }).kind).toBe('mend');
     expect(commandMark({ type: 'isolate', node: 's1' })).toEqual({
@@ -69,7 +71,7 @@ describe('the timeline of many Regions', () => {
   const modelOf = (region: number | null) =>
     timelineModel(world, layout, { region, showsTerms: false });
 
-  test('of all: elections by bucket, and no leaders', () => {
+  test('for all Regions, it counts elections per bucket and shows no leaders', () => {
     const model = modelOf(null);
     expect([model.bands, model.campaigns]).toMatchObject([[{ kind: 'nobody' }], []]);
     // The three new Regions hold their elections at 2.5 s.
@@ -78,7 +80,7 @@ describe('the timeline of many Regions', () => {
     expect(markAt(model, layout, at)).toBe('R1001 split at b');
   });
 
-  test('of one: its own splits, and no band from before it existed', () => {
+  test('for one Region, it shows its own splits and no band from before it existed', () => {
     expect(modelOf(1013).splits.map(borderWords)).toEqual(['R1001 split at b']);
     expect(modelOf(1005).splits.map(borderWords)).toEqual(['R1 split at h']);
     expect(modelOf(1005).elections).toBeNull();

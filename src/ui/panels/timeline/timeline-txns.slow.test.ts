@@ -1,3 +1,4 @@
+// Tests the bars that show transactions on the timeline.
 // @ci
 import { expect, test } from 'vitest';
 import { txnFixture } from '../../../testing/fixtures/cluster-fixtures.ts';

@@ -1,3 +1,4 @@
+// Tests the timeline in the page: the playhead, stepping, speed, Run until, and the rows for writes and traffic.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';

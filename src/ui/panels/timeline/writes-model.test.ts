@@ -1,3 +1,5 @@
+// Tests how the timeline's Writes row turns writes into bars and counts.
+
 import { expect, test } from 'vitest';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import { newWorld } from '../../../projections/state/world.ts';
@@ -34,7 +36,7 @@ test('a write without a leader waits, and is done only after the election', asyn
   expect(bars().bars[0]?.endedAt).toBeGreaterThan(elected);
 });
 
-test('only bars that overlap share the row, and a crowd is counted', () => {
+test('only overlapping bars split the row into lanes, and a dense group shows its count', () => {
   const { bars, crowds } = modelOf([
     [1000, 1500],
     [1100, 1300],

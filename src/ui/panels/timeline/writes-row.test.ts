@@ -1,3 +1,5 @@
+// Tests that the question button in the timeline's Writes row does not cover the write that it asks about.
+
 import { expect, test } from 'vitest';
 import { overlaps } from '../../drawing/geometry.ts';
 import { Placer } from '../../drawing/placer.ts';

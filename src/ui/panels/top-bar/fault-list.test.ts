@@ -1,3 +1,5 @@
+// Tests the top bar's list of active faults.
+
 import { expect, test } from 'vitest';
 import { mutations } from '../../../projections/topics/rules/mutation-words.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -5,15 +7,15 @@ import { faultsOf } from './fault-list.ts';
 
 test('every fault is listed, but a secret rule is not named', async () => {
   const lab = await labOf(7);
-  const counted = (isSecret = false) => faultsOf(lab.world, isSecret).map(({ words }) => words);
+  const faultTexts = (isSecret = false) => faultsOf(lab.world, isSecret).map(({ words }) => words);
   await runAll(lab, ['wait 3s', 'kill s1']);
-  expect(counted()).toEqual(['S1 is down']);
+  expect(faultTexts()).toEqual(['S1 is down']);
   await runAll(lab, ['isolate s2']);
-  expect(counted()).toEqual(['S1 is down', 'S2 is cut off']);
+  expect(faultTexts()).toEqual(['S1 is down', 'S2 is cut off']);
   await runAll(lab, ['restart s1', 'heal']);
   await lab.conductor.give({ type: 'mutate', rule: mutations()[0]?.[0] ?? '', on: true });
-  expect(counted()).toEqual([expect.stringMatching(/^The rule \S+ is switched off$/)]);
-  expect(counted(true)).toEqual(['A rule is switched off']);
+  expect(faultTexts()).toEqual([expect.stringMatching(/^The rule \S+ is switched off$/)]);
+  expect(faultTexts(true)).toEqual(['A rule is switched off']);
 });
 
 test('a destroyed store is a fault until PD has removed it', async () => {

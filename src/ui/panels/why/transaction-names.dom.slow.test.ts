@@ -1,3 +1,5 @@
+// Tests that the Why panel says which client runs each transaction.
+
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 

@@ -1,3 +1,4 @@
+// Tests the Why panel in the page: its explanations, and its links to What if, rules, figures and traces.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

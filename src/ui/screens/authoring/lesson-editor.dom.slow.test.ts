@@ -1,3 +1,4 @@
+// Tests the lesson editor: checking, previewing, presenting and saving a lesson.
 // @ci
 import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
@@ -60,7 +61,7 @@ test('the step at the cursor is played and gets a question, and a talk returns t
   expect(parameter(page, 'teachers')).toBe('write');
 });
 
-test('a warning about a save does not follow the author into the talk', async () => {
+test('a warning about a save disappears when the presentation starts', async () => {
   const page = await openDraft(LESSON);
   const save = page.find('Save');
   viewOf(page).dispatch({ changes: { from: LESSON.length, insert: '\n' } });

@@ -1,3 +1,5 @@
+// Tests playing the “Keep up” challenge, in which the learner spreads load across stores.
+
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 

@@ -1,3 +1,5 @@
+// Tests that a challenge's two Pause buttons can be told apart in Chinese.
+
 import { expect, test } from 'vitest';
 import { CHINESE } from '../../../testing/fixtures/chinese.ts';
 

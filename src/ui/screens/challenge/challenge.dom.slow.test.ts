@@ -1,3 +1,4 @@
+// Tests playing challenges and drills in the page: goals, budgets, hints, allowed commands and hand-ins.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -74,7 +75,7 @@ test('a win counts its actions and hints, and leads to the next challenge', asyn
   expect(queryOf(page)).toBe('scene=two-leaders');
 });
 
-test('the page refuses an action beyond the budget, and a program’s ends the attempt', async () => {
+test('the page rejects an action beyond the budget, and one from a program fails the attempt', async () => {
   const page = await openChallenge({ budget: { actions: 1, time: '60s' }, hints: ['A', 'B'] });
   const seconds = Number.parseInt(page.text(page.css('.budget-time')));
   await page.click('Pause');
@@ -141,7 +142,7 @@ test('each client’s buttons send its own requests, and only one rule is off at
   expect(await lastCommands(page)).toEqual(['put ann 100']);
 });
 
-test('a drill’s command line always looks, refuses other verbs, and recalls its lines', async () => {
+test('a drill’s command line always allows queries, rejects forbidden verbs, and recalls its lines', async () => {
   const page = await openChallenge({ allow: ['kill', 'join'], budget: { actions: 3 } });
   expect(page.lab.status().speed).toBe(1_000_000);
   expect(page.texts('optgroup option')).toEqual([
@@ -218,7 +219,7 @@ test('a win stops time, names the rule that was off, and can be tried again', as
   expect(page.texts('.goals li')).toEqual(['S2, not yet', 'S3, not yet']);
 });
 
-test('two clients of a built-in challenge meet at one key', async () => {
+test('two clients in a built-in challenge use the same key', async () => {
   const page = await openPage('?scene=read-old&storage=memory');
   for (const name of ['c2: Write ann = 200', 'c1: Read ann']) await page.click(name);
   expect(await lastCommands(page, 2)).toEqual(['c2: put ann 200', 'get ann']);

@@ -98,7 +98,7 @@ describe.each(SEEDS)('with seed %i', { timeout: 300_000 }, (seed) => {
     expect(await shareDone(scene, [...STOP_PD, ...lines])).toBeLessThan(0.85);
   });
 
-  test('while PD rests, both of your moves are credited, and neither is enough alone', async () => {
+  test('while PD makes no moves, both of your moves are credited, and neither is enough alone', async () => {
     const scene = caseOf(2);
     const lines = ['transfer-leader r1 s2', 'transfer-leader r1005 s3'];
     const { carried } = await win(scene, lines);

@@ -1,3 +1,5 @@
+// Tests the label of the link that follows a solved challenge.
+
 import { expect, test } from 'vitest';
 import { nextLink } from './next-challenge.ts';
 
@@ -7,6 +9,6 @@ test.each([
   ['no-winner', 'Back to the course'],
   ['scale-in', 'Next drill: Replace a dead store'],
   ['lost-majority', 'Choose what to do next'],
-])('%s leads on with “%s”', (id, words) => {
+])('after %s, the link says “%s”', (id, words) => {
   expect(nextLink(id, 'scene').words).toBe(words);
 });

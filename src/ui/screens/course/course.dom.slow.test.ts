@@ -1,3 +1,4 @@
+// Tests the course screen: the progress that it shows, and where its links lead.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
@@ -37,7 +38,7 @@ test('the course shows the best marks, and continues with the first unseen stop'
   expect(queryOf(page)).toMatch(/^scene=write-done&/);
 });
 
-test('each row and door opens its own screen, which leads back to its list', async () => {
+test('each row and link opens its own screen, which leads back to its list', async () => {
   const page = await openPage('?course&seed=1&storage=memory');
   for (const [name, query] of [
     [/^Go deeper 15 more/, 'course=majorities'],

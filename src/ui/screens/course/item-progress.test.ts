@@ -99,9 +99,11 @@ const RELEASED_ROAD = Object.entries({
 const RELEASED_STOPS = RELEASED_ROAD.filter((id) => !/-(?:opening|closing)$/.test(id));
 
 /** Lists the scenes that the Continue button leads to, for a student who completes each one. */
-function wayFrom(...done: string[]): string[] {
+function remainingScenes(...done: string[]): string[] {
   const onward = nextInCourse(earned(seen(...done)));
-  return onward.kind === 'continue' ? [onward.place.id, ...wayFrom(...done, onward.place.id)] : [];
+  return onward.kind === 'continue'
+    ? [onward.place.id, ...remainingScenes(...done, onward.place.id)]
+    : [];
 }
 
 test.each<[string, string[], string]>([
@@ -137,7 +139,7 @@ test.each<[string, string[], string]>([
     'txn-client-dies transactions-closing isolation-opening versions-seek txn-same-key isolation-closing',
   ],
 ])('a student of 1.0.0 who finished %s is led through what is new', (_, done, way) => {
-  expect(wayFrom(...done).join(' ')).toBe(way);
+  expect(remainingScenes(...done).join(' ')).toBe(way);
 });
 
 test.each([

@@ -1,3 +1,5 @@
+// Tests the total length of the course's main lessons.
+
 import { expect, test } from 'vitest';
 import { ROAD } from '../../../lessons/road.ts';
 import { minutesOf } from './items.ts';

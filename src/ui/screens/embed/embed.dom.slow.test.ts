@@ -1,3 +1,4 @@
+// Tests lessons and runs that are embedded in an iframe, and the messages that they exchange with a slide deck.
 // @ci
 import { expect, test, vi } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -8,8 +9,8 @@ import { lastCommands } from '../../../testing/dom/learner-page.ts';
 
 /** Fakes the index.html script that detects an embed, and the host page around the iframe. */
 async function openEmbed(address: string) {
-  const heard: string[] = [];
-  const parent = { postMessage: ({ loom }: { loom: string }) => heard.push(loom) };
+  const posted: string[] = [];
+  const parent = { postMessage: ({ loom }: { loom: string }) => posted.push(loom) };
   const watchers: ((entries: object[]) => void)[] = [];
   function IntersectionObserver(watcher: (typeof watchers)[number]) {
     watchers.push(watcher);
@@ -26,19 +27,19 @@ async function openEmbed(address: string) {
     },
   });
 
-  async function tell(loom: string, source: object = parent): Promise<string | undefined> {
-    heard.length = 0;
+  async function sendFromHost(loom: string, source: object = parent): Promise<string | undefined> {
+    posted.length = 0;
     page.window.dispatchEvent(
       Object.assign(new page.window.Event('message'), { source, data: { loom } }),
     );
     await page.settle();
-    return heard.at(-1);
+    return posted.at(-1);
   }
   async function setInSight(isIntersecting: boolean): Promise<void> {
     for (const watcher of watchers) watcher([{ isIntersecting }]);
     await page.settle();
   }
-  return { page, heard, tell, setInSight };
+  return { page, posted, sendFromHost, setInSight };
 }
 
 const placeOf = (page: DomPage): string | null =>
@@ -65,7 +66,7 @@ test('an embedded lesson follows its player and the page keys, and stores nothin
   expect(Object.keys(page.window.localStorage)).toEqual([]);
 });
 
-test('a click kills or restarts a store, and time then runs only in sight', async () => {
+test('a click kills or restarts a store, and time then runs only while the embed is visible', async () => {
   const { page, setInSight } = await openEmbed(`&step=3${customLessonLink()}`);
   for (const store of [/^S3, /, /^S2, /]) await page.click(store, { role: 'button' });
   expect(await lastCommands(page, 2)).toEqual(['restart s3', 'kill s2']);
@@ -83,11 +84,11 @@ test('a click kills or restarts a store, and time then runs only in sight', asyn
   expect(placeOf(page)).toBe('Step 3 of 4');
 });
 
-test('a slide deck steps through a lesson, and gets its word back at either end', async () => {
+test('a slide deck steps through a lesson, and its message is sent back at either end', async () => {
   const script = ['a', 'b', 'c', 'd'].map((id) => ({ id, say: 'Look.' }));
-  const { page, heard, tell } = await openEmbed(`&step=2${customLessonLink({ script })}`);
-  expect(heard).toEqual(['ready']);
-  expect(await tell('last', {})).toBeUndefined();
+  const { page, posted, sendFromHost } = await openEmbed(`&step=2${customLessonLink({ script })}`);
+  expect(posted).toEqual(['ready']);
+  expect(await sendFromHost('last', {})).toBeUndefined();
 
   for (const [word, answer, step] of [
     ['last', 'taken', 4],
@@ -97,17 +98,17 @@ test('a slide deck steps through a lesson, and gets its word back at either end'
     ['prev', 'prev', 2],
     ['next', 'taken', 3],
   ] as const)
-    expect([await tell(word), placeOf(page)], word).toEqual([answer, `Step ${step} of 4`]);
+    expect([await sendFromHost(word), placeOf(page)], word).toEqual([answer, `Step ${step} of 4`]);
 
   await page.press('{ArrowRight}');
   await page.press('{PageDown}');
-  expect(heard.at(-1)).toBe('next');
+  expect(posted.at(-1)).toBe('next');
 });
 
 test('an embedded run replays its actions, and plays on once for a deck', async () => {
   const made = (await played(['wait 3s', 'kill s2', 'wait 1s', 'restart s2', 'wait 1s'])).link();
   if (!made.ok) throw new Error(made.reason);
-  const { page, tell, setInSight } = await openEmbed(made.fragment);
+  const { page, sendFromHost, setInSight } = await openEmbed(made.fragment);
   expect(placeOf(page)).toBe('Now');
 
   await page.fill('Playhead', '0.99');
@@ -131,15 +132,15 @@ test('an embedded run replays its actions, and plays on once for a deck', async 
   expect(placeOf(page)).toMatch(/^Action 2 of 2/);
   expect(page.has('Pause')).toBe(true);
 
-  await tell('first');
-  expect([await tell('next'), page.lab.status().playing]).toEqual(['taken', true]);
-  expect([await tell('next'), page.lab.status().playing]).toEqual(['next', false]);
+  await sendFromHost('first');
+  expect([await sendFromHost('next'), page.lab.status().playing]).toEqual(['taken', true]);
+  expect([await sendFromHost('next'), page.lab.status().playing]).toEqual(['next', false]);
 });
 
 test('an embed that cannot open says why, and does not trap the deck', async () => {
-  const { page, tell } = await openEmbed('&scene=missing');
+  const { page, sendFromHost } = await openEmbed('&scene=missing');
   expect(page.text()).toContain('There is no scene missing');
 
-  await tell('first');
-  expect(await tell('next')).toBe('next');
+  await sendFromHost('first');
+  expect(await sendFromHost('next')).toBe('next');
 });

@@ -1,3 +1,4 @@
+// Tests the screen on which a learner writes a rule, tries it on a picture, and tests it.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';

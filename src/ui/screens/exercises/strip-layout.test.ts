@@ -1,3 +1,5 @@
+// Tests which step cards are visible in the strip under a wrong rule's reproduction.
+
 import { expect, test } from 'vitest';
 import { cardsInSight } from './strip-layout.ts';
 

@@ -1,3 +1,4 @@
+// Tests the experiment screen: guessing, running, reading and saving results, and changing the setup.
 // @ci
 import { expect, test } from 'vitest';
 import { experimentFragment } from '../../../experiments/experiment-link.ts';
@@ -50,7 +51,7 @@ async function savedRows(page: DomPage): Promise<number[][]> {
   return lines.map((line) => line.split(',').map(Number));
 }
 
-test('a guess needs every column, and then stands beside the results', async () => {
+test('a guess needs every column, and is then shown beside the results', async () => {
   const page = await openExperiment();
   expect(page.text()).toContain('for “Low.” Then Loom will find out in 18 runs');
 

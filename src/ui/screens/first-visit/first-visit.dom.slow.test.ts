@@ -1,3 +1,4 @@
+// Tests the guided tour that a first-time visitor sees.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';

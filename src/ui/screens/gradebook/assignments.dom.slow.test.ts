@@ -1,3 +1,4 @@
+// Tests the page on which a teacher builds an assignment and saves it for the class.
 // @ci
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
@@ -93,7 +94,7 @@ test('tasks move within and between blocks, and an unchecked task returns to its
   expect(order()).toBe('Block How Block Who Why Block Quiz');
 });
 
-test('an opened file replaces its namesake and is checked, and removing it can be undone', async () => {
+test('an opened file replaces the assignment with the same id and is checked, and removing it can be undone', async () => {
   const page = await openFiltered(teacherOptions([ONLY_QUIZ]), 'own tasks');
   const titles = () => page.texts('select[aria-label=Assignment] > option').slice(0, -1);
   await addFiles(

@@ -1,3 +1,5 @@
+// Tests how the gradebook lists the files and folders that a teacher drops or chooses.
+
 import { expect, test } from 'vitest';
 import { sourcesOfDrop, sourcesOfFiles } from './dropped-files.ts';
 
@@ -29,7 +31,7 @@ test('a dropped folder gives its files and empty folders in order, but no hidden
   ]);
 });
 
-test('chosen files keep their folders, and namesakes are numbered', () => {
+test('chosen files keep their folders, and duplicate names are numbered', () => {
   const files = ['', 'ann/work.json', '.trash/work.json', ''].map((webkitRelativePath) =>
     Object.assign(new File([], 'work.json'), { webkitRelativePath }),
   );

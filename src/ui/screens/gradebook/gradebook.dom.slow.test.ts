@@ -1,3 +1,4 @@
+// Tests the gradebook in the page: grading hand-ins, matching them to the roster, and exporting the scores.
 // @ci
 import { expect, test } from 'vitest';
 import { writeAssignmentText } from '../../../grading/assignment-text.ts';
@@ -101,7 +102,7 @@ test('hand-ins count once, can be cleared and restored, and are saved with the r
   expect(text).toMatch(/Ann Lee;3;90;.*Bo Kim;0;10;.*Cy Diaz;1;20;.*paste 1/s);
 });
 
-test('a doubtful name counts for nobody until its student is picked, and the pick is stored', async () => {
+test('an ambiguous name counts for nobody until its student is picked, and the pick is stored', async () => {
   const files = { 'a.json': FILES['a.json'] };
   let page = await graded('Ann Lee\nAnn Lee\nCy Diaz', files);
   expect(page.text('Not on the roster')).toMatch(/several students.* 3 of 4 tasks/);

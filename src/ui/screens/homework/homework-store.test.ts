@@ -8,7 +8,7 @@ import { assignmentWith } from '../../../testing/fixtures/class.ts';
 const WEEK = assignmentWith([{ lesson: 'case-lost-write' }]);
 const BODY = assignmentBody(WEEK);
 
-const agree = (): string => 'true';
+const succeed = (): string => 'true';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -62,11 +62,11 @@ test.each([
 
 test('a package that comes back from the cache goes on reporting', async () => {
   const api = {
-    LMSInitialize: agree,
+    LMSInitialize: succeed,
     LMSGetValue: () => '',
-    LMSSetValue: agree,
-    LMSCommit: vi.fn(agree),
-    LMSFinish: vi.fn(agree),
+    LMSSetValue: succeed,
+    LMSCommit: vi.fn(succeed),
+    LMSFinish: vi.fn(succeed),
   };
   const page = await open(Infinity, api);
   page.fire('pagehide', true);
@@ -102,10 +102,10 @@ test('each revision of an assignment keeps its own work', async () => {
 test('a revised package finds the work that the platform had no room for', async () => {
   const values = new Map<string, string>();
   const page = await open(Infinity, {
-    LMSInitialize: agree,
+    LMSInitialize: succeed,
     LMSGetValue: (name: string) => values.get(name) ?? '',
-    LMSSetValue: agree,
-    LMSCommit: agree,
+    LMSSetValue: succeed,
+    LMSCommit: succeed,
   });
   page.answer();
   const sheet = page.state().sheet!;

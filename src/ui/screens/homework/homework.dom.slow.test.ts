@@ -1,3 +1,4 @@
+// Tests a student's work on an assignment: signing in, doing tasks, handing in, and reporting from a SCORM package.
 // @ci
 import { expect, test, vi } from 'vitest';
 import { assignmentBody, assignmentFragment } from '../../../grading/assignment-link.ts';

@@ -6,15 +6,15 @@ import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { Lms } from './lms.ts';
 
 function platformWith(values: Map<string, string>): Lms {
-  const agree = (): string => 'true';
+  const succeed = (): string => 'true';
   return Lms.open({
-    LMSInitialize: agree,
-    LMSCommit: agree,
-    LMSFinish: agree,
+    LMSInitialize: succeed,
+    LMSCommit: succeed,
+    LMSFinish: succeed,
     LMSGetValue: (name) => values.get(name) ?? '',
     LMSSetValue(name, value) {
       values.set(name, value);
-      return agree();
+      return succeed();
     },
   })!;
 }

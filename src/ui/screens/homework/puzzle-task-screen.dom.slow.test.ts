@@ -1,3 +1,6 @@
+// Tests a puzzle as an assignment's task, for both the student and the teacher. A puzzle has two halves: breaking a
+// schedule, and fixing it.
+
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -16,7 +19,7 @@ const SOLVED = { kind: 'puzzle', order: BREAKING_ORDER, fix: LOCKING_FIX } as co
 
 const marks = (page: DomPage): string[] => page.texts('.tasks .mark');
 
-test('a student’s halves go to the sheet, and count only while they solve the teacher’s puzzle', async () => {
+test('both halves go on the student’s score sheet, and count only while they solve the teacher’s puzzle', async () => {
   let page = await openPage(`?storage=memory${assignmentFragment(WEEK)}`);
   await page.fill('Your name', 'Ann Lee');
   await page.press('{Enter}');

@@ -1,3 +1,5 @@
+// Tests which task a student gets next, and how progress on tasks and blocks of tasks is described.
+
 import { expect, test } from 'vitest';
 import { keyOf } from '../../../grading/assignment.ts';
 import { blocksOf } from '../../../grading/blocks.ts';

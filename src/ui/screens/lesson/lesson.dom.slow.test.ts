@@ -1,3 +1,4 @@
+// Tests taking a lesson in the page: its steps, questions, tools, links and stored progress.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -60,7 +61,7 @@ test('a lesson waits for each action and answer, and keeps its place in the addr
   expect(queryOf(page)).toBe('question=1');
 });
 
-test('a wrong answer gets its own reason and world, and counts as a miss after a reload', async () => {
+test('a wrong answer gets its own explanation and alternative run, and counts as a miss after a reload', async () => {
   const first = await openLesson('&question=1');
   await first.click(/^One/);
   expect(headlineOf(first)).toBe('Two are up.');

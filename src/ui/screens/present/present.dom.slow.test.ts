@@ -1,3 +1,4 @@
+// Tests presentation mode for slides, lessons and the workbench.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

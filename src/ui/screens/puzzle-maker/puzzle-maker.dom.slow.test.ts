@@ -1,3 +1,5 @@
+// Tests making a custom puzzle from a schedule, and opening one from a file.
+
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';

@@ -1,3 +1,4 @@
+// Tests playing a built-in puzzle from start to finish.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';

@@ -69,7 +69,7 @@ async function resultOf(changes: Spellings[], spell: (spellings: Spellings) => s
   };
 }
 
-test('equal faults give equal lanes and equal standing faults', async () => {
+test('equivalent commands give the same lanes and the same active faults', async () => {
   const states = new Set<string>();
   for (let seed = 1; seed <= 12; seed++) {
     const rng = newRng(seed, 'faults');

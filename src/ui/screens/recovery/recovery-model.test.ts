@@ -9,7 +9,7 @@ import { columnsOf } from '../../../projections/pictures/cluster/columns.ts';
 import { tryNext } from '../../panels/story/try-next.ts';
 import { blockerWords, lossSentences, recoveryModel } from './recovery-model.ts';
 
-test('the lanes fit a short loss, and the finished recovery has a leader and the blame', async () => {
+test('the lanes zoom in on a short loss, and the finished recovery has a leader and reports lost entries', async () => {
   const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
   const run = (lines: string) => runAll(lab, lines.split('; '));
   await run('wait 3s');

@@ -1,3 +1,4 @@
+// Tests the unsafe recovery dialog, which predicts what will be lost and then runs the recovery.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';

@@ -1,3 +1,4 @@
+// Tests the review slides, in which a teacher presents the class's hand-ins.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';

@@ -1,3 +1,4 @@
+// Tests the schedule screen: typing and editing a schedule, exploring its orders and crashes, and presenting it.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -49,7 +50,7 @@ test('an example shows every order, and a square, a key and Undo change its run'
   expect(page.text()).toMatch(/Lost update.*A rule is switched off.*A safety check has failed/);
 });
 
-test('a wrong text is marked, keeps the last picture, and outlasts a reload', async () => {
+test('invalid text is marked, keeps the last picture, and survives a reload', async () => {
   let page = await open('schedule=new');
   await paste(page, "S: W₁('<b>x</b>'='=1+1')");
   expect(page.texts('.step-label')).toContain('Write <b>x</b> = =1+1');

@@ -1,3 +1,4 @@
+// Tests the teachers' pages: plans, run sheets, custom lessons and exercises, class links and handouts.
 // @ci
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
@@ -53,7 +54,7 @@ test('a run sheet follows the teacher’s copy until the new plan is chosen, and
   expect(page.texts('[role=timer]')).toEqual(['5:00']);
 });
 
-test('own lessons are saved, removed and restored, and only checked ones go to the class', async () => {
+test('custom lessons are saved, removed and restored, and only checked ones go to the class', async () => {
   const page = await openPage(ADDRESS, teacherOptions());
   expect((await savedBy(page, 'Save Outage as a file')).text).toContain('solution:');
 
@@ -111,7 +112,7 @@ test('a handout has answers and page breaks only on request', async () => {
   expect(page.text('Quiz')).toMatch(/^Quiz Answers.*S3 is down. Stores can fail/);
 });
 
-test('the link to an own challenge has no solution, and trying it keeps the author’s', async () => {
+test('the link to a custom challenge has no solution, and trying it keeps the author’s', async () => {
   const page = await openPage(ADDRESS, teacherOptions());
   await page.click('Copy a link to Outage');
   const link = await page.clipboard();
@@ -123,7 +124,7 @@ test('the link to an own challenge has no solution, and trying it keeps the auth
   expect(tried.window.localStorage.getItem('loom.scene.1')).toContain('kill s1');
 });
 
-test('an own exercise is restored after its removal, and its link opens with facts that can occur', async () => {
+test('a custom exercise is restored after its removal, and its link opens with facts that can occur', async () => {
   const page = await openPage(ADDRESS, { localStorage: { 'loom.exercise.own-term': EXERCISE } });
   await page.click(/^Remove Which entries/);
   expect(page.texts('.own-lessons .road-item')).toEqual([]);

@@ -1,3 +1,5 @@
+// Tests which recorded command a What if changes, how that command is moved in time, and where the two runs diverge.
+
 import { expect, test } from 'vitest';
 import { playableWhatIf } from '../../../lab/what-if/frames.ts';
 import { RECORDING_FORMAT, type Recording } from '../../../sim/recording.ts';
@@ -19,18 +21,18 @@ const recording: Recording = {
   end: { at: 3_000_000, after: null },
 };
 
-test('a time means the last fault before it, and a client’s death means the plan to kill it', () => {
+test('a time selects the last fault before it, and a client’s death selects the command that planned it', () => {
   expect(indexOf(recording, { at: 3_000_000 })).toBe(1);
   expect(indexOf(recording, { at: 3_000_000, command: { type: 'restart', node: 's1' } })).toBe(2);
   expect(indexOf(recording, { at: 2_500_000, command: { type: 'kill', node: 'c1' } })).toBe(0);
 });
 
-test('a command that was given earlier is meant, and not the last fault', () => {
+test('a named command is selected even if a later fault exists', () => {
   const command = { type: 'kill-at', node: 'c1', step: 'between-locks' } as const;
   expect(indexOf(recording, { at: 3_000_000, command })).toBe(0);
 });
 
-test('a moment is 50 ms or one commit step, and never leaves the run or the commit', () => {
+test('a nudge moves by 50 ms or one commit step, and never leaves the run or the commit', () => {
   expect(nudged(recording, { type: 'remove', index: 1 }, -1)).toMatchObject({ at: 1_950_000 });
   expect(nudged(recording, { type: 'remove', index: 2 }, 1)).toBeNull();
   const first = { type: 'step', index: 0, step: 'before-locks' } as const;
@@ -39,7 +41,7 @@ test('a moment is 50 ms or one commit step, and never leaves the run or the comm
   expect(nudged(recording, first, 1)).toMatchObject({ step: 'before-primary-commit' });
 });
 
-test('the pictures of both histories part exactly at the first difference', async () => {
+test('the pictures of both histories diverge exactly at the first difference', async () => {
   const { yours, other } = await playableWhatIf(recording, { type: 'remove', index: 1 });
   const statuses = (at: number) =>
     [yours, other].map((side) => worldAt(side, at).nodes['s1']?.status);

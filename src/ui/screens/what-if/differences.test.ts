@@ -14,7 +14,7 @@ async function after(lines: string): Promise<World> {
   return lab.world;
 }
 
-function tagged(world: World, beside: World): Map<string, string | null> {
+function differenceTags(world: World, beside: World): Map<string, string | null> {
   const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
   const { cards } = openRowsOf(world, world.at, {
     open,
@@ -30,19 +30,19 @@ function tagged(world: World, beside: World): Map<string, string | null> {
 test('a kill tags the dead store and the new leader, and equal histories have no tags', async () => {
   const calm = await after('put ann 1');
   const killed = await after("kill {leader('r1')}; put ann 1");
-  expect(new Set(tagged(calm, killed).values())).toEqual(new Set(['down', 'leader']));
-  expect(tagged(calm, await after('put ann 1')).size).toBe(0);
+  expect(new Set(differenceTags(calm, killed).values())).toEqual(new Set(['down', 'leader']));
+  expect(differenceTags(calm, await after('put ann 1')).size).toBe(0);
 });
 
 test('a key that only one history has is named in both, and its row opens first', async () => {
   const without = await after('split m; wait 2s');
   const written = await after('split m; wait 2s; put zoe 5');
-  expect([...tagged(without, written).values()].filter(Boolean)).toEqual([
+  expect([...differenceTags(without, written).values()].filter(Boolean)).toEqual([
     'zoe = 5',
     'zoe = 5',
     'zoe = 5',
   ]);
-  expect([...tagged(written, without).values()]).toContain('no zoe');
+  expect([...differenceTags(written, without).values()]).toContain('no zoe');
   expect(historyDiffOf(without, written)).toMatchObject({ changed: 1, regions: [1] });
 });
 
@@ -51,6 +51,8 @@ test('a lock is a difference, although readers get the same value', async () => 
     'begin; put ann 9; put zoe 9; commit; wait 2s; split m --txn; wait 2s; move 3 ann zoe as A';
   const whole = await after(move);
   const torn = await after(`${move}; wait until {txn('A').phase == 'committing'}; kill c1`);
-  expect(new Set(tagged(whole, torn).values())).toEqual(new Set(['down', 'zoe locked', null]));
+  expect(new Set(differenceTags(whole, torn).values())).toEqual(
+    new Set(['down', 'zoe locked', null]),
+  );
   expect(historyDiffOf(whole, torn).changed).toBe(0);
 });

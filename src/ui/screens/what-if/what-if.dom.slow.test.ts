@@ -1,3 +1,4 @@
+// Tests the What if dialog, which compares the user's run with one in which a command is moved or left out.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -14,7 +15,7 @@ const TIME = 'Move it to this time, in seconds';
 const title = (page: DomPage): string => page.text(page.css('.what-if .dialog-title'));
 const pictures = (page: DomPage): string[] => page.texts('.what-if-pictures h3');
 
-test('I asks about the last fault, and shows either history or plays both', async () => {
+test('the I key asks about the last fault, and the dialog shows either history or plays both', async () => {
   const page = await openRun();
   await page.run('wait 2s');
   const hash = await page.lab.hash();

@@ -1,3 +1,4 @@
+// Tests the workbench's layout and controls: its action buttons, panels, drawer, top bar and phone version.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage, PHONE, reload } from '../../../testing/dom/open-page.ts';

@@ -15,7 +15,7 @@ import {
   type Countdown,
 } from './countdown.ts';
 
-const look = (minutes = 15): Countdown => countdownOf('plan', 'practice-1', minutes);
+const readCountdown = (minutes = 15): Countdown => countdownOf('plan', 'practice-1', minutes);
 
 test.each([
   ['a look at another slide', 3, turnedAway, 5, '7:00'],
@@ -33,11 +33,11 @@ test.each([
   replaceClock(clock);
   forgetCountdowns('plan');
   for (let minute = 0; minute < shownMinutes; minute++) {
-    saveCountdown('plan', 'practice-1', look());
+    saveCountdown('plan', 'practice-1', readCountdown());
     clock.advance(MINUTE_MS);
   }
-  saveCountdown('plan', 'practice-1', change(look()));
+  saveCountdown('plan', 'practice-1', change(readCountdown()));
   clock.advance(awayMinutes * MINUTE_MS);
-  expect(digitsOf(look())).toBe(digits);
-  expect(digitsOf(look(20))).toBe('20:00');
+  expect(digitsOf(readCountdown())).toBe(digits);
+  expect(digitsOf(readCountdown(20))).toBe('20:00');
 });

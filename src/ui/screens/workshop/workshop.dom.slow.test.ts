@@ -1,3 +1,4 @@
+// Tests presenting a teaching plan's slides: the join address, the countdown, and moving between slides.
 // @ci
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';

@@ -1,3 +1,5 @@
+// Tests how often the frame loop asks the engine to advance and updates the page, under light and heavy loads.
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RecordListener, Session } from '../../../browser/protocol/session-types.ts';
 import { recorded } from '../../../testing/harness/drivers/lab-of.ts';
@@ -12,7 +14,7 @@ const FRAME_MS = 16;
 async function loopUnder(load: string) {
   const records = await recorded(3, {}, [4, load, 1]);
   const clock = manualClock(wallClock);
-  const counts = { asked: 0, frames: 0, told: 0 };
+  const counts = { requests: 0, frames: 0, notifications: 0 };
   replaceClock({
     ...clock,
     after: (ms, run) => clock.after(Math.max(1, ms), run),
@@ -43,15 +45,15 @@ async function loopUnder(load: string) {
       return () => listeners.delete(listener);
     },
     frame() {
-      counts.asked++;
+      counts.requests++;
       clock.after(5, answer);
     },
   } as unknown as Session;
   const source = new WorldSource(session);
-  source.subscribe(() => counts.told++);
+  source.subscribe(() => counts.notifications++);
   onTestFinished(startFrames(session, source));
   const during = (ms: number): typeof counts => {
-    Object.assign(counts, { asked: 0, frames: 0, told: 0 });
+    Object.assign(counts, { requests: 0, frames: 0, notifications: 0 });
     clock.advance(ms);
     return { ...counts };
   };
@@ -61,16 +63,16 @@ async function loopUnder(load: string) {
 
 test('a heavy load is drawn a few times a second, and a command in the next frame', async () => {
   const { during, answer, state } = await loopUnder('load uniform 30/s');
-  expect(during(1600)).toEqual({ asked: 10, frames: 10, told: 10 });
+  expect(during(1600)).toEqual({ requests: 10, frames: 10, notifications: 10 });
   answer();
-  expect(during(FRAME_MS)).toMatchObject({ asked: 0, told: 1 });
+  expect(during(FRAME_MS)).toMatchObject({ requests: 0, notifications: 1 });
   keepSmooth();
-  expect(during(FRAME_MS).asked).toBe(0);
+  expect(during(FRAME_MS).requests).toBe(0);
   state.hasTempo = true;
-  expect(during(1600).asked).toBeGreaterThan(80);
+  expect(during(1600).requests).toBeGreaterThan(80);
 });
 
 test('a light load gets every frame', async () => {
   const { during } = await loopUnder('load uniform 5/s');
-  expect(during(1600).asked).toBe(100);
+  expect(during(1600).requests).toBe(100);
 });

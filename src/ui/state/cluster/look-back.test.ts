@@ -1,3 +1,5 @@
+// Tests `LookBack`, which shows the cluster as it was at an earlier moment.
+
 import { beforeEach, describe, expect, test } from 'vitest';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { listRecord, newEventList } from '../../../projections/explanations/events/event-list.ts';
@@ -20,7 +22,7 @@ describe('looking back', () => {
   let { lookBack, changes } = lookingAt();
   beforeEach(() => ({ lookBack, changes } = lookingAt()));
 
-  test('to an instant: everything at it has happened, nothing after it', () => {
+  test('to an instant shows everything up to that instant, and nothing after it', () => {
     lookBack.to(12_528_578);
     expect(lookBack.looking).toBeNull();
     lookBack.frame(0);
@@ -32,14 +34,14 @@ describe('looking back', () => {
     expect(changes()).toBe(2);
   });
 
-  test('a frame folds once, however often it was dragged since the last', () => {
+  test('rebuilds the world once per frame, however many times the playhead moved', () => {
     for (let at = 13_000_000; at > 12_000_000; at -= 1000) lookBack.to(at);
     lookBack.frame(0);
     lookBack.frame(16);
     expect(changes()).toBe(1);
   });
 
-  test('the events are those that had happened by then', () => {
+  test('lists only the events that had happened by then', () => {
     const list = newEventList();
     const world = newWorld();
     for (const record of records) {
@@ -55,14 +57,14 @@ describe('looking back', () => {
     expect(then.at(-1)?.at).toBe(12_528_578);
   });
 
-  test('now and later are now', () => {
+  test('to the present returns to the live view', () => {
     lookBack.to(1_000_000);
     lookBack.frame(0);
     lookBack.to(NOW);
     expect(lookBack.looking).toBeNull();
   });
 
-  test('one record back and forward, each as the world was after it', () => {
+  test('steps back and forward by one record, and shows the world after that record', () => {
     lookBack.step(-1);
     lookBack.frame(0);
     expect(lookBack.looking?.records).toBe(records.length - 1);
@@ -77,7 +79,7 @@ describe('looking back', () => {
     expect(lookBack.looking).toBeNull();
   });
 
-  test('a record back is counted from where the keys before it lead, drawn or not', () => {
+  test('steps back from the latest requested time, even if it has not been drawn yet', () => {
     lookBack.by(-100_000);
     lookBack.frame(0);
     lookBack.by(-1_000_000);
@@ -87,7 +89,7 @@ describe('looking back', () => {
     expect(lookBack.looking?.records).toBe(until - 1);
   });
 
-  test('a replay runs at the speed of time, and ends now', () => {
+  test('replays at the current speed, and ends in the present', () => {
     ({ lookBack, changes } = lookingAt({ speed: 1_000_000 }));
     lookBack.to(13_500_000);
     lookBack.frame(0);

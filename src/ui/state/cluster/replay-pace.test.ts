@@ -1,3 +1,5 @@
+// Tests how a replay and its slider move through parts of a run that play at different speeds.
+
 import { expect, test } from 'vitest';
 import { advanceReplay, fractionAt, timeAtFraction } from './replay-pace.ts';
 

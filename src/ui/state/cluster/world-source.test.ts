@@ -20,16 +20,16 @@ function emptySource() {
   return { source, listeners };
 }
 
-test('every panel hears of changes, also where each frame begins a round', () => {
+test('every panel is notified of changes, even if each frame begins a new round', () => {
   const { source, listeners } = emptySource();
-  const told = new Set<number>();
-  for (let panel = 0; panel < 20; panel++) source.subscribe(() => told.add(panel));
+  const notified = new Set<number>();
+  for (let panel = 0; panel < 20; panel++) source.subscribe(() => notified.add(panel));
   for (let frame = 1; frame <= 8; frame++) {
     for (const listener of listeners) listener.records([], frame);
     source.beginRound();
     source.announceSome();
   }
-  expect(told.size).toBe(20);
+  expect(notified.size).toBe(20);
 });
 
 test('panels that render get a frame each, and a round still ends in time', () => {
@@ -53,7 +53,7 @@ test('panels that render get a frame each, and a round still ends in time', () =
   expect(round(3)).toEqual([5, 5, 5, 5]);
 });
 
-test('what the page knows of a record goes when the record does', async () => {
+test('a record’s index entry is dropped when the record is no longer kept', async () => {
   const records = await recorded(3, {}, [10]);
   const listeners: RecordListener[] = [];
   const kept = records.slice(500);

@@ -51,26 +51,26 @@ beforeAll(async () => {
 
 /** Collects what each panel says about the lesson's scripted commands. */
 function textsIn(state: SceneState) {
-  const voice = (at: number) => perspectiveAt(state, at);
+  const perspective = (at: number) => perspectiveAt(state, at);
   const recording = played.lab.conductor.recording();
   return {
-    activity: storyOf(played.lab.world, { perspectiveAt: voice }).map(({ text }) => text),
+    activity: storyOf(played.lab.world, { perspectiveAt: perspective }).map(({ text }) => text),
     guide: [Object.values(narrate(justBroken, justBroken.at)).join(' ')],
     events: linesForScene(state, list.lines).map(lineText),
     why: recording.commands.map(({ at, command }) =>
       stepInPerspective(
         { sentence: '', act: { type: 'command', given: issuedAlone(command) } },
-        voice(at),
+        perspective(at),
       ),
     ),
     whatIf: recording.commands.flatMap(({ at }, index) =>
-      Object.values(changeWords(recording, { type: 'remove', index }, voice(at))),
+      Object.values(changeWords(recording, { type: 'remove', index }, perspective(at))),
     ),
   };
 }
 
 /** Lists the panels that give away the rule, by naming it or describing the effect of breaking it. */
-function toolsThatTell(state: SceneState): string[] {
+function panelsThatReveal(state: SceneState): string[] {
   const clues = [RULE, withoutPeriod(brokenWords(RULE))];
   return Object.entries(textsIn(state))
     .filter(([, texts]) => clues.some((clue) => texts.join(' ').includes(clue)))
@@ -94,9 +94,9 @@ test.each([caseLostWrite, caseWrongTotal])(
 
 test('the rule is named only after the answer, in any language', async () => {
   const check = () => {
-    expect(toolsThatTell(open)).toEqual([]);
-    expect(toolsThatTell({ ...open, touched: true, steps: [] })).toEqual([]);
-    expect(toolsThatTell(answered)).toEqual(['activity', 'events', 'why', 'whatIf']);
+    expect(panelsThatReveal(open)).toEqual([]);
+    expect(panelsThatReveal({ ...open, touched: true, steps: [] })).toEqual([]);
+    expect(panelsThatReveal(answered)).toEqual(['activity', 'events', 'why', 'whatIf']);
   };
   check();
   await inScrambled(check);
@@ -120,22 +120,22 @@ test('restoring the rule does not name it either', () => {
 });
 
 test('“you” is only the visitor', () => {
-  const told = textsIn(open);
-  expect(told.activity).toContain('The lesson killed S3.');
-  expect(told.whatIf).toEqual(
+  const panelTexts = textsIn(open);
+  expect(panelTexts.activity).toContain('The lesson killed S3.');
+  expect(panelTexts.whatIf).toEqual(
     expect.arrayContaining([
       'What if the lesson had not killed S3?',
       'the lesson kills S3',
       'What if the lesson had not broken a rule?',
     ]),
   );
-  expect(Object.values(told).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
+  expect(Object.values(panelTexts).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
   expect(perspectiveOfRun(open).actor).toBe('lesson');
   const standing = { ...open, phase: 'standing', touched: true } as const;
   expect(perspectiveAt(standing, played.lab.world.at + 1).actor).toBe('you');
 });
 
-test('a visitor who acts in the middle of a step takes only that command from the lesson', () => {
+test('a command that the visitor gives during a step is attributed to them, and the rest to the lesson', () => {
   const steps = open.steps.slice(0, 1);
   const end = Math.round(steps[0]!.at * 1000);
   const acted = { ...open, steps, touched: true, ownAt: [end + 5] };
@@ -149,17 +149,17 @@ test('a visitor who acts in the middle of a step takes only that command from th
   ]);
 });
 
-test('what a storm or the bank did on the visitor’s cluster is not said of the visitor', () => {
+test('commands from a storm or the bank are not attributed to the visitor', () => {
   const given = played.lab.conductor.recording().commands.map(({ at }) => at);
   const instants = [justBroken.history.at(-1)!.at, ...given];
   const state = { ...NO_SCENE, staged: { actor: 'storm', at: instants } } as const;
-  const told = textsIn(state);
-  expect(told.activity).toContain('The storm killed S3.');
-  expect(Object.values(told).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
+  const panelTexts = textsIn(state);
+  expect(panelTexts.activity).toContain('The storm killed S3.');
+  expect(Object.values(panelTexts).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
   expect(perspectiveAt(state, instants.at(-1)! + 1).actor).toBe('you');
 });
 
-test('an action is the student’s if they did it, but not what steers or shares its instant', async () => {
+test('an action that the student took is theirs, but setup commands at the same instant are the lesson’s', async () => {
   const hands = sceneOf({
     format: 'loom/1',
     id: 'hands',

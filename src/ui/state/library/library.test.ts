@@ -1,3 +1,5 @@
+// Tests the library of what a user stores: drafts, custom lessons and exercises, and progress.
+
 import { afterAll, expect, test, vi } from 'vitest';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 import { pageGlobals } from '../../../testing/harness/fakes/page-globals.ts';
@@ -46,7 +48,7 @@ test('only a changed exercise offers to bring back its earlier version', () => {
   expect(exerciseTitle('own-term')).toMatch(/^Which/);
 });
 
-test('an experiment is seen without an answer, and keeps its best one', () => {
+test('an experiment counts as seen even without an answer, and keeps its best answer', () => {
   const missed = [null, false, true, false].map((isRight) => {
     noteExperiment('sums', isRight);
     expect(useProgress.getState().lessons['sums']?.done).toBe(true);
@@ -55,7 +57,7 @@ test('an experiment is seen without an answer, and keeps its best one', () => {
   expect(missed).toEqual([undefined, 1, 0, 0]);
 });
 
-test('the 61st own lesson is listed but not stored, and a stored one can still be replaced', () => {
+test('the 61st custom lesson is listed but not stored, and a stored one can still be replaced', () => {
   const script = [{ id: 'one', say: 'Hello.' }];
   const scene = sceneOf({
     format: 'loom/1',

@@ -1,3 +1,5 @@
+// Tests which range of time the timeline shows as time runs and as the user zooms.
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { setTimelineZoom, useTimelineZoom, zoomBy } from './timeline-zoom.ts';
@@ -13,12 +15,12 @@ const SPAN = 16_000_000;
 const framing = { chosen: null, phone: false };
 const instant = fc.integer({ min: 0, max: 36_000_000_000 });
 
-test('a young recording begins at zero, and marks stand still between steps', () => {
+test('the window of a short recording begins at zero, and the window moves only in steps', () => {
   expect(timelineWindow(13_705_000, SPAN)).toEqual({ from: 0, to: SPAN });
   expect(timelineWindow(21_000_000, SPAN)).toEqual(timelineWindow(20_000_000, SPAN));
 });
 
-test('now is always in view, with some future before it', () => {
+test('the present is always in view, with some space after it', () => {
   fc.assert(
     fc.property(instant, (now) => {
       const { from, to } = timelineWindow(now, SPAN);
@@ -42,7 +44,7 @@ test('an episode keeps its place and its scale however long time runs, and now s
   );
 });
 
-test('a held window moves only to show the moment that is looked at', () => {
+test('a held window moves only when the viewed moment is outside it', () => {
   const held = { from: 4_000_000, to: 20_000_000 };
   expect(windowAround(5_000_000, held)).toBe(held);
   fc.assert(
@@ -53,7 +55,7 @@ test('a held window moves only to show the moment that is looked at', () => {
   );
 });
 
-test('it shows from two seconds to everything', () => {
+test('zoom ranges from two seconds to the whole run', () => {
   expect(zoomed(SPAN, 1, 0)).toBe(8_000_000);
   expect(zoomed(2_000_000, 1, 0)).toBe(2_000_000);
   expect(zoomed(SPAN, -1, 5_000_000)).toBe(SPAN);

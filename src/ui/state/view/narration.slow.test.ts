@@ -1,3 +1,4 @@
+// Tests that the narrator does not give away a challenge's solution.
 // @ci
 import { expect, test } from 'vitest';
 import { nextStep } from '../../../projections/explanations/actions/next-step.ts';
@@ -13,7 +14,7 @@ test('in a challenge, the narrator names no bottleneck and offers no remedy', as
   const { world } = lab;
   expect(narration(world, world.at).what).toBe('One leader cannot keep up.');
   setScene({ scene: { challenge: {} } as SceneState['scene'] });
-  const told = narration(world, world.at);
-  expect(told.kind).toBe('load');
-  expect(nextStep(world, told)).toBeNull();
+  const inChallenge = narration(world, world.at);
+  expect(inChallenge.kind).toBe('load');
+  expect(nextStep(world, inChallenge)).toBeNull();
 });

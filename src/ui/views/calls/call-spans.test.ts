@@ -1,9 +1,11 @@
+// Tests the tree of spans that the Calls view shows for an outside program's call.
+
 import { expect, test } from 'vitest';
 import { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import { OutsideProgram } from '../../../testing/harness/drivers/outside-program.ts';
 import { callSpanOf } from './call-spans.ts';
 
-test('a call opens to its requests, and a request to Raft and the disks while its records are kept', async () => {
+test('a call expands into its requests, and a request into Raft and disk steps while its records are kept', async () => {
   const program = await OutsideProgram.start();
   const put = { type: 'raw-put', key: 'a', value: '1' } as const;
   await program.ask('s2', put);

@@ -1,7 +1,9 @@
+// Tests filtering and paging through the Calls view, which lists an outside program's calls to the cluster.
 // @ci
 import { expect, test } from 'vitest';
 import { clickInView, openView } from '../../../testing/dom/view-pages.ts';
 
+/** Returns the console lines with which an outside program reads this key from this store. */
 function read(store: number, key: string, version = key.charCodeAt(0)): string[] {
   const peer = { id: 100 + store, storeId: store, role: 'Voter' };
   const context = { regionId: 1, regionEpoch: { confVer: 1, version: 1 }, peer, term: 0 };

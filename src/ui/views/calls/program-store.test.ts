@@ -1,3 +1,5 @@
+// Tests which moment the page shows after the user chooses a call in the Calls view.
+
 import { expect, test } from 'vitest';
 import { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import { OutsideProgram } from '../../../testing/harness/drivers/outside-program.ts';

@@ -1,3 +1,4 @@
+// Tests the cluster picture in the page: opening Regions, keyboard navigation, dragging, zones and the bank.
 // @ci
 import { expect, test } from 'vitest';
 import {
@@ -12,7 +13,7 @@ import {
 } from '../../../testing/dom/view-pages.ts';
 import { accessibleName } from '../../../testing/dom/controls.ts';
 
-test('a key range opens its Region, whose head leads to the others and back', async () => {
+test('a key range opens its Region, whose header leads to the other Regions and back', async () => {
   const page = await openView('regions', ...THREE_REGIONS);
   const head = () => page.text(page.css('.picture-head'));
   expect(head()).toBe('3 Regions');
@@ -106,7 +107,7 @@ test('a drag moves a replica, leadership or money, unless Escape takes it back',
   expect(await page.newCommands()).toEqual(['move 30 bob ann as B']);
 });
 
-test('the way between two zones shows their distance, and its menu changes it', async () => {
+test('the link between two zones shows their latency, and its menu changes it', async () => {
   const page = await openView('regions&zones=3');
   const choose = async (item: RegExp) => {
     await clickInView(page, /^Links between zones west and east/);

@@ -1,3 +1,4 @@
+// Tests the view that compares two-phase, async and one-phase commit for the same transfer.
 // @ci
 import { expect, test } from 'vitest';
 import { ACCOUNTS, clickInView, openView } from '../../../testing/dom/view-pages.ts';

@@ -1,3 +1,4 @@
+// Tests what each lesson figure draws, and how it responds to its handles. Titles begin with the figure's name.
 // @ci
 import { expect, test } from 'vitest';
 import { afterKeys, openStep, openView } from '../../../testing/dom/view-pages.ts';

@@ -1,8 +1,9 @@
+// Tests how a lesson's step highlights parts of the picture, and puts its action's button there.
 // @ci
 import { expect, test } from 'vitest';
 import { attributes, openStep } from '../../../testing/dom/view-pages.ts';
 
-test('a step’s action is done by its button in the picture, and a chip lights what it names', async () => {
+test('a step’s action runs from its button in the picture, and hovering over a chip highlights its target', async () => {
   const page = await openStep('two-stores', 4);
   const chip = page.css('.mark-chip');
   const { ref } = chip.dataset;

@@ -1,3 +1,4 @@
+// Tests the Inside view, which shows one replica's memory, log and stored rows.
 // @ci
 import { expect, test } from 'vitest';
 import {
@@ -31,7 +32,7 @@ test('an entry leads to the rows that it wrote, and a row to its entry', async (
   expect(linked()).toBe('entry:9 key:joe');
 });
 
-test('the head chooses the replica, keeps it in the address, and switches its store’s power', async () => {
+test('the header chooses the replica, keeps it in the address, and kills or restarts its store', async () => {
   const page = await openView('inside&replica=s2-r1005', ...THREE_REGIONS);
   await page.wait(100);
 

@@ -10,8 +10,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { clientMapOf } from './client-map-model.ts';
-import { clientMapVerdict } from './client-map-verdict.ts';
-import { mapVerdict } from './key-verdicts.ts';
+import { mapVerdict, clientMapVerdict } from './key-verdicts.ts';
 import { layOutMap, newestScan, walkOf } from './map-model.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 
@@ -20,15 +19,15 @@ const textOf = ({ parts }: FigureVerdict): string => parts.map(({ text }) => tex
 /** Returns the summary line after each step of a lesson, by step id. */
 async function verdictsOf(source: SceneSource, verdict: (world: World) => FigureVerdict) {
   const scene = sceneOf(source);
-  const said: Record<string, string> = {};
+  const summaries: Record<string, string> = {};
   let world: World | null = null;
   await playScene(scene, {
     onRecord: (lab) => void (world = lab.world),
     onStep: (step) => {
-      if (step.ok) said[step.id] = textOf(verdict(must(world, 'a world')));
+      if (step.ok) summaries[step.id] = textOf(verdict(must(world, 'a world')));
     },
   });
-  return said;
+  return summaries;
 }
 
 function scanVerdict(world: World): FigureVerdict {
@@ -48,8 +47,10 @@ test('the map counts the Regions and the stores that a scan asks', async () => {
 });
 
 test('a client’s map fills, goes out of date, and is repaired', async () => {
-  const said = await verdictsOf(clientMap, (world) => clientMapVerdict(clientMapOf(world, 'c1')));
-  expect(said).toMatchObject({
+  const summaries = await verdictsOf(clientMap, (world) =>
+    clientMapVerdict(clientMapOf(world, 'c1')),
+  );
+  expect(summaries).toMatchObject({
     empty: 'c1 knows no Region yet.',
     lookup: 'c1 knows 1 of 2 Regions, and its map is right.',
     split: 'c1’s map is wrong about 1 Region.',

@@ -1,3 +1,4 @@
+// Tests the pictures in the Keys tab: the sorted keys, their versions, and a client's Region cache.
 // @ci
 import { expect, test } from 'vitest';
 import {

@@ -160,7 +160,7 @@ describe('versions', () => {
     expect(lockWords(lab.world, reading)).toContain(words);
   });
 
-  test('a delete goes with all that it hides, and a long value is remembered', async () => {
+  test('garbage collection removes a delete and the versions before it, and a removed long value is still shown', async () => {
     const lab = await startInMemory();
     await run(
       lab,

@@ -1,3 +1,5 @@
+// Tests the spacing of the numbers on a timestamp axis.
+
 import { expect, test } from 'vitest';
 import { numbersOf } from './time-scale.ts';
 

@@ -1,10 +1,12 @@
+// Tests the rows and cells that show each replica's Raft log.
+
 import { describe, expect, test } from 'vitest';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { logRows } from './log-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
-describe('the logs of the first picture', () => {
+describe('the logs of a Region whose leader is down', () => {
   const rows = logRows(worldOf(ringFixture()), 1, 5, 10);
   const row = (store: string) => rows.find((each) => each.store === store);
   const states = (store: string) => row(store)?.cells.map((cell) => cell.state);
@@ -19,7 +21,7 @@ describe('the logs of the first picture', () => {
     ]);
   });
 
-  test('of a dead store only what its disk has is there', () => {
+  test('a dead store shows only the entries on its disk', () => {
     expect(row('s1')?.look).toBe('down');
     expect(states('s1')?.[7]).toBe('missing');
   });

@@ -1,3 +1,4 @@
+// Tests selecting entries in the Logs panel with the mouse and the keyboard.
 // @ci
 import { expect, test } from 'vitest';
 import { afterKeys, attributes, openView } from '../../../testing/dom/view-pages.ts';

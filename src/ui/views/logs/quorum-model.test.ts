@@ -1,3 +1,5 @@
+// Tests how the Logs panel explains whether an entry is committed, from the voters' match indexes.
+
 import { describe, expect, test } from 'vitest';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
@@ -5,7 +7,7 @@ import { quorumModel } from './quorum-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the commit rule', () => {
-  test('nobody leads: nobody counts', () => {
+  test('is not shown without a leader', () => {
     expect(quorumModel(worldOf(ringFixture()), 1, 6)).toBeNull();
   });
 

@@ -1,3 +1,4 @@
+// Tests the Messages view, a space-time diagram: its range of time, selecting events, and exporting.
 // @ci
 import { expect, test } from 'vitest';
 import { afterKeys, clickInView, openView } from '../../../testing/dom/view-pages.ts';

@@ -1,3 +1,5 @@
+// Tests the caption under a lesson's schedule before the learner has picked a crash.
+
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';

@@ -1,3 +1,4 @@
+// Tests the schedule picture in lessons, in which the learner picks an order of steps or a crash.
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -5,7 +6,7 @@ import { openPage } from '../../../testing/dom/open-page.ts';
 
 const caption = (page: DomPage) => page.text(page.css('.schedule-caption p'));
 
-test('the order with which you lose a withdrawal is the one that TiKV gets', async () => {
+test('the order in which the student loses an update is the one that the next lesson runs on TiKV', async () => {
   const page = await openPage('?storage=memory&scene=isolation-opening');
   for (const name of [/^T1: Read/, /^T1: Write/, /^T2: Read/, /^T2: Write/]) await page.click(name);
   expect(caption(page)).toMatch(/^Same result as T1, then T2.*Try another/);

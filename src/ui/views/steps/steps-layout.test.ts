@@ -1,3 +1,5 @@
+// Tests the columns and arrows of the Transactions tab's table.
+
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { stepsTable } from '../../../projections/pictures/steps/steps-table.ts';
@@ -41,7 +43,7 @@ test('a commit points to its key, and an old read comes from above the newer ver
   expect(tip?.y).toBeGreaterThan(read.top);
 });
 
-test('a fresh read is level, a scan spans its keys, and no columns overlap at any width', async () => {
+test('a fresh read’s arrow is horizontal, a scan spans its keys, and no columns overlap at any width', async () => {
   const { table, layout, all, row } = await drawn('c1 read ann', 'c2 scan a z');
   const { dot, tip } = must(row('c1', 'read').lines[0], 'an arrow');
   expect(dot?.y).toBe(tip?.y);
@@ -58,7 +60,7 @@ test('a fresh read is level, a scan spans its keys, and no columns overlap at an
   }
 });
 
-test('a wait ends at its key, and the circle of a deadlock leads to both clients', async () => {
+test('a wait’s arrow ends at its key, and a deadlock’s cycle points to both clients', async () => {
   const locks = ['c1 lock ann', 'c2 lock bob', 'c1 lock bob', 'c2 lock ann'];
   const { layout, all } = await drawn(...locks.map((step) => `${step} --mode pessimistic`));
   const tips = (type: string) => all.flatMap((line) => (line.type === type ? line.tip?.x : []));

@@ -30,7 +30,7 @@ async function enter(page: DomPage, text: string): Promise<void> {
   await page.press('{Enter}');
 }
 
-test('each button gives its step, and time waits', async () => {
+test('each button runs its step, and time stays paused', async () => {
   const page = await openView('transactions');
   expect(page.find('Commit', { within: foot(page, 'c1') })).toHaveProperty('disabled', true);
   await press(page, 'c1', 'Read', 'Cancel', 'Write');

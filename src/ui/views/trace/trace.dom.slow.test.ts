@@ -1,3 +1,4 @@
+// Tests the Trace view, which shows the steps of an operation or a transaction as a waterfall.
 // @ci
 import { expect, test } from 'vitest';
 import { afterKeys, attributes, openView, TRANSFERS } from '../../../testing/dom/view-pages.ts';

@@ -1,3 +1,4 @@
+// Tests the Odds screen, which measures how likely an outcome is by rerunning a moment many times.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../../testing/dom/open-page.ts';

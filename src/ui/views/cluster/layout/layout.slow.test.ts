@@ -1,3 +1,6 @@
+// Tests that the cluster picture fits many cluster shapes and screen sizes without overlap, and how its cards and lines
+// move when the cluster changes.
+
 import { expect, test } from 'vitest';
 import { openRowsOf } from '../../../../projections/pictures/cluster/cards.ts';
 import { favoringLeaders } from '../../../../projections/pictures/cluster/emphasis.ts';
@@ -46,7 +49,7 @@ function draw(
   return { overview, rows: opened.rows, layout, routes: routesOf(layout, opened.rows) };
 }
 
-function faultsOf(drawn: ReturnType<typeof draw>): string[] {
+function layoutProblemsOf(drawn: ReturnType<typeof draw>): string[] {
   const { plan, boxes, cards } = drawn.layout;
   const faults: string[] = [];
   const check = (what: string, inner: Box[], outer: Box) =>
@@ -56,38 +59,45 @@ function faultsOf(drawn: ReturnType<typeof draw>): string[] {
       if (inner.slice(0, i).some((other) => overlaps(box, other)))
         faults.push(`${what} ${i} overlaps`);
     });
-  const of = (ids: string[]) => ids.map((id) => boxIn(boxes, id));
+  const boxesOf = (ids: string[]) => ids.map((id) => boxIn(boxes, id));
   const whole = { x: 0, y: 0, width: plan.width, height: plan.height };
   const { clients, pd } = drawn.overview;
   const members = pd!.members.map(({ node }) => node);
   const planners = boxes.has(idOf.pd) ? [idOf.pd] : [...new Set([pd!.node, ...members])];
-  check('node', of([...plan.stores, ...clients.map(({ node }) => node), ...planners]), whole);
-  check('member', of(members), boxes.get(idOf.pd) ?? whole);
+  check('node', boxesOf([...plan.stores, ...clients.map(({ node }) => node), ...planners]), whole);
+  check('member', boxesOf(members), boxes.get(idOf.pd) ?? whole);
   drawn.overview.groups.forEach(({ stores, actors = [] }, i) => {
     const caption = boxes.get(idOf.zone(i));
     if (caption)
-      check('resident', [caption, ...of([...stores, ...actors])], {
+      check('resident', [caption, ...boxesOf([...stores, ...actors])], {
         ...caption,
         height: plan.height,
       });
   });
   for (const store of plan.stores)
-    check('card', of(cards.filter((it) => it.store === store).map(idOf.card)), boxIn(boxes, store));
-  for (const card of cards) check('tile', of(tileIds(card)), boxIn(boxes, idOf.card(card)));
+    check(
+      'card',
+      boxesOf(cards.filter((it) => it.store === store).map(idOf.card)),
+      boxIn(boxes, store),
+    );
+  for (const card of cards) check('tile', boxesOf(tileIds(card)), boxIn(boxes, idOf.card(card)));
   const labels = pictureLinesOf(drawn, null, [], { waitLines, moveLines, requestLines }).flatMap(
     ({ label }) => label ?? [],
   );
-  check('label', [...labels, ...of(cards.map(idOf.card))], whole);
+  check('label', [...labels, ...boxesOf(cards.map(idOf.card))], whole);
   if (cards.length === 0) faults.push('no card');
   return faults;
 }
 
-function sweep(world: World, name: string) {
+function checkEverySize(world: World, name: string) {
   for (const size of SIZES)
     for (const region of [null, 1]) {
       const drawn = draw(world, size, region);
-      expect(faultsOf(drawn), `${name}, ${size.width} wide, Region ${region}`).toEqual([]);
-      expect(faultsOf(draw(world, size, region, true)), `${name}, with wide leaders`).toEqual([]);
+      expect(layoutProblemsOf(drawn), `${name}, ${size.width} wide, Region ${region}`).toEqual([]);
+      expect(
+        layoutProblemsOf(draw(world, size, region, true)),
+        `${name}, with wide leaders`,
+      ).toEqual([]);
       if (size === DESK)
         expect(drawn.layout.plan, `${name} needs no scrolling`).toMatchObject(DESK);
     }
@@ -122,7 +132,7 @@ test.each(sampled([1, 4, 9], [1, 2, 3, 4, 5, 6, 7, 8, 9]))(
     ] as const) {
       await runAll(lab, [...lines, 'wait 1500ms']);
       expect(Object.keys(lab.world.regions)).toHaveLength(regions);
-      sweep(lab.world, lines[0] ?? '');
+      checkEverySize(lab.world, lines[0] ?? '');
     }
   },
 );
@@ -136,7 +146,7 @@ test.each([3, 5, 7])(
       for (const size of SIZES)
         for (const detail of ['plain', 'usual', 'logs', 'numbers'] as const)
           expect(
-            faultsOf(draw(lab.world, { ...size, detail }, 1)),
+            layoutProblemsOf(draw(lab.world, { ...size, detail }, 1)),
             `${line}, ${size.width} wide, ${detail}`,
           ).toEqual([]);
     }
@@ -162,7 +172,7 @@ test.each([
     'join s7',
   ]) {
     await runAll(lab, [line, 'wait 2s']);
-    sweep(lab.world, line);
+    checkEverySize(lab.world, line);
     const { overview } = draw(lab.world);
     expect(overview).toMatchObject({ groupedBy: 'zone', faults: [] });
     expect(overview.zoneLinks?.slice(0, 3)).toMatchObject([
@@ -176,10 +186,10 @@ test.each([
 test('300 Regions have room', () => {
   const world = newWorld();
   for (const record of bigFixture().records) foldRecord(world, record);
-  sweep(world, '300 Regions');
+  checkEverySize(world, '300 Regions');
 });
 
-test('a card parts on the store that has applied a split, and joins again in the other direction', async () => {
+test('a card divides on the store that has applied a split, and the reverse animation joins it again', async () => {
   const lab = await labOf();
   await runAll(lab, ['wait 4s', 'batch-put ann 1 zoe 2', 'wait 1s']);
   const before = draw(lab.world).layout;
@@ -210,7 +220,7 @@ test('a card parts on the store that has applied a split, and joins again in the
   expect(back.leaving.map((half) => boxesAt(back, 1).get(idOf.card(half)))).toEqual(sideBySide);
 });
 
-test('an event closes no row that is new or under the pointer, but a choice does', () => {
+test('an event does not close a row that is new or under the pointer, but the user’s choice does', () => {
   const requests = { rows: ['a', 'b', 'c'], room: 1, chosen: [], eventful: ['b'], isHeld: false };
   const open = (isNew: boolean, more = {}) => [
     ...nextOpenRows(new Map([['a', isNew]]), { ...requests, ...more }),
@@ -238,7 +248,7 @@ test.each([
   ['isolate s3', []],
   ['pause s3', []],
 ])(
-  'the leader’s mark crosses no cut and leaves no store that still leads: %s',
+  'the leader’s mark does not glide across a cut, or away from a store that still leads: %s',
   async (line, ids) => {
     const lab = await labOf();
     await runAll(lab, ['wait 4s']);

@@ -1,3 +1,5 @@
+// Tests the accessible label of a replica's card.
+
 import { expect, test } from 'vitest';
 import { cellOf, type CardProps } from './replica-card.tsx';
 

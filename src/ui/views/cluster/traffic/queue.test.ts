@@ -1,3 +1,5 @@
+// Tests where the count of waiting requests is placed relative to their pile of dots.
+
 import { afterEach, expect, test } from 'vitest';
 import { catalogOf, languageOf } from '../../../../language/catalog.ts';
 import { ENGLISH, setLanguage } from '../../../../language/translate.ts';
@@ -6,7 +8,7 @@ import { isCountBeside } from './queue.tsx';
 
 afterEach(() => setLanguage(ENGLISH));
 
-test('a count stands beside its pile only where its own language leaves room for it', () => {
+test('a count is placed beside its pile only if its text fits there in the current language', () => {
   const isBeside = (width: number): boolean =>
     isCountBeside(true, { x: 0, y: 0, width, height: 24 });
   expect(isBeside(120)).toBe(true);

@@ -1,3 +1,4 @@
+// Tests that the cluster picture's traffic layout fits a laptop and a phone without overlap.
 // @ci
 import { expect, test } from 'vitest';
 import { overviewOf } from '../../../../projections/pictures/cluster/overview.ts';
@@ -52,7 +53,7 @@ test('six stores and six Regions fit a laptop with open rows, and nothing overla
   }
 });
 
-test('each waiting request has a dot of its own within the room', () => {
+test('each waiting request gets its own dot within the available space', () => {
   for (let count = 0; count <= 300; count++) {
     const { dots, width, height } = pileOf(count, 60, PILE);
     expect(new Set(dots.map(({ x, y }) => `${x} ${y}`)).size).toBe(count);

@@ -1,3 +1,4 @@
+// Tests the traffic controls in the cluster picture, and how it shows load and queues.
 // @ci
 import { expect, test } from 'vitest';
 import { openPage, PHONE } from '../../../../testing/dom/open-page.ts';
@@ -28,7 +29,7 @@ test('each control of the traffic changes its own option, and keeps the others',
   ]);
 });
 
-test('a new rate applies once the keys rest, or the pointer lets go', async () => {
+test('a new rate applies once the key or the pointer is released', async () => {
   const page = await openView('regions', 'load traffic 20/s', 'wait 100ms');
   const slider = page.find('Requests a second');
   expect(slider.getAttribute('aria-valuemax')).toBe('200');

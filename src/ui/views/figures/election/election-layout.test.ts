@@ -1,3 +1,5 @@
+// Tests the layout of the Election figure at the steps of real lessons.
+
 import { expect, test } from 'vitest';
 import { elect } from '../../../../lessons/scenes/elect.ts';
 import { loseTheLeader } from '../../../../lessons/scenes/lose-the-leader.ts';
