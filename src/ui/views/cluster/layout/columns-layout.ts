@@ -95,12 +95,20 @@ export function spreadStores(
   };
 }
 
+/** The height for a row's name above its cards, which is needed only if there is no gutter for it. */
+export const nameHeightOf = ({ gutter }: ColumnWidths): number =>
+  gutter === 0 ? LABEL_HEIGHT + 2 : 0;
+
+/** The total height of the captions that name the key spaces. */
+export const spaceCaptionsHeight = (rows: readonly RangeRow[]): number =>
+  new Set(rows.flatMap(({ space }) => space ?? [])).size * CAPTION;
+
 /** The measurements that do not depend on which rows are open. */
 function frameOf(overview: Overview, size: LayoutSpace) {
   const { groupedBy, faults, rows } = overview;
   const narrow = isNarrow(size.width);
   const spread = ((groupedBy === 'zone' && size.spreadZones) || spreadStores)(overview, size);
-  const { actors, caption, column, gutter } = spread;
+  const { actors, caption, column } = spread;
   // On a phone, tighten the spacing so that both rows of a split or transfer stay in view.
   const isTight =
     narrow &&
@@ -112,7 +120,6 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   const arcSpace = faults.length > 0 && !isAlone && size.height >= 400 ? arcs : 0;
   const top = actors.bottom + lane + arcSpace + caption;
   const storeHead = isTight && column >= 110 ? 32 : narrow || column < 150 ? 48 : 40;
-  const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
     ...spread,
     top,
@@ -122,8 +129,9 @@ function frameOf(overview: Overview, size: LayoutSpace) {
       cardHeights(overview.topic, rows.length, narrow)?.lowest ??
       (narrow ? CARD.lowestOnPhone : CARD.lowest),
     thread: isTight || (overview.topic === 'locks' && rows.length > 2) ? 12 : THREAD,
-    labelHeight: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
-    free: size.height - top - storeHead - BOTTOM_MARGIN - spaces * CAPTION,
+    footer: BOTTOM_MARGIN,
+    nameHeight: nameHeightOf(spread),
+    free: size.height - top - storeHead - BOTTOM_MARGIN - spaceCaptionsHeight(rows),
   };
 }
 
@@ -133,28 +141,28 @@ const stripesHeight = (count: number, free: number): number =>
 
 /** The number of rows that can be open at once. */
 export function rowsThatFit(overview: Overview, size: LayoutSpace): number {
-  const { free, labelHeight, lowest } = frameOf(overview, size);
+  const { free, nameHeight, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
   // Always keep two rows open, because a split or transfer involves two. Lock lessons need three, for async commit.
   const minOpen = overview.topic === 'locks' ? 3 : 2;
-  if (count <= minOpen || count * (lowest + THREAD + labelHeight) <= free) return count;
-  const row = (count > MANY ? CARD.usual : lowest) + THREAD + labelHeight;
+  if (count <= minOpen || count * (lowest + THREAD + nameHeight) <= free) return count;
+  const row = (count > MANY ? CARD.usual : lowest) + THREAD + nameHeight;
   let open = 1;
   while ((open + 1) * row + stripesHeight(count - open - 1, free) <= free) open++;
   return open;
 }
 
-/** Computes the boxes of the clients and PD, the rows, and the stores that contain them. */
-export function placeRows(
-  { groups, rows }: Pick<Overview, 'groups' | 'rows'>,
+/** The parts of a plan that the columns and the traffic picture share: the boxes of the actors, rows and stores. */
+export function planTable(
+  { groups, rows, topic }: Overview,
   size: Size,
-  frame: ColumnWidths & { readonly top: number; readonly storeHead: number },
+  frame: ColumnWidths & Readonly<Record<'top' | 'laneY' | 'storeHead' | 'footer', number>>,
   heightOf: (row: Bytes) => number,
-): { boxes: Map<string, Box>; stores: NodeId[]; bottom: number } {
-  const { columns, top, width } = frame;
+) {
+  const { columns, top, width, laneY, storeHead, caption, gutter } = frame;
   const margin = marginOf(size.width);
   const boxes = new Map<string, Box>([...frame.actors.boxes, ...(frame.captions?.(top) ?? [])]);
-  let y = top + frame.storeHead;
+  let y = top + storeHead;
   rows.forEach(({ startKey, space }, i) => {
     if (space !== null && space !== rows[i - 1]?.space) y += CAPTION;
     const height = heightOf(startKey);
@@ -165,7 +173,10 @@ export function placeRows(
   stores.forEach((store, i) =>
     boxes.set(store, { ...NOWHERE, ...columns[i], y: top, height: y + 4 - top }),
   );
-  return { boxes, stores, bottom: y };
+  const height = Math.max(size.height, Math.floor(y + frame.footer));
+  const cardTop = (_store: NodeId, row: Bytes): number =>
+    boxIn(boxes, idOf.row(row)).y + nameHeightOf(frame);
+  return { topic, width, height, boxes, stores, laneY, storeHead, caption, gutter, cardTop };
 }
 
 /** Lays out the picture in columns. `rows` are the visible rows, which are only a subset while zoomed in. */
@@ -176,37 +187,26 @@ export function planColumns(
   open: readonly Bytes[],
 ): PicturePlan {
   const frame = frameOf(overview, size);
-  const { column, columns, storeHead, free, labelHeight, width } = frame;
+  const { column, columns, free, nameHeight } = frame;
   const widths = overview.minor ? columns.map((it) => it.width) : [];
   const closed = rows.length - open.length;
-  const share = (free - stripesHeight(closed, free)) / Math.max(1, open.length) - labelHeight;
+  const share = (free - stripesHeight(closed, free)) / Math.max(1, open.length) - nameHeight;
   const highest = column < 110 || closed > MANY ? 100 : open.length > 2 ? 120 : CARD.highest;
   const forTopic = cardHeights(overview.topic, rows.length);
   const most = forTopic?.highest ?? Math.min(overview.minor ? share : share * 0.76, highest);
   const card = Math.floor(clamp(frame.lowest, share - (closed > 0 ? THREAD : frame.thread), most));
   const gap = closed > MANY ? THREAD : clamp(frame.thread, share - card, 56);
-  const pitch = labelHeight + card + gap;
+  const pitch = nameHeight + card + gap;
   const spare = Math.max(stripesHeight(closed, free), free - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
-  const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (row) =>
-    open.includes(row) ? pitch : stripe,
-  );
+  const heightOf = (row: Bytes): number => (open.includes(row) ? pitch : stripe);
   const inset = column < 150 ? 3 : 8;
   return {
+    ...planTable({ ...overview, rows }, size, frame, heightOf),
     shape: 'columns',
     detail: size.detail ?? 'usual',
-    topic: overview.topic,
     hasLargeTiles: overview.minor !== undefined,
     hasLongKeys: rows.some(({ startKey }) => (borderText(startKey, 9)?.length ?? 0) > 6),
-    width,
-    height: Math.max(size.height, Math.floor(bottom + BOTTOM_MARGIN)),
-    boxes,
-    stores,
-    laneY: frame.laneY,
-    storeHead,
-    caption: frame.caption,
-    gutter: frame.gutter,
     card: { width: Math.max(column, ...widths) - 2 * inset, height: card, inset },
-    cardTop: (_store, row) => boxIn(boxes, idOf.row(row)).y + labelHeight,
   };
 }

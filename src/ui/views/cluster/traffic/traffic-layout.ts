@@ -7,12 +7,15 @@ import type { RangeRow } from '../../../../projections/pictures/cluster/rows.ts'
 import type { Load } from '../../../../tikv/client/load.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box, Point } from '../../../drawing/geometry.ts';
-import { placeRows, spreadStores } from '../layout/columns-layout.ts';
+import {
+  spreadStores,
+  nameHeightOf,
+  planTable,
+  spaceCaptionsHeight,
+} from '../layout/columns-layout.ts';
 import {
   boxIn,
-  CAPTION,
   clamp,
-  idOf,
   isNarrow,
   LABEL_HEIGHT,
   marginOf,
@@ -95,10 +98,9 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   const lane = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
   const storeHead = hasCosts ? 62 : 48;
   const footer = 6 + (hasCosts ? NOTE : 4);
-  const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   const above = actors.bottom + lane + spread.caption;
-  const free = size.height - above - storeHead - footer - spaces * CAPTION;
-  const nameHeight = spread.gutter === 0 ? LABEL_HEIGHT + 2 : 0;
+  const free = size.height - above - storeHead - footer - spaceCaptionsHeight(rows);
+  const nameHeight = nameHeightOf(spread);
   const minQueue = narrow && lane >= PILL_LANE ? 32 : 24;
   const queue = hasCosts ? clamp(minQueue, free - rows.length * (ROW.usual + nameHeight), PILE) : 0;
   return {
@@ -136,10 +138,10 @@ export function planTraffic(
   const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
   const spare = Math.max(Math.min(40, 5 * closed), free - open.length * (row + nameHeight));
   const stripe = Math.min(TOUCH_TARGET, spare / Math.max(1, closed));
-  const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (startKey) =>
+  const table = planTable({ ...overview, rows }, size, frame, (startKey) =>
     open.includes(startKey) ? row + nameHeight : stripe,
   );
-  const height = Math.max(size.height, Math.floor(bottom + frame.footer));
+  const { boxes, stores, height } = table;
   for (const store of stores)
     boxes.set(store, { ...boxIn(boxes, store), height: height - frame.footer + 4 - frame.top });
   for (const store of queue > 0 ? stores : [])
@@ -150,20 +152,12 @@ export function planTraffic(
     });
   const inset = column < 120 ? 3 : 7;
   return {
+    ...table,
     shape: 'columns',
     detail: 'usual',
-    topic: overview.topic,
-    width: frame.width,
-    height,
-    boxes,
-    stores,
-    laneY: frame.laneY,
-    storeHead: frame.storeHead,
     // The arcs between stores pass above the queues.
     caption: caption + queue,
-    gutter: frame.gutter,
     card: { width: column - 2 * inset, height: row - gap, inset },
-    cardTop: (_store, startKey) => boxIn(boxes, idOf.row(startKey)).y + nameHeight,
   };
 }
 
