@@ -40,7 +40,7 @@ import {
 } from './picture-parts.tsx';
 import { Leads, NamedRegion } from './region-parts.tsx';
 import { useHeadline } from '../../state/selection/view-words.ts';
-import { clientMapVerdict } from './client-map-verdict.ts';
+import { clientMapVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 const clientsOf = (world: World): NodeId[] => Object.keys(world.clients);

@@ -1,9 +1,10 @@
-// Summarizes the key map, or a scan over it, in one sentence. It uses the same model as the picture.
+// Summarizes the key map, a scan over it, or a client's cached map in one sentence, from the same model as the picture.
 
 import { rich } from '../../../language/translate.ts';
 import { verdict, type FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import type { MapRegion, OrderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeNames, shown } from '../../../projections/state/format.ts';
+import type { ClientMap } from './client-map-model.ts';
 import type { IteratorWalk } from './map-model.ts';
 
 /** Returns the Regions that a scan contacts, from its start to its last key, including any where it finds nothing. */
@@ -38,6 +39,27 @@ export function mapVerdict(map: OrderedMap, walk: IteratorWalk | null): FigureVe
         count: leaders.length,
         stores: nodeNames(leaders),
       },
+    ),
+    'commit',
+  );
+}
+
+export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): FigureVerdict {
+  if (!isUp) return verdict(rich('{client} is down, and its map is gone.', { client }));
+  const wrong = cache.filter(({ state }) => state !== 'same').length;
+  if (wrong > 0)
+    return verdict(
+      rich(
+        '{client}’s map is <strong>wrong about {wrong, plural, one {# Region} other {# Regions}}</strong>.',
+        { client, wrong },
+      ),
+      'lock',
+    );
+  if (cache.length === 0) return verdict(rich('{client} knows no Region yet.', { client }));
+  return verdict(
+    rich(
+      '{client} knows <strong>{all, plural, one {the only Region} other {{known} of # Regions}}</strong>, and its map is right.',
+      { client, known: cache.length, all: regions.length },
     ),
     'commit',
   );

@@ -1,6 +1,7 @@
 // Draws the ordered key map: all keys in byte order, the Regions that hold them, and an iterator that the user can move.
 
 import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
+import { bytesOf } from '../../../base/bytes.ts';
 import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import {
@@ -28,7 +29,7 @@ import {
 import { KeyField, RunButton, ScrollingList, useScrollWindow } from './picture-parts.tsx';
 import type { PictureProps, ScrollWindow } from './picture-parts.tsx';
 import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
-import { useScanHandles } from './use-scan-handles.ts';
+import { figureHandlesOf } from '../figures/use-figure.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 import { Leads, NamedRegion, ReplicaCard } from './region-parts.tsx';
@@ -72,6 +73,29 @@ function measuresOf({ width, height, projected, tools }: PictureProps, map: Orde
 }
 
 type Seek = (to: MapKey, count?: number) => void;
+
+/**
+ * Connects the iterator to a lesson step's Seek and Next handles, so that the step's commands can run the same scan in
+ * the cluster. Returns null unless the step has a Seek handle. Without a Next handle, the scan reads one key.
+ */
+function useScanHandles(): [Cursor, (to: Cursor) => void] | null {
+  const state = useScene();
+  return useMemo(() => {
+    const handles = figureHandlesOf(state);
+    const seek = handles.find(({ place }) => place === 'seek');
+    const next = handles.find(({ place }) => place === 'next');
+    if (seek === undefined) return null;
+    const move = ({ key, count }: Cursor): void => {
+      const sought = seek.values.find((value) => bytesOf(String(value)) === key);
+      if (sought === undefined) return;
+      // Set the count first, or a scan would run from the new key with the old count.
+      if (next?.values.includes(count) && count !== next.value) next.move(count);
+      if (sought !== seek.value) seek.move(sought);
+    };
+    const key = bytesOf(String(seek.value ?? ''));
+    return [{ space: 'raw', key, count: Number(next?.value ?? 1) }, move];
+  }, [state]);
+}
 
 export function MapView(props: PictureProps) {
   const map = useModel(orderedMap);

@@ -1,6 +1,6 @@
 // Draws a Region in the Keys pictures: its named box, its leader, and its replicas' cards.
 
-import type { ComponentProps, ReactNode } from 'react';
+import type { ComponentProps, ReactNode, KeyboardEvent, MouseEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
 import { replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
@@ -8,7 +8,6 @@ import { longName, nodeName } from '../../../projections/state/format.ts';
 import { regionStatus } from '../../../projections/topics/status/region-status.ts';
 import { statusLabel } from '../../../projections/topics/status/status-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { button } from '../../drawing/press.ts';
 import { RegionBox } from '../../drawing/region-box.tsx';
 import { RegionName } from '../../drawing/region-name.tsx';
 import { StoreCard } from '../../drawing/store-card.tsx';
@@ -67,10 +66,16 @@ export function ReplicaCard({ store, region, tools, names }: CardProps): ReactNo
     ({ selection, region: focus }) =>
       selection?.type === 'node' && selection.node === store && focus === region,
   );
-  const press = button(({ shiftKey }) => {
+  const press = ({ shiftKey }: MouseEvent | KeyboardEvent): void => {
     if (useViewer.getState().tool === null) setViewer({ region });
     chooseNode(store, shiftKey);
-  });
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    event.stopPropagation();
+    press(event);
+  };
   return (
     <StoreCard
       look={look}
@@ -78,8 +83,10 @@ export function ReplicaCard({ store, region, tools, names }: CardProps): ReactNo
       data-names={names}
       // Replicas get no tab stop, because there may be hundreds. Keyboard users can select a store with the keys 1 to 9.
       {...(tools && {
-        ...press,
+        role: 'button',
         tabIndex: -1,
+        onClick: press,
+        onKeyDown,
         'aria-label': t('{store}, Region {region}', { store: longName(store), region }),
         'aria-pressed': isChosen,
         'data-cell': `${store} ${region}`,
