@@ -32,6 +32,14 @@ export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx)
 export const around = ({ x, y }: Point, radius: number): Box =>
   grown({ x, y, width: 0, height: 0 }, radius);
 
+/** The box of a segment that does not run leftward, widened by `margin` on both sides. */
+export const corridorOf = ({ from, to }: Segment, margin: number): Box => ({
+  x: from.x - margin,
+  y: Math.min(from.y, to.y),
+  width: to.x - from.x + 2 * margin,
+  height: Math.abs(to.y - from.y),
+});
+
 export const mix = (from: number, to: number, fraction: number): number =>
   from * (1 - fraction) + to * fraction;
 

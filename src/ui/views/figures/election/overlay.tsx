@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { around, type Box, type Segment } from '../../../drawing/geometry.ts';
+import { around, corridorOf, type Box, type Segment } from '../../../drawing/geometry.ts';
 import { beside } from '../../../drawing/placer.ts';
 import { minFontSize } from '../kit/drawing.ts';
 import { handleBox } from '../../../drawing/handle.tsx';
@@ -109,12 +109,7 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
     ...clocks.map((at) => around(at, radius)),
     ...remainders.map(({ to }) => around(to, radius)),
     ...layout.grips.map((grip) => handleBox(grip, narrow, room.width)),
-    ...[...requests, ...beats].map(({ from, to }) => ({
-      x: from.x - 2,
-      y: Math.min(from.y, to.y),
-      width: to.x - from.x + 4,
-      height: Math.abs(to.y - from.y),
-    })),
+    ...[...requests, ...beats].map((arrow) => corridorOf(arrow, 2)),
   ];
   const noteRequests = [
     ...leadNote(props, layout, boxes),

@@ -187,7 +187,7 @@ export function Title({ narrow, x = 2, y = narrow ? 9 : 14, width, about, childr
   );
 }
 
-interface BadgeProps extends Point {
+export interface BadgeProps extends Point {
   readonly icon: IconName;
   readonly hue: Hue;
   readonly radius?: number;

@@ -10,9 +10,10 @@ import type {
 import { showsLease } from '../../../../projections/pictures/figures/merge/merge-sentences.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
-import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
+import type { Box, Segment } from '../../../drawing/geometry.ts';
 import type { IconName } from '../../../components/icon.tsx';
 import { uncovered } from '../kit/lanes-layout.ts';
+import type { BadgeProps } from '../kit/primitives.tsx';
 import type { MergeLayout, MergeProps, PlacedBox } from './merge-layout.ts';
 
 export interface Stroke extends Segment {
@@ -36,16 +37,10 @@ export interface MergeBand {
   readonly labels: readonly string[];
 }
 
-export interface OutcomeBadge extends Point {
-  readonly icon: IconName;
-  readonly hue: Hue;
-  readonly radius: number;
-}
-
 export interface MergeMarks {
   readonly attempts: readonly AttemptStroke[];
   /** A badge at the end of each finished operation. */
-  readonly endings: readonly OutcomeBadge[];
+  readonly endings: readonly Required<BadgeProps>[];
   /** The arrow from the frozen source Region to the target, drawn when the source finds that the target has changed. */
   readonly mismatch: (Stroke & { readonly found: PlacedBox }) | null;
   /** The arrow from the source to the target that it should merge into. */
@@ -197,7 +192,7 @@ export function mergeMarksOf(props: MergeProps, layout: MergeLayout): MergeMarks
   const { facts, narrow } = props;
   const lease = leaseBand(props, layout);
   const locks = lockBands(props, layout);
-  const endings = facts.errands.flatMap((operation): OutcomeBadge[] => {
+  const endings = facts.errands.flatMap((operation) => {
     const lane = layout.clients.lanes.find(({ key }) => key === operation.client);
     if (operation.to === null || lane === undefined) return [];
     const [icon, hue] = endingOf(operation, facts.breach);

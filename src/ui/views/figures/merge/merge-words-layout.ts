@@ -10,7 +10,7 @@ import {
 import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
-import { around, centreOf, grown, type Box, type Segment } from '../../../drawing/geometry.ts';
+import { around, centreOf, grown, corridorOf, type Box } from '../../../drawing/geometry.ts';
 import { inside, Placer } from '../../../drawing/placer.ts';
 import { minFontSize } from '../kit/drawing.ts';
 import { handleBox } from '../../../drawing/handle.tsx';
@@ -37,17 +37,10 @@ export interface MergeWords {
   readonly notes: Note[];
 }
 
-const verticalBox = ({ from, to }: Segment): Box => ({
-  x: from.x - 4,
-  y: Math.min(from.y, to.y),
-  width: 8,
-  height: Math.abs(from.y - to.y),
-});
-
 function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: MergeMarks): Box[] {
   const strokes = [...marks.attempts, marks.mismatch, marks.join].filter((each) => each !== null);
   return [
-    ...[...strokes, ...handles.map(({ stem }) => stem)].map(verticalBox),
+    ...[...strokes, ...handles.map(({ stem }) => stem)].map((line) => corridorOf(line, 4)),
     ...strokes.flatMap(({ to, badge }) => (badge ? [around(to, badge.radius)] : [])),
     ...[...marks.keys, ...marks.locks].map(({ box }) => box),
     ...handles.map((handle) => handleBox(handle, narrow, room.width)),

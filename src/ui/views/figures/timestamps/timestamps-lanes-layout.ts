@@ -24,7 +24,7 @@ import type {
   TimestampsFacts,
 } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
-import { around, sidesOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import { around, sidesOf, type Box, type Segment } from '../../../drawing/geometry.ts';
 import { beside, either, inside, type LabelSide } from '../../../drawing/placer.ts';
 import type { IconName } from '../../../components/icon.tsx';
 import { minFontSize, type DrawingProps } from '../kit/drawing.ts';
@@ -37,7 +37,7 @@ import {
 } from '../kit/lanes-layout.ts';
 import type { NameCardData } from '../kit/name-card.tsx';
 import type { Note, NoteRequest } from '../kit/notes.tsx';
-import type { TileStyle } from '../kit/primitives.tsx';
+import type { TileStyle, BadgeProps } from '../kit/primitives.tsx';
 
 export interface LanesProps extends DrawingProps<TimestampsFacts> {
   /** The nodes that get a lane, from top to bottom. */
@@ -48,11 +48,8 @@ export interface LanesProps extends DrawingProps<TimestampsFacts> {
   readonly to: Micros;
 }
 
-interface PlacedBadge extends Point {
+interface PlacedBadge extends Required<BadgeProps> {
   readonly instant: LaneInstant;
-  readonly icon: IconName;
-  readonly hue: Hue;
-  readonly radius: number;
   readonly refs: readonly string[];
 }
 
