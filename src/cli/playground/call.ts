@@ -2,6 +2,7 @@
 
 import { COMMANDS } from '../../lab/commands/all.ts';
 import { readShape } from '../../lab/syntax/schema-problem.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { OutsideAnswer, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
@@ -65,7 +66,7 @@ export interface RpcMethod {
 }
 
 /** The common prefix of a request and response type, such as `Get` for GetRequest and GetResponse. */
-type MessageStem = {
+export type MessageStem = {
   [Name in MessageName]: Name extends `${infer Stem}Request`
     ? `${Stem}Response` extends MessageName
       ? Stem
@@ -73,7 +74,7 @@ type MessageStem = {
     : never;
 }[MessageName];
 
-type Handler<Stem extends MessageStem> = (
+export type Handler<Stem extends MessageStem> = (
   request: Decoded<`${Stem}Request`>,
   call: ServerCall,
 ) => Promise<Encodable<`${Stem}Response`>>;
@@ -90,6 +91,12 @@ export const batchable = <Stem extends MessageStem>(
   batch: number,
   handle: Handler<Stem>,
 ): RpcMethod => ({ ...method(stem, handle), batch });
+
+/** Waits until the node that received the call is reachable, then returns the cluster state. */
+export async function awaitReachable({ live, node, caller }: ServerCall): Promise<World> {
+  await live.reach(node, caller);
+  return live.lab.world;
+}
 
 /** Sends a message to the called node as a simulation command. Rejects messages that a recording could not store. */
 export async function send(call: ServerCall, message: OutsideMessage): Promise<OutsideAnswer> {

@@ -24,10 +24,8 @@ export interface ServerOptions {
   readonly services: PlaygroundServices;
   /** The total of reads and writes in flight across all stores. */
   readonly inFlight: { requests: number; bytes: number };
-  /** Returns the connection from this `address:port`. */
-  readonly connectionOf: (peer: string) => Connection;
-  /** Prints a refusal in the terminal, because some clients swallow error messages. */
-  readonly onRefusal: (text: string) => void;
+  /** The open connections, keyed by gRPC's peer name (`address:port`). */
+  readonly connections: ReadonlyMap<string, Connection>;
 }
 
 type GrpcCall = GrpcStream | ServerUnaryCall<Buffer, Buffer>;
@@ -98,8 +96,8 @@ export class GrpcServer {
   }
 
   #callOf(grpcCall: GrpcCall, rpc: string): ServerCall {
-    const { services, node, connectionOf } = this.#options;
-    const connection = connectionOf(grpcCall.getPeer());
+    const { services, node, connections } = this.#options;
+    const connection = connections.get(grpcCall.getPeer()) ?? { space: null };
     const host = (): string => grpcCall.getHost().replace(/:\d+$/, '');
     // Keep the spread last. In Node 20, a literal that starts with one gets a new hidden class each time, which is slow.
     return { rpc, node, caller: grpcCall, connection, host, ...services };
@@ -163,8 +161,9 @@ export class GrpcServer {
     stream.emit('error', { code: status.UNIMPLEMENTED, details: refusal.message });
   }
 
+  /** Prints a refusal in the terminal, because some clients swallow error messages. */
   #report(rpc: string, error: unknown): void {
     const notice = noticeOf(error);
-    if (notice !== null) this.#options.onRefusal(`Refused ${rpc}. ${notice}`);
+    if (notice !== null) this.#options.services.notices.add(`Refused ${rpc}. ${notice}`);
   }
 }

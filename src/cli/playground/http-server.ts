@@ -26,7 +26,6 @@ export interface HttpOptions {
   readonly node: NodeId;
   readonly host: string;
   readonly services: PlaygroundServices;
-  readonly onRefusal: (text: string) => void;
 }
 
 /** Thrown for a request that the playground rejects. It is also printed in the terminal. */
@@ -42,12 +41,6 @@ export class HttpRefusal extends Error {
 /** Thrown for a valid request about a store or a Region that does not exist. */
 export class NotFound extends Error {}
 
-interface Reply {
-  readonly status: number;
-  readonly body: string;
-  readonly isJson: boolean;
-}
-
 /** The maximum length of a rejected path when printed in the terminal. */
 const PATH_SHOWN = 100;
 
@@ -56,9 +49,10 @@ export function httpServer(api: HttpApi, options: HttpOptions): Server {
   return createServer((request, response) => {
     const caller = { cancelled: false };
     response.on('close', () => (caller.cancelled = true));
-    void answer(api, options, request, caller)
-      .catch((error: Error) => errorReply(error, request, options))
-      .then((reply) => send(response, reply));
+    void answer(api, options, request, caller).then(
+      (body) => send(response, 200, body, body !== ''),
+      (error: Error) => sendError(response, error, options),
+    );
   });
 }
 
@@ -67,7 +61,7 @@ async function answer(
   { node, host, services }: HttpOptions,
   request: IncomingMessage,
   caller: ServerCall['caller'],
-): Promise<Reply> {
+): Promise<string> {
   const url = urlOf(request, host);
   if (url === null) throw new HttpRefusal(403, FOREIGN_NAME);
   if (request.method !== 'GET' && request.method !== 'HEAD')
@@ -87,8 +81,7 @@ async function answer(
   const found = routeOf(api, pathOf(request));
   if (found === null) throw new HttpRefusal(404, api.help(call));
   await call.live.reach(node, caller);
-  const body = found.route({ ...call, argument: found.argument, query: url.searchParams });
-  return { status: 200, body, isJson: body !== '' };
+  return found.route({ ...call, argument: found.argument, query: url.searchParams });
 }
 
 /** Returns the raw request path. `URL` would treat dots and backslashes in a key as path syntax. */
@@ -104,24 +97,18 @@ function routeOf({ routes }: HttpApi, path: string): { route: HttpRoute; argumen
 }
 
 /** As in PD, an error about a path's argument is a JSON string, and the others are plain text. */
-function errorReply(error: Error, request: IncomingMessage, { onRefusal }: HttpOptions): Reply {
-  if (error instanceof Unavailable) return textReply(503, error.message);
-  if (error instanceof NotFound) return jsonReply(404, error.message);
+function sendError(response: ServerResponse, error: Error, { services }: HttpOptions): void {
+  if (error instanceof Unavailable) return send(response, 503, error.message);
+  if (error instanceof NotFound) return send(response, 404, JSON.stringify(error.message), true);
   const status = error instanceof HttpRefusal ? error.status : 500;
   const reason = status === 500 ? `This is a bug in Loom: ${error.message}` : error.message;
-  onRefusal(`Refused ${request.method} ${pathOf(request).slice(0, PATH_SHOWN)}. ${reason}`);
-  return status === 400 ? jsonReply(status, reason) : textReply(status, reason);
+  const path = pathOf(response.req).slice(0, PATH_SHOWN);
+  services.notices.add(`Refused ${response.req.method} ${path}. ${reason}`);
+  if (status === 400) return send(response, status, JSON.stringify(reason), true);
+  send(response, status, reason);
 }
 
-const textReply = (status: number, body: string): Reply => ({ status, body, isJson: false });
-
-const jsonReply = (status: number, text: string): Reply => ({
-  status,
-  body: JSON.stringify(text),
-  isJson: true,
-});
-
-function send(response: ServerResponse, { status, body, isJson }: Reply): void {
+function send(response: ServerResponse, status: number, body: string, isJson = false): void {
   response.statusCode = status;
   response.setHeader(
     'Content-Type',

@@ -6,7 +6,7 @@ import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
 import { LOGICAL_MAX } from '../../tikv/pd/tso.ts';
-import { nodeAddress, method, type ServerCall, type RpcMethod } from './call.ts';
+import { awaitReachable, method, nodeAddress, type ServerCall, type RpcMethod } from './call.ts';
 import { Unavailable } from './playground-cluster.ts';
 import { askPd, leaderPdState, leaderMethod } from './pd-request.ts';
 import { safePointOf } from './safe-point-calls.ts';
@@ -16,12 +16,6 @@ import { unsupported, RequestRefusal, type Encodable } from './wire/codec.ts';
 export const TIKV_VERSION = '8.5.0';
 /** Where TiDB keeps the transaction safe point in etcd. */
 const SAFE_POINT_KEY = '/tidb/store/gcworker/saved_safe_point';
-
-/** Waits until the node that received the call is reachable, then returns the cluster state. */
-async function awaitReachable(call: ServerCall) {
-  await call.live.reach(call.node, call.caller);
-  return call.live.lab.world;
-}
 
 function memberOnWire(call: ServerCall, name: NodeId) {
   const urls = [`http://${nodeAddress(call, name)}`];
@@ -52,14 +46,11 @@ export const PD_CALLS: Readonly<Record<string, RpcMethod>> = {
     await awaitReachable(call);
     return { header: { clusterId: call.origin }, serviceModes: ['PdSvcMode'] as const };
   }),
-  IsBootstrapped: leaderMethod(
-    ['IsBootstrappedRequest', 'IsBootstrappedResponse'],
-    async (_, call) => ({
-      bootstrapped: Object.keys((await leaderPdState(call)).stores).length > 0,
-    }),
-  ),
+  IsBootstrapped: leaderMethod('IsBootstrapped', async (_, call) => ({
+    bootstrapped: Object.keys((await leaderPdState(call)).stores).length > 0,
+  })),
   Tso: {
-    ...leaderMethod(['TsoRequest', 'TsoResponse'], async ({ count, dcLocation }, call) => {
+    ...leaderMethod('Tso', async ({ count, dcLocation }, call) => {
       if (dcLocation !== '' && dcLocation !== 'global')
         throw unsupported('local timestamps (dc_location)');
       if (count < 1 || count >= LOGICAL_MAX)
@@ -71,21 +62,18 @@ export const PD_CALLS: Readonly<Record<string, RpcMethod>> = {
     }),
     isStream: true,
   },
-  GetStore: leaderMethod(['GetStoreRequest', 'GetStoreResponse'], async ({ storeId }, call) => {
+  GetStore: leaderMethod('GetStore', async ({ storeId }, call) => {
     const store = (await leaderPdState(call)).stores[storeId];
     if (store !== undefined) return { store: storeOnWire(call, store) };
     // Clients recognize this error by its exact text.
     const error = { type: 'Unknown', message: `invalid store ID ${storeId}, not found` } as const;
     return { header: { clusterId: call.origin, error } };
   }),
-  GetAllStores: leaderMethod(
-    ['GetAllStoresRequest', 'GetAllStoresResponse'],
-    async (req, call) => ({
-      stores: Object.values((await leaderPdState(call)).stores)
-        .filter(({ state }) => state !== 'Tombstone' || !req.excludeTombstoneStores)
-        .map((store) => storeOnWire(call, store)),
-    }),
-  ),
+  GetAllStores: leaderMethod('GetAllStores', async (req, call) => ({
+    stores: Object.values((await leaderPdState(call)).stores)
+      .filter(({ state }) => state !== 'Tombstone' || !req.excludeTombstoneStores)
+      .map((store) => storeOnWire(call, store)),
+  })),
 };
 
 const etcdHeader = (call: ServerCall) => ({

@@ -12,7 +12,7 @@ import {
   startInEngine,
 } from './key-spaces.ts';
 import { LOOKUPS_MAX } from './limits.ts';
-import { askPd, leaderMethod } from './pd-request.ts';
+import { askPd, leaderMethod, withHeader } from './pd-request.ts';
 import { isUnencoded, marked, markFor, type KeySpaceGuess } from './space-guesses.ts';
 import { RequestRefusal, type Decoded, type Encodable } from './wire/codec.ts';
 
@@ -101,37 +101,30 @@ async function query(
 }
 
 export const REGION_CALLS: Readonly<Record<string, RpcMethod>> = {
-  GetRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (req, call) =>
-    byKey(call, req.regionKey),
-  ),
-  GetPrevRegion: leaderMethod(['GetRegionRequest', 'GetRegionResponse'], (req, call) =>
-    beforeKey(call, req.regionKey),
-  ),
-  GetRegionByID: leaderMethod(['GetRegionByIDRequest', 'GetRegionResponse'], (req, call) =>
-    byId(call, req.regionId),
-  ),
-  QueryRegion: {
-    ...leaderMethod(['QueryRegionRequest', 'QueryRegionResponse'], query),
-    isStream: true,
+  GetRegion: leaderMethod('GetRegion', (req, call) => byKey(call, req.regionKey)),
+  GetPrevRegion: leaderMethod('GetRegion', (req, call) => beforeKey(call, req.regionKey)),
+  GetRegionByID: {
+    request: 'GetRegionByIDRequest',
+    response: 'GetRegionResponse',
+    handle: withHeader((req: Decoded<'GetRegionByIDRequest'>, call) => byId(call, req.regionId)),
   },
-  ScanRegions: leaderMethod(['ScanRegionsRequest', 'ScanRegionsResponse'], async (req, call) => {
+  QueryRegion: { ...leaderMethod('QueryRegion', query), isStream: true },
+  ScanRegions: leaderMethod('ScanRegions', async (req, call) => {
     const { found } = await scan(call, req, req.limit);
     const regionMetas = found.map(({ region }) => region ?? {});
     return { regions: found, regionMetas, leaders: found.map(({ leader }) => leader ?? {}) };
   }),
-  BatchScanRegions: leaderMethod(
-    ['BatchScanRegionsRequest', 'BatchScanRegionsResponse'],
-    async ({ ranges, limit, containAllKeyRange }, call) => {
-      checkCount(ranges.length);
-      const regions = new Map<unknown, WireRegion>();
-      for (const range of ranges) {
-        if (limit > 0 && regions.size >= limit) break;
-        const { found, isComplete } = await scan(call, range, limit);
-        if (containAllKeyRange && !isComplete)
-          throw new RequestRefusal('PD knows no Region for a part of these ranges yet.');
-        for (const each of found) regions.set(each.region?.id, each);
-      }
-      return { regions: [...regions.values()].slice(0, limit > 0 ? limit : undefined) };
-    },
-  ),
+  BatchScanRegions: leaderMethod('BatchScanRegions', async (req, call) => {
+    const { ranges, limit, containAllKeyRange } = req;
+    checkCount(ranges.length);
+    const regions = new Map<unknown, WireRegion>();
+    for (const range of ranges) {
+      if (limit > 0 && regions.size >= limit) break;
+      const { found, isComplete } = await scan(call, range, limit);
+      if (containAllKeyRange && !isComplete)
+        throw new RequestRefusal('PD knows no Region for a part of these ranges yet.');
+      for (const each of found) regions.set(each.region?.id, each);
+    }
+    return { regions: [...regions.values()].slice(0, limit > 0 ? limit : undefined) };
+  }),
 };

@@ -4,9 +4,18 @@ import { assert } from '../../base/assert.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import type { OutsidePdCall } from '../../tikv/client/outside.ts';
 import type { PdAnswer } from '../../tikv/pd/message.ts';
-import { checkClusterId, send, type ServerCall, type RpcMethod } from './call.ts';
+import {
+  awaitReachable,
+  checkClusterId,
+  method,
+  send,
+  type Handler,
+  type MessageStem,
+  type ServerCall,
+  type RpcMethod,
+} from './call.ts';
 import { Unavailable } from './playground-cluster.ts';
-import { RequestRefusal, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
+import { RequestRefusal, type Decoded, type Encodable } from './wire/codec.ts';
 
 type AnswerTo<PdCall extends OutsidePdCall> = Extract<
   PdAnswer,
@@ -40,20 +49,22 @@ export async function askPd<PdCall extends OutsidePdCall>(
 
 /** Returns PD's view of the cluster once the member that received the call is reachable. That member must be the leader. */
 export async function leaderPdState(call: ServerCall) {
-  await call.live.reach(call.node, call.caller);
-  const { world } = call.live.lab;
+  const world = await awaitReachable(call);
   if (pdLeader(world) !== call.node) throw notLeader();
   return world.pd;
 }
 
-export function leaderMethod<Request extends MessageName, Response extends MessageName>(
-  [request, response]: readonly [Request, Response],
-  handle: (request: Decoded<Request>, call: ServerCall) => Promise<Encodable<Response>>,
-): RpcMethod {
-  const withHeader = async (message: Decoded<Request>, call: ServerCall): Promise<object> => {
-    const { clusterId } = (message as Partial<Decoded<'TsoRequest'>>).header ?? { clusterId: 0 };
-    checkClusterId(call, clusterId);
-    return { header: { clusterId: call.origin }, ...(await handle(message, call)) };
+/** Wraps a handler, so that it checks the request's cluster id and adds PD's header to the response. */
+export function withHeader<Request extends object, Response>(
+  handle: (request: Request, call: ServerCall) => Promise<Response>,
+) {
+  return async (request: Request, call: ServerCall) => {
+    checkClusterId(call, (request as Partial<Decoded<'TsoRequest'>>).header?.clusterId ?? 0);
+    return { header: { clusterId: call.origin }, ...(await handle(request, call)) };
   };
-  return { request, response, handle: withHeader };
 }
+
+export const leaderMethod = <Stem extends MessageStem>(
+  stem: Stem,
+  handle: Handler<Stem>,
+): RpcMethod => method(stem, withHeader(handle));

@@ -53,11 +53,7 @@ export class Playground implements PlaygroundControl {
     this.#notices = new Notices(options.say);
     this.#shift = BigInt(origin) * BigInt(composeTs(1, 0));
     this.#ports = new Ports(
-      {
-        ...options,
-        onRefusal: (text) => this.#notices.add(text),
-        onHangUp: () => this.#afterHangUp(),
-      },
+      { ...options, onHangUp: () => this.#afterHangUp() },
       {
         live,
         housekeeping,

@@ -8,7 +8,7 @@ import { Ports } from './ports.ts';
 test('a connection that took no timestamp, such as a health probe, closes unnoticed', async () => {
   const say = vi.fn();
   const onHangUp = vi.fn();
-  const options = { host: '127.0.0.1', port: 0, say, onRefusal: say, onHangUp };
+  const options = { host: '127.0.0.1', port: 0, say, onHangUp };
   const ports = new Ports(options, {} as PlaygroundServices);
   onTestFinished(() => ports.close());
   await ports.follow(new Map([['pd1', 'up']]));

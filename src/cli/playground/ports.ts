@@ -24,7 +24,6 @@ export interface PortsOptions {
   /** The first PD's port. 0 picks any free port. */
   readonly port: number;
   readonly say: (text: string) => void;
-  readonly onRefusal: (text: string) => void;
   /** Called when a program closes its timestamp connection. Closing any other connection does not mean that it has quit. */
   readonly onHangUp: () => void;
 }
@@ -95,40 +94,21 @@ export class Ports {
   #portFor(node: NodeId, kind: PortKind): Port {
     const known = this.#find(node, kind);
     if (known !== undefined) return known;
-    const { host, onRefusal } = this.#options;
+    const services = this.#services;
+    const inFlight = this.#inFlight;
     const connections: Port['connections'] = new Map();
     const port: Port = {
       node,
       kind,
       number: this.#preferredPort(node, kind),
-      grpc: kind === 'main' ? this.#grpcServer(node, connections) : null,
-      http: httpServer(this.#apiOf(node, kind), {
-        node,
-        host,
-        services: this.#services,
-        onRefusal,
-      }),
+      grpc: kind === 'main' ? new GrpcServer({ node, services, inFlight, connections }) : null,
+      http: httpServer(apiOf(node, kind), { node, host: this.#options.host, services }),
       listener: null,
       sockets: new Set(),
       connections,
     };
     this.#ports.push(port);
     return port;
-  }
-
-  #grpcServer(node: NodeId, connections: Port['connections']): GrpcServer {
-    return new GrpcServer({
-      node,
-      services: this.#services,
-      inFlight: this.#inFlight,
-      connectionOf: (peer) => connections.get(peer) ?? { space: null },
-      onRefusal: this.#options.onRefusal,
-    });
-  }
-
-  #apiOf(node: NodeId, kind: PortKind): HttpApi {
-    if (isPd(node)) return PD_API;
-    return kind === 'status' ? STATUS_API : GRPC_ONLY;
   }
 
   /** Prefers a node's standard port if PD is on its standard port, or else any port. Clients learn the ports from PD. */
@@ -158,13 +138,13 @@ export class Ports {
     const listener = createServer({ noDelay: true }, (socket) => this.#accept(port, socket));
     listener.maxConnections = CONNECTIONS_MAX;
     listener.on('drop', () =>
-      this.#options.onRefusal(
+      this.#services.notices.add(
         `${port.node.toUpperCase()} closed a new connection, because a port takes at most ${CONNECTIONS_MAX}. Reuse your clients, or close some.`,
       ),
     );
     await once(listener.listen(port.number, this.#options.host), 'listening');
     listener.on('error', ({ message }) =>
-      this.#options.onRefusal(
+      this.#services.notices.add(
         `${port.node.toUpperCase()} could not accept a connection: ${message}.`,
       ),
     );
@@ -198,6 +178,11 @@ export class Ports {
 }
 
 const isPd = (node: NodeId): boolean => parseNodeId(node)?.kind === 'pd';
+
+function apiOf(node: NodeId, kind: PortKind): HttpApi {
+  if (isPd(node)) return PD_API;
+  return kind === 'status' ? STATUS_API : GRPC_ONLY;
+}
 
 /** Peeks at the first bytes of a socket without consuming them. */
 function peek(socket: Socket, count: number, then: (start: string) => void): void {

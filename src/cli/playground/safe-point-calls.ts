@@ -40,14 +40,11 @@ async function advanceGcSafePoint(call: ServerCall, ts: bigint): Promise<bigint>
 }
 
 export const SAFE_POINT_CALLS: Readonly<Record<string, RpcMethod>> = {
-  GetGCSafePoint: leaderMethod(
-    ['GetGCSafePointRequest', 'GetGCSafePointResponse'],
-    async (_, call) => {
-      await leaderPdState(call);
-      return { safePoint: safePointOf(call, 'gcSafePoint') };
-    },
-  ),
-  GetGCState: leaderMethod(['GetGCStateRequest', 'GetGCStateResponse'], async (req, call) => {
+  GetGCSafePoint: leaderMethod('GetGCSafePoint', async (_, call) => {
+    await leaderPdState(call);
+    return { safePoint: safePointOf(call, 'gcSafePoint') };
+  }),
+  GetGCState: leaderMethod('GetGCState', async (req, call) => {
     checkKeyspace(req.keyspaceScope);
     await leaderPdState(call);
     const txnSafePoint = safePointOf(call, 'txnSafePoint');
@@ -55,17 +52,14 @@ export const SAFE_POINT_CALLS: Readonly<Record<string, RpcMethod>> = {
     return { gcState: { keyspaceScope: { keyspaceId: NO_KEYSPACE }, txnSafePoint, gcSafePoint } };
   }),
   // Advance both safe points, because clients that use this call do not distinguish between them.
-  UpdateGCSafePoint: leaderMethod(
-    ['UpdateGCSafePointRequest', 'UpdateGCSafePointResponse'],
-    async ({ safePoint }, call) => {
-      const limit = await advanceTxnSafePoint(call, safePoint);
-      return {
-        newSafePoint: await advanceGcSafePoint(call, safePoint < limit ? safePoint : limit),
-      };
-    },
-  ),
+  UpdateGCSafePoint: leaderMethod('UpdateGCSafePoint', async ({ safePoint }, call) => {
+    const limit = await advanceTxnSafePoint(call, safePoint);
+    return {
+      newSafePoint: await advanceGcSafePoint(call, safePoint < limit ? safePoint : limit),
+    };
+  }),
   UpdateServiceGCSafePoint: leaderMethod(
-    ['UpdateServiceGCSafePointRequest', 'UpdateServiceGCSafePointResponse'],
+    'UpdateServiceGCSafePoint',
     async ({ serviceId: id, ttl, safePoint }, call) => {
       await (id === GC_WORKER ? advanceTxnSafePoint(call, safePoint) : leaderPdState(call));
       const { now } = call.live;
@@ -81,26 +75,20 @@ export const SAFE_POINT_CALLS: Readonly<Record<string, RpcMethod>> = {
       };
     },
   ),
-  AdvanceTxnSafePoint: leaderMethod(
-    ['AdvanceTxnSafePointRequest', 'AdvanceTxnSafePointResponse'],
-    async ({ keyspaceScope, target }, call) => {
-      checkKeyspace(keyspaceScope);
-      const oldTxnSafePoint = safePointOf(call, 'txnSafePoint');
-      return { oldTxnSafePoint, newTxnSafePoint: await advanceTxnSafePoint(call, target) };
-    },
-  ),
-  AdvanceGCSafePoint: leaderMethod(
-    ['AdvanceGCSafePointRequest', 'AdvanceGCSafePointResponse'],
-    async ({ keyspaceScope, target }, call) => {
-      checkKeyspace(keyspaceScope);
-      await leaderPdState(call);
-      if (target > safePointOf(call, 'txnSafePoint'))
-        throw new HeaderRefusal(
-          call,
-          'ErrGCSafePointExceedsTxnSafePoint: the GC safe point must not pass the transaction safe point. Call AdvanceTxnSafePoint first.',
-        );
-      const oldGcSafePoint = safePointOf(call, 'gcSafePoint');
-      return { oldGcSafePoint, newGcSafePoint: await advanceGcSafePoint(call, target) };
-    },
-  ),
+  AdvanceTxnSafePoint: leaderMethod('AdvanceTxnSafePoint', async (req, call) => {
+    checkKeyspace(req.keyspaceScope);
+    const oldTxnSafePoint = safePointOf(call, 'txnSafePoint');
+    return { oldTxnSafePoint, newTxnSafePoint: await advanceTxnSafePoint(call, req.target) };
+  }),
+  AdvanceGCSafePoint: leaderMethod('AdvanceGCSafePoint', async (req, call) => {
+    checkKeyspace(req.keyspaceScope);
+    await leaderPdState(call);
+    if (req.target > safePointOf(call, 'txnSafePoint'))
+      throw new HeaderRefusal(
+        call,
+        'ErrGCSafePointExceedsTxnSafePoint: the GC safe point must not pass the transaction safe point. Call AdvanceTxnSafePoint first.',
+      );
+    const oldGcSafePoint = safePointOf(call, 'gcSafePoint');
+    return { oldGcSafePoint, newGcSafePoint: await advanceGcSafePoint(call, req.target) };
+  }),
 };

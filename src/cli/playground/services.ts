@@ -4,7 +4,7 @@ import { parseNodeId } from '../../tikv/ids.ts';
 import { SLOW_SCORE } from '../../tikv/pd/slow-store.ts';
 import { regionsOverlap } from '../../tikv/raftstore/region.ts';
 import { lowestSafeTs } from '../../tikv/txn/stale-read.ts';
-import { batchable, method, type ServerCall, type RpcMethod } from './call.ts';
+import { awaitReachable, batchable, method, type ServerCall, type RpcMethod } from './call.ts';
 import { endInEngine, startInEngine } from './key-spaces.ts';
 import { ETCD_MEMBERS, ETCD_RANGE, META_STORAGE_GET, PD_CALLS } from './pd-calls.ts';
 import { REGION_CALLS } from './pd-regions.ts';
@@ -28,7 +28,7 @@ const refused = (response: MessageName, batch?: number): RpcMethod => ({
 
 const HEALTH = {
   Check: method('HealthCheck', async (_, call) => {
-    await call.live.reach(call.node, call.caller);
+    await awaitReachable(call);
     return { status: 'Serving' } as const;
   }),
 };
@@ -42,10 +42,10 @@ export function healthFeedbackOf({ live, node }: ServerCall): Encodable<'HealthF
 
 /** Answers from the known cluster state. client-go polls this every two seconds, so simulating it would bloat the recording. */
 async function storeSafeTs({ keyRange }: Decoded<'StoreSafeTSRequest'>, call: ServerCall) {
-  await call.live.reach(call.node, call.caller);
+  const world = await awaitReachable(call);
   const startKey = startInEngine('txn', keyRange.startKey);
   const endKey = endInEngine('txn', keyRange.endKey);
-  const replicas = Object.values(call.live.lab.world.replicas[call.node] ?? {}).filter(
+  const replicas = Object.values(world.replicas[call.node] ?? {}).filter(
     ({ described }) => described !== null && regionsOverlap(described, { startKey, endKey }),
   );
   return { safeTs: lowestSafeTs(replicas.map(({ safeTs }) => safeTs)) };
@@ -58,7 +58,7 @@ export const TIKV_CALLS: Readonly<Record<string, RpcMethod>> = {
   GetStoreSafeTS: method('StoreSafeTS', storeSafeTs),
   GetHealthFeedback: batchable('GetHealthFeedback', 39, async ({ context }, call) => {
     checkContext(call, context);
-    await call.live.reach(call.node, call.caller);
+    await awaitReachable(call);
     return { healthFeedback: healthFeedbackOf(call) };
   }),
   KvImport: refused('ImportResponse', 5),
@@ -74,7 +74,7 @@ export const TIKV_CALLS: Readonly<Record<string, RpcMethod>> = {
 
 /** A command that exists only in batches, where clients use it as a probe. */
 export const EMPTY = batchable('tikvpb.BatchCommandsEmpty', 255, async ({ testId }, call) => {
-  await call.live.reach(call.node, call.caller);
+  await awaitReachable(call);
   return { testId };
 });
 

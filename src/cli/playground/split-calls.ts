@@ -11,7 +11,7 @@ import type { RegionAndLeader } from '../../tikv/pd/message.ts';
 import { boundOf, justBefore, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 import { peerById, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
-import { method, type ServerCall, type RpcMethod } from './call.ts';
+import { awaitReachable, method, type ServerCall, type RpcMethod } from './call.ts';
 import { regionOnWire, startInEngine } from './key-spaces.ts';
 import { checkCount } from './pd-regions.ts';
 import { leaderPdState, HeaderRefusal, leaderMethod } from './pd-request.ts';
@@ -89,7 +89,7 @@ async function split(
   const { regionId, regionEpoch } = contextOf(call, req.context, 'other');
   const keys = checkedKeys(req.splitKey === '' ? req.splitKeys : [req.splitKey]);
   checkCount(keys.length);
-  await call.live.reach(call.node, call.caller);
+  await awaitReachable(call);
   checkSpace(call, req.context, space, () => keys);
   const error = splitError(call, regionId, regionEpoch.version);
   if (error !== null) throw regionRefusal(error, space, req.context);
@@ -197,37 +197,31 @@ const STATUSES = {
 } as const;
 
 export const PD_SPLIT_CALLS: Readonly<Record<string, RpcMethod>> = {
-  SplitRegions: leaderMethod(['SplitRegionsRequest', 'SplitRegionsResponse'], splitRegions),
-  ScatterRegion: leaderMethod(
-    ['ScatterRegionRequest', 'ScatterRegionResponse'],
-    async ({ regionId, regionsId }, call) => {
-      const ids = regionsId.length > 0 ? regionsId : [regionId];
-      checkCount(ids.length);
-      await leaderPdState(call);
-      // Wait for the new Regions to report to PD, because clients call this right after a split.
-      const isKnown = (id: number): boolean => id in call.live.lab.world.pd.regions;
-      await waitUntil(call, () => ids.every(isKnown));
-      const failed = [];
-      for (const id of ids) if (!isKnown(id) || !(await scatter(call, id))) failed.push(id);
-      if (regionsId.length === 0 && failed.length > 0)
-        throw new HeaderRefusal(call, `PD cannot scatter Region ${regionId} now.`);
-      const finishedPercentage = Math.floor(100 - (100 * failed.length) / ids.length);
-      return { finishedPercentage, failedRegionsId: failed };
-    },
-  ),
-  GetOperator: leaderMethod(
-    ['GetOperatorRequest', 'GetOperatorResponse'],
-    async ({ regionId }, call) => {
-      const { ended, operators } = await leaderPdState(call);
-      const newest = [...ended, ...Object.values(operators)].findLast(
-        ({ plan }) => plan.regionId === regionId,
-      );
-      if (newest === undefined) {
-        const error = { type: 'RegionNotFound', message: 'Not Found' } as const;
-        return { header: { clusterId: call.origin, error } };
-      }
-      const { plan, status } = newest;
-      return { regionId, desc: plan.desc, status: STATUSES[status], kind: plan.kinds.join(',') };
-    },
-  ),
+  SplitRegions: leaderMethod('SplitRegions', splitRegions),
+  ScatterRegion: leaderMethod('ScatterRegion', async ({ regionId, regionsId }, call) => {
+    const ids = regionsId.length > 0 ? regionsId : [regionId];
+    checkCount(ids.length);
+    await leaderPdState(call);
+    // Wait for the new Regions to report to PD, because clients call this right after a split.
+    const isKnown = (id: number): boolean => id in call.live.lab.world.pd.regions;
+    await waitUntil(call, () => ids.every(isKnown));
+    const failed = [];
+    for (const id of ids) if (!isKnown(id) || !(await scatter(call, id))) failed.push(id);
+    if (regionsId.length === 0 && failed.length > 0)
+      throw new HeaderRefusal(call, `PD cannot scatter Region ${regionId} now.`);
+    const finishedPercentage = Math.floor(100 - (100 * failed.length) / ids.length);
+    return { finishedPercentage, failedRegionsId: failed };
+  }),
+  GetOperator: leaderMethod('GetOperator', async ({ regionId }, call) => {
+    const { ended, operators } = await leaderPdState(call);
+    const newest = [...ended, ...Object.values(operators)].findLast(
+      ({ plan }) => plan.regionId === regionId,
+    );
+    if (newest === undefined) {
+      const error = { type: 'RegionNotFound', message: 'Not Found' } as const;
+      return { header: { clusterId: call.origin, error } };
+    }
+    const { plan, status } = newest;
+    return { regionId, desc: plan.desc, status: STATUSES[status], kind: plan.kinds.join(',') };
+  }),
 };
