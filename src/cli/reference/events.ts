@@ -1,5 +1,6 @@
 // Generates the manual's journal event reference, from the events' type declarations and doc comments.
 
+import { groups } from 'd3';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import {
   findDeclaration,
@@ -33,12 +34,11 @@ const COMMON_FROM = 6;
 export function eventParts(): ManualParts {
   const events = variantsOf(findDeclaration('src/sim/event.ts', 'EventOf'));
   const common = commonLines(events.flatMap(({ fields }) => fields));
-  const chapters = new Map<string, string[]>();
-  for (const event of events) {
-    const chapter = tagOf(event).replace(/\/.*/, '');
-    chapters.set(chapter, [...(chapters.get(chapter) ?? []), section(event, common)]);
-  }
-  const all = [...chapters].flatMap(([chapter, sections]) => [`## ${chapter}`, ...sections]);
+  const chapters = groups(events, (event) => tagOf(event).replace(/\/.*/, ''));
+  const all = chapters.flatMap(([chapter, members]) => [
+    `## ${chapter}`,
+    ...members.map((event) => section(event, common)),
+  ]);
   return { 'common fields': common.join('\n'), events: blocks(...all) };
 }
 

@@ -1,5 +1,7 @@
-// Generates the tables of the manual page invariants.md from the definitions of the invariants and the engine's rules.
+// Generates the manual's reference on the engine's rules: the invariants, rules, mutations and editions, and the
+// upstream revisions that the rules follow.
 
+import { listed } from '../../projections/state/format.ts';
 import { invariantWords } from '../../projections/topics/rules/invariant-words.ts';
 import {
   brokenName,
@@ -7,6 +9,7 @@ import {
   HARMLESS_ALONE,
 } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
+import { UPSTREAM } from '../../projections/topics/rules/upstream.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
@@ -29,6 +32,9 @@ function editionRow(edition: number): MarkdownRow {
 export function invariantParts(): ManualParts {
   const rules = RULE_NAMES.filter((rule) => !rule.startsWith('mut:')).toSorted();
   const laterEditions = range(FIRST_EDITION + 1, NEWEST_EDITION + 1);
+  const pinned = Object.values(UPSTREAM).flatMap(({ name, revision }) =>
+    revision === undefined ? [] : [`${name} ${code(revision.slice(0, 8))}`],
+  );
   return {
     invariants: table(
       ['Id', 'Name', 'What must hold'],
@@ -46,5 +52,6 @@ export function invariantParts(): ManualParts {
       mutations().map(([id, words]) => [code(brokenName(id)), words]),
     ),
     editions: table(['Edition', 'Rules that it added'], laterEditions.map(editionRow)),
+    revisions: `The revisions that Loom follows, and that **Show the rule** links to, are ${listed(pinned, 'and')}.`,
   };
 }

@@ -42,55 +42,58 @@ const characters = (count: number): string => `${countText(count)} characters`;
 /** Formats a duration in minutes, the largest unit that the console accepts. */
 const minutes = (micros: number): string => `${micros / 60_000_000} min`;
 
-const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+/** Limits by description. A number is a plain count. */
+type Limits = Readonly<Record<string, string | number>>;
+
+const LIMITS: Readonly<Record<string, Limits>> = {
   Clusters: {
-    'Stores at the start': countText(cluster.STORES_AT_START),
-    'Stores at a time, with those that joined': countText(cluster.STORES_AT_ONCE),
-    'Highest store number': countText(cluster.STORE_NUMBER_MAX),
-    Clients: countText(cluster.CLIENTS_MAX),
-    'Regions that you can split by hand. Splits by size go on': countText(input.SPLIT_REGIONS_MAX),
+    'Stores at the start': cluster.STORES_AT_START,
+    'Stores at a time, with those that joined': cluster.STORES_AT_ONCE,
+    'Highest store number': cluster.STORE_NUMBER_MAX,
+    Clients: cluster.CLIENTS_MAX,
+    'Regions that you can split by hand. Splits by size go on': input.SPLIT_REGIONS_MAX,
     'Virtual time': `${TIME_MAX / 86_400_000_000} days`,
-    Seed: countText(SEED_MAX),
+    Seed: SEED_MAX,
     'All recorded commands of a cluster, as JSON': characters(RECORDING_SIZE_MAX),
-    'Histories of a cluster, including undone ones': countText(input.HISTORIES_MAX),
+    'Histories of a cluster, including undone ones': input.HISTORIES_MAX,
     'The name of a history. Longer ones are cut': characters(input.HISTORY_NAME_MAX),
   },
   'Commands and conditions': {
     'A key, as in TiKV. A raw batch put does not check it': `${countText(input.KEY_BYTES_MAX)} bytes`,
-    'Keys in one request': countText(KEYS_MAX),
-    'Pairs in one scan of the console': countText(SCAN_LIMIT_MAX),
-    'Pairs in one scan of the client library': countText(SCAN_PAIRS_MAX),
+    'Keys in one request': KEYS_MAX,
+    'Pairs in one scan of the console': SCAN_LIMIT_MAX,
+    'Pairs in one scan of the client library': SCAN_PAIRS_MAX,
     'A console line': characters(LINE_MAX),
     'One wait': `One day, which you write as ${WITHIN_MAX / 60_000_000}m`,
     'A condition': characters(CONDITION_MAX),
     'A rule that you write': characters(LONGEST_RULE),
-    'Steps to evaluate a condition once': countText(BUDGET),
+    'Steps to evaluate a condition once': BUDGET,
   },
   Experiments: {
-    Runs: countText(experiment.RUNS_MAX),
-    'Values on the x axis': countText(experiment.COLUMNS_MAX),
-    Series: countText(experiment.SERIES_MAX),
-    Measures: countText(experiment.MEASURES_MAX),
-    'Virtual seconds of one run': countText(experiment.RUN_SECONDS_MAX),
-    'Virtual seconds of the fixed waits in all runs': countText(experiment.TOTAL_SECONDS_MAX),
-    'Records of one run': countText(experiment.RUN_RECORDS_MAX),
-    'Lines that the lists in one line give': countText(experiment.EXPANDED_LINES_MAX),
+    Runs: experiment.RUNS_MAX,
+    'Values on the x axis': experiment.COLUMNS_MAX,
+    Series: experiment.SERIES_MAX,
+    Measures: experiment.MEASURES_MAX,
+    'Virtual seconds of one run': experiment.RUN_SECONDS_MAX,
+    'Virtual seconds of the fixed waits in all runs': experiment.TOTAL_SECONDS_MAX,
+    'Records of one run': experiment.RUN_RECORDS_MAX,
+    'Lines that the lists in one line give': experiment.EXPANDED_LINES_MAX,
   },
   Schedules: {
-    'Transactions in a schedule': countText(schedule.TRANSACTIONS_MAX),
-    'Keys in a schedule': countText(schedule.KEYS_MAX),
-    'Steps in a schedule, without the implied commits': countText(schedule.STEPS_MAX),
+    'Transactions in a schedule': schedule.TRANSACTIONS_MAX,
+    'Keys in a schedule': schedule.KEYS_MAX,
+    'Steps in a schedule, without the implied commits': schedule.STEPS_MAX,
     'A key, a value or an expression in a schedule': characters(schedule.PIECE_MAX),
     'A schedule’s text': characters(schedule.TEXT_MAX),
-    'Orders of a puzzle': countText(PUZZLE_ORDERS_MAX),
-    'Combinations of a puzzle’s allowed changes': countText(FIXES_MAX),
+    'Orders of a puzzle': PUZZLE_ORDERS_MAX,
+    'Combinations of a puzzle’s allowed changes': FIXES_MAX,
   },
   'Files and links': {
     'A file': bytesText(input.FILE_BYTES_MAX),
     'What a zip archive unpacks to, with the archives in it': bytesText(input.FILE_BYTES_MAX),
-    'Files and folders in a zip archive': countText(input.ARCHIVE_FILES_MAX),
-    'Archives and mails inside each other': countText(input.NESTING_MAX),
-    'Lines in a script': countText(LINES_MAX),
+    'Files and folders in a zip archive': input.ARCHIVE_FILES_MAX,
+    'Archives and mails inside each other': input.NESTING_MAX,
+    'Lines in a script': LINES_MAX,
     'Virtual time of a script that the page opens': minutes(SCRIPT_TIME_MAX),
     'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
     'A link with a lesson or an assignment that Loom makes': characters(SCENE_LINK_MAX),
@@ -102,45 +105,45 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
       playground.ENTRY_BYTES_MAX,
     ),
     'A gRPC message with a batch of requests': bytesText(playground.MESSAGE_BYTES_MAX),
-    'Keys in a request, or requests in a batch': countText(LIST_ITEMS_MAX),
-    'Reads and writes under way. More are refused as busy': countText(playground.IN_FLIGHT_MAX),
+    'Keys in a request, or requests in a batch': LIST_ITEMS_MAX,
+    'Reads and writes under way. More are refused as busy': playground.IN_FLIGHT_MAX,
     'Their size': bytesText(playground.IN_FLIGHT_BYTES_MAX),
-    'Connections to one port': countText(playground.CONNECTIONS_MAX),
+    'Connections to one port': playground.CONNECTIONS_MAX,
     'Data on one store. Then writes are refused, but deletes work': bytesText(
       playground.STORED_BYTES_MAX,
     ),
-    'Regions that one call looks up': countText(playground.LOOKUPS_MAX),
-    'Ranges in one `RawBatchScan` or `RawChecksum`': countText(playground.RANGES_MAX),
-    'Service safe points': countText(playground.SERVICES_MAX),
+    'Regions that one call looks up': playground.LOOKUPS_MAX,
+    'Ranges in one `RawBatchScan` or `RawChecksum`': playground.RANGES_MAX,
+    'Service safe points': playground.SERVICES_MAX,
     'How far a timestamp may be ahead of PD': `${playground.DRIFT_MS_MAX / 1000} s`,
     'The age of a version that can be read, by default': durationText(playground.GC_LIFE_TIME_MS),
     'Commands of one segment, or half of a store’s data if that is more': bytesText(
       playground.SEGMENT_BYTES_MAX,
     ),
-    'Records of one segment': countText(playground.SEGMENT_RECORDS_MAX),
+    'Records of one segment': playground.SEGMENT_RECORDS_MAX,
     'Both, while a large transaction commits': `${playground.SEGMENT_STRETCH_MAX} times as many`,
     'Commands of one segment, as a recording writes them': characters(
       playground.SEGMENT_CHARACTERS_MAX,
     ),
     'Lag behind the wall clock. Then the cluster skips ahead': durationText(playground.LAG_MS_MAX),
-    'Earlier segments in memory': countText(playground.SEGMENTS_KEPT),
+    'Earlier segments in memory': playground.SEGMENTS_KEPT,
   },
   Lessons: {
     'An assignment file': bytesText(input.SCENE_BYTES_MAX),
     'The YAML text of a scene': characters(SCENE_TEXT_MAX),
-    'Steps in a scene': countText(STEPS_MAX),
+    'Steps in a scene': STEPS_MAX,
     'The text of a step': characters(LONGEST_SAY),
-    'Regions in the picture `range-or-hash`': countText(TRIAL_REGIONS_MAX),
-    'Keys in the picture `range-or-hash`': countText(TRIAL_KEYS_MAX),
+    'Regions in the picture `range-or-hash`': TRIAL_REGIONS_MAX,
+    'Keys in the picture `range-or-hash`': TRIAL_KEYS_MAX,
     'One wait in a scene': minutes(LONGEST_WAIT),
     'Virtual time of a graded attempt': minutes(GRADED_MAX),
     'A name in a hand-in. Longer ones are cut': characters(NAME_MAX),
-    'Tasks in an assignment': countText(TASKS_MAX),
-    'Your own lessons in one browser': countText(input.OWN_LESSONS_MAX),
+    'Tasks in an assignment': TASKS_MAX,
+    'Your own lessons in one browser': input.OWN_LESSONS_MAX,
   },
 };
 
-const KEPT: Readonly<Record<string, number>> = {
+const KEPT: Limits = {
   'Events that the page can go back through': RECORDS_KEPT,
   'Events that conditions can search': KEPT_BY_TYPE,
   'Finished operations of each client': ENDED_KEPT,
@@ -151,15 +154,18 @@ const KEPT: Readonly<Record<string, number>> = {
   'Removed versions of each key': COLLECTED_KEPT,
 };
 
+const rowsOf = (limits: Limits): string[][] =>
+  Object.entries(limits).map(([what, max]) => [
+    what,
+    typeof max === 'number' ? countText(max) : max,
+  ]);
+
 export const limitParts = (): ManualParts => ({
   limits: blocks(
     ...Object.entries(LIMITS).flatMap(([title, limits]) => [
       `## ${title}`,
-      table(['What', 'At most'], Object.entries(limits)),
+      table(['What', 'At most'], rowsOf(limits)),
     ]),
   ),
-  kept: table(
-    ['What', 'Kept'],
-    Object.entries(KEPT).map(([what, count]) => [what, countText(count)]),
-  ),
+  kept: table(['What', 'Kept'], rowsOf(KEPT)),
 });

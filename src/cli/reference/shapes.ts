@@ -1,5 +1,6 @@
 // Generates a source file that lists every field that a condition can read, since types are gone at run time.
 
+import { groups } from 'd3';
 import type { Shape } from '../../lab/conditions/shape.ts';
 import { RECORDS } from './conditions.ts';
 import {
@@ -20,9 +21,8 @@ export function shapesSource(): string {
     const list: Shape = [shape];
     return kind.functions.map((name) => [name, name.endsWith('s') ? list : shape] as const);
   });
-  const events = new Map<string, UnionVariant[]>();
-  for (const event of variantsOf(findDeclaration('src/sim/event.ts', 'EventOf')))
-    events.set(tagOf(event), [...(events.get(tagOf(event)) ?? []), event]);
+  const events = variantsOf(findDeclaration('src/sim/event.ts', 'EventOf'));
+  const eventsByType = groups(events, (event) => tagOf(event));
   const table = (name: string, rows: readonly (readonly [string, Shape])[]) => [
     '',
     '// prettier-ignore',
@@ -37,7 +37,7 @@ export function shapesSource(): string {
     ...table('FUNCTION_SHAPES', functions),
     ...table(
       'EVENT_SHAPES',
-      [...events].map(([type, variants]) => [type, objectShape(variants, DEPTH)]),
+      eventsByType.map(([type, variants]) => [type, objectShape(variants, DEPTH)]),
     ),
     '',
   ].join('\n');

@@ -1,6 +1,7 @@
-// Generates the manual's table of `loom` subcommands, each with a link to the page that explains it.
+// Generates the manual's tables of `loom`'s subcommands, and of the gRPC calls that `loom playground` supports.
 
-import { code, table, type ManualParts } from './markup.ts';
+import { PD_SERVICES, STORE_SERVICES } from '../playground/services.ts';
+import { code, codes, table, type ManualParts } from './markup.ts';
 
 /** Subcommands not listed here have their own section in command-line.md. */
 const EXPLAINED_IN: Readonly<Record<string, string>> = {
@@ -17,7 +18,7 @@ const EXPLAINED_IN: Readonly<Record<string, string>> = {
   film: 'demos.md',
 };
 
-export const subcommandParts = (
+export const commandLineParts = (
   subcommands: readonly { readonly name: string; readonly summary: string }[],
 ): ManualParts => ({
   subcommands: table(
@@ -26,5 +27,14 @@ export const subcommandParts = (
       `[${code(name)}](${EXPLAINED_IN[name] ?? `#${name}`})`,
       summary,
     ]),
+  ),
+  calls: table(
+    ['Port', 'Service', 'Calls that work'],
+    Object.entries({ PD: PD_SERVICES, Store: STORE_SERVICES }).flatMap(([port, services]) =>
+      Object.entries(services).map(([service, methods]) => {
+        const working = Object.keys(methods).filter((rpc) => methods[rpc]?.request !== null);
+        return [port, code(service), codes(working.toSorted())];
+      }),
+    ),
   ),
 });
