@@ -31,7 +31,7 @@ import { isSummary, type Student } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
 import { listCsv, listSpreadsheet } from '../grading/hand-in-list.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
-import { ExitError, orExit, readOptions } from './exit-error.ts';
+import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { parseGiveOptions } from './give-option.ts';
 import { listSummary, reviewSummary } from './grade-summary.ts';
 import { say } from './program.ts';
@@ -46,9 +46,9 @@ function textOf(file: string, max?: number, decode?: Decode): string {
   try {
     read = readLimited(file, max, decode);
   } catch (error) {
-    throw new ExitError(2, `Cannot read ${file}: ${(error as Error).message}`);
+    throw usageError(`Cannot read ${file}: ${(error as Error).message}`);
   }
-  if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
+  if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   return read.text;
 }
 
@@ -74,10 +74,7 @@ export function assignmentIn(file: string): Assignment {
   const meeting = planNamed(file);
   if (meeting !== undefined) return assignmentOf(meeting);
   if (file !== '-' && !existsSync(file))
-    throw new ExitError(
-      2,
-      `Cannot read ${file}: there is no such file or plan. Plans: ${PLAN_IDS}.`,
-    );
+    throw usageError(`Cannot read ${file}: there is no such file or plan. Plans: ${PLAN_IDS}.`);
   const text = textOf(file, isAssignment(file) ? FILE_BYTES_MAX : SCENE_BYTES_MAX);
   const read = isClassFile(text)
     ? readClassAssignment(text, LIBRARY)
@@ -85,9 +82,9 @@ export function assignmentIn(file: string): Assignment {
         const path = resolve(dirname(file), name);
         return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
       });
-  if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
+  if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   const withheld = withheldProblem(read.assignment.tasks);
-  if (withheld !== null) throw new ExitError(2, `${file}: ${withheld}`);
+  if (withheld !== null) throw usageError(`${file}: ${withheld}`);
   return read.assignment;
 }
 
@@ -95,7 +92,7 @@ function rosterIn(file: string | undefined, names?: string, headings?: string): 
   if (file !== undefined)
     return parseRoster(file, textOf(file, FILE_BYTES_MAX, readRosterFile), names, headings);
   if ((names ?? headings) !== undefined)
-    throw new ExitError(2, '--names and --headings need --roster FILE.');
+    throw usageError('--names and --headings need --roster FILE.');
   return { students: [], table: null };
 }
 
@@ -155,12 +152,14 @@ const ROSTER_OPTIONS = {
   headings: { type: 'string' },
 } as const;
 const ASSIGN_OPTIONS = { page: { type: 'string' }, ...ROSTER_OPTIONS } as const;
+const SCORM_OPTIONS = { out: { type: 'string' } } as const;
+const NO_ASSIGNMENT = 'The assignment is missing.';
 
 export async function printLink(args: readonly string[]): Promise<void> {
-  const help = { usage: ASSIGN_USAGE, which: 'The assignment is missing.' };
-  const { name, page = '', roster, names, headings } = readOptions(args, ASSIGN_OPTIONS, help);
+  const options = readOptions(args, ASSIGN_OPTIONS, ASSIGN_USAGE, NO_ASSIGNMENT);
+  const { name, page = '', roster, names, headings } = options;
   if (page !== '' && !/^https?:\/\/[^\s#]+$/.test(page))
-    throw new ExitError(2, `${page} is not the address of a page. Try https://example.org/loom/.`);
+    throw usageError(`${page} is not the address of a page. Try https://example.org/loom/.`);
   const assignment = assignmentIn(name);
   await checkTasks(assignment, rosterIn(roster, names, headings).students);
   const link = writeAssignmentLink(assignment);
@@ -174,17 +173,13 @@ export const SCORM_USAGE = `loom scorm ASSIGNMENT [--out FILE]
   --out FILE  the zip to write; without it, the assignment’s title names it`;
 
 export async function writeScorm(args: readonly string[]): Promise<void> {
-  const { name, out } = readOptions(
-    args,
-    { out: { type: 'string' } },
-    { usage: SCORM_USAGE, which: 'The assignment is missing.' },
-  );
+  const { name, out } = readOptions(args, SCORM_OPTIONS, SCORM_USAGE, NO_ASSIGNMENT);
   const assignment = assignmentIn(name);
   await checkTasks(assignment, []);
   const page = await orExit(builtPage);
   const zip = await scormPackage(assignment, (path) => readFileSync(join(page, path)));
   const file = out ?? `${fileNameOf(assignment)}.zip`;
-  await orExit(() => writeFileSync(file, zip), `Cannot write ${file}`);
+  await save(file, zip);
   say(`Wrote ${file}. Upload it to your course as a SCORM 1.2 package.`);
 }
 
@@ -204,7 +199,7 @@ export async function gradeClass(
     entries.push({ ...(await grader.check(submission)), work: null });
   }
   progress.clear('Checked every hand-in.');
-  if (entries.length === 0) throw new ExitError(2, `${path} is empty.`);
+  if (entries.length === 0) throw usageError(`${path} is empty.`);
   const book = gradebookOf(assignment, entries, roster);
   if (given.length === 0) return book;
   return gradebookOf(assignment, entries, roster, parseGiveOptions(given, book));
@@ -241,7 +236,7 @@ export async function gradeAnything(args: string[]): Promise<void> {
       (flag === 'replace' ? value !== true : typeof value !== 'string'),
   );
   if (path === '' || extra !== undefined || hasBadFlag || give.includes(true))
-    throw new ExitError(2, isList ? LIST_USAGE : GRADEBOOK_USAGE);
+    throw usageError(isList ? LIST_USAGE : GRADEBOOK_USAGE);
   const flags = values as GradeFlags;
   const { out, return: returnFile } = flags;
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
@@ -267,8 +262,8 @@ export async function gradeAnything(args: string[]): Promise<void> {
   process.stderr.write(`Wrote ${returnFile}. ${notes.join('\n')}\n`);
 }
 
-const save = (file: string, table: string): Promise<void> =>
-  orExit(() => writeFileSync(file, table), `Cannot write ${file}`);
+const save = (file: string, content: string | Uint8Array): Promise<void> =>
+  orExit(() => writeFileSync(file, content), `Cannot write ${file}`);
 
 function checkOutputs(flags: GradeFlags, isList: boolean): void {
   const { out, roster, return: returnFile } = flags;
@@ -281,22 +276,20 @@ function checkOutputs(flags: GradeFlags, isList: boolean): void {
       );
   if (returnFile === undefined) {
     if ((flags.into ?? flags['out-of'] ?? flags.replace) === undefined) return;
-    throw new ExitError(2, '--into, --out-of and --replace need --return FILE.');
+    throw usageError('--into, --out-of and --replace need --return FILE.');
   }
   if (roster === undefined)
-    throw new ExitError(
-      2,
+    throw usageError(
       '--return names the file to write. Give your platform’s table with --roster FILE.',
     );
   if ([out, roster].some((file) => file !== undefined && resolve(file) === resolve(returnFile)))
-    throw new ExitError(2, `--return would overwrite ${returnFile}. Give it a file of its own.`);
+    throw usageError(`--return would overwrite ${returnFile}. Give it a file of its own.`);
 }
 
 function singleChallenge(name: string): Assignment {
   const scene = sceneNamed(name);
   if (scene.challenge === null)
-    throw new ExitError(
-      2,
+    throw usageError(
       `${scene.id} is a lesson without a challenge. To grade its questions, put it in an assignment.`,
     );
   return assignmentOfChallenges([{ scene, isOwn: !LIBRARY.sceneIds.includes(name) }]);

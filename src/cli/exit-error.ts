@@ -15,6 +15,13 @@ export class ExitError extends Error {
   }
 }
 
+export const usageError = (message: string): ExitError => new ExitError(2, message);
+
+/** Exits with a usage error if a check has found a problem. */
+export function rejectProblem(problem: string | null): void {
+  if (problem !== null) throw usageError(problem);
+}
+
 type Options = NonNullable<ParseArgsConfig['options']>;
 
 /** Parses the options and any number of positional arguments. */
@@ -26,20 +33,21 @@ export function parseOptions<const T extends Options>(
   try {
     return parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (error) {
-    throw new ExitError(2, `${(error as Error).message}\n\n${usage}`);
+    throw usageError(`${(error as Error).message}\n\n${usage}`);
   }
 }
 
-/** Parses the options and exactly one name. `which` is the error message for a missing name. */
+/** Parses the options and exactly one name. `missing` is the error message for a missing name. */
 export function readOptions<const T extends Options>(
   args: readonly string[],
   options: T,
-  { usage, which }: { readonly usage: string; readonly which: string },
+  usage: string,
+  missing: string,
 ) {
   const { values, positionals } = parseOptions(args, options, usage);
   const [name = '', extra] = positionals;
-  if (extra !== undefined) throw new ExitError(2, `Unknown option ${extra}.\n\n${usage}`);
-  if (name === '') throw new ExitError(2, `${which}\n\n${usage}`);
+  if (extra !== undefined) throw usageError(`Unknown option ${extra}.\n\n${usage}`);
+  if (name === '') throw usageError(`${missing}\n\n${usage}`);
   return { ...values, name };
 }
 
@@ -56,6 +64,6 @@ export async function orExit<T>(work: () => T | Promise<T>, what?: string): Prom
 
 /** Exits if reading failed. The message may quote untrusted text, so its control characters are escaped. */
 export function orRefuse<Found>(source: string, read: Read<Found>): Found {
-  if (!read.ok) throw new ExitError(2, safeLines(`${source}: ${read.reason}`));
+  if (!read.ok) throw usageError(safeLines(`${source}: ${read.reason}`));
   return read;
 }

@@ -30,8 +30,8 @@ import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts
 import { commas, suggestion } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 import type { SceneFinding } from '../scenes/scene-warnings.ts';
-import { ExitError, orRefuse } from './exit-error.ts';
-import { say, wholeNumber } from './program.ts';
+import { ExitError, orRefuse, usageError } from './exit-error.ts';
+import { say, wholeNumber, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
@@ -65,13 +65,13 @@ export async function experimentCommand(args: string[]): Promise<void> {
   const [name, extra] = positionals;
   if (args.length === 0) return listBuiltIn();
   if (name === undefined || extra !== undefined)
-    throw new ExitError(2, `Name one experiment.\n\n${EXPERIMENT_USAGE}`);
+    throw usageError(`Name one experiment.\n\n${EXPERIMENT_USAGE}`);
   const experiment = withSeedsOption(experimentNamed(name), values.seeds);
   if (values.yaml === true) return say(writeExperimentText(experiment).trimEnd());
   if (values.link === true) return say(orRefuse(name, writeExperimentLink(experiment)).fragment);
   if (values.run !== undefined) return printRecording(experiment, values.run);
   const jobs = jobCount(values.jobs);
-  for (const file of [values.csv, values.svg]) if (file !== undefined) ensureWritable(file);
+  ensureWritable(values.csv, values.svg);
   say(`${experiment.title} (${experiment.id})\n`);
   const runs = await runWithProgress(experiment, jobs);
   if (values.csv !== undefined) writeOut(values.csv, experimentCsv(experiment, runs));
@@ -94,13 +94,13 @@ function experimentNamed(name: string): Experiment {
   if (file !== null)
     return orRefuse(name, readExperimentText(orRefuse(name, file).text)).experiment;
   const hint = suggestion(closestWord(name, EXPERIMENT_IDS), EXPERIMENT_IDS);
-  throw new ExitError(2, `There is no experiment or file ${name}. ${hint}`);
+  throw usageError(`There is no experiment or file ${name}. ${hint}`);
 }
 
 function withSeedsOption(experiment: Experiment, option: string | undefined): Experiment {
   if (option === undefined) return experiment;
   const read = withSeeds(experiment, wholeNumber('seeds', option, 1));
-  if (!read.ok) throw new ExitError(2, `--seeds: ${read.problem}`);
+  if (!read.ok) throw usageError(`--seeds: ${read.problem}`);
   return read.experiment;
 }
 
@@ -132,8 +132,7 @@ function printResults(experiment: Experiment, runs: readonly ExperimentRun[]): v
     title,
     ...paragraphs.map(textOfParts),
   ];
-  // Replace non-breaking spaces, which a terminal does not need, so that a search for `156 ms` matches.
-  say(lines.join('\n').replaceAll('\u00A0', ' '));
+  say(withPlainSpaces(lines.join('\n')));
 }
 
 function tableOf(experiment: Experiment, runs: readonly ExperimentRun[]): string[][] {
@@ -166,8 +165,7 @@ async function printRecording(experiment: Experiment, row: string): Promise<void
   const point = starts.findIndex((start) => row.startsWith(start));
   const seed = /^\d{1,9}(?=,|$)/.exec(row.slice(starts[point]?.length))?.[0];
   if (point < 0 || seed === undefined)
-    throw new ExitError(
-      2,
+    throw usageError(
       `--run needs one of the experiment's points and a seed, such as --run ${starts[0]}1`,
     );
   const { recording, run } = await recordRun({ experiment, run: { point, seed: Number(seed) } });
@@ -177,8 +175,7 @@ async function printRecording(experiment: Experiment, row: string): Promise<void
 
 /** Implements `loom check` for an experiment. Returns null if `name` is not an experiment. */
 export async function experimentChecks(name: string): Promise<SceneFinding[] | null> {
-  // Leave standard input unread, because it can be read only once and may contain a lesson.
-  const file = name === '-' ? null : readAuthored(name);
+  const file = readAuthored(name);
   const isExperiment =
     file?.ok === true ? isExperimentText(file.text) : EXPERIMENT_IDS.includes(name);
   if (!isExperiment) return null;

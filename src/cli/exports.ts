@@ -8,7 +8,7 @@ import type { World } from '../projections/state/world.ts';
 import type { Interval } from '../projections/topics/journal/search.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 
 interface ExportOptions {
   readonly mermaid?: string | undefined;
@@ -21,13 +21,12 @@ const RANGE = new RegExp(`^${SECONDS}\\.\\.${SECONDS}$`);
 
 function readRange({ range, mermaid }: ExportOptions): Interval {
   if (range === undefined) return { from: 0, to: Infinity };
-  if (mermaid === undefined) throw new ExitError(2, '--range needs --mermaid FILE.');
+  if (mermaid === undefined) throw usageError('--range needs --mermaid FILE.');
   const match = RANGE.exec(range);
   const from = Math.round(Number(match?.[1] ?? 0) * 1e6);
   const to = Math.round(Number(match?.[2] ?? Infinity) * 1e6);
   if (match === null || from >= to)
-    throw new ExitError(
-      2,
+    throw usageError(
       `--range must be two times in seconds, the earlier first, such as 3..4.5, not ${range}.`,
     );
   return { from, to };

@@ -12,7 +12,7 @@ import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { STAGE_SIZE } from '../package/stage.ts';
 import { Camera, Stopwatch } from './camera.ts';
-import { ExitError, orExit, readOptions } from './exit-error.ts';
+import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { saveFilm, type FilmOutput, type FilmSize } from './film-files.ts';
 import { film as fourActs } from './films/four-acts.film.mjs';
 import { film as killTheLeader } from './films/kill-the-leader.film.mjs';
@@ -58,14 +58,14 @@ const OPTIONS = {
 const NAME_HINT = `Name a film (${NAMES}), a lesson, or the file of either.`;
 
 export async function makeFilm(args: string[]): Promise<void> {
-  const options = readOptions(args, OPTIONS, { usage: FILM_USAGE, which: NAME_HINT });
+  const options = readOptions(args, OPTIONS, FILM_USAGE, NAME_HINT);
   const { name, at, theme = 'light' } = options;
   const pace = Number(options.pace ?? 1);
-  if (!(pace > 0)) throw new ExitError(2, `--pace must be a number above 0, not ${options.pace}.`);
+  if (!(pace > 0)) throw usageError(`--pace must be a number above 0, not ${options.pace}.`);
   if (at !== undefined && !(/^https?:/i.test(at) && URL.canParse(at)))
-    throw new ExitError(2, `--at must be an address such as http://localhost:4173/, not ${at}.`);
+    throw usageError(`--at must be an address such as http://localhost:4173/, not ${at}.`);
   if (theme !== 'light' && theme !== 'dark')
-    throw new ExitError(2, `--theme must be light or dark, not ${theme}.`);
+    throw usageError(`--theme must be light or dark, not ${theme}.`);
   const fills = options.size !== undefined;
   const size = options.size === undefined ? STAGE_SIZE : readSize(options.size);
   const script = await scriptNamed(name);
@@ -143,8 +143,7 @@ function readSize(value: string): FilmSize {
   const [, width = 0, height = 0] = /^(\d+)[x×](\d+)$/i.exec(value)?.map(Number) ?? [];
   if ([width, height].every((side) => side >= 240 && side <= 4096 && side % 2 === 0))
     return { width, height };
-  throw new ExitError(
-    2,
+  throw usageError(
     `--size must be two even numbers from 240 to 4096, such as 1920x1080, not ${value}.`,
   );
 }
@@ -164,7 +163,7 @@ async function scriptNamed(name: string): Promise<Script> {
   if (builtIn !== undefined) return builtIn;
   const isBuiltIn = BUILT_IN.some(({ id }) => id === name);
   if (!isBuiltIn && !existsSync(name))
-    throw new ExitError(2, `There is no film or file ${name}. ${NAME_HINT}`);
+    throw usageError(`There is no film or file ${name}. ${NAME_HINT}`);
   if (!isBuiltIn && /^(\.[cm]?[jt]s)?$/.test(extname(name))) return loadScript(name);
   const { title } = sceneNamed(name);
   const query = new URLSearchParams({ scene: isBuiltIn ? name : resolve(name) });
@@ -179,7 +178,7 @@ async function loadScript(file: string): Promise<Script> {
   const load = () => import(/* @vite-ignore */ pathToFileURL(resolve(file)).href);
   const { film } = (await orExit(load, `Cannot load ${file}`)) as { film?: unknown };
   if (typeof film !== 'function')
-    throw new ExitError(2, `${file} has no film. Write: export async function film(demo) { … }`);
+    throw usageError(`${file} has no film. Write: export async function film(demo) { … }`);
   return film as Script;
 }
 

@@ -3,7 +3,7 @@
 import { handInKey, type Decisions } from '../grading/attribution.ts';
 import { locationWords } from '../grading/files/location.ts';
 import type { Gradebook } from '../grading/gradebook.ts';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 
 export const GIVE_ADVICE =
   "To say whose a hand-in is, add --give 'FILE=STUDENT', with the student’s email address, ID or name in the table.";
@@ -16,18 +16,16 @@ export function parseGiveOptions(
   const decisions = new Map<string, string>();
   for (const text of given) {
     const [, file = '', student = ''] = /^(.*\S)\s*=\s*(\S.*)$/.exec(text) ?? [];
-    if (file === '') throw new ExitError(2, `--give ${text} is incomplete. ${GIVE_ADVICE}`);
+    if (file === '') throw usageError(`--give ${text} is incomplete. ${GIVE_ADVICE}`);
     const matches = outcomes.filter(
       ({ entry }) => locationWords(entry).normalize() === file.normalize(),
     );
     if (matches.length === 0)
-      throw new ExitError(
-        2,
+      throw usageError(
         `--give: There is no hand-in ${file}. Write it as the column \`file\` does.`,
       );
     if (roster.named(student) === null)
-      throw new ExitError(
-        2,
+      throw usageError(
         `--give: There is no student ${student}. Use an email address or ID from the roster, or a name from the table.`,
       );
     for (const { entry } of matches) decisions.set(handInKey(entry), student);

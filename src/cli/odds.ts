@@ -13,8 +13,8 @@ import { outcomeName } from '../experiments/odds/work/outcome.ts';
 import { scanRun, type RunScan } from '../experiments/odds/work/scan-run.ts';
 import { commas } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
-import { ExitError, readOptions } from './exit-error.ts';
-import { say, wholeNumber } from './program.ts';
+import { ExitError, readOptions, usageError } from './exit-error.ts';
+import { say, wholeNumber, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { playQuietly } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
@@ -44,14 +44,14 @@ const OPTIONS = {
 
 function checkedRuns(runs: number, scan?: RunScan): number {
   const problem = runsProblem(runs, scan);
-  if (problem !== null) throw new ExitError(2, `--runs: ${problem}`);
+  if (problem !== null) throw usageError(`--runs: ${problem}`);
   return runs;
 }
 
 async function scanFile(name: string, outcome: string, isInOrder?: boolean): Promise<RunScan> {
   const lab = await playQuietly(name, isInOrder);
   const scanned = await scanRun({ recording: lab.conductor.recording(), outcome });
-  if (!scanned.ok) throw new ExitError(2, `${name}, --outcome ${outcome}: ${scanned.reason}`);
+  if (!scanned.ok) throw usageError(`${name}, --outcome ${outcome}: ${scanned.reason}`);
   return scanned.survey;
 }
 
@@ -81,7 +81,7 @@ function reportOf(odds: Odds): string {
     steps.join('\n'),
     methodWords(odds),
   ];
-  return blocks.filter(Boolean).join('\n\n').replaceAll('\u00A0', ' ');
+  return withPlainSpaces(blocks.filter(Boolean).join('\n\n'));
 }
 
 async function saveOppositeRun(odds: Odds, file: string): Promise<void> {
@@ -92,13 +92,13 @@ async function saveOppositeRun(odds: Odds, file: string): Promise<void> {
 }
 
 export async function oddsCommand(args: string[]): Promise<void> {
-  const options = readOptions(args, OPTIONS, { usage: ODDS_USAGE, which: 'The file is missing.' });
+  const options = readOptions(args, OPTIONS, ODDS_USAGE, 'The file is missing.');
   const { name, outcome, csv, svg, save } = options;
-  if (outcome === undefined) throw new ExitError(2, `--outcome is missing.\n\n${ODDS_USAGE}`);
+  if (outcome === undefined) throw usageError(`--outcome is missing.\n\n${ODDS_USAGE}`);
   const runs =
     options.runs === undefined ? null : checkedRuns(wholeNumber('runs', options.runs, 1));
   const jobs = jobCount(options.jobs);
-  for (const file of [csv, svg, save]) if (file !== undefined) ensureWritable(file);
+  ensureWritable(csv, svg, save);
   const scan = await scanFile(name, outcome, options['in-order']);
   const odds = await searchWithProgress(scan, checkedRuns(runs ?? usualRuns(scan), scan), jobs);
   if (csv !== undefined) writeOut(csv, oddsCsv(odds));

@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync } from 'node:fs';
 import { builtPage } from '../package/built-page.ts';
 import { Demo } from '../package/demo.ts';
 import { serveFolder } from '../package/server.ts';
-import { ExitError } from './exit-error.ts';
+import { ExitError, usageError } from './exit-error.ts';
 import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { launchChromium, makeFilm } from './film.ts';
 import { SCREENSHOT_SCRIPTS, type ScreenshotScript } from './screenshot-scripts.ts';
@@ -63,7 +63,7 @@ export async function makePictures(args: string[]): Promise<void> {
   const names = args.length > 0 ? args : NAMES;
   const unknown = names.find((name) => !NAMES.includes(name));
   if (unknown !== undefined)
-    throw new ExitError(2, `Unknown picture \`${unknown}\`. Use one of: ${NAMES.join(', ')}.`);
+    throw usageError(`Unknown picture \`${unknown}\`. Use one of: ${NAMES.join(', ')}.`);
   mkdirSync(DRAFTS, { recursive: true });
   await takePictures(Object.entries(SCREENSHOT_SCRIPTS).filter(([name]) => names.includes(name)));
   if (!names.includes(ANIMATION)) return;

@@ -9,7 +9,7 @@ import { readScript, setSetting, type Script } from '../lab/recording/script.ts'
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import type { Micros } from '../tikv/ids.ts';
-import { ExitError } from './exit-error.ts';
+import { ExitError, rejectProblem, usageError } from './exit-error.ts';
 import { PlaygroundConsole } from './playground-console.ts';
 import { PlaygroundScript } from './playground-script.ts';
 import { PlaygroundSegments } from './playground-segments.ts';
@@ -43,8 +43,6 @@ const PORT_MAX = 65_535;
 /** The page's port when PD uses its default port. */
 const PAGE_PORT = 4173;
 
-const usageError = (message: string): ExitError => new ExitError(2, message);
-
 function readScriptFile(file: string | undefined): Script {
   if (file === '-')
     throw usageError('--script needs a file. Standard input is the console already.');
@@ -67,13 +65,9 @@ function readPlan(args: string[]) {
     throw usageError('--in-order is for scripts. Add --script FILE.');
   const script = readScriptFile(options.script);
   const settings = { ...PLAYGROUND_SETTINGS, ...script.cluster.settings };
-  for (const setting of options.set ?? []) {
-    const problem = setSetting(settings, setting);
-    if (problem !== null) throw usageError(problem);
-  }
+  for (const setting of options.set ?? []) rejectProblem(setSetting(settings, setting));
   const pds = options.pds === undefined ? undefined : wholeNumber('pds', options.pds);
-  const pdProblem = pdsProblem(pds ?? 1);
-  if (pdProblem !== null) throw usageError(pdProblem);
+  rejectProblem(pdsProblem(pds ?? 1));
   const broken = [...new Set((options.break ?? []).flatMap(readRules))];
   const cluster: ClusterConfig = {
     stores:
@@ -82,8 +76,7 @@ function readPlan(args: string[]) {
     settings: withPds(settings, pds),
     ...(broken.length > 0 && { broken }),
   };
-  const problem = clusterProblem(cluster);
-  if (problem !== null) throw usageError(problem);
+  rejectProblem(clusterProblem(cluster));
   const seed = options.seed === undefined ? script.seed : readSeed(options.seed);
   const { host, save } = options;
   return {
@@ -167,7 +160,7 @@ function onEnd(quit: () => void): void {
 
 export async function runPlayground(args: string[]): Promise<number> {
   const plan = readPlan(args);
-  if (plan.save !== undefined) ensureWritable(plan.save);
+  ensureWritable(plan.save);
   const segments = new PlaygroundSegments(plan.save);
   const playground = await start(plan, segments);
   const page = plan.hasPage ? await startPage(plan, playground) : null;

@@ -1,6 +1,6 @@
 // Runs a command-line program: handles `--help` and exit codes, and prints errors without a stack trace.
 
-import { ExitError } from './exit-error.ts';
+import { ExitError, usageError } from './exit-error.ts';
 
 /** A program's entry point. It resolves to the exit code, or to nothing for exit code 0. */
 export type Main = (args: string[]) => Promise<number | void>;
@@ -16,7 +16,7 @@ export async function runProgram(
   try {
     process.exitCode = (await main(args)) ?? 0;
   } catch (error) {
-    const exit = isParseArgsError(error) ? new ExitError(2, `${error.message}\n\n${usage}`) : error;
+    const exit = isParseArgsError(error) ? usageError(`${error.message}\n\n${usage}`) : error;
     if (!(exit instanceof ExitError)) throw exit;
     if (exit.message !== '') process.stderr.write(`${exit.message}\n`);
     process.exitCode = exit.code;
@@ -32,13 +32,13 @@ const isParseArgsError = (error: unknown): error is TypeError =>
 
 export const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
+/** Replaces non-breaking spaces, which a terminal does not need, so that a search for `156 ms` matches. */
+export const withPlainSpaces = (text: string): string => text.replaceAll('\u00a0', ' ');
+
 /** Parses an option's value as an integer of at least `least`. */
 export function wholeNumber(option: string, text: string, least = 0): number {
   const number = /^\d{1,9}$/.test(text) ? Number(text) : -1;
   if (number < least)
-    throw new ExitError(
-      2,
-      `--${option} must be a whole number of at least ${least}, not \`${text}\`.`,
-    );
+    throw usageError(`--${option} must be a whole number of at least ${least}, not \`${text}\`.`);
   return number;
 }

@@ -27,8 +27,8 @@ import { printOrder, readFix, readOrder } from '../puzzles/typed-answer.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../sim/mark.ts';
 import type { SceneFinding } from '../scenes/scene-warnings.ts';
-import { ExitError, orRefuse, parseOptions } from './exit-error.ts';
-import { say } from './program.ts';
+import { ExitError, orRefuse, parseOptions, usageError } from './exit-error.ts';
+import { say, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
 
@@ -51,8 +51,7 @@ const OPTIONS = {
 
 /** Prints paragraphs with control characters escaped, because a puzzle's text is untrusted. */
 const print = (...blocks: (string | null)[]): void =>
-  // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
-  say(safeLines(blocks.filter(Boolean).join('\n\n')).replaceAll('\u00a0', ' '));
+  say(withPlainSpaces(safeLines(blocks.filter(Boolean).join('\n\n'))));
 
 function puzzleFrom(name: string): Puzzle {
   const builtIn = puzzleNamed(name);
@@ -63,7 +62,7 @@ function puzzleFrom(name: string): Puzzle {
   if (file !== null) return orRefuse(name, readPuzzleText(orRefuse(name, file).text)).puzzle;
   const ids = PUZZLES.map(({ id }) => id);
   const hint = suggestion(closestWord(name, ids), ids);
-  throw new ExitError(2, safeLines(`There is no puzzle or file ${name}. ${hint}`));
+  throw usageError(safeLines(`There is no puzzle or file ${name}. ${hint}`));
 }
 
 export async function puzzleCommand(args: string[]): Promise<void> {
@@ -71,7 +70,7 @@ export async function puzzleCommand(args: string[]): Promise<void> {
   const { values: options, positionals } = parseOptions(args, OPTIONS, PUZZLE_USAGE);
   const [name, extra] = positionals;
   if (name === undefined || extra !== undefined)
-    throw new ExitError(2, `Name one puzzle.\n\n${PUZZLE_USAGE}`);
+    throw usageError(`Name one puzzle.\n\n${PUZZLE_USAGE}`);
   const puzzle = puzzleFrom(name);
   const order =
     options.order === undefined
@@ -79,7 +78,7 @@ export async function puzzleCommand(args: string[]): Promise<void> {
       : orRefuse('--order', readOrder(puzzle, options.order)).order;
   const fix = fixFrom(puzzle, options);
   if (options.solve && (order !== null || fix !== null))
-    throw new ExitError(2, 'Use --solve or give an answer, not both.');
+    throw usageError('Use --solve or give an answer, not both.');
   print(`${puzzleTitle(puzzle)}\n${puzzleText(puzzle, puzzle.story)}`, describeTask(puzzle));
   const problems = [
     order === null ? null : await tryOrder(puzzle, order),
@@ -94,7 +93,7 @@ function fixFrom(puzzle: Puzzle, options: { mode?: string; fix?: string }): Puzz
   const { modes } = puzzle.allowed;
   const mode = MODES.find((each) => each === (options.mode ?? puzzle.mode));
   if (mode === undefined || !modes.includes(mode))
-    throw new ExitError(2, `--mode: This puzzle allows only ${modes.join(', ')}.`);
+    throw usageError(`--mode: This puzzle allows only ${modes.join(', ')}.`);
   return orRefuse('--fix', readFix(puzzle, mode, options.fix)).fix;
 }
 
@@ -174,8 +173,7 @@ async function search(puzzle: Puzzle): Promise<SceneFinding[]> {
 
 /** Implements `loom check` for a puzzle. Returns null if `name` is not a puzzle. */
 export async function puzzleChecks(name: string): Promise<SceneFinding[] | null> {
-  // Leave standard input unread, because it can be read only once and may contain a lesson.
-  const file = name === '-' ? null : readAuthored(name);
+  const file = readAuthored(name);
   const isPuzzle = file?.ok === true ? isPuzzleText(file.text) : puzzleNamed(name) !== undefined;
   if (!isPuzzle) return null;
   const puzzle = puzzleFrom(name);

@@ -26,7 +26,7 @@ import {
   type RosterTable,
   type Student,
 } from '../grading/roster.ts';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 
 interface Column {
   readonly at: number;
@@ -57,12 +57,12 @@ function columnNamed(
     matches.length === 1 ? matches[0] : columns.find(({ at }) => `${at + 1}` === wanted);
   if (found !== undefined) return found;
   const problem = matches.length > 1 ? 'heads several columns' : 'is not a column of the roster';
-  throw new ExitError(2, `${flag}: “${given}” ${problem}. ${choices(offered)}`);
+  throw usageError(`${flag}: “${given}” ${problem}. ${choices(offered)}`);
 }
 
 function layoutOf(text: string, names?: string, headings?: string): RosterLayout {
   if (headings !== undefined && headings !== 'yes' && headings !== 'no')
-    throw new ExitError(2, '--headings must be yes or no.');
+    throw usageError('--headings must be yes or no.');
   // A heading in `--names`, unlike a column number, implies that the first row has headings.
   const implied = /[^\d, ]/.test(names ?? '') || undefined;
   const hasHeader = headings === undefined ? implied : headings === 'yes';
@@ -87,7 +87,7 @@ export function parseRoster(
     table?.header ? choices(columnsOf(table)) : 'Use their headings, or numbers from 1.',
     'Say whether the first row has headings with --headings yes or --headings no.',
   ].join(' ');
-  if (students.length === 0) throw new ExitError(2, `${file}: ${noNamesWords()} ${advice}`);
+  if (students.length === 0) throw usageError(`${file}: ${noNamesWords()} ${advice}`);
   const guess = guessWords(text, table);
   const nameList = shortList(students.map(({ name }) => name));
   if (guess !== '') process.stderr.write(`${file}: ${guess} It read ${nameList}.\n${advice}\n`);
@@ -110,8 +110,7 @@ function chosenColumn(table: RosterTable, title: string, into: string): GradeCol
   const column =
     offered.find((each) => each.at === at) ?? classifyColumns(table, title)[at] ?? 'text';
   if (typeof column !== 'string') return column;
-  throw new ExitError(
-    2,
+  throw usageError(
     `--into: “${heading}” ${UNFIT[column]}, so it cannot take the grades. ${choices(offered)}`,
   );
 }
@@ -122,15 +121,14 @@ export function prepareReturn(
   title: string,
   flags: { readonly into?: string; readonly 'out-of'?: string; readonly replace?: boolean },
 ): (book: Gradebook) => GradeExport {
-  if (!table?.header) throw new ExitError(2, `--return: ${noTableWords()}`);
+  if (!table?.header) throw usageError(`--return: ${noTableWords()}`);
   const columns = gradeColumns(table, title);
   const column =
     flags.into === undefined
       ? likelyColumn(table, columns)
       : chosenColumn(table, title, flags.into);
   if (column === null)
-    throw new ExitError(
-      2,
+    throw usageError(
       `--return: ${doubtWords(table, columns)} Choose one with --into. ${choices(columns)}`,
     );
   const maximum = numberIn(flags['out-of'] ?? column.maximum);
@@ -139,7 +137,7 @@ export function prepareReturn(
     column.kind === 'scale' || column.rows.length === 0
       ? ''
       : ' Give it with --out-of, as in --out-of 10.';
-  if (problem !== null) throw new ExitError(2, `--return: ${problem}${advice}`);
+  if (problem !== null) throw usageError(`--return: ${problem}${advice}`);
   return (book) => {
     const returned = exportGrades(book, table, column, {
       maximum,

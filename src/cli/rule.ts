@@ -5,8 +5,7 @@ import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
 import { hasKinds } from '../exercises/cases.ts';
 import { builtInExercises, findExercise } from '../exercises/catalog.ts';
-import type { ExerciseFile } from '../exercises/exercise-file.ts';
-import { isExerciseText, readExerciseText } from '../exercises/exercise-text.ts';
+import { isExerciseText, readExerciseText, type ExerciseFile } from '../exercises/exercise-file.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verdict.ts';
@@ -14,7 +13,7 @@ import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { YamlLineProblem } from '../scenes/yaml-text.ts';
-import { ExitError, parseOptions } from './exit-error.ts';
+import { parseOptions, usageError } from './exit-error.ts';
 import { say } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
@@ -36,7 +35,7 @@ function readArgs(args: readonly string[]) {
   const guarded = args.map((word) => (/^-[^-]/.test(word) ? ` ${word}` : word));
   const { values, positionals } = parseOptions(guarded, OPTIONS, RULE_USAGE);
   if (positionals.length > 2)
-    throw new ExitError(2, `Put the whole expression in single quotes.\n\n${RULE_USAGE}`);
+    throw usageError(`Put the whole expression in single quotes.\n\n${RULE_USAGE}`);
   return { ...values, which: positionals[0], text: positionals[1] };
 }
 
@@ -44,14 +43,13 @@ type ParsedExercise = ExerciseFile & { readonly cuts?: readonly YamlLineProblem[
 
 function exerciseIn(file: string, text: string): ParsedExercise {
   const read = readExerciseText(text);
-  if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
+  if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   return read;
 }
 
 /** Reads an exercise from a file, or returns null if the file is not marked as an exercise. */
 export function exerciseFile(file: string): ParsedExercise | null {
-  // Leave standard input unread, because it can be read only once and may contain a lesson.
-  const read = file === '-' ? null : readAuthored(file);
+  const read = readAuthored(file);
   return read?.ok === true && isExerciseText(read.text) ? exerciseIn(file, read.text) : null;
 }
 
@@ -61,14 +59,14 @@ function exerciseNamed(which: string): Exercise {
   const file = existsSync(which) ? readAuthored(which) : null;
   if (file?.ok === true) return exerciseIn(which, file.text).exercise;
   if (existsSync(which))
-    throw new ExitError(2, `${which} cannot be read, or is too large for an exercise.`);
+    throw usageError(`${which} cannot be read, or is too large for an exercise.`);
   const names = builtInExercises().map(({ name }) => name);
   const near = closestWord(which, names);
   const hint =
     near === null
       ? `Use 1 to ${names.length}, or one of: ${names.join(', ')}.`
       : `Did you mean \`${near}\`?`;
-  throw new ExitError(2, `There is no exercise or file ${which}. ${hint}`);
+  throw usageError(`There is no exercise or file ${which}. ${hint}`);
 }
 
 function printExercise({ title, intro, prompt, facts, hints }: Exercise): void {
@@ -121,12 +119,12 @@ export async function judgeAnswer(args: string[]): Promise<number> {
   const exercise = exerciseNamed(which);
   if (text === undefined) {
     printExercise(exercise);
-    throw new ExitError(2, `\nNow add your rule: loom rule ${which} 'EXPRESSION'`);
+    throw usageError(`\nNow add your rule: loom rule ${which} 'EXPRESSION'`);
   }
   const progress = new TerminalProgress();
   const judged = await judgeRule(exercise, text, (now) => progress.show(() => progressWords(now)));
   progress.clear();
-  if (!judged.ok) throw new ExitError(2, underlined(text, judged.problem));
+  if (!judged.ok) throw usageError(underlined(text, judged.problem));
   const { verdict } = judged;
   const { story: reproduction } = verdict;
   if (json === true) say(JSON.stringify(verdict));

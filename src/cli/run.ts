@@ -40,7 +40,8 @@ import { TerminalProgress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
 import { orderAdvice, stopRemedies } from '../lab/script-runs/script-advice.ts';
 import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
-import { ExitError, readOptions } from './exit-error.ts';
+import { ExitError, readOptions, rejectProblem, usageError } from './exit-error.ts';
+import { withPlainSpaces } from './program.ts';
 import { readLimited } from './read-file.ts';
 import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
 
@@ -98,12 +99,9 @@ const OPTIONS = {
 type Plan = ReturnType<typeof readPlan>;
 
 function readPlan(args: readonly string[]) {
-  const options = readOptions(args, OPTIONS, { usage: RUN_USAGE, which: 'The file is missing.' });
+  const options = readOptions(args, OPTIONS, RUN_USAGE, 'The file is missing.');
   const settings: Record<string, number | boolean> = {};
-  for (const setting of options.set ?? []) {
-    const problem = setSetting(settings, setting);
-    if (problem !== null) throw new ExitError(2, problem);
-  }
+  for (const setting of options.set ?? []) rejectProblem(setSetting(settings, setting));
   const seed = options.seed === undefined ? null : readSeed(options.seed);
   const without = options.without === undefined ? null : readWithout(options.without);
   const edition = readEditionOption(options.edition);
@@ -115,14 +113,14 @@ function readPlan(args: readonly string[]) {
 export function readEditionOption(text: string | undefined): number | null {
   if (text === undefined) return null;
   const read = readEdition(text);
-  if (!read.ok) throw new ExitError(2, `--edition: ${read.reason}`);
+  if (!read.ok) throw usageError(`--edition: ${read.reason}`);
   return read.edition;
 }
 
 export function readSeed(text: string): number {
   const seed = /^\d{1,10}$/.test(text) ? Number(text) : -1;
   if (seedProblem(seed) !== null)
-    throw new ExitError(2, `--seed must be a whole number below 2^32, not ${text}.`);
+    throw usageError(`--seed must be a whole number below 2^32, not ${text}.`);
   return seed;
 }
 
@@ -130,8 +128,7 @@ export function readSeed(text: string): number {
 export function readRules(text: string): string[] {
   return text.split(',').map((name) => {
     const rule = ruleIdOf(name.trim());
-    if (rule === null)
-      throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${ruleNaming()}`);
+    if (rule === null) throw usageError(`There is no rule \`${name.trim()}\`. ${ruleNaming()}`);
     return rule;
   });
 }
@@ -142,7 +139,7 @@ export function readTextOrExit(file: string): string {
     if (!read.ok) throw new Error(read.reason);
     return read.text;
   } catch (error) {
-    throw new ExitError(2, `Cannot read ${file}: ${errorText(error)}`);
+    throw usageError(`Cannot read ${file}: ${errorText(error)}`);
   }
 }
 
@@ -172,8 +169,7 @@ function changedCluster(cluster: ClusterConfig, plan: Plan): ClusterConfig {
     settings: { ...cluster.settings, ...plan.settings },
     ...(broken.length === 0 ? {} : { broken }),
   };
-  const problem = clusterProblem(changed);
-  if (problem !== null) throw new ExitError(2, problem);
+  rejectProblem(clusterProblem(changed));
   return changed;
 }
 
@@ -217,8 +213,7 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
     const time = clock(at).padStart(9);
     if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
       say(`${time}  ${text.trim()}`);
-      // Replace non-breaking spaces, so that searching the output with ordinary spaces works.
-      say(answer.text.replaceAll('\u00a0', ' ').replace(/^/gm, ' '.repeat(11)));
+      say(withPlainSpaces(answer.text).replace(/^/gm, ' '.repeat(11)));
       continue;
     }
     if (answer.kind === 'command') {
@@ -278,10 +273,10 @@ function linkOf(name: string): LinkedMoment | null {
   const found = findLinks(name).find(({ fragment }) => fragment.startsWith('#m='));
   const link = found?.fragment ?? name;
   if (/^https?:/.test(link) && !link.includes('#m='))
-    throw new ExitError(2, 'This link has no `#m=`. Put the whole link in quotes.');
+    throw usageError('This link has no `#m=`. Put the whole link in quotes.');
   if (!link.includes('#m=')) return null;
   const read = readLink(link);
-  if (!read.ok) throw new ExitError(2, read.reason);
+  if (!read.ok) throw usageError(read.reason);
   return read.moment;
 }
 
@@ -295,7 +290,7 @@ function warnOfTypos(expectation: string): void {
 /** Evaluates an `--expect` expression. `details` lists the values of its parts, to explain a false result. */
 export function evaluateExpectation(lab: ClusterLab, text: string) {
   const found = lab.evaluate(text);
-  if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
+  if (!found.ok) throw usageError(`--expect ${text}: ${found.reason}`);
   warnOfTypos(text);
   const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
   return { holds: isTrue(found.value), details };
@@ -325,10 +320,7 @@ function readSource(plan: Plan): Source {
   const source = readNamed(plan);
   if (plan['in-order'] !== true) return source;
   if ('script' in source) return { script: { ...source.script, isInOrder: true } };
-  throw new ExitError(
-    2,
-    '--in-order is for scripts. A recording already has a time for each command.',
-  );
+  throw usageError('--in-order is for scripts. A recording already has a time for each command.');
 }
 
 function readNamed({ name, edition }: Plan): Source {
@@ -337,12 +329,9 @@ function readNamed({ name, edition }: Plan): Source {
   const text = readTextOrExit(name);
   const subcommand = SUBCOMMAND_FOR.get(/^format: *["']?([a-z-]+)\//m.exec(text)?.[1] ?? '');
   if (subcommand !== undefined)
-    throw new ExitError(
-      2,
-      `${name} is not a script or a recording. Use loom ${subcommand} for it.`,
-    );
+    throw usageError(`${name} is not a script or a recording. Use loom ${subcommand} for it.`);
   const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text, edition);
-  if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
+  if (!read.ok) throw usageError(`${name}: ${read.reason}`);
   return read;
 }
 
@@ -405,8 +394,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     for (const line of numberedCommands(await recordingOf(source, plan))) say(line);
     return;
   }
-  if (plan.demo !== undefined) ensureWritable(plan.demo);
-  if (plan.lesson !== undefined) ensureWritable(plan.lesson);
+  ensureWritable(plan.demo, plan.lesson);
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
   const onLinking = async (place: LinkProgress | null) => {
     if (place !== null) showReplayed(place.done, place.of);

@@ -18,7 +18,7 @@ import { readSceneText, writeSceneText, type SceneTextRead } from '../scenes/sce
 import type { SceneFinding } from '../scenes/scene-warnings.ts';
 import type { YamlLineProblem } from '../scenes/yaml-text.ts';
 import { sceneTitle, stepWords } from '../scenes/scene-words.ts';
-import { ExitError, readOptions } from './exit-error.ts';
+import { ExitError, readOptions, usageError } from './exit-error.ts';
 import { experimentChecks } from './experiment.ts';
 import { OperationLog } from './operation-log.ts';
 import { say } from './program.ts';
@@ -32,10 +32,10 @@ const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
 /** Plays one scene, step by step. `--json` and `--yaml` print it instead, and `--save FILE` writes its recording. */
 export async function runScene(args: readonly string[]): Promise<void> {
   const usage = 'Write: scene NAME|FILE [--json|--yaml] [--save FILE]';
-  const which = `The scene is missing. Name a file, or one of: ${builtInIds()}.`;
-  const { name, json, yaml, save } = readOptions(args, OPTIONS, { usage, which });
+  const missing = `The scene is missing. Name a file, or one of: ${builtInIds()}.`;
+  const { name, json, yaml, save } = readOptions(args, OPTIONS, usage, missing);
   if (yaml === true && (json === true || save !== undefined))
-    throw new ExitError(2, '--yaml only prints the lesson. Use it without --json and --save.');
+    throw usageError('--yaml only prints the lesson. Use it without --json and --save.');
   const scene = sceneNamed(name);
   if (yaml === true) return say(writeSceneText(scene).slice(0, -1));
   if (json === true) return say(writeScene(scene));
@@ -62,8 +62,7 @@ const OPTIONS = {
 /** Implements `loom check`, which authors run on their files before giving them to a class. */
 export async function checkFiles(names: readonly string[]): Promise<void> {
   const usage = 'Write: check NAME|FILE…';
-  if (names.length === 0 || names.some((name) => name.startsWith('-')))
-    throw new ExitError(2, usage);
+  if (names.length === 0 || names.some((name) => name.startsWith('-'))) throw usageError(usage);
   let wrong = 0;
   for (const name of names) {
     for (const finding of await checksOf(name)) {
@@ -96,7 +95,7 @@ async function checksOf(name: string): Promise<readonly SceneFinding[]> {
     const { mistakes, intact } = examineDraft(text, read);
     const failures = intact === null ? [] : await failuresOf(intact);
     const all = [...mistakes.map(({ reason }) => reason), ...failures.map(({ says }) => says)];
-    throw new ExitError(2, all.map((reason) => `${name}: ${reason}`).join('\n'));
+    throw usageError(all.map((reason) => `${name}: ${reason}`).join('\n'));
   }
   const { scene, cuts } = read;
   say(`${sceneTitle(scene)} (${scene.id})`);
@@ -111,7 +110,7 @@ const builtInIds = (): string => BUILT_IN.map(({ id }) => id).join(', ');
 /** Loads a built-in lesson or challenge by its id, or else from a file. */
 export function sceneNamed(name: string): Scene {
   const { read } = readNamed(name);
-  if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
+  if (!read.ok) throw usageError(`${name}: ${read.reason}`);
   return read.scene;
 }
 
@@ -120,8 +119,7 @@ function readNamed(name: string): { readonly read: SceneTextRead; readonly text:
   if (source !== undefined) return { read: { ok: true, scene: sceneOf(source) }, text: '' };
   const file = readAuthored(name);
   if (file === null)
-    throw new ExitError(
-      2,
+    throw usageError(
       `There is no scene or file ${name}. Scenes: ${builtInIds()}. In place of an assignment, you can name a plan: ${PLAN_IDS}.`,
     );
   return file.ok ? { read: readSceneText(file.text), text: file.text } : { read: file, text: '' };
@@ -129,7 +127,7 @@ function readNamed(name: string): { readonly read: SceneTextRead; readonly text:
 
 function sceneOf(source: SceneSource): Scene {
   const read = readScene(source);
-  if (!read.ok) throw new ExitError(2, `${source.id}: ${problemWords(read.problem, source)}`);
+  if (!read.ok) throw usageError(`${source.id}: ${problemWords(read.problem, source)}`);
   return read.scene;
 }
 
@@ -144,7 +142,7 @@ function printStep(scene: Scene, step: SceneStepResult): void {
 export async function checkScenes(args: readonly string[]): Promise<void> {
   const unknown = args.find((word) => word !== '--golden');
   if (unknown !== undefined)
-    throw new ExitError(2, `Unknown option ${unknown}. Usage: scenes [--golden]`);
+    throw usageError(`Unknown option ${unknown}. Usage: scenes [--golden]`);
   const updates = args.includes('--golden');
   const golden = updates ? {} : readGolden();
   const found: Record<string, GoldenScene> = {};
@@ -179,6 +177,6 @@ function readGolden(): Golden {
   try {
     return JSON.parse(readFileSync(GOLDEN_FILE, 'utf8')) as Golden;
   } catch {
-    throw new ExitError(2, `Cannot read ${GOLDEN_FILE}. Run this from the project’s root folder.`);
+    throw usageError(`Cannot read ${GOLDEN_FILE}. Run this from the project’s root folder.`);
   }
 }

@@ -2,7 +2,6 @@
 
 import { existsSync } from 'node:fs';
 import { clipped, cutsAround, escapeControls, safeLines } from '../base/printable.ts';
-import { THIS_THREAD } from '../experiments/jobs.ts';
 import { lengthInLetters } from '../language/text-width.ts';
 import { readPlan, type ReadPlan } from '../package/schedule-plan.ts';
 import { crashResults, orderResults, scheduleResults } from '../package/schedule-results.ts';
@@ -16,8 +15,8 @@ import { printSchedule } from '../schedules/notation/print-schedule.ts';
 import { countWords, ordersTitle, OUTCOME_WORDS } from '../schedules/pictures/grid-words.ts';
 import { OUTCOMES } from '../schedules/runs/outcome.ts';
 import { MODES } from '../sim/mark.ts';
-import { ExitError, parseOptions } from './exit-error.ts';
-import { say, wholeNumber } from './program.ts';
+import { ExitError, parseOptions, usageError } from './exit-error.ts';
+import { say, wholeNumber, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { readEditionOption, readTextOrExit } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
@@ -77,20 +76,18 @@ export async function scheduleCommand(args: string[]): Promise<void> {
   if (args.length === 0)
     return say(columns(SCHEDULE_EXAMPLES.map(({ id, title }) => [id, title()])));
   const { values: given, positionals } = parseOptions(args, OPTIONS, SCHEDULE_USAGE);
-  if (positionals.length === 0)
-    throw new ExitError(2, `The schedule is missing.\n\n${SCHEDULE_USAGE}`);
+  if (positionals.length === 0) throw usageError(`The schedule is missing.\n\n${SCHEDULE_USAGE}`);
   const flags = (['orders', 'crashes', 'save'] as const).filter((flag) => flag in given);
-  if (flags.length > 1) throw new ExitError(2, `Use --${flags[0]} or --${flags[1]}, not both.`);
+  if (flags.length > 1) throw usageError(`Use --${flags[0]} or --${flags[1]}, not both.`);
   if (given.transaction !== undefined && !given.crashes)
-    throw new ExitError(2, '--transaction needs --crashes.');
+    throw usageError('--transaction needs --crashes.');
   const name = positionals.join(' ');
   const read = planOf(name, given);
   const jobs = jobCount(given.jobs);
   const report = given.orders ? everyOrder : given.crashes ? everyCrash : oneOrder;
   const { data, blocks, broken } = await report(read, given, jobs);
-  // Replace non-breaking spaces in the report, so that searching it with ordinary spaces works.
   if (given.json) say(safeJson(data));
-  else say(reportText(name, read, blocks, given).replaceAll('\u00a0', ' '));
+  else say(withPlainSpaces(reportText(name, read, blocks, given)));
   if (broken.length > 0)
     throw new ExitError(1, `These safety checks failed: ${[...new Set(broken)].join(', ')}.`);
 }
@@ -104,11 +101,11 @@ function planOf(name: string, { mode, without, ...given }: ScheduleFlags): ReadP
   const read = readPlan(text, { mode, without, edition, transaction }, ['transaction']);
   if (read.ok) return read;
   const { from, to, reason } = read;
-  if (from === null || to === null) throw new ExitError(2, `--${reason}`);
+  if (from === null || to === null) throw usageError(`--${reason}`);
   if (!isFile && FILE_NAME.test(name))
-    throw new ExitError(2, `There is no file ${escapeControls(name)}.`);
+    throw usageError(`There is no file ${escapeControls(name)}.`);
   const place = `${isFile && name !== '-' ? `${name}, line` : 'Line'} ${errorExcerpt(text, from, to)}`;
-  throw new ExitError(2, safeLines(`${place}\n${reason}`));
+  throw usageError(safeLines(`${place}\n${reason}`));
 }
 
 /** Formats the line and column numbers, then the line with carets under the error. */
@@ -197,7 +194,7 @@ async function everyOrder({ plan }: ReadPlan, given: ScheduleFlags, jobs: number
 }
 
 async function everyCrash({ plan, txn }: ReadPlan): Promise<Report> {
-  const data = await crashResults(plan, txn, THIS_THREAD);
+  const data = await crashResults(plan, txn);
   const { crashes, transaction, table, broken } = data;
   const title = crashes.length === 0 ? '' : `What is left of ${transaction} after each crash\n`;
   return { data, blocks: [`${title}${table}`], broken };

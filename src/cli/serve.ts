@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { builtPage, isCheckout } from '../package/built-page.ts';
 import { serveFolder, type Served } from '../package/server.ts';
 import { describeAddresses } from './addresses.ts';
-import { ExitError, orExit } from './exit-error.ts';
+import { ExitError, orExit, usageError } from './exit-error.ts';
 import { say } from './program.ts';
 
 export const SERVE_USAGE = `loom serve [--port N] [--host H] [--or-next | --exact]
@@ -47,9 +47,9 @@ function readPlan(args: string[]): { port: number; host: string; mayUseNextPort:
   const { port = '4173', host } = values;
   const example = `Try: ${command()} 0.0.0.0 5000`;
   if (!/^\d+$/.test(port) || Number(port) > PORT_MAX)
-    throw new ExitError(2, `\`${port}\` is not a port. ${example}`);
+    throw usageError(`\`${port}\` is not a port. ${example}`);
   // Reject an empty host, which Node would treat as “listen on every address”.
-  if (host === '') throw new ExitError(2, `The host is empty. ${example}`);
+  if (host === '') throw usageError(`The host is empty. ${example}`);
   const mayUseNextPort = !values.exact && (values['or-next'] || values.port === undefined);
   return { port: Number(port), host, mayUseNextPort };
 }

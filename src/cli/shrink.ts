@@ -43,13 +43,10 @@ const sizeWords = (recording: Recording): string =>
   `${plural(recording.commands.length, 'command')} in ${clock(recordingEnd(recording))} s`;
 
 export async function shrinkFile(args: string[]): Promise<void> {
-  const options = readOptions(args, OPTIONS, {
-    usage: SHRINK_USAGE,
-    which: 'The file is missing.',
-  });
+  const options = readOptions(args, OPTIONS, SHRINK_USAGE, 'The file is missing.');
   const { name, expect = [], save, runs } = options;
   const limit = runs === undefined ? {} : { runs: wholeNumber('runs', runs), records: Infinity };
-  if (save !== undefined) ensureWritable(save);
+  ensureWritable(save);
   const lab = await playQuietly(name, options['in-order']);
   for (const text of expect) checkTrue(lab, text);
   const original = lab.conductor.recording();

@@ -6,7 +6,7 @@ import { classContent, classFile } from '../grading/class-file.ts';
 import { isClassFile } from '../grading/files/markup.ts';
 import { builtPage } from '../package/built-page.ts';
 import { assignmentIn, checkTasks, isAssignment } from './course.ts';
-import { ExitError, orExit } from './exit-error.ts';
+import { ExitError, orExit, usageError } from './exit-error.ts';
 import { say } from './program.ts';
 import { sceneNamed } from './scenes.ts';
 
@@ -19,7 +19,7 @@ export async function writeSingleFile(
   await orExit(() => checkTarget(file, update), `Cannot read ${file}`);
   const [assignment = null, another] = names.filter(isAssignment).map(assignmentIn);
   if (another !== undefined)
-    throw new ExitError(2, 'A file holds one assignment. Write a file for each.');
+    throw usageError('A file holds one assignment. Write a file for each.');
   const lessons = names.filter((name) => !isAssignment(name)).map(sceneNamed);
   if (assignment !== null) await checkTasks(assignment, []);
   const page = await orExit(builtPage);
@@ -33,12 +33,11 @@ export async function writeSingleFile(
 
 function checkTarget(file: string, update: boolean): void {
   if (!/\.html?$/i.test(file))
-    throw new ExitError(
-      2,
+    throw usageError(
       `${file} must end in .html, or a double-click will not open it. Write: loom site --single loom.html [ASSIGNMENT] [LESSON…]`,
     );
   if (!existsSync(file)) return;
   if (!isClassFile(readFileSync(file, 'utf8')))
-    throw new ExitError(2, `${file} exists, and is not a copy of Loom. Name a new file.`);
-  if (!update) throw new ExitError(2, `${file} is a copy of Loom. To overwrite it, add --update.`);
+    throw usageError(`${file} exists, and is not a copy of Loom. Name a new file.`);
+  if (!update) throw usageError(`${file} is a copy of Loom. To overwrite it, add --update.`);
 }

@@ -4,7 +4,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, statSync } from 'node
 import { join } from 'node:path';
 import { isHidden } from '../grading/files/people.ts';
 import { builtPage } from '../package/built-page.ts';
-import { ExitError, orExit, parseOptions, readOptions } from './exit-error.ts';
+import { orExit, parseOptions, readOptions, usageError } from './exit-error.ts';
 import { say } from './program.ts';
 import { writeSingleFile } from './single-file.ts';
 
@@ -28,10 +28,7 @@ export async function copySite(args: string[]): Promise<void> {
   const { values, positionals } = parseOptions(args, OPTIONS, SITE_USAGE);
   const { single, update = false } = values;
   if (single !== undefined) return writeSingleFile(single, positionals, update);
-  const { name: folder } = readOptions(args, OPTIONS, {
-    usage: SITE_USAGE,
-    which: 'The folder is missing.',
-  });
+  const { name: folder } = readOptions(args, OPTIONS, SITE_USAGE, 'The folder is missing.');
   await orExit(() => checkFolder(folder, update), `Cannot read ${folder}`);
   const page = await orExit(builtPage);
   const count = await orExit(() => copyFolder(page, folder), `Cannot write to ${folder}`);
@@ -41,18 +38,16 @@ export async function copySite(args: string[]): Promise<void> {
 function checkFolder(folder: string, update: boolean): void {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory())
-    throw new ExitError(2, `${folder} is a file. Name a new or empty folder.`);
+    throw usageError(`${folder} is a file. Name a new or empty folder.`);
   // Ignore hidden files, so that a new repository with only `.git` counts as empty.
   const names = readdirSync(folder).filter((name) => !isHidden(name));
   if (names.length === 0) return;
   if (!LOOM_FILES.every((name) => names.includes(name)))
-    throw new ExitError(
-      2,
+    throw usageError(
       `${folder} is not empty. Name a new or empty folder, such as ${join(folder, 'loom')}.`,
     );
   if (!update)
-    throw new ExitError(
-      2,
+    throw usageError(
       `${folder} is not empty: it has a copy of Loom. To overwrite that copy, add --update.`,
     );
 }

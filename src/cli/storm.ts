@@ -16,7 +16,7 @@ import { KNOWN_CAUSES, StormCounts } from '../storm/run/storm-run.ts';
 import { reproductionText } from '../storm/shrink/reproduction-words.ts';
 import { mixText } from '../storm/mixed/mix.ts';
 import { CORRECTIONS } from '../tikv/node/all-rules.ts';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { readRules } from './run.ts';
 import { isMixed, mixOf, type StormJob } from './storm-jobs.ts';
@@ -143,10 +143,7 @@ export async function runStorms(args: string[]): Promise<number> {
   }
   const chosenProfile = KINDS.find((profile) => profile === options.profile);
   if (chosenProfile === undefined)
-    throw new ExitError(
-      2,
-      `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`,
-    );
+    throw usageError(`Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`);
   const threads = jobCount(options.jobs);
   const shrinks = !options['no-shrink'];
   const runOptions = { threads, shrinks, folder: options.save };

@@ -9,7 +9,7 @@ import {
   SCORM_USAGE,
   writeScorm,
 } from './course.ts';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 import { EXPERIMENT_USAGE, experimentCommand } from './experiment.ts';
 import { FILM_USAGE, makeFilm } from './film.ts';
 import { ODDS_USAGE, oddsCommand } from './odds.ts';
@@ -207,8 +207,7 @@ export async function runLoom(table: readonly Subcommand[]): Promise<void> {
   return runProgram(overview(table), async () => {
     if (verb === '--version' || verb === '-v') return say(__VERSION__);
     if (verb !== 'help')
-      throw new ExitError(
-        2,
+      throw usageError(
         `\`${verb}\` is not a command.${verbOf(verb) === null ? '' : ' It is a console word: put it in a script for `loom run`.'}\n\n${overview(table)}`,
       );
     const [word] = args;

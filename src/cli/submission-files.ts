@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Source } from '../grading/files/collect.ts';
 import { isHidden, personOfPath } from '../grading/files/people.ts';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 import { readBytes } from './read-file.ts';
 
 /** Lists the files, sorted, with paths relative to `root` (`-` is standard input). Fails only if `root` is unreadable. */
@@ -21,7 +21,7 @@ export function sourcesUnder(root: string): Source[] {
       bytes.ok ? { path, size: 0, read: () => bytes.bytes } : { path, size: Infinity, read: fail },
     ];
   } catch (error) {
-    throw new ExitError(2, `Cannot read ${root}: ${(error as Error).message}`);
+    throw usageError(`Cannot read ${root}: ${(error as Error).message}`);
   }
 }
 

@@ -3,7 +3,7 @@
 import { changeProblem, numberedCommands } from '../lab/what-if/change.ts';
 import { whatIf, whatIfLines, type WhatIf } from '../lab/what-if/what-if.ts';
 import type { Recording } from '../sim/recording.ts';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 
 /** The maximum number of commands to list in an error message. */
 const LISTED_MAX = 40;
@@ -11,8 +11,7 @@ const LISTED_MAX = 40;
 /** Parses the 1-based argument of `--without` into a command index. */
 export function readWithout(text: string): number {
   if (/^\d{1,9}$/.test(text) && Number(text) > 0) return Number(text) - 1;
-  throw new ExitError(
-    2,
+  throw usageError(
     `--without takes the number of a command, counted from 1, not ${text}. To list them, use --commands.`,
   );
 }
@@ -27,7 +26,7 @@ export async function runWithout(
   if (problem !== null) {
     const commands = numberedCommands(recording);
     const list = commands.length > LISTED_MAX ? ['To list them, use --commands.'] : commands;
-    throw new ExitError(2, [`--without ${index + 1}: ${problem}`, ...list].join('\n'));
+    throw usageError([`--without ${index + 1}: ${problem}`, ...list].join('\n'));
   }
   const compared = await whatIf(recording, change, { onProgress });
   return { ...compared, lines: whatIfLines(recording, compared) };

@@ -16,7 +16,7 @@ import {
 } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { ExitError } from './exit-error.ts';
+import { usageError } from './exit-error.ts';
 
 interface Draft {
   readonly path: string;
@@ -40,7 +40,7 @@ function orCannotWrite<T>(file: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw new ExitError(2, cannotWrite(file, error));
+    throw usageError(cannotWrite(file, error));
   }
 }
 
@@ -96,9 +96,10 @@ function withDraft(file: string, work: (draft: Draft) => void): void {
   }
 }
 
-/** Exits if the file cannot be written, so that a bad path is caught before a long run. Leaves no file behind. */
-export const ensureWritable = (file: string): void =>
-  withDraft(file, ({ path }) => checkOpens(path));
+/** Exits if a given file cannot be written, so that a bad path is caught before a long run. Leaves no file behind. */
+export function ensureWritable(...files: (string | undefined)[]): void {
+  for (const file of files) if (file !== undefined) withDraft(file, ({ path }) => checkOpens(path));
+}
 
 export const writeOut = (file: string, text: string): void =>
   withDraft(file, ({ path, flush, finish }) => {

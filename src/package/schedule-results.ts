@@ -2,6 +2,7 @@
 
 import { must } from '../base/assert.ts';
 import { textOf } from '../base/bytes.ts';
+import { THIS_THREAD } from '../experiments/jobs.ts';
 import type { ReadPair } from '../projections/state/txn-log.ts';
 import type { ScheduleThreads } from '../schedules/jobs.ts';
 import { testConflicts } from '../schedules/notation/conflicts.ts';
@@ -101,12 +102,8 @@ export async function orderResults(
   return { ...commonFields(plan, [...results.values()]), counts, total, isSample, orders };
 }
 
-export async function crashResults(
-  plan: RunPlan,
-  txn: number,
-  threads: ScheduleThreads,
-): Promise<CrashResults> {
-  const grid = await runEveryCrash(plan, txn, { threads });
+export async function crashResults(plan: RunPlan, txn: number): Promise<CrashResults> {
+  const grid = await runEveryCrash(plan, txn, { threads: THIS_THREAD });
   const counts = { all: 0, nothing: 0, half: 0 };
   const crashes = grid.victims.flatMap((victim, row) =>
     grid.points.map((point, column) => {

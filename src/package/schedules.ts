@@ -37,5 +37,5 @@ export async function runCrashes(
   options: CrashOptions = {},
 ): Promise<CrashResults | ScheduleRefused> {
   const read = readPlan(source, options, ['transaction']);
-  return read.ok ? crashResults(read.plan, read.txn, THIS_THREAD) : read;
+  return read.ok ? crashResults(read.plan, read.txn) : read;
 }
