@@ -22,9 +22,12 @@ import {
 } from './exercise.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
+import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
+import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 
 const FORMAT = 'loom-rule/1';
 const CASES_MAX = 20_000;
+const ALIASES_MAX = 20;
 
 const plainText = (most: number) =>
   v.pipe(
@@ -177,6 +180,22 @@ export function readExercise(data: unknown): ExerciseRead {
     if (!(thrown instanceof ExerciseError)) throw thrown;
     return { ...refuse(thrown.message), path: thrown.path };
   }
+}
+
+/** Checks whether the text's `format` field marks it as a rule exercise. */
+export const isExerciseText = (text: string): boolean =>
+  /format"?\s*:\s*["']?loom-rule\//i.test(text);
+
+/** Parses and validates an exercise. Invalid text gives an error result, never an exception. */
+export function readExerciseText(text: string): YamlRead<ExerciseFile> {
+  if (text.length > SCENE_LENGTH_MAX)
+    return refuse(
+      t('The exercise has {length} characters, and Loom reads at most {most}.', {
+        length: text.length,
+        most: SCENE_LENGTH_MAX,
+      }),
+    );
+  return readYaml<ExerciseFile>(text, t('An exercise'), readExercise, ALIASES_MAX);
 }
 
 const cache = perLanguage(() => new WeakMap<File, Exercise>());

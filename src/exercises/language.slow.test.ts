@@ -7,7 +7,7 @@ import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
 import { checkExercise } from './check-exercise.ts';
-import { readExerciseText } from './exercise-text.ts';
+import { readExerciseText } from './exercise-file.ts';
 import { judgeRule } from './referee.ts';
 import type { RuleVerdict } from './verdict.ts';
 import { everyNth, isWholeMatrix } from '../testing/harness/whole-matrix.ts';

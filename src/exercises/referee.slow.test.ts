@@ -17,7 +17,7 @@ import {
   smallCases,
 } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
-import { readExerciseText } from './exercise-text.ts';
+import { readExerciseText } from './exercise-file.ts';
 import { checkAnswer } from './exercise.ts';
 import { playScenario } from './play-scenario.ts';
 import { judgeRule } from './referee.ts';

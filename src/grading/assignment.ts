@@ -23,8 +23,9 @@ import { readScene } from '../scenes/scene-reader.ts';
 import { readSceneText } from '../scenes/scene-yaml.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
+import { unlessCut } from '../scenes/yaml-text.ts';
 import type { Puzzle } from '../puzzles/puzzle.ts';
-import { puzzleData } from '../puzzles/read-puzzle.ts';
+import { puzzleData, readPuzzle, readPuzzleText } from '../puzzles/read-puzzle.ts';
 import {
   experimentForStudents,
   experimentTask,
@@ -34,7 +35,6 @@ import {
 } from './experiment-task.ts';
 import { nameWords } from './files/people.ts';
 import type { AnswerKey } from './lesson-revision.ts';
-import { puzzleForStudents, puzzleTask, readCustomPuzzle, type PuzzleTask } from './puzzle-task.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
@@ -88,6 +88,13 @@ interface CustomRule {
   readonly forStudents: object;
   /** The storage key for a student's rule, so that solving another exercise with the same name does not count. */
   readonly workName: string;
+}
+
+export interface PuzzleTask extends TaskBase {
+  readonly kind: 'puzzle';
+  readonly puzzle: Puzzle;
+  /** Whether the puzzle is custom. A custom puzzle is embedded in the assignment, and a built-in one is referenced by id. */
+  readonly isOwn: boolean;
 }
 
 export type Task = ChallengeTask | LessonTask | RuleTask | ExperimentTask | PuzzleTask;
@@ -165,6 +172,13 @@ export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonT
     ? { kind: 'lesson', id, scene, isOwn, answers: isOwn ? 'hidden' : 'shown' }
     : { kind: 'challenge', id, scene, isOwn, seed: 'name' };
 }
+
+export const puzzleTask = (puzzle: Puzzle, isOwn: boolean): PuzzleTask => ({
+  kind: 'puzzle',
+  id: puzzle.id,
+  puzzle,
+  isOwn,
+});
 
 export function builtInTask(
   scene: Scene,
@@ -416,6 +430,12 @@ function readPuzzleTask(source: unknown, { puzzles }: Library, open: OpenFile): 
   );
 }
 
+/** Parses a teacher's own puzzle from a file's text or its parsed contents. */
+export function readCustomPuzzle(given: unknown): TaskRead {
+  const read = typeof given === 'string' ? unlessCut(readPuzzleText(given)) : readPuzzle(given);
+  return read.ok ? { ok: true, task: puzzleTask(read.puzzle, true) } : read;
+}
+
 function readSceneTask(source: unknown, library: Library, open: OpenFile): TaskRead {
   const builtIn =
     typeof source === 'string' ? library.revisions(source.toLowerCase()).at(-1) : null;
@@ -499,7 +519,8 @@ export function studentsCopy(assignment: Assignment, { scoresItself = false } = 
     if (task.kind === 'rule') return { ...task, own: task.own && { ...task.own, file: null } };
     if (!task.isOwn) return task;
     if (task.kind === 'experiment') return experimentForStudents(task, scoresItself);
-    if (task.kind === 'puzzle') return puzzleForStudents(task);
+    // A puzzle's afterword would give away the solution.
+    if (task.kind === 'puzzle') return { ...task, puzzle: { ...task.puzzle, afterword: null } };
     if (task.kind === 'challenge') return { ...task, scene: forStudents(task.scene, 'hidden') };
     const answers = scoresItself ? 'shown' : task.answers;
     return { ...task, answers, scene: forStudents(task.scene, answers) };

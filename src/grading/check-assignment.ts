@@ -16,10 +16,10 @@ import {
   type Assignment,
   type ChallengeTask,
   type LessonTask,
+  type PuzzleTask,
 } from './assignment.ts';
 import type { ExperimentTask } from './experiment-task.ts';
 import { seededScene } from './names.ts';
-import type { PuzzleTask } from './puzzle-task.ts';
 
 export const SEEDS_TRIED = 20;
 /** The number of seeds used to check that doing nothing fails the challenge. It is small because that check is slow. */

@@ -14,10 +14,10 @@ import { findExercise } from '../exercises/catalog.ts';
 import {
   exerciseIn,
   readExercise,
+  readExerciseText,
   writtenAbout,
   type ExerciseFile,
 } from '../exercises/exercise-file.ts';
-import { readExerciseText } from '../exercises/exercise-text.ts';
 import type { Exercise, CaseOutcomes } from '../exercises/exercise.ts';
 import { everyCase } from '../exercises/outcomes.ts';
 import { reworded } from '../experiments/experiment-file.ts';

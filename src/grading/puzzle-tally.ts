@@ -3,7 +3,7 @@
 import { compareBytes } from '../base/bytes.ts';
 import type { PuzzleFix } from '../puzzles/puzzle.ts';
 import { hasReadableWork, type GradeRow } from './gradebook.ts';
-import type { PuzzleTask } from './puzzle-task.ts';
+import type { PuzzleTask } from './assignment.ts';
 import { fixKey } from './puzzle-work.ts';
 import { cellFor } from './tables.ts';
 import { bestOn } from './tally.ts';

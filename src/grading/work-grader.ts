@@ -22,6 +22,7 @@ import {
   type ChallengeTask,
   type LessonTask,
   type Library,
+  type PuzzleTask,
   type RuleTask,
   type Task,
 } from './assignment.ts';
@@ -36,7 +37,6 @@ import type { Grade } from './grade.ts';
 import { creditedAnswers, rightAnswers } from './lesson-credit.ts';
 import { earlierKeyOf, lessonRevisionOf, type KeyedQuestion } from './lesson-revision.ts';
 import { seededScene, seedFor } from './names.ts';
-import type { PuzzleTask } from './puzzle-task.ts';
 import { fixKey } from './puzzle-work.ts';
 import type {
   LessonWork,

@@ -4,11 +4,10 @@
 import { expect, test, vi } from 'vitest';
 import { assignmentFragment, readAssignmentBody } from '../grading/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
-import type { AssignmentRead } from '../grading/assignment.ts';
+import type { AssignmentRead, PuzzleTask } from '../grading/assignment.ts';
 import { readTable } from '../grading/files/table.ts';
 import { judgesOf } from '../grading/task-judges.ts';
 import { WorkGrader } from '../grading/work-grader.ts';
-import type { PuzzleTask } from '../grading/puzzle-task.ts';
 import { reviewOf } from '../grading/review.ts';
 import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/score-sheet.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';

@@ -1,8 +1,7 @@
 // Turns gradable built-in items into assignment tasks, and estimates how long a task takes.
 
-import { builtInTask, questionCount, type Task } from '../grading/assignment.ts';
+import { builtInTask, puzzleTask, questionCount, type Task } from '../grading/assignment.ts';
 import { experimentTask } from '../grading/experiment-task.ts';
-import { puzzleTask } from '../grading/puzzle-task.ts';
 import { LIBRARY } from './library.ts';
 import { familyOf, isOpeningOrClosing, placeOf, type ItemPlace } from './road.ts';
 

@@ -2,9 +2,8 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { keyOf } from '../grading/assignment.ts';
+import { keyOf, type PuzzleTask } from '../grading/assignment.ts';
 import { scoreIn } from '../grading/gradebook.ts';
-import type { PuzzleTask } from '../grading/puzzle-task.ts';
 import { emptySheet } from '../grading/score-sheet.ts';
 import { workData, writeWork, type StudentWork } from '../grading/work.ts';
 import { interleavingOf } from '../schedules/notation/orders.ts';

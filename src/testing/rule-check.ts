@@ -6,7 +6,7 @@ import { must } from '../base/assert.ts';
 import { runProgram, say } from '../cli/program.ts';
 import { findExercise } from '../exercises/catalog.ts';
 import { checkExercise } from '../exercises/check-exercise.ts';
-import { readExerciseText } from '../exercises/exercise-text.ts';
+import { readExerciseText } from '../exercises/exercise-file.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { RuleVerdict } from '../exercises/verdict.ts';
 import { replayProblem } from '../storm/run/replays.ts';

@@ -2,7 +2,7 @@
 // reproduce them. A result may gain fields, but never lose any.
 
 import { must } from '../../base/assert.ts';
-import { readExerciseText } from '../../exercises/exercise-text.ts';
+import { readExerciseText } from '../../exercises/exercise-file.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
 import { readExperimentLink } from '../../experiments/experiment-link.ts';
 import { readExperimentText } from '../../experiments/experiment-text.ts';

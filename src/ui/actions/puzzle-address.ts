@@ -1,6 +1,5 @@
 // Loads the puzzle that a URL refers to, and shares a puzzle as a link or a file.
 
-import type { Done } from '../../browser/protocol/session-types.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
@@ -14,21 +13,14 @@ import { print } from '../navigation/address.ts';
 import { navigate, oncePerVisit } from '../navigation/navigate.ts';
 import { copy, offerFileInstead } from '../platform/copy.ts';
 import { addressOf } from '../platform/public-address.ts';
-import { fetchBeside } from '../platform/read-body.ts';
-import { storePuzzle } from '../state/library/custom-puzzles.ts';
+import { readBeside } from '../platform/read-body.ts';
 import { download } from './report-and-save.ts';
 
 export type FoundPuzzle = Read<{ readonly puzzle: Puzzle }>;
 
 async function find(source: string): Promise<FoundPuzzle> {
   if (source.startsWith(PUZZLE_MARK)) return readPuzzleLink(source);
-  if (/[/.]/.test(source)) {
-    const file = await fetchBeside(source, 'puzzle');
-    if (!file.ok) return file;
-    const read = readPuzzleText(file.text);
-    if (read.ok) return read;
-    return refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
-  }
+  if (/[/.]/.test(source)) return readBeside(source, 'puzzle', readPuzzleText);
   const puzzle = source === '' ? PUZZLES[0] : puzzleNamed(source);
   if (puzzle !== undefined) return { ok: true, puzzle };
   return refuse(
@@ -49,12 +41,6 @@ const sourceOf = (puzzle: Puzzle): string =>
 
 export const openPuzzle = (puzzle: Puzzle): void =>
   navigate({ screen: 'puzzle', source: sourceOf(puzzle) });
-
-export function openPuzzleText(text: string): Done {
-  const stored = storePuzzle(text);
-  if (stored.ok) openPuzzle(stored.puzzle);
-  return stored;
-}
 
 /** Downloads the puzzle as YAML. If `typed` is given, that text is saved verbatim to preserve the author's comments. */
 export const savePuzzle = (puzzle: Puzzle, typed?: string): void =>

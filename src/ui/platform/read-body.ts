@@ -32,10 +32,24 @@ export async function readBody(
   return textOfFile(name, new Uint8Array(await new Blob(chunks).arrayBuffer()));
 }
 
+type FileKind = 'lesson' | 'exercise' | 'experiment' | 'puzzle';
+
+/** Fetches a teacher's file with `fetchBeside` and parses it. A parse error starts with the file's path. */
+export async function readBeside<T>(
+  path: string,
+  what: FileKind,
+  parse: (text: string) => Read<T> | Promise<Read<T>>,
+): Promise<Read<T>> {
+  const file = await fetchBeside(path, what);
+  if (!file.ok) return file;
+  const read = await parse(file.text);
+  return read.ok ? read : refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
+}
+
 /** Fetches a file that a teacher has put on the same server as Loom. `shown` is its path, for messages. */
 export async function fetchBeside(
   path: string,
-  what: 'lesson' | 'exercise' | 'experiment' | 'puzzle',
+  what: FileKind,
 ): Promise<Read<{ readonly text: string; readonly shown: string }>> {
   if (location.protocol === 'file:')
     return refuse(

@@ -2,11 +2,12 @@
 // schedule, recording or script.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
-import { isExperimentText } from '../../../experiments/experiment-text.ts';
+import { experimentFragment } from '../../../experiments/experiment-link.ts';
+import { isExperimentText, readExperimentText } from '../../../experiments/experiment-text.ts';
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { isHandInFile } from '../../../grading/hand-in.ts';
 import { looksLikeSchedule } from '../../../lab/console/schedule-shape.ts';
-import { refuse } from '../../../lab/recording/recording-format.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
 import { isPuzzleText } from '../../../puzzles/read-puzzle.ts';
@@ -15,33 +16,40 @@ import { readChosen } from '../../platform/file-text.ts';
 import { closeNotice, noticesNow } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { storeExercise } from '../../state/library/custom-exercises.ts';
+import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { showNotOpened } from '../cluster-screen.ts';
 import { storeSceneText, readRun } from '../lesson/open-address.ts';
 import { openHandIn, openScene } from '../lesson/scene-player.ts';
-import { openExperimentText } from '../open-experiment.ts';
 import { openRecording } from '../open-recording.ts';
-import { openPuzzleText } from '../puzzle-address.ts';
+import { openPuzzle } from '../puzzle-address.ts';
 import { leaveForSchedule } from '../open-schedule.ts';
 
 type Opener = (text: string) => Done | Promise<Done>;
 
-const openExercise: Opener = (text) => {
-  const saved = storeExercise(text);
-  if (saved.ok) navigate({ screen: 'rule', name: saved.exercise.name });
-  return saved;
-};
+function openIfRead<T>(read: Read<T>, open: (found: T) => void): Done {
+  if (read.ok) open(read);
+  return read;
+}
 
-const openRun: Opener = (text) => {
-  const run = readRun(text);
-  if (run.ok) openHandIn(run.scene, run.handIn);
-  return run;
-};
+const openExercise: Opener = (text) =>
+  openIfRead(storeExercise(text), ({ exercise }) =>
+    navigate({ screen: 'rule', name: exercise.name }),
+  );
 
-const openSceneText: Opener = async (text) => {
-  const saved = await storeSceneText(text);
-  if (saved.ok) openScene(saved.scene);
-  return saved;
-};
+/** An experiment is not stored, because its URL contains all of it. */
+const openExperimentText: Opener = (text) =>
+  openIfRead(readExperimentText(text), ({ experiment }) =>
+    navigate({ screen: 'experiment', source: experimentFragment(experiment) }),
+  );
+
+const openPuzzleText: Opener = (text) =>
+  openIfRead(storedPuzzles.store(text), ({ puzzle }) => openPuzzle(puzzle));
+
+const openRun: Opener = (text) =>
+  openIfRead(readRun(text), ({ scene, handIn }) => openHandIn(scene, handIn));
+
+const openSceneText: Opener = async (text) =>
+  openIfRead(await storeSceneText(text), ({ scene }) => openScene(scene));
 
 const refuseAssignment: Opener = () =>
   refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));

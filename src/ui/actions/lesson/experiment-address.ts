@@ -16,7 +16,7 @@ import { download } from '../report-and-save.ts';
 import { print } from '../../navigation/address.ts';
 import { oncePerVisit } from '../../navigation/navigate.ts';
 import { copy, offerFileInstead } from '../../platform/copy.ts';
-import { fetchBeside } from '../../platform/read-body.ts';
+import { readBeside } from '../../platform/read-body.ts';
 import { addressOf } from '../../platform/public-address.ts';
 
 export type FoundExperiment = Read<{ readonly experiment: Experiment }>;
@@ -40,11 +40,9 @@ function experimentNamed(name: string): FoundExperiment {
 async function find(source: string): Promise<FoundExperiment> {
   if (source.startsWith(EXPERIMENT_MARK)) return readExperimentLink(source);
   if (!/[/.]/.test(source)) return experimentNamed(source);
-  const file = await fetchBeside(source, 'experiment');
-  if (!file.ok) return file;
-  const { readExperimentText } = await import('../../../experiments/experiment-text.ts');
-  const read = readExperimentText(file.text);
-  return read.ok ? read : refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
+  return readBeside(source, 'experiment', async (text) =>
+    (await import('../../../experiments/experiment-text.ts')).readExperimentText(text),
+  );
 }
 
 const findOnce = oncePerVisit(find);

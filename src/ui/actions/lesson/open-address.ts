@@ -10,7 +10,7 @@ import { refuseAddress } from '../cluster-screen.ts';
 import { t } from '../../../language/translate.ts';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
 import { storeScene, wouldReplace } from '../../state/library/custom-scenes.ts';
-import { fetchBeside } from '../../platform/read-body.ts';
+import { readBeside } from '../../platform/read-body.ts';
 import { playScene, showHandIn } from './scene-player.ts';
 import { hasThread } from './scene-threads.ts';
 
@@ -59,13 +59,7 @@ export async function storeSceneText(text: string): Promise<SceneResult> {
 
 export async function sceneAt(source: string, isReturn: boolean): Promise<SceneResult> {
   if (isSceneLink(source)) return linkedScene(source, isReturn);
-  if (!/[/.]/.test(source)) return sceneNamed(source);
-  const file = await fetchBeside(source, 'lesson');
-  if (!file.ok) return file;
-  const stored = await storeSceneText(file.text);
-  return stored.ok
-    ? stored
-    : refuse(t('{name}: {reason}', { name: file.shown, reason: stored.reason }));
+  return /[/.]/.test(source) ? readBeside(source, 'lesson', storeSceneText) : sceneNamed(source);
 }
 
 function linkedScene(link: string, isReturn: boolean): SceneResult {

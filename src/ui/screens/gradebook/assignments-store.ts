@@ -20,6 +20,7 @@ import {
   keyOf,
   pointsOf,
   readAssignment,
+  readCustomPuzzle,
   storageNameOf,
   TASKS_MAX,
   withheldProblem,
@@ -30,7 +31,6 @@ import {
 import { readClassAssignment, readOpeningAssignment } from '../../../grading/class-assignment.ts';
 import { isClassFile } from '../../../grading/files/markup.ts';
 import { readCustomExperiment } from '../../../grading/experiment-task.ts';
-import { readCustomPuzzle } from '../../../grading/puzzle-task.ts';
 import { openingAddress } from '../../navigation/page-meta.ts';
 import { storedCollection, type CollectionContents } from '../../platform/stored-collection.ts';
 import { storageFullWords, parseJson } from '../../platform/web-storage.ts';

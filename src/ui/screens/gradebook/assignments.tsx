@@ -5,7 +5,6 @@ import { shallow } from 'zustand/shallow';
 import { startReplays } from '../../../browser/page/replays.ts';
 import { withoutTask, withTask } from '../../../grading/arrange-tasks.ts';
 import { ruleTask, taskTitle } from '../../../grading/custom-rule.ts';
-import { puzzleTask } from '../../../grading/puzzle-task.ts';
 import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { hasTestedSeeds, isSuperseded } from '../../../lessons/plan-copies.ts';
@@ -19,6 +18,7 @@ import {
   keyOf,
   POINTS_MAX,
   pointsOf,
+  puzzleTask,
   questionCount,
   revisionNumber,
   sceneTask,
@@ -32,7 +32,7 @@ import type { SceneFinding } from '../../../scenes/scene-warnings.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, Options, Select, SelectField, TextField } from '../../components/fields.tsx';
 import { useCustomExercises } from '../../state/library/custom-exercises.ts';
-import { customPuzzleNamed, useCustomPuzzles } from '../../state/library/custom-puzzles.ts';
+import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { useCustomScenes } from '../../state/library/custom-scenes.ts';
 import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import {
@@ -271,13 +271,13 @@ function useAvailableTasks(known: readonly Task[]): Task[] {
     () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
     [exercises],
   );
-  const puzzles = useCustomPuzzles();
+  const puzzles = storedPuzzles.use(({ entries }) => entries);
   const offered: Task[] = [
     ...customScenes
       .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
       .map((scene) => sceneTask(scene, true)),
     ...rules,
-    ...puzzles.map(({ puzzle }) => puzzleTask(puzzle, true)),
+    ...puzzles.map(({ value }) => puzzleTask(value.puzzle, true)),
     ...ITEMS.flatMap((place) => taskAt(place) ?? []),
     ...known,
   ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
@@ -289,7 +289,7 @@ function useAvailableTasks(known: readonly Task[]): Task[] {
 /** Whether deselecting the task reloads it from the teacher's library, which may have a newer version. */
 function comesFromLibrary(task: Task): boolean {
   if (task.kind === 'experiment' || !isCustomTask(task)) return false;
-  return task.kind !== 'puzzle' || customPuzzleNamed(task.id) !== undefined;
+  return task.kind !== 'puzzle' || storedPuzzles.entryNamed(task.id) !== undefined;
 }
 
 function Picker({ tasks, findings, change }: PickerProps) {

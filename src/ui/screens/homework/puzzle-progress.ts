@@ -2,8 +2,7 @@
 // teacher may have changed the puzzle.
 
 import { startJudges } from '../../../browser/page/judge-pool.ts';
-import { keyOf } from '../../../grading/assignment.ts';
-import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
+import { keyOf, type PuzzleTask } from '../../../grading/assignment.ts';
 import { HALVES } from '../../../grading/puzzle-work.ts';
 import type { TaskProgress } from '../../../grading/score-sheet.ts';
 import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';

@@ -1,8 +1,7 @@
 // Shows a puzzle as a task of the open assignment. Each half (breaking it, fixing it) is saved as soon as it is solved.
 
 import { useEffect, useState, type ReactNode } from 'react';
-import { keyOf } from '../../../grading/assignment.ts';
-import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
+import { keyOf, type PuzzleTask } from '../../../grading/assignment.ts';
 import { NO_ANSWER, type PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { listOf, useLinkAfterTask } from '../../actions/lesson/exit-links.ts';
 import { useNavigation } from '../../navigation/navigate.ts';

@@ -31,7 +31,7 @@ import { Modal } from '../../components/modal.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { showNotice } from '../../platform/notices.ts';
-import { storePuzzle } from '../../state/library/custom-puzzles.ts';
+import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { hazardsIn, readDraft, type PuzzleRules, type PuzzleTexts } from './maker-draft.ts';
 
 interface Props {
@@ -144,7 +144,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
   const action = (words: string, act: (puzzle: Puzzle) => void, look = ''): ReactNode => {
     const finish = (): void => {
       const read = readDraft(plan, rules, texts);
-      if (read.ok && storePuzzle(writePuzzleText(read.puzzle)).ok) act(read.puzzle);
+      if (read.ok && storedPuzzles.store(writePuzzleText(read.puzzle)).ok) act(read.puzzle);
     };
     return (
       <Button look={look} disabled={!hasTexts || !isSolvable} onClick={finish}>

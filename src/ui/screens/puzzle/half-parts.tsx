@@ -15,14 +15,13 @@ import { Button } from '../../components/button.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { watchSchedule } from '../schedule/schedule-actions.ts';
 import { LiveWords } from '../schedule/schedule-words.tsx';
-import type { ChangeAttempt } from './use-attempt.ts';
 
 export interface HalfProps {
   readonly puzzle: Puzzle;
   readonly answer: PuzzleAnswer;
   readonly onAnswer: (answer: PuzzleAnswer) => void;
   readonly attempt: PuzzleAttempt;
-  readonly change: ChangeAttempt;
+  readonly change: (fields: Partial<PuzzleAttempt>) => void;
 }
 
 /** Returns the roles indexed by transaction number, as the table expects. */

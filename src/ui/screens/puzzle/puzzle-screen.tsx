@@ -1,15 +1,19 @@
 // The puzzle screen, where the student finds an order of steps that causes an anomaly, and then fixes the transactions.
 
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
-import { puzzleStorageName } from '../../../puzzles/stored-attempt.ts';
+import {
+  puzzleStorageName,
+  resumeAttempt,
+  type PuzzleAttempt,
+} from '../../../puzzles/stored-attempt.ts';
 import type { NavLink } from '../../actions/lesson/exit-links.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { useStoppedCluster } from '../schedule/use-stopped-cluster.ts';
 import { BreakHalf } from './break-half.tsx';
 import { FixHalf } from './fix-half.tsx';
-import { usePuzzleAttempt } from './use-attempt.ts';
 
 interface Props {
   readonly puzzle: Puzzle;
@@ -40,10 +44,24 @@ export function PuzzleScreen({ back, group, children, ...props }: Props): ReactN
   );
 }
 
+/** Keeps the student's attempt in session storage, so that it survives a reload or leaving the screen. */
+function useStoredAttempt(puzzle: Puzzle, answer: PuzzleAnswer, owner: string) {
+  const [key] = useState(() => `puzzle-attempt.${owner}.${puzzleStorageName(puzzle)}`);
+  const [attempt, setAttempt] = useState(() =>
+    resumeAttempt(puzzle, answer, readLocal('sessionStorage', key)),
+  );
+  useEffect(() => void writeLocal('sessionStorage', key, attempt), [key, attempt]);
+  const change = useCallback(
+    (fields: Partial<PuzzleAttempt>) => setAttempt((before) => ({ ...before, ...fields })),
+    [],
+  );
+  return { attempt, change };
+}
+
 function Halves({ onward, owner = '', ...props }: Omit<Props, 'back'>): ReactNode {
   // The parent may pass a new puzzle object on each render, which must not restart the runs.
   const [puzzle] = useState(props.puzzle);
-  const [attempt, change] = usePuzzleAttempt(puzzle, props.answer, owner);
+  const { attempt, change } = useStoredAttempt(puzzle, props.answer, owner);
   const previousHalf = useRef(attempt.half);
   // Restore focus after switching between “Break it” and “Fix it”, because the switch is remounted.
   useEffect(() => {

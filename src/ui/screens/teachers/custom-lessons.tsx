@@ -4,14 +4,17 @@ import { useEffect, useState } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
+import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
 import { Button } from '../../components/button.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import {
   exerciseAddress,
-  removeExercise,
+  storedExercises,
   useCustomExercises,
 } from '../../state/library/custom-exercises.ts';
+import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { copy } from '../../platform/copy.ts';
 import { removeScene, useCustomScenes } from '../../state/library/custom-scenes.ts';
 import { saveScene, sceneText } from '../../actions/lesson/scene-file.ts';
@@ -21,7 +24,6 @@ import { checkPersistence, usePersistence } from '../../platform/persistence.ts'
 import { showLessonLink } from '../../actions/lesson/share.ts';
 import { RowGroup } from '../course/row-group.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
-import { CustomPuzzleRows } from './custom-puzzle-rows.tsx';
 import { SaveForClass } from './save-for-class-button.tsx';
 import {
   DraftRows,
@@ -151,7 +153,26 @@ function CustomExerciseRows() {
         <RowButtons
           title={title}
           copyLink={() => void copyLink()}
-          remove={() => removeExercise(custom)}
+          remove={() => storedExercises.discard(custom)}
+        />
+      </li>
+    );
+  });
+}
+
+function CustomPuzzleRows() {
+  return storedPuzzles.use().entries.map(({ value: custom }) => {
+    const { puzzle, text } = custom;
+    const title = puzzleTitle(puzzle);
+    return (
+      <li key={puzzle.id}>
+        <RowTitle icon="lock" title={title} open={() => openPuzzle(puzzle)} />
+        <span className="road-item-note">{t('Puzzle')}</span>
+        <RowButtons
+          title={title}
+          copyLink={() => copyPuzzleLink(puzzle)}
+          save={() => savePuzzle(puzzle, text)}
+          remove={() => storedPuzzles.discard(custom)}
         />
       </li>
     );

@@ -1,42 +1,44 @@
-// Stores teachers' custom rule exercises, from a file, a link or the server, in this browser as their original text.
+// Stores teachers' custom rule exercises, from a file, a link or the server.
 
 import { findExercise, builtInExercises } from '../../../exercises/catalog.ts';
-import { exerciseIn, type ExerciseFile } from '../../../exercises/exercise-file.ts';
-import { readExerciseText } from '../../../exercises/exercise-text.ts';
+import {
+  exerciseIn,
+  readExerciseText,
+  type ExerciseFile,
+} from '../../../exercises/exercise-file.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import { exerciseFileOf } from '../../../grading/custom-rule.ts';
 import { readBody, writeBody } from '../../../lab/recording/link-body.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../../grading/assignment.ts';
-import { storedCollection, type StoredEntry } from '../../platform/stored-collection.ts';
-import { storageFullWords } from '../../platform/web-storage.ts';
-import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { fetchBeside } from '../../platform/read-body.ts';
 import { addressOf } from '../../platform/public-address.ts';
+import { storedFiles, type WithText } from './stored-files.ts';
 
-export interface CustomExercise extends ExerciseFile {
-  readonly text: string;
-}
+type CustomExercise = WithText<ExerciseFile>;
 
 export type ExerciseLookup = Read<{ readonly exercise: Exercise }>;
 
 const FRAGMENT_PREFIX = '#x=';
 
-export const storedExercises = storedCollection<CustomExercise>('exercise', (text, name) => {
-  const read = readExerciseText(text);
-  return read.ok ? { ok: true, value: { ...read, text } } : { ...read, name };
+export const storedExercises = storedFiles<ExerciseFile>('exercise', {
+  read: readExerciseText,
+  nameOf: ({ exercise }) => exercise.name,
+  titleOf: ({ file }) => exerciseIn(file).title,
+  notStoredWords: (reason) => t('This exercise is not stored. {reason}', { reason }),
+  removedWords: (title) => t('Removed the exercise “{title}”', { title }),
 });
+
+/** Replacing an exercise preserves the student's rule. */
+export const storeExercise = storedExercises.store;
 
 /** Returns the exercises with their text in the current language, which may have changed since they were parsed. */
 export const useCustomExercises = (): CustomExercise[] =>
   storedExercises
     .use(({ entries }) => entries)
     .map(({ value }) => ({ ...value, exercise: exerciseIn(value.file) }));
-
-const entryNamed = (name: string): StoredEntry<CustomExercise> | undefined =>
-  storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
 
 /**
  * An assignment's exercises. They are kept only in memory, so that a teacher who tries the student link does not
@@ -53,7 +55,7 @@ export function registerExercise({ id, own }: RuleTask): string {
 }
 
 function customNamed(name: string): CustomExercise | undefined {
-  const custom = assigned.get(name) ?? entryNamed(name)?.value;
+  const custom = assigned.get(name) ?? storedExercises.entryNamed(name)?.value;
   // Give an assigned exercise the name under which the student's work is stored.
   return custom && { ...custom, exercise: { ...exerciseIn(custom.file), name } };
 }
@@ -61,33 +63,6 @@ function customNamed(name: string): CustomExercise | undefined {
 /** Null if this browser has no exercise with this name or number. */
 export const exerciseTitle = (name: string): string | null =>
   (findExercise(name) ?? customNamed(name)?.exercise)?.title ?? null;
-
-/** Stores an exercise, replacing any with the same name (with undo). The student's rule is preserved. */
-export function storeExercise(text: string): ExerciseLookup {
-  const read = readExerciseText(text);
-  if (!read.ok) return read;
-  const { exercise } = read;
-  const old = customNamed(exercise.name);
-  if (storedExercises.put(text, { name: exercise.name }).refusal !== null)
-    showNotice({
-      topic: 'lesson',
-      text: t('This exercise is not stored. {reason}', { reason: storageFullWords() }),
-    });
-  else if (old !== undefined && old.text !== text)
-    offerUndo(
-      t('This replaced your earlier version of “{title}”', { title: old.exercise.title }),
-      () => storeExercise(old.text),
-    );
-  return read;
-}
-
-export function removeExercise(custom: CustomExercise): void {
-  const entry = entryNamed(custom.exercise.name);
-  if (entry !== undefined) storedExercises.remove([entry]);
-  offerUndo(t('Removed the exercise “{title}”', { title: custom.exercise.title }), () =>
-    storeExercise(custom.text),
-  );
-}
 
 /** Finds an exercise by name, by number, or by the path of a file hosted next to Loom. `fragment` may hold a custom one. */
 export async function exerciseAt(nameOrPath: string, fragment: string): Promise<ExerciseLookup> {

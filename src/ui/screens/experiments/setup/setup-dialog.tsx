@@ -4,7 +4,8 @@ import { Tabs } from 'radix-ui';
 import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
 import type { Experiment } from '../../../../experiments/experiment.ts';
 import { t } from '../../../../language/translate.ts';
-import { openExperiment } from '../../../actions/open-experiment.ts';
+import { experimentFragment } from '../../../../experiments/experiment-link.ts';
+import { navigate } from '../../../navigation/navigate.ts';
 import { Button } from '../../../components/button.tsx';
 import { Ticked } from '../../../components/ticked.tsx';
 import { Modal } from '../../../components/modal.tsx';
@@ -56,7 +57,7 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
     if (!newest.ok) return;
     unfinishedDrafts.delete(experiment.file);
     onClose();
-    openExperiment(newest.experiment);
+    navigate({ screen: 'experiment', source: experimentFragment(newest.experiment) });
   };
   return (
     <Modal className="setup" title={t('Change the setup')} onClose={onClose}>
