@@ -49,7 +49,7 @@ export interface ClusterEnv extends Pick<HostsOptions, 'locks' | 'spawn' | 'onDe
   readonly checkpointEvery: number;
   readonly savepoints: Savepoints;
   /** Reports replay progress in virtual time. `whose` is `own` after a reload, and `opened` for a recording. */
-  readonly onProgress: (whose: 'own' | 'opened', done: Micros, total: Micros) => Promise<void>;
+  readonly onProgress: (done: Micros, total: Micros, whose: 'own' | 'opened') => Promise<void>;
   readonly onFilling?: OnFilling;
   readonly onNotStored: (reason: string) => void;
   readonly onBehind: (isBehind: boolean) => void;
@@ -318,7 +318,7 @@ export async function startFromRecording(
   const { onRecords } = environment;
   const total = recording.end?.at ?? 0;
   const onProgress = ({ at }: { at: Micros }): Promise<void> =>
-    environment.onProgress('opened', Math.min(at, total), total);
+    environment.onProgress(Math.min(at, total), total, 'opened');
   const rebased = await rebase(recording, null, {
     hosts: memory,
     onRecords,

@@ -103,7 +103,7 @@ export async function restartCluster(
     if (checkpoint !== null) environment.savepoints.add(from, checkpoint);
     takeSavepoint = savepointHook(memory, environment);
     const onProgress = (done: { at: Micros }): Promise<void> =>
-      environment.onProgress('own', Math.min(done.at, at) - from, at - from);
+      environment.onProgress(Math.min(done.at, at) - from, at - from, 'own');
     await replayOn(conductor, recording, { until, onProgress });
     takeSavepoint = null;
     conductor.moveTo(at);

@@ -230,13 +230,8 @@ export class RunningCluster {
 
   surroundings(readers: Readers): ClusterEnv {
     const { lab, judging, savepoints } = readers;
-    const { locks, build, engine, wallMs, checkpointEvery } = this.#options;
-    const progress = this.progress();
     return {
-      locks,
-      build,
-      engine,
-      wallMs,
+      ...this.#options,
       spawn: this.spawn,
       mayGather: this.mayGather,
       isHeavy: () => isHeavy(lab.world),
@@ -261,8 +256,7 @@ export class RunningCluster {
           this.set({ violations: judging.violations });
         },
       },
-      checkpointEvery,
-      onProgress: (whose, done, total) => progress(done, total, whose),
+      onProgress: this.progress(),
       onFilling: (filling) => this.set({ filling }),
       onDeath: (node, reason, storageFull) =>
         this.notice({ kind: storageFull ? 'storage-full' : 'node-died', node, reason }),
@@ -293,7 +287,7 @@ export class RunningCluster {
   }
 
   /** Handles an invariant violation: cancels all waits, and reports it to the page after the records that prove it. */
-  #reportViolation({ lab, judging }: Pick<ActiveCluster, 'lab' | 'judging'>): void {
+  #reportViolation({ lab, judging }: Readers): void {
     lab.cancel();
     this.outbox.flush(lab.world.at);
     const { violations } = judging;
