@@ -12,7 +12,6 @@ import { MESSAGE_VERBS, NETWORK_VERBS } from '../verbs/network.ts';
 import { NODE_VERBS } from '../verbs/nodes.ts';
 import { RAFT_VERBS } from '../verbs/raft.ts';
 import { SETTING_VERBS } from '../verbs/settings.ts';
-import { FIGURE } from '../verbs/figure.ts';
 import { HISTORY_VERBS } from '../verbs/histories.ts';
 import { MEMBER_VERBS } from '../verbs/pd-members.ts';
 import { UNSAFE } from '../verbs/pd-recovery.ts';
@@ -38,7 +37,7 @@ const SECTIONS: readonly (readonly [title: () => string, verbs: readonly Verb[]]
   [() => t('Messages in flight'), MESSAGE_VERBS],
   [() => t('Time'), TIME_VERBS],
   [() => t('Histories'), [...HISTORY_VERBS, WHAT_IF]],
-  [() => t('Help'), [HELP, TRY, ...WHY_VERBS, FIGURE]],
+  [() => t('Help'), [HELP, TRY, ...WHY_VERBS]],
 ];
 
 /** Adds the verb's keyword, which is the first word of its usage. */

@@ -8,11 +8,16 @@ import { durationOf } from '../syntax/read-duration.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { toAction, type Verb, toQuery, key } from './verb.ts';
-import { requestParser, BATCH_VERBS } from './batches.ts';
 import { readPath, snapshotPath } from './read-path.ts';
 
 const SCAN_LIMIT = 100;
 export const SCAN_LIMIT_MAX = 10_000;
+
+/** Builds a verb's parser from a function that parses a client request. */
+const requestParser =
+  (request: (args: Args) => ClientRequest): Verb['read'] =>
+  (args, client) =>
+    toAction({ type: 'request', client, request: request(args) });
 
 function pathOf(args: Args): { readonly read?: ReadPath } {
   // Engine version 1 had no read paths in transactions, so it parses `--path` and `--store` as keys.
@@ -73,7 +78,44 @@ export const DATA_VERBS: readonly Verb[] = [
       return { ...scanOf(args), type: 'scan', ...(read && { read }), ...reverse, ...keyOnly };
     }),
   },
-  ...BATCH_VERBS,
+  {
+    usage: 'batch-put KEY VALUE [KEY VALUE]…',
+    what: () =>
+      t(
+        'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
+      ),
+    example: 'batch-put ann 43 bob 7',
+    read: requestParser((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
+  },
+  {
+    usage: 'batch-get KEY…',
+    what: () => t('Reads several raw keys, with one request per Region.'),
+    example: 'batch-get ann bob',
+    read: requestParser((args) => ({ type: 'batch-get', keys: args.keys() })),
+  },
+  {
+    usage: 'batch-delete KEY…',
+    what: () => t('Deletes several raw keys, with one request per Region.'),
+    example: 'batch-delete ann bob',
+    read: requestParser((args) => ({ type: 'batch-delete', keys: args.keys() })),
+  },
+  {
+    usage: 'delete-range FROM TO [--txn]',
+    what: () =>
+      t(
+        "Deletes the raw keys from one key up to another, which is not included. '''' is the first key, or no end. With --txn it deletes transactional keys, with all their versions and locks, even if a transaction still reads them.",
+      ),
+    example: 'delete-range a m',
+    read: requestParser((args) => {
+      const space = args.flag('txn') && { space: 'txn' as const };
+      const from = args.key('first-key').bytes;
+      const place = args.place();
+      const to = args.key('end-key').bytes;
+      if (to !== '' && to <= from)
+        throw new LineProblem(t('The range is empty. Name the smaller key first.'), place);
+      return { type: 'delete-range', from, to, ...space };
+    }),
+  },
   {
     usage: 'cas KEY OLD|--absent NEW',
     what: () =>
@@ -289,4 +331,13 @@ function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
   if (args.has('limit')) return { from, to: '', limit: args.count('limit', SCAN_LIMIT_MAX) };
   const to = args.done ? '' : args.optionalKey('last-key').bytes;
   return { from, to, limit: args.has('limit') ? args.count('limit', SCAN_LIMIT_MAX) : SCAN_LIMIT };
+}
+
+function pairsOf(args: Args): [Bytes, Bytes][] {
+  const pairs: [Bytes, Bytes][] = [];
+  do {
+    args.checkRoomForKey(pairs.length);
+    pairs.push([key(args), args.bytes('value')]);
+  } while (!args.done);
+  return pairs;
 }

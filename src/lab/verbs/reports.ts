@@ -17,50 +17,8 @@ export {
   raftRegionText,
 } from '../../projections/topics/raft/raft-text.ts';
 export { rulesText } from '../../projections/topics/rules/rules-text.ts';
-export {
-  configJson,
-  placementRulesJson,
-  regionLabelsJson,
-  schedulerConfigJson,
-  schedulersJson,
-  storeLimitsJson,
-} from '../pd-ctl/pd-config-json.ts';
-export {
-  hotJson,
-  hotStoresJson,
-  oneRegionJson,
-  oneStoreJson,
-  regionsJson,
-  storesJson,
-} from '../pd-ctl/pd-json.ts';
-export {
-  healthJson,
-  leaderJson,
-  leaderText,
-  membersJson,
-  membersText,
-} from '../pd-ctl/pd-members.ts';
-export {
-  operatorHistoryJson,
-  operatorStatusJson,
-  operatorsJson,
-} from '../pd-ctl/pd-operator-json.ts';
-export {
-  hotStoresText,
-  hotText,
-  isolationLevelText,
-  locationLabelsText,
-  operatorHistoryText,
-  operatorText,
-  operatorsText,
-  placementRulesText,
-  regionLabelsText,
-  regionLines,
-  regionText,
-  schedulersText,
-  settingsText,
-  storeLimitsText,
-  storeText,
-  storesText,
-  timestampText,
-} from '../pd-ctl/pd-text.ts';
+export * from '../pd-ctl/pd-config-json.ts';
+export * from '../pd-ctl/pd-json.ts';
+export * from '../pd-ctl/pd-members.ts';
+export * from '../pd-ctl/pd-operator-json.ts';
+export * from '../pd-ctl/pd-text.ts';

@@ -2,16 +2,23 @@
 // those are recorded.
 
 import { paragraph, t } from '../../language/translate.ts';
-import { STAGED_ACTIONS, type TryRequest } from '../../projections/explanations/actions/offer.ts';
+import {
+  RELATIVE_VALUE,
+  STAGED_ACTIONS,
+  type ManualStep,
+  type StepRequest,
+  type TryRequest,
+} from '../../projections/explanations/actions/offer.ts';
 import { ADAPTED_REQUESTS } from '../../projections/explanations/actions/request-offer.ts';
+import { listed } from '../../projections/state/format.ts';
+import { MODES, STEP_KINDS } from '../../sim/mark.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
-import type { Args } from '../syntax/line-args.ts';
+import { AMOUNT_MAX, TXN_NAME } from '../syntax/argument-limits.ts';
+import { notATxnName, type Args } from '../syntax/line-args.ts';
 import { DATA_VERBS, TXN_VERBS } from './clients.ts';
 import { anyNode, key, type Verb } from './verb.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { labelValue } from './pd.ts';
-import { readStepRequest } from './try-step.ts';
 
 type RequestVerb = (typeof ADAPTED_REQUESTS)[number];
 
@@ -25,6 +32,53 @@ function readRequest(word: RequestVerb, args: Args, client: NodeId): TryRequest 
   if (action?.type !== 'command' || action.command.type !== 'request')
     throw new LineProblem(t('Name a key to read: try read ann --stale 3s'), args.place());
   return { type: 'request', client, request: action.command.request };
+}
+
+/** Parses `try step`, the equivalent of the Transactions tab's buttons. */
+function readStepRequest(args: Args, client: NodeId): StepRequest {
+  const named = args.option('mode', { type: 'words', words: MODES });
+  const mode = MODES.find((each) => each === named?.text);
+  if (named !== null && mode === undefined)
+    throw new LineProblem(
+      t('`{word}` is not a mode. Use {modes}.', { word: named.text, modes: listed(MODES, 'or') }),
+      named,
+    );
+  const options: StepRequest['way'] = {
+    ...(mode && { mode }),
+    ...(args.flag('async') && { asyncCommit: true }),
+    ...(args.flag('one-phase') && { onePc: true }),
+  };
+  const name = readName(args);
+  const formula = args.option('formula')?.text;
+  return {
+    type: 'step',
+    client,
+    step: readStep(args),
+    way: options,
+    ...(name && { name }),
+    ...(formula && { formula }),
+  };
+}
+
+function readName(args: Args): string | undefined {
+  const name = args.option('as', { type: 'free', what: 'name' });
+  if (name === null || TXN_NAME.test(name.text)) return name?.text;
+  throw new LineProblem(notATxnName(name.text), name);
+}
+
+function readStep(args: Args): ManualStep {
+  const does = args.oneOf(STEP_KINDS, 'action');
+  if (does === 'commit') return { does, stepwise: args.flag('step') };
+  if (does === 'rollback') return { does };
+  if (does === 'scan') {
+    const from = args.done ? '' : args.optionalKey('first-key').bytes;
+    return { does, from, to: args.done ? '' : args.optionalKey('last-key').bytes };
+  }
+  const name = key(args);
+  if (does !== 'write' && does !== 'insert') return { does, key: name };
+  if (does === 'write' && RELATIVE_VALUE.test(args.peek() ?? ''))
+    return { does, key: name, by: Number(args.take('value').text) };
+  return { does, key: name, value: args.bytes('value') };
 }
 
 function readTryRequest(args: Args, client: NodeId): TryRequest {

@@ -1,6 +1,7 @@
-// Defines the `why` and `trace` console commands, and parses the subject that they ask about.
+// Defines the console commands that explain a run (`why`, `trace` and `figure`), and parses what they ask about.
 
 import { t } from '../../language/translate.ts';
+import { FIGURE_NAMES } from '../../projections/pictures/views/names.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -34,6 +35,18 @@ export const WHY_VERBS: readonly Verb[] = [
     example: 'trace op 1',
     before: ['put a 1'],
     read: (args) => ({ type: 'trace', subject: traceSubjectOf(args) }),
+  },
+  {
+    usage: 'figure NAME [REGION]',
+    isFree: true,
+    what: () =>
+      t('Describes one of the lessons’ figures for this cluster. The workbench also draws it.'),
+    example: 'figure logs',
+    read: (args) => ({
+      type: 'figure',
+      name: args.oneOf(FIGURE_NAMES, 'figure'),
+      region: args.done ? null : args.region(),
+    }),
   },
 ];
 
