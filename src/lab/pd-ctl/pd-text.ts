@@ -46,17 +46,12 @@ const byteCount = (count: number): string =>
 
 export function storesText(world: World, ids: readonly StoreId[]): string {
   if (Object.keys(world.pd.stores).length === 0) return t('No store has registered with PD yet.');
-  return ids.length === 0 ? t('No store.') : ids.map((id) => storeLine(world, id)).join('\n');
+  return ids.length === 0 ? t('No store.') : ids.map((id) => storeText(world, id)).join('\n');
 }
 
-export const storeText = (world: World, id: StoreId): string =>
-  world.pd.stores[id] === undefined
-    ? t('PD does not know store {store}.', { store: storeNode(id) })
-    : storeLine(world, id);
-
-function storeLine({ pd }: World, id: StoreId): string {
+export function storeText({ pd }: World, id: StoreId): string {
   const store = pd.stores[id];
-  if (store === undefined) return '';
+  if (store === undefined) return t('PD does not know store {store}.', { store: storeNode(id) });
   const stats = pd.stats[id];
   const awaitingSpace = storesAwaitingSpace(pd).find(({ store: each }) => each.id === id);
   const { regions, leaders } = storeCounts(pd, id);
@@ -78,13 +73,8 @@ function storeLine({ pd }: World, id: StoreId): string {
   );
 }
 
-export const regionText = (world: World, id: RegionId): string =>
-  world.pd.regions[id] === undefined
-    ? t('PD does not know Region r{region}.', { region: id })
-    : regionLine(world, id);
-
 export const regionLines = (world: World, ids: readonly RegionId[]): string =>
-  ids.length === 0 ? t('No Region.') : ids.map((id) => regionLine(world, id)).join('\n');
+  ids.length === 0 ? t('No Region.') : ids.map((id) => regionText(world, id)).join('\n');
 
 export function hotText(
   world: World,
@@ -141,9 +131,9 @@ function rangeText(region: Region): string {
   return `[${from ?? '−∞'}, ${to ?? '+∞'})`;
 }
 
-function regionLine({ pd }: World, id: RegionId): string {
+export function regionText({ pd }: World, id: RegionId): string {
   const known = pd.regions[id];
-  if (known === undefined) return '';
+  if (known === undefined) return t('PD does not know Region r{region}.', { region: id });
   const { region, leader, term } = known;
   const { epoch, peers } = region;
   const flow = pd.flow[id];

@@ -2,6 +2,7 @@
 
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
 import type { ClusterStart, Recording } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
@@ -32,21 +33,21 @@ export async function firstWrites(plan: ClusterStart): Promise<Recording> {
   return (await filledBy(plan, puts, 'sample')).recording();
 }
 
+const startCopy = (
+  { edition, seed, cluster }: ClusterStart,
+  onRecords: (records: readonly JournalRecord[]) => void,
+): Promise<Conductor> =>
+  Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords });
+
 /** Starts an in-memory cluster and runs these requests on it, one after another. */
 export async function filledBy(
-  { edition, seed, cluster }: ClusterStart,
+  plan: ClusterStart,
   requests: readonly ClientRequest[],
   role: 'sample' | 'setup',
 ): Promise<Conductor> {
   let ended = 0;
-  const conductor = await Conductor.start({
-    edition,
-    seed,
-    cluster,
-    hosts: memoryHosts(),
-    onRecords: (records) => {
-      ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
-    },
+  const conductor = await startCopy(plan, (records) => {
+    ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
   });
   for (const [i, request] of requests.entries()) {
     await conductor.give(
@@ -64,16 +65,10 @@ const BEFORE_TIMEOUT: Micros = 150_000;
 const OPENING_MAX: Micros = 10_000_000;
 
 /** Returns a time shortly before the cluster's first election, found by running it in memory. */
-async function openingInstant({ edition, seed, cluster }: ClusterStart): Promise<Micros> {
+async function openingInstant(plan: ClusterStart): Promise<Micros> {
   let first: Micros | null = null;
-  const conductor = await Conductor.start({
-    edition,
-    seed,
-    cluster,
-    hosts: memoryHosts(),
-    onRecords: (records) => {
-      first ??= records.find(({ event }) => isCampaign(event.type))?.at ?? null;
-    },
+  const conductor = await startCopy(plan, (records) => {
+    first ??= records.find(({ event }) => isCampaign(event.type))?.at ?? null;
   });
   await conductor.advance(OPENING_MAX, () => first !== null);
   return Math.max(0, (first ?? 0) - BEFORE_TIMEOUT);
