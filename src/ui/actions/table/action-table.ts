@@ -31,7 +31,7 @@ import { panelActions } from './panel-actions.ts';
 import { pictureActions } from './picture-actions.ts';
 import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
-import { evictionAction } from './scheduler-actions.ts';
+import { evictionActions } from './cluster-changes.ts';
 import { shareActions } from './share-actions.ts';
 import { detailsAction } from './entity-action.ts';
 import { entityName } from './entity-name.ts';
@@ -66,7 +66,7 @@ function benchActions(live: Live): Action[] {
     ...panelActions(usePanels.getState()),
     ...figureActions(viewNow(live)),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
-    evictionAction(live.source.world),
+    ...evictionActions(live.source.world),
     ...zoneActions(live.source.world),
     ...timeActions(live),
     ...historyActions(live),

@@ -5,6 +5,7 @@ import type { Command } from '../../../sim/command.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { showStatus, type Entity, type Tool } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
+import { actAll } from '../act.ts';
 
 /** The menus that are not tied to an entity. `page` holds actions that get their own button when the window is wide. */
 export type MenuName = 'cluster' | 'share' | 'speed' | 'views' | 'page';
@@ -60,19 +61,20 @@ export interface Action {
   readonly run: (live: Live) => void;
 }
 
-/** An action without its id and section. It may override the `place` that `placed` gives it. */
-export type UnplacedAction = Omit<Action, 'id' | 'place' | 'section'> &
-  Partial<Pick<Action, 'place'>>;
+/** Describes an action. If `run` is omitted, the action issues its `commands`. It may override its section's `place`. */
+export type ActionDef = Omit<Action, 'id' | 'place' | 'section' | 'run'> &
+  Partial<Pick<Action, 'place' | 'run'>>;
 
-/** Builds a section's actions from definitions keyed by id, in display order. Null definitions are skipped. */
-export const placed = (
-  place: Action['place'],
-  section: string,
-  entries: Readonly<Record<string, UnplacedAction | null>>,
-): Action[] =>
-  Object.entries(entries).flatMap(([id, entry]) =>
-    entry === null ? [] : { id, place, section, ...entry },
-  );
+/** Action definitions by id, in display order. Null marks one that does not currently apply. */
+export type ActionDefs = Readonly<Record<string, ActionDef | null>>;
+
+/** Builds the actions of one section of an action bar or menu. */
+export const placed = (place: Action['place'], section: string, entries: ActionDefs): Action[] =>
+  Object.entries(entries).flatMap(([id, entry]): Action | [] => {
+    if (entry === null) return [];
+    const { commands = [], run = ({ session }) => void actAll(session, commands) } = entry;
+    return { id, place, section, ...entry, run };
+  });
 
 /** Places an action in a titled group of the “More” menu, or in a submenu of that group. */
 export const inMore = (heading: string, ...under: string[]) =>

@@ -12,9 +12,9 @@ import { openPalette } from '../../state/selection/palette-store.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
-import { inMore, type Action } from './action.ts';
+import { inMore, type Action, type ActionDefs } from './action.ts';
 import { openTrace } from '../open-trace.ts';
-import { byTool, ON_BAR, section, whyActions, type ActionDefs } from './entity-action.ts';
+import { byTool, ON_BAR, section, whyActions } from './entity-action.ts';
 
 export function clientEntries(world: World, client: NodeId): ActionDefs {
   const pinned = pinsNow();

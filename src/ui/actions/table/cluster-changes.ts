@@ -12,9 +12,8 @@ import { nodeStatusOf } from '../../state/cluster/world-queries.ts';
 import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
 import { issueAll } from '../apply-tool.ts';
-import type { Action } from './action.ts';
+import { placed, type Action, type ActionDef } from './action.ts';
 import { noClient } from '../key-requests.ts';
-import type { ActionDef } from './entity-action.ts';
 import { tryActions, tryEntry } from './try-actions.ts';
 import { switchStaleReads } from '../../../projections/explanations/actions/offer.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
@@ -24,63 +23,46 @@ type Availability = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 /** Returns the cluster-wide actions. “Open the bank” is omitted in a lesson, which is tied to its own cluster. */
 export function clusterChanges(world: World, isInScene: boolean): Action[] {
   const heading = t('Change the cluster');
-  const change = (id: string, entry: ActionDef & Partial<Pick<Action, 'place'>>): Action => ({
-    id,
-    place: 'cluster',
-    section: 'change',
-    heading,
-    run: (live) => issueAll(live, entry.commands ?? []),
-    ...entry,
-  });
   const writer = Object.values(world.clients).find(({ load }) => load !== null)?.node;
   const repairs = repairAll(world);
   const hasStaleReads = world.settings['resolved-ts.enable'];
-  const bank = change('bank', {
+  const bank: ActionDef = {
     label: t('Open the bank'),
     icon: 'twin',
     place: 'own',
     keywords: ['bank', 'transfer', 'transaction'],
     run: goToBank,
-  });
-  return [
-    ...tryActions(world),
-    change('add-client', { label: t('Add a client'), icon: 'add', ...addClient(world) }),
-    writer === undefined
-      ? change('load', {
-          label: t('Write many keys'),
-          icon: 'send',
-          ...tryEntry(world, { type: 'load' }),
-        })
-      : change('load', { label: t('Stop writing'), icon: 'pause', ...stopLoad(world, writer) }),
-    ...(isInScene ? [] : [bank]),
-    change('gc', {
-      label: t('Collect old versions'),
-      verbs: ['gc'],
-      icon: 'trash',
-      ...collect(world),
-    }),
-    change('stale-reads', {
+  };
+  const changes = placed('cluster', 'change', {
+    'add-client': { label: t('Add a client'), icon: 'add', ...addClient(world) },
+    load:
+      writer === undefined
+        ? { label: t('Write many keys'), icon: 'send', ...tryEntry(world, { type: 'load' }) }
+        : { label: t('Stop writing'), icon: 'pause', ...stopLoad(world, writer) },
+    bank: isInScene ? null : bank,
+    gc: { label: t('Collect old versions'), verbs: ['gc'], icon: 'trash', ...collect(world) },
+    'stale-reads': {
       label: hasStaleReads ? t('Switch stale reads off') : t('Switch stale reads on'),
       icon: 'clock',
       place: hasStaleReads ? 'cluster' : 'own',
       keywords: ['resolved-ts', 'safe-ts'],
       commands: [switchStaleReads(!hasStaleReads)],
-    }),
-    change('heal-all', {
+    },
+    'heal-all': {
       label: t('Heal everything'),
       icon: 'heal',
       shortcut: 'Shift H',
       commands: repairs,
       unavailable: repairs.length === 0 ? t('Nothing is broken.') : undefined,
-    }),
-    change('heal-network', {
+    },
+    'heal-network': {
       label: t('Heal the network'),
       icon: 'heal',
       place: 'own',
       shortcut: 'H',
       commands: [{ type: 'heal', node: null }],
-    }),
-    change('reseed', {
+    },
+    reseed: {
       label: t('Continue with a new seed'),
       hint: t('The past stays, and all further random draws change.'),
       icon: 'branch',
@@ -88,8 +70,9 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
       keywords: ['reseed', 'random', 'chance'],
       verbs: ['reseed'],
       run: (live) => issueAll(live, [{ type: 'reseed', seed: freshSeed() }]),
-    }),
-  ];
+    },
+  });
+  return [...tryActions(world), ...changes.map((action) => ({ ...action, heading }))];
 }
 
 function stopLoad(world: StableWorld, client: NodeId): Availability {
@@ -127,4 +110,19 @@ function addClient({ clients }: World): Availability {
   const node = nextClient(Object.keys(clients));
   if (node === null) return { unavailable: t('The cluster has all the clients it can have.') };
   return { commands: [{ type: 'join', node, labels: [] }] };
+}
+
+const EVICTOR = 'evict-slow-store-scheduler';
+
+/** The action that adds or removes PD's scheduler for slow stores. */
+export function evictionActions({ pd }: World): Action[] {
+  const isRunning = pd.schedulers.some(({ name }) => name === EVICTOR);
+  const type = isRunning ? 'remove-scheduler' : 'add-scheduler';
+  return placed('own', 'pd', {
+    'evict-slow-stores': {
+      label: isRunning ? t('Stop evicting slow stores') : t('Evict slow stores'),
+      icon: 'slow',
+      commands: [{ type: 'pd', request: { type, name: EVICTOR, store: null } }],
+    },
+  });
 }

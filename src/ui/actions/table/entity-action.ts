@@ -7,28 +7,18 @@ import type { Entity, Tool } from '../../state/selection/viewer-store.ts';
 import { askWhy } from '../open-why.ts';
 import { costOf } from '../tool-cost.ts';
 import { commandsOf, toolKind } from '../tool-commands.ts';
-import { issueAll, selectEntity } from '../apply-tool.ts';
-import type { Action } from './action.ts';
+import { selectEntity } from '../apply-tool.ts';
+import { placed, type Action, type ActionDef, type ActionDefs } from './action.ts';
 
-/** Describes an action. If `run` is omitted, the action issues its `commands`. */
-export type ActionDef = Omit<Action, 'id' | 'entity' | 'run' | 'place' | 'section'> &
-  Partial<Pick<Action, 'run'>>;
-
-/** Action definitions by verb, in display order. Null marks one that does not currently apply. */
-export type ActionDefs = Readonly<Record<string, ActionDef | null>>;
-
-/** Builds an entity's actions for one section of its action bar or menu. */
+/** Builds an entity's actions for one section of its action bar or menu. The entries are keyed by verb. */
 export function section(
   entity: Entity,
   where: Pick<Action, 'place' | 'section' | 'heading' | 'under'>,
   entries: ActionDefs,
 ): Action[] {
   const id = entityId(entity);
-  return Object.entries(entries).flatMap(([verb, entry]): Action[] => {
-    if (entry === null) return [];
-    const { commands = [], run = (live) => issueAll(live, commands) } = entry;
-    return [{ ...where, ...entry, id: `${verb}:${id}`, entity, run }];
-  });
+  const actions = placed(where.place, where.section, entries);
+  return actions.map((action) => ({ ...where, ...action, id: `${action.id}:${id}`, entity }));
 }
 
 export const ON_BAR = { place: 'bar', section: 'act' } as const;

@@ -23,9 +23,9 @@ import {
   noClient,
 } from '../key-requests.ts';
 import { openForm } from '../apply-tool.ts';
-import { inMore, type Action } from './action.ts';
+import { inMore, type Action, type ActionDefs, type ActionDef } from './action.ts';
 import { lookAtRows } from '../open-inside.ts';
-import { ON_BAR, section, whyActions, type ActionDefs, type ActionDef } from './entity-action.ts';
+import { ON_BAR, section, whyActions } from './entity-action.ts';
 import { entityName } from './entity-name.ts';
 import { tryEntry } from './try-actions.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';

@@ -12,9 +12,9 @@ import { openPalette } from '../../state/selection/palette-store.ts';
 import { setViewer, type Entity } from '../../state/selection/viewer-store.ts';
 import { isCut } from '../../state/cluster/world-queries.ts';
 import { cutCommands, DELAY, slowed } from '../tool-commands.ts';
-import { inMore, type Action } from './action.ts';
+import { inMore, type Action, type ActionDef } from './action.ts';
 import { entityName } from './entity-name.ts';
-import { byTool, ON_BAR, REPAIR, section, whyActions, type ActionDef } from './entity-action.ts';
+import { byTool, ON_BAR, REPAIR, section, whyActions } from './entity-action.ts';
 import { inNextTask } from '../../clock/timers.ts';
 
 export function linkActions(world: World, entity: Extract<Entity, { type: 'link' }>): Action[] {

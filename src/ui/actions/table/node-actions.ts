@@ -14,19 +14,11 @@ import { isIsolated } from '../../state/cluster/world-queries.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { lossOf, SKEW, toolKind, toolVerb } from '../tool-commands.ts';
 import { toggleTool } from '../apply-tool.ts';
-import { inMore, type Action } from './action.ts';
+import { inMore, type Action, type ActionDefs, type ActionDef } from './action.ts';
 import { clientEntries } from './client-actions.ts';
 import { lookInside } from '../open-inside.ts';
 import { moveEntries, recoveryEntries, replicaEntries } from './replica-actions.ts';
-import {
-  byTool,
-  ON_BAR,
-  REPAIR,
-  section,
-  whyActions,
-  type ActionDefs,
-  type ActionDef,
-} from './entity-action.ts';
+import { byTool, ON_BAR, REPAIR, section, whyActions } from './entity-action.ts';
 import { zoneEntries } from './zone-actions.ts';
 
 type NodeEntity = Extract<Entity, { type: 'node' }>;

@@ -8,9 +8,9 @@ import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { runLine } from '../tools.ts';
-import { inMore, type Action } from './action.ts';
+import { inMore, type Action, type ActionDefs, type ActionDef } from './action.ts';
 import { showRegion } from './one-region-actions.ts';
-import { ON_BAR, section, whyActions, type ActionDefs, type ActionDef } from './entity-action.ts';
+import { ON_BAR, section, whyActions } from './entity-action.ts';
 import { tryEntry } from './try-actions.ts';
 
 export function regionActions(world: World, region: RegionId): Action[] {

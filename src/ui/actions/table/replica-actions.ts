@@ -12,7 +12,7 @@ import type { AdminRequest, RequestedChange } from '../../../tikv/raftstore/admi
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { replicaMove } from '../drops.ts';
 import { recoveryWithout } from '../lost-majority.ts';
-import type { ActionDefs, ActionDef } from './entity-action.ts';
+import type { ActionDefs, ActionDef } from './action.ts';
 
 const adminCommands = (node: NodeId | null, region: RegionId, request: AdminRequest): Command[] =>
   node === null ? [] : [{ type: 'admin', node, region, request }];

@@ -9,7 +9,7 @@ import { saveRecording } from '../cluster-files.ts';
 import { replayRun } from '../lesson/replay-run.ts';
 import { share, unchangedLesson } from '../lesson/share.ts';
 import { lazyModule } from '../../components/lazy-component.ts';
-import { placed, type Action, type UnplacedAction } from './action.ts';
+import { placed, type Action, type ActionDef } from './action.ts';
 
 const loadSaveRun = lazyModule(() => import('../lesson/save-run.ts'));
 
@@ -67,7 +67,7 @@ export const shareActions = (live: Live): Action[] => [
   }),
 ];
 
-const lessonEntry = (live: Live): UnplacedAction => ({
+const lessonEntry = (live: Live): ActionDef => ({
   label: t('Save as a lesson'),
   icon: 'book',
   hint: t('Turns what you did, up to the moment on the screen, into the steps of a lesson.'),

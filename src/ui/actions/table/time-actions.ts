@@ -19,9 +19,9 @@ import { isTimeRunning, toggleTime } from '../playground.ts';
 import { lookAtPrevious, runToNext, toggleKind, useRunUntil } from '../run-to-event.ts';
 import { undoStartOver } from '../report-and-save.ts';
 import { undoNewest } from '../undo.ts';
-import { placed, type Action, type UnplacedAction } from './action.ts';
+import { placed, type Action, type ActionDef } from './action.ts';
 
-const oddsEntry = (): UnplacedAction => ({
+const oddsEntry = (): ActionDef => ({
   label: t('When was it decided?'),
   title: t('When was it decided? Plot the odds of an outcome'),
   icon: 'target',
@@ -67,7 +67,7 @@ export function transportActions({ session, source }: Live): Action[] {
 
 function speedActions({ session, source }: Live): Action[] {
   const state = session.state();
-  const hurry: UnplacedAction = {
+  const hurry: ActionDef = {
     label: t('Hurry when idle'),
     icon: 'next',
     shortcut: 'Shift S',
@@ -77,7 +77,7 @@ function speedActions({ session, source }: Live): Action[] {
     run: () => session.setAutoPace(!state.autoPace),
   };
   // While the past is shown, the play button controls the replay, so the live cluster needs its own run/stop entry.
-  const cluster: UnplacedAction = {
+  const cluster: ActionDef = {
     label: isTimeRunning(state) ? t('Stop the cluster') : t('Run the cluster'),
     icon: isTimeRunning(state) ? 'pause' : 'play',
     run: () => toggleTime(session),
@@ -126,7 +126,7 @@ function speedActions({ session, source }: Live): Action[] {
 /** The entries under “Step by” in the speed menu. */
 function stepActions(): Action[] {
   const { stepBy, kinds } = useRunUntil.getState();
-  const stepSize = (size: typeof stepBy, label: string, title: string): UnplacedAction => ({
+  const stepSize = (size: typeof stepBy, label: string, title: string): ActionDef => ({
     label,
     title,
     icon: 'step',
@@ -162,20 +162,20 @@ function stepActions(): Action[] {
 
 /** Keyboard equivalents of the controls on the playhead, the speed slider and the narration panel. */
 function keyActions({ session, source }: Live): Action[] {
-  const move = (shortcut: string, key: string, label: string, icon: IconName): UnplacedAction => ({
+  const move = (shortcut: string, key: string, label: string, icon: IconName): ActionDef => ({
     label,
     icon,
     shortcut,
     run: () => void moveByKey(source, key, shortcut.startsWith('Shift')),
   });
-  const speed = (by: 1 | -1, label: string, shortcut: string): UnplacedAction => ({
+  const speed = (by: 1 | -1, label: string, shortcut: string): ActionDef => ({
     label,
     icon: by > 0 ? 'next' : 'slow',
     shortcut,
     keywords: ['speed'],
     run: () => session.setSpeed(stepped(session.state().speed, by)),
   });
-  const startOver: UnplacedAction = {
+  const startOver: ActionDef = {
     label: t('Undo start over'),
     icon: 'undo',
     run: () => void undoStartOver(session),

@@ -20,7 +20,7 @@ import { stopOrStart } from '../stop-start.ts';
 import { toolKind, TOOLS, toolVerb } from '../tool-commands.ts';
 import { act } from '../tools.ts';
 import { cancel, clickEntity, toggleTool, openForm } from '../apply-tool.ts';
-import { placed, type Action, type UnplacedAction } from './action.ts';
+import { placed, type Action, type ActionDef } from './action.ts';
 import { tryEntry } from './try-actions.ts';
 
 /** Placement for actions that have a dedicated control instead of a menu entry. */
@@ -150,7 +150,7 @@ function cycleRegion({ source }: Live, by: 1 | -1): void {
 }
 
 /** The action that opens manual transactions. Palette searches also match its heading. */
-const manualTxnEntry = (): UnplacedAction => ({
+const manualTxnEntry = (): ActionDef => ({
   label: t('Begin a transaction, lock keys and commit by hand'),
   heading: t('Transactions, locks and deadlocks'),
   icon: 'lock',

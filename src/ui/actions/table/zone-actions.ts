@@ -15,9 +15,7 @@ import type { Command } from '../../../sim/command.ts';
 import { zoneTiming } from '../../../sim/geography.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
-import { issueAll } from '../apply-tool.ts';
-import type { Action } from './action.ts';
-import type { ActionDefs, ActionDef } from './entity-action.ts';
+import { placed, type Action, type ActionDefs, type ActionDef } from './action.ts';
 import { inNextTask } from '../../clock/timers.ts';
 import { tryEntry } from './try-actions.ts';
 
@@ -54,33 +52,30 @@ function cutEntry(world: World, a: string, b: string | null): ActionDef {
 
 /** If `a` equals `b`, the actions apply to the links within that zone. Null stands for the nodes that have no zone. */
 export function distanceActions(world: World, a: string, b: string | null): Action[] {
-  const action = (section: string, entry: ActionDef, id = section): Action => ({
-    id: `${id}:zones:${a}:${b ?? ''}`,
-    place: 'own',
-    section,
-    run: (live) => issueAll(live, entry.commands ?? []),
-    ...entry,
-  });
   const current = zoneTiming(world.geography, a, b)?.latency ?? null;
-  const presets = [...LATENCIES, null].map((latency) => {
-    const entry: ActionDef = {
+  const presets = [...LATENCIES, null].map((latency): [string, ActionDef] => [
+    `latency-${latency}`,
+    {
       label: latency === null ? t('Default latency') : eachWay(latency),
       icon: 'clock',
       isOn: latency === current,
       commands: [
         { type: 'distance', a, b, timing: latency === null ? null : { latency, jitter: 0 } },
       ],
-    };
-    return action('preset', entry, `latency-${latency}`);
-  });
-  const other = action('latency', {
+    },
+  ]);
+  const other: ActionDef = {
     label: t('Another latency…'),
     title: t('Set the latency {zones}…', { zones: zonePair(a, b) }),
     icon: 'filter',
     // Untranslated: it is a console line.
     ...promptFor(`latency zone=${a} zone=${b ?? ''} `),
-  });
-  return [...(a === b ? [] : [action('cut', cutEntry(world, a, b))]), ...presets, other];
+  };
+  return [
+    ...placed('own', 'cut', { cut: a === b ? null : cutEntry(world, a, b) }),
+    ...placed('own', 'preset', Object.fromEntries(presets)),
+    ...placed('own', 'latency', { latency: other }),
+  ].map((action) => ({ ...action, id: `${action.id}:zones:${a}:${b ?? ''}` }));
 }
 
 /** The palette lists every pair of zones, including those that the picture does not connect. */

@@ -1,14 +1,13 @@
 // Turns the narrator's suggested next step into an action. If the narrator has no suggestion, the action recovers a
 // lost majority, shows what a recovery lost, or stops a load.
 
-import type { Action } from '../../actions/table/action.ts';
+import type { Action, ActionDef } from '../../actions/table/action.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { recoveryWithout } from '../../actions/lost-majority.ts';
 import { clusterChanges } from '../../actions/table/cluster-changes.ts';
 import { recoveryEntries } from '../../actions/table/replica-actions.ts';
 import { section } from '../../actions/table/entity-action.ts';
-import type { ActionDef } from '../../actions/table/entity-action.ts';
 import { nextStep } from '../../../projections/explanations/actions/next-step.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
