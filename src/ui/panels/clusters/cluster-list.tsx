@@ -3,9 +3,8 @@
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/session-types.ts';
 import { Button } from '../../components/button.tsx';
-import { Modal } from '../../components/modal.tsx';
 import { t } from '../../../language/translate.ts';
-import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { storeCount } from '../../state/cluster/world-queries.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { HistoryRows } from '../histories/history-rows.tsx';
@@ -13,45 +12,11 @@ import { reportResult } from '../../actions/report-and-save.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
 import { bytesWords } from './size-words.ts';
 import { RowActions } from '../../components/row-actions.tsx';
-import { chooseRecording } from '../../actions/files/take-file.ts';
 
 /** The fallback if the list cannot be loaded. */
 const EMPTY_LIST: Listing = { clusters: [], usage: null, quota: null };
 
 type Listing = Awaited<ReturnType<Clusters['list']>>;
-
-interface ClusterListProps {
-  readonly open: boolean;
-  readonly onClose: () => void;
-  readonly onNew: () => void;
-}
-
-export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
-  const live = useLive();
-  return (
-    <Modal title={t('Clusters in this browser')} open={open} onClose={onClose} closes={null}>
-      <ClusterRows onOpened={onClose}>
-        <div className="dialog-actions">
-          <Button
-            icon="folder"
-            onClick={() => {
-              onClose();
-              void chooseRecording(live);
-            }}
-          >
-            {t('Open a recording')}
-          </Button>
-          <Button icon="add" onClick={onNew}>
-            {t('New cluster')}
-          </Button>
-          <Button look="primary" onClick={onClose}>
-            {t('Done (context: closes a dialog)')}
-          </Button>
-        </div>
-      </ClusterRows>
-    </Modal>
-  );
-}
 
 interface RowsProps {
   readonly onOpened: () => void;

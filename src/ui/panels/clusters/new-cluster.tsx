@@ -1,4 +1,4 @@
-// Renders the “New cluster” dialog, which asks for the number of stores, PD members and zones, and the seed.
+// Renders the form for a new cluster, which asks for the number of stores, PD members and zones, and the seed.
 
 import { useState, type FormEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -8,7 +8,6 @@ import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { freshSeed } from '../../actions/fresh-seed.ts';
 import { Button } from '../../components/button.tsx';
 import { TextField } from '../../components/fields.tsx';
-import { Modal } from '../../components/modal.tsx';
 import { useSession } from '../../state/cluster/live.ts';
 import { reportResult } from '../../actions/report-and-save.ts';
 import { withReturnOffer } from '../../actions/return-offer.ts';
@@ -17,26 +16,7 @@ const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];
 const ZONES = [1, 2, 3];
 
-export function NewCluster({ open, onClose }: { open: boolean; onClose: () => void }) {
-  return (
-    <Modal
-      className="dialog-narrow"
-      title={t('New cluster')}
-      about={t('Your other clusters do not change.')}
-      open={open}
-      onClose={onClose}
-      onOpenAutoFocus={(event) => {
-        event.preventDefault();
-        document.querySelector<HTMLInputElement>('.store-choice input:checked')?.focus();
-      }}
-      closes={null}
-    >
-      <NewClusterForm onClose={onClose} />
-    </Modal>
-  );
-}
-
-/** The form for creating a cluster. It also appears on the page shown when a cluster is open in another tab. */
+/** The form appears in a dialog, and on the page shown when a cluster is open in another tab. */
 export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
   const [stores, setStores] = useState(3);

@@ -2,14 +2,15 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { nameIn } from '../../../projections/state/format.ts';
 import { actionById } from '../../actions/table/action-table.ts';
 import type { PageNotice } from '../../platform/notices.ts';
-import { useLive } from '../../state/cluster/live.ts';
-import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { usePinned, useView } from '../../state/view/use-view.ts';
-import { useToolPrompt } from '../action-bar/tool-prompt.ts';
+import { toolKind, toolTargets } from '../../actions/tool-commands.ts';
 import { PictureNotices } from './picture-notices.tsx';
 
 export function BenchNotices(): ReactNode {
@@ -24,12 +25,14 @@ export function BenchNotices(): ReactNode {
 
 function useToolNotice(): PageNotice | null {
   const live = useLive();
-  const text = useToolPrompt();
+  const tool = useViewer((viewer) => viewer.tool);
+  const node = useViewer((viewer) => viewer.toolEnd);
+  const end = useModel((world) => (node === null ? null : nameIn(world, node)), [node]);
   const isKept = useViewer(({ toolKept }) => toolKept);
-  if (text === null) return null;
+  if (tool === null) return null;
   const runAction = (id: string) => () => actionById(live, id)?.run(live);
   return {
-    text,
+    text: promptWords(tool, end),
     icon: 'target',
     cannotClose: true,
     buttons: [
@@ -41,4 +44,17 @@ function useToolNotice(): PageNotice | null {
       },
     ],
   };
+}
+
+/** Asks the user to choose a target for the active tool, such as “Kill”. */
+function promptWords(tool: Tool, end: string | null): string {
+  const { word } = toolKind(tool);
+  const targets = toolTargets(tool);
+  if (end !== null) return t('{word}: choose the other end of the link from {end}.', { word, end });
+  if (targets.includes('message')) return t('{word}: choose a message.', { word });
+  if (tool === 'cut')
+    return t('{word}: choose a node or a link, or cancel and open a store’s Links.', { word });
+  if (targets.includes('link')) return t('{word}: choose a link, or its two ends.', { word });
+  if (tool === 'campaign' || tool === 'retire') return t('{word}: choose a store.', { word });
+  return t('{word}: choose a store, a client or PD.', { word });
 }

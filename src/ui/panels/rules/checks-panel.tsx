@@ -1,6 +1,7 @@
 // Renders the “Safety checks” panel: every check, the evidence for failures, and any disabled or rewritten rules.
 
 import type { ReactNode } from 'react';
+import { DropdownMenu } from 'radix-ui';
 import type { ProvenViolation } from '../../../browser/protocol/session-types.ts';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import { t, translatePhrase } from '../../../language/translate.ts';
@@ -8,20 +9,27 @@ import { violationHeading } from '../../../projections/topics/rules/violation-wo
 import { ruleStatus } from '../../../projections/topics/rules/decisions.ts';
 import { invariantTitle } from '../../../projections/topics/rules/invariant-titles.ts';
 import { invariantWords } from '../../../projections/topics/rules/invariant-words.ts';
-import { brokenWords as switchedOffWords } from '../../../projections/topics/rules/mutation-words.ts';
-import { shortClock } from '../../../projections/state/format.ts';
+import {
+  brokenWords as switchedOffWords,
+  brokenName,
+  mutations,
+} from '../../../projections/topics/rules/mutation-words.ts';
+import { shortClock, clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { secretRuleWords } from '../../../projections/topics/wording/perspective.ts';
 import { SAME_TOTAL } from '../../../sim/judges/bank.ts';
 import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
 import { switchesOf } from '../../../tikv/rules/switches.ts';
+import { evidenceOf } from '../../../projections/topics/rules/evidence-words.ts';
+import { adviceLimit } from '../../../projections/topics/wording/advice.ts';
 import { findTheHarm, restoreAction } from '../../actions/table/rule-actions.ts';
 import { act } from '../../actions/tools.ts';
 import { queryAt } from '../../actions/why-answer.ts';
-import { BreakMenu } from './break-menu.tsx';
+import { select } from '../../state/selection/viewer-store.ts';
+import { Menu } from '../../components/menu.tsx';
+import { useRuleTools } from '../../state/selection/rule-tools.ts';
 import { ShowRuleButton } from './show-rule-button.tsx';
-import { Witnesses } from './witnesses.tsx';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
@@ -222,5 +230,69 @@ function WrittenRules() {
         );
       })}
     </section>
+  );
+}
+
+/** Lists the records that prove that a safety check failed. Clicking one selects its log entry or node. */
+function Witnesses({ objection: { witnesses } }: { readonly objection: ProvenViolation }) {
+  const { source } = useLive();
+  if (witnesses.length === 0) return null;
+  return (
+    <ol aria-label={t('Witnesses')}>
+      {witnesses.map((record) => {
+        const { words, index } = evidenceOf(source.live, record);
+        const show = (): void =>
+          select(
+            index === null ? { type: 'node', node: record.id.node } : { type: 'entry', index },
+          );
+        return (
+          <li key={record.n}>
+            <button type="button" className="job-row witness" onClick={show}>
+              <time>{clock(record.at)}</time>
+              <span>{words}</span>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+const setBreaking = (isBreaking: boolean): void => useRuleTools.setState({ isBreaking });
+
+/** The menu that switches a protocol rule off on every node, so that the user can see why the rule exists. */
+function BreakMenu() {
+  const session = useSession();
+  const off = useModel(brokenOf);
+  // Hide the check marks in an unsolved incident case study, because they would reveal which rule is disabled.
+  const broken = useScene(isCaseOpen) ? [] : off;
+  const open = useRuleTools(({ isBreaking }) => isBreaking);
+  const offered = mutations().filter(([rule]) => adviceLimit()?.rules.includes(rule) ?? true);
+  if (offered.length === 0) return null;
+  const opener = (
+    <Button look="small">
+      {t('Break a rule')}
+      <Icon name="down" />
+    </Button>
+  );
+  return (
+    <Menu
+      opener={opener}
+      root={{ open, onOpenChange: setBreaking }}
+      className="menu floating break-menu"
+    >
+      {offered.map(([rule, words]) => (
+        <DropdownMenu.CheckboxItem
+          key={rule}
+          className="menu-item break-item"
+          checked={broken.includes(rule)}
+          onSelect={() => void act(session, { type: 'mutate', rule, on: !broken.includes(rule) })}
+        >
+          <span className="break-name">{brokenName(rule)}</span>
+          <span>{words}</span>
+          {broken.includes(rule) && <span className="menu-aside">{t('off')}</span>}
+        </DropdownMenu.CheckboxItem>
+      ))}
+    </Menu>
   );
 }

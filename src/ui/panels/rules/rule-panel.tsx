@@ -6,6 +6,9 @@ import { must } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
 import { sourceWords } from '../../../projections/topics/rules/source-words.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
+import type { RuleCode } from '../../../projections/topics/rules/rule-code.ts';
+import { UPSTREAM } from '../../../projections/topics/rules/upstream.ts';
+import type { AnyRule, Repository, SourcePlace } from '../../../tikv/rules/rule.ts';
 import { leaveRule } from '../../actions/show-rule.ts';
 import { queryAt } from '../../actions/why-answer.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -19,7 +22,6 @@ import { RuleExperiments } from './rule-experiments.tsx';
 import { RuleExpression } from './rule-expression.tsx';
 import type { Meaning } from './rule-legend.ts';
 import { ruleModel } from './rule-model.ts';
-import { RulePlaces } from './rule-places.tsx';
 
 export function RulePanel(): ReactNode {
   const shown = useShownRule((state) => state.shown);
@@ -102,3 +104,40 @@ const Meanings = ({ meanings }: { readonly meanings: readonly Meaning[] }): Reac
     ))}
   </dl>
 );
+
+/** Lists where a rule can be found: in Loom's source, in the real system's source, and in the console. */
+function RulePlaces({ rule, code }: { rule: AnyRule; code: RuleCode }): ReactNode {
+  return (
+    <dl className="rule-places">
+      <dt>{t('In Loom')}</dt>
+      <dd>
+        <code>{code.file}</code>
+      </dd>
+      {rule.source !== null && <Upstream source={rule.source} />}
+      <dt>{t('Rule id')}</dt>
+      <dd>
+        <code>{rule.id}</code>
+      </dd>
+    </dl>
+  );
+}
+
+/** Links to the rule's file in the upstream project. It omits the function, which the top of the panel names. */
+function Upstream({ source }: { readonly source: SourcePlace }): ReactNode {
+  const [repository, path] = source.split(' ') as [Repository, string];
+  const { name, owner, revision = 'HEAD' } = UPSTREAM[repository];
+  return (
+    <>
+      <dt>{t('In {project}', { project: name })}</dt>
+      <dd>
+        <a
+          href={`https://github.com/${owner}/${repository}/blob/${revision}/${path}`}
+          target="_blank"
+          rel="noreferrer"
+        >
+          <code>{path}</code>
+        </a>
+      </dd>
+    </>
+  );
+}

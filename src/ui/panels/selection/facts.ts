@@ -1,6 +1,6 @@
 // Defines the side panel's details for a selected entity, as plain data: a name, a state, and facts by importance.
 
-import { t } from '../../../language/translate.ts';
+import { t, perLanguage } from '../../../language/translate.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
@@ -97,3 +97,32 @@ export function tikvDefaultOf(name: SettingName): string | undefined {
   if (setting.teach === setting.tikv || typeof setting.tikv === 'boolean') return undefined;
   return setting.unit === 'ms' ? duration(setting.tikv * 1000) : String(setting.tikv);
 }
+
+/** Explanations of TiKV's protocol fields. */
+const meanings = perLanguage((): Readonly<Record<string, string>> => ({
+  term: t('The sender’s term. In a pre-vote, the term that it would start.'),
+  log_term: t(
+    'The term of the entry at index. The receiver’s entry there must have the same term.',
+  ),
+  index: t('The entry before the new ones, or the last entry that an answer is about.'),
+  commit: t('The sender’s commit index.'),
+  commit_term: t('The term of the entry at the commit index.'),
+  reject_hint: t('The last index where both logs may still match.'),
+  request_snapshot: t(
+    'The follower asks for a snapshot up to this index. 0 means that it does not.',
+  ),
+  context: t('The answer returns it unchanged, so that the sender knows which read was confirmed.'),
+  priority: t('A peer does not vote for one with a lower priority.'),
+  chunk: t('Chunk 0 is the Raft message. The others carry the data.'),
+  conf_ver: t('Grows with every membership change, so that stores recognize outdated messages.'),
+  version: t(
+    'Grows with every split or merge, so that stores reject requests for the old borders.',
+  ),
+  start_ts: t('The transaction reads the data as of this timestamp.'),
+  commit_ts: t('Reads from this timestamp on see the writes.'),
+  primary: t('The key that decides the whole transaction: it commits when this key does.'),
+}));
+
+/** Builds a field, with its explanation if it has one. `path` may be nested, as in `region_epoch.conf_ver`. */
+export const protoField = (path: string, value: FactCell): Field =>
+  field(path, value, meanings()[path.slice(path.lastIndexOf('.') + 1)]);

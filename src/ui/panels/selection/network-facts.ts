@@ -21,8 +21,15 @@ import { rpcName } from '../../../projections/topics/network/rpc-name.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { entityName } from '../../actions/table/entity-name.ts';
-import { field, toEntry, toLink, type SelectionFacts, type Field, type FactCell } from './facts.ts';
-import { protoField } from './meanings.ts';
+import {
+  field,
+  toEntry,
+  toLink,
+  protoField,
+  type SelectionFacts,
+  type Field,
+  type FactCell,
+} from './facts.ts';
 import type { LinkState } from '../../../projections/state/cluster.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 

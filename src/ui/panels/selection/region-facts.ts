@@ -27,11 +27,11 @@ import {
   toNode,
   toRegion,
   toTransaction,
+  protoField,
   type SelectionFacts,
   type Field,
   type FactCell,
 } from './facts.ts';
-import { protoField } from './meanings.ts';
 
 const FIGURES = ['logs', 'election', 'majority', 'merge', 'freshness'];
 

@@ -11,12 +11,11 @@ import { Patterns } from '../../drawing/patterns.tsx';
 import { useIsPast, useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
-import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { TrafficWhy } from '../../views/cluster/traffic/traffic-why.tsx';
-import { DiscardedPast, NowMark, Playhead, useNowMark } from './playhead.tsx';
+import { DiscardedPast, NowMark, Playhead, StepLeads, useMarkers, WhySteps } from './playhead.tsx';
 import { AxisTicks, GrowingBand } from './time-band.tsx';
 import { Labels } from './timeline-commands.tsx';
-import { extentAround, layoutTimeline, px, type TimelineLayout } from './timeline-layout.ts';
+import { layoutTimeline, px, type TimelineLayout } from './timeline-layout.ts';
 import {
   timelineModel,
   timelineDescription,
@@ -26,7 +25,6 @@ import {
 import { TimelineScrub } from './timeline-scrub.tsx';
 import type { TimelineViewProps } from './timeline-view.tsx';
 import { useTimelineWindow } from './use-window.ts';
-import { placeSteps, StepLeads, WhySteps } from './why-steps.tsx';
 import { curveLabels, moveLabels, pdMovesIn } from './curve-labels.ts';
 import {
   curvePaths,
@@ -56,10 +54,8 @@ export const Curves = memo(function Curves(props: CurvesProps): ReactNode {
   const model = useMarks(layout);
   const moves = moveLabels(model.moves, layout);
   const seconds = useLiveModel((world) => secondsIn(world, window), [window]);
-  const marks = useWhyMarks((why) => why.marks);
-  const { places, discs } = placeSteps(marks, layout, phone);
   const frame = { layout, rows };
-  const now = useNowMark(frame);
+  const markers = useMarkers(frame, phone);
   const isPast = useIsPast();
   const viewBox = `0 0 ${width} ${height}`;
   return (
@@ -88,8 +84,8 @@ export const Curves = memo(function Curves(props: CurvesProps): ReactNode {
         ))}
         {rows.axis !== null && <AxisTicks layout={layout} y={rows.axis} />}
         {isPast && <DiscardedPast {...frame} />}
-        {marks !== null && <StepLeads marks={marks} places={places} {...frame} />}
-        {now !== null && <NowMark x={now} discs={discs} {...frame} />}
+        <StepLeads {...markers} />
+        {markers.now !== null && <NowMark x={markers.now} {...markers} />}
       </svg>
       <CurrentValues rows={rows} phone={phone} />
       {isStrip ? (
@@ -103,14 +99,14 @@ export const Curves = memo(function Curves(props: CurvesProps): ReactNode {
         model={model}
         {...frame}
         more={[]}
-        obstacles={now === null ? discs : [...discs, extentAround(now, 18)]}
+        obstacles={markers.obstacles}
         size={phone ? 12 : 13}
         leads
       />
       <svg className="timeline-above" viewBox={viewBox} aria-hidden="true">
-        <Playhead discs={discs} {...frame} />
+        <Playhead {...markers} />
       </svg>
-      {marks !== null && <WhySteps marks={marks} places={places} {...frame} />}
+      <WhySteps {...markers} />
     </>
   );
 });

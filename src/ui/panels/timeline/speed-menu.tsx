@@ -4,16 +4,14 @@ import { DropdownMenu } from 'radix-ui';
 import type { KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { isFollowing } from '../../actions/playground.ts';
-import { menuActions } from '../../actions/table/action-table.ts';
-import { ActionList } from '../action-bar/action-menu.tsx';
-import { useActions } from '../action-bar/use-actions.ts';
+import { ActionItems } from '../action-bar/action-menu.tsx';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { Slider } from '../../components/slider.tsx';
 import { secondWords, speedName } from '../../state/selection/speed-words.ts';
 import { MILLISECOND, SPEEDS, stepped, stopOf } from '../../state/selection/speed.ts';
-import { useIsPast, useSession, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { useIsPast, useSession, useSessionState } from '../../state/cluster/live.ts';
 
 export function SpeedMenu() {
   const state = useSessionState();
@@ -23,7 +21,6 @@ export function SpeedMenu() {
   return (
     <Menu
       side="top"
-      className="menu floating"
       opener={
         <Button look="plain" className="speed-button">
           {speedName(isFixed ? 1000 * MILLISECOND : state.speed)}
@@ -32,14 +29,10 @@ export function SpeedMenu() {
       }
     >
       {!isFixed && <SpeedSlider />}
-      <Entries />
+      <ActionItems menu="speed" />
     </Menu>
   );
 }
-
-const speedActions = (live: Live) => menuActions(live, 'speed');
-
-const Entries = () => <ActionList actions={useActions(speedActions)} />;
 
 const ARROWS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, ArrowRight: 1 };
 

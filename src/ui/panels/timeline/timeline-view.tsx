@@ -6,7 +6,6 @@ import { Patterns } from '../../drawing/patterns.tsx';
 import { usePanels } from '../../state/selection/panels.ts';
 import { defaultSpan } from '../../state/selection/timeline-window.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { usePinned, useOfAllRegions } from '../../state/view/use-view.ts';
@@ -14,9 +13,9 @@ import { histogramPath } from './histogram.ts';
 import { LeaderRow } from './leader-row.tsx';
 import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
 import { PinnedBands } from './pinned-timeline.tsx';
-import { DiscardedPast, NowMark, Playhead, useNowMark } from './playhead.tsx';
+import { DiscardedPast, NowMark, Playhead, StepLeads, useMarkers, WhySteps } from './playhead.tsx';
 import { Labels, Ticks, type TimelineLabel } from './timeline-commands.tsx';
-import { extentAround, layoutTimeline, timelineRowsOf } from './timeline-layout.ts';
+import { layoutTimeline, timelineRowsOf } from './timeline-layout.ts';
 import {
   timelineModel,
   timelineDescription,
@@ -28,7 +27,6 @@ import { AxisTicks } from './time-band.tsx';
 import { TxnRows } from './timeline-txn-rows.tsx';
 import { timelineTxns } from './timeline-txns.ts';
 import { useTimelineWindow } from './use-window.ts';
-import { placeSteps, StepLeads, WhySteps } from './why-steps.tsx';
 import { writesModel } from './writes-model.ts';
 import { WritesRow } from './writes-row.tsx';
 
@@ -71,8 +69,9 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
       timelineModel(world, layout, { region: isAllRegions ? null : region, showsTerms }),
     [layout, isAllRegions, showsTerms],
   );
-  const marks = useWhyMarks((why) => why.marks);
-  const explained = marks?.op ?? null;
+  const frame = { layout, rows };
+  const markers = useMarkers(frame, phone);
+  const explained = markers.marks?.op ?? null;
   const writes = useLiveModel(
     (world, now) => (showsWrites ? writesModel(world, now, layout, explained) : null),
     [showsWrites, layout, explained],
@@ -81,9 +80,6 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
     (world, now) => (keys.length === 0 ? null : pinnedTimeline(world, keys, window, now)),
     [keys, window],
   );
-  const { places, discs } = placeSteps(marks, layout, phone);
-  const frame = { layout, rows };
-  const now = useNowMark(frame);
   const commit = txns?.txns.find(({ startTs }) => startTs === chosen);
   const more = pinned?.words ?? commitWords(commit);
   const part = { model, ...frame };
@@ -108,16 +104,11 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
         <Ticks {...part} />
         <Axis {...frame} />
         <DiscardedPast {...frame} />
-        {marks !== null && <StepLeads marks={marks} places={places} {...frame} />}
-        {now !== null && <NowMark x={now} discs={discs} {...frame} />}
+        <StepLeads {...markers} />
+        {markers.now !== null && <NowMark x={markers.now} {...markers} />}
       </svg>
       <TimelineScrub model={model} layout={layout} />
-      <Labels
-        {...part}
-        more={more}
-        obstacles={now === null ? discs : [...discs, extentAround(now, 18)]}
-        size={phone ? 12 : 13}
-      />
+      <Labels {...part} more={more} obstacles={markers.obstacles} size={phone ? 12 : 13} />
       {writes !== null && (
         <WritesRow model={writes} explained={explained} phone={phone} {...frame} />
       )}
@@ -129,9 +120,9 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
             d={`M${layout.x(commit.committedAt)} ${rows.marks}V${rows.foot}`}
           />
         )}
-        <Playhead discs={discs} {...frame} />
+        <Playhead {...markers} />
       </svg>
-      {marks !== null && <WhySteps marks={marks} places={places} {...frame} />}
+      <WhySteps {...markers} />
     </>
   );
 });

@@ -35,7 +35,6 @@ export function FaultMenu() {
   return (
     <Menu
       align="end"
-      className="menu floating"
       opener={
         <button type="button" className="count-button" data-faults>
           <span>

@@ -1,7 +1,7 @@
 // The “Why?” panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
 // of causes is collapsed below them.
 
-import { useEffect, useRef, type ReactNode, type SyntheticEvent } from 'react';
+import { useEffect, useRef, useMemo, type ReactNode, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import {
@@ -14,21 +14,23 @@ import {
   stepInPerspective,
 } from '../../../projections/explanations/why/answer/command-clauses.ts';
 import { actorName } from '../../../projections/topics/wording/perspective.ts';
+import { outcomeBehind } from '../../../experiments/odds/why-outcome.ts';
+import { operation } from '../../../projections/topics/cluster/selectors.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy, showWhyStep, showElection } from '../../actions/open-why.ts';
+import { canAskOdds, openOdds } from '../../actions/open-odds.ts';
 import { MainRule, reasonsBelow, WhyDetails } from './why-details.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
-import { Icon } from '../../components/icon.tsx';
+import { Icon, type IconName } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useWhy, type OpenWhy } from '../../state/selection/why-store.ts';
-import { useSession, useSessionState } from '../../state/cluster/live.ts';
+import { useSession, useSessionState, useLive } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { perspectiveAt, perspectiveOfAct } from '../../state/lesson/scene-perspective.ts';
 import { SummaryLead } from './summary-lead.tsx';
 import { SlowestButton, TraceButton } from './trace-button.tsx';
-import { WhenDecided } from './when-decided.tsx';
 import { Button } from '../../components/button.tsx';
 
 /** Scrolls the details section into view when it is expanded, because it opens below the panel's visible area. */
@@ -155,21 +157,57 @@ function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: WhySummar
   const { at, given } = root;
   // Do not offer to omit automatic setup, or the load being explained, which would leave nothing to compare.
   if (given.isSetup || (breakdown !== undefined && given.command.type === 'load')) return null;
+  const actor = actorName(perspectiveAt(scene, at, given.command).actor);
+  const open = (): void => openWhatIf(session, { at, command: given.command });
   return (
-    <footer className="job-foot">
-      <button
-        type="button"
-        className="why-what-if"
-        onClick={() => openWhatIf(session, { at, command: given.command })}
-      >
-        <Icon name="branch" size={20} />
-        <strong>
-          {t('What if {actor} had not?', {
-            actor: actorName(perspectiveAt(scene, at, given.command).actor),
-          })}
-        </strong>
-        <small>{replayWords(given)}</small>
-      </button>
-    </footer>
+    <ReplayOffer icon="branch" question={t('What if {actor} had not?', { actor })} onClick={open}>
+      {replayWords(given)}
+    </ReplayOffer>
   );
 }
+
+/** Offers “When was it decided?” if the explanation traces the outcome to a random event. */
+function WhenDecided({ about, answer }: Pick<OpenWhy, 'about' | 'answer'>): ReactNode {
+  const { session, source } = useLive();
+  const canAsk = useScene(canAskOdds);
+  const outcome = useMemo(() => {
+    const target = about.type === 'operation' ? operation(source.live, about.op) : null;
+    const failedOp = target?.outcome && target.outcome.status !== 'ok' ? target.op : null;
+    return outcomeBehind(answer, session.kept(), failedOp);
+  }, [about, answer, session, source]);
+  const isCausedByChance = answer.brief.reason.root.kind === 'chance';
+  if (!canAsk || (outcome === null && !isCausedByChance)) return null;
+  const open = (): void => openOdds(session, outcome ?? undefined);
+  if (!isCausedByChance)
+    return (
+      <div className="why-odds">
+        <Button icon="target" onClick={open}>
+          {outcome?.startsWith('split-vote') === true
+            ? t('A vote split. When was it decided?')
+            : t('When was it decided?')}
+        </Button>
+      </div>
+    );
+  return (
+    <ReplayOffer icon="target" question={t('When was it decided?')} onClick={open}>
+      {t('Replay with new random numbers')}
+    </ReplayOffer>
+  );
+}
+
+interface ReplayOfferProps {
+  readonly icon: IconName;
+  readonly question: string;
+  readonly onClick: () => void;
+  readonly children: string;
+}
+
+const ReplayOffer = ({ icon, question, onClick, children }: ReplayOfferProps) => (
+  <footer className="job-foot">
+    <button type="button" className="why-what-if" onClick={onClick}>
+      <Icon name={icon} size={20} />
+      <strong>{question}</strong>
+      <small>{children}</small>
+    </button>
+  </footer>
+);

@@ -9,7 +9,6 @@ import type { World } from '../../../projections/state/world.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
-import { Modal } from '../../components/modal.tsx';
 import { useModel, useSession } from '../../state/cluster/live.ts';
 import { issueLogged } from '../../actions/tools.ts';
 
@@ -18,24 +17,7 @@ const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];
 
 const settingsOf = (world: World) => world.settings;
 
-export function SettingsDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
-  return (
-    <Modal
-      className="settings"
-      title={t('Settings of this cluster')}
-      about={t(
-        'Loom is slower and smaller than TiKV, so that you can watch. A change applies to every node from now on, and is part of the recording.',
-      )}
-      closes={t('Close settings')}
-      open={open}
-      onClose={onClose}
-    >
-      <Settings />
-    </Modal>
-  );
-}
-
-function Settings() {
+export function SettingList() {
   const [filter, setFilter] = useState('');
   const query = filter.trim().toLowerCase();
   const matches = (name: SettingName) =>
