@@ -19,6 +19,7 @@ import { equalPlain } from '../../base/plain.ts';
 import { CHECKPOINT_EVERY } from '../storage/checkpoints.ts';
 import { packRecords } from '../../sim/packed-records.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
+import { historyCalls } from './history-calls.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import type { PlaygroundFollower, FeedSocket } from './playground-follower.ts';
 import { LogRefused } from '../storage/disk-log.ts';
@@ -34,7 +35,6 @@ import {
   isStorageRefusing,
   isStuck,
   type ConductorCalls,
-  type HistoryCalls,
   type OpenRequest,
   type PumpAnswer,
 } from '../protocol/protocol.ts';
@@ -42,7 +42,7 @@ import { pumpMax, pumpStep } from './advance-frame.ts';
 import { WatchedCondition } from './watched-condition.ts';
 import type * as laterCode from './lazy-code.ts';
 import { serve, type RpcHandlers, type Port } from '../protocol/rpc.ts';
-import type { ClusterHistoryCalls, Done, IssueResult } from '../protocol/session-types.ts';
+import type { Done, IssueResult } from '../protocol/session-types.ts';
 import { isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
 import { tryOnce } from '../protocol/downloads.ts';
 import type { Command } from '../../sim/command.ts';
@@ -249,36 +249,13 @@ class ConductorService {
       history: (id, key) => this.#enqueue(() => switcher.history(id, key)),
       removeHistory: (id, key) => this.#enqueue(() => switcher.removeHistory(id, key)),
       dump: () => this.#enqueue(() => switcher.dump()),
-      ...this.#historyCalls(),
+      ...historyCalls(noCluster, (work, fallback) => this.#withHistories(work, fallback)),
       fence: () => switcher.histories.loaded?.fence(),
       inside: (query, cut) =>
         cluster.running &&
         must(this.#lazyCode, 'the inspector').inside(cluster.running, query, cut),
       nodes: () => this.#nodes(),
       terminate: (node) => this.#terminate(node),
-    };
-  }
-
-  /** Forwards each `histories.` call to the open cluster's method of the same name. */
-  #historyCalls(): HistoryCalls {
-    const forward = <Name extends keyof ClusterHistoryCalls>(name: Name) =>
-      ((...args: unknown[]) =>
-        this.#withHistories<unknown>(
-          (histories: ClusterHistoryCalls) => Reflect.apply(histories[name], histories, args),
-          noCluster()[`histories.${name}`],
-        )) as ClusterHistoryCalls[Name];
-    return {
-      'histories.list': forward('list'),
-      'histories.actAt': forward('actAt'),
-      'histories.prepare': forward('prepare'),
-      'histories.backTo': forward('backTo'),
-      'histories.open': forward('open'),
-      'histories.adopt': forward('adopt'),
-      'histories.undo': forward('undo'),
-      'histories.rename': forward('rename'),
-      'histories.remove': forward('remove'),
-      'histories.export': forward('export'),
-      'histories.link': forward('link'),
     };
   }
 
