@@ -119,6 +119,7 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   const loss = new LostMajority(storm, seed, plan, steps);
   await loss.prepare();
   const failed = await (staged === undefined ? loss.strike() : loss.stage(staged));
+  await loss.waitForPd(failed);
   const since = storm.conductor.now;
   const forecast = await loss.recover(failed);
   const stuck = await recoveryProblem(storm, since);
@@ -156,12 +157,8 @@ class LostMajority {
     return this.#plan.features.includes(name);
   }
 
-  async #give(...commands: readonly Command[]): Promise<void> {
-    for (const command of commands) await this.#storm.conductor.give(command);
-  }
-
-  #askPd(request: PdCommand): Promise<void> {
-    return this.#give({ type: 'pd', request });
+  #give(...commands: readonly Command[]): Promise<void> {
+    return this.#storm.giveAll(commands);
   }
 
   #regions(): Region[] {
@@ -215,7 +212,7 @@ class LostMajority {
       this.#isPdIdle() &&
       this.#misplaced().length === 0;
     const askAndWait = async (request: PdCommand): Promise<void> => {
-      await this.#askPd(request);
+      await this.#storm.askPd(request);
       await this.#runClients(8_000_000, isReady);
     };
     this.#clients.begins = false;
@@ -283,12 +280,12 @@ class LostMajority {
     this.#changedAt = now;
     const other = pick<LossMoment>(this.#rng, ['merge', 'move', 'split']);
     const moment = isFirst || chance(this.#rng, 500_000) ? this.#plan.moment : other;
-    await this.#askPd(this.#change(moment));
+    await this.#storm.askPd(this.#change(moment));
   }
 
   // ---- the loss ------------------------------------------------------------------------------------------------
 
-  /** Destroys a majority, and returns those stores once PD shows them as disconnected. */
+  /** Destroys a majority, and returns those stores. */
   async strike(): Promise<StoreId[]> {
     const { moment } = this.#plan;
     const rng = this.#rng;
@@ -316,8 +313,6 @@ class LostMajority {
     for (const id of failed) await this.#give({ type: 'destroy', node: storeNode(id) });
     await this.#give(...restarts);
     await this.#runClients(between(rng, 0, 200_000));
-    this.#clients.begins = false;
-    await this.#waitForPd(failed);
     return failed;
   }
 
@@ -327,7 +322,7 @@ class LostMajority {
     this.#changesLeft = 0;
     for (let left = between(rng, 2, 4); left > 0; left--) {
       const moment = pick<LossMoment>(rng, ['move', 'move', 'move', 'split', 'merge']);
-      await this.#askPd(this.#change(moment));
+      await this.#storm.askPd(this.#change(moment));
       await this.#runClients(150_000);
       await this.#runClients(2_000_000, () => this.#isPdIdle());
     }
@@ -359,7 +354,7 @@ class LostMajority {
         const isChange = last.content.type === 'admin' && last.content.command === 'change-peer';
         return isChange && last.index > replica.commit;
       });
-    await this.#askPd(this.#move(this.#region()));
+    await this.#storm.askPd(this.#move(this.#region()));
     await this.#runClients(pick(this.#rng, [0, between(this.#rng, 1, 1_200_000)]));
     await this.#runClients(1_000_000, () => holders().length > 0, true);
     if (holders().length === 0) return false;
@@ -380,17 +375,14 @@ class LostMajority {
   }
 
   /** Destroys a majority like `strike`, but follows a script instead of random timing. */
-  async stage(staged: StagedLoss): Promise<StoreId[]> {
-    const failed = await playStagedLoss(staged, {
+  stage(staged: StagedLoss): Promise<StoreId[]> {
+    return playStagedLoss(staged, {
       storm: this.#storm,
       rng: this.#rng,
       region: () => this.#region(),
       pass: (micros, isDue, isExact) => this.#runClients(micros, isDue, isExact),
       split: () => this.#split(1),
     });
-    this.#clients.begins = false;
-    await this.#waitForPd(failed);
-    return failed;
   }
 
   /** Chooses the survivors: a minority of the Region's voters, and often its learners. */
@@ -489,9 +481,11 @@ class LostMajority {
     return doomed.toSorted((a, b) => a - b);
   }
 
-  async #waitForPd(failed: readonly StoreId[]): Promise<void> {
+  /** Lets the clients begin no new work, and waits until PD shows the failed stores as disconnected. */
+  async waitForPd(failed: readonly StoreId[]): Promise<void> {
     const { world } = this.#storm;
     const rng = this.#rng;
+    this.#clients.begins = false;
     if (this.#has('late-news')) await this.#give(...removalNoticeHolds(world));
     await this.#heal(null);
     if (this.#has('pd-restarts')) {
@@ -524,7 +518,7 @@ class LostMajority {
   async recover(failed: readonly StoreId[]): Promise<ForecastSnapshot> {
     const storm = this.#storm;
     const forecast = takeForecast(storm, failed);
-    await this.#askPd({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
+    await storm.askPd({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
     // Sometimes start a read, so that its lock resolution races with the unfinished commits.
     if (this.#space === 'txn' && chance(this.#rng, 500_000)) {
       const request = { type: 'read', keys: KEYS, at: null } as const;
@@ -568,7 +562,7 @@ class LostMajority {
     const wrong = forecastProblems(evidence);
     const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
     // Split once more, because only a new split could reuse a Region version that the lost stores had already used.
-    await this.#askPd(this.#split(1));
+    await storm.askPd(this.#split(1));
     await this.#runClients(500_000);
     const unserved = await unservedKeys(storm, KEYS, txnKeys);
     return [...wrong, ...stuck, ...left, ...unserved];

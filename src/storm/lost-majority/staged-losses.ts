@@ -142,8 +142,8 @@ async function waitForPdCheck(context: LossContext): Promise<void> {
 
 /** Delivers the survivor's removal notice at the earliest moment at which a recovery could begin. */
 async function deliverRemovalLate(context: LossContext, failed: readonly StoreId[]): Promise<void> {
-  const { conductor, world } = context.storm;
-  for (const hold of removalNoticeHolds(world)) await conductor.give(hold);
+  const { world } = context.storm;
+  await context.storm.giveAll(removalNoticeHolds(world));
   await context.pass(5_000_000, () => isGivenUp(world, failed));
   await releaseRemovalNotices(context.storm, failed);
   await context.pass(300_000);
@@ -189,8 +189,8 @@ function freeStore({ storm, rng }: LossContext, region: Region): StoreId {
 
 /** Adds a PD operator and waits until it has finished. */
 async function runOperator(context: LossContext, request: PdCommand): Promise<void> {
-  const { conductor, world } = context.storm;
-  await conductor.give({ type: 'pd', request });
+  const { world } = context.storm;
+  await context.storm.askPd(request);
   await context.pass(4_000_000, () => Object.keys(world.pd.operators).length === 0);
   await context.pass(between(context.rng, 100_000, 400_000));
 }

@@ -9,16 +9,8 @@ import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';
-import type { DiskFault } from '../../sim/disk.ts';
 import { messageKindOf } from '../../sim/network.ts';
-import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
-import {
-  storeNode,
-  type Micros,
-  type NodeId,
-  type RegionId,
-  type StoreId,
-} from '../../tikv/ids.ts';
+import { storeNode, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand, RegionTarget } from '../../tikv/pd/command.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
@@ -30,6 +22,15 @@ import { usualLink } from '../run/storm-run.ts';
 import { admin, faultOfKind, type Nemesis } from '../profiles/nemesis.ts';
 import type { MixAction, MixFeatureName } from './mix.ts';
 import { handOver, skewPd, somePd, splitPd, stopPdLeader } from './pd-faults.ts';
+import {
+  crash,
+  crashInCommit,
+  cut,
+  disk,
+  hold,
+  pause,
+  type FaultSteps,
+} from '../run/fault-steps.ts';
 
 /** Drops a response to the client and splits its Region, so that the retry has to regroup its keys. */
 export const forceRetry = ({ client, region }: FaultContext): readonly Command[] => [
@@ -52,13 +53,6 @@ export interface FaultContext {
   readonly region: RegionId;
 }
 
-/** The commands that start an action, and those that end it after `lasts` or a random time. */
-export type FaultSteps = readonly [
-  begin: readonly Command[],
-  end?: readonly Command[],
-  lasts?: Micros,
-];
-
 const NOTHING: FaultSteps = [[]];
 
 /** Limits the number of Regions, since each slows the test and a few are enough to put keys on both sides of a boundary. */
@@ -72,18 +66,12 @@ export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) =
   'pd-partitions': splitPd,
   'pd-leader-faults': stopPdLeader,
   'pd-clocks': skewPd,
-  'client-crashes': ({ rng, client: node }) =>
-    chance(rng, 400_000)
-      ? crash(node)
-      : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
+  'client-crashes': ({ rng, client }) =>
+    chance(rng, 400_000) ? crash(client) : crashInCommit(rng, client),
   pauses(context) {
-    const nodes = [
-      context.client,
-      somePd(context),
-      ...(canStopStore(context) ? [context.store] : []),
-    ];
-    const node = pick(context.rng, nodes);
-    return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
+    const nodes = [context.client, somePd(context)];
+    if (canStopStore(context)) nodes.push(context.store);
+    return pause(pick(context.rng, nodes));
   },
   partitions: (context) => [
     [profileFault(context, 'network', 'cut')],
@@ -258,25 +246,7 @@ const canStopStore = ({ world, rng }: FaultContext): boolean =>
 /** Stale reads also use leases, because a leader serves a read above its safe-ts as a lease read. */
 const usesLeases = (has: FaultContext['has']): boolean => has('lease-reads') || has('stale-reads');
 
-const crash = (node: NodeId): FaultSteps => [[{ type: 'kill', node }]];
-
 const pd = (request: PdCommand): FaultSteps => [[{ type: 'pd', request }]];
-
-function cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): FaultSteps {
-  const all = (type: 'cut' | 'mend') =>
-    links.filter(([from, to]) => from !== to).map(([from, to]) => ({ type, from, to }));
-  return [all('cut'), all('mend')];
-}
-
-const hold = (kind: string, from: NodeId | null): FaultSteps => [
-  [{ type: 'hold-kind', kind, from, to: null }],
-  [{ type: 'release-kind', kind, from, to: null }],
-];
-
-const disk = (node: NodeId, fault: DiskFault): FaultSteps => [
-  [{ type: 'disk', node, fault }],
-  [{ type: 'disk', node, fault: { type: 'none' } }],
-];
 
 /** Slows or stalls a disk for long enough that PD evicts the store's leaders. */
 function evictedStore({ rng, store }: FaultContext): FaultSteps {

@@ -12,7 +12,7 @@ import {
   trafficMix,
   type MixFeatureName,
 } from './mix.ts';
-import { runSwarm, swarmViolation } from './mixed-storm.ts';
+import { runSwarm, runSwarmOnce } from './mixed-storm.ts';
 
 test('every feature is drawn by some storms and left out by others', () => {
   const mixes = Array.from({ length: 200 }, (_, i) =>
@@ -74,7 +74,8 @@ test.each<[rule: string, judge: string, seed: number]>([
   'without %s, a storm ends with "%s"',
   async (rule, judge, seed) => {
     // Use the rules of engine version 5, where these seeds were found. Later fixes change their runs.
-    expect(await swarmViolation(seed, [rule, ...lackedBy(5)])).toMatch(new RegExp(`^${judge}`));
+    const { breaches } = await runSwarmOnce(seed, [rule, ...lackedBy(5)]);
+    expect(breaches[0]).toMatch(new RegExp(`^${judge}`));
   },
   120_000,
 );

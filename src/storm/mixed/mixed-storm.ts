@@ -105,13 +105,6 @@ export function runSwarmOnce(
   return playStorm(seed, kind);
 }
 
-/** Runs the seed's storm, and returns its first violation or null. */
-export const swarmViolation = async (
-  seed: number,
-  broken: readonly string[],
-  mix = drawMix(seed),
-): Promise<StormViolation | null> => (await runSwarmOnce(seed, broken, mix)).breaches[0] ?? null;
-
 export const runSwarm = (
   seed: number,
   mix: StormMix,
@@ -237,10 +230,8 @@ export class SwarmStorm implements StormKind {
     await shrinker?.act(storm);
     await this.#replacement?.act(storm, faults);
     await this.#majorityLoss?.act(storm);
-    const merging = this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ?? [];
-    for (const command of merging) await conductor.give(command);
-    for (const command of this.#pdRejoins?.due(conductor.now, world) ?? [])
-      await conductor.give(command);
+    await storm.giveAll(this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ?? []);
+    await storm.giveAll(this.#pdRejoins?.due(conductor.now, world) ?? []);
     if (!(await this.#forceRetry(storm, reached))) await this.#strikeIfDue(storm, reached);
     for (const { id: node, status } of Object.values(world.nodes))
       if (status === 'down' && !faults.isStruck(node) && !this.#lost.includes(node))
@@ -287,7 +278,7 @@ export class SwarmStorm implements StormKind {
       if (Object.keys(world.regions).length >= KEYS.length || chance(this.#rng, 300_000))
         return false;
       const context = this.#contextAt(world, reached);
-      for (const command of forceRetry(context)) await conductor.give(command);
+      await storm.giveAll(forceRetry(context));
       this.#retry = { context, until: conductor.now + RETRY_WITHIN };
     } else if (reached?.id.node === retry.context.client) {
       this.#retry = null;
@@ -302,14 +293,10 @@ export class SwarmStorm implements StormKind {
   async #begin(storm: Storm): Promise<void> {
     const { conductor } = storm;
     await conductor.advance(2_000_000);
-    if (this.#has('zones'))
-      for (const command of spreadOut(storm.world)) await conductor.give(command);
+    if (this.#has('zones')) await storm.giveAll(spreadOut(storm.world));
     if (this.#has('placement-rules') || this.#has('zones'))
       for (let store = 1; store <= this.#mix.stores; store++)
-        await conductor.give({
-          type: 'pd',
-          request: { type: 'label-store', store, labels: zoneOf(store) },
-        });
+        await storm.askPd({ type: 'label-store', store, labels: zoneOf(store) });
     await this.#bank?.open(storm);
     if (this.#fullStore !== null)
       await conductor.give({ type: 'disk', node: this.#fullStore, fault: ALMOST_FULL });

@@ -7,13 +7,12 @@ import type { World } from '../../projections/state/world.ts';
 import { PPM_MAX } from '../../sim/clock.ts';
 import type { Command } from '../../sim/command.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { crash, cut, pause, type FaultSteps } from '../run/fault-steps.ts';
 
 interface PdFaultContext {
   readonly world: World;
   readonly rng: Rng;
 }
-
-type Fault = readonly [begin: readonly Command[], end?: readonly Command[]];
 
 /** Picks a PD member, usually the leader. With a single PD, no random number is used, so existing seeds are unaffected. */
 export function somePd({ world, rng }: PdFaultContext): NodeId {
@@ -22,7 +21,7 @@ export function somePd({ world, rng }: PdFaultContext): NodeId {
 }
 
 /** Transfers PD leadership. Sometimes it also slows the new leader's disk, which delays saving its timestamp bound. */
-export function handOver({ world, rng }: PdFaultContext): Fault {
+export function handOver({ world, rng }: PdFaultContext): FaultSteps {
   const others = pdMembers(world).filter((each) => each !== pdNode(world));
   const node = pick(rng, others);
   const member = chance(rng, 200_000) ? null : node;
@@ -39,27 +38,23 @@ export function handOver({ world, rng }: PdFaultContext): Fault {
  * Cuts one PD member off from the others. Stores and clients can often still reach it, because only then is it dangerous
  * to have two leaders.
  */
-export function splitPd(context: PdFaultContext): Fault {
+export function splitPd(context: PdFaultContext): FaultSteps {
   const { world, rng } = context;
   const member = somePd(context);
   const others = pdMembers(world).filter((each) => each !== member);
   const unreachable = chance(rng, 300_000) ? [...others, ...storesOf(world)] : others;
-  const inward = unreachable.map((from) => ({ from, to: member }));
-  const outward = unreachable.map((to) => ({ from: member, to }));
-  const links = pick(rng, [inward, outward, [...inward, ...outward], [...inward, ...outward]]);
-  const all = (type: 'cut' | 'mend') => links.map((link) => ({ type, ...link }));
-  return [all('cut'), all('mend')];
+  const inward = unreachable.map((from) => [from, member] as const);
+  const outward = unreachable.map((to) => [member, to] as const);
+  return cut(pick(rng, [inward, outward, [...inward, ...outward], [...inward, ...outward]]));
 }
 
-export function stopPdLeader({ world, rng }: PdFaultContext): Fault {
+export function stopPdLeader({ world, rng }: PdFaultContext): FaultSteps {
   const node = pdNode(world);
-  return chance(rng, 400_000)
-    ? [[{ type: 'kill', node }]]
-    : [[{ type: 'pause', node }], [{ type: 'resume', node }]];
+  return chance(rng, 400_000) ? crash(node) : pause(node);
 }
 
 /** Gives a PD member a random clock offset, and either no drift or the largest drift that the lease tolerates. */
-export function skewPd({ world, rng }: PdFaultContext): Fault {
+export function skewPd({ world, rng }: PdFaultContext): FaultSteps {
   const node = pick(rng, pdMembers(world));
   const offset = between(rng, -5, 5) * 1_000_000;
   return [[{ type: 'skew', node, offset, ppm: pick(rng, [-PPM_MAX, 0, PPM_MAX]) }]];

@@ -7,7 +7,6 @@ import { isPdGroup, pdLeader } from '../../projections/topics/cluster/pd-group.t
 import { replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import type { PdCommand } from '../../tikv/pd/command.ts';
 import { isForStores, schedulerNamed } from '../../tikv/pd/schedulers.ts';
 import {
   canPlace,
@@ -68,15 +67,13 @@ export async function makeProgressPossible(storm: Storm, lasting: LastingFaults)
   }
   for (const { store, type: limit, rate } of world.pd.limits.slice())
     if (rate < DEFAULT_STORE_LIMIT)
-      await askPd(storm, { type: 'store-limit', store, limit, rate: null });
+      await storm.askPd({ type: 'store-limit', store, limit, rate: null });
   await removeLeaderSchedulers(storm);
   await requireProgress(storm, () => undoneRepairs(world));
   await addStores(storm, world.pd.maxReplicas ?? 0);
   for (const { id: group } of world.pd.rules.slice())
-    if (!canPlaceAll(world)) await askPd(storm, { type: 'remove-rules', group });
+    if (!canPlaceAll(world)) await storm.askPd({ type: 'remove-rules', group });
 }
-
-const askPd = ({ conductor }: Storm, request: PdCommand) => conductor.give({ type: 'pd', request });
 
 /** Waits until nothing is stuck, and fails the storm if that takes too long. */
 export async function requireProgress(
@@ -106,7 +103,7 @@ async function removeLeaderSchedulers(storm: Storm): Promise<void> {
   const voters = Math.min(pd.maxReplicas ?? 0, servingStores(storm.world).length);
   if (pd.rules.length === 0 && bound.size < voters) return;
   for (const { name } of binding)
-    await askPd(storm, { type: 'remove-scheduler', name, store: null });
+    await storm.askPd({ type: 'remove-scheduler', name, store: null });
 }
 
 /** Breaks the endless split-merge cycle that a key with many versions can cause, by restoring PD's long split-merge interval. */

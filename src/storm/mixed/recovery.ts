@@ -100,8 +100,7 @@ export class MajorityLoss {
     const stores = this.#failed(world);
     const since = conductor.now;
     const forecast = this.hasRecovered ? null : takeForecast(storm, stores);
-    const request = { type: 'remove-failed-stores', stores, timeout: 15_000_000 } as const;
-    await conductor.give({ type: 'pd', request });
+    await storm.askPd({ type: 'remove-failed-stores', stores, timeout: 15_000_000 });
     return { since, forecast };
   }
 

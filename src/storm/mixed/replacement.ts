@@ -37,7 +37,7 @@ export class StoreReplacement {
     const serving = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
     const next = serving.find(({ node: each }) => this.#leaving?.includes(each));
     if (next !== undefined && serving.length > (world.pd.maxReplicas ?? 0))
-      await conductor.give({ type: 'pd', request: { type: 'delete-store', store: next.id } });
+      await storm.askPd({ type: 'delete-store', store: next.id });
   }
 
   async #begin({ conductor, world }: Storm, faults: FaultScheduler): Promise<NodeId[]> {

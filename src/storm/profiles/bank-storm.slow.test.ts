@@ -5,7 +5,7 @@ import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
-import { firstViolationOf, runStorm } from './kinds.ts';
+import { runStorm, runToViolation } from './kinds.ts';
 import { STORES_IN_TURN } from './profiles.ts';
 
 const plan = { profile: 'bank', stores: 3, clients: 4, seconds: 10 } as const;
@@ -49,7 +49,7 @@ test.each([
     for (let tried = seed; tried < seed + 10; tried++) {
       const stores = STORES_IN_TURN[tried % STORES_IN_TURN.length] ?? 3;
       const storm = { profile, seed: tried, stores, seconds, broken: [rule] };
-      if ((await firstViolationOf(storm))?.startsWith(judge) === true) return;
+      if ((await runToViolation(storm)).breaches[0]?.startsWith(judge) === true) return;
     }
     expect.fail(`no objection from seed ${seed} on`);
   },

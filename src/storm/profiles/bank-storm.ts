@@ -7,7 +7,6 @@ import { below, between, chance, newRng, pick, type Rng } from '../../base/rng.t
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { BankWorkload } from './bank-workload.ts';
@@ -16,6 +15,7 @@ import { profileConfigOf, type StormProfile } from './profiles.ts';
 import type { StormViolation, Storm, StormKind } from '../run/storm-run.ts';
 import { FaultScheduler } from '../run/fault-scheduler.ts';
 import { fault, newNemesis, type Nemesis } from './nemesis.ts';
+import { crash, crashInCommit, hold, pause, type FaultSteps } from '../run/fault-steps.ts';
 
 /** The protocol steps at which a fault may be injected: transaction steps, GC and splits. */
 export const TXN_STEPS = [
@@ -146,37 +146,26 @@ export class BankStorm implements StormKind {
     const node = chance(rng, 700_000) ? reached : pick(rng, [PD_NODE, ...stores]);
     const unavailable = stores.filter((id) => world.nodes[id]?.status !== 'up');
     if (stores.includes(node) && (unavailable.length + 1) * 2 > stores.length) return;
-    const [begin, end] = pick(rng, this.#faultOptions(node, stores));
-    if (begin.type === 'kill-at') this.#workload.trapped.add(begin.node);
-    if ((await conductor.give(begin)).ok && end !== null) this.#endLater(conductor.now, node, end);
+    const [begin, end = []] = pick(rng, this.#faultOptions(node, stores));
+    for (const command of begin) {
+      if (command.type === 'kill-at') this.#workload.trapped.add(command.node);
+      if (!(await conductor.give(command)).ok) return;
+    }
+    for (const command of end) this.#endLater(conductor.now, node, command);
   }
 
-  #faultOptions(node: NodeId, stores: readonly NodeId[]): readonly FaultPair[] {
+  #faultOptions(node: NodeId, stores: readonly NodeId[]): readonly FaultSteps[] {
     const rng = this.#rng;
-    const isLate = this.#plan.profile === 'late';
-    const kind = pick(rng, isLate ? ['kv-prewrite', 'kv-commit'] : HELD_CALLS);
+    const { profile } = this.#plan;
+    const kind = pick(rng, profile === 'late' ? ['kv-prewrite', 'kv-commit'] : HELD_CALLS);
     const to = pick(rng, stores);
-    const hold = (from: NodeId | null, only: NodeId | null): FaultPair => [
-      { type: 'hold-kind', kind, from, to: only },
-      { type: 'release-kind', kind, from, to: only },
-    ];
     // Hold calls to only one store, so that the others see the transaction continue.
-    if (isLate) return [hold(null, to)];
-    const anyNodeFaults: readonly FaultPair[] = [
-      [{ type: 'kill', node }, null],
-      [
-        { type: 'pause', node },
-        { type: 'resume', node },
-      ],
-    ];
-    // By the time a client's step is seen here, its messages are already sent, so use `kill-at` to stop it mid-step.
-    const trap = (client: NodeId): FaultPair => [
-      { type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) },
-      null,
-    ];
-    if (this.#plan.profile === 'garbage') return [trap(pick(rng, this.#workload.clients))];
-    if (!isClient(node)) return anyNodeFaults;
-    return [...anyNodeFaults, hold(node, chance(rng, 500_000) ? null : to), trap(node)];
+    if (profile === 'late') return [hold(kind, null, to)];
+    if (profile === 'garbage') return [crashInCommit(rng, pick(rng, this.#workload.clients))];
+    if (!isClient(node)) return [crash(node), pause(node)];
+    const heldCalls = hold(kind, node, chance(rng, 500_000) ? null : to);
+    // By the time a client's step is seen here, its messages are already sent, so only `crashInCommit` stops it mid-step.
+    return [crash(node), pause(node), heldCalls, crashInCommit(rng, node)];
   }
 
   #endLater(now: Micros, node: NodeId, command: Command): void {
@@ -184,8 +173,5 @@ export class BankStorm implements StormKind {
     this.#faults.endAt(at, node, command);
   }
 }
-
-/** The commands that start and end a fault. If the second is null, the node is restarted automatically. */
-type FaultPair = readonly [Command, Command | null];
 
 const isClient = (node: NodeId): boolean => node.startsWith('c');

@@ -22,7 +22,6 @@ import { profileConfigOf, isBank, type StormProfile } from './profiles.ts';
 import {
   playStorm,
   playToViolation,
-  type StormViolation,
   type Storm,
   type StormKind,
   type StormResult,
@@ -45,9 +44,6 @@ export const runStorm = (plan: StormPlan): Promise<StormResult> =>
 
 export const runToViolation = (plan: StormPlan): Promise<StormResult> =>
   playToViolation(plan.seed, stormKindOf(plan));
-
-export const firstViolationOf = async (plan: StormPlan): Promise<StormViolation | null> =>
-  (await runToViolation(plan)).breaches[0] ?? null;
 
 export function stormKindOf(plan: StormPlan): StormKind {
   const { profile } = plan;
@@ -97,13 +93,14 @@ function writerStorm(
   settings: SettingChanges,
   faults: (world: World) => readonly Command[],
   appends = true,
-): Omit<StormKind, 'isOver'> {
+): StormKind {
   const rng = newRng(plan.seed, 'splits storm');
   const faultRate = between(rng, 80_000, 250_000);
   const load = { kind: 'append', rate: between(rng, 15, 30), duration: null } as const;
   let values = 0;
   return {
     cluster: clusterOf({ ...plan, stores: 5, clients: 3 }, settings),
+    isOver: (storm) => isPast(plan, storm),
     async act(storm) {
       const { conductor, world } = storm;
       if (values === 0) {
@@ -119,8 +116,7 @@ function writerStorm(
       const from = pick(rng, ['key', 'log', keyOf(rng)]);
       if (chance(rng, 200_000) && isFree(READER))
         await ask(READER, { type: 'scan', from, to: '', limit: 30 });
-      if (chance(rng, faultRate))
-        for (const command of faults(world)) await conductor.give(command);
+      if (chance(rng, faultRate)) await storm.giveAll(faults(world));
     },
     /** This scan reads every key and is part of the checked operation history, so it must find all acknowledged writes. */
     async afterwards(storm) {
@@ -226,6 +222,5 @@ function generic(plan: StormPlan): StormKind {
       if (enabled.includes(kind) && !targetsClient) return [command];
     }
   };
-  const base = writerStorm(plan, settings, faults, isOn(0));
-  return { ...base, isOver: (storm) => isPast(plan, storm) };
+  return writerStorm(plan, settings, faults, isOn(0));
 }

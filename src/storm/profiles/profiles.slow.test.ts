@@ -1,7 +1,7 @@
 // Runs a short storm (randomized fault run) for each profile, and checks that injected bugs are detected.
 
 import { describe, expect, test } from 'vitest';
-import { firstViolationOf, runStorm } from './kinds.ts';
+import { runStorm, runToViolation } from './kinds.ts';
 import { PROFILES } from './profiles.ts';
 
 describe('one short storm per profile (`npm run storm` runs many more)', () => {
@@ -40,7 +40,7 @@ test.each([
 ] as const)('$rule is detected by $judge', async ({ rule, judge, seed, ...storm }) => {
   for (let tried = seed; tried < seed + 10; tried++) {
     const plan = { ...storm, seed: tried, clients: 3, seconds: 60, broken: [rule] };
-    if ((await firstViolationOf(plan))?.startsWith(judge) === true) return;
+    if ((await runToViolation(plan)).breaches[0]?.startsWith(judge) === true) return;
   }
   expect.fail(`no objection from seed ${seed} on`);
 });

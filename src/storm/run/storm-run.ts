@@ -7,6 +7,7 @@ import type { ClusterLab } from '../../lab/lab.ts';
 import { leaderOf, replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { OperationHistory } from '../../sim/judges/operation-history.ts';
@@ -19,6 +20,7 @@ import type { Recording } from '../../sim/recording.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { isTombstone, operationsLeft } from './progress.ts';
 import { replayProblem } from './replays.ts';
@@ -269,6 +271,14 @@ export class Storm {
       if (conductor.now >= limit) return `${message} after ${RECOVERY_LIMIT / 1_000_000} s of calm`;
       await conductor.advance(conductor.now + 100_000);
     }
+  }
+
+  async giveAll(commands: readonly Command[]): Promise<void> {
+    for (const command of commands) await this.conductor.give(command);
+  }
+
+  async askPd(request: PdCommand): Promise<void> {
+    await this.conductor.give({ type: 'pd', request });
   }
 
   /** Has a client run the requests one at a time. Returns the last outcome, or null if a request never ends. */
