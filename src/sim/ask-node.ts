@@ -35,12 +35,12 @@ export async function commandNode(
   return op;
 }
 
-/** Delivers one command to several nodes. It is journaled after all of them have processed it or died. */
+/** Delivers one command to several nodes. It starts no operation, and is journaled once all have processed it or died. */
 export async function commandNodes(
   sim: Simulation,
   command: MissableCommand,
   inputs: readonly (readonly [NodeId, NodeCommand | Reseed])[],
-): Promise<void> {
+): Promise<null> {
   const cause = sim.nextWorldRecord();
   const index = sim.commands.length - 1;
   const results: [WorldNode, RunResult][] = [];
@@ -64,6 +64,7 @@ export async function commandNodes(
   sim.emit({ type: 'command/given', command: recorded, op: null }, null);
   for (const [node, result] of results) mergeResult(sim, node, result);
   for (const { node, kept } of deaths) await crashNode(sim, { type: 'crash', node, kept });
+  return null;
 }
 
 /** Updates the recorded command to list the nodes that missed it because their hosts died. */

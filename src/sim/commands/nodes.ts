@@ -154,8 +154,7 @@ export const nodes: CommandTable<NodesCommand> = {
       sim.node(node).labels = labels;
       sim.network.geography = withLabels(sim.network.geography, node, labels);
       const input = { type: 'set-labels', labels } as const;
-      await commandNodes(sim, command, isPdNode(node) ? [] : [[node, input]]);
-      return null;
+      return commandNodes(sim, command, isPdNode(node) ? [] : [[node, input]]);
     },
   },
   disk: {

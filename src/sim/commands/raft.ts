@@ -66,8 +66,7 @@ export const raftCommands: CommandTable<ReplicaCommand> = {
       const { region: regionId, timers } = command;
       const inputOf = ([node, timeout]: readonly [NodeId, number]) =>
         [node, { type: 'set-timer', regionId, timeout }] as const;
-      await commandNodes(sim, command, timers.map(inputOf));
-      return null;
+      return commandNodes(sim, command, timers.map(inputOf));
     },
   },
 };

@@ -4,7 +4,6 @@
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
 import type { SettingName } from '../../tikv/config.ts';
-import type { NodeId } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import { compileWritten, WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
 import { withWrittenRule } from '../../tikv/rules/written-rules.ts';
@@ -88,8 +87,7 @@ export const settingsCommands: CommandTable<SettingsCommand> = {
       const { seed } = command;
       sim.seed = seed;
       sim.network.reseed(seed);
-      await commandNodes(sim, command, toAll(sim, { type: 'reseed', seed }));
-      return null;
+      return broadcast(sim, command, { type: 'reseed', seed });
     },
   },
   upgrade: {
@@ -119,16 +117,15 @@ export const settingsCommands: CommandTable<SettingsCommand> = {
       const changed = changeSetting(sim.settings, name, value);
       assert(typeof changed !== 'string', 'the setting was checked');
       sim.settings = changed;
-      await commandNodes(sim, command, toAll(sim, { type: 'configure', name, value }));
-      return null;
+      return broadcast(sim, command, { type: 'configure', name, value });
     },
   },
 };
 
-async function broadcastRules(sim: Simulation, command: SettingsCommand): Promise<null> {
-  await commandNodes(sim, command, toAll(sim, { type: 'break-rules', rules: sim.rulesOff() }));
-  return null;
+function broadcast(sim: Simulation, command: SettingsCommand, input: NodeCommand | Reseed) {
+  const inputs = [...sim.nodes.keys()].map((node) => [node, input] as const);
+  return commandNodes(sim, command, inputs);
 }
 
-const toAll = (sim: Simulation, input: NodeCommand | Reseed): [NodeId, NodeCommand | Reseed][] =>
-  [...sim.nodes.keys()].map((node) => [node, input]);
+const broadcastRules = (sim: Simulation, command: SettingsCommand) =>
+  broadcast(sim, command, { type: 'break-rules', rules: sim.rulesOff() });

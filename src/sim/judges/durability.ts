@@ -8,10 +8,9 @@ import type { RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 import { notOnDisks, notOnSurvivors } from './commits.ts';
 import { announcedTerm, announcedVote, type RaftPast, type RegionPast } from './raft-past.ts';
-import { nodeLabel, judgeOf, type Finding, type Judge, evictOldest } from './judge.ts';
+import { nodeLabel, peerLabel, judgeOf, type Finding, type Judge, evictOldest } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
-import { peerLabel } from './peer-name.ts';
 
 /** Checks that every term, vote or acknowledged entry in a Raft message is already on the sender's disk. */
 export const persistBeforeReply = (): Judge =>

@@ -3,10 +3,9 @@
 import { phrase } from '../../base/phrase.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import { announcedVote, type RaftPast } from './raft-past.ts';
-import { nodeLabel, judgeOf, type Finding, type Judge } from './judge.ts';
+import { nodeLabel, peerLabel, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
-import { peerLabel } from './peer-name.ts';
 
 /** Checks that a Region has at most one leader per term, comparing each new leader with all past ones. */
 export const electionSafety = (): Judge =>

@@ -1,14 +1,14 @@
 // Defines a judge, an invariant checker that reads the journal one record at a time and reports violations. Nodes do not
 // know about judges, and judges change nothing.
 
-import { englishOf, type Phrase } from '../../base/phrase.ts';
+import { englishOf, phrase, type Phrase } from '../../base/phrase.ts';
 import type { Plain } from '../../base/plain.ts';
-import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { nodeRank, type Micros, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import type { DataLoss } from './losses.ts';
-import type { RaftPast } from './raft-past.ts';
+import type { RaftPast, RegionPast } from './raft-past.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
 export interface Judge {
@@ -101,6 +101,12 @@ export function judgeOf<T extends EventType>(
 /** Formats a node id for display, such as S2. */
 export const nodeLabel = (node: string): string =>
   node.startsWith('c') ? node : node.toUpperCase();
+
+/** Returns the name of the peer's store, or `peer 7` if the journal has not shown where that peer is. */
+export function peerLabel(region: RegionPast | undefined, peer: PeerId): string | Phrase {
+  const node = region?.byId.get(peer)?.node;
+  return node === undefined ? phrase('peer {peer}', { peer }) : nodeLabel(node);
+}
 
 /** A map key for a Region's replica on a store. A number is much faster to look up than a concatenated string. */
 export const replicaKey = (region: RegionId, node: NodeId): number =>

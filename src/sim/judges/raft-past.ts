@@ -328,8 +328,7 @@ export class RaftPast {
       case 'raftstore/snapshot-installed': {
         const region = this.region(event.region);
         const peer = region?.peerOn(id.node);
-        if (region !== undefined && peer !== undefined)
-          takeRaft(record as RaftRecord, region, peer);
+        if (region !== undefined && peer !== undefined) takeRaft(record, region, peer);
         return;
       }
       case 'raftstore/peer-created': {
@@ -348,17 +347,8 @@ export class RaftPast {
       case 'mvcc/write-removed':
         if (this.isFirst(event.region, id.node)) takeTxn(this.txns, record);
         return;
-      case 'mvcc/key-read':
-      case 'txn/rolled-back':
-      case 'txn/status-checked':
-      case 'pd/safe-point-moved':
-      case 'world/started':
-      case 'pd/tso-given':
-      case 'client/outside-sent':
-      case 'client/txn-begun':
-      case 'client/txn-ended':
-        return takeTxn(this.txns, record);
       default:
+        return takeTxn(this.txns, record);
     }
   }
 
@@ -423,18 +413,7 @@ export class RaftPast {
   }
 }
 
-type RaftRecord = RecordOf<
-  | keyof typeof ROLES
-  | 'raft/voted'
-  | 'raft/truncated'
-  | 'raft/snapshot-restored'
-  | 'raft/conf-changed'
-  | 'raftstore/hard-state-written'
-  | 'raftstore/log-compacted'
-  | 'raftstore/snapshot-installed'
->;
-
-function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast): void {
+function takeRaft({ event, id }: JournalRecord, region: RegionPast, peer: PeerPast): void {
   switch (event.type) {
     case 'raft/became-leader': {
       const { term, lastIndex } = event;
@@ -465,6 +444,7 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
     case 'raftstore/snapshot-installed':
       peer.installed(event.index, event.to);
       return region.prune();
+    default:
   }
 }
 

@@ -5,14 +5,23 @@ import type { Bytes } from '../../base/bytes.ts';
 import { newList } from '../../base/lists.ts';
 import { printable } from '../../base/printable.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
-import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import {
+  regionHolds,
+  regionsOverlap,
+  type Bounds,
+  type Region,
+} from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { RangeTracker, RANGE_EVENTS, REGION_REPORTS, type RangeRecord } from './range-tracker.ts';
+import {
+  RangeTracker,
+  RANGE_EVENTS,
+  REGION_REPORTS,
+  type RangeRecord,
+  type TrackedRegion,
+} from './range-tracker.ts';
 import { nodeLabel, judgeOf, replicaKey, type Finding, type Judge, evictOldest } from './judge.ts';
-import type { RecordOf } from './record-of.ts';
-
-type Bounds = Pick<Region, 'startKey' | 'endKey'>;
 
 type SeenRange = Bounds & { readonly by: RecordId };
 
@@ -51,19 +60,13 @@ export function noOverlap(): Judge {
   });
 }
 
-interface LedRegion {
-  readonly region: Region;
-  readonly node: NodeId;
-  readonly by: RecordId;
-}
-
 /**
  * Checks that Regions with a leader and the same epoch version never overlap. Regions with different versions may
  * overlap, because an old leader can miss a split.
  */
 export function leadersDisjoint(): Judge {
   const ranges = new RangeTracker();
-  const led = new Map<RegionId, LedRegion>();
+  const led = new Map<RegionId, TrackedRegion & { readonly node: NodeId }>();
   return judgeOf({
     id: 'inv:S2',
     name: 'leaders-disjoint',
@@ -117,7 +120,7 @@ export function epochRange(): Judge {
   const known = new Map<RegionId, Map<number, SeenRange>>();
   const recovered = new Set<RegionId>();
   /** The Regions that each client has cached. A client may still hold an epoch version that a recovery has discarded. */
-  const cached = new Map<number, { readonly region: Region; readonly by: RecordId }>();
+  const cached = new Map<number, TrackedRegion>();
   const check = (region: Region, by: RecordId): Finding | null => {
     const versions = known.get(region.id) ?? new Map<number, SeenRange>();
     known.set(region.id, versions);
@@ -255,8 +258,6 @@ function partsProblem(from: Region, parts: readonly Region[]): Phrase | null {
 
 /** The maximum number of unapplied entries tracked per replica. The oldest is evicted first. */
 const UNAPPLIED_MAX = 4096;
-
-type EntryContent = RecordOf<'raftstore/entries-taken'>['event']['entries'][number]['content'];
 
 /** Checks that a Region applies raw writes only within its key range. MVCC events cover the transactional keys. */
 export function keyInRegion(): Judge {
