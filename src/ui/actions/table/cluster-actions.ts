@@ -9,25 +9,28 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { startOver } from '../cluster-files.ts';
 import { toggleTraffic } from '../open-traffic.ts';
 import { undoStartOver } from '../report-and-save.ts';
-import { placed, type Action } from './action.ts';
+import { placed, type Action, type ActionDef } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
 import { chooseRecording } from '../files/take-file.ts';
 
 export function clusterActions({ session, source }: Live): Action[] {
   const { scene, watched } = useScene.getState();
-  const settings: Action = {
-    id: 'settings',
+  const present: ActionDef = {
+    label: t('Present'),
+    title: t('Present on a projector'),
+    icon: 'stage',
+    run: startPresenting,
+  };
+  const settings: ActionDef = {
     label: t('Settings'),
     title: t('Settings of this cluster'),
     icon: 'filter',
-    place: 'cluster',
-    section: 'manage',
     run: () => openDialog('settings'),
   };
   const actions = [
-    ...(scene?.challenge ? [] : [presentAction()]),
+    ...placed('page', 'side', { present: scene?.challenge ? null : present }),
     ...clusterChanges(source.world, scene !== null),
-    settings,
+    ...placed('cluster', 'manage', { settings }),
   ];
   // Offer cluster management only for the user's own clusters, not for ones opened by a lesson or chart.
   if (scene !== null || watched !== null) return actions;
@@ -52,16 +55,6 @@ export function trafficAction({ cluster, playground }: SessionState): Action {
     run: toggleTraffic,
   };
 }
-
-const presentAction = (): Action => ({
-  place: 'page',
-  section: 'side',
-  id: 'present',
-  label: t('Present'),
-  title: t('Present on a projector'),
-  icon: 'stage',
-  run: startPresenting,
-});
 
 const ownClusterActions = (canUndo: boolean): Action[] =>
   placed('cluster', 'manage', {

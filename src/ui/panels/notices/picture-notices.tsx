@@ -1,6 +1,6 @@
 // Renders the notice bar for a screen that shows a cluster, including the notice for viewing the past.
 
-import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import {
   useNotices,
@@ -11,7 +11,7 @@ import {
 import { isFollowing } from '../../actions/playground.ts';
 import { Button } from '../../components/button.tsx';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
-import { useLive, useReplayedStory } from '../../state/cluster/live.ts';
+import { useLive, useReplayedStory, useFromSource } from '../../state/cluster/live.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { NoticeBar, useNewestNotice, useOwnNoticeBar } from './notice-bar.tsx';
@@ -44,13 +44,12 @@ interface BarContent {
 /** Returns the “looking at the past” notice if it applies. A newer notice replaces it, but keeps “Back to now”. */
 function usePastOr(newest: PageNotice | undefined): BarContent {
   const { session, source } = useLive();
-  const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
+  const isReplaying = useFromSource(({ looking }) => looking?.replaying);
   const story = useReplayedStory();
   const { phone } = useScreenKind();
   const winRecord = useAttempt(({ winningRecord }) => winningRecord);
-  const isWin = useSyncExternalStore(
-    source.subscribe,
-    () => winRecord !== null && source.looking?.records === winRecord + 1,
+  const isWin = useFromSource(
+    ({ looking }) => winRecord !== null && looking?.records === winRecord + 1,
   );
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);

@@ -37,11 +37,7 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
       </Button>
       {isFinding !== null && (
         <Loading onClose={() => useRuleTools.setState({ isFinding: null })}>
-          <ReproductionDialog
-            open={isFinding}
-            onClose={() => useRuleTools.setState({ isFinding: false })}
-            onCloseAutoFocus={() => chip.current?.focus()}
-          />
+          <ReproductionDialog onCloseAutoFocus={() => chip.current?.focus()} />
         </Loading>
       )}
     </>

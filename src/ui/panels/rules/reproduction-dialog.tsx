@@ -21,6 +21,7 @@ import { useSession } from '../../state/cluster/live.ts';
 import { asActor } from '../../state/lesson/staged-commands.ts';
 import { addressOf } from '../../platform/public-address.ts';
 import { withReturnOffer } from '../../actions/return-offer.ts';
+import { useRuleTools } from '../../state/selection/rule-tools.ts';
 
 type State =
   | ReproductionAnswer
@@ -29,12 +30,6 @@ type State =
   | { readonly type: 'searching'; readonly progress: SearchProgress | null };
 
 type Reproduction = Extract<ReproductionAnswer, { readonly type: 'reproduction' }>;
-
-interface ReproductionDialogProps {
-  readonly open: boolean;
-  readonly onClose: () => void;
-  readonly onCloseAutoFocus: () => void;
-}
 
 function useSearch() {
   const [state, setState] = useState<State>({ type: 'idle' });
@@ -68,14 +63,15 @@ function useSearch() {
   return { state, start, cancel, reset };
 }
 
-export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: ReproductionDialogProps) {
+export function ReproductionDialog({ onCloseAutoFocus }: { onCloseAutoFocus: () => void }) {
+  const open = useRuleTools(({ isFinding }) => isFinding === true);
   const [rule, setRule] = useState('mut:M01');
   const { state, start, cancel, reset } = useSearch();
   const aboutId = useId();
   const isSearching = state.type === 'searching';
   const close = (): void => {
     cancel();
-    onClose();
+    useRuleTools.setState({ isFinding: false });
   };
   return (
     <Modal

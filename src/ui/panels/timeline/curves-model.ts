@@ -63,22 +63,12 @@ export function curveRows(height: number): CurveRows {
 /** The latency axis reaches at least this high, so that a healthy cluster's jitter does not look like a problem. */
 const MIN_TIME_SCALE: Micros = 400_000;
 
-export interface CurvePaths {
-  readonly done: string;
-  readonly area: string;
-  readonly wanted: string;
-  readonly failed: string;
-  readonly median: string;
-  /** The y coordinate at which the demand curve ends. */
-  readonly wantedY: number;
-}
-
 /** Computes the SVG paths of the throughput and latency plots. Both start at zero, and a second without a value leaves a gap. */
 export function curvePaths(
   seconds: readonly TrafficSecond[],
   layout: TimelineLayout,
   rows: CurveRows,
-): CurvePaths {
+) {
   const rates = seconds.flatMap(({ done, wanted, failed }) => [done, wanted, failed]);
   const rateY = scaleOf(rows.done, [1, ...rates]);
   const timeY = scaleOf(rows.time, [MIN_TIME_SCALE, ...seconds.map(({ median }) => median ?? 0)]);
@@ -108,6 +98,7 @@ export function curvePaths(
     wanted: steps(({ wanted }) => rateY(wanted)),
     failed: columns('failed'),
     median: steps(({ median }) => (median === null ? null : timeY(median))),
+    /** The y coordinate at which the demand curve ends. */
     wantedY: rateY(seconds.at(-1)?.wanted ?? 0),
   };
 }

@@ -1,6 +1,6 @@
 // Renders the playback controls: play and pause, the two step buttons, the speed menu and the clock.
 
-import { useRef, useSyncExternalStore } from 'react';
+import { useRef } from 'react';
 import { isStorageRefusing, isStuck } from '../../../browser/protocol/protocol.ts';
 import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
@@ -8,7 +8,12 @@ import { shortClock } from '../../../projections/state/format.ts';
 import { useRunUntil } from '../../actions/run-to-event.ts';
 import { transportActions } from '../../actions/table/time-actions.ts';
 import { Button } from '../../components/button.tsx';
-import { useFrameAndLayout, useLive, useSessionState } from '../../state/cluster/live.ts';
+import {
+  useFrameAndLayout,
+  useLive,
+  useSessionState,
+  useFromSource,
+} from '../../state/cluster/live.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { SpeedMenu } from './speed-menu.tsx';
@@ -29,10 +34,9 @@ function speedNote(state: SessionState, isManual: boolean): string | null {
 
 export function Transport() {
   const live = useLive();
-  const { source } = live;
   const note = speedNote(useSessionState(), useView() === 'steps');
   // Subscribe to the two values that `transportActions` reads, so that the buttons update.
-  useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
+  useFromSource(({ looking }) => looking?.replaying);
   useRunUntil(({ stepBy }) => stepBy);
   return (
     <div className="transport">

@@ -107,23 +107,21 @@ function useCachedModel<T>(
   });
 }
 
-/** The past instant being shown, or null for the present. */
-export function usePastView(): PastView | null {
+/** Reads a value from the source at the panels' rate. `read` must not return a new object each time. */
+export function useFromSource<T>(read: (source: WorldSource) => T): T {
   const { source } = useLive();
-  return useSyncExternalStore(source.subscribe, () => source.looking);
+  return useSyncExternalStore(source.subscribe, () => read(source));
 }
+
+/** The past instant being shown, or null for the present. */
+export const usePastView = (): PastView | null => useFromSource(({ looking }) => looking);
 
 /** Whether the past is being shown. This rarely changes, so it causes few renders. */
-export function useIsPast(): boolean {
-  const { source } = useLive();
-  return useSyncExternalStore(source.subscribe, () => source.looking !== null);
-}
+export const useIsPast = (): boolean => useFromSource(({ looking }) => looking !== null);
 
 /** Returns how much of the run the narrated replay covers, or undefined if none is in progress. */
-export function useReplayedStory(): StoryExtent | undefined {
-  const { source } = useLive();
-  return useSyncExternalStore(source.subscribe, () => source.lookBack.story);
-}
+export const useReplayedStory = (): StoryExtent | undefined =>
+  useFromSource(({ lookBack }) => lookBack.story);
 
 /** Calls `draw` outside React, once per animation frame while anything changes. */
 export function useFrame(draw: FrameListener): void {
@@ -169,9 +167,8 @@ export const useAllLines = (): readonly ListLine[] => useSameLines(({ lines }) =
 
 /** Returns the same array until its lines change. */
 function useSameLines(read: (source: WorldSource) => readonly ListLine[]): readonly ListLine[] {
-  const { source } = useLive();
   const cached = useRef<{ version: number; lines: readonly ListLine[] } | null>(null);
-  return useSyncExternalStore(source.subscribe, () => {
+  return useFromSource((source) => {
     const version = source.version + source.liveVersion;
     const before = cached.current;
     if (before?.version === version) return before.lines;
