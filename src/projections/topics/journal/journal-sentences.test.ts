@@ -7,6 +7,7 @@ import {
   JOURNAL_SENTENCES,
   journalWords,
   readJournalSentence,
+  templateOf,
   type JournalKind,
 } from './journal-sentences.ts';
 import { PD_COMMANDS } from './pd-commands.ts';
@@ -117,16 +118,16 @@ const REWORDED: Partial<Record<JournalKind, string>> = {
 
 const KINDS = Object.keys(JOURNAL_SENTENCES) as JournalKind[];
 const examplesOf = (kind: JournalKind): readonly string[] =>
-  EXAMPLES[kind] ?? [JOURNAL_SENTENCES[kind][0].replaceAll('{}', '7')];
+  EXAMPLES[kind] ?? [templateOf(kind).replaceAll('{}', '7')];
 
 test('every pinned sentence has an entry, or a reason for needing none', () => {
-  const entries = KINDS.map((kind) => JOURNAL_SENTENCES[kind][0]);
+  const entries = KINDS.map(templateOf);
   const excused = Object.values(WITHOUT_ENTRY).flat();
   expect(PINNED.filter((text) => !entries.includes(text) && !excused.includes(text))).toEqual([]);
   expect(excused.filter((text) => !PINNED.includes(text))).toEqual([]);
   // These two kinds are the exception, because the engine builds both from one template whose last placeholder may be
   // empty.
-  expect(KINDS.filter((kind) => !PINNED.includes(JOURNAL_SENTENCES[kind][0]))).toEqual([
+  expect(KINDS.filter((kind) => !PINNED.includes(templateOf(kind)))).toEqual([
     'change-pending',
     'change-unanswered',
   ]);

@@ -3,6 +3,7 @@
 // rewords it in the user's language.
 
 import { escapeControls } from '../../../base/printable.ts';
+import { translatePhrase } from '../../../language/translate.ts';
 import type { SentenceEntry, SentenceValues } from './sentence-entry.ts';
 import { PD_COMMANDS } from './pd-commands.ts';
 import { PD_REASONS } from './pd-reasons.ts';
@@ -31,13 +32,18 @@ const FREE_TEXT: ReadonlySet<JournalKind> = new Set([
   'written-rule',
 ]);
 
+/** Returns the engine's text for this kind of message, with `{}` for each placeholder. */
+export function templateOf(kind: JournalKind): string {
+  const entry: SentenceEntry = JOURNAL_SENTENCES[kind];
+  if (typeof entry !== 'function') return entry[0];
+  return entry(['', '', '', '', '']).message.replace(/\{\w+\}/g, '{}');
+}
+
 function patternOf(kind: JournalKind): RegExp {
-  const pieces = JOURNAL_SENTENCES[kind][0].split('{}');
+  const pieces = templateOf(kind).split('{}');
   const escaped = pieces.map((piece) => piece.replace(/[.()]/g, '\\$&'));
   return new RegExp(`^${escaped.join(FREE_TEXT.has(kind) ? '(.*?)' : NAMES)}$`, 's');
 }
-
-const lengthOf = (kind: JournalKind): number => JOURNAL_SENTENCES[kind][0].length;
 
 let patterns: readonly (readonly [JournalKind, RegExp])[] | undefined;
 
@@ -45,7 +51,7 @@ let patterns: readonly (readonly [JournalKind, RegExp])[] | undefined;
 export function readJournalSentence(sentence: string): JournalFact | null {
   // Try the longest text first, because a shorter one may also match: “S{} is already {}.” is the start of several.
   patterns ??= (Object.keys(JOURNAL_SENTENCES) as JournalKind[])
-    .toSorted((a, b) => lengthOf(b) - lengthOf(a))
+    .toSorted((a, b) => templateOf(b).length - templateOf(a).length)
     .map((kind) => [kind, patternOf(kind)]);
   for (const [kind, pattern] of patterns) {
     const found = pattern.exec(sentence);
@@ -58,7 +64,9 @@ export function readJournalSentence(sentence: string): JournalFact | null {
 export function journalWords(sentence: string): string {
   const fact = readJournalSentence(sentence);
   if (fact === null) return sentence;
-  const [, words]: SentenceEntry = JOURNAL_SENTENCES[fact.kind];
-  const values: readonly string[] = fact.values.map(escapeControls);
-  return words(values as SentenceValues, journalWords);
+  const entry: SentenceEntry = JOURNAL_SENTENCES[fact.kind];
+  const values = fact.values.map(escapeControls) as readonly string[] as SentenceValues;
+  if (typeof entry === 'function') return translatePhrase(entry(values));
+  const [, words] = entry;
+  return words(values, journalWords);
 }
