@@ -8,20 +8,17 @@ import { listed, nodeName, series } from '../../state/format.ts';
 import { replicationLine, type LinesTable } from './lines-table.ts';
 
 export const adminLines = {
-  'raftstore/admin-proposed': (event, site) =>
-    replicationLine(site, 'append', proposedParts(event, site.name), event.index),
-  'raftstore/admin-refused': ({ reason }, site) => {
-    const parts = rich('{store} refused: {reason}', {
-      store: site.name,
-      reason: journalWords(reason),
-    });
-    return replicationLine(site, 'refused', parts);
+  'raftstore/admin-proposed': (event, { name: store }) =>
+    replicationLine('append', proposedParts(event, store), event.index),
+  'raftstore/admin-refused': ({ reason }, { name: store }) => {
+    const parts = rich('{store} refused: {reason}', { store, reason: journalWords(reason) });
+    return replicationLine('refused', parts);
   },
-  'raftstore/order-received': ({ order, detail, refused }, site) => {
-    if (refused === null) return replicationLine(site, 'append', ORDERS[order](site.name, detail));
+  'raftstore/order-received': ({ order, detail, refused }, { name: store }) => {
+    if (refused === null) return replicationLine('append', ORDERS[order](store, detail));
     const reason = journalWords(refused);
-    const parts = rich("{store} rejected PD's order: {reason}", { store: site.name, reason });
-    return replicationLine(site, 'refused', parts);
+    const parts = rich("{store} rejected PD's order: {reason}", { store, reason });
+    return replicationLine('refused', parts);
   },
 } satisfies LinesTable<'raftstore'>;
 

@@ -4,7 +4,7 @@ import { rich } from '../../../language/translate.ts';
 import { missingLockOf } from '../../fold/fold-clients.ts';
 import { operation } from '../../topics/cluster/selectors.ts';
 import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
-import { faultLine, type EventLine } from '../../topics/wording/event-line.ts';
+import type { EventLine } from '../../topics/wording/event-line.ts';
 import { duration, nodeName } from '../../state/format.ts';
 import { hiddenCauseOf } from '../../topics/clients/hidden-cause.ts';
 import { callErrorWords } from '../../topics/clients/failure-words.ts';
@@ -41,33 +41,29 @@ export const clientLines = {
   },
   'client/outside-answered': outsideEnd,
   'client/outside-unanswered': outsideEnd,
-  'client/op-started': ({ op, request }, site) => {
+  'client/op-started': ({ op, request }, { name: client }) => {
     // Omit the start of a buffered write, because it ends immediately and its end is listed.
     if (request.type === 'txn-put' || request.type === 'txn-delete') return null;
     const parts = rich('{client} asked to {operation}', {
-      client: site.name,
+      client,
       operation: requestWords(request),
     });
-    return operationLine(site, op, 'client', parts);
+    return operationLine(op, 'client', parts);
   },
-  'client/routed': ({ op, to, attempt }, site) => {
+  'client/routed': ({ op, to, attempt }, { node, name: client }) => {
     if (attempt === 1) return null;
-    const parts = rich('{client} sent another request to {store}', {
-      client: site.name,
-      store: nodeName(to),
-    });
-    return { ...operationLine(site, op, 'client', parts), nodes: [site.node, to] };
+    const parts = rich('{client} sent another request to {store}', { client, store: nodeName(to) });
+    return { ...operationLine(op, 'client', parts), nodes: [node, to] };
   },
-  'client/backed-off': ({ op, waitMs, error }, site) => {
+  'client/backed-off': ({ op, waitMs, error }, { name: client }) => {
     const parts = rich('{client} will retry in {wait}: {reason}', {
-      client: site.name,
+      client,
       wait: duration(waitMs * 1000),
       reason: callErrorWords(error),
     });
-    return operationLine(site, op, 'refused', parts);
+    return operationLine(op, 'refused', parts);
   },
-  'client/op-ended': ({ op, request, outcome }, site) => {
-    const { world, node } = site;
+  'client/op-ended': ({ op, request, outcome }, { world, node, name: client }) => {
     const result = outcome.status === 'ok' ? outcome.result : null;
     // Skip `begin` and `commit`, because the transaction's own events already have lines that include the timestamp.
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
@@ -76,18 +72,18 @@ export const clientLines = {
     const open = operation(world, op);
     const hiddenCause = open && hiddenCauseOf(world, open, outcome);
     const ended = { unseen: [], ...open, request, outcome, ...missing, setback: hiddenCause };
-    return operationLine(site, op, GLYPHS[outcome.status], endedLine(site.name, ended));
+    return operationLine(op, GLYPHS[outcome.status], endedLine(client, ended));
   },
-  'client/trap-met': ({ op, step }, { node, name: client }) => {
+  'client/trap-met': ({ op, step }, { name: client }) => {
     const moment = commitMoment(step);
     const parts = rich('<strong>{client} lost its power</strong> {moment}', { client, moment });
-    return { op, ...faultLine([node], parts) };
+    return { op, glyph: 'fault', family: 'faults', parts };
   },
-  'client/load-ended': ({ operations }, site) => {
+  'client/load-ended': ({ operations }, { name: client }) => {
     const parts = rich(
       '{client} ended its load after {operations, plural, one {# operation} other {# operations}}',
-      { client: site.name, operations },
+      { client, operations },
     );
-    return clientLine(site, 'client', parts);
+    return clientLine('client', parts);
   },
 } satisfies LinesTable<'client'>;

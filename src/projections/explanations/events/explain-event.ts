@@ -19,7 +19,7 @@ import { raftstoreLines } from './raftstore.ts';
 import { recoveryLines } from './recovery.ts';
 import type { SilentEvent } from './silent.ts';
 import { snapshotLines } from './snapshots.ts';
-import type { EventContext } from './lines-table.ts';
+import type { EventContext, TableLine } from './lines-table.ts';
 import { transactionLines } from './transactions.ts';
 
 const EVENTS = new Map<string, unknown>(
@@ -46,17 +46,20 @@ export function explainEvent(
     return commandLine(withMark(issuedIn(world, event.command), { mark }));
   // Each table entry matches its own event type, but the compiler cannot tell that from a lookup.
   const line = EVENTS.get(event.type) as
-    | ((event: JournalRecord['event'], site: EventContext) => EventLine | null)
+    | ((event: JournalRecord['event'], site: EventContext) => TableLine | null)
     | undefined;
   if (line === undefined) return null;
   const region = 'region' in event ? event.region : null;
   const regionId = typeof region === 'object' ? region?.id : region;
   const replica = regionId === undefined ? undefined : world.replicas[id.node]?.[regionId];
   const built = line(event, { world, at, node: id.node, name: nodeName(id.node), replica });
+  if (built === null) return null;
+  const { family, nodes } = built;
+  if (nodes === undefined)
+    return { ...built, nodes: [id.node], ...(replica && { region: replica.region }) };
   // Attribute a PD event to the member that recorded it, although its text refers to PD as a whole.
-  return built?.family === 'pd' && built.nodes[0] === PD_NODE && isPdNode(id.node)
-    ? { ...built, nodes: built.nodes.with(0, id.node) }
-    : built;
+  const isFromPd = family === 'pd' && nodes[0] === PD_NODE && isPdNode(id.node);
+  return { ...built, nodes: isFromPd ? nodes.with(0, id.node) : nodes };
 }
 
 /** Rewords a line for a given perspective, so that it names the right actor, such as “you” or “the lesson”. */

@@ -24,48 +24,39 @@ export interface EventContext {
   readonly replica: Replica | undefined;
 }
 
+/** A line as the tables return it. Without `nodes`, it is attributed to the reporting node and to the event's Region. */
+export type TableLine = Omit<EventLine, 'nodes'> & Partial<Pick<EventLine, 'nodes'>>;
+
 export type LinesTable<Prefix extends string> = {
   readonly [Type in Extract<LoomEvent['type'], `${Prefix}/${string}`>]?: (
     event: EventOfType<Type>,
     site: EventContext,
-  ) => EventLine | null;
+  ) => TableLine | null;
 };
 
-/** Builds a line attributed to the reporting node and to the event's Region. */
-export function lineOf(
-  { node, replica }: EventContext,
-  glyph: Glyph,
-  family: LineFamily,
-  parts: Parts,
-): EventLine {
-  const region = replica === undefined ? {} : { region: replica.region };
-  return { glyph, family, nodes: [node], parts, ...region };
-}
+export const lineOf = (glyph: Glyph, family: LineFamily, parts: Parts): TableLine => ({
+  glyph,
+  family,
+  parts,
+});
 
-export const electionLine = (site: EventContext, glyph: Glyph, parts: Parts): EventLine =>
-  lineOf(site, glyph, 'elections', parts);
+export const electionLine = (glyph: Glyph, parts: Parts): TableLine =>
+  lineOf(glyph, 'elections', parts);
 
 /** Builds a replication line. `index` is the log entry that it refers to. */
-export const replicationLine = (
-  site: EventContext,
-  glyph: Glyph,
-  parts: Parts,
-  index?: number,
-): EventLine => ({
-  ...lineOf(site, glyph, 'replication', parts),
+export const replicationLine = (glyph: Glyph, parts: Parts, index?: number): TableLine => ({
+  ...lineOf(glyph, 'replication', parts),
   ...(index !== undefined && { index }),
 });
 
-export const clientLine = (site: EventContext, glyph: Glyph, parts: Parts): EventLine =>
-  lineOf(site, glyph, 'clients', parts);
+export const clientLine = (glyph: Glyph, parts: Parts): TableLine =>
+  lineOf(glyph, 'clients', parts);
 
 /** Builds a line about one of a client's operations. */
-export const operationLine = (
-  { node }: EventContext,
-  op: number,
-  glyph: Glyph,
-  parts: Parts,
-): EventLine => ({ glyph, family: 'clients', nodes: [node], op, parts });
+export const operationLine = (op: number, glyph: Glyph, parts: Parts): TableLine => ({
+  ...clientLine(glyph, parts),
+  op,
+});
 
 /** Marks a line whose sentence already names its Region, so that the list does not repeat it. */
-export const namingRegion = (line: EventLine): EventLine => ({ ...line, namesRegion: true });
+export const namingRegion = (line: TableLine): TableLine => ({ ...line, namesRegion: true });

@@ -1,7 +1,6 @@
 // Builds the event list's lines for node events that no command caused directly, such as a panic.
 
 import { rich } from '../../../language/translate.ts';
-import { faultLine, repairLine } from '../../topics/wording/event-line.ts';
 import { nameIn } from '../../state/format.ts';
 import { ruleAnswerWords, culpritOf, yesOrNo } from '../../topics/rules/written-words.ts';
 import type { LinesTable } from './lines-table.ts';
@@ -25,11 +24,12 @@ export const nodeLines = {
       store: name,
       consequence: ruleAnswerWords(answer),
     });
-    return faultLine([node], parts);
+    return { glyph: 'fault', family: 'faults', nodes: [node], parts };
   },
   // Skip first boots. Also skip stores, because a store's restart has its own line that describes its disk.
-  'node/booted': ({ node, incarnation }, { world }) =>
-    incarnation === 1 || world.nodes[node]?.kind === 'store'
-      ? null
-      : repairLine('start', [node], rich('{node} restarted', { node: nameIn(world, node) })),
+  'node/booted': ({ node, incarnation }, { world }) => {
+    if (incarnation === 1 || world.nodes[node]?.kind === 'store') return null;
+    const parts = rich('{node} restarted', { node: nameIn(world, node) });
+    return { glyph: 'start', family: 'faults', nodes: [node], parts };
+  },
 } satisfies LinesTable<'node'>;

@@ -21,7 +21,7 @@ import { verdictWords } from '../../topics/rules/rule-words.ts';
 import type { Actor } from '../../topics/wording/perspective.ts';
 import { storeCounts } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
-import { namingRegion, type LinesTable } from './lines-table.ts';
+import { lineOf, type LinesTable } from './lines-table.ts';
 
 export const pdLines = {
   'pd/member-changed': ({ role, term }, { world, node }) => {
@@ -30,7 +30,7 @@ export const pdLines = {
       member: nameIn(world, node),
       term,
     });
-    return memberLine(node, parts);
+    return lineOf('pd', 'pd', parts);
   },
   'pd/lease-awaited': ({ holder, wait }, { world, node }) => {
     const parts = rich(
@@ -41,28 +41,28 @@ export const pdLines = {
         holder: nameIn(world, holder),
       },
     );
-    return memberLine(node, parts);
+    return lineOf('pd', 'pd', parts);
   },
   'pd/became-leader': ({ term }, { world, node }) => {
     const parts = rich('<strong>{member} became PD’s leader</strong> in term {term}', {
       member: nameIn(world, node),
       term,
     });
-    return memberLine(node, parts);
+    return lineOf('pd', 'pd', parts);
   },
   'pd/stepped-down': ({ why }, { world, node }) => {
     const parts = rich('<strong>{member} stopped leading PD</strong>, because {reason}', {
       member: nameIn(world, node),
       reason: stepDownReason(why),
     });
-    return memberLine(node, parts);
+    return lineOf('pd', 'pd', parts);
   },
   'pd/campaign-yielded': ({ to }, { world, node }) => {
     const parts = rich('{member} keeps losing PD’s leadership, so it asked {heir} to take over', {
       member: nameIn(world, node),
       heir: nameIn(world, to),
     });
-    return memberLine(node, parts);
+    return lineOf('pd', 'pd', parts);
   },
   'pd/bootstrapped': ({ region, by }) => {
     const node = storeNode(by);
@@ -155,12 +155,7 @@ const regionLine = (
   region: RegionId,
   nodes: readonly NodeId[],
   parts: readonly TextPart[],
-): EventLine => namingRegion({ ...pdLine(nodes, parts), region });
-
-const memberLine = (member: NodeId, parts: readonly TextPart[]): EventLine => ({
-  ...pdLine([], parts),
-  nodes: [member],
-});
+): EventLine => ({ ...pdLine(nodes, parts), region, namesRegion: true });
 
 type ChangedStore = EventOfType<'pd/store-changed'>['store'];
 

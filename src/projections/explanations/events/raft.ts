@@ -16,14 +16,13 @@ import {
 } from './lines-table.ts';
 
 export const raftLines = {
-  'raft/became-pre-candidate': (_, site) => electionLine(site, 'timer', preVoteParts(site)),
-  'raft/became-candidate': ({ term }, site) => {
-    const parts = rich('{store} became a candidate for term {term}', { store: site.name, term });
-    return electionLine(site, 'candidate', parts);
+  'raft/became-pre-candidate': (_, site) => electionLine('timer', preVoteParts(site)),
+  'raft/became-candidate': ({ term }, { name: store }) => {
+    const parts = rich('{store} became a candidate for term {term}', { store, term });
+    return electionLine('candidate', parts);
   },
-  'raft/became-leader': ({ term }, site) => {
-    const { name: store } = site;
-    const voters = votersFor(site.replica?.campaign);
+  'raft/became-leader': ({ term }, { name: store, replica }) => {
+    const voters = votersFor(replica?.campaign);
     const parts =
       voters.length < 2
         ? rich('<strong>{store} became the leader of term {term}</strong>', { store, term })
@@ -32,11 +31,11 @@ export const raftLines = {
             term,
             voters: nodeNames(voters),
           });
-    return electionLine(site, 'leader', parts);
+    return electionLine('leader', parts);
   },
   'raft/became-follower': (event, site) => {
     const parts = followerParts(event, site);
-    return parts && electionLine(site, 'follower', parts);
+    return parts && electionLine('follower', parts);
   },
   'raft/voted': ({ candidate: id, term, pre, granted, verdicts }, site) => {
     const { name: store } = site;
@@ -45,15 +44,15 @@ export const raftLines = {
       const parts = pre
         ? rich('{store} granted {candidate} a pre-vote', { store, candidate })
         : rich('{store} voted for {candidate} in term {term}', { store, candidate, term });
-      return electionLine(site, 'vote-yes', parts);
+      return electionLine('vote-yes', parts);
     }
     const refusal = pre
       ? rich('{store} refused {candidate} a pre-vote', { store, candidate })
       : rich('{store} refused to vote for {candidate} in term {term}', { store, candidate, term });
     const failedCheck = verdicts.find(({ holds }) => !holds);
-    if (failedCheck === undefined) return electionLine(site, 'vote-no', refusal);
+    if (failedCheck === undefined) return electionLine('vote-no', refusal);
     const parts = rich('{refusal}: {reason}', { refusal, reason: verdictWords(failedCheck) });
-    return electionLine(site, 'vote-no', parts);
+    return electionLine('vote-no', parts);
   },
   'raft/vote-ignored': ({ candidate, verdict }, site) => {
     const parts = rich("{store} ignored {candidate}'s vote request: {reason}", {
@@ -61,7 +60,7 @@ export const raftLines = {
       candidate: peer(site, candidate),
       reason: verdictWords(verdict),
     });
-    return electionLine(site, 'vote-no', parts);
+    return electionLine('vote-no', parts);
   },
   'raft/vote-received': ({ from, pre, granted }, site) => {
     if (granted) return null;
@@ -70,14 +69,14 @@ export const raftLines = {
     const parts = pre
       ? rich('{store} got a refusal from {voter}<muted> (pre-vote)</muted>', { store, voter })
       : rich('{store} got a refusal from {voter}', { store, voter });
-    return electionLine(site, 'vote-no', parts);
+    return electionLine('vote-no', parts);
   },
-  'raft/campaign-refused': ({ verdict }, site) => {
+  'raft/campaign-refused': ({ verdict }, { name: store }) => {
     const parts = rich('{store} cannot start an election: {reason}', {
-      store: site.name,
+      store,
       reason: verdictWords(verdict),
     });
-    return electionLine(site, 'refused', parts);
+    return electionLine('refused', parts);
   },
   'raft/stale-ignored': ({ from, messageTerm: term, answered }, site) => {
     const { name: store } = site;
@@ -88,61 +87,60 @@ export const raftLines = {
           { store, sender, term },
         )
       : rich('{store} ignored {sender}, which is still in term {term}', { store, sender, term });
-    return electionLine(site, 'refused', parts);
+    return electionLine('refused', parts);
   },
 
-  'raft/appended': ({ from, entries }, site) => {
+  'raft/appended': ({ from, entries }, { name: store, replica }) => {
     // Skip a leader's own appends, because they are already listed as proposals.
-    if (site.replica?.role === 'leader') return null;
+    if (replica?.role === 'leader') return null;
     const index = entries.at(-1)?.index ?? from;
     const parts = rich('{store} appended {entries} to its log', {
-      store: site.name,
+      store,
       entries: entriesWord(from, index),
     });
-    return replicationLine(site, 'append', parts, index);
+    return replicationLine('append', parts, index);
   },
-  'raft/truncated': ({ from }, site) => {
-    const entries = entriesWord(from, Math.max(site.replica?.log.lastIndex ?? from, from));
+  'raft/truncated': ({ from }, { name: store, replica }) => {
+    const entries = entriesWord(from, Math.max(replica?.log.lastIndex ?? from, from));
     return replicationLine(
-      site,
       'conflict',
-      rich('{store} deleted {entries}: the leader has others there', { store: site.name, entries }),
+      rich('{store} deleted {entries}: the leader has others there', { store, entries }),
     );
   },
-  'raft/append-rejected': ({ verdict }, site) => {
+  'raft/append-rejected': ({ verdict }, { name: store }) => {
     const parts = rich('{store} rejected an append: {reason}', {
-      store: site.name,
+      store,
       reason: verdictWords(verdict),
     });
-    return replicationLine(site, 'conflict', parts);
+    return replicationLine('conflict', parts);
   },
-  'raft/committed': ({ by, index }, site) => {
+  'raft/committed': ({ by, index }, { name: store, replica }) => {
     if (by !== 'quorum') return null;
-    const entries = entriesWord((site.replica?.commit ?? index - 1) + 1, index);
-    const parts = rich('{store} committed {entries}', { store: site.name, entries });
-    return replicationLine(site, 'commit', parts, index);
+    const entries = entriesWord((replica?.commit ?? index - 1) + 1, index);
+    const parts = rich('{store} committed {entries}', { store, entries });
+    return replicationLine('commit', parts, index);
   },
-  'raft/commit-held': ({ index, verdict }, site) => {
+  'raft/commit-held': ({ index, verdict }, { name: store }) => {
     const parts = rich('{store} cannot commit entry {index} yet: {reason}', {
-      store: site.name,
+      store,
       index,
       reason: verdictWords(verdict),
     });
-    return replicationLine(site, 'conflict', parts);
+    return replicationLine('conflict', parts);
   },
-  'raft/proposal-dropped': ({ reason }, site) => {
+  'raft/proposal-dropped': ({ reason }, { name: store }) => {
     const parts = rich('{store} rejected the proposal: {reason}', {
-      store: site.name,
+      store,
       reason: PROPOSAL_DROPPED[reason](),
     });
-    return clientLine(site, 'refused', parts);
+    return clientLine('refused', parts);
   },
-  'raft/read-index-dropped': ({ reason }, site) => {
+  'raft/read-index-dropped': ({ reason }, { name: store }) => {
     const parts = rich('{store} rejected the read: {reason}', {
-      store: site.name,
+      store,
       reason: READ_DROPPED[reason](),
     });
-    return clientLine(site, 'refused', parts);
+    return clientLine('refused', parts);
   },
 } satisfies LinesTable<'raft'>;
 

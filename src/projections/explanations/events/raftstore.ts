@@ -4,7 +4,6 @@ import { rich, t, type TextPart } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { listed, nodeName, series } from '../../state/format.ts';
-import type { EventLine } from '../../topics/wording/event-line.ts';
 import type { Glyph } from '../../topics/wording/line.ts';
 import { regionErrorWords } from '../../topics/clients/region-error-words.ts';
 import {
@@ -14,104 +13,94 @@ import {
   replicationLine,
   clientLine,
   type LinesTable,
-  type EventContext,
+  type TableLine,
 } from './lines-table.ts';
 import { readMethodOf, stateIn, type ReadMethod } from '../../topics/cluster/replica-state.ts';
 
-const regionLine = (site: EventContext, glyph: Glyph, parts: readonly TextPart[]): EventLine =>
-  namingRegion(replicationLine(site, glyph, parts));
+const regionLine = (glyph: Glyph, parts: readonly TextPart[]): TableLine =>
+  namingRegion(replicationLine(glyph, parts));
 
 export const raftstoreLines = {
-  'raftstore/peer-started': ({ term, lastIndex }, site) => {
-    if ((site.world.nodes[site.node]?.incarnation ?? 1) < 2) return null;
+  'raftstore/peer-started': ({ term, lastIndex }, { world, node, name: store }) => {
+    if ((world.nodes[node]?.incarnation ?? 1) < 2) return null;
     const parts = rich(
       '{store} restarted from its disk: term {term}, log up to entry {lastIndex}',
-      { store: site.name, term, lastIndex },
+      { store, term, lastIndex },
     );
-    return lineOf(site, 'start', 'faults', parts);
+    return lineOf('start', 'faults', parts);
   },
-  'raftstore/start-refused': ({ reason }, site) => {
+  'raftstore/start-refused': ({ reason }, { name: store }) => {
     const parts = rich('<strong>{store} refused to start</strong>: {reason}', {
-      store: site.name,
+      store,
       reason: journalWords(reason),
     });
-    return lineOf(site, 'bug', 'faults', parts);
+    return lineOf('bug', 'faults', parts);
   },
-  'raftstore/hibernated': ({ region }, site) => {
-    const parts = rich('{store} hibernated Region {region}: it is idle', {
-      store: site.name,
-      region,
-    });
-    return namingRegion(electionLine(site, 'timer', parts));
+  'raftstore/hibernated': ({ region }, { name: store }) => {
+    const parts = rich('{store} hibernated Region {region}: it is idle', { store, region });
+    return namingRegion(electionLine('timer', parts));
   },
-  'raftstore/woken': ({ region, why }, site) => {
+  'raftstore/woken': ({ region, why }, { name: store }) => {
     const parts = rich('{store} woke Region {region}: {reason}', {
-      store: site.name,
+      store,
       region,
       reason: WAKE_REASONS[why](),
     });
-    return namingRegion(electionLine(site, 'timer', parts));
+    return namingRegion(electionLine('timer', parts));
   },
 
-  'raftstore/proposed': ({ client, index }, site) => {
+  'raftstore/proposed': ({ client, index }, { name: store }) => {
     const parts = rich("{store} proposed {client}'s command as entry {index}", {
-      store: site.name,
+      store,
       client: nodeName(client),
       index,
     });
-    return replicationLine(site, 'append', parts, index);
+    return replicationLine('append', parts, index);
   },
-  'raftstore/read-served': ({ client, path, readIndex, region }, site) => {
-    const method = readMethodOf(path, stateIn(site.world, { store: site.node, region }));
-    return clientLine(site, 'read', READS[method](site.name, nodeName(client), readIndex));
+  'raftstore/read-served': ({ client, path, readIndex, region }, { world, node, name: store }) => {
+    const method = readMethodOf(path, stateIn(world, { store: node, region }));
+    return clientLine('read', READS[method](store, nodeName(client), readIndex));
   },
-  'raftstore/request-refused': ({ client, error, region }, site) => {
+  'raftstore/request-refused': ({ client, error, region }, { world, node, name: store }) => {
     const parts = rich("{store} rejected {client}'s request: {reason}", {
-      store: site.name,
+      store,
       client: nodeName(client),
-      reason: regionErrorWords(error, stateIn(site.world, { store: site.node, region })),
+      reason: regionErrorWords(error, stateIn(world, { store: node, region })),
     });
-    return clientLine(site, 'refused', parts);
+    return clientLine('refused', parts);
   },
 
-  'raftstore/log-compacted': ({ index }, site) => {
-    const parts = rich('{store} compacted its log up to entry {index}', {
-      store: site.name,
-      index,
-    });
-    return replicationLine(site, 'append', parts);
+  'raftstore/log-compacted': ({ index }, { name: store }) => {
+    const parts = rich('{store} compacted its log up to entry {index}', { store, index });
+    return replicationLine('append', parts);
   },
-  'raftstore/slow-leader-resigning': (_, site) => {
+  'raftstore/slow-leader-resigning': (_, { name: store }) => {
     const parts = rich('{store} began to hand over its leadership, because PD has found it slow', {
-      store: site.name,
+      store,
     });
-    return replicationLine(site, 'append', parts);
+    return replicationLine('append', parts);
   },
 
-  'raftstore/region-changed': ({ to }, site) => {
+  'raftstore/region-changed': ({ to }, { name: store }) => {
     const members = series(
       to.peers.map(({ storeId, role }) => ROLES[role](nodeName(storeNode(storeId)))),
     );
-    const parts = rich('{store} applied the new members: {members}', { store: site.name, members });
-    return replicationLine(site, 'commit', parts);
+    const parts = rich('{store} applied the new members: {members}', { store, members });
+    return replicationLine('commit', parts);
   },
-  'raftstore/peer-created': ({ region }, site) => {
-    const parts = rich('{store} created an empty replica of Region {region}', {
-      store: site.name,
-      region,
-    });
-    return regionLine(site, 'start', parts);
+  'raftstore/peer-created': ({ region }, { name: store }) => {
+    const parts = rich('{store} created an empty replica of Region {region}', { store, region });
+    return regionLine('start', parts);
   },
-  'raftstore/peer-destroyed': ({ region, reason }, site) => {
+  'raftstore/peer-destroyed': ({ region, reason }, { name: store }) => {
     const parts = rich('{store} deleted its replica of Region {region}: {reason}', {
-      store: site.name,
+      store,
       region,
       reason: DESTROY_REASONS[reason](),
     });
-    return regionLine(site, 'refused', parts);
+    return regionLine('refused', parts);
   },
-  'raftstore/leader-missing': ({ region, state, asked }, site) => {
-    const { name: store } = site;
+  'raftstore/leader-missing': ({ region, state, asked }, { name: store }) => {
     const peers = asked.map((id) => nodeName(storeNode(id)));
     const others = state === 'ToValidate' ? [...peers, 'PD'] : peers;
     const parts =
@@ -124,29 +113,28 @@ export const raftstoreLines = {
             '{store} has not heard from a leader of Region {region} for a long time, so it asked {others} whether it is still a member',
             { store, region, others: listed(others) },
           );
-    return regionLine(site, 'overdue', parts);
+    return regionLine('overdue', parts);
   },
 
-  'raftstore/split-asked': ({ region, why }, site) =>
-    regionLine(site, 'append', SPLITS[why](site.name, region)),
-  'raftstore/region-split': ({ region, regions }, site) => {
+  'raftstore/split-asked': ({ region, why }, { name: store }) =>
+    regionLine('append', SPLITS[why](store, region)),
+  'raftstore/region-split': ({ region, regions }, { name: store }) => {
     const parts = rich('{store} split Region {region} into Regions {parts}', {
-      store: site.name,
+      store,
       region,
       parts: listed(regions.map(({ id }) => String(id))),
     });
-    return regionLine(site, 'commit', parts);
+    return regionLine('commit', parts);
   },
-  'raftstore/merge-prepared': ({ region, target }, site) => {
+  'raftstore/merge-prepared': ({ region, target }, { name: store }) => {
     const parts = rich('{store} froze Region {region} to merge it into Region {target}', {
-      store: site.name,
+      store,
       region,
       target: target.id,
     });
-    return regionLine(site, 'commit', parts);
+    return regionLine('commit', parts);
   },
-  'raftstore/merge-catching-up': ({ region, target, missing, commit }, site) => {
-    const { name: store } = site;
+  'raftstore/merge-catching-up': ({ region, target, missing, commit }, { name: store }) => {
     const parts =
       missing === 0
         ? rich(
@@ -157,33 +145,33 @@ export const raftstoreLines = {
             '{store} took {missing, plural, one {# missing entry} other {# missing entries}} of Region {region} from the log of Region {target}',
             { store, missing, region, target },
           );
-    return regionLine(site, 'append', parts);
+    return regionLine('append', parts);
   },
-  'raftstore/region-merged': ({ region, source }, site) => {
+  'raftstore/region-merged': ({ region, source }, { name: store }) => {
     const parts = rich('{store} merged Region {source} into Region {region}', {
-      store: site.name,
+      store,
       source: source.id,
       region,
     });
-    return regionLine(site, 'commit', parts);
+    return regionLine('commit', parts);
   },
-  'raftstore/merge-doubted': ({ region, target }, site) => {
+  'raftstore/merge-doubted': ({ region, target }, { name: store }) => {
     const parts = rich(
       '{store} asked to roll back the merge of Region {region}: Region {target} has changed',
       {
-        store: site.name,
+        store,
         region,
         target,
       },
     );
-    return regionLine(site, 'refused', parts);
+    return regionLine('refused', parts);
   },
-  'raftstore/merge-rolled-back': ({ region }, site) => {
+  'raftstore/merge-rolled-back': ({ region }, { name: store }) => {
     const parts = rich('{store} rolled back the merge: Region {region} is serving again', {
-      store: site.name,
+      store,
       region,
     });
-    return regionLine(site, 'commit', parts);
+    return regionLine('commit', parts);
   },
 } satisfies LinesTable<'raftstore'>;
 

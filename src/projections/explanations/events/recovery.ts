@@ -34,57 +34,56 @@ export const recoveryLines = {
     nodes: [node],
     parts: [{ text: stageWords(event), tone: 'strong' }],
   }),
-  'raftstore/leader-forced': ({ region, failed, applied, tail }, site) => {
+  'raftstore/leader-forced': ({ region, failed, applied, tail }, { name: store }) => {
     const parts = rich(
       '<strong>{store} forces its leadership of Region {region}</strong> without {failed}. Its log, up to entry {index}, is now the only truth',
       {
-        store: site.name,
+        store,
         region,
         failed: nodeNames(failed.map(storeNode)),
         index: applied + tail.length,
       },
     );
-    return namingRegion(electionLine(site, 'leader', parts));
+    return namingRegion(electionLine('leader', parts));
   },
-  'raftstore/force-ended': ({ why }, site) => electionLine(site, 'follower', ENDS[why](site.name)),
-  'raftstore/region-recreated': ({ region, described }, site) => {
+  'raftstore/force-ended': ({ why }, { name: store }) => electionLine('follower', ENDS[why](store)),
+  'raftstore/region-recreated': ({ region, described }, { name: store }) => {
     const keys =
       described.startKey + described.endKey === '' ? t('all keys') : encodedRangeWords(described);
     const parts = rich('{store} created the empty Region {region} for {keys}', {
-      store: site.name,
+      store,
       region,
       keys,
     });
-    return namingRegion(lineOf(site, 'pd', 'pd', parts));
+    return namingRegion(lineOf('pd', 'pd', parts));
   },
-  'raftstore/region-salvaged': ({ region, described, from }, site) => {
+  'raftstore/region-salvaged': ({ region, described, from }, { name: store }) => {
     const parts = rich(
       '{store} created Region {region} for {keys}, with the data of its outdated replica of Region {outdated}',
-      { store: site.name, region, keys: encodedRangeWords(described), outdated: from.id },
+      { store, region, keys: encodedRangeWords(described), outdated: from.id },
     );
-    return namingRegion(lineOf(site, 'pd', 'pd', parts));
+    return namingRegion(lineOf('pd', 'pd', parts));
   },
-  'raftstore/members-edited': ({ region, described }, site) => {
+  'raftstore/members-edited': ({ region, described }, { name: store }) => {
     const members = nodeNames(described.peers.map(({ storeId }) => storeNode(storeId)));
     const parts = rich(
       '{store} edited its own list of Region {region}’s members. It now names {members}',
-      { store: site.name, region, members },
+      { store, region, members },
     );
-    return namingRegion(lineOf(site, 'fault', 'faults', parts));
+    return namingRegion(lineOf('fault', 'faults', parts));
   },
-  'raftstore/hash-verified': ({ region, index, hash, leaderHash }, site) => {
-    const { name: store } = site;
+  'raftstore/hash-verified': ({ region, index, hash, leaderHash }, { name: store }) => {
     if (hash === leaderHash) {
       const parts = rich(
         '{store} has the same members and data of Region {region} as the leader, as of entry {index}',
         { store, region, index },
       );
-      return namingRegion(replicationLine(site, 'commit', parts));
+      return namingRegion(replicationLine('commit', parts));
     }
     const parts = rich(
       '<strong>{store} differs from the leader of Region {region}</strong> in its members or data, as of entry {index}',
       { store, region, index },
     );
-    return namingRegion(lineOf(site, 'conflict', 'faults', parts));
+    return namingRegion(lineOf('conflict', 'faults', parts));
   },
 } satisfies LinesTable<'pd' | 'raftstore'>;

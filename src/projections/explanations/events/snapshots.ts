@@ -6,55 +6,47 @@ import { verdictWords } from '../../topics/rules/rule-words.ts';
 import { replicationLine, type LinesTable } from './lines-table.ts';
 
 export const snapshotLines = {
-  'raftstore/snapshot-generated': ({ index }, site) => {
-    const parts = rich('{store} generated a snapshot up to entry {index}', {
-      store: site.name,
-      index,
-    });
-    return replicationLine(site, 'append', parts);
+  'raftstore/snapshot-generated': ({ index }, { name: store }) => {
+    const parts = rich('{store} generated a snapshot up to entry {index}', { store, index });
+    return replicationLine('append', parts);
   },
-  'raftstore/snapshot-sending': ({ chunks }, site) => {
+  'raftstore/snapshot-sending': ({ chunks }, { name: store }) => {
     const parts = rich(
       '{store} started to send the snapshot in {chunks, plural, one {# chunk} other {# chunks}}',
-      { store: site.name, chunks },
+      { store, chunks },
     );
-    return replicationLine(site, 'append', parts);
+    return replicationLine('append', parts);
   },
-  'raftstore/snapshot-receiving': ({ index, chunk, chunks }, site) => {
+  'raftstore/snapshot-receiving': ({ index, chunk, chunks }, { name: store }) => {
     // List only the start and end of the transfer. The chunks in between are shown only as messages.
     if (chunk > 0 && chunk < chunks) return null;
-    const { name: store } = site;
     const parts =
       chunk === 0
         ? rich('{store} started to receive a snapshot up to entry {index}', { store, index })
         : rich('{store} received the whole snapshot', { store });
-    return replicationLine(site, 'append', parts);
+    return replicationLine('append', parts);
   },
-  'raftstore/snapshot-broken': ({ side, why }, site) => {
-    const { name: store } = site;
+  'raftstore/snapshot-broken': ({ side, why }, { name: store }) => {
     const reason = journalWords(why);
     const parts =
       side === 'sender'
         ? rich('{store} could not send its snapshot: {reason}', { store, reason })
         : rich('{store} discarded an incomplete snapshot: {reason}', { store, reason });
-    return replicationLine(site, 'refused', parts);
+    return replicationLine('refused', parts);
   },
-  'raftstore/snapshot-refused': ({ index, verdict }, site) => {
+  'raftstore/snapshot-refused': ({ index, verdict }, { name: store }) => {
     const parts = rich('{store} rejected the snapshot up to entry {index}: {reason}', {
-      store: site.name,
+      store,
       index,
       reason: verdictWords(verdict),
     });
-    return replicationLine(site, 'refused', parts);
+    return replicationLine('refused', parts);
   },
-  'raftstore/snapshot-installing': ({ stage }, site) =>
-    replicationLine(site, 'append', STAGES[stage](site.name)),
-  'raftstore/snapshot-installed': ({ index }, site) => {
-    const parts = rich('{store} installed the snapshot up to entry {index}', {
-      store: site.name,
-      index,
-    });
-    return replicationLine(site, 'commit', parts);
+  'raftstore/snapshot-installing': ({ stage }, { name: store }) =>
+    replicationLine('append', STAGES[stage](store)),
+  'raftstore/snapshot-installed': ({ index }, { name: store }) => {
+    const parts = rich('{store} installed the snapshot up to entry {index}', { store, index });
+    return replicationLine('commit', parts);
   },
 } satisfies LinesTable<'raftstore'>;
 

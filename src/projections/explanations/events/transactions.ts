@@ -9,41 +9,43 @@ import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
 import { asksPrimary } from '../../topics/transactions/read-at.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import type { World } from '../../state/world.ts';
-import type { EventLine } from '../../topics/wording/event-line.ts';
 import { shown } from '../../state/format.ts';
 import { keysWord, tsWord, txnName } from '../../topics/transactions/txn-words.ts';
-import { operationLine, clientLine, type LinesTable, type EventContext } from './lines-table.ts';
+import {
+  operationLine,
+  clientLine,
+  type LinesTable,
+  type EventContext,
+  type TableLine,
+} from './lines-table.ts';
 import { txnErrorWords } from '../../topics/transactions/progress-words.ts';
 
 export const transactionLines = {
-  'client/txn-begun': ({ op, name: txn, startTs }, site) => {
+  'client/txn-begun': ({ op, name: txn, startTs }, { world, name: client }) => {
     const parts = rich('{client} began {txn} at timestamp {ts}', {
-      client: site.name,
+      client,
       txn,
-      ts: tsWord(site.world, startTs),
+      ts: tsWord(world, startTs),
     });
-    return operationLine(site, op, 'answer', parts);
+    return operationLine(op, 'answer', parts);
   },
-  'client/read-ts-chosen': ({ op, startTs, readTs }, site) => {
+  'client/read-ts-chosen': ({ op, startTs, readTs }, { world }) => {
     const parts = rich('{txn} got the fresh timestamp {ts} for this read', {
-      txn: txnName(site.world, startTs),
-      ts: tsWord(site.world, readTs),
+      txn: txnName(world, startTs),
+      ts: tsWord(world, readTs),
     });
-    return operationLine(site, op, 'client', parts);
+    return operationLine(op, 'client', parts);
   },
-  'client/commit-held': ({ op, step }, site) => {
-    const parts = rich('{client} paused {moment}', {
-      client: site.name,
-      moment: commitMoment(step),
-    });
-    return operationLine(site, op, 'client', parts);
+  'client/commit-held': ({ op, step }, { name: client }) => {
+    const parts = rich('{client} paused {moment}', { client, moment: commitMoment(step) });
+    return operationLine(op, 'client', parts);
   },
-  'client/commit-continued': ({ op, startTs }, site) => {
-    const txn = txnName(site.world, startTs);
-    return operationLine(site, op, 'client', rich('{txn} continued its commit', { txn }));
+  'client/commit-continued': ({ op, startTs }, { world }) => {
+    const txn = txnName(world, startTs);
+    return operationLine(op, 'client', rich('{txn} continued its commit', { txn }));
   },
-  'client/txn-prewriting': (event, site) => {
-    const txn = txnName(site.world, event.startTs);
+  'client/txn-prewriting': (event, { world }) => {
+    const txn = txnName(world, event.startTs);
     const keys = keysWord(event.keys);
     const parts =
       event.path === '1pc'
@@ -53,54 +55,54 @@ export const transactionLines = {
             keys,
             primary: shown(event.primary),
           });
-    return operationLine(site, event.op, 'client', parts);
+    return operationLine(event.op, 'client', parts);
   },
-  'raftstore/range-destroyed': ({ from, to }, site) => {
+  'raftstore/range-destroyed': ({ from, to }, { name: store }) => {
     const parts = rich('{store} destroyed its own copy of {keys}, without Raft', {
-      store: site.name,
+      store,
       keys: keyRangeWords({ from, to, space: 'txn' }),
     });
-    return clientLine(site, 'commit', parts);
+    return clientLine('commit', parts);
   },
-  'client/txn-fell-back': ({ op, startTs, to, why }, site) => {
-    const txn = txnName(site.world, startTs);
+  'client/txn-fell-back': ({ op, startTs, to, why }, { world }) => {
+    const txn = txnName(world, startTs);
     const reason =
       why === 'store' ? t('a store could not date the commit') : t('one request is not enough');
     const parts =
       to === 'async'
         ? rich('{txn} will commit with an async commit: {reason}', { txn, reason })
         : rich('{txn} will commit in two phases: {reason}', { txn, reason });
-    return operationLine(site, op, 'client', parts);
+    return operationLine(op, 'client', parts);
   },
-  'client/txn-locking': ({ op, startTs, keys }, site) => {
+  'client/txn-locking': ({ op, startTs, keys }, { world }) => {
     const parts = rich('{txn} asked for the lock on {keys}', {
-      txn: txnName(site.world, startTs),
+      txn: txnName(world, startTs),
       keys: keysWord(keys),
     });
-    return operationLine(site, op, 'client', parts);
+    return operationLine(op, 'client', parts);
   },
-  'client/txn-committing': ({ op, startTs, commitTs, primary }, site) => {
+  'client/txn-committing': ({ op, startTs, commitTs, primary }, { world }) => {
     const parts = rich('{txn} sent the commit of its primary {primary} at timestamp {ts}', {
-      txn: txnName(site.world, startTs),
+      txn: txnName(world, startTs),
       primary: shown(primary),
-      ts: tsWord(site.world, commitTs),
+      ts: tsWord(world, commitTs),
     });
-    return operationLine(site, op, 'commit', parts);
+    return operationLine(op, 'commit', parts);
   },
-  'client/txn-cleaning': ({ op, startTs, commitTs, keys: all }, site) => {
-    const txn = txnName(site.world, startTs);
+  'client/txn-cleaning': ({ op, startTs, commitTs, keys: all }, { world }) => {
+    const txn = txnName(world, startTs);
     const keys = keysWord(all);
     const parts =
       commitTs === null
         ? rich('{txn} started to remove its locks: {keys}', { txn, keys })
         : rich('{txn} started to commit {keys} in the background', { txn, keys });
-    return operationLine(site, op, commitTs === null ? 'client' : 'commit', parts);
+    return operationLine(op, commitTs === null ? 'client' : 'commit', parts);
   },
-  'client/txn-ended': ({ op, name: txn, status, commitTs }, site) => {
+  'client/txn-ended': ({ op, name: txn, status, commitTs }, { world }) => {
     if (status !== 'committed' || commitTs === null) return null;
-    const ts = tsWord(site.world, commitTs);
+    const ts = tsWord(world, commitTs);
     const parts = rich('<strong>{txn} committed at timestamp {ts}</strong>', { txn, ts });
-    return operationLine(site, op, 'answer', parts);
+    return operationLine(op, 'answer', parts);
   },
   'client/lock-met': (event, site) => {
     const finder = finderName(site, event.startTs);
@@ -114,14 +116,13 @@ export const transactionLines = {
           primary: shown(event.primary),
         })
       : rich('{finder} found {key} locked by {holder}', { finder, key, holder });
-    return operationLine(site, event.op, 'refused', parts);
+    return operationLine(event.op, 'refused', parts);
   },
   'client/lock-settled': (event, site) =>
-    operationLine(site, event.op, 'client', settledParts(site, event)),
+    operationLine(event.op, 'client', settledParts(site, event)),
 
-  'txn/prewritten': (event, site) => {
-    const { name: store } = site;
-    const txn = txnName(site.world, event.startTs);
+  'txn/prewritten': (event, { world, name: store }) => {
+    const txn = txnName(world, event.startTs);
     const keys = keysWord(event.keys);
     const parts =
       event.onePcCommitTs === 0
@@ -131,89 +132,88 @@ export const transactionLines = {
             keys,
             txn,
           });
-    return clientLine(site, 'commit', parts);
+    return clientLine('commit', parts);
   },
-  'txn/committed': ({ startTs, keys, commitTs }, site) => {
+  'txn/committed': ({ startTs, keys, commitTs }, { world, name: store }) => {
     const parts = rich('{store} committed {keys} of {txn} at timestamp {ts}', {
-      store: site.name,
+      store,
       keys: keysWord(keys),
-      txn: txnName(site.world, startTs),
-      ts: tsWord(site.world, commitTs),
+      txn: txnName(world, startTs),
+      ts: tsWord(world, commitTs),
     });
-    return clientLine(site, 'commit', parts);
+    return clientLine('commit', parts);
   },
-  'txn/rolled-back': ({ startTs, keys }, site) => {
+  'txn/rolled-back': ({ startTs, keys }, { world, name: store }) => {
     const parts = rich('{store} rolled back {keys} of {txn}', {
-      store: site.name,
+      store,
       keys: keysWord(keys),
-      txn: txnName(site.world, startTs),
+      txn: txnName(world, startTs),
     });
-    return clientLine(site, 'conflict', parts);
+    return clientLine('conflict', parts);
   },
   'txn/prewrite-rejected': rejected((txn) => t('the prewrite of {txn}', { txn })),
   'txn/commit-rejected': rejected((txn) => t('the commit of {txn}', { txn })),
   'txn/rollback-rejected': rejected((txn) => t('the rollback of {txn}', { txn })),
   'txn/resolve-rejected': rejected((txn) => t('the lock resolution of {txn}', { txn })),
   'txn/status-check-rejected': rejected((txn) => t('the status check of {txn}', { txn })),
-  'txn/status-checked': ({ startTs, action, primary }, site) => {
+  'txn/status-checked': ({ startTs, action, primary }, { world, name: store }) => {
     if (action !== 'TTLExpireRollback' && action !== 'LockNotExistRollback') return null;
     const reason =
       action === 'TTLExpireRollback' ? t('its lock has expired') : t('it holds no lock');
     const parts = rich('{store} rolled back {txn} at its primary {primary}: {reason}', {
-      store: site.name,
-      txn: txnName(site.world, startTs),
+      store,
+      txn: txnName(world, startTs),
       primary: shown(primary),
       reason,
     });
-    return clientLine(site, 'conflict', parts);
+    return clientLine('conflict', parts);
   },
-  'txn/locks-resolved': (event, site) => {
+  'txn/locks-resolved': (event, { world, name: store }) => {
     if (event.keys.length === 0) return null;
-    const { name: store } = site;
     const keys = keysWord(event.keys);
     const commits = Number(event.commitTs) > 0;
-    const reason = whyResolved(site.world, event.startTs, commits);
+    const reason = whyResolved(world, event.startTs, commits);
     const parts = commits
       ? rich('{store} committed {keys}: {reason}', { store, keys, reason })
       : rich('{store} rolled back {keys}: {reason}', { store, keys, reason });
-    return clientLine(site, 'commit', parts);
+    return clientLine('commit', parts);
   },
-  'txn/secondaries-checked': ({ startTs, keys, status }, site) => {
+  'txn/secondaries-checked': ({ startTs, keys, status }, { world, name: store }) => {
     const parts = rich(
       '{store} checked {keys} for {txn}’s async commit: {status, select, Locked {still locked} Committed {committed} other {not locked}}',
-      { store: site.name, keys: keysWord(keys), txn: txnName(site.world, startTs), status },
+      { store, keys: keysWord(keys), txn: txnName(world, startTs), status },
     );
-    return clientLine(site, 'client', parts);
+    return clientLine('client', parts);
   },
-  'txn/lock-wait-started': ({ startTs, key, lockTs }, site) => {
+  'txn/lock-wait-started': ({ startTs, key, lockTs }, { world, name: store }) => {
     const parts = rich('{store} keeps {txn} waiting: {holder} holds the lock on {key}', {
-      store: site.name,
-      txn: txnName(site.world, startTs),
-      holder: txnName(site.world, lockTs),
+      store,
+      txn: txnName(world, startTs),
+      holder: txnName(world, lockTs),
       key: shown(key),
     });
-    return clientLine(site, 'refused', parts);
+    return clientLine('refused', parts);
   },
-  'txn/deadlock-found': ({ startTs, lockTs, key }, site) => {
+  'txn/deadlock-found': ({ startTs, lockTs, key }, { world, name: store }) => {
     const parts = rich(
       '{store} found a deadlock and refused the lock to {txn}: {holder} holds {key} and waits for {txn}',
       {
-        store: site.name,
-        txn: txnName(site.world, startTs),
-        holder: txnName(site.world, lockTs),
+        store,
+        txn: txnName(world, startTs),
+        holder: txnName(world, lockTs),
         key: shown(key),
       },
     );
-    return clientLine(site, 'conflict', parts);
+    return clientLine('conflict', parts);
   },
-  'mvcc/read-blocked': ({ readTs, lockTs, key }, site) => {
+  'mvcc/read-blocked': ({ readTs, lockTs, key }, { world, name: store }) => {
     const parts = rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
-      store: site.name,
-      ts: tsWord(site.world, readTs),
+      store,
+      ts: tsWord(world, readTs),
       key: shown(key),
-      holder: txnName(site.world, lockTs),
+      holder: txnName(world, lockTs),
     });
-    return clientLine(site, 'refused', parts);
+    return clientLine('refused', parts);
   },
 } satisfies LinesTable<'raftstore' | 'client' | 'txn' | 'mvcc'>;
 
@@ -236,16 +236,12 @@ type Rejected =
   EventOfType<`txn/${'prewrite' | 'commit' | 'rollback' | 'resolve' | 'status-check'}-rejected`>;
 
 function rejected(requestOf: (txn: string) => string) {
-  return ({ startTs, errors }: Rejected, site: EventContext): EventLine => {
-    const [first = '', ...more] = errors.map((error) => txnErrorWords(site.world, error));
+  return ({ startTs, errors }: Rejected, { world, name: store }: EventContext): TableLine => {
+    const [first = '', ...more] = errors.map((error) => txnErrorWords(world, error));
     const reasons = more.reduce((before, next) => t('{before}; {next}', { before, next }), first);
-    const request = requestOf(txnName(site.world, startTs));
-    const parts = rich('{store} rejected {request}: {reasons}', {
-      store: site.name,
-      request,
-      reasons,
-    });
-    return clientLine(site, 'refused', parts);
+    const request = requestOf(txnName(world, startTs));
+    const parts = rich('{store} rejected {request}: {reasons}', { store, request, reasons });
+    return clientLine('refused', parts);
   };
 }
 

@@ -1,6 +1,5 @@
 // Defines the content of a line in the event list, before its position and time are assigned.
 
-import type { TextPart } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { RecordedAct } from '../../state/acts.ts';
 import type { ListLine } from './line.ts';
@@ -21,16 +20,3 @@ export interface Sending {
   /** The first and last entry indexes of an append. Null for a vote request. */
   readonly entries: readonly [first: number, last: number] | null;
 }
-
-export const faultLine = (nodes: readonly NodeId[], parts: readonly TextPart[]): EventLine => ({
-  glyph: 'fault',
-  family: 'faults',
-  nodes,
-  parts,
-});
-
-export const repairLine = (
-  glyph: 'heal' | 'start',
-  nodes: readonly NodeId[],
-  parts: readonly TextPart[],
-): EventLine => ({ glyph, family: 'faults', nodes, parts });
