@@ -7,7 +7,6 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
-import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
 import {
   COLLECTED_KEPT,
   isVersion,
@@ -54,10 +53,10 @@ export function restoreRows(world: World, node: NodeId, rows: readonly KeyVersio
   );
 }
 
-/** Applies a store's change to a key's versions. Other transaction events are ignored. */
-export function foldVersions(world: World, at: Micros, node: NodeId, event: RegionTxnEvent): void {
-  if (event.type === 'mvcc/range-deleted') return foldRangeGone(world, at, node, event);
-  if (!ROW_EVENTS.includes(event.type) || !('key' in event)) return;
+type RowEvent = EventOfType<`mvcc/${'lock' | 'write' | 'value'}-${'written' | 'removed'}`>;
+
+/** Applies a store's change to a key's versions. */
+export function foldVersions(world: World, at: Micros, node: NodeId, event: RowEvent): void {
   const { region, key } = event;
   const found = rowByKey(world.transactions.versions[node] ?? [], key);
   const versions: Writable<KeyVersions> = found === undefined ? noVersions(key) : { ...found };
@@ -89,9 +88,6 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
     case 'mvcc/value-removed':
       noteCollected(versions, (write) => write.startTs === event.startTs);
       versions.values = versions.values.filter(({ startTs }) => startTs !== event.startTs);
-      return;
-    default:
-      return;
   }
 }
 
@@ -138,15 +134,6 @@ function noteCollected(
     .toSorted((a, b) => Number(b.commitTs) - Number(a.commitTs))
     .slice(0, COLLECTED_KEPT);
 }
-
-const ROW_EVENTS: readonly string[] = [
-  'mvcc/lock-written',
-  'mvcc/lock-removed',
-  'mvcc/write-written',
-  'mvcc/write-removed',
-  'mvcc/value-written',
-  'mvcc/value-removed',
-];
 
 /** Inserts or replaces a row, keeping the list sorted newest first and within `VERSIONS_KEPT`. */
 function putRow<Name extends 'writes' | 'values'>(

@@ -22,7 +22,6 @@ import {
 } from './fold-timeline.ts';
 import { markLeaderMove } from './fold-moves.ts';
 import {
-  createReplica,
   destroyReplica,
   foldReplica,
   forgetReplicas,
@@ -53,7 +52,9 @@ export function foldRaftstore(
     return forgetReplicas(world, store, event.regions);
   }
   if (!('region' in event)) return;
-  if (event.type === 'raftstore/peer-created') return createReplica(world, at, store, event);
+  // A store creates an uninitialized replica when it receives a message for one.
+  if (event.type === 'raftstore/peer-created')
+    return putReplica(world, { ...newReplica(store, event.region, event.peer), since: at });
   if (event.type === 'raftstore/peer-destroyed') return destroyReplica(world, store, event.region);
   const replica = ownReplica(world, store, event.region);
   if (replica === undefined) return;

@@ -13,14 +13,6 @@ import { own, type Writable } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 
-type Created = Extract<RaftstoreEvent, { type: 'raftstore/peer-created' }>;
-
-/** Adds an uninitialized replica, which a store creates on receiving a message for it. */
-export function createReplica(world: World, at: Micros, store: NodeId, event: Created): void {
-  const { region, peer } = event;
-  putReplica(world, { ...newReplica(store, region, peer), since: at });
-}
-
 /** Saves the replica, replacing any replica that its store already has for this Region. */
 export function putReplica(world: World, replica: Replica): void {
   const { store, region } = replica;

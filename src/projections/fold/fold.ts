@@ -14,6 +14,7 @@ import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-de
 import {
   foldDestroyed,
   foldMergedVersions,
+  foldRangeGone,
   foldRemoved,
   foldSplitVersions,
   foldTimestamps,
@@ -185,11 +186,6 @@ const onCpu: Fold<EventOfType<`cpu/${string}`>> = (world, at, node, event) => {
   foldProcessor(world, at, node, event);
   foldQueued(world, event);
   followQueue(world, at, event);
-};
-
-const onKeys: Fold<EventOfType<`${'mvcc' | 'txn'}/${string}`>> = (world, at, node, event) => {
-  foldTxnKeys(world, at, node, event);
-  foldVersions(world, at, node, event);
 };
 
 const onPd: Fold<EventOfType<`pd/${string}`>> = (world, at, node, event) => {
@@ -398,28 +394,32 @@ const FOLDS: {
   },
 
   'mvcc/lock-written': (world, at, node, event) => {
-    onKeys(world, at, node, event);
+    foldTxnKeys(world, at, node, event);
+    foldVersions(world, at, node, event);
     noteLocked(world, at, Number(event.startTs));
   },
-  'mvcc/lock-removed': onKeys,
-  'mvcc/write-written': onKeys,
-  'mvcc/write-removed': onKeys,
-  'mvcc/value-written': onKeys,
-  'mvcc/value-removed': onKeys,
-  'mvcc/range-deleted': onKeys,
+  'mvcc/lock-removed': foldVersions,
+  'mvcc/write-written': (world, at, node, event) => {
+    foldTxnKeys(world, at, node, event);
+    foldVersions(world, at, node, event);
+  },
+  'mvcc/write-removed': foldVersions,
+  'mvcc/value-written': foldVersions,
+  'mvcc/value-removed': foldVersions,
+  'mvcc/range-deleted': foldRangeGone,
   'raftstore/range-destroyed': foldRangeDestroyed,
-  'mvcc/key-read': onKeys,
-  'txn/status-checked': onKeys,
-  'txn/locks-resolved': onKeys,
-  'txn/secondaries-checked': onKeys,
+  'mvcc/key-read': foldTxnKeys,
+  'txn/status-checked': foldTxnKeys,
+  'txn/locks-resolved': foldTxnKeys,
+  'txn/secondaries-checked': foldTxnKeys,
   'txn/lock-wait-started': (world, at, node, event) => {
-    onKeys(world, at, node, event);
+    foldTxnKeys(world, at, node, event);
     foldLockQueued(world, at, event);
   },
-  'txn/lock-wait-ended': onKeys,
-  'txn/deadlock-found': onKeys,
+  'txn/lock-wait-ended': foldTxnKeys,
+  'txn/deadlock-found': foldTxnKeys,
   'txn/prewrite-rejected': (world, at, node, event) => {
-    onKeys(world, at, node, event);
+    foldTxnKeys(world, at, node, event);
     noteRejectedPrewrite(world, at, node, event);
   },
 

@@ -12,17 +12,19 @@ import { decodeLock } from './lock.ts';
 import { plainTs } from './timestamp.ts';
 import { decodeWrite, isProtected } from './write.ts';
 
+type RowEvent = Extract<MvccEvent, { type: `${string}-${'written' | 'removed'}` }>;
+
 const isTxnKeyOp = (op: KvOp): op is Exclude<KvOp, { type: 'delete-range' }> =>
   op.type !== 'delete-range' && op.key >= TXN_RANGE.from && op.key < TXN_RANGE.to;
 
-export const eventsOfBatch = (batch: WriteBatch): readonly MvccEvent[] =>
+export const eventsOfBatch = (batch: WriteBatch): readonly RowEvent[] =>
   batch.some(isTxnKeyOp) ? batch.filter(isTxnKeyOp).map(eventOf) : NONE;
 
 /**
  * Returns the events that would have produced a disk's contents. Unreadable records are skipped here; they fail later,
  * when a request reads them.
  */
-export function eventsOfDisk(disk: DiskImage): MvccEvent[] {
+export function eventsOfDisk(disk: DiskImage): RowEvent[] {
   return CFS.flatMap((cf) =>
     bytesOn(disk, `cf_${cf}`).flatMap(([key, value]) => {
       try {
@@ -35,7 +37,7 @@ export function eventsOfDisk(disk: DiskImage): MvccEvent[] {
   );
 }
 
-function eventOf(op: Exclude<KvOp, { type: 'delete-range' }>): MvccEvent {
+function eventOf(op: Exclude<KvOp, { type: 'delete-range' }>): RowEvent {
   if (op.cf === 'lock') {
     const key = decodeKey(op.key, 'lock');
     return op.type === 'put'
@@ -64,7 +66,7 @@ function eventOf(op: Exclude<KvOp, { type: 'delete-range' }>): MvccEvent {
   };
 }
 
-function lockWritten(key: Bytes, record: Bytes, engineKey: Bytes): MvccEvent {
+function lockWritten(key: Bytes, record: Bytes, engineKey: Bytes): RowEvent {
   const lock = decodeLock(record, engineKey);
   return {
     type: 'mvcc/lock-written',
