@@ -6,7 +6,7 @@ import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { TimedOutcome, FailedOpOutcome, SplitVoteOutcome } from './outcome.ts';
-import { VoteWatcher } from './outcome-watchers.ts';
+import { voteWatcher, type OutcomeWatcher } from './outcome-watchers.ts';
 
 function operationsIn(records: readonly JournalRecord[]): TimedOutcome[] {
   const operations: FailedOpOutcome[] = [];
@@ -28,7 +28,7 @@ const isFault = (world: World, { at, event }: JournalRecord): boolean =>
 
 interface Election {
   readonly outcome: SplitVoteOutcome;
-  readonly watch: VoteWatcher;
+  readonly watch: OutcomeWatcher;
   readonly beganAt: Micros;
   lastAt: Micros;
 }
@@ -51,7 +51,7 @@ export function votesIn(records: readonly JournalRecord[], world: World): TimedO
     }
     const since = last === undefined ? 0 : Math.max(faultAt, last.lastAt + 1);
     const outcome: SplitVoteOutcome = { kind: 'split-vote', region, term, since };
-    const election = { outcome, watch: new VoteWatcher(outcome), beganAt: at, lastAt: at };
+    const election = { outcome, watch: voteWatcher(outcome), beganAt: at, lastAt: at };
     election.watch.take([record]);
     elections.push(election);
     newest.set(region, election);

@@ -39,89 +39,49 @@ export interface OutcomeWatcher {
 export const resultOf = (watcher: OutcomeWatcher, now: Micros): WatchResult =>
   watcher.atEnd?.(now) ?? { ok: true, holds: watcher.known === true };
 
-export class VoteWatcher implements OutcomeWatcher {
-  known: boolean | null = null;
-  readonly #vote: SplitVoteOutcome;
-  /** The latest term seen, so that a late candidacy in a term that began before `since` is not mistaken for a new election. */
-  #term = 0;
-  #candidates = 0;
-
-  constructor(vote: SplitVoteOutcome) {
-    this.#vote = vote;
-  }
-
-  take(records: readonly JournalRecord[]): void {
-    const { region, since } = this.#vote;
-    for (const { at, event } of records) {
-      if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') continue;
-      if (event.region !== region || event.term < this.#term || this.known !== null) continue;
-      if (this.#candidates === 0) {
-        if (at >= since && event.term > this.#term) this.#candidates = 1;
-        this.#term = event.term;
-      } else if (event.term > this.#term) this.known = this.#candidates > 1;
-      else if (event.type === 'raft/became-leader') this.known = false;
-      else this.#candidates += 1;
-    }
-  }
-
-  copy(): OutcomeWatcher {
-    const copy = new VoteWatcher(this.#vote);
-    copy.known = this.known;
-    copy.#term = this.#term;
-    copy.#candidates = this.#candidates;
-    return copy;
-  }
+/** Creates a watcher whose state is a few plain fields. `update` must replace them rather than mutate their values. */
+function watcherOf<State extends Pick<OutcomeWatcher, 'known'>>(
+  state: State,
+  update: (state: State, record: JournalRecord) => void,
+): OutcomeWatcher {
+  return {
+    get known() {
+      return state.known;
+    },
+    take: (records) => records.forEach((record) => update(state, record)),
+    copy: () => watcherOf({ ...state }, update),
+  };
 }
 
-class WinWatcher implements OutcomeWatcher {
-  known: boolean | null = null;
-  readonly #win: ElectedOutcome;
+const UNKNOWN: { known: boolean | null } = { known: null };
 
-  constructor(win: ElectedOutcome) {
-    this.#win = win;
-  }
+/** Tracks the latest term, so that a late candidacy in a term that began before `since` is not seen as a new election. */
+export const voteWatcher = ({ region, since }: SplitVoteOutcome): OutcomeWatcher =>
+  watcherOf({ ...UNKNOWN, term: 0, candidates: 0 }, (state, { at, event }) => {
+    if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') return;
+    if (event.region !== region || event.term < state.term || state.known !== null) return;
+    if (state.candidates === 0) {
+      if (at >= since && event.term > state.term) state.candidates = 1;
+      state.term = event.term;
+    } else if (event.term > state.term) state.known = state.candidates > 1;
+    else if (event.type === 'raft/became-leader') state.known = false;
+    else state.candidates += 1;
+  });
 
-  take(records: readonly JournalRecord[]): void {
-    const { region, since, store } = this.#win;
-    for (const { at, id, event } of records)
-      if (event.type === 'raft/became-leader' && event.region === region && at >= since)
-        this.known ??= id.node === store;
-  }
+const winWatcher = ({ region, since, store }: ElectedOutcome): OutcomeWatcher =>
+  watcherOf({ ...UNKNOWN }, (state, { at, id, event }) => {
+    if (event.type === 'raft/became-leader' && event.region === region && at >= since)
+      state.known ??= id.node === store;
+  });
 
-  copy(): OutcomeWatcher {
-    const copy = new WinWatcher(this.#win);
-    copy.known = this.known;
-    return copy;
-  }
-}
-
-class OperationWatcher implements OutcomeWatcher {
-  known: boolean | null = null;
-  readonly #operation: FailedOpOutcome;
-  /** The operations that were requested at the same instant as the watched one. */
-  #ops: readonly (number | null)[] = [];
-
-  constructor(operation: FailedOpOutcome) {
-    this.#operation = operation;
-  }
-
-  take(records: readonly JournalRecord[]): void {
-    const { at: requestedAt, rank } = this.#operation;
-    for (const { at, event } of records) {
-      if (at === requestedAt && event.type === 'command/given' && event.command.type === 'request')
-        this.#ops = [...this.#ops, event.op];
-      if (event.type === 'client/op-ended' && event.op === this.#ops[rank])
-        this.known = event.outcome.status !== 'ok';
-    }
-  }
-
-  copy(): OutcomeWatcher {
-    const copy = new OperationWatcher(this.#operation);
-    copy.known = this.known;
-    copy.#ops = this.#ops;
-    return copy;
-  }
-}
+/** `ops` lists the operations that were requested at the same instant as the watched one. */
+const operationWatcher = ({ at: requestedAt, rank }: FailedOpOutcome): OutcomeWatcher =>
+  watcherOf({ ...UNKNOWN, ops: [] as readonly (number | null)[] }, (state, { at, event }) => {
+    if (at === requestedAt && event.type === 'command/given' && event.command.type === 'request')
+      state.ops = [...state.ops, event.op];
+    if (event.type === 'client/op-ended' && event.op === state.ops[rank])
+      state.known = event.outcome.status !== 'ok';
+  });
 
 class InvariantWatcher implements OutcomeWatcher {
   known: true | null = null;
@@ -210,11 +170,11 @@ function conditionWatcher(expression: Expression, plan: ClusterStart): OutcomeWa
 export function newWatcher(outcome: RunOutcome, plan: ClusterStart): OutcomeWatcher {
   switch (outcome.kind) {
     case 'split-vote':
-      return new VoteWatcher(outcome);
+      return voteWatcher(outcome);
     case 'elected':
-      return new WinWatcher(outcome);
+      return winWatcher(outcome);
     case 'failed-op':
-      return new OperationWatcher(outcome);
+      return operationWatcher(outcome);
     case 'broken-rule':
       return new InvariantWatcher(outcome.name);
     case 'condition':
