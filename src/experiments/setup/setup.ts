@@ -34,14 +34,13 @@ export function setupOf(experiment: Experiment): Setup {
   const constants = [...sizes, ...Object.entries(config)].filter(
     ([, value]) => typeof value !== 'string',
   );
-  const { name, value, label, unit } = measures[0];
   return {
     varied: variedIn(experiment).map((varied) =>
       variedRow({ id: varied.name, values: varied.values }),
     ),
     fixed: constants.map(([id, usual]) => fixedRow({ id, usual })),
     steps: writeFields(file['script']),
-    measure: { name, value, label, unit },
+    measure: measureRow(measures[0]),
     seeds: `${seeds}`,
   };
 }
@@ -51,6 +50,10 @@ export function knobOf(knobs: readonly Knob[], row: KnobRow): Knob {
   const found = knobs.find(({ id }) => id === row.knob);
   const knob = must(found, 'a knob');
   return { ...knob, label: row.label?.trim() || knob.label, unit: (row.unit ?? knob.unit).trim() };
+}
+
+export function measureRow({ name, value, label, unit }: MeasureRow): MeasureRow {
+  return { name, value, label, unit };
 }
 
 export const variedRow = ({ id, values }: Pick<Knob, 'id' | 'values'>): KnobRow => ({

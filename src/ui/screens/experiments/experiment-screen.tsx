@@ -10,6 +10,8 @@ import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
+import { lazily } from '../../components/lazy-component.ts';
+import { Loading } from '../../components/loading.tsx';
 import { openList, useNavigation } from '../../navigation/navigate.ts';
 import { isBuiltIn, shareExperiment } from '../../actions/lesson/experiment-address.ts';
 import { listOf } from '../../actions/lesson/exit-links.ts';
@@ -18,7 +20,7 @@ import { ChartFrame, FootNote, Paragraphs, RunProgress } from './frame/chart-fra
 import { GuessActions, GuessArea, GuessWords, SameInEveryRun } from './guess-stage.tsx';
 import { ResultActions } from './result-actions.tsx';
 import { RunsArea } from './runs-area.tsx';
-import { useSetup } from './setup/use-setup.tsx';
+import type { SetupDraft } from './setup/draft.ts';
 import {
   plannedRuns,
   trialOf,
@@ -27,6 +29,9 @@ import {
   type TrialState,
 } from './trial.ts';
 import { useRuns } from './use-runs.ts';
+
+// The dialog includes an editor, so it is loaded on demand.
+const SetupDialog = lazily(() => import('./setup/setup-dialog.tsx'), 'SetupDialog');
 
 interface Props {
   readonly experiment: Experiment;
@@ -56,9 +61,12 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
   const place = !isHomework && isBuiltIn(experiment) ? placeOf(experiment.id, 'experiment') : null;
   const isCustom = place === null && !isHomework;
   const note = findings?.note ?? null;
-  const setup = useSetup(experiment, isCustom, isNew && stage === 'guess');
-  const changeSetup = (): void => setup.open('form');
-  const showScript = <Button onClick={() => setup.open('script')}>{t('Show the script')}</Button>;
+  const [tab, setTab] = useState<SetupDraft['tab'] | null>(
+    isNew && stage === 'guess' ? 'form' : null,
+  );
+  const closeSetup = (): void => setTab(null);
+  const changeSetup = (): void => setTab('form');
+  const showScript = <Button onClick={() => setTab('script')}>{t('Show the script')}</Button>;
   return (
     <ChartFrame
       back={isCustom ? { words: t('Course'), go: openList } : listOf(place, route)}
@@ -120,7 +128,11 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
           {showScript}
         </RunsArea>
       )}
-      {setup.dialog}
+      {tab !== null && (
+        <Loading onClose={closeSetup}>
+          <SetupDialog experiment={experiment} isOwn={isCustom} tab={tab} onClose={closeSetup} />
+        </Loading>
+      )}
     </ChartFrame>
   );
 }

@@ -2,14 +2,15 @@
 
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import type { ExperimentQuestion } from '../../../experiments/experiment.ts';
 import { t } from '../../../language/translate.ts';
 import { EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
 import { experimentProgressId } from '../../../lessons/road.ts';
 import { isBuiltIn } from '../../actions/lesson/experiment-address.ts';
 import { linkTo, type NavLink } from '../../actions/lesson/exit-links.ts';
 import { BigButton } from '../../components/big-button.tsx';
+import { Icon } from '../../components/icon.tsx';
 import { noteExperiment } from '../../state/library/progress.ts';
-import { ResultQuestion } from './result-question.tsx';
 import type { ExperimentHomework, TrialStore } from './trial.ts';
 
 interface Props {
@@ -73,3 +74,37 @@ export function ResultActions({ trial, task, children }: Props): ReactNode {
     </>
   );
 }
+
+interface QuestionProps {
+  readonly ask: ExperimentQuestion;
+  readonly answer: string | null;
+  readonly onAnswer: (option: string) => void;
+}
+
+function feedbackOf(ask: ExperimentQuestion, answer: string): string {
+  const right = ask.options.find(({ id }) => id === ask.answer);
+  if (right === undefined) return t('Thanks for your answer.');
+  return right.id === answer
+    ? t('That’s right.')
+    : t('Not quite. The answer is: {answer}', { answer: right.text });
+}
+
+/** Only the first answer counts. */
+const ResultQuestion = ({ ask, answer, onAnswer }: QuestionProps): ReactNode => (
+  <div className="trial-question" role="group" aria-label={ask.question}>
+    <h2>{ask.question}</h2>
+    {ask.options.map(({ id, text }) => (
+      <button
+        key={id}
+        type="button"
+        aria-pressed={id === answer}
+        aria-disabled={answer !== null}
+        onClick={() => answer === null && onAnswer(id)}
+      >
+        {text}
+        {answer !== null && id === ask.answer && <Icon name="check" />}
+      </button>
+    ))}
+    <p role="status">{answer !== null && feedbackOf(ask, answer)}</p>
+  </div>
+);

@@ -1,7 +1,7 @@
 // The screen for running a textbook transaction schedule. The conclusion is on the left. On the right are the table of
 // steps and a grid with the outcomes of other runs.
 
-import { useEffect, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { linkTo } from '../../actions/lesson/exit-links.ts';
 import { startPresenting } from '../../actions/lesson/presentation.ts';
@@ -11,13 +11,15 @@ import {
   type ScheduleRoute,
 } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
+import { lazily } from '../../components/lazy-component.ts';
+import { Loading } from '../../components/loading.tsx';
+import { TopButton } from '../../components/top-button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
 import { replaceRoute, useNavigation } from '../../navigation/navigate.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { PresentationControls } from '../present/presentation-controls.tsx';
 import { watchSchedule } from './schedule-actions.ts';
-import { MakePuzzleButton } from './make-puzzle-button.tsx';
 import { ExampleMenu, ModeButtons } from './schedule-bars.tsx';
 import { ScheduleShare } from './schedule-share.tsx';
 import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
@@ -25,9 +27,11 @@ import { ScheduleText, useTypedText } from './schedule-text.tsx';
 import { ScheduleSlideView } from './schedule-slide.tsx';
 import { Headline, NextSteps, placeholderWords } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
-import { useOpenSchedule } from './use-open-schedule.ts';
+import { useOpenSchedule, type OpenSchedule } from './use-open-schedule.ts';
 import { useStoppedCluster } from './use-stopped-cluster.ts';
 import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
+
+const PuzzleMaker = lazily(() => import('../puzzle-maker/puzzle-maker.tsx'), 'PuzzleMaker');
 
 interface Props {
   readonly route: ScheduleRoute;
@@ -109,5 +113,20 @@ function SchedulePage({ route }: Props): ReactNode {
         {hasSteps(open.plan) && <Squares run={run} route={route} />}
       </main>
     </div>
+  );
+}
+
+function MakePuzzleButton({ open }: { readonly open: OpenSchedule }): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const close = (): void => setOpen(false);
+  return (
+    <>
+      <TopButton icon="target" words={t('Make a puzzle')} onClick={() => setOpen(true)} />
+      {isOpen && (
+        <Loading onClose={close}>
+          <PuzzleMaker plan={open.plan} example={open.example} onClose={close} />
+        </Loading>
+      )}
+    </>
   );
 }

@@ -8,7 +8,9 @@ import { actionsIn, changeProblem, forkOf } from '../../../lab/what-if/change.ts
 import type { PlayableWhatIf } from '../../../lab/what-if/frames.ts';
 import type { WhatIfSide } from '../../../lab/what-if/what-if.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
+import { reasonedRule } from '../../../projections/topics/rules/rule-reasons.ts';
 import { commitMoment } from '../../../projections/topics/transactions/commit-step-words.ts';
+import { rulesSwitchedBy } from '../../../scenes/rule-link.ts';
 import type { Command } from '../../../sim/command.ts';
 import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -24,12 +26,12 @@ import { useWhatIfRequest } from '../../actions/open-what-if.ts';
 import { noteDone } from '../../actions/history-note.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { challengeBan } from '../../state/lesson/referee-store.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import { useScene, isCaseOpen } from '../../state/lesson/scene-store.ts';
 import { perspectiveOfRun } from '../../state/lesson/scene-perspective.ts';
+import { unsolvedExercise } from '../../state/library/unsolved-rules.ts';
 import { ChangeForm } from './change-form.tsx';
 import { HistoryBands } from './history-bands.tsx';
 import { HistoryPicture } from './history-picture.tsx';
-import { RuleReason } from './rule-reason.tsx';
 import { useComparison, type ComparisonState } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
 import {
@@ -338,5 +340,21 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
         </section>
       ))}
     </div>
+  );
+}
+
+/**
+ * Says why a switched-off rule exists, unless that would spoil a puzzle or an exercise. A run may go just as well
+ * without the rule, so the comparison alone could suggest that it is useless. `name` is a rule or mutation id.
+ */
+function RuleReason({ name }: { readonly name: string }): ReactNode {
+  const isSecret = useScene(isCaseOpen);
+  const [rule] = rulesSwitchedBy(name);
+  if (rule === undefined || isSecret || unsolvedExercise(rule) !== null) return null;
+  return (
+    <section className="what-if-note">
+      <h3>{t('Why the rule exists')}</h3>
+      <p>{reasonedRule(rule)}</p>
+    </section>
   );
 }

@@ -6,6 +6,7 @@ import { knobsOf } from '../../../../experiments/setup/knobs.ts';
 import {
   fixedRowsOf,
   setupOf,
+  measureRow,
   type MeasureRow,
   type Setup,
 } from '../../../../experiments/setup/setup.ts';
@@ -45,7 +46,7 @@ export function SetupForm({ original, setup, wrongField, onChange }: SetupFormPr
     setChosen(position);
     if (starter === undefined) return;
     const varied = starter.axis ? [starter.axis] : setup.varied;
-    change({ varied, steps: starter.steps, measure: rowOf(starter.measures[0]) });
+    change({ varied, steps: starter.steps, measure: measureRow(starter.measures[0]) });
   };
   return (
     <div className="setup-form">
@@ -97,13 +98,6 @@ export function SetupForm({ original, setup, wrongField, onChange }: SetupFormPr
   );
 }
 
-const rowOf = ({ name, value, label, unit }: MeasureRow): MeasureRow => ({
-  name,
-  value,
-  label,
-  unit,
-});
-
 type PartProps = PropsWithChildren<{ readonly title: string; readonly isWrong: boolean }>;
 
 const Part = ({ title, isWrong, children }: PartProps): ReactNode => (
@@ -132,7 +126,7 @@ function MeasureFields({ offered, measure, onChange }: MeasureProps): ReactNode 
         label={t('Measure (context: noun)')}
         options={offered.map(({ label }, i) => [i, label])}
         value={position}
-        onChange={(choice) => onChange(rowOf(offered[Number(choice)] ?? CUSTOM_MEASURE))}
+        onChange={(choice) => onChange(measureRow(offered[Number(choice)] ?? CUSTOM_MEASURE))}
       >
         <option value={-1}>{t('An expression of your own')}</option>
       </SelectField>
