@@ -12,17 +12,12 @@ import {
   slug,
   text,
   words,
+  preprocessed,
 } from '../scenes/field-schemas.ts';
 import { STEPS_MAX } from '../scenes/scene-reader.ts';
 import { EXPERIMENT_FORMAT } from './experiment.ts';
 import { COLUMNS_MAX, RUNS_MAX } from './limits.ts';
 import { isRecord } from '../base/plain.ts';
-
-/** Expands a shorthand form before the schema validates it. */
-const preprocessed = <Schema extends v.GenericSchema>(
-  rewrite: (given: unknown) => unknown,
-  schema: Schema,
-) => v.pipe(v.unknown(), v.transform(rewrite), schema);
 
 /** A list schema that also accepts a single item, as shorthand for a list of one. */
 const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>

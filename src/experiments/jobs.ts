@@ -18,4 +18,7 @@ export const JOBS = {
 
 export type Jobs = typeof JOBS;
 
-export const THIS_THREAD: Pool<Jobs> = thisThread(JOBS);
+/** A pool that runs these jobs. The page and the CLI each provide one. */
+export type Threads = Pool<Jobs>;
+
+export const THIS_THREAD: Threads = thisThread(JOBS);

@@ -1,8 +1,8 @@
 // Distributes an experiment's runs across threads. Seed 1 runs first at every point, so the whole curve appears early.
 
 import type { Experiment, ExperimentRun, RunId } from './experiment.ts';
+import type { Threads } from './jobs.ts';
 import { inRowOrder } from './results.ts';
-import type { Threads } from './threads.ts';
 
 export interface RunOptions {
   readonly threads: Threads;

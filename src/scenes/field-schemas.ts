@@ -27,13 +27,16 @@ export const text = (
     v.maxLength(longest, () => t('is longer than {longest} characters', { longest })),
   );
 export const line = text(LONGEST_LINE);
+/** Expands a shorthand form before the schema validates it. */
+export const preprocessed = <Schema extends v.GenericSchema>(
+  rewrite: (given: unknown) => unknown,
+  schema: Schema,
+) => v.pipe(v.unknown(), v.transform(rewrite), schema);
+
 /** Makes a schema for one of Loom's keywords case-insensitive. */
 export const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
-  v.pipe(
-    v.unknown(),
-    v.transform((input) => (typeof input === 'string' ? input.toLowerCase() : input)),
-    schema,
-  );
+  preprocessed((given) => (typeof given === 'string' ? given.toLowerCase() : given), schema);
+
 const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
 const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
 export const duration = v.pipe(v.string(notADuration), v.check(isDuration, notADuration));

@@ -1,8 +1,10 @@
 // Plays a whole scene (a lesson or challenge) at full speed, with in-memory disks.
 
+import type { World } from '../projections/state/world.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
+import type { Micros } from '../tikv/ids.ts';
 import { editionOf, type Scene } from './scene-format.ts';
 import { ClusterLab } from '../lab/lab.ts';
 import { type Referee, refereeIn } from './referee.ts';
@@ -27,7 +29,7 @@ export interface PlayedScene {
 
 export interface PlayOptions {
   /** Called when each step ends. */
-  readonly onStep?: (step: SceneStepResult) => void;
+  readonly onStep?: (step: SceneStepResult, lab: ClusterLab) => void;
   /** Called with each journal record, right after it has been applied to `lab`. */
   readonly onRecord?: (lab: ClusterLab, record: JournalRecord) => void;
   /** The number of steps to play. Defaults to all of them. */
@@ -41,7 +43,7 @@ export interface PlayOptions {
 export async function playScene(
   scene: Scene,
   {
-    onStep = () => undefined,
+    onStep,
     onRecord,
     steps: most = scene.script.length,
     edition = editionOf(scene),
@@ -68,7 +70,7 @@ export async function playScene(
   const steps: SceneStepResult[] = [];
   const addStep = (step: SceneStepResult): boolean => {
     steps.push(step);
-    onStep(step);
+    onStep?.(step, lab);
     return step.ok;
   };
   const failed = await run.begin();
@@ -81,4 +83,17 @@ export async function playScene(
 export function mustBeDone(step: SceneStepResult): StepDone {
   if (!step.ok) throw new Error(failureWords(step));
   return step;
+}
+
+export interface SceneEnding {
+  readonly scene: Scene;
+  readonly steps: readonly StepDone[];
+  readonly world: World;
+  readonly at: Micros;
+}
+
+/** Plays a scene for a page that shows only its final state. */
+export async function playToEnding(scene: Scene): Promise<SceneEnding> {
+  const { lab, steps } = await playScene(scene);
+  return { scene, steps: steps.map(mustBeDone), world: lab.world, at: lab.conductor.now };
 }

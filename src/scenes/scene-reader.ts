@@ -27,6 +27,7 @@ import {
   slug,
   text,
   words,
+  preprocessed,
 } from './field-schemas.ts';
 import { figureProblem } from './validate-figures.ts';
 import { answerExpression, answerProblem } from './scene-answer.ts';
@@ -215,15 +216,11 @@ const stepFields = {
 
 /** Makes a step's schema also accept `hi`, the old name of `highlight`, which shared files and links may still use. */
 const withLegacyNames = <Step extends v.GenericSchema>(schema: Step) =>
-  v.pipe(
-    v.unknown(),
-    v.transform((raw) => {
-      if (fieldOf(raw, 'hi') === undefined) return raw;
-      const { hi, ...rest } = raw as { hi: unknown };
-      return { highlight: hi, ...rest };
-    }),
-    schema,
-  );
+  preprocessed((raw) => {
+    if (fieldOf(raw, 'hi') === undefined) return raw;
+    const { hi, ...rest } = raw as { hi: unknown };
+    return { highlight: hi, ...rest };
+  }, schema);
 
 const worldStep = v.strictObject({ ...stepFields, ask: v.optional(v.null(), null) });
 

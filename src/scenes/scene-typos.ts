@@ -4,10 +4,8 @@
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value } from '../base/expression.ts';
-import { JournalTail } from '../lab/conditions/journal-tail.ts';
 import type { Shape } from '../lab/conditions/shape.ts';
 import { unknownFields } from '../lab/conditions/unknown-fields.ts';
-import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 import { withBraces } from '../lab/console/console.ts';
 import { refereeFunctions } from './referee.ts';
 import { namesRead } from './scene-bindings.ts';
@@ -16,7 +14,7 @@ import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { readWords } from '../lab/syntax/line-tokens.ts';
 import { t } from '../language/translate.ts';
-import { newWorld } from '../projections/state/world.ts';
+import { ScriptChecker } from './script-check.ts';
 
 /** The shape of each variable that the steps have bound so far, such as `$term`. */
 type Bound = Map<string, Shape>;
@@ -39,8 +37,7 @@ export function typosOf({ setup = [], script, challenge }: Scene): FieldProblem[
 
 export class Typos {
   readonly found: FieldProblem[] = [];
-  readonly #known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
-  readonly #functions = { ...this.#known.functions, ...refereeFunctions() };
+  readonly #vocabulary = new ScriptChecker([], refereeFunctions()).vocabulary;
 
   steps(steps: readonly SceneStep[], path: FieldPath, bound: Bound): void {
     for (const [i, { ask, setup, until, bind, expect, do: lines, try: tried }] of steps.entries()) {
@@ -81,8 +78,8 @@ export class Typos {
   /** Checks a condition for unknown fields. After `readScene`, only an empty text or a duration fails to parse. */
   condition(text: string, path: FieldPath, bound: Bound): Shape {
     const variables = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
-    const names = { ...this.#known.names, ...Object.fromEntries(variables) };
-    const parsed = parseExpression(text, { names, functions: this.#functions });
+    const names = { ...this.#vocabulary.names, ...Object.fromEntries(variables) };
+    const parsed = parseExpression(text, { ...this.#vocabulary, names });
     if (!parsed.ok) return null;
     const { shape, problems } = unknownFields(parsed.expression, text, bound);
     this.found.push(...problems.map((message) => ({ path, message })));

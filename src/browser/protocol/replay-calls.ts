@@ -24,7 +24,7 @@ import { runTrial } from '../../scenes/range-or-hash.ts';
 import type { LessonProgress } from '../../scenes/from-run/reenact.ts';
 import type { sceneFromRun } from '../../scenes/from-run/scene-from-run.ts';
 import type { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
-import { playToEnding } from '../../scenes/scene-ending.ts';
+import { playToEnding } from '../../scenes/play-scene.ts';
 import type { HandleMove, TryResult } from '../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import type { recordingOfScript } from '../../scenes/script-recording.ts';

@@ -1,7 +1,7 @@
 // Measures an outcome's odds by rerunning from evenly spaced times, then bisects each interval in which they change, down
 // to a single simulation input. The result depends only on the run and the number of reruns, never on the threads.
 
-import type { Threads } from '../threads.ts';
+import type { Threads } from '../jobs.ts';
 import { responsibleDraws } from './blame.ts';
 import {
   agreement,

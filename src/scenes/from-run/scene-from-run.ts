@@ -3,7 +3,6 @@
 
 import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
-import type { ClusterLab } from '../../lab/lab.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { mainText } from '../../language/authored.ts';
 import { t } from '../../language/translate.ts';
@@ -92,11 +91,9 @@ async function playAndHighlight(
   startKey: Bytes | undefined,
 ): Promise<{ readonly hash: string; readonly scene: Scene }> {
   const highlights: string[][] = [];
-  let running: ClusterLab | null = null;
   const { hash } = await playScene(scene, {
-    onRecord: (lab) => (running = lab),
-    onStep: () =>
-      highlights.push(running && startKey !== undefined ? regionHighlight(running, startKey) : []),
+    onStep: (_, lab) =>
+      highlights.push(startKey === undefined ? [] : regionHighlight(lab, startKey)),
   });
   const script = scene.script.map((step, i) => ({ ...step, highlight: highlights[i] ?? [] }));
   return { hash, scene: { ...scene, script } };

@@ -40,11 +40,11 @@ interface RegionChange {
 /** A question has at most five options, and one of them is “Nobody”. */
 const NODES_MAX = 4;
 
-function leaderChoices({ world }: StepFacts, nodes: readonly (NodeId | null)[]): QuestionChoice[] {
-  const offered = [...new Set(nodes)].filter((node) => node !== null).slice(0, NODES_MAX);
+function leaderChoices(facts: StepFacts, nodes: readonly (NodeId | null)[]): QuestionChoice[] {
+  const offered = [...new Set(runningAmong(facts, nodes))].slice(0, NODES_MAX);
   return [
     ...offered.toSorted().map((id) => {
-      const node = nameIn(world, id);
+      const node = nameIn(facts.world, id);
       return { id, text: node, verdict: t('{node} is the leader.', { node }) };
     }),
     { id: 'nobody', text: t('Nobody'), verdict: t('There is no leader.') },
@@ -91,7 +91,7 @@ function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion |
       facts.after.regions.length === 1 && pdMembers(facts).length === 1
         ? t('Who will lead {when}?', { when })
         : t('Who will lead Region {region} {when}?', { region: now.id, when }),
-    choices: leaderChoices(facts, runningAmong(facts, [now.leader, was.leader, ...now.voters])),
+    choices: leaderChoices(facts, [now.leader, was.leader, ...now.voters]),
     answer: `leader('r${now.id}') ?? 'nobody'`,
     interest: now.leader === was.leader ? PRIORITY.afterFault : PRIORITY.election,
   };
@@ -195,7 +195,7 @@ function whoLeadsPd(facts: StepFacts): DraftQuestion | null {
     question: t('Which member will lead PD {when}?', {
       when: whenWords(facts, after.pdLeader !== null, nextWord()),
     }),
-    choices: leaderChoices(facts, runningAmong(facts, [after.pdLeader, ...members])),
+    choices: leaderChoices(facts, [after.pdLeader, ...members]),
     answer: "pdLeader() ?? 'nobody'",
     interest: PRIORITY.election,
   };

@@ -1,14 +1,16 @@
 // Suggests the question “What does it read?” for a transaction's plain reads, locking reads and scans.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import { textOf, bytesOf, type Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { MODE_WORDS } from '../../projections/pictures/steps/step-words.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { TxnStep } from '../../projections/topics/attempts/attempt.ts';
+import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
+import { fullHistory } from '../../projections/topics/attempts/key-histories.ts';
 import { isReading } from '../../projections/topics/attempts/steps.ts';
-import type { WorkUnit } from '../../projections/topics/attempts/units.ts';
+import { commitTsOf, type WorkUnit } from '../../projections/topics/attempts/units.ts';
 import { readReason } from '../../projections/topics/clients/read-details-words.ts';
 import { relevanceOf } from '../../projections/topics/clients/read-details.ts';
 import { clientStatus } from '../../projections/topics/clients/client-status.ts';
@@ -16,7 +18,6 @@ import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { PRIORITY, type DraftQuestion, type QuestionChoice } from './candidate.ts';
 import { TAKEAWAYS, takeawayOfRead, type AnswerTakeaway } from './takeaways.ts';
-import { plausibleValues } from './read-values.ts';
 import { literal, type StepFacts } from './step-facts.ts';
 import { isWholeStep, statementsIn, type LessonStatement } from './statements.ts';
 
@@ -162,4 +163,55 @@ function valueExpression({ op, request }: Operation, key: Bytes): string {
   return isOneKey
     ? `op(${op}).value`
     : `op(${op}).pairs.find(p => p[0] == ${literal(textOf(key))})[1]`;
+}
+
+interface PlausibleValue {
+  /** Null means that the key is missing. */
+  readonly value: Bytes | null;
+  /** Explains where the value comes from, for a student who wrongly chose it. */
+  readonly flaw?: string;
+}
+
+const VALUES_MAX = 3;
+
+/** Returns up to three options, sorted so that the order gives no clue. `found` is an expression for the real value. */
+function plausibleValues(
+  { world, evaluate }: StepFacts,
+  { attempt, step }: LessonStatement,
+  key: Bytes,
+  found: string,
+): PlausibleValue[] {
+  const { attempts, keys } = txnHistoryOf(world);
+  const endN = step.endN ?? Infinity;
+  const versions = fullHistory(world, key, keys.get(key)).versions.filter(({ n }) => n < endN);
+  const uncommitted = attempts
+    .filter((each) => each === attempt || commitTsOf(world, each) === null)
+    .flatMap((writer) =>
+      writer.steps
+        .filter((each) => each.isBuffered && each.n < endN && each.keys.includes(key))
+        .map(({ value = null }): PlausibleValue => {
+          if (writer === attempt || value === null) return { value };
+          const flaw = t('{txn} wrote {value}, but had not committed it.', {
+            txn: writer.name,
+            value: shown(value),
+          });
+          return { value, flaw };
+        }),
+    );
+  const snapshot = versions.findLast(({ commitTs }) => commitTs <= (attempt.startTs ?? Infinity));
+  const actual = evaluate(found);
+  const isAnswered = step.endN !== null && step.failure === null;
+  const likeliestFirst: PlausibleValue[] = [
+    ...(isAnswered ? [{ value: typeof actual === 'string' ? bytesOf(actual) : null }] : []),
+    ...versions.slice(-1),
+    ...uncommitted.slice(-1),
+    snapshot ?? { value: null },
+    ...uncommitted.toReversed(),
+    ...versions.toReversed(),
+  ];
+  const values = likeliestFirst
+    .filter(({ value }, i) => likeliestFirst.findIndex((each) => each.value === value) === i)
+    .slice(0, VALUES_MAX);
+  if (values.length === 1 && values[0]?.value !== null) values.push({ value: null });
+  return values.toSorted((a, b) => ((a.value ?? '') < (b.value ?? '') ? -1 : 1));
 }

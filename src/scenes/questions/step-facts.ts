@@ -123,13 +123,11 @@ export async function watchSteps(
   const steps: SceneStepResult[] = [];
   const written = new Map<Bytes, Set<string>>();
   let commands: Command[] = [];
-  let running: ClusterLab | null = null;
   let before: ClusterFacts | null = null;
   let remarks: StepFacts['remarks'] = [];
 
   const onRecord = (lab: ClusterLab, record: JournalRecord): void => {
     const { event } = record;
-    running = lab;
     if (isOutOfTime()) throw new OutOfTime();
     if (event.type !== 'command/given') return;
     // Record the state at the step's first visible command, because students cannot predict the effects of hidden setup.
@@ -144,10 +142,9 @@ export async function watchSteps(
     }
   };
 
-  const onStep = (done: SceneStepResult): void => {
+  const onStep = (done: SceneStepResult, lab: ClusterLab): void => {
     const index = steps.push(done) - 1;
     if (!done.ok) return;
-    const lab = must<ClusterLab>(running, 'a lab');
     const after = clusterFactsOf(lab, written);
     for (const [key, value] of after.values) if (value !== null) written.get(key)?.add(value);
     const step = must(scene.script[index], 'a step');

@@ -146,10 +146,6 @@ export async function atEachMove(
 export async function pictures<T>(source: SceneSource, draw: (lab: ClusterLab, scene: Scene) => T) {
   const scene = sceneOf(source);
   const drawn = new Map<string | null, T>();
-  let lab: ClusterLab | null = null;
-  await playScene(scene, {
-    onRecord: (each) => void (lab = each),
-    onStep: ({ id }) => void (lab && drawn.set(id, draw(lab, scene))),
-  });
+  await playScene(scene, { onStep: ({ id }, lab) => void drawn.set(id, draw(lab, scene)) });
   return (step: string) => drawn.get(step) as T;
 }

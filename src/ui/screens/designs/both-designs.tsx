@@ -6,7 +6,7 @@ import { must } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
 import type { OpeningOrClosing } from '../../../lessons/road.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
-import type { SceneEnding } from '../../../scenes/scene-ending.ts';
+import type { SceneEnding } from '../../../scenes/play-scene.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';

@@ -6,7 +6,7 @@ import { must } from '../../../base/assert.ts';
 import { startReplays } from '../../../browser/page/replays.ts';
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import { chapterSceneId, placeOf, type OpeningOrClosing } from '../../../lessons/road.ts';
-import type { SceneEnding } from '../../../scenes/scene-ending.ts';
+import type { SceneEnding } from '../../../scenes/play-scene.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 
 export type FindScene = (id: string) => Promise<Read<{ readonly scene: Scene }>>;
