@@ -224,8 +224,12 @@ export function RecoveryLanes({ model }: Pick<PictureProps, 'model'>) {
       ])}
       <span />
       <div className="recovery-axis">
-        <span>{clock(from)} s</span>
-        <span>{to === now ? `now, ${clock(to)} s` : `${clock(to)} s`}</span>
+        <span>{t('{time}\u00a0s', { time: clock(from) })}</span>
+        <span>
+          {to === now
+            ? t('now, {time}\u00a0s', { time: clock(to) })
+            : t('{time}\u00a0s', { time: clock(to) })}
+        </span>
       </div>
     </section>
   );

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 
 /** Opens the recovery forecast for the manual's example, in which S1 misses ann = 60 and is then the only survivor. */
-async function openForecast() {
-  const page = await openPage('?seed=1&storage=memory');
+async function openForecast(language = 'en') {
+  const page = await openPage(`?seed=1&storage=memory&lang=${language}`);
   await page.run('put ann 100', 'wait 2s', 'isolate s1', 'wait 3s', 'put ann 60', 'wait 4s');
   await page.run('destroy s2', 'destroy s3', 'heal', 'wait 4s');
   await page.newCommands();
@@ -35,6 +35,13 @@ test('the dialog says what will be lost, recovers, and replaces the lost stores'
     'join s4',
     'join s5',
   ]);
+});
+
+test('the time axis is translated', async () => {
+  const { page } = await openForecast('zh');
+  // A fresh fault extends the axis to the present.
+  await page.run('isolate s1', 'wait 10ms');
+  expect(page.texts('.recovery-axis span').at(-1)).toMatch(/^现在，[\d.]+\ss$/);
 });
 
 test('Not now changes nothing, and a lost write leads to its operation', async () => {
