@@ -31,7 +31,7 @@ function sourcesOf(floor: string): string[] {
 
 /** Matches the parameters that the page reads from its URL. */
 const URL_PARAMETER_READ =
-  /(?:query|searchParams|address|search)\)?\.(?:get|has)\('([a-z]+)'\)|(?:integerParam|number)\('([a-z]+)'/g;
+  /(?:query|searchParams|address|search)\)?\.(?:get|has)\('([a-z]+)'\)|(?:integerParam|clampedParam|number)\('([a-z]+)'/g;
 
 test('the manual lists the URL parameters that the page reads, and no others', () => {
   const code = ['browser', 'ui'].flatMap(sourcesOf);

@@ -26,7 +26,7 @@ export async function recordingOfScript(
     cluster,
     onRecords: (records) => {
       isLong ||= (records.at(-1)?.at ?? 0) > SCRIPT_TIME_MAX;
-      // Untranslated: this only aborts the run and is never shown.
+      // Throwing aborts the run. The user sees `tooLongWords` instead of this message.
       if (isLong) throw new RangeError(t('the script runs too long'));
     },
   });
