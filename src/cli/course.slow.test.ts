@@ -87,8 +87,8 @@ const gradeTexts = (
 ) =>
   entriesOf(assignment === week ? weekGrader : new WorkGrader(assignment, LIBRARY, judges), texts);
 
-const reviewNotesIn = ({ looks, short }: Gradebook) =>
-  looks.map(({ concern }) => reviewWords(concern, short));
+const reviewNotesIn = ({ reviewItems, short }: Gradebook) =>
+  reviewItems.map(({ concern }) => reviewWords(concern, short));
 const titlesIn = (book: Gradebook) => reviewNotesIn(book).map(({ title }) => title);
 
 test('a link for students omits solutions, wrong attempts, explanations and hidden answers, and still plays', async () => {

@@ -51,9 +51,9 @@ export class EffectPrinter {
       kept: journal.since(oldest.record),
     };
     const found = this.#tracked.flatMap((command) => {
-      command.effects.look(context);
-      const { own, lines } = command.effects;
-      const all = command.printsOwnEvent && own !== null ? [own, ...lines] : lines;
+      command.effects.scan(context);
+      const { commandLine, lines } = command.effects;
+      const all = command.printsOwnEvent && commandLine !== null ? [commandLine, ...lines] : lines;
       const fresh = all.slice(command.printed);
       command.printed += fresh.length;
       return fresh.map((line) => ({ line, source: command.line }));

@@ -19,7 +19,7 @@ import { GIVE_ADVICE } from './give-option.ts';
 
 /** One line of counts, then every item that needs review. */
 export function reviewSummary(book: Gradebook): string {
-  const { rows, looks, short } = book;
+  const { rows, reviewItems, short } = book;
   const missing = withoutHandIn(book);
   const counts = `${plural(rows.length, 'student')}, ${plural(handInCount(book), 'hand-in')}`;
   // The CLI cannot ask the teacher to identify an unknown name, so it prints the row's notes instead.
@@ -29,8 +29,8 @@ export function reviewSummary(book: Gradebook): string {
     return `${reviewWords(concern, short).title} ${rowNote(row, short)} ${choiceWords(book, row)}`;
   };
   return [
-    `${counts}: ${plural(looks.length, 'thing needs', 'things need')} a look.`,
-    ...looks.map((item) => `${item.number}. ${wordsOf(item)}`),
+    `${counts}: ${plural(reviewItems.length, 'thing needs', 'things need')} a look.`,
+    ...reviewItems.map((item) => `${item.number}. ${wordsOf(item)}`),
     ...(book.waiting.length === 0 ? [] : [GIVE_ADVICE]),
     ...(isMixed(book) ? sectionsOf(book).flatMap(revisionLine) : []),
     ...(missing.length === 0 ? [] : [`Nothing from ${listed(missing)}.`]),

@@ -60,8 +60,8 @@ const filesIn = ({ rows }: Gradebook): Record<string, string> =>
   Object.fromEntries(rows.map(({ name, entries }) => [name, entries.map((e) => e.path).join()]));
 const waitingKeysIn = ({ waiting }: Gradebook): string[] =>
   waiting.map((row) => row.unknown?.key ?? '');
-const reviewTitlesIn = ({ looks, short }: Gradebook): string[] =>
-  looks.map(({ concern }) => reviewWords(concern, short).title);
+const reviewTitlesIn = ({ reviewItems, short }: Gradebook): string[] =>
+  reviewItems.map(({ concern }) => reviewWords(concern, short).title);
 
 test('each hand-in with an ambiguous name needs its own decision', async () => {
   const book = await bookOf(twoHandIns('Ann Lee'), TWO_ANNS_ROSTER);
@@ -71,7 +71,7 @@ test('each hand-in with an ambiguous name needs its own decision', async () => {
   const decisions = { [a]: 'al2@example.org', [b]: 'Ann Lee', 'ann lee ': 'Ann Lee' };
   const decided = await bookOf(twoHandIns('Ann Lee'), TWO_ANNS_ROSTER, decisions);
   expect(filesIn(decided)).toEqual({ 'Ann Lee': 'b.json', 'Ann Lee (2)': 'a.json' });
-  expect([decided.rows.map(scoreIn), decided.looks]).toEqual([[0, 100], []]);
+  expect([decided.rows.map(scoreIn), decided.reviewItems]).toEqual([[0, 100], []]);
   const later = await bookOf(
     { 'a.json': handInBy('Ann Lee', 'other') },
     TWO_ANNS_ROSTER,
@@ -121,7 +121,7 @@ test.each([
     { [path]: handInBy(by), 'b.json': handInBy(by, 'wrong') },
     namesakes(name),
   );
-  expect([book.rows.map(({ entries }) => entries.length), book.looks]).toEqual([[0, 2], []]);
+  expect([book.rows.map(({ entries }) => entries.length), book.reviewItems]).toEqual([[0, 2], []]);
 });
 
 test('an ID in a signature only distinguishes students with the same name', async () => {
@@ -204,7 +204,7 @@ test.each([
   'the exact spelling distinguishes %s from %s, with the roster %j',
   async (one, other, roster) => {
     const book = await bookOf(twoHandIns(one, other), roster);
-    expect([filesIn(book), book.looks]).toEqual([{ [one]: 'a.json', [other]: 'b.json' }, []]);
+    expect([filesIn(book), book.reviewItems]).toEqual([{ [one]: 'a.json', [other]: 'b.json' }, []]);
   },
 );
 
@@ -242,7 +242,7 @@ test.each(['Ann. Lee', 'Ａｎｎ LEE'])('%s is a namesake of Ann Lee', async (n
 
 test('a student called Sum who hands in keeps the row', async () => {
   const book = await bookOf({ 'a.json': handInBy('Sum') }, 'Bo\nSum');
-  expect([filesIn(book), book.looks]).toEqual([{ Bo: '', Sum: 'a.json' }, []]);
+  expect([filesIn(book), book.reviewItems]).toEqual([{ Bo: '', Sum: 'a.json' }, []]);
 });
 
 test('points weigh the tasks, for the teacher and for a learning platform alike', async () => {

@@ -71,8 +71,10 @@ async function checkRuns(exercise: Exercise): Promise<SceneFinding[]> {
   }
   for (let seed = 1; seed <= STORMS_TO_COMPARE; seed++)
     witnesses.push((await playStorm(exercise, exercise.answer, seed)).witness);
-  const asked = witnesses.reduce((sum, witness) => sum + witness.asked, 0);
-  const disagreement = witnesses.find(({ departure }) => departure !== null)?.departure;
+  const asked = witnesses.reduce((sum, witness) => sum + witness.evaluationCount, 0);
+  const disagreement = witnesses.find(
+    ({ firstDisagreement }) => firstDisagreement !== null,
+  )?.firstDisagreement;
   if (asked === 0)
     checks.push({ ok: false, says: t('No run asks this rule. Add a scenario that does.') });
   else if (!disagreement)

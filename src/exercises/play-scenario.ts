@@ -78,7 +78,7 @@ export async function playScenario(
     if (run.harmed === null) stall = await run.recover(isAboutTransactions(exercise.rule));
   } catch (error) {
     if (!(error instanceof CutOff)) throw error;
-    stall = { what: 'talk', store: witness.wrong.at(-1)?.node ?? 's1' };
+    stall = { what: 'talk', store: witness.wrongDecisions.at(-1)?.node ?? 's1' };
   }
   run.recordHarms();
   const { harms = [], ...snapshot } = run.harmed ?? run.snapshot();
@@ -115,7 +115,8 @@ class ScenarioRun {
 
   recordHarms(): void {
     const known = this.harmed?.harms ?? [];
-    const answers = known.find(({ name }) => name === 'history') ?? this.#witness.wrongAnswers();
+    const answers =
+      known.find(({ name }) => name === 'history') ?? this.#witness.linearizabilityViolation();
     const harms = [this.#witness.harm, answers].filter((harm) => harm !== null);
     if (harms.length > known.length) this.harmed = { ...this.snapshot(), harms };
   }
@@ -169,13 +170,13 @@ class ScenarioRun {
     let store = 's1';
     const isCaughtUp = (): boolean => {
       store = laggingReplica()?.store ?? store;
-      return hasLeader() && laggingReplica() === undefined && this.#witness.talker === null;
+      return hasLeader() && laggingReplica() === undefined && this.#witness.floodingStore === null;
     };
     return (await this.#waitUntil(isCaughtUp)) ? null : { what: 'replica', store };
   }
 
   #stall(stall: RuleStall): RuleStall {
-    const { talker: store } = this.#witness;
+    const { floodingStore: store } = this.#witness;
     return store === null || stall.what === 'replica' ? stall : { what: 'talk', store };
   }
 
@@ -214,7 +215,7 @@ class ScenarioRun {
   async #waitUntil(isMet: () => boolean, deadline = this.#lab.conductor.now + PROGRESS_TIMEOUT) {
     const witness = this.#witness;
     while (!isMet()) {
-      const isOver = witness.harm !== null || witness.talker !== null;
+      const isOver = witness.harm !== null || witness.floodingStore !== null;
       if (isOver || this.#lab.conductor.now >= deadline) return false;
       await this.#lab.pass(POLL_EVERY);
     }

@@ -68,7 +68,7 @@ export async function playStorm(
   };
   await storm.conductor.give({ type: 'write-rule', rule: exercise.rule, text });
   while (!kind.isOver(storm) && !storm.isCutOff && witness.harm === null) await kind.act(storm);
-  const harm = witness.harm ?? witness.wrongAnswers();
+  const harm = witness.harm ?? witness.linearizabilityViolation();
   return { witness, failed: harm && { recording: storm.conductor.recording(), harm } };
 }
 
@@ -82,8 +82,9 @@ const sameHarm =
         witness.take(records);
         hasAnswer ||= records.some(({ event }) => event.type === 'client/op-ended');
       },
-      look() {
-        const harm = name === 'history' && hasAnswer ? witness.wrongAnswers() : witness.harm;
+      check() {
+        const harm =
+          name === 'history' && hasAnswer ? witness.linearizabilityViolation() : witness.harm;
         hasAnswer = false;
         return harm?.name === name ? { id: name, name, text: harm.text, knownCause: null } : null;
       },
@@ -115,7 +116,7 @@ export async function shrinkStorm(
       text: asSentence(words),
       kind: 'step' as const,
     }));
-  const harms = [witness.harm, witness.wrongAnswers()].filter((harm) => harm !== null);
+  const harms = [witness.harm, witness.linearizabilityViolation()].filter((harm) => harm !== null);
   return {
     title,
     isScenario: false,

@@ -25,7 +25,7 @@ test('a replica that never catches up is a stall, even if its leader is stopped 
     text,
     must(scenariosOf(fit)[1], 'the old leader'),
   );
-  expect([stall, witness.talker]).toEqual([{ what: 'replica', store: 's1' }, 's2']);
+  expect([stall, witness.floodingStore]).toEqual([{ what: 'replica', store: 's1' }, 's2']);
 });
 
 test('a rollback record does not hide the newest commit from a rule on conflicts', async () => {

@@ -145,7 +145,12 @@ describe('the referee', () => {
     );
     expect((await playScenario(exercise, text, scenario)).harms[0]?.name).toBe(harm);
     const { harms, stall, witness } = await playScenario(exercise, exercise.answer, scenario);
-    expect([harms, stall, witness.departure, witness.asked > 0]).toEqual([[], null, null, true]);
+    expect([harms, stall, witness.firstDisagreement, witness.evaluationCount > 0]).toEqual([
+      [],
+      null,
+      null,
+      true,
+    ]);
   });
 
   test('shows both refusals of a rule that elects nobody', async () => {

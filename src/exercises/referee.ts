@@ -62,7 +62,7 @@ export async function judgeRule(
   for (const [i, scenario] of scenarios.entries()) {
     const played = await playScenario(exercise, rule.text, scenario);
     results.push(played);
-    wrongCase ??= played.witness.wrong[0] ?? null;
+    wrongCase ??= played.witness.wrongDecisions[0] ?? null;
     const outcome = played.harms.length > 0 || played.stall ? 'failed' : 'passed';
     await report({ scenes: progress.scenes.with(i, { title: scenario.title, outcome }) });
   }
@@ -73,7 +73,7 @@ export async function judgeRule(
   await report({ stage: 'storms' });
   for (let i = 0; i < STORMS; i++) {
     const { witness, failed } = await playStorm(exercise, rule.text, i + 1);
-    wrongCase ??= witness.wrong[0] ?? null;
+    wrongCase ??= witness.wrongDecisions[0] ?? null;
     await report({ storms: progress.storms.with(i, failed ? 'failed' : 'passed') });
     if (failed === null) continue;
     const title = t('Storm {number}', { number: i + 1 });

@@ -211,7 +211,7 @@ export function unsafeFinding(
   played: ScenarioResult,
 ): VerdictFinding {
   const { harms, witness } = played;
-  const before = witness.wrong.filter(({ seq }) => seq <= (harms[0]?.seq ?? Infinity));
+  const before = witness.wrongDecisions.filter(({ seq }) => seq <= (harms[0]?.seq ?? Infinity));
   const decisions = suspects(exercise, before, true).slice(-1);
   const ends = harms.map((harm): RuleReproductionStep => ({
     at: harm.at,
@@ -232,7 +232,7 @@ export function stuckFinding(
   played: ScenarioResult,
   stall: RuleStall,
 ): VerdictFinding {
-  const wrong = suspects(exercise, played.witness.wrong, false);
+  const wrong = suspects(exercise, played.witness.wrongDecisions, false);
   const lastOfEach = new Map(wrong.map((decision) => [decision.node, decision]));
   const decisions = [...lastOfEach.values()]
     .toSorted((a, b) => a.seq - b.seq)

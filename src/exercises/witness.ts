@@ -44,18 +44,18 @@ const PROCEDURAL_INVARIANTS: ReadonlySet<string> = new Set([
 
 export class RuleWitness {
   /** The wrong answers that the student's rule has given. */
-  readonly wrong: WrongDecision[] = [];
+  readonly wrongDecisions: WrongDecision[] = [];
   /** The first invariant violation or panic after the student's rule gave an answer that was wrong or differed from TiKV's. */
   harm: RuleHarm | null = null;
   /** The first store that was stopped for endlessly sending messages without making progress. */
-  talker: string | null = null;
+  floodingStore: string | null = null;
   /**
    * The first answer from the student's rule that differed from TiKV's. It does not always count as a wrong answer,
    * because a faulty exercise's own solution can differ from TiKV too.
    */
-  departure: RuleAnswer | null = null;
+  firstDisagreement: RuleAnswer | null = null;
   /** How many times the student's rule has been evaluated. */
-  asked = 0;
+  evaluationCount = 0;
   records = 0;
   readonly #monitor = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
@@ -71,7 +71,7 @@ export class RuleWitness {
   }
 
   get hasStrayed(): boolean {
-    return this.wrong.length > 0 || this.departure !== null;
+    return this.wrongDecisions.length > 0 || this.firstDisagreement !== null;
   }
 
   /**
@@ -89,7 +89,7 @@ export class RuleWitness {
       if (event.type === 'node/rule-asked') this.#onAnswer(record, event);
       else if (event.type === 'client/op-ended') this.#lastResponse = record;
       else if (event.type === 'node/panicked' && event.message === ENDLESS_TALK)
-        this.talker ??= event.node;
+        this.floodingStore ??= event.node;
       else if (event.type === 'node/panicked')
         this.#blame({ name: 'stopped', text: event.message, node: event.node, at, seq });
       for (const violation of violations) {
@@ -103,15 +103,23 @@ export class RuleWitness {
 
   #onAnswer({ n: seq, at, id, cause }: JournalRecord, answer: RuleAnswer): void {
     const { rule, text, facts, said } = answer;
-    this.asked += 1;
-    if (said !== answer.tikvSays) this.departure ??= answer;
+    this.evaluationCount += 1;
+    if (said !== answer.tikvSays) this.firstDisagreement ??= answer;
     // The students' copy of an exercise has no solution, only a table of right answers for a small set of inputs. For
     // any other input, TiKV's answer counts as right, because the teacher's solution was checked against TiKV.
     if (rule !== this.#exercise.rule || said === (this.#rightAnswer(facts) ?? answer.tikvSays))
       return;
     if (!evaluateRule(this.#possible, facts)) return;
     const from = cause === null || cause.node === id.node ? null : cause.node;
-    this.wrong.push({ facts, said, filledIn: filledIn(text, facts), at, seq, node: id.node, from });
+    this.wrongDecisions.push({
+      facts,
+      said,
+      filledIn: filledIn(text, facts),
+      at,
+      seq,
+      node: id.node,
+      from,
+    });
   }
 
   #blame(harm: RuleHarm): void {
@@ -119,7 +127,7 @@ export class RuleWitness {
   }
 
   /** Checks that the clients' results so far are linearizable. This is too slow to do after every record. */
-  wrongAnswers(): RuleHarm | null {
+  linearizabilityViolation(): RuleHarm | null {
     if (!this.hasStrayed || this.#lastResponse === null) return null;
     const order = checkLinearizable(this.#operationHistory.entries());
     if (order.verdict !== 'violated') return null;

@@ -2,7 +2,7 @@
 // and the blocks stay in order.
 
 import { keyOf, type Task } from './assignment.ts';
-import { blocksOf, namesBlocks } from './blocks.ts';
+import { blocksOf, hasBlocks } from './blocks.ts';
 
 type Tasks = readonly Task[];
 
@@ -13,7 +13,7 @@ const withExplicitBlocks = (tasks: Tasks): (Task & { readonly block: number })[]
   );
 
 export const withoutTask = (tasks: Tasks, task: Task): Tasks =>
-  (namesBlocks(tasks) ? withExplicitBlocks(tasks) : tasks).filter(
+  (hasBlocks(tasks) ? withExplicitBlocks(tasks) : tasks).filter(
     (each) => keyOf(each) !== keyOf(task),
   );
 
@@ -36,7 +36,7 @@ export function withTask(tasks: Tasks, task: Task): Tasks {
 
 /** Swaps a task with its neighbor. At the edge of its block, the task joins the neighbor's block instead. */
 export function withTaskMoved(tasks: Tasks, index: number, direction: -1 | 1): Tasks {
-  const all: Tasks = namesBlocks(tasks) ? withExplicitBlocks(tasks) : tasks;
+  const all: Tasks = hasBlocks(tasks) ? withExplicitBlocks(tasks) : tasks;
   const task = all[index];
   const neighbor = all[index + direction];
   if (task === undefined || neighbor === undefined) return tasks;

@@ -53,7 +53,7 @@ export class Attribution {
       // Prefer the email address, because a form's ID may be just a response number.
       const source =
         entry.owner?.email.toLowerCase() || accountOf(entry.owner) || entry.fingerprint;
-      this.#claimed.set(entry, roster.whose(entry));
+      this.#claimed.set(entry, roster.senderOf(entry));
       this.#sentBy.set(sender, (this.#sentBy.get(sender) ?? 0) + 1);
       if (source !== '') this.#rivalsOf(entry).add(source);
     }
@@ -88,7 +88,7 @@ export class Attribution {
   }
 
   /** Whether the submission was matched to a student by name alone. */
-  restsOnName(entry: GradeEntry): boolean {
+  isMatchedByNameOnly(entry: GradeEntry): boolean {
     return accountOf(entry.owner) === '' && this.decidedBy.get(entry) !== handInKey(entry);
   }
 

@@ -17,7 +17,7 @@ export interface TaskBlock {
   readonly tasks: readonly NumberedTask[];
 }
 
-export const namesBlocks = (tasks: readonly Task[]): boolean =>
+export const hasBlocks = (tasks: readonly Task[]): boolean =>
   tasks.some(({ block }) => block !== undefined);
 
 /** Groups the tasks into blocks. A task without `block` joins the previous task's block, so by default there is just one. */

@@ -91,9 +91,9 @@ test('beyond its cases, a run on the students’ copy is judged by TiKV’s answ
     'facts: { senderTerm: { about: a, values: [90, 91] }, myTerm: { about: b, values: [91] } }';
   const far = exerciseOfTask(copiesOf(`${FILE}${facts}`).task);
   const scenario = must(scenariosOf(far)[2], 'the late leader');
-  expect((await playScenario(far, ANSWER, scenario)).witness.wrong).toEqual([]);
+  expect((await playScenario(far, ANSWER, scenario)).witness.wrongDecisions).toEqual([]);
   const { witness, harms } = await playScenario(far, 'true', scenario);
-  expect([witness.wrong[0]?.said, harms.length > 0]).toEqual([true, true]);
+  expect([witness.wrongDecisions[0]?.said, harms.length > 0]).toEqual([true, true]);
 });
 
 test('a student’s saved rule survives changes to the wording, but not a changed answer', () => {

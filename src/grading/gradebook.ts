@@ -33,7 +33,7 @@ export interface GradeCell {
   /** The first few other students with an identical run, and their total count. */
   same: { readonly names: readonly string[]; readonly count: number };
   /** The item that flags this cell for the teacher's review, if any. */
-  look: ReviewItem | null;
+  reviewItem: ReviewItem | null;
 }
 
 export interface GradeRow {
@@ -76,7 +76,7 @@ export interface Gradebook {
   /** Hand-ins that the teacher still has to assign to a student. */
   readonly waiting: readonly GradeRow[];
   /** Everything that the teacher should review. */
-  readonly looks: readonly ReviewItem[];
+  readonly reviewItems: readonly ReviewItem[];
   /** At least one result per submission, in order of arrival. */
   readonly outcomes: readonly SubmissionResult[];
   /** Maps each submission that the teacher manually assigned to a student to the key of that decision. */
@@ -106,7 +106,7 @@ export const scoreIn = ({ cells }: Pick<GradeRow, 'cells'>): number =>
 const NO_DUPLICATES: GradeCell['same'] = { names: [], count: 0 };
 
 const emptyCells = ({ tasks }: Assignment): GradeCell[] =>
-  tasks.map((task) => ({ task, best: null, same: NO_DUPLICATES, look: null }));
+  tasks.map((task) => ({ task, best: null, same: NO_DUPLICATES, reviewItem: null }));
 
 /** Lists the revisions that these entries were made with, newest first. */
 const revisionsIn = (entries: readonly GradeEntry[]): Assignment[] =>
@@ -171,7 +171,7 @@ export function gradebookOf(
     roster,
     rows: [...rows.values()],
     waiting: [...waiting.values()],
-    looks: grader.finish(),
+    reviewItems: grader.finish(),
     outcomes: entries.flatMap((entry) => grader.outcomes.get(entry) ?? []),
     decidedBy: attribution.decidedBy,
     short: grader.short,
@@ -323,7 +323,7 @@ class RowGrader {
     for (const [i, item] of items.entries()) {
       item.number = i + 1;
       for (const cell of item.cells)
-        if (cell.same.count > 0 || cellStatus(cell) === item.kind) cell.look ??= item;
+        if (cell.same.count > 0 || cellStatus(cell) === item.kind) cell.reviewItem ??= item;
     }
     return items;
   }
@@ -349,7 +349,9 @@ class RowGrader {
   #flagSeveral(row: GradeRow): void {
     const { attribution, isGiven } = this.#class;
     if (isGiven) return;
-    if (!row.entries.some((entry) => entry.problem === null && attribution.restsOnName(entry)))
+    if (
+      !row.entries.some((entry) => entry.problem === null && attribution.isMatchedByNameOnly(entry))
+    )
       return;
     const differs = ({ task }: GradeCell): boolean => {
       const onTask = row.entries.filter(({ marks }) => keyOf(task) in marks);

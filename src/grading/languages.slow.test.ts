@@ -91,13 +91,13 @@ async function gradeAll(files: Files) {
   return {
     facts: books.map((book) => ({
       kinds: book.outcomes.map(({ diagnosis }) => diagnosis.kind),
-      looks: book.looks.map(({ concern }) => concern.kind),
+      reviewItems: book.reviewItems.map(({ concern }) => concern.kind),
       decisionKeys: book.waiting.map(({ unknown }) => unknown?.key),
       tables: [gradebookCsv, resultsCsv, listCsv, listSpreadsheet].map((write) => write(book)),
     })),
-    shown: books.flatMap(({ outcomes, looks, short }) => [
+    shown: books.flatMap(({ outcomes, reviewItems, short }) => [
       ...outcomes.map(({ diagnosis }) => noteWords(diagnosis)).filter(Boolean),
-      ...looks.map(({ concern }) => rowNoteWords(concern, short)),
+      ...reviewItems.map(({ concern }) => rowNoteWords(concern, short)),
     ]),
   };
 }

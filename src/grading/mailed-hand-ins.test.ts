@@ -28,18 +28,18 @@ const mail = (from: string, body: string, file?: string): string =>
 
 async function graded(texts: Record<string, string>, roster = 'Zoë Park\nBo Kim\nCy Diaz') {
   const entries = await entriesOf(markerOf(week), texts);
-  const { rows, waiting, looks, short } = gradebookOf(week, entries, readRoster(roster));
+  const { rows, waiting, reviewItems, short } = gradebookOf(week, entries, readRoster(roster));
   const filled = [...rows, ...waiting].filter((row) => row.entries.length > 0);
   return {
     names: filled.map(({ name }) => name).toSorted(),
     notes: filled.flatMap(({ concerns }) =>
       concerns.map((concern) => rowNoteWords(concern, short)),
     ),
-    looks: looks.map(({ concern }) => reviewWords(concern, short).title),
+    reviewItems: reviewItems.map(({ concern }) => reviewWords(concern, short).title),
   };
 }
 
-const both = { names: ['Bo Kim', 'Zoë Park'], looks: [] };
+const both = { names: ['Bo Kim', 'Zoë Park'], reviewItems: [] };
 
 test('forwarded hand-ins go to those who signed them', async () => {
   const forwarded = { 'Cy Diaz.eml': mail('Tina Assistant', `> ${bo}`, zoesFile) };
@@ -50,12 +50,12 @@ test('forwarded hand-ins go to those who signed them', async () => {
   expect(await graded({ 'a.eml': apart['a.eml'] })).toEqual({
     names: ['Bo Kim'],
     notes: ['a.eml was sent by Tina Assistant.'],
-    looks: [],
+    reviewItems: [],
   });
 });
 
 test('a student who mails a classmate’s hand-in is flagged, and an LMS folder name takes precedence over the sender', async () => {
-  const copied = { names: ['Cy Diaz'], looks: ['Cy handed in Zoë’s work'] };
+  const copied = { names: ['Cy Diaz'], reviewItems: ['Cy handed in Zoë’s work'] };
   expect(await graded({ 'a.eml': mail('Cy Diaz', zoe) })).toMatchObject(copied);
   const relabeled = zoe.replace(/by=[^#]*/, 'by=Cy%20Diaz');
   expect(await graded({ 'a.eml': mail('Tina Assistant', relabeled) })).toMatchObject(copied);
@@ -64,13 +64,13 @@ test('a student who mails a classmate’s hand-in is flagged, and an LMS folder 
   ).toMatchObject(copied);
   expect(await graded({ 'a.eml': mail('Cy Diaz', cy, zoesFile) })).toMatchObject({
     names: ['Cy Diaz', 'Zoë Park'],
-    looks: ['Cy mailed Zoë’s work'],
+    reviewItems: ['Cy mailed Zoë’s work'],
   });
 });
 
 test('the assignment’s link is ignored beside a hand-in, and explained when it comes alone', async () => {
   expect(await graded({ 'all.txt': `${zoe}\n\n${bo}\n\nIt was ${task}` })).toMatchObject(both);
-  const zoeAlone = { names: ['Zoë Park'], looks: [] };
+  const zoeAlone = { names: ['Zoë Park'], reviewItems: [] };
   for (const from of ['Zoë Park', 'Tina Assistant'])
     expect(await graded({ 'a.eml': mail(from, `> ${task}`, zoesFile) })).toMatchObject(zoeAlone);
   expect(

@@ -33,7 +33,7 @@ export function byPerson<T extends { readonly person: Person }>(all: readonly T[
 }
 
 /** Drops the later sections of a meeting attendance report, with their titles and headers, where they repeat attendees. */
-export function withoutEchoes(
+export function withoutRepeatedSections(
   rows: readonly PersonRow[],
   header: SheetRow | null,
   names: readonly number[],

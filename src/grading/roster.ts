@@ -17,7 +17,7 @@ import { locationWords, type Location } from './files/location.ts';
 import type { GradeEntry } from './entry.ts';
 import { nameKey, NameIndex, orderedKey } from './names.ts';
 import { guessHeader, nameColumnsOf, type NameColumns } from './roster-guess.ts';
-import { byPerson, withoutEchoes } from './roster-repeats.ts';
+import { byPerson, withoutRepeatedSections } from './roster-repeats.ts';
 
 /** Matches the non-student rows that Canvas adds to a class table. */
 const NON_STUDENT =
@@ -139,7 +139,7 @@ export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout):
     ? { names: nameColumns, isGuess: false }
     : nameColumnsOf(table, width);
   const people = peopleOf(table, names);
-  const counted = new Set(withoutEchoes(people, table.header, names).filter(isStudent));
+  const counted = new Set(withoutRepeatedSections(people, table.header, names).filter(isStudent));
   const students = byPerson([...counted]).map((ownRows): Student => {
     const [{ person, aliases, cells }] = ownRows;
     return {
@@ -323,7 +323,7 @@ export class Roster {
   }
 
   /** Returns the student who sent the entry, or null if that is uncertain. */
-  whose({ owner, by, path, place, forwarder }: GradeEntry): string | null {
+  senderOf({ owner, by, path, place, forwarder }: GradeEntry): string | null {
     const signed = only(this.names.closest(by));
     if (owner === null) {
       if (forwarder !== undefined) return signed;

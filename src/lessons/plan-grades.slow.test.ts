@@ -142,7 +142,7 @@ describe('with two revisions', () => {
     const book = gradebookOf(second, entries, readRoster(roster));
     expect(book.rows.map(scoreIn)).toEqual([57, 20, 20, 0]);
     expect(sectionsOf(book).map(({ rows }) => rows.length)).toEqual([3, 1]);
-    expect(book.looks.map(({ concern }) => rowNoteWords(concern, String))).toEqual([
+    expect(book.reviewItems.map(({ concern }) => rowNoteWords(concern, String))).toEqual([
       expect.stringContaining('57% in revision 1 and 20% in revision 2'),
       expect.stringContaining('20% in revision 2 and 0% in revision 1'),
     ]);

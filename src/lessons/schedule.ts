@@ -9,7 +9,7 @@ import {
   type Assignment,
   type Task,
 } from '../grading/assignment.ts';
-import { blocksOf, namesBlocks, type TaskBlock } from '../grading/blocks.ts';
+import { blocksOf, hasBlocks, type TaskBlock } from '../grading/blocks.ts';
 import { t } from '../language/translate.ts';
 import { LIBRARY } from './library.ts';
 import type { Block } from './plan-blocks.ts';
@@ -115,7 +115,7 @@ export function isAsPlanned(assignment: Assignment): boolean {
  */
 function blocksFor(assigned: readonly Part[], assignment: Assignment): TaskBlock[] {
   const blocks = blocksOf(assignment);
-  if (namesBlocks(assignment.tasks)) return blocks;
+  if (hasBlocks(assignment.tasks)) return blocks;
   const numbered = blocks.flatMap(({ tasks }) => tasks);
   const partFor = (task: Task): Part | undefined =>
     assigned.find((part) => part.tasks.map(keyOf).includes(keyOf(task))) ?? assigned.at(-1);

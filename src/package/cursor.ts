@@ -101,7 +101,7 @@ async function locate(stage: DemoStage, name: string): Promise<Locator> {
 }
 
 /** Checks whether `name` refers to a button that is hidden in presentation mode. */
-export async function isLeftOut(stage: DemoStage, name: string): Promise<boolean> {
+export async function isHiddenButton(stage: DemoStage, name: string): Promise<boolean> {
   await stage.remote('settle');
   if ((await stage.loom.locator('.present, .schedule-wall').count()) === 0) return false;
   if ((await stage.remote('selector', name)) !== null) return false;

@@ -8,7 +8,7 @@ import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/pictures/views/names.ts';
 import type { Mode } from '../sim/mark.ts';
 import { demoUrlOf, serveCustomLesson } from './demo-address.ts';
-import { DemoCursor, isLeftOut } from './cursor.ts';
+import { DemoCursor, isHiddenButton } from './cursor.ts';
 import './page.ts';
 import { SENTENCE, DemoStage } from './stage.ts';
 import { Take } from './take.ts';
@@ -231,7 +231,7 @@ export class Demo {
    */
   async click(target: Locator | string): Promise<void> {
     await this.#endCaption();
-    if (typeof target === 'string' && (await isLeftOut(this.#stage, target)))
+    if (typeof target === 'string' && (await isHiddenButton(this.#stage, target)))
       await this.unseen(() => this.#clickOnOrdinaryPage(target));
     else await this.#cursor.click(this.#stage, target, this.#isHurried ? Infinity : this.#pace);
     // Play any lesson step that the click started.

@@ -43,7 +43,7 @@ export class ScriptChecker {
   }
 
   /** Returns a copy, for steps whose bindings must stay local. */
-  apart(): ScriptChecker {
+  copy(): ScriptChecker {
     const other = new ScriptChecker(this.nodes, this.vocabulary.functions);
     for (const name of Object.keys(this.#names)) other.bind(name);
     return other;

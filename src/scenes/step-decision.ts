@@ -90,7 +90,7 @@ function candidatesIn(query: Query, record: JournalRecord, link: RuleLink): Cand
 /** Returns the records between `from` and `to`, which are the end times of two steps in milliseconds. */
 function recordsBetween({ world, records }: Query, from: number, to: number): JournalRecord[] {
   const found: JournalRecord[] = [];
-  for (let n = records.wholeFrom; n < world.records; n++) {
+  for (let n = records.completeFrom; n < world.records; n++) {
     const record = records.numbered(n);
     if (record === null || isAfter(record, to)) break;
     if (found.length > 0 || isAfter(record, from)) found.push(record);

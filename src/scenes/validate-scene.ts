@@ -126,7 +126,7 @@ function stepsProblem(steps: readonly SceneStep[], path: FieldPath, check: Scrip
         [...path, i, 'id'],
         t('An earlier step already has the id {id}. Give this one another id.', { id: step.id }),
       );
-    before.set(step.id, forks.has(step.id) ? check.apart() : check);
+    before.set(step.id, forks.has(step.id) ? check.copy() : check);
     const problem =
       stepProblem(step, [...path, i], check) ??
       (step.ask &&
@@ -212,8 +212,8 @@ function tryProblem(
   check: ScriptChecker,
   atFork = check,
 ): Problem {
-  const words = check.apart();
-  const lines = atFork.apart();
+  const words = check.copy();
+  const lines = atFork.copy();
   for (const { name } of tried.handles) for (const each of [words, lines]) each.bind(name);
   for (const [name, expression] of Object.entries(tried.bind ?? {})) {
     const message = lines.expression(expression);
@@ -274,7 +274,7 @@ function askProblem(ask: SceneQuestion, path: FieldPath, check: ScriptChecker): 
         // `why` is shown after the step, so it may use names that are not bound yet.
         at([...place, 'why'], textProblem(mainText(why ?? ''))) ??
         at([...place, 'name'], check.text(world?.name ?? '')) ??
-        stepsProblem(world?.script ?? [], [...place, 'world', 'script'], check.apart())
+        stepsProblem(world?.script ?? [], [...place, 'world', 'script'], check.copy())
       );
     })
   );

@@ -28,7 +28,7 @@ export async function issueCommand(
   command: Command,
   options: IssueOptions = {},
 ): Promise<SimCommandResult> {
-  const refused = commandRefusal(command, sim.refusing());
+  const refused = commandRefusal(command, sim.validationContext());
   if (refused !== null) return { ok: false, refusal: refused };
   const index = sim.commands.length;
   const { mark } = options;

@@ -188,7 +188,7 @@ export class Conductor {
 
   /** Returns why a command would be refused now, or null if it would run. */
   check(command: Command): CommandRefusal | null {
-    return commandRefusal(command, this.#sim.refusing());
+    return commandRefusal(command, this.#sim.validationContext());
   }
 
   get commands(): readonly TimedCommand[] {
@@ -283,7 +283,7 @@ export class Conductor {
   }
 
   /** The current position, which is the `end` of a recording that stops here. */
-  get stand(): NonNullable<Recording['end']> {
+  get position(): NonNullable<Recording['end']> {
     const { now, lastKey } = this.#sim;
     return { at: Math.max(now, lastKey?.[0] ?? 0), after: lastKey };
   }

@@ -78,7 +78,7 @@ export function actionAround(
 }
 
 /** Returns the indexes of the commands in the same user action as the one at `index`, excluding setup commands. */
-export function ownPartOf(commands: readonly Marked[], index: number): number[] {
+export function userCommandIndexes(commands: readonly Marked[], index: number): number[] {
   const { from, to } = actionAround(commands, index);
   return commands.slice(from, to).flatMap((each, i) => (isSetup(each) ? [] : from + i));
 }

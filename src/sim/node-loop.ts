@@ -18,7 +18,7 @@ import type {
   NodeOutput,
   TimerRequest,
 } from '../tikv/node/node.ts';
-import { stepOnWrittenRules, type Talk } from '../tikv/node/written-step.ts';
+import { stepOnWrittenRules, type AppendCounts } from '../tikv/node/written-step.ts';
 import { writtenIn } from '../tikv/rules/written-rules.ts';
 import {
   copyClock,
@@ -91,7 +91,7 @@ interface LoopState {
    * Counts the appends sent without a commit, so that the node can be stopped if a student's rule makes it send them
    * forever. Null until the node is given a student's rule.
    */
-  talk: Talk | null;
+  talk: AppendCounts | null;
 }
 
 export interface LoopOptions {

@@ -9,7 +9,7 @@ import type { Command } from './command.ts';
 import type { CommandRefusal } from './commands/refusal.ts';
 import { Conductor } from './conductor.ts';
 import { compareKeys, justAfter, startOf, type InputKey } from './input-key.ts';
-import { ownPartOf, actionAround } from './mark.ts';
+import { userCommandIndexes, actionAround } from './mark.ts';
 import { memoryHosts } from './memory-hosts.ts';
 import { planOf, type Recording, type TimedCommand } from './recording.ts';
 import { runBefore, type ReplayOptions } from './replay.ts';
@@ -103,7 +103,7 @@ export const keyAt = ({ at, after }: HistoryPosition): InputKey =>
 /** Moves the clock to `at`, once all earlier inputs have run. Returns whether the last input was the expected one (`after`). */
 export function arriveAt(conductor: Conductor, { at, after }: HistoryPosition): boolean {
   conductor.moveTo(at);
-  const last = conductor.stand.after;
+  const last = conductor.position.after;
   return after === null || (last !== null && compareKeys(last, after) === 0);
 }
 
@@ -117,12 +117,12 @@ function edited(original: readonly TimedCommand[], edit: RecordingEdit | null): 
     const { from, to } = actionAround(commands, edit.index);
     return commands.toSpliced(from, to - from);
   }
-  const part = ownPartOf(commands, edit.index);
+  const part = userCommandIndexes(commands, edit.index);
   const moved = commands
     .filter((_, index) => part.includes(index))
     .map(({ command, index, mark }, i): IndexedCommand => {
       const { continues: _, ...first } = mark ?? {};
-      const timed = { at: edit.at, after: null, command: withoutKeys(command), index };
+      const timed = { at: edit.at, after: null, command: withoutKeptInputs(command), index };
       return mark === undefined ? timed : { ...timed, mark: i === 0 ? first : mark };
     });
   const others = commands.filter((_, index) => !part.includes(index));
@@ -139,7 +139,7 @@ function inserted(
 }
 
 /** Clears a crash's `kept` (how far each disk got), which is no longer valid once the crash is moved to another time. */
-export function withoutKeys(command: Command): Command {
+export function withoutKeptInputs(command: Command): Command {
   if (command.type === 'power-cut') return { ...command, kept: [] };
   return command.type === 'crash' ? { ...command, kept: null } : command;
 }

@@ -183,7 +183,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return [...this.nodes.values()].find(({ leadsPd }) => leadsPd)?.id ?? null;
   }
 
-  refusing(): ValidationContext {
+  validationContext(): ValidationContext {
     const { network } = this;
     return {
       statuses: this.statuses(),

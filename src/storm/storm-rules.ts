@@ -196,7 +196,7 @@ export async function stormWithout(
   const run = (broken: readonly string[]): Promise<StormResult> =>
     profile === 'swarm'
       ? runSwarmOnce(seed, broken, mixFor(rule)?.(seed))
-      : runLostMajority({ seed, broken, twist: STAGED_LOSS_FOR[rule], isRunOnce: true });
+      : runLostMajority({ seed, broken, stagedLoss: STAGED_LOSS_FOR[rule], isRunOnce: true });
   const cover = COVERED_BY[rule];
   const others = cover === undefined ? [] : [cover];
   const result = await run([rule, ...others]);

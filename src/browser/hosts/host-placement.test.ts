@@ -20,9 +20,9 @@ test('nodes share a thread only during a heavy load, and a short frame starts no
   for (isHeavy of [false, true, false]) {
     for (let frame = 0; frame < 30; frame++) {
       ms += 160;
-      placement.moves(true);
+      placement.setAdvancing(true);
       await placement.note(conductor as unknown as Conductor);
-      placement.moves(false);
+      placement.setAdvancing(false);
     }
     expect(hosts.log !== null).toBe(isHeavy);
   }

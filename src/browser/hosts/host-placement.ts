@@ -54,7 +54,7 @@ export class HostPlacement {
   }
 
   /** Records that a caller has started or stopped advancing time. */
-  moves(isAdvancing: boolean): void {
+  setAdvancing(isAdvancing: boolean): void {
     this.#addBusyTime();
     if (this.#activeCallers === 0) this.#begunMs = this.#sinceMs;
     this.#activeCallers += isAdvancing ? 1 : -1;
@@ -91,7 +91,7 @@ export class HostPlacement {
     this.#calmChecks = share < CALM ? this.#calmChecks + 1 : 0;
     if (!mayPart || this.#calmChecks < CALM_CHECKS) return null;
     if (this.#workers === 'none') this.#startWorkers(conductor);
-    return this.#workers === 'up' ? this.part(conductor) : null;
+    return this.#workers === 'up' ? this.moveToWorkers(conductor) : null;
   }
 
   #startWorkers(conductor: Conductor): void {
@@ -101,7 +101,7 @@ export class HostPlacement {
   }
 
   /** Moves every node back to its own worker. */
-  async part(conductor: Conductor): Promise<void> {
+  async moveToWorkers(conductor: Conductor): Promise<void> {
     const { hosts, mayPart } = this.#options;
     if (hosts.log === null || !mayPart) return;
     hosts.log = null;

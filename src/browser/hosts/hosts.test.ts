@@ -281,7 +281,7 @@ test('moving nodes between this thread and their own workers does not affect the
   const conductor = await Conductor.start({ ...plan, hosts });
   const entry = { id: `moves${clusters}`, generation: 1 };
   const log = new DiskLog(entry, {
-    stand: () => conductor.stand,
+    position: () => conductor.position,
     onStuck: () => undefined,
     watch: new DatabaseWatch(() => undefined),
     isLost: () => false,

@@ -90,7 +90,7 @@ export class ClassCheck {
         questions.set(task.id, await this.#grader.questions(task.scene).catch(() => []));
     // Grading may have restarted for new submissions while the questions were loading.
     if (this.#loops > 0) return;
-    this.#pool.rest();
+    this.#pool.endIdle();
     this.#reportEntries();
     this.#report({ progress: null, questions });
   }

@@ -30,7 +30,7 @@ test('sends one request at a time, and adds the time that a busy engine missed t
 test('pausing discards the time that was due, and the next frame starts fresh', async () => {
   const { asked, clock, answer } = setUp();
   for (const wall of [0, 16, 32]) clock.frame(wall, 0, settings);
-  clock.stand();
+  clock.stop();
   await answer();
   clock.frame(60_000, 4000, settings);
   clock.frame(60_016, 4000, settings);

@@ -50,7 +50,7 @@ export class FrameClock {
   }
 
   /** Stops the clock and discards any backlog of virtual time. */
-  stand(): void {
+  stop(): void {
     this.#pace = STOPPED_PACE;
     this.#due = NOTHING;
     this.#lag = NO_LAG;
@@ -59,7 +59,7 @@ export class FrameClock {
   /** Handles an animation frame at `wallMs`. `reached` is the engine's current virtual time. */
   frame(wallMs: number, reached: Micros, { speed, autoPace }: ClockSettings, napMs = 0): void {
     if (speed === 'max') {
-      this.stand();
+      this.stop();
       this.#send('max');
       return;
     }

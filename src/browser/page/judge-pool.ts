@@ -14,7 +14,7 @@ interface JudgePool {
   /** The recommended number of concurrent calls. Each call gets its own thread. */
   readonly size: number;
   /** Ends the idle threads. New ones start when they are needed. */
-  readonly rest: () => void;
+  readonly endIdle: () => void;
   readonly end: () => void;
 }
 
@@ -44,7 +44,7 @@ export function startJudges(): JudgePool {
       questions: (scene) => inThread((call) => call.questionsOf(scene)),
     },
     size: Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1)),
-    rest() {
+    endIdle() {
       for (const thread of idle.splice(0)) {
         all.delete(thread);
         thread.end();

@@ -25,24 +25,24 @@ function listener() {
 
 test('a late listener gets all earlier records first, and then each new batch', () => {
   const journal = new PageJournal();
-  journal.take(records(0, 3), 30);
+  journal.append(records(0, 3), 30);
   const late = listener();
   const end = journal.listen(late);
-  journal.take(records(3, 2), 50);
-  journal.take([], 60);
+  journal.append(records(3, 2), 50);
+  journal.append([], 60);
   end();
-  journal.take(records(5, 1), 70);
+  journal.append(records(5, 1), 70);
   expect(late.heard).toEqual(['reset', '0+3@30', '3+2@50', '-+0@60']);
   expect(journal.reached).toBe(70);
 });
 
 test('switching histories resets the journal', () => {
   const journal = new PageJournal();
-  journal.take(records(0, 3), 30);
+  journal.append(records(0, 3), 30);
   const early = listener();
   journal.listen(early);
   journal.reset();
-  journal.take(records(0, 1), 5);
+  journal.append(records(0, 1), 5);
   expect(early.heard.slice(2)).toEqual(['reset', '0+1@5']);
   const late = listener();
   journal.listen(late);
@@ -53,7 +53,7 @@ test('only the newest records are kept', () => {
   const journal = new PageJournal();
   const step = 10_000;
   for (let from = 0; from < RECORDS_KEPT * 1.5; from += step)
-    journal.take(records(from, step), from);
+    journal.append(records(from, step), from);
   const late = listener();
   journal.listen(late);
   const [first = '', count = ''] = (late.heard[1] ?? '').split(/[+@]/);

@@ -47,7 +47,7 @@ export class PageJournal {
     return this.#start === null ? null : keepWorld(this.#start);
   }
 
-  take(batch: readonly JournalRecord[], reached: Micros): void {
+  append(batch: readonly JournalRecord[], reached: Micros): void {
     for (const record of batch) this.#records.push(record);
     // Trim in large chunks, because every removal from the front copies all the remaining records.
     const excess = this.#records.length - RECORDS_KEPT;

@@ -8,7 +8,7 @@ test('the recording is exported only once if the storage is already full', async
   const call = { export: vi.fn<() => Promise<string>>().mockResolvedValue('the recording') };
   const session = new PageSession({ call } as unknown as Caller<ConductorCalls>);
   const state = { ...STARTING, notices: [{ id: 1, kind: 'nothing-stored' }] };
-  session.hear({
+  session.listenTo({
     postMessage: () => undefined,
     addEventListener: (type, listener) =>
       listener(new MessageEvent(type, { data: { news: 'state', state } })),

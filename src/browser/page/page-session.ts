@@ -89,7 +89,7 @@ export class PageSession implements Session {
   }
 
   /** Starts listening for the conductor's notifications on this port. */
-  hear(port: Port): void {
+  listenTo(port: Port): void {
     port.addEventListener(
       'message',
       ({ data }: MessageEvent<ConductorEvent | ConductorEvent<Packed>>) => this.#receive(data),
@@ -108,7 +108,7 @@ export class PageSession implements Session {
 
   /** Reopens the cluster in a new thread after the conductor's thread has crashed. */
   reopen(request: Omit<OpenRequest, 'link'>): void {
-    this.#clock.stand();
+    this.#clock.stop();
     const { cluster, storage } = this.#engine;
     this.#engine = { ...STARTING, cluster };
     if (request.stopped === null)
@@ -141,7 +141,7 @@ export class PageSession implements Session {
       }
       case 'reset':
         this.#isInLongCall = false;
-        this.#clock.stand();
+        this.#clock.stop();
         return event.shared === undefined || event.begin === null
           ? this.#journal.reset(event.begin)
           : this.#journal.rewind(event.begin, event.shared);
@@ -150,7 +150,7 @@ export class PageSession implements Session {
         this.#drawn = this.#drawn && batch.length === 0 && !this.#isInLongCall;
         this.#isInLongCall = event.rushes === true;
         this.#acknowledge(batch.length);
-        return this.#journal.take(batch, event.reached);
+        return this.#journal.append(batch, event.reached);
       }
       default:
         // Ignore RPC responses, which arrive on the same port.
@@ -250,7 +250,7 @@ export class PageSession implements Session {
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
     const runs = this.runsByItself() && this.#visible && this.#engine.phase.name === 'running';
-    if (!runs || isStorageRefusing(this.#engine)) return this.#clock.stand();
+    if (!runs || isStorageRefusing(this.#engine)) return this.#clock.stop();
     const pace = this.#tempo === null ? this.#clockState : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // Report no lag while following a playground or during narration, because both set their own speed.
@@ -265,13 +265,13 @@ export class PageSession implements Session {
     this.#visible = visible;
     if (hasReturned && !this.#isFollowing) this.#addNotice(HIDDEN);
     if (visible) return;
-    this.#clock.stand();
+    this.#clock.stop();
     this.#caller.call.leave().catch(this.#fail);
   };
 
   readonly play = (): void => this.#set({ playing: true });
   readonly stop = (): void => {
-    this.#clock.stand();
+    this.#clock.stop();
     if (this.#clockState.playing || this.#clockState.behind !== 1)
       this.#set({ playing: false, behind: 1 });
   };

@@ -35,7 +35,7 @@ async function pageWith(framesLate: number) {
   serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
   const caller = connect<ConductorCalls>(port);
   const session = new PageSession(caller);
-  session.hear(port);
+  session.listenTo(port);
   let open = true;
   const frame = () => {
     frames += 1;

@@ -74,7 +74,7 @@ async function restartOnCrash(
     });
     conductor = await startConductor();
     replacedMs = performance.now();
-    session.hear(conductor.port);
+    session.listenTo(conductor.port);
     caller.connect(conductor.port);
   }
 }
@@ -103,7 +103,7 @@ interface Connection {
 function connectTo({ port }: ConductorThread): Connection {
   const caller = connect<ConductorCalls>(port);
   const session = new PageSession(caller);
-  session.hear(port);
+  session.listenTo(port);
   return { session, caller };
 }
 

@@ -48,7 +48,7 @@ export class LogRefused extends Error {
 
 export interface DiskLogOptions {
   /** Returns the simulation's current position in virtual time. */
-  readonly stand: () => StoredClock;
+  readonly position: () => StoredClock;
   /** Called with the error when the browser rejects writes and the cluster has to wait, and with null when it resumes. */
   readonly onStuck: (error: unknown) => void;
   readonly watch: DatabaseWatch;
@@ -130,7 +130,7 @@ export class DiskLog {
   }
 
   /** Stops retrying writes that the browser rejects. */
-  leave(): void {
+  giveUp(): void {
     this.#hasGivenUp = true;
   }
 
@@ -190,7 +190,7 @@ export class DiskLog {
     const writes = [...this.#pending].map(([disk, each]) => [disk, each.ops()] as const);
     this.#pending = new Map();
     const n = (this.#last?.n ?? 0) + 1;
-    const clock = this.#options.stand();
+    const clock = this.#options.position();
     const put = (rows: IDBObjectStore): void => {
       // Clear the log on the first write, because entries from an earlier run are already on the disks.
       if (n === 1) rows.clear();

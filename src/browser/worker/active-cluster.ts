@@ -34,14 +34,14 @@ export function goLive(running: ActiveCluster): void {
 /** Records that a call has started or stopped advancing time. */
 export function setAdvancing(running: ActiveCluster, isAdvancing: boolean): void {
   running.advancingCalls += isAdvancing ? 1 : -1;
-  running.live.moves(isAdvancing);
+  running.live.setAdvancing(isAdvancing);
 }
 
 /** Continues the same history on a different set of disks. Call this inside `lab.serve`. */
 export function replaceLive(running: ActiveCluster, live: LiveCluster): void {
   running.live = live;
   running.lab.attach(live.conductor);
-  for (let call = 0; call < running.advancingCalls; call++) live.moves(true);
+  for (let call = 0; call < running.advancingCalls; call++) live.setAdvancing(true);
   if (running.playback === null) live.conductor.goLive(running.edition);
   else running.playback.attach(live.conductor);
 }

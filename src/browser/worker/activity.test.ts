@@ -26,7 +26,7 @@ test('a message is active until it arrives or is lost', () => {
   const activity = new Activity();
   activity.add(record(sent('s1', 's2', 'raft', { arrivesAt: 31_000 })));
   activity.add(record(sent('s1', 's3', 'raft', { lostAt: 36_000 })));
-  expect([30_999, 31_000, 35_999, 36_000].map((now) => activity.at(now))).toEqual([
+  expect([30_999, 31_000, 35_999, 36_000].map((now) => activity.isBusyAt(now))).toEqual([
     true,
     true,
     true,
@@ -37,10 +37,10 @@ test('a message is active until it arrives or is lost', () => {
 test('a held message is not active until it is released', () => {
   const activity = new Activity();
   activity.add(record(sent('s1', 's2', 'raft', {})));
-  expect(activity.at(2000)).toBe(false);
+  expect(activity.isBusyAt(2000)).toBe(false);
   const moved = { type: 'network/rescheduled', sent: { node: 's1', n: 4 }, to: 's2' } as const;
   activity.add(record({ ...moved, arrivesAt: 40_000, lostAt: null }));
-  expect([activity.at(39_999), activity.at(40_000)]).toEqual([true, false]);
+  expect([activity.isBusyAt(39_999), activity.isBusyAt(40_000)]).toEqual([true, false]);
 });
 
 test('a write to a stalled disk is not active', () => {
@@ -48,7 +48,7 @@ test('a write to a stalled disk is not active', () => {
   activity.add(
     record({ type: 'disk/write-started', queue: 'raft', write: 1, ops: 2, durableAt: 2 ** 52 }),
   );
-  expect(activity.at(2000)).toBe(false);
+  expect(activity.isBusyAt(2000)).toBe(false);
 });
 
 test('a synced write is active until it is durable', () => {
@@ -56,13 +56,13 @@ test('a synced write is active until it is durable', () => {
   activity.add(
     record({ type: 'disk/write-started', queue: 'raft', write: 1, ops: 2, durableAt: 11_000 }),
   );
-  expect([activity.at(10_999), activity.at(11_000)]).toEqual([true, false]);
+  expect([activity.isBusyAt(10_999), activity.isBusyAt(11_000)]).toEqual([true, false]);
 });
 
 test('messages between stores and PD are ignored, but a client’s request to PD counts', () => {
   const activity = new Activity();
   activity.add(record(sent('s1', 'pd1', 'pd-request', { arrivesAt: 31_000 })));
-  expect(activity.at(2000)).toBe(false);
+  expect(activity.isBusyAt(2000)).toBe(false);
   activity.add(record(sent('c1', 'pd1', 'pd-request', { arrivesAt: 31_000 })));
-  expect(activity.at(2000)).toBe(true);
+  expect(activity.isBusyAt(2000)).toBe(true);
 });

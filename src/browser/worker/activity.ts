@@ -45,7 +45,7 @@ export class Activity {
   }
 
   /** Checks whether a message or write is still in flight at `now`. */
-  at(now: Micros): boolean {
+  isBusyAt(now: Micros): boolean {
     return this.#until > now;
   }
 }

@@ -43,7 +43,7 @@ test('auto pace speeds up while the cluster is idle, and stops as soon as activi
   const steps: number[] = [];
   for (let i = 0; i < 400; i++) {
     const before = hurried.conductor.now;
-    const quiet = !hurried.underWay.at(before + 4000);
+    const quiet = !hurried.underWay.isBusyAt(before + 4000);
     await pumpStep(hurried, { by: 4000, idleBy: 40_000 });
     const moved = hurried.conductor.now - before;
     steps.push(moved);

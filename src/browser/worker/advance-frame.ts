@@ -28,9 +28,10 @@ export async function pumpStep(context: FrameContext, { by, idleBy }: FrameStep)
   const limit = goal?.limit ?? Infinity;
   const idleEnd = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1, limit);
   const violationsBefore = judging.violations.length;
-  const isBusy = () => underWay.at(conductor.now) || judging.violations.length > violationsBefore;
+  const isBusy = () =>
+    underWay.isBusyAt(conductor.now) || judging.violations.length > violationsBefore;
   if (idleEnd > conductor.now && !isBusy())
-    await conductor.advance(idleEnd, () => goal?.look() === true || isBusy());
+    await conductor.advance(idleEnd, () => goal?.check() === true || isBusy());
   return goal?.isOverAt(conductor.now) ?? false;
 }
 
@@ -62,16 +63,16 @@ async function advance(context: FrameContext, to: Micros): Promise<End> {
   const violationsBefore = judging.violations.length;
   const isViolated = () => judging.violations.length > violationsBefore;
   if (goal !== null) {
-    await conductor.advance(Math.min(to, goal.limit), () => goal.look() || isViolated());
+    await conductor.advance(Math.min(to, goal.limit), () => goal.check() || isViolated());
     if (goal.isOverAt(conductor.now)) return 'there';
     return isViolated() ? 'promise-broken' : 'went';
   }
   if (playback === null) {
-    const grain = judging.onGuard ? 'input' : 'window';
+    const grain = judging.hasBrokenRule ? 'input' : 'window';
     return (await conductor.advance(to, isViolated, grain)) ? 'promise-broken' : 'went';
   }
   while (conductor.now < to) {
-    const next = judging.onGuard ? Math.min(to, conductor.now + WATCHED_CHUNK) : to;
+    const next = judging.hasBrokenRule ? Math.min(to, conductor.now + WATCHED_CHUNK) : to;
     if (await playback.advance(next)) return 'there';
     if (isViolated()) return 'promise-broken';
   }

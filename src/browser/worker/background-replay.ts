@@ -41,7 +41,7 @@ export interface BackgroundReplay {
 
 export interface ReplayContext {
   newReaders(savepoints: Savepoints): Readers;
-  surroundings(readers: Readers): ClusterEnv;
+  environmentOf(readers: Readers): ClusterEnv;
 }
 
 type LiveReaders = Pick<Readers, 'lab' | 'savepoints'>;
@@ -112,7 +112,7 @@ export async function replayInBackground(
   };
   const conductor = await start({
     onRecords: (records) => onRecords(records),
-    betweenWindows: savepointHook(hosts, cluster.surroundings(readers), false),
+    betweenWindows: savepointHook(hosts, cluster.environmentOf(readers), false),
   });
   const from = conductor.now;
   const to = cut?.at ?? recording.end?.at ?? from;

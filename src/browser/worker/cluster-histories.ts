@@ -115,7 +115,7 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
   /** Prevents any history of this cluster from branching off before the current moment, where a challenge begins. */
   fence(): void {
     const conductor = this.#cluster.running?.lab.conductor;
-    this.#mover.fence = conductor?.stand.at ?? null;
+    this.#mover.fence = conductor?.position.at ?? null;
     this.#mover.setupCommands = conductor?.commands.length ?? 0;
   }
 
@@ -277,7 +277,7 @@ class HistoryMover {
     const disks = disksByName({ entry, session }, conductor, hosts.images());
     const reuse = await planReuse(disks);
     if (cluster.running !== running) return;
-    const environment = cluster.surroundings(replay.readers);
+    const environment = cluster.environmentOf(replay.readers);
     if (reuse === null) return this.#moveToNext(running, session, replay, environment);
     const { historyStore } = this.#storage;
     await overwriteGeneration({ entry, session }, reuse, { conductor, historyStore }, environment);

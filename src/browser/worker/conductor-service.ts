@@ -219,7 +219,7 @@ class ConductorService {
       'playground.hold': (on) => this.#follower?.hold(on),
       pump: (step, onlyToGoal) => this.#pump(step, onlyToGoal),
       leave: () => cluster.running?.live.noteClock(true),
-      heard: (count) => cluster.outbox.heard(count),
+      heard: (count) => cluster.outbox.acknowledge(count),
       dismiss: (notice) => cluster.dismiss(notice),
       skipRerun: () => cluster.endRerun('disks'),
       loadRest: async () => {
@@ -328,7 +328,7 @@ class ConductorService {
 
   async #moveForProgram(): Promise<ProgramProgress> {
     await this.#lastTask;
-    if (this.#program.hasNews) return this.#program.news();
+    if (this.#program.hasResults) return this.#program.takeResults();
     const lost = noCluster()['program.move'];
     // The script expects a pending wait. If there is none, it must have been lost when the previous thread crashed.
     if (this.#cluster.running?.lab.waits.isEmpty !== false) return lost;
@@ -608,7 +608,7 @@ class ConductorService {
   async #terminate(node: NodeId): Promise<boolean> {
     const { running } = this.#cluster;
     if (running === null) return false;
-    await running.lab.serve(() => running.live.part());
+    await running.lab.serve(() => running.live.moveToWorkers());
     return running.live.hosts?.terminate(node) ?? false;
   }
 

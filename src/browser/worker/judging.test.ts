@@ -63,7 +63,7 @@ describe('a rule that is broken on purpose', () => {
       const context = await setUp();
       const { conductor, judging } = context;
       await conductor.give(mutate(rule));
-      expect(judging.onGuard).toBe(true);
+      expect(judging.hasBrokenRule).toBe(true);
       for (const action of actions) await conductor.give(action);
       await runFrames(context, 500);
       const [found] = judging.violations;
@@ -94,11 +94,11 @@ describe('a rule that is broken on purpose', () => {
     expect(judging.violations[0]?.violation).toMatchObject({ judge: 'inv:R8', at: conductor.now });
   });
 
-  test('re-enabling the rule clears `onGuard`', async () => {
+  test('re-enabling the rule clears `hasBrokenRule`', async () => {
     const { conductor, judging } = await setUp();
     await conductor.give(mutate('mut:M10'));
     await conductor.give(mutate('mut:M10', false));
-    expect(judging.onGuard).toBe(false);
+    expect(judging.hasBrokenRule).toBe(false);
   });
 });
 

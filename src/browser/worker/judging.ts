@@ -56,13 +56,15 @@ export class Judging {
   }
 
   /** Whether a protocol rule has been switched off or replaced. */
-  get onGuard(): boolean {
+  get hasBrokenRule(): boolean {
     return this.#broken.size > 0;
   }
 
   /** Whether the simulation must pause until the invariant checkers' code has loaded. */
   get needsJudges(): boolean {
-    return this.#loadedMonitor === null && (this.onGuard || this.#unjudged.length > UNJUDGED_MAX);
+    return (
+      this.#loadedMonitor === null && (this.hasBrokenRule || this.#unjudged.length > UNJUDGED_MAX)
+    );
   }
 
   /**

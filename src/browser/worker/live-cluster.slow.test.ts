@@ -44,7 +44,7 @@ function newEnv(records: JournalRecord[] = []): ClusterEnv {
     followers: { save: () => null, load: () => undefined },
     checkpointEvery: 300,
     savepoints: new Savepoints(),
-    room: () => null,
+    waitForPage: () => null,
     onProgress: () => Promise.resolve(),
     onDeath: () => undefined,
     onNotStored: (reason) => expect.fail(reason),

@@ -39,7 +39,7 @@ export interface ClusterEnv extends Pick<HostsOptions, 'locks' | 'spawn' | 'onDe
   readonly engine: string;
   readonly onRecords: (records: readonly JournalRecord[]) => void;
   /** Resolves once the page can take more records. Returns null if it already can. */
-  readonly room: () => Promise<void> | null;
+  readonly waitForPage: () => Promise<void> | null;
   /** Whether the engine is in the middle of a long call, such as `wait 10m`. */
   readonly rushes?: () => boolean;
   /** Signals that the next records belong to a history that starts from these disk images. */
@@ -78,11 +78,11 @@ export interface LiveCluster {
   /** Takes a checkpoint if one is due, and otherwise returns null. */
   checkpoint(): Promise<void> | null;
   /** Moves every node to its own worker, if workers are available. */
-  part(): Promise<void>;
+  moveToWorkers(): Promise<void>;
   /** Reports that time has started or stopped advancing. If it advances almost constantly, the nodes move into one thread. */
-  moves(isAdvancing: boolean): void;
+  setAdvancing(isAdvancing: boolean): void;
   /** Stops retrying writes that the browser rejects. */
-  leave(): void;
+  giveUp(): void;
   /** Handles a storage interruption. After a loss, the nodes keep running from memory. An upgrade aborts any wait in progress. */
   interrupt(kind: Interruption['kind']): void;
   /** Stops every node, as closing the tab would. */
@@ -126,7 +126,7 @@ export function clusterParts(
   });
   let running: Conductor | null = null;
   const log = new DiskLog(entry, {
-    stand: () => must(running, 'a running cluster').stand,
+    position: () => must(running, 'a running cluster').position,
     onStuck: environment.onStuck,
     watch,
     isLost,
@@ -160,12 +160,12 @@ export function clusterParts(
     },
     betweenWindows: (conductor: Conductor) => {
       if (opening) return null;
-      if (isLost()) return environment.room();
+      if (isLost()) return environment.waitForPage();
       if (interruptions.has('upgrade')) throw new LogRefused();
       return (
         checkpoints.note(conductor, environment.rushes?.()) ??
         placement.note(conductor) ??
-        environment.room()
+        environment.waitForPage()
       );
     },
   };
@@ -195,11 +195,11 @@ export function clusterParts(
       conductor,
       hosts,
       settle,
-      noteClock: (now) => writeAhead.clock(() => conductor.stand, wallMs(), now),
+      noteClock: (now) => writeAhead.clock(() => conductor.position, wallMs(), now),
       checkpoint: () => checkpoints.note(conductor),
-      part: () => placement.part(conductor),
-      moves: (isAdvancing) => placement.moves(isAdvancing),
-      leave: () => log.leave(),
+      moveToWorkers: () => placement.moveToWorkers(conductor),
+      setAdvancing: (isAdvancing) => placement.setAdvancing(isAdvancing),
+      giveUp: () => log.giveUp(),
       interrupt,
       stop,
     };
@@ -295,9 +295,9 @@ export const inMemory = (conductor: Conductor): LiveCluster => ({
   noteClock: () => undefined,
   settle: () => null,
   checkpoint: () => null,
-  part: () => Promise.resolve(),
-  moves: () => undefined,
-  leave: () => undefined,
+  moveToWorkers: () => Promise.resolve(),
+  setAdvancing: () => undefined,
+  giveUp: () => undefined,
   interrupt: () => undefined,
   stop: () => Promise.resolve(),
 });
@@ -358,7 +358,12 @@ export function storeRecording(
   build: string,
 ): Promise<void> {
   const recording = { format: RECORDING_FORMAT, ...planOf(conductor.recording()) } as const;
-  return session.begin(entry.generation, { recording, build }, conductor.commands, conductor.stand);
+  return session.begin(
+    entry.generation,
+    { recording, build },
+    conductor.commands,
+    conductor.position,
+  );
 }
 
 /** Stores the recording and disks of a cluster that ran in memory, and continues on those databases. */

@@ -81,12 +81,12 @@ test('records are posted in order, and only after they are stored', async () => 
 test('time waits for a page that is far behind, until it has caught up', async () => {
   const { outbox } = setUp();
   for (let n = 0; n < 60_000; n++) outbox.take([record(n)]);
-  outbox.heard(10_000);
-  const room = outbox.room();
+  outbox.acknowledge(10_000);
+  const room = outbox.waitForPage();
   expect(room).not.toBeNull();
-  outbox.heard(10_000);
+  outbox.acknowledge(10_000);
   await room;
-  expect(outbox.room()).toBeNull();
+  expect(outbox.waitForPage()).toBeNull();
 });
 
 test('the page is told when a call runs long, and when it ends', () => {

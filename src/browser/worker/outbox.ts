@@ -57,14 +57,14 @@ export class RecordOutbox {
   }
 
   /** Handles the page's acknowledgment of `count` more records. */
-  heard(count: number): void {
+  acknowledge(count: number): void {
     this.#hasAcknowledged = true;
     this.#unread -= count;
     if (this.#unread <= UNREAD_MAX) for (const resume of this.#onCaughtUp.splice(0)) resume();
   }
 
   /** Resolves once the page has caught up enough. Returns null if it already has. */
-  room(): Promise<void> | null {
+  waitForPage(): Promise<void> | null {
     if (!this.#hasAcknowledged || this.#unread <= UNREAD_MAX) return null;
     return new Promise((resume) => void this.#onCaughtUp.push(resume));
   }

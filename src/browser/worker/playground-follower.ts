@@ -167,7 +167,7 @@ export class PlaygroundFollower implements Upstream {
   async #replay(heldAt: number | null): Promise<void> {
     const { cluster, inTurn } = this.#options;
     const until = performance.now() + BUDGET_MS;
-    await cluster.outbox.room();
+    await cluster.outbox.waitForPage();
     while (this.follows && performance.now() < until) {
       const next = this.#queue[0];
       const copy = this.#copy;

@@ -50,9 +50,9 @@ export async function overwriteGeneration(
   // Unlink the old history first. Otherwise the next tab could mistake the new recording for a continuation of it.
   await reassignGeneration(historyStore, entry.generation, null);
   // Write through the log, so the disks stay consistent even if this is interrupted and the user skips the replay.
-  const log = await replaceLog(entry, conductor.stand, writes);
+  const log = await replaceLog(entry, conductor.position, writes);
   await clearGeneration(entry, [log, ...kept]);
   await changeDisks(writes, onFilling);
-  await replaceLog(entry, conductor.stand, []);
+  await replaceLog(entry, conductor.position, []);
   await storeRecording(databases, conductor, build);
 }

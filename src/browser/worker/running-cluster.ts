@@ -150,7 +150,7 @@ export class RunningCluster {
     const readers = this.newReaders(new Savepoints());
     this.outbox.reset();
     this.#showHistory(readers);
-    const live = await start(this.surroundings(readers));
+    const live = await start(this.environmentOf(readers));
     readers.lab.attach(live.conductor);
     this.#activate(readers, live, follow?.(live) ?? null);
   }
@@ -160,7 +160,7 @@ export class RunningCluster {
     this.running?.lab.cancel();
     this.running?.shown?.end();
     this.running = null;
-    const { begin, records } = handOver(this.surroundings(readers).onRecords);
+    const { begin, records } = handOver(this.environmentOf(readers).onRecords);
     this.outbox.reset(begin, shared);
     this.outbox.take(records);
     const running = this.#activate(readers, live, null);
@@ -218,7 +218,7 @@ export class RunningCluster {
   progress(quietMs = 0) {
     const reportThrottled = this.#throttled(quietMs);
     return async (done: Micros, total: Micros, whose: RerunKind = 'opened'): Promise<void> => {
-      await this.outbox.room();
+      await this.outbox.waitForPage();
       await reportThrottled(() =>
         this.set({ phase: { name: 'rerunning', whose, done, of: total } }),
       );
@@ -228,7 +228,7 @@ export class RunningCluster {
     };
   }
 
-  surroundings(readers: Readers): ClusterEnv {
+  environmentOf(readers: Readers): ClusterEnv {
     const { lab, judging, savepoints } = readers;
     return {
       ...this.#options,
@@ -241,7 +241,7 @@ export class RunningCluster {
         this.outbox.take(records, readers.lab.isUnseen);
         if (violates) this.#reportViolation(readers);
       },
-      room: () => this.outbox.room(),
+      waitForPage: () => this.outbox.waitForPage(),
       rushes: () => this.outbox.rushes,
       onBase: (base) => {
         lab.begin(base);
@@ -309,7 +309,7 @@ export class RunningCluster {
     this.running = null;
     running?.lab.cancel();
     running?.shown?.end();
-    running?.live.leave();
+    running?.live.giveUp();
     this.#ending = running?.live.stop().catch(() => undefined);
   }
 
@@ -322,15 +322,15 @@ export class RunningCluster {
     await this.stop(running);
     if (running.parkedAs === undefined) return;
     const { id, generation } = running.parkedAs;
-    const { commands, stand } = running.lab.conductor;
-    this.left.set(id, { generation, commands, stand, hash: running.lab.hash() });
+    const { commands, position } = running.lab.conductor;
+    this.left.set(id, { generation, commands, stand: position, hash: running.lab.hash() });
   }
 
   /** Stops a cluster that the page no longer shows. */
   async stop(running: ActiveCluster): Promise<void> {
     running.lab.cancel();
     running.shown?.end();
-    running.live.leave();
+    running.live.giveUp();
     await running.lab.serve(async () => {
       running.live.noteClock(true);
       try {

@@ -43,7 +43,7 @@ export async function storeAgain(
   storage: ClusterStorage,
 ): Promise<void> {
   const { entry } = storage;
-  const environment = cluster.surroundings(running.readers);
+  const environment = cluster.environmentOf(running.readers);
   // Store the recording before the disks. It is quick to write, and is enough to restore the cluster after a reload.
   const reconnect = async (): Promise<SessionDb> => {
     const session = await storage.reconnect();

@@ -105,7 +105,7 @@ class Page {
   close(): void {
     this.#browser.pages.delete(this);
     this.tab.close();
-    this.room.running?.live.leave();
+    this.room.running?.live.giveUp();
   }
 }
 

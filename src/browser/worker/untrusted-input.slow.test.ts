@@ -192,7 +192,7 @@ async function outcomeOf(sceneSession: SceneSession, text: string): Promise<stri
 test('damaged scenes either play or are rejected', async () => {
   const { port, caller, call, state } = await openPage('A scene.');
   const session = new PageSession(caller);
-  session.hear(port);
+  session.listenTo(port);
   const sceneSession = newSceneSession(session, caller, () => undefined);
   sceneSession.pace = 'fast';
   const seen = { refused: 0, played: 0 };

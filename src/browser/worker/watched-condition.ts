@@ -15,7 +15,7 @@ export class WatchedCondition {
   constructor(lab: LabCore, goal: Goal) {
     this.#lab = lab;
     this.goal = goal;
-    goal.look();
+    goal.check();
     this.answer = new Promise((resolve) => {
       this.#resolve = resolve;
     });
@@ -39,7 +39,7 @@ export class WatchedCondition {
   async hurry(): Promise<void> {
     const { conductor } = this.#lab;
     await this.#lab.serve(async () => {
-      while (!this.settle()) await conductor.advance(this.goal.limit, () => this.goal.look());
+      while (!this.settle()) await conductor.advance(this.goal.limit, () => this.goal.check());
     });
   }
 }

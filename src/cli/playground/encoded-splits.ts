@@ -24,7 +24,7 @@ export class EncodedSplits {
   }
 
   /** Splits now if the key space is known to contain encoded keys. Otherwise, defers the split until it is. */
-  async owe(space: KeySpace, keys: readonly Bytes[], split: Split): Promise<void> {
+  async splitOrDefer(space: KeySpace, keys: readonly Bytes[], split: Split): Promise<void> {
     if (this.#hasEncodedKeys[space]) return split(keys);
     const earlier = this.#deferred.get(space)?.keys ?? [];
     this.#deferred.set(space, { keys: new Set([...earlier, ...keys]), split });

@@ -39,7 +39,7 @@ export class Housekeeping {
    * Reserves space for a write, or returns false if the storage limit is reached. The estimate may overcount recent
    * writes, so near the limit this waits for the stores to report their size.
    */
-  async takeRoom(bytes: number): Promise<boolean> {
+  async reserveBytes(bytes: number): Promise<boolean> {
     while (this.#measured + bytes <= STORED_BYTES_MAX) {
       const atMost = this.#unmeasured.reduce((sum, each) => sum + each, this.#measured);
       if (atMost + bytes <= STORED_BYTES_MAX) {

@@ -229,9 +229,9 @@ test('writes that replace each other wait for the stores’ reports, and are not
   await start();
   await live.close();
   const housekeeping = new Housekeeping(600_000_000);
-  expect(await housekeeping.takeRoom(65 * MIB)).toBe(false);
-  expect(await housekeeping.takeRoom(40 * MIB)).toBe(true);
-  const second = housekeeping.takeRoom(40 * MIB);
+  expect(await housekeeping.reserveBytes(65 * MIB)).toBe(false);
+  expect(await housekeeping.reserveBytes(40 * MIB)).toBe(true);
+  const second = housekeeping.reserveBytes(40 * MIB);
   expect(await Promise.race([second, sleep(1, 'waiting')])).toBe('waiting');
   for (let i = 0; i < 20; i++) {
     await live.lab.pass(100_000);

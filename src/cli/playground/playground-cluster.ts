@@ -34,7 +34,7 @@ import {
 } from './limits.ts';
 import { OutdatedRoutes, routeOf } from './outdated-routes.ts';
 import { isLarge, RequestQueue, type QueuedRequest } from './request-queue.ts';
-import { reserveRequest, TimestampReserve, timestampsAsked } from './timestamp-reserve.ts';
+import { reserveRequest, TimestampReserve, requestedTimestampCount } from './timestamp-reserve.ts';
 import { advanceOneTurn, BREAK_MS, nextTurn } from './turns.ts';
 import { WallClock } from './wall-clock.ts';
 
@@ -170,7 +170,7 @@ export class PlaygroundCluster {
   async ask(request: OutsideRequest, caller: CallerStatus): Promise<OutsideAnswer> {
     const since = this.now;
     const size = sizeOf(outsideCommand(request));
-    this.#hasAskedTimestamps ||= timestampsAsked(request) > 0;
+    this.#hasAskedTimestamps ||= requestedTimestampCount(request) > 0;
     for (;;) {
       const outcome = await new Promise<Outcome>((end) => {
         this.#enqueue({ request, size, caller, end });

@@ -174,7 +174,9 @@ async function splitRegions(
   if (!isRaw && regionsId.length > 0) {
     const other = OTHER[space];
     const done = keys.toSorted().slice(-regionsId.length);
-    await call.encodedSplits.owe(other, done, (deferred) => splitOtherSpace(call, other, deferred));
+    await call.encodedSplits.splitOrDefer(other, done, (deferred) =>
+      splitOtherSpace(call, other, deferred),
+    );
   }
   const share = keys.length === 0 ? 1 : regionsId.length / keys.length;
   return { finishedPercentage: Math.floor(100 * share), regionsId };

@@ -116,7 +116,7 @@ export async function reserveSpace(
   pairs: readonly { readonly key: Bytes; readonly value: Bytes }[],
 ): Promise<void> {
   const bytes = pairs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
-  if (bytes > 0 && !(await housekeeping.takeRoom(bytes)))
+  if (bytes > 0 && !(await housekeeping.reserveBytes(bytes)))
     throw new RequestRefusal(
       `The playground is full: a store holds at most ${STORED_BYTES_MAX / MIB} MiB. Delete some keys, or start a new playground.`,
     );

@@ -139,7 +139,7 @@ function chunkOf(conductor: Conductor, from: number): FeedBatch {
     commands.push(timed);
   }
   const next = conductor.commands[from + commands.length];
-  const end = next === undefined ? conductor.stand : { at: next.at, after: next.after };
+  const end = next === undefined ? conductor.position : { at: next.at, after: next.after };
   const hash = next === undefined ? conductor.hash() : null;
-  return { type: 'stretch', commands, end, hash, ahead: conductor.stand.at - end.at };
+  return { type: 'stretch', commands, end, hash, ahead: conductor.position.at - end.at };
 }

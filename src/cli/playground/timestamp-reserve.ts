@@ -12,7 +12,7 @@ export const reserveRequest = (to: NodeId): OutsideRequest => ({
   message: { type: 'pd-request', call: { type: 'tso', count: RESERVED } },
 });
 
-export const timestampsAsked = ({ message }: OutsideRequest): number =>
+export const requestedTimestampCount = ({ message }: OutsideRequest): number =>
   message.type === 'pd-request' && message.call.type === 'tso' ? message.call.count : 0;
 
 export class TimestampReserve {
@@ -32,7 +32,7 @@ export class TimestampReserve {
 
   /** Answers a TSO request from the reserve, or returns null if the request has to wait for PD. */
   answer(request: OutsideRequest): OutsideAnswer | null {
-    const count = timestampsAsked(request);
+    const count = requestedTimestampCount(request);
     if (count === 0 || request.to !== this.#pdNode || this.#lastIssued + count > this.#last)
       return null;
     this.#lastIssued += count;

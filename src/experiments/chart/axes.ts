@@ -28,7 +28,7 @@ export interface Axes extends ChartSize {
   readonly value: ValueAxis;
   readonly columns: readonly ChartColumn[];
   readonly columnLabels: readonly ColumnLabel[];
-  readonly shelves: readonly ChartStrip[];
+  readonly strips: readonly ChartStrip[];
   readonly hasLegend: boolean;
 }
 
@@ -84,7 +84,7 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
     }));
   const top = headerHeight + totalHeight(above);
   const bottom = Math.max(top + LINE_HEIGHT, base - totalHeight(below));
-  const shelves = [...stacked(above, headerHeight), ...stacked(below, bottom + GAP)];
+  const strips = [...stacked(above, headerHeight), ...stacked(below, bottom + GAP)];
   const value = valueAxis(span, top, bottom);
   return {
     width,
@@ -98,7 +98,7 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
     value,
     columns,
     columnLabels: columnNames,
-    shelves,
+    strips,
     hasLegend,
   };
 }
@@ -117,7 +117,7 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
       nameMark(axes, measureWords(measure, tick), y),
     ];
   });
-  const stripMarks = axes.shelves.flatMap(({ kind, top, height }): ChartMark[] => [
+  const stripMarks = axes.strips.flatMap(({ kind, top, height }): ChartMark[] => [
     { kind: 'rect', x: left, y: top, width: right - left, height, radius: 4, fill: 'panel' },
     nameMark(axes, STRIP_NAMES[kind](), top + height / 2),
   ]);

@@ -13,7 +13,7 @@ export interface ChartColumn {
   readonly index: number;
   readonly x: number;
   /** The width that the column's dots can spread across without touching the next column's. */
-  readonly room: number;
+  readonly spreadWidth: number;
 }
 
 export interface ColumnLabel {
@@ -61,7 +61,7 @@ export function chartColumnsOf(varied: VariedParam, left: number, right: number)
   return placed.map(({ index, x }, i) => {
     const before = x - (placed[i - 1]?.x ?? -Infinity);
     const after = (placed[i + 1]?.x ?? Infinity) - x;
-    return { index, x, room: 0.86 * Math.min(maxWidth, before, after, 3 * WIDTH_MAX) };
+    return { index, x, spreadWidth: 0.86 * Math.min(maxWidth, before, after, 3 * WIDTH_MAX) };
   });
 }
 
@@ -77,7 +77,7 @@ export function columnLabels(
     const text = clippedTo(
       variedWords(varied, column.index),
       textSize,
-      Math.min(width / 2, Math.max(WIDTH_MAX, 2 * column.room)),
+      Math.min(width / 2, Math.max(WIDTH_MAX, 2 * column.spreadWidth)),
     );
     const half = textWidth(text, textSize) / 2;
     const x = Math.max(half, Math.min(column.x, width - half));

@@ -29,7 +29,7 @@ const pathThrough = (positions: readonly (ChartPoint | null)[]): string =>
 /** Draws the uncertainty interval for one point: an error bar for a proportion, or a box for a median. */
 function intervalMarks(
   { measure }: PlotData,
-  { summary, marker, series, room }: PlacedPoint,
+  { summary, marker, series, spreadWidth }: PlacedPoint,
   { value }: Axes,
 ): ChartMark[] {
   if (summary.estimate === null || marker === null) return [];
@@ -42,7 +42,7 @@ function intervalMarks(
     const caps = [top, bottom].map((y) => lineMark({ x: x - 5, y }, { x: x + 5, y }, style));
     return [lineMark({ x, y: top }, { x, y: bottom }, style), ...caps];
   }
-  const width = Math.min(room, 72);
+  const width = Math.min(spreadWidth, 72);
   const box = { x: x - width / 2, y: top, width, height: bottom - top };
   return [{ kind: 'rect', ...box, radius: 3, fill: paint, opacity: BAND_OPACITY }];
 }

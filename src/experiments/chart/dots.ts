@@ -49,7 +49,7 @@ const squaredDistance = (a: ChartPoint, b: ChartPoint): number =>
 /** Lays out a beeswarm by moving each dot sideways to the first free slot, then squeezes it to fit the column. */
 function swarm(
   dots: readonly Dot[],
-  { x, room }: ColumnSlot,
+  { x, spreadWidth }: ColumnSlot,
   markers: readonly ChartPoint[],
 ): Dot[] {
   const lastOnTrack: number[] = [];
@@ -72,7 +72,10 @@ function swarm(
       lastOnTrack[track] = dot.y;
       return { dot, offset: offsetOf(track) };
     });
-  const squeeze = Math.min(1, room / 2 / (max(spread, ({ offset }) => Math.abs(offset)) ?? 0));
+  const squeeze = Math.min(
+    1,
+    spreadWidth / 2 / (max(spread, ({ offset }) => Math.abs(offset)) ?? 0),
+  );
   return spread.map(({ dot, offset }) => ({
     ...dot,
     x: x + offset * squeeze,
@@ -109,7 +112,7 @@ function stripDots(
   dotsPerPoint: number,
 ): Dot[] {
   const { kind, top, height } = strip;
-  const width = Math.min(...points.map(({ lane }) => lane.room));
+  const width = Math.min(...points.map(({ lane }) => lane.spreadWidth));
   const pitch = Math.min(STRIP_PITCH_MAX, Math.sqrt((width * (height - 6)) / dotsPerPoint));
   const rows = Math.max(1, Math.floor((height - 6) / pitch));
   const perRow = Math.max(
@@ -137,7 +140,7 @@ function rowDots(
   const y = top + height / 2 + (shape === 'arrow' ? 5 : 0);
   return points.flatMap((point) => {
     const runs = runsOn(plotted, point, kind);
-    const step = Math.min(STRIP_PITCH_MAX, point.lane.room / runs.length);
+    const step = Math.min(STRIP_PITCH_MAX, point.lane.spreadWidth / runs.length);
     return runs.map((run, i): Dot => {
       const x = point.lane.x + (i - (runs.length - 1) / 2) * step;
       return { run, series: point.series, x, y, size: 5, shape };
@@ -151,7 +154,7 @@ export function dotsOf(plotted: PlotData, points: readonly PlacedPoint[], axes: 
     plotted.dotsEach,
     Math.max(plotted.experiment.seeds, ...points.map(({ runs }) => runs.length)),
   );
-  const onStrips = axes.shelves.flatMap((strip) =>
+  const onStrips = axes.strips.flatMap((strip) =>
     strip.kind === 'yes' || strip.kind === 'no'
       ? stripDots(plotted, points, strip, dotsPerPoint)
       : rowDots(plotted, points, strip),

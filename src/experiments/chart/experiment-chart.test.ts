@@ -131,7 +131,7 @@ test('a dot is at its value, a late run is an arrow, and zero lies below a log a
   expect(failed?.shape).toBe('cross');
   expect(zero?.y).toBeGreaterThan(axes.value.y(axes.value.ends[0]));
   expect(axes.value.valueAt(four?.y ?? 0)).toBeCloseTo(4);
-  expect(axes.shelves.map(({ kind }) => kind)).toEqual(['empty', 'failed']);
+  expect(axes.strips.map(({ kind }) => kind)).toEqual(['empty', 'failed']);
 });
 
 test('the runs of a share lie above and below its axis', () => {

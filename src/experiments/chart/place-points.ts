@@ -7,7 +7,7 @@ import { MARKER_RADIUS } from './series-styles.ts';
 import type { ChartPoint } from './marks.ts';
 import type { PlotData, PlottedPoint } from './plot-data.ts';
 
-export type ColumnSlot = Pick<ChartColumn, 'x' | 'room'>;
+export type ColumnSlot = Pick<ChartColumn, 'x' | 'spreadWidth'>;
 
 /** A point with its position. Series joined by lines share the column's `x`, to keep it accurate. Others sit side by side. */
 export interface PlacedPoint extends PlottedPoint, ColumnSlot {
@@ -24,22 +24,22 @@ export function placePoints(plotted: PlotData, { columns, value }: Axes): Placed
     summary.estimate && value.y(summary.estimate.value);
   return columns.flatMap((column) => {
     const points = plotted.points.filter((point) => point.column === column.index);
-    const width = column.room / points.length;
+    const width = column.spreadWidth / points.length;
     const spreadX = (all: readonly PlottedPoint[], point: PlottedPoint, step: number): number =>
       column.x + (all.indexOf(point) - (all.length - 1) / 2) * step;
     return points.map((point) => {
       const lane: ColumnSlot = {
         x: spreadX(points, point, width),
-        room: points.length > 1 ? width * 0.85 : width,
+        spreadWidth: points.length > 1 ? width * 0.85 : width,
       };
-      const { x, room } = sharesColumn ? column : lane;
+      const { x, spreadWidth } = sharesColumn ? column : lane;
       const y = heightOf(point);
-      if (y === null) return { ...point, x, room, lane, marker: null };
+      if (y === null) return { ...point, x, spreadWidth, lane, marker: null };
       const close = points.filter(
         (other) => Math.abs((heightOf(other) ?? Infinity) - y) < MARKER_RADIUS,
       );
       const markerX = spreadX(close, point, Math.min(width, 2 * MARKER_RADIUS));
-      return { ...point, x, room, lane, marker: { x: sharesColumn ? markerX : x, y } };
+      return { ...point, x, spreadWidth, lane, marker: { x: sharesColumn ? markerX : x, y } };
     });
   });
 }

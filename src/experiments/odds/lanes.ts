@@ -14,7 +14,7 @@ export interface RoleInterval {
 
 export interface RoleLane {
   readonly store: NodeId;
-  readonly stretches: readonly RoleInterval[];
+  readonly intervals: readonly RoleInterval[];
 }
 
 export function regionOfDraw(draw: Draw | undefined): RegionId | null {
@@ -51,6 +51,6 @@ export function lanesOf(odds: Odds): RoleLane[] {
     .toSorted((a, b) => nodeRank(a) - nodeRank(b))
     .map((store) => ({
       store,
-      stretches: intervalsOf(changes.filter(({ node }) => node === store)),
+      intervals: intervalsOf(changes.filter(({ node }) => node === store)),
     }));
 }

@@ -35,11 +35,11 @@ type BeginLine = (line: string | null) => StartedCall<RunAnswer> | Promise<Start
 export class ProgramCalls {
   readonly #ended: EndedCall[] = [];
 
-  get hasNews(): boolean {
+  get hasResults(): boolean {
     return this.#ended.length > 0;
   }
 
-  news(): ProgramProgress {
+  takeResults(): ProgramProgress {
     return { ok: true, ended: this.#ended.splice(0) };
   }
 
@@ -56,12 +56,12 @@ export class ProgramCalls {
     else lab.waits.add(begun, end);
     // Check pending waits right away, because the next command could undo a condition that this one has just satisfied.
     if (call.type === 'run' || lab.waits.ownsTime) lab.waits.sweep();
-    return this.news();
+    return this.takeResults();
   }
 
   async move(lab: LabCore): Promise<ProgramProgress> {
-    if (!this.hasNews) await lab.waits.move();
-    return this.news();
+    if (!this.hasResults) await lab.waits.move();
+    return this.takeResults();
   }
 }
 

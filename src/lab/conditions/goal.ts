@@ -61,7 +61,7 @@ export class Goal {
   }
 
   /** Checks the condition after a simulation input. Returns true if the wait is over. */
-  look(): boolean {
+  check(): boolean {
     if (this.#settled) return true;
     const result = evaluate(this.#expression, this.#vocabulary);
     if (!result.ok) this.end('bad-expression', placedMistakeWords(result.problem));
@@ -70,8 +70,8 @@ export class Goal {
   }
 
   /** Like `check`, but also times out if `now` has reached the limit. */
-  lookAt(now: Micros): boolean {
-    if (!this.look() && now >= this.limit) {
+  checkAt(now: Micros): boolean {
+    if (!this.check() && now >= this.limit) {
       this.end(
         'timed-out',
         t('This did not happen within {time}.', { time: duration(this.#within) }),
@@ -85,7 +85,7 @@ export class Goal {
    * evaluated here only on timeout.
    */
   isOverAt(now: Micros): boolean {
-    return now >= this.limit ? this.lookAt(now) : this.#settled;
+    return now >= this.limit ? this.checkAt(now) : this.#settled;
   }
 
   /** Ends the wait, unless it is already over. */

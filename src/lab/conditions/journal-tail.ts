@@ -103,7 +103,7 @@ export class JournalTail {
   }
 
   /** The record number from which the per-type lists are complete. */
-  get wholeFrom(): number {
+  get completeFrom(): number {
     return this.#completeFrom;
   }
 

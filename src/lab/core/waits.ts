@@ -165,7 +165,7 @@ export class Waits {
     const { conductor, upstream } = this.#lab;
     const { now } = conductor;
     // Force a timeout once virtual time reaches its maximum, because a later limit could never be reached.
-    if ('goal' in wait) return wait.goal.lookAt(now < TIME_MAX ? now : Infinity);
+    if ('goal' in wait) return wait.goal.checkAt(now < TIME_MAX ? now : Infinity);
     if (wait.type === 'step') return isTaken;
     // A duration is over only after all inputs at its final instant have been processed.
     return now >= limit && (upstream !== null || (conductor.nextAt() ?? Infinity) > limit);
@@ -216,7 +216,7 @@ export class Waits {
       if (isUnchanged()) return false;
       seen = conductor.records;
       this.wasClockRead = false;
-      return goals.some((goal) => goal.look());
+      return goals.some((goal) => goal.check());
     };
     const stop = (): boolean => isSettled() || --left === 0 || this.#pending.size !== size;
     await conductor.advance(limit, stop, 'input', isUnchanged);

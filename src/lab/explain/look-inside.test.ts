@@ -123,8 +123,8 @@ test('a store without a replica or without a disk says so', async () => {
     waiting: null,
     vote: 'term 7, voted for S1',
   });
-  expect((await inspect(lab, { store: 's2', region: 1 })).nothing).toBe('S2 lost its disk.');
-  expect((await inspect(lab, { store: 's3', region: 9 })).nothing).toBe(
+  expect((await inspect(lab, { store: 's2', region: 1 })).emptyMessage).toBe('S2 lost its disk.');
+  expect((await inspect(lab, { store: 's3', region: 9 })).emptyMessage).toBe(
     'S3 has no replica of Region 9.',
   );
 });

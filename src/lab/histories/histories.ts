@@ -30,7 +30,7 @@ import {
 } from './history.ts';
 import { begunWords, historiesText } from './history-words.ts';
 import {
-  fixNumbers,
+  storeNumbers,
   nextNumber,
   numberedRows,
   putRecording,
@@ -179,7 +179,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
 
   #enter(draft: D, choose: ChooseRows): Promise<Read<Switched>> {
     const store = async (storage: HistoryStorage): Promise<Read<Switched>> => {
-      const rows = await fixNumbers(storage);
+      const rows = await storeNumbers(storage);
       const chosen = choose(liveRow(this.#host, rows), rows);
       if (!chosen.ok) return chosen;
       const left = await this.#storeLive(storage, chosen.left);
@@ -274,7 +274,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
   /** Renames a history. An empty name restores the default, such as `History 2`. */
   rename(number: number, name: string): Promise<Read<unknown>> {
     return this.#host.historyStore('write', async (storage) => {
-      const rows = await fixNumbers(storage);
+      const rows = await storeNumbers(storage);
       const live = liveRow(this.#host, rows);
       const found = [live, ...rows].find((row) => row.number === number);
       if (found === undefined) return noSuchHistory(number);
@@ -287,7 +287,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
 
   remove(number: number): Promise<Read<unknown>> {
     return this.#host.historyStore('write', async (storage) => {
-      const rows = await fixNumbers(storage);
+      const rows = await storeNumbers(storage);
       const live = liveRow(this.#host, rows);
       if (live.number === number) return historyIsLive();
       const found = rows.find((row) => row.number === number);

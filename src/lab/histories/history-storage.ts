@@ -81,7 +81,7 @@ export async function numberedRows(storage: HistoryStorage): Promise<NumberedHis
 }
 
 /** Like `numberedRows`, but also stores the new numbers so that later changes cannot renumber the rows. */
-export async function fixNumbers(storage: HistoryStorage): Promise<NumberedHistory[]> {
+export async function storeNumbers(storage: HistoryStorage): Promise<NumberedHistory[]> {
   const missing = (await storage.rows()).filter(({ number }) => number === undefined);
   const rows = await numberedRows(storage);
   for (const row of rows) if (missing.some(({ key }) => key === row.key)) await storage.put(row);
@@ -152,7 +152,7 @@ export async function recordingOn(
 
 /** Deletes a history, after copying its commands into the branches that inherit them. */
 export async function removeFrom(storage: HistoryStorage, key: string): Promise<void> {
-  const rows = await fixNumbers(storage);
+  const rows = await storeNumbers(storage);
   const grandparent = rows.find((row) => row.key === key)?.parent;
   const removed = await readSegment(storage, key);
   for (const { parent, ...child } of rows) {

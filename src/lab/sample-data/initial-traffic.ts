@@ -4,7 +4,7 @@ import { PEOPLE } from '../../base/people.ts';
 import { FIRST_TRAFFIC } from '../../projections/topics/traffic/traffic-cluster.ts';
 import type { ClusterStart, Recording } from '../../sim/recording.ts';
 import { SECOND } from '../../tikv/ids.ts';
-import { filledBy } from './sample-writes.ts';
+import { startWithRequests } from './sample-writes.ts';
 import { KEYS_MAX } from '../syntax/argument-limits.ts';
 
 /**
@@ -15,7 +15,7 @@ export async function firstTraffic(plan: ClusterStart): Promise<Recording> {
   const pairs = PEOPLE.map((name) => [name, '100'] as const);
   const batches = [pairs.slice(0, KEYS_MAX), pairs.slice(KEYS_MAX)];
   const puts = batches.map((batch) => ({ type: 'batch-put', pairs: batch }) as const);
-  const conductor = await filledBy(plan, puts, 'setup');
+  const conductor = await startWithRequests(plan, puts, 'setup');
   // Traffic is counted per second, so start on a whole second to avoid a partial first count.
   await conductor.advance(Math.ceil(conductor.now / SECOND) * SECOND);
   const start = { type: 'load', client: 'c1', load: FIRST_TRAFFIC } as const;

@@ -30,7 +30,7 @@ export async function firstWrites(plan: ClusterStart): Promise<Recording> {
   const puts = Object.entries(FIRST_WRITES).map(
     ([key, value]) => ({ type: 'put', key, value }) as const,
   );
-  return (await filledBy(plan, puts, 'sample')).recording();
+  return (await startWithRequests(plan, puts, 'sample')).recording();
 }
 
 const startCopy = (
@@ -40,7 +40,7 @@ const startCopy = (
   Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords });
 
 /** Starts an in-memory cluster and runs these requests on it, one after another. */
-export async function filledBy(
+export async function startWithRequests(
   plan: ClusterStart,
   requests: readonly ClientRequest[],
   role: 'sample' | 'setup',

@@ -46,7 +46,7 @@ test('an action is listed once, and is removed or moved as a unit', async () => 
   expect(without.sentence).toMatch(/^ann would be 100 instead of 50/);
   const { other } = await whatIf(recording, { type: 'move', index, at: at + 500_000 });
   expect(actionsIn(other.rebased.recording).slice(3)).toMatchObject([
-    { at: at + 500_000, asked: [{}, {}] },
+    { at: at + 500_000, mainCommands: [{}, {}] },
   ]);
   expect(await rebase(other.rebased.recording)).toMatchObject({ hash: other.rebased.hash });
 });

@@ -86,13 +86,13 @@ function whenWords(
 }
 
 function actionWords(
-  { command, asked, mark }: RecordedAction,
+  { command, mainCommands, mark }: RecordedAction,
   perspective: WhatIfActor,
 ): WhatIfWords {
   const { isYou } = perspective;
-  const step = stepInCommands(asked, mark?.step);
+  const step = stepInCommands(mainCommands, mark?.step);
   if (step !== null) return askingWords(step.client, txnStepWords(step), isYou);
-  if (asked.length > 1) return quoted(firstFew(asked, 2, printCommand), isYou);
+  if (mainCommands.length > 1) return quoted(firstFew(mainCommands, 2, printCommand), isYou);
   return whatIfWords(command, perspective) ?? quoted(printCommand(command), isYou);
 }
 

@@ -16,7 +16,7 @@ import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
 import type { WhatIfChange, CommandChange, RuleChange } from '../verbs/verb.ts';
-import { actionAround, isSetup, ownPartOf } from '../../sim/mark.ts';
+import { actionAround, isSetup, userCommandIndexes } from '../../sim/mark.ts';
 import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 
@@ -24,16 +24,16 @@ export interface RecordedAction extends TimedCommand {
   /** The recording index of the action's first command, not counting its setup or an enclosing `begin`. */
   readonly index: number;
   /** The action's main commands, without its setup or an enclosing `begin` and `commit`. */
-  readonly asked: readonly Command[];
+  readonly mainCommands: readonly Command[];
 }
 
 export function actionAt({ commands }: Recording, index: number): RecordedAction | null {
-  const actionCommands = ownPartOf(commands, index).map((i) => ({
+  const actionCommands = userCommandIndexes(commands, index).map((i) => ({
     ...must(commands[i], 'a command'),
     index: i,
   }));
   const main = mainCommandsOf(actionCommands);
-  return main[0] ? { ...main[0], asked: main.map(({ command }) => command) } : null;
+  return main[0] ? { ...main[0], mainCommands: main.map(({ command }) => command) } : null;
 }
 
 export const actionsIn = (recording: Recording): RecordedAction[] =>
@@ -41,8 +41,8 @@ export const actionsIn = (recording: Recording): RecordedAction[] =>
     i > 0 && mark?.continues ? [] : (actionAt(recording, i) ?? []),
   );
 
-export const actionLine = ({ asked }: RecordedAction): string =>
-  asked.map((command) => printCommand(command)).join('; ');
+export const actionLine = ({ mainCommands }: RecordedAction): string =>
+  mainCommands.map((command) => printCommand(command)).join('; ');
 
 export const changedCommand = (
   recording: Recording,
@@ -51,7 +51,7 @@ export const changedCommand = (
 
 /** Returns the indexes of the recorded commands that the change removes, moves or modifies. */
 export const changedPart = ({ commands }: Recording, change: WhatIfChange): number[] =>
-  change.type === 'rule-off' ? [] : ownPartOf(commands, change.index);
+  change.type === 'rule-off' ? [] : userCommandIndexes(commands, change.index);
 
 /**
  * Returns the forbidden time span around `at`, or null if the action at `index` can be moved there. An action may

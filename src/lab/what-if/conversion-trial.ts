@@ -102,7 +102,7 @@ export class ConversionTrial {
   }
 
   /** Checks that the conversion at `index` succeeded, from reading the raw keys to deleting them. */
-  isWhole(index: number): boolean {
+  isConversionComplete(index: number): boolean {
     const setup = this.#setupOf(index);
     return (
       setup[0]?.request.type === 'batch-get' &&

@@ -14,7 +14,7 @@ import {
 } from '../../projections/explanations/actions/request-offer.ts';
 import { shown } from '../../projections/state/format.ts';
 import { SETUP_TXN } from '../../projections/state/samples.ts';
-import { actionAround, ownPartOf, type Mark } from '../../sim/mark.ts';
+import { actionAround, userCommandIndexes, type Mark } from '../../sim/mark.ts';
 import { rebase, type RebaseOptions } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
@@ -25,7 +25,7 @@ import { samplesIn, ConversionTrial, type StrayWrite } from './conversion-trial.
 /** Describes how a history departs from its recording: through a “What if” change, an undo or another seed. */
 interface Variation {
   /** Checks whether the command at `index` comes after the histories diverge, and so may be replaced. */
-  readonly isFree: (index: number) => boolean;
+  readonly isReplaceable: (index: number) => boolean;
   /** The recording index of the action that the change applies to, if any. */
   readonly moved?: number;
   /** Runs the changed history from the beginning, and reports commands by their index in the recording. */
@@ -112,20 +112,23 @@ class ConversionRepairer implements Repairs {
     this.#variation = variation;
     this.#conversions = new Set(
       commands.flatMap(({ mark }, i) =>
-        mark?.role === 'convert' && variation.isFree(i) ? actionAround(commands, i).from : [],
+        mark?.role === 'convert' && variation.isReplaceable(i)
+          ? actionAround(commands, i).from
+          : [],
       ),
     );
   }
 
   isNeeded(): boolean {
     const isLaterRequest = ({ command }: TimedCommand, index: number): boolean =>
-      this.#variation.isFree(index) && (command.type === 'request' || command.type === 'load');
+      this.#variation.isReplaceable(index) &&
+      (command.type === 'request' || command.type === 'load');
     return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(isLaterRequest);
   }
 
   /** Repairs only the earliest kind of mismatch, since it may have caused the others. Returns false if none remain. */
   repair(trial: ConversionTrial, strays: readonly StrayWrite[]): boolean {
-    const replaceable = strays.filter(({ index }) => this.#variation.isFree(index));
+    const replaceable = strays.filter(({ index }) => this.#variation.isReplaceable(index));
     if (this.#repairWrites(replaceable.filter(({ space }) => space === 'txn'))) return true;
     // If the conversion missed a raw write issued before the histories diverge, that write cannot be changed, so drop
     // the conversion.
@@ -135,7 +138,7 @@ class ConversionRepairer implements Repairs {
     for (const first of this.#conversions) {
       const hasChanged = this.#updateCopiedValues(first, trial.valuesFor(first));
       if (hasChanged && ++this.#copies <= COPIES_MAX) return true;
-      if (!hasChanged && trial.isWhole(first) && !missedEarlierWrite) continue;
+      if (!hasChanged && trial.isConversionComplete(first) && !missedEarlierWrite) continue;
       this.#conversions.delete(first);
       for (const index of this.#indexesInAction(first)) this.replaced.set(index, []);
       this.leftOut.set(this.#actionIndex(first), null);
@@ -150,7 +153,8 @@ class ConversionRepairer implements Repairs {
       const action = this.#actionIndex(stray.index);
       if (seen.has(action)) continue;
       seen.add(action);
-      for (const index of ownPartOf(this.#recording.commands, action)) this.replaced.set(index, []);
+      for (const index of userCommandIndexes(this.#recording.commands, action))
+        this.replaced.set(index, []);
       const isMoved = action === this.#variation.moved;
       if (!isMoved) this.leftOut.set(action, stray);
       else if (!this.#switchSpace(stray)) this.leftOut.set(action, this.#switched ?? stray);
@@ -160,8 +164,9 @@ class ConversionRepairer implements Repairs {
 
   /** Switches the moved write between raw and transactional. Returns false if it has no equivalent or was already switched. */
   #switchSpace(stray: StrayWrite): boolean {
-    const { index, command, asked } = changedCommand(this.#recording, stray);
-    if (this.#switched !== null || asked.length > 1 || command.type !== 'request') return false;
+    const { index, command, mainCommands } = changedCommand(this.#recording, stray);
+    if (this.#switched !== null || mainCommands.length > 1 || command.type !== 'request')
+      return false;
     const requests =
       stray.space === 'raw'
         ? asTransaction(command.request, samplesIn(this.#recording))

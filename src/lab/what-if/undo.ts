@@ -31,7 +31,7 @@ export async function runWithout(
       run: replay,
     });
   const { replaced, leftOut } = await fitConversion(recording, {
-    isFree: (later) => later >= to,
+    isReplaceable: (later) => later >= to,
     run,
     onProgress: () => progress.onProgress?.({ commands: from, at: conductor.now }),
   });

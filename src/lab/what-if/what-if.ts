@@ -79,7 +79,7 @@ export async function whatIf(
     return moved ? operationId(moved.at, command) : id;
   };
   const { replaced, leftOut } = await fitConversion(recording, {
-    isFree: (index) => (recording.commands[index]?.at ?? 0) >= fork,
+    isReplaceable: (index) => (recording.commands[index]?.at ?? 0) >= fork,
     ...(changed && { moved: changed.index }),
     run: (fitted, options) => runChanged(recording, change, fitted, options),
     onProgress: () => onProgress?.(0),

@@ -11,7 +11,7 @@ import type { BlockingLock, PendingWork, PendingCall } from '../state/clients.ts
 import { ownClient, type Writable } from '../state/copy-on-write.ts';
 import type { Flight } from '../state/messages.ts';
 import type { World } from '../state/world.ts';
-import { asksFor, pendingOf } from '../topics/clients/pending.ts';
+import { accessesLockedKey, pendingOf } from '../topics/clients/pending.ts';
 import { isAlive } from '../topics/cluster/selectors.ts';
 import { errorsIn } from '../topics/programs/wire.ts';
 import { txnOf } from '../topics/transactions/transaction.ts';
@@ -80,7 +80,7 @@ function locksAfter(
     );
     return [{ key, lockTs, found: null, queuedAt: null, ...before, by }];
   });
-  return [...known.filter((lock) => !asksFor(by, lock)), ...encountered];
+  return [...known.filter((lock) => !accessesLockedKey(by, lock)), ...encountered];
 }
 
 export function foldPendingAnswer(world: World, at: Micros, { to, message }: Flight): void {

@@ -141,9 +141,10 @@ class Draft {
   /** Whether the commands from `index` on match the run's, and the run's next command is still in the future. */
   #isOnCourse(index: number): boolean {
     const { commands, end } = this.#run.recording;
-    const { commands: issued, now, stand } = this.#lab.conductor;
-    const next = commands[issued.length] ?? end ?? stand;
-    const isAhead = now <= next.at && (stand.after === null || isBefore(stand.after, keyAt(next)));
+    const { commands: issued, now, position } = this.#lab.conductor;
+    const next = commands[issued.length] ?? end ?? position;
+    const isAhead =
+      now <= next.at && (position.after === null || isBefore(position.after, keyAt(next)));
     const isSame = (timed: TimedCommand, i: number): boolean =>
       equalPlain({ ...timed, mark: null }, { ...commands[index + i], mark: null });
     return isAhead && issued.slice(index).every(isSame);

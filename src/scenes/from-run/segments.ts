@@ -75,7 +75,7 @@ export async function runSegmentsOf(recording: Recording): Promise<RunSegment[]>
     const [request] = action.length > 0 ? tryRequestsBehind(world, action) : [];
     const commands = await issueAll(run, action);
     const began = conductor.now;
-    const settledAt = await watchUntil(run, all[to] ?? recording.end ?? conductor.stand);
+    const settledAt = await watchUntil(run, all[to] ?? recording.end ?? conductor.position);
     const ending = {
       outcome: fingerprintOf(run),
       lasted: conductor.now - began,

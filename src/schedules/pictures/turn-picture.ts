@@ -94,7 +94,7 @@ function programLeft(player: SchedulePlayer, txn: number): RemainingProgram {
   const steps = left
     .filter(([, { does }], place) => place === 0 || mode !== 'none' || does !== 'commit')
     .map(([index, step]) => plannedLabel(step, defaults.get(index)));
-  const status = player.standingOf(txn);
+  const status = player.statusOf(txn);
   if (status !== 'running') return { txn, steps, state: status };
   return { txn, steps, state: left.length > 0 ? 'ready' : 'done' };
 }

@@ -133,7 +133,7 @@ export class SchedulePlayer {
     );
   }
 
-  standingOf(txn: number): 'running' | 'waiting' | 'failed' {
+  statusOf(txn: number): 'running' | 'waiting' | 'failed' {
     const { state, open } = this.#programOf({ txn });
     if (state !== 'running') return 'failed';
     return open === null ? 'running' : 'waiting';

@@ -193,12 +193,12 @@ export class PeerPast {
   }
 
   /** Notes that a write to the raft queue contains this term and vote. */
-  promise(write: number, term: number, vote: number): void {
+  startHardStateWrite(write: number, term: number, vote: number): void {
     this.promises.push({ write, term, vote });
   }
 
   /** Marks this write and all earlier ones as durable. */
-  keep(write: number): void {
+  finishHardStateWrites(write: number): void {
     if (this.promises.length === 0) return;
     let done = 0;
     for (const promise of this.promises) {

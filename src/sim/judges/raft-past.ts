@@ -122,7 +122,7 @@ export class RegionPast {
   }
 
   /** Resets the history to this survivor's log after an unsafe recovery. `kept` is the last applied entry that survived. */
-  goOnFrom(survivor: PeerPast, kept: number): void {
+  resetToSurvivor(survivor: PeerPast, kept: number): void {
     const { committed, leaders } = this;
     let index = Math.max(survivor.committed, committed.base) + 1;
     const isKept = (known?: FirstCommit, survivorEntry?: TrackedEntry) =>
@@ -237,7 +237,7 @@ export class RaftPast {
   }
 
   /** Returns a running replica's contents now, or once it has applied entry `index`. */
-  holding(region: RegionId, node: NodeId, index?: number): ReplicaContents | null {
+  replicaContents(region: RegionId, node: NodeId, index?: number): ReplicaContents | null {
     const peer = this.peer(region, node);
     if (peer?.alive !== true || !peer.initialized) return null;
     return replicaContentsOf(this.#order, { region, node, applied: index ?? peer.applied });
@@ -269,7 +269,8 @@ export class RaftPast {
       }
       case 'disk/durable': {
         const { queue, write } = (record as RecordOf<typeof type>).event;
-        if (queue === 'raft') for (const peer of this.peersOn(id.node)) peer.keep(write);
+        if (queue === 'raft')
+          for (const peer of this.peersOn(id.node)) peer.finishHardStateWrites(write);
         return;
       }
       case 'raft/committed': {
@@ -301,7 +302,7 @@ export class RaftPast {
         // those may still receive it.
         for (const node of region.forcedWithout)
           if (region.peerOn(node)?.alive !== true) this.#removePeer(region.id, node);
-        return region.goOnFrom(survivor, losses[0]?.kept ?? region.reached);
+        return region.resetToSurvivor(survivor, losses[0]?.kept ?? region.reached);
       }
       case 'raftstore/peer-started':
         return this.#start(record as RecordOf<'raftstore/peer-started'>);
@@ -437,7 +438,7 @@ function takeRaft({ event, id }: JournalRecord, region: RegionPast, peer: PeerPa
       peer.conf = event.confState;
       return;
     case 'raftstore/hard-state-written':
-      return peer.promise(event.write, event.term, event.vote);
+      return peer.startHardStateWrite(event.write, event.term, event.vote);
     case 'raftstore/log-compacted':
       peer.forget(event.index);
       return region.prune();

@@ -62,7 +62,7 @@ export function safeTsComplete(): Judge {
           claims.delete(replica);
           return null;
         case 'raftstore/safe-ts-changed': {
-          const held = past.holding(region, id.node);
+          const held = past.replicaContents(region, id.node);
           claims.delete(replica);
           if (held === null || event.safeTs === 0) return null;
           const claim = { region, safeTs: event.safeTs, held, by: id };
@@ -73,7 +73,7 @@ export function safeTsComplete(): Judge {
         case 'raftstore/region-merged':
         case 'raftstore/snapshot-installed': {
           const claim = claims.get(replica);
-          const held = past.holding(region, id.node, event.index);
+          const held = past.replicaContents(region, id.node, event.index);
           if (claim === undefined || held === null) return null;
           return missingCommit({ ...claim, held: { ...held, range: event.to } }, past, relocked);
         }
@@ -130,7 +130,7 @@ function lateCommit(
   const ts = tsOf(event.commitTs);
   const bound = boundOf('txn', key);
   for (const { region, safeTs, by } of claims) {
-    const held = safeTs < ts ? null : past.holding(region, by.node);
+    const held = safeTs < ts ? null : past.replicaContents(region, by.node);
     if (held === null || !regionHolds(held.range, bound)) continue;
     const txn = txnWords(past, tsOf(event.startTs));
     return {

@@ -22,7 +22,7 @@ export class LossClients {
   >();
   #values = 0;
   /** Whether clients may begin new work. While false, they only finish their open transactions. */
-  begins = true;
+  mayBegin = true;
   /** While true, no client commits, so that transactions stay open with their pessimistic locks. */
   holdsCommits = false;
 
@@ -40,14 +40,14 @@ export class LossClients {
     const rng = this.#rng;
     const isIdle = (client: NodeId, maxOpen = 0): boolean =>
       world.nodes[client]?.status === 'up' && (world.clients[client]?.open.length ?? 0) <= maxOpen;
-    if (this.begins && isIdle(RAW_CLIENT, 2) && chance(rng, 250_000))
+    if (this.mayBegin && isIdle(RAW_CLIENT, 2) && chance(rng, 250_000))
       await conductor.give({ type: 'request', client: RAW_CLIENT, request: this.#rawWrite() });
     for (const client of this.#modes.length === 0 ? [] : TXN_CLIENTS) {
       const incarnation = world.nodes[client]?.incarnation ?? 0;
       const known = this.#scripts.get(client);
       const script = known?.incarnation === incarnation ? known : { requests: [], incarnation };
       this.#scripts.set(client, script);
-      if (script.requests.length === 0 && this.begins && isIdle(client))
+      if (script.requests.length === 0 && this.mayBegin && isIdle(client))
         script.requests = this.#transaction();
       // Loop, because a buffered write completes immediately and leaves the client free for its next request.
       while (isIdle(client) && !(this.holdsCommits && script.requests[0]?.type === 'commit')) {

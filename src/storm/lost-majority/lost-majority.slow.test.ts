@@ -61,7 +61,7 @@ beforeAll(async () => {
     const result = await runLostMajority({
       seed,
       plan: { ...drawn, features },
-      onTrial: (trial) => void trials.push(trial),
+      onEvidence: (trial) => void trials.push(trial),
     });
     breaches.push(...result.breaches.map((breach) => `seed ${seed}: ${breach}`));
   }
@@ -187,8 +187,8 @@ const WRONG_FORECASTS: readonly (readonly [what: string, change: Change, found: 
 ];
 
 test.each(WRONG_FORECASTS)('the oracle fails a forecast that %s', (_what, change, found) => {
-  const problems = trials.flatMap(({ promised, ...trial }) =>
-    forecastProblems({ ...trial, promised: { ...promised, forecast: change(promised.forecast) } }),
+  const problems = trials.flatMap(({ snapshot, ...trial }) =>
+    forecastProblems({ ...trial, snapshot: { ...snapshot, forecast: change(snapshot.forecast) } }),
   );
   expect(problems.join('\n')).toMatch(found);
 });

@@ -17,7 +17,7 @@ import { peerOn, regionHolds, type Region } from '../../tikv/raftstore/region.ts
 import { KEYS, LossClients, RAW_CLIENT, TXN_CLIENTS } from './clients.ts';
 import { drawLoss, settingsFor, type LossFeature, type LossPlan, type LossMoment } from './plan.ts';
 import {
-  isGivenUp,
+  areDisconnected,
   removalNoticeHolds,
   planWith,
   playStagedLoss,
@@ -88,18 +88,18 @@ export interface LossOptions {
   readonly stores?: number | undefined;
   readonly broken?: readonly string[];
   /** A scripted failure to use instead of the timing and lag drawn from the seed. */
-  readonly twist?: StagedLoss | undefined;
+  readonly stagedLoss?: StagedLoss | undefined;
   /** Overrides the plan generated from the seed. */
   readonly plan?: LossPlan;
   /** Skips replaying the recording. */
   readonly isRunOnce?: boolean;
   /** Called with the evidence used to check the recovery, if the test gets that far. */
-  readonly onTrial?: (evidence: RecoveryEvidence) => void;
+  readonly onEvidence?: (evidence: RecoveryEvidence) => void;
 }
 
 export async function runLostMajority(options: LossOptions): Promise<StormResult> {
   const { seed, stores, broken = [], isRunOnce = seed % REPLAYED_ONE_IN !== 0 } = options;
-  const { twist: staged } = options;
+  const { stagedLoss: staged } = options;
   const plan =
     staged === undefined
       ? (options.plan ?? drawLoss(seed, stores))
@@ -123,8 +123,8 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   const since = storm.conductor.now;
   const forecast = await loss.recover(failed);
   const stuck = await recoveryProblem(storm, since);
-  const found = stuck === null ? await loss.judge(ledger, forecast, options.onTrial) : [stuck];
-  return storm.judged(found, isRunOnce);
+  const found = stuck === null ? await loss.judge(ledger, forecast, options.onEvidence) : [stuck];
+  return storm.buildResult(found, isRunOnce);
 }
 
 class LostMajority {
@@ -215,7 +215,7 @@ class LostMajority {
       await this.#storm.askPd(request);
       await this.#runClients(8_000_000, isReady);
     };
-    this.#clients.begins = false;
+    this.#clients.mayBegin = false;
     await this.#runClients(8_000_000, () => Object.keys(world.pd.regions).length > 0);
     if (this.#has('learner')) {
       const rules = [
@@ -239,7 +239,7 @@ class LostMajority {
       else if (chance(rng, 400_000))
         await askAndWait({ type: 'transfer-leader', region: region.id, store });
     }
-    this.#clients.begins = true;
+    this.#clients.mayBegin = true;
     await this.#runClients(between(rng, 300_000, 900_000));
   }
 
@@ -380,7 +380,7 @@ class LostMajority {
       storm: this.#storm,
       rng: this.#rng,
       region: () => this.#region(),
-      pass: (micros, isDue, isExact) => this.#runClients(micros, isDue, isExact),
+      runClients: (micros, isDue, isExact) => this.#runClients(micros, isDue, isExact),
       split: () => this.#split(1),
     });
   }
@@ -485,7 +485,7 @@ class LostMajority {
   async waitForPd(failed: readonly StoreId[]): Promise<void> {
     const { world } = this.#storm;
     const rng = this.#rng;
-    this.#clients.begins = false;
+    this.#clients.mayBegin = false;
     if (this.#has('late-news')) await this.#give(...removalNoticeHolds(world));
     await this.#heal(null);
     if (this.#has('pd-restarts')) {
@@ -508,7 +508,8 @@ class LostMajority {
         pick(rng, [3_200_000, 3_200_000, 3_200_000, between(rng, 4, 14) * 1_000_000]),
       );
     const isKnown = (id: StoreId): boolean => id in world.pd.stores;
-    const isReady = (): boolean => isGivenUp(world, failed) && servingStores(world).every(isKnown);
+    const isReady = (): boolean =>
+      areDisconnected(world, failed) && servingStores(world).every(isKnown);
     await this.#runClients(5_000_000, isReady);
   }
 
@@ -542,7 +543,7 @@ class LostMajority {
   async judge(
     ledger: RecoveryLedger,
     forecast: ForecastSnapshot,
-    onTrial: LossOptions['onTrial'],
+    onEvidence: LossOptions['onEvidence'],
   ): Promise<StormViolation[]> {
     const storm = this.#storm;
     const { world } = storm;
@@ -557,8 +558,8 @@ class LostMajority {
     const txnKeys = this.#space === 'txn' ? KEYS : [];
     const finalState = await resolvedFinalState(storm, txnKeys);
     if (typeof finalState === 'string') return [...stuck, finalState];
-    const evidence = { ledger, promised: forecast, remains: finalState };
-    onTrial?.(evidence);
+    const evidence = { ledger, snapshot: forecast, finalState };
+    onEvidence?.(evidence);
     const wrong = forecastProblems(evidence);
     const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
     // Split once more, because only a new split could reuse a Region version that the lost stores had already used.

@@ -34,7 +34,7 @@ export interface LossContext {
   /** Returns the current state of the storm's target Region. */
   region(): Region;
   /** Lets the clients work until the time is up or `isDue` returns true. */
-  pass(micros: Micros, isDue?: () => boolean, isExact?: boolean): Promise<void>;
+  runClients(micros: Micros, isDue?: () => boolean, isExact?: boolean): Promise<void>;
   split(): PdCommand;
 }
 
@@ -54,8 +54,8 @@ const STAGED_LOSSES: Readonly<
     const store = freeStore(context, context.region());
     await changeUntilStored(context, { do: 'add-peer', store }, survivor);
     await kill(context, survivor);
-    await context.pass(1_000_000, () => peerOn(context.region(), store) !== undefined);
-    await context.pass(between(context.rng, 300_000, 900_000));
+    await context.runClients(1_000_000, () => peerOn(context.region(), store) !== undefined);
+    await context.runClients(between(context.rng, 300_000, 900_000));
     await runOperator(context, { type: 'remove-peer', region: context.region().id, store });
     return doomed;
   },
@@ -137,19 +137,19 @@ async function waitForPdCheck(context: LossContext): Promise<void> {
   const delay =
     settings['raftstore.max-leader-missing-duration'] +
     2 * settings['raftstore.peer-stale-state-check-interval'];
-  await context.pass(microsOf(delay));
+  await context.runClients(microsOf(delay));
 }
 
 /** Delivers the survivor's removal notice at the earliest moment at which a recovery could begin. */
 async function deliverRemovalLate(context: LossContext, failed: readonly StoreId[]): Promise<void> {
   const { world } = context.storm;
   await context.storm.giveAll(removalNoticeHolds(world));
-  await context.pass(5_000_000, () => isGivenUp(world, failed));
+  await context.runClients(5_000_000, () => areDisconnected(world, failed));
   await releaseRemovalNotices(context.storm, failed);
-  await context.pass(300_000);
+  await context.runClients(300_000);
 }
 
-export const isGivenUp = ({ pd }: World, failed: readonly StoreId[]): boolean =>
+export const areDisconnected = ({ pd }: World, failed: readonly StoreId[]): boolean =>
   failed.every((id) => pd.stores[id]?.state !== 'Up');
 
 /** Returns commands that hold all messages from other stores to any store that does not know its replica was removed. */
@@ -191,8 +191,8 @@ function freeStore({ storm, rng }: LossContext, region: Region): StoreId {
 async function runOperator(context: LossContext, request: PdCommand): Promise<void> {
   const { world } = context.storm;
   await context.storm.askPd(request);
-  await context.pass(4_000_000, () => Object.keys(world.pd.operators).length === 0);
-  await context.pass(between(context.rng, 100_000, 400_000));
+  await context.runClients(4_000_000, () => Object.keys(world.pd.operators).length === 0);
+  await context.runClients(between(context.rng, 100_000, 400_000));
 }
 
 /** Has the leader propose a change, and stops time as soon as `store` has the entry on its disk. */
@@ -214,5 +214,5 @@ async function changeUntilStored(
         content.type === 'admin' && index > replica.applied && index <= replica.persistedIndex,
     );
   };
-  await context.pass(1_000_000, isStored, true);
+  await context.runClients(1_000_000, isStored, true);
 }

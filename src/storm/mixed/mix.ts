@@ -185,7 +185,7 @@ const IN_FOCUS_PERCENT = 60;
 const OFF_FOCUS_PERCENT = 14;
 
 export interface StormMix {
-  readonly chapter: StormFocus;
+  readonly focus: StormFocus;
   readonly stores: number;
   readonly clients: number;
   /** How long faults are injected, in virtual seconds. */
@@ -201,26 +201,26 @@ export function drawMix(
   fixed: Partial<Record<MixFeatureName, boolean>> = {},
 ): StormMix {
   const rng = newRng(seed, 'mix');
-  const chapter = pick(rng, [TXN, TXN, TXN, GC, PLACEMENT, PLACEMENT, PLACEMENT, RAFT, RAFT]);
+  const focus = pick(rng, [TXN, TXN, TXN, GC, PLACEMENT, PLACEMENT, PLACEMENT, RAFT, RAFT]);
   // Each feature has its own random stream, so that adding one does not change the features of existing seeds.
   const isDrawn = (name: MixFeatureName): boolean => {
     const { in: focuses = [], percent, late, needs } = MIX_FEATURES[name];
     if (fixed[name] !== undefined) return fixed[name];
     if (late === true && seed <= LAST_PINNED_SEED) return false;
     if (needs !== undefined && !isDrawn(needs)) return false;
-    const share = percent ?? (focuses.includes(chapter) ? IN_FOCUS_PERCENT : OFF_FOCUS_PERCENT);
+    const share = percent ?? (focuses.includes(focus) ? IN_FOCUS_PERCENT : OFF_FOCUS_PERCENT);
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };
   const drawn = MIX_FEATURE_NAMES.filter(isDrawn);
   const hasWork = (['raw', '2pc', 'async', '1pc', 'pessimistic'] as const).some(isDrawn);
   return {
-    chapter,
-    stores: pick(rng, chapter === PLACEMENT ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
-    clients: between(rng, chapter === PLACEMENT ? 2 : 3, 4),
+    focus,
+    stores: pick(rng, focus === PLACEMENT ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
+    clients: between(rng, focus === PLACEMENT ? 2 : 3, 4),
     // GC tests run longer, because a version must be 20 s old before it can be collected.
-    seconds: chapter === GC ? 36 : 12,
+    seconds: focus === GC ? 36 : 12,
     pace: pick(rng, [300_000, 600_000, 1_200_000]),
-    drawn: hasWork ? drawn : [chapter === TXN || chapter === GC ? 'async' : 'raw', ...drawn],
+    drawn: hasWork ? drawn : [focus === TXN || focus === GC ? 'async' : 'raw', ...drawn],
   };
 }
 
@@ -261,7 +261,7 @@ export const trafficMix = (seed: number): StormMix =>
 export const safeTsMix =
   (...more: MixFeatureName[]) =>
   (): StormMix => ({
-    chapter: TXN,
+    focus: TXN,
     stores: 3,
     clients: 3,
     seconds: 12,
@@ -271,7 +271,7 @@ export const safeTsMix =
 
 /** Tests only PD leadership. With odd seeds, PD's lease outlasts an election. */
 export const pdGroupMix = (seed: number): StormMix => ({
-  chapter: TXN,
+  focus: TXN,
   stores: 3,
   clients: 4,
   seconds: 20,
@@ -289,7 +289,7 @@ export const pdGroupMix = (seed: number): StormMix => ({
 
 /** Tests only merges. Odd seeds use raw keys and lease reads, and even seeds use transactions. */
 export const mergeMix = (seed: number): StormMix => ({
-  chapter: RAFT,
+  focus: RAFT,
   stores: 3,
   clients: 4,
   seconds: 12,
@@ -305,7 +305,7 @@ export const mergeMix = (seed: number): StormMix => ({
  * hide a stale one.
  */
 export const mergeUnderCommitsMix = (): StormMix => ({
-  chapter: TXN,
+  focus: TXN,
   stores: 3,
   clients: 4,
   seconds: 20,
@@ -315,7 +315,7 @@ export const mergeUnderCommitsMix = (): StormMix => ({
 
 /** Tests deposed PD leaders that rejoin the group, with a lease that outlasts an election. */
 export const pdRejoinMix = (): StormMix => ({
-  chapter: TXN,
+  focus: TXN,
   stores: 3,
   clients: 2,
   seconds: 30,
@@ -325,7 +325,7 @@ export const pdRejoinMix = (): StormMix => ({
 
 /** Tests only a lost majority. With five replicas, two survive and can disagree. */
 export const recoveryMix = (): StormMix => ({
-  chapter: RAFT,
+  focus: RAFT,
   stores: 5,
   clients: 3,
   seconds: 16,
@@ -335,7 +335,7 @@ export const recoveryMix = (): StormMix => ({
 
 /** One store is lost, and another store's disk stays almost full. */
 export const fullDiskMix = (): StormMix => ({
-  chapter: PLACEMENT,
+  focus: PLACEMENT,
   stores: 3,
   clients: 2,
   seconds: 6,
@@ -345,7 +345,7 @@ export const fullDiskMix = (): StormMix => ({
 
 /** Splits and merges Regions while one store is down and all the others are replaced. */
 export const replacementMix = (): StormMix => ({
-  chapter: PLACEMENT,
+  focus: PLACEMENT,
   stores: 3,
   clients: 2,
   seconds: 24,
@@ -355,7 +355,7 @@ export const replacementMix = (): StormMix => ({
 
 /** Replicas are removed before their snapshots arrive, and their Regions are then merged away. */
 export const emptyPeerMix = (): StormMix => ({
-  chapter: PLACEMENT,
+  focus: PLACEMENT,
   stores: 5,
   clients: 2,
   seconds: 14,
@@ -365,7 +365,7 @@ export const emptyPeerMix = (): StormMix => ({
 
 /** Placement rules change in a cluster that has few stores to spare. */
 export const tightRulesMix = (seed: number): StormMix => ({
-  chapter: PLACEMENT,
+  focus: PLACEMENT,
   stores: 3 + (seed % 2),
   clients: 2,
   seconds: 6,

@@ -256,7 +256,7 @@ export class SwarmStorm implements StormKind {
     const due = this.#followUps.filter(({ at }) => conductor.now >= at - FOLLOW_UP_LEAD);
     this.#followUps = this.#followUps.filter((followUp) => !due.includes(followUp));
     for (const { context, actions } of due) await this.#strike(storm, context, actions);
-    const { frequent, rare } = STEPS[this.#mix.chapter];
+    const { frequent, rare } = STEPS[this.#mix.focus];
     faults.wanted = [
       ...(conductor.now >= this.#nextFaultAt ? [pick(rng, frequent)] : []),
       ...(conductor.now >= this.#lastFaultAt + 30_000
@@ -387,7 +387,7 @@ export class SwarmStorm implements StormKind {
     const stuck = await waitUntilIdle(storm, this.#faultsEndedAt);
     if (stuck.length > 0) return stuck;
     const audit = await this.#majorityLoss?.audit(storm);
-    if (audit?.hasTorn === true) this.#bank?.excuse();
+    if (audit?.hasTorn === true) this.#bank?.skipBalanceChecks();
     return [
       ...(audit?.breaches ?? []),
       ...((await this.#bank?.afterwards(storm)) ?? []),
@@ -423,12 +423,12 @@ function bankOptionsOf({ drawn, stores }: StormMix): BankClientOptions | null {
   if (modes.length === 0) return null;
   return {
     modes,
-    adds: 8,
-    shops: 0,
-    notes: has('unlocked-keys'),
-    collects: has('gc') ? 12 : 0,
-    looksBack: has('old-reads') ? 15 : 0,
-    thinks: has('long-transactions') ? 25 : 0,
+    sumPercent: 8,
+    hotSpotPercent: 0,
+    writesUnlockedKey: has('unlocked-keys'),
+    gcPercent: has('gc') ? 12 : 0,
+    pastSumPercent: has('old-reads') ? 15 : 0,
+    idlePercent: has('long-transactions') ? 25 : 0,
     ...(has('follower-reads') ? { replicas: stores } : {}),
   };
 }

@@ -54,7 +54,7 @@ export class MajorityLoss {
 
   /** Whether any keys have been recovered from a survivor or recreated empty. */
   get hasRecovered(): boolean {
-    return this.#ledger.restarts.length > 0;
+    return this.#ledger.restoredRanges.length > 0;
   }
 
   note(record: JournalRecord): void {
@@ -147,11 +147,11 @@ export class MajorityLoss {
     const ledger = this.#ledger;
     const finalState = await resolvedFinalState(storm, []);
     if (typeof finalState === 'string') return { hasTorn: false, breaches: [finalState] };
-    const promised = this.#final?.forecast ?? null;
+    const snapshot = this.#final?.forecast ?? null;
     const txns = [...ledger.txns.values()];
     return {
       hasTorn: this.hasRecovered && txns.some((txn) => isDamaged(txn, ledger, finalState)),
-      breaches: promised ? forecastProblems({ ledger, promised, remains: finalState }) : [],
+      breaches: snapshot ? forecastProblems({ ledger, snapshot, finalState }) : [],
     };
   }
 }

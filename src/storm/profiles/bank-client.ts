@@ -29,23 +29,23 @@ const MODES: readonly TxnMode[] = [
 /** Configures the workload. Most numbers are percentages of the client's actions or payments. */
 export interface BankClientOptions {
   /** The share of actions that run GC. */
-  readonly collects: number;
+  readonly gcPercent: number;
   /** The share of actions that sum the accounts at the current timestamp. */
-  readonly adds: number;
+  readonly sumPercent: number;
   /** The share of actions that sum the accounts at an earlier timestamp. */
-  readonly looksBack: number;
+  readonly pastSumPercent: number;
   /** The share of transactions during which the client idles. */
-  readonly thinks: number;
+  readonly idlePercent: number;
   /** The share of payments that go to the last account, which makes it a conflict hot spot. */
-  readonly shops: number;
+  readonly hotSpotPercent: number;
   /** The transaction modes for payments. Defaults to all of `MODES`. */
   readonly modes?: readonly TxnMode[];
   /** If set, half of the reads go to a replica on one of the first `replicas` stores. */
   readonly replicas?: number;
   /** A pessimistic payment also writes `NOTE`, which it does not lock. */
-  readonly notes?: boolean;
+  readonly writesUnlockedKey?: boolean;
   /** Payments commit step by step. Half of the account sums and half of the pessimistic payments use read committed. */
-  readonly byHand?: boolean;
+  readonly isStepwise?: boolean;
 }
 
 export interface BankContext {
@@ -54,7 +54,7 @@ export interface BankContext {
   readonly rng: Rng;
   /** Returns a past timestamp at which the accounts already existed. */
   readonly past: () => number;
-  readonly tell: (breach: StormViolation) => void;
+  readonly report: (breach: StormViolation) => void;
 }
 
 /** A pause in which the client sends nothing. */
@@ -69,19 +69,19 @@ export type BankClientScript = Script<never>;
 
 export function* bankClientScript(bank: BankContext): BankClientScript {
   const { rng, accounts } = bank;
-  const { collects, adds, looksBack, modes = MODES } = bank.habits;
+  const { gcPercent, sumPercent, pastSumPercent, modes = MODES } = bank.habits;
   for (;;) {
     let roll = below(rng, 100);
-    if ((roll -= collects) < 0) yield { type: 'gc', safePoint: null };
-    else if ((roll -= adds) < 0) yield* sumAccounts(bank, drawLevel(bank));
-    else if ((roll -= looksBack) < 0) {
+    if ((roll -= gcPercent) < 0) yield { type: 'gc', safePoint: null };
+    else if ((roll -= sumPercent) < 0) yield* sumAccounts(bank, drawLevel(bank));
+    else if ((roll -= pastSumPercent) < 0) {
       const at = bank.past();
       if (chance(rng, 500_000)) yield* sumAccounts(bank, { at });
       else {
         const outcome = yield { type: 'read', keys: accounts, at };
         checkTotal(bank, outcome);
       }
-    } else if (chance(rng, bank.habits.byHand ? 850_000 : 500_000))
+    } else if (chance(rng, bank.habits.isStepwise ? 850_000 : 500_000))
       yield* pay(bank, pick(rng, modes));
     else {
       const [from, to] = pickTwo(bank);
@@ -92,7 +92,7 @@ export function* bankClientScript(bank: BankContext): BankClientScript {
 
 /** Picks the isolation level. A sum is correct at either level, because a single statement reads a single snapshot. */
 const drawLevel = ({ rng, habits }: BankContext): TxnMode =>
-  habits.byHand && chance(rng, 500_000) ? { pessimistic: true, readCommitted: true } : {};
+  habits.isStepwise && chance(rng, 500_000) ? { pessimistic: true, readCommitted: true } : {};
 
 function* sumAccounts(bank: BankContext, mode: TxnMode): Script<void> {
   if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
@@ -103,9 +103,9 @@ function* sumAccounts(bank: BankContext, mode: TxnMode): Script<void> {
 }
 
 /** Reports a wrong total. A failed read is ignored, since faults may cause it. */
-function checkTotal({ accounts, tell }: BankContext, outcome: ClientOutcome): void {
+function checkTotal({ accounts, report }: BankContext, outcome: ClientOutcome): void {
   const problem = outcome.status === 'ok' ? totalProblem(accounts, outcome) : null;
-  if (problem !== null) tell(problem);
+  if (problem !== null) report(problem);
 }
 
 /** Checks that a read of all accounts adds up to the initial total. Returns the problem, or null. */
@@ -141,9 +141,9 @@ function* pay(bank: BankContext, mode: TxnMode): Script<void> {
   yield* think(bank);
   yield { type: 'txn-put', key: from, value: String(fromBalance - paid) };
   yield { type: 'txn-put', key: to, value: String(toBalance + paid) };
-  if (bank.habits.notes === true && mode.pessimistic === true)
+  if (bank.habits.writesUnlockedKey === true && mode.pessimistic === true)
     yield { type: 'txn-put', key: NOTE, value: from };
-  yield bank.habits.byHand ? { type: 'commit', name: null, stepwise: true } : COMMIT;
+  yield bank.habits.isStepwise ? { type: 'commit', name: null, stepwise: true } : COMMIT;
 }
 
 type Read = Extract<ClientRequest, { readonly type: 'get' | 'scan' }>;
@@ -161,7 +161,7 @@ type Two<T> = readonly [T, T];
 
 function pickTwo({ accounts, rng, habits }: BankContext): Two<string> {
   const last = accounts.length - 1;
-  if (below(rng, 100) < habits.shops)
+  if (below(rng, 100) < habits.hotSpotPercent)
     return [accounts[below(rng, last)] ?? '', accounts[last] ?? ''];
   const first = below(rng, accounts.length);
   const second = (first + between(rng, 1, accounts.length - 1)) % accounts.length;
@@ -170,7 +170,7 @@ function pickTwo({ accounts, rng, habits }: BankContext): Two<string> {
 
 /** Occasionally idles, sometimes for longer than the lock TTL. */
 function* think({ rng, habits }: BankContext): Script<void> {
-  if (below(rng, 100) < habits.thinks) yield { type: 'think', ms: between(rng, 1000, 12_000) };
+  if (below(rng, 100) < habits.idlePercent) yield { type: 'think', ms: between(rng, 1000, 12_000) };
 }
 
 function* readAll(bank: BankContext, keys: Two<string>): Script<Two<number> | null> {

@@ -72,7 +72,7 @@ export class BankWorkload {
   }
 
   /** Makes the audit check only locks. Call it when the disks show that an unsafe recovery has lost a payment. */
-  excuse(): void {
+  skipBalanceChecks(): void {
     this.#skipsBalanceChecks = true;
     this.wrong.length = 0;
   }
@@ -164,7 +164,7 @@ export class BankWorkload {
       accounts: this.#plan.accounts,
       rng,
       past: () => composeTs(between(rng, this.#openedMs, this.#newestMs), 0),
-      tell: (violation) => void this.wrong.push(`${client}: ${violation}`),
+      report: (violation) => void this.wrong.push(`${client}: ${violation}`),
     });
     this.#scripts.set(client, script);
     this.#waiting.delete(client);

@@ -61,7 +61,7 @@ async function crashAt(
   await conductor.advance(at + 200_000);
   await conductor.give({ type: 'restart', node });
   await issue(storm, recording, at + 1, Number.MAX_SAFE_INTEGER);
-  return [await storm.calm(), await storm.level(), ...storm.verdict()];
+  return [await storm.calm(), await storm.waitForReplicas(), ...storm.verdict()];
 }
 
 test.each(SEEDS)('a power cut at a persist point breaks nothing: seed %d', async (seed) => {

@@ -164,7 +164,7 @@ const PROFILE_CONFIGS = {
     kinds: { cut: 2, heal: 10, disk: 1, message: 4, campaign: 1, drift: 1, admin: 10 },
     settings: BANK,
     keys: 'abcdef',
-    habits: { collects: 2, adds: 10, looksBack: 12, thinks: 5, shops: 0 },
+    habits: { gcPercent: 2, sumPercent: 10, pastSumPercent: 12, idlePercent: 5, hotSpotPercent: 0 },
   },
   // Prewrites and commits arrive after their transactions have ended.
   late: {
@@ -172,7 +172,7 @@ const PROFILE_CONFIGS = {
     kinds: { heal: 1, campaign: 1, admin: 4 },
     settings: BANK,
     keys: 'abcdefgh',
-    habits: { collects: 0, adds: 5, looksBack: 0, thinks: 0, shops: 80 },
+    habits: { gcPercent: 0, sumPercent: 5, pastSumPercent: 0, idlePercent: 0, hotSpotPercent: 80 },
   },
   // Clients leave locks on rarely used keys and read old versions, while garbage is collected.
   garbage: {
@@ -180,7 +180,13 @@ const PROFILE_CONFIGS = {
     kinds: { cut: 1, heal: 10, message: 2, admin: 4 },
     settings: BANK,
     keys: LETTERS,
-    habits: { collects: 10, adds: 1, looksBack: 20, thinks: 60, shops: 0 },
+    habits: {
+      gcPercent: 10,
+      sumPercent: 1,
+      pastSumPercent: 20,
+      idlePercent: 60,
+      hotSpotPercent: 0,
+    },
   },
   // Commits pause at each step while Regions split and leaders change. Some transactions use read committed.
   held: {
@@ -188,7 +194,15 @@ const PROFILE_CONFIGS = {
     kinds: { cut: 2, heal: 10, disk: 1, message: 4, campaign: 2, drift: 1, admin: 10 },
     settings: BANK,
     keys: 'abcdefgh',
-    habits: { collects: 2, adds: 20, looksBack: 3, thinks: 3, shops: 0, replicas: 3, byHand: true },
+    habits: {
+      gcPercent: 2,
+      sumPercent: 20,
+      pastSumPercent: 3,
+      idlePercent: 3,
+      hotSpotPercent: 0,
+      replicas: 3,
+      isStepwise: true,
+    },
   },
 } satisfies Record<string, ProfileConfig>;
 

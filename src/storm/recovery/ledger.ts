@@ -62,7 +62,7 @@ export class RecoveryLedger {
   readonly endings: number[] = [];
   readonly txns = new Map<number, LedgerTxn>();
   /** The key ranges that recoveries have restored, in order. */
-  readonly restarts: RestoredRange[] = [];
+  readonly restoredRanges: RestoredRange[] = [];
   /** The records that garbage collection has removed from some store, as `key commitTs`. */
   readonly collected = new Set<string>();
   /** Entries with raw writes. `writes` is emptied when the first replica applies them. */
@@ -86,7 +86,7 @@ export class RecoveryLedger {
         const { from, applied, tail, described: region } = event;
         for (let index = applied + 1; index <= applied + tail.length; index++)
           this.#apply(this.#inLogs.get(`${id.node} ${from.id} ${index}`) ?? '', n, region);
-        return void this.restarts.push({ region, from: id.node });
+        return void this.restoredRanges.push({ region, from: id.node });
       }
       case 'client/op-started':
         return void this.#started.set(event.op, n);
@@ -99,9 +99,9 @@ export class RecoveryLedger {
         return;
       }
       case 'raftstore/leader-forced':
-        return void this.restarts.push({ region: event.described, from: id.node });
+        return void this.restoredRanges.push({ region: event.described, from: id.node });
       case 'raftstore/region-recreated':
-        return void this.restarts.push({ region: event.described, from: null });
+        return void this.restoredRanges.push({ region: event.described, from: null });
       case 'node/killed':
       case 'node/destroyed':
         for (const txn of this.txns.values())

@@ -19,7 +19,7 @@ import type { StormViolation } from '../run/storm-run.ts';
 export interface ForecastSnapshot {
   readonly forecast: RecoveryForecast;
   /** The journal's length when the forecast was made. */
-  readonly place: number;
+  readonly recordCount: number;
   /** The disks of the surviving stores. */
   readonly disks: ReadonlyMap<NodeId, DiskImage>;
 }
@@ -47,8 +47,8 @@ export function finalStateOn(
 
 export interface RecoveryEvidence {
   readonly ledger: RecoveryLedger;
-  readonly promised: ForecastSnapshot;
-  readonly remains: FinalDiskState;
+  readonly snapshot: ForecastSnapshot;
+  readonly finalState: FinalDiskState;
 }
 
 export const forecastProblems = (evidence: RecoveryEvidence): StormViolation[] =>
@@ -61,18 +61,18 @@ export const forecastProblems = (evidence: RecoveryEvidence): StormViolation[] =
 // ---- Regions -------------------------------------------------------------------------------------------------
 
 function rangeProblems({
-  ledger: { restarts },
-  promised: { forecast },
+  ledger: { restoredRanges },
+  snapshot: { forecast },
 }: RecoveryEvidence): string[] {
   const problems = new Set<string>();
-  const bounds = [...restarts, ...forecast.regions].flatMap(({ region }) => [
+  const bounds = [...restoredRanges, ...forecast.regions].flatMap(({ region }) => [
     region.startKey,
     region.endKey,
   ]);
   for (const bound of bounds) {
     const predicted = forecast.regions.find(({ region }) => regionHolds(region, bound));
-    const first = restarts.find(({ region }) => regionHolds(region, bound));
-    const last = restarts.findLast(({ region }) => regionHolds(region, bound));
+    const first = restoredRanges.find(({ region }) => regionHolds(region, bound));
+    const last = restoredRanges.findLast(({ region }) => regionHolds(region, bound));
     if (last?.from === null && predicted?.survivor !== null)
       problems.add(`Region ${last.region.id} was created empty, and the forecast did not say so`);
     else if (predicted?.survivor === null && last?.from !== null)
@@ -90,13 +90,13 @@ function rangeProblems({
   return [...problems];
 }
 
-const restoredRangeOf = ({ restarts }: RecoveryLedger, space: KeySpace, key: Bytes) =>
-  restarts.find(({ region }) => regionHolds(region, boundOf(space, key)));
+const restoredRangeOf = ({ restoredRanges }: RecoveryLedger, space: KeySpace, key: Bytes) =>
+  restoredRanges.find(({ region }) => regionHolds(region, boundOf(space, key)));
 
 // ---- raw keys ------------------------------------------------------------------------------------------------
 
-function rawKeysOf({ ledger, promised, remains: finalState }: RecoveryEvidence): Set<Bytes> {
-  const predicted = promised.forecast.regions.flatMap(
+function rawKeysOf({ ledger, snapshot, finalState }: RecoveryEvidence): Set<Bytes> {
+  const predicted = snapshot.forecast.regions.flatMap(
     ({ lost, unconfirmed, reverts, appearing }) => [
       ...lost.filter(({ space }) => space === 'raw').map(({ key }) => key),
       ...[...unconfirmed, ...reverts, ...appearing].map(([key]) => key),
@@ -107,24 +107,21 @@ function rawKeysOf({ ledger, promised, remains: finalState }: RecoveryEvidence):
 
 const json = (values: readonly (Bytes | null)[]): string => JSON.stringify(values);
 
-function rawProblem(
-  { ledger, promised, remains: finalState }: RecoveryEvidence,
-  key: Bytes,
-): string | null {
-  const { forecast, place } = promised;
+function rawProblem({ ledger, snapshot, finalState }: RecoveryEvidence, key: Bytes): string | null {
+  const { forecast, recordCount } = snapshot;
   const valuesIn = (writes: readonly RawWrite[]) =>
     writes.filter(([each]) => each === key).map(([, value]) => value);
   const all = ledger.applied.get(key) ?? [];
-  const before = all.filter(({ applied }) => applied < place);
-  const after = all.filter(({ applied }) => applied >= place);
+  const before = all.filter(({ applied }) => applied < recordCount);
+  const after = all.filter(({ applied }) => applied >= recordCount);
   const finalValue = finalState.raw.get(key) ?? null;
   const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
   // Ignore in-flight writes in Regions that kept their majority, because the recovery did not affect them.
-  const isAffected = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
+  const isAffected = [...ledger.restoredRanges, ...forecast.regions].some(({ region }) =>
     regionHolds(region, boundOf('raw', key)),
   );
   const appeared = after
-    .filter(({ logged }) => logged < place && isAffected)
+    .filter(({ logged }) => logged < recordCount && isAffected)
     .map(({ value }) => value);
   if (json(appeared) !== json(appearing))
     return `${key} got ${json(appeared)} from a survivor's log, and the forecast named ${json(appearing)}`;
@@ -141,7 +138,7 @@ function rawProblem(
         write.value === value &&
         write.started < applied &&
         applied < write.ended &&
-        write.ended < place,
+        write.ended < recordCount,
     );
   const predicted = {
     lost: forecast.regions
@@ -157,7 +154,7 @@ function rawProblem(
     !forecast.regions.some(
       ({ region, hasMore }) => hasMore && regionHolds(region, boundOf('raw', key)),
     ) ||
-    ledger.endings.filter((n) => logged < n && n < place).length < ENDED_KEPT;
+    ledger.endings.filter((n) => logged < n && n < recordCount).length < ENDED_KEPT;
   const lossOf = (gone: readonly AppliedWrite[]) => {
     const listed = gone.filter(mustBeListed);
     return {
@@ -226,8 +223,8 @@ const hasTrace = (traces: readonly MvccTrace[], wanted: Omit<MvccTrace, 'commitT
   );
 
 function txnProblems(evidence: RecoveryEvidence): string[] {
-  const { ledger, promised, remains: finalState } = evidence;
-  const { forecast, disks } = promised;
+  const { ledger, snapshot, finalState } = evidence;
+  const { forecast, disks } = snapshot;
   const applied = new Map([...disks].map(([node, disk]) => [node, tracesOn(disk)]));
   const anywhere = [...applied.values(), ...[...disks.values()].map(tracesInLogs)].flat();
   const surviving = { applied, anywhere };
@@ -243,7 +240,7 @@ function txnProblems(evidence: RecoveryEvidence): string[] {
       return undecidedProblem(evidence, surviving, txn, predicted);
     };
     const problem =
-      listsProblem(promised, txn, predicted) ??
+      listsProblem(snapshot, txn, predicted) ??
       lockProblem(evidence, surviving, txn, predicted) ??
       outcomeProblem();
     if (problem === null) return [];
@@ -254,16 +251,17 @@ function txnProblems(evidence: RecoveryEvidence): string[] {
 
 /** Checks that the forecast's lists of lost writes and partly lost transactions agree with its entry for this transaction. */
 function listsProblem(
-  { forecast, place }: ForecastSnapshot,
+  { forecast, recordCount }: ForecastSnapshot,
   txn: LedgerTxn,
   predicted: TxnForecast | undefined,
 ): string | null {
   const { kept = [], lost = [], undecided = [] } = predicted ?? {};
-  const whileOpen = txn.prewriting < place ? 'committing' : 'open';
-  const status = txn.ended >= place ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
+  const whileOpen = txn.prewriting < recordCount ? 'committing' : 'open';
+  const status =
+    txn.ended >= recordCount ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
   if (predicted !== undefined && predicted.standing !== status) return `was ${status}`;
   const covered = json([...kept, ...lost, ...undecided].toSorted());
-  if (predicted !== undefined && txn.prewriting < place)
+  if (predicted !== undefined && txn.prewriting < recordCount)
     if (covered !== json([...txn.written].toSorted())) return 'has keys without a forecast';
   const isOfTxn = (each: { readonly txn: string | null; readonly client: NodeId }) =>
     each.txn === txn.name && each.client === txn.client;
@@ -281,12 +279,14 @@ function listsProblem(
  * pessimistic lock that no survivor has.
  */
 function lockProblem(
-  { ledger, promised: { place } }: RecoveryEvidence,
+  { ledger, snapshot: { recordCount } }: RecoveryEvidence,
   surviving: SurvivorTraces,
   txn: LedgerTxn,
   predicted: TxnForecast | undefined,
 ): string | null {
-  const locks = txn.traces.filter(({ commitTs, applied }) => commitTs === 0 && applied < place);
+  const locks = txn.traces.filter(
+    ({ commitTs, applied }) => commitTs === 0 && applied < recordCount,
+  );
   const isKept = (key: Bytes): boolean => {
     const lock = locks.findLast((each) => each.key === key);
     if (lock === undefined) return true;
@@ -302,10 +302,10 @@ function lockProblem(
   };
   const kept = predicted?.lostLocks.find(isKept);
   if (kept !== undefined) return `lost no lock on ${kept}`;
-  if (txn.ended < place || txn.prewriting < place) return null;
+  if (txn.ended < recordCount || txn.prewriting < recordCount) return null;
   const unpredicted = locks.find(
     (lock) =>
-      (txn.unlocked.get(lock.key) ?? Infinity) >= place &&
+      (txn.unlocked.get(lock.key) ?? Infinity) >= recordCount &&
       restoredRangeOf(ledger, 'txn', lock.key) !== undefined &&
       !hasTrace(surviving.anywhere, lock) &&
       predicted?.lostLocks.includes(lock.key) !== true,
@@ -328,27 +328,27 @@ function appliedOnSurvivor(
 
 /** Checks that a key is forecast as undecided only if the transaction lost something and the disks leave the outcome open. */
 function undecidedProblem(
-  { ledger, promised: { place } }: RecoveryEvidence,
+  { ledger, snapshot: { recordCount } }: RecoveryEvidence,
   surviving: SurvivorTraces,
   { startTs, primary, traces, ended, isSeenCommitted }: LedgerTxn,
   { undecided }: TxnForecast,
 ): string | null {
   const isApplied = (wanted: Omit<MvccTrace, 'commitTs'>): boolean =>
     hasTrace(appliedOnSurvivor(ledger, surviving, wanted.key), wanted);
-  const before = traces.filter(({ applied }) => applied < place);
+  const before = traces.filter(({ applied }) => applied < recordCount);
   const newest = [...new Map(before.map((trace) => [trace.key, trace])).values()];
   if (undecided.length > 0 && newest.every(isApplied)) return 'lost nothing, and was left open';
   const isCommitted = primary !== null && isApplied({ key: primary, startTs, kind: 'commit' });
   // A reader may finish an async commit while its client is still prewriting. The client may then rewrite a lost lock.
   const mayBeRelocked = (key: Bytes): boolean =>
     isSeenCommitted &&
-    ended >= place &&
+    ended >= recordCount &&
     !hasTrace(surviving.anywhere, { key, startTs, kind: 'prewrite' });
   const isDecided = (key: Bytes): boolean =>
     (isCommitted && !mayBeRelocked(key)) ||
     isApplied({ key, startTs, kind: 'commit' }) ||
     isApplied({ key, startTs, kind: 'rollback' }) ||
-    (ended < place && !hasTrace(surviving.anywhere, { key, startTs, kind: 'prewrite' }));
+    (ended < recordCount && !hasTrace(surviving.anywhere, { key, startTs, kind: 'prewrite' }));
   const decided = undecided.find(isDecided);
   return decided === undefined ? null : `was already decided on ${decided}`;
 }

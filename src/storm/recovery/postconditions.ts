@@ -35,7 +35,7 @@ export function takeForecast(storm: Storm, failed: readonly StoreId[]): Forecast
   const disks = [...storm.disks()].filter(([node]) => survivors.includes(node));
   return {
     forecast: forecastRecovery(world, failed),
-    place: conductor.records,
+    recordCount: conductor.records,
     disks: new Map(disks),
   };
 }

@@ -112,19 +112,19 @@ export async function playStorm(seed: number, kind: StormKind): Promise<StormRes
   if (kind.knownCause !== undefined) storm.knownCause = kind.knownCause;
   while (!kind.isOver(storm) && !storm.isCutOff) await kind.act(storm);
   // After a violation, the replicas may have diverged for good, so there is no point in waiting for them to agree.
-  if (storm.isSpoiled) return storm.judged([], kind.isRunOnce);
+  if (storm.isSpoiled) return storm.buildResult([], kind.isRunOnce);
   await kind.clear?.(storm);
-  if (storm.breaches.length > 0) return storm.judged([], kind.isRunOnce);
+  if (storm.breaches.length > 0) return storm.buildResult([], kind.isRunOnce);
   const stuck = await storm.calm(async () => kind.finish?.(storm));
   const found = stuck === null ? await kind.afterwards(storm) : [stuck];
-  return storm.judged([...found, await storm.level()], kind.isRunOnce);
+  return storm.buildResult([...found, await storm.waitForReplicas()], kind.isRunOnce);
 }
 
 /** Plays a storm until its first violation or its end, and skips the recovery phase and the replay. */
 export async function playToViolation(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   while (!kind.isOver(storm) && storm.breaches.length === 0) await kind.act(storm);
-  return storm.judged([], true);
+  return storm.buildResult([], true);
 }
 
 /** A cluster under random faults, together with the invariant checkers that read its journal. */
@@ -295,7 +295,7 @@ export class Storm {
   }
 
   /** Waits until all replicas have caught up and the Regions cover the key space exactly once. Returns a problem, or null. */
-  async level(): Promise<StormViolation | null> {
+  async waitForReplicas(): Promise<StormViolation | null> {
     const { world } = this;
     const regions = () => Object.values(world.regions).map(({ region }) => region.id);
     const isCaughtUp = () => regions().every((region) => isRegionCaughtUp(world, region));
@@ -314,7 +314,10 @@ export class Storm {
   }
 
   /** Builds the storm's result, adding the violations in `found`. Also checks the replay, unless `isRunOnce` is set. */
-  async judged(found: readonly (StormViolation | null)[], isRunOnce = false): Promise<StormResult> {
+  async buildResult(
+    found: readonly (StormViolation | null)[],
+    isRunOnce = false,
+  ): Promise<StormResult> {
     const { conductor, counts } = this;
     const verdict = this.verdict();
     const recording = conductor.recording();

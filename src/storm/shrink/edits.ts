@@ -2,7 +2,7 @@
 
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
-import { withoutKeys } from '../../sim/rebase.ts';
+import { withoutKeptInputs } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
@@ -37,7 +37,7 @@ export function retimed(
     last = Math.max(last, move(timed.at, index));
     return last === timed.at
       ? timed
-      : { at: last, after: null, command: withoutKeys(timed.command) };
+      : { at: last, after: null, command: withoutKeptInputs(timed.command) };
   });
   const end = Math.max(last, move(recordingEnd(recording), commands.length));
   return endingAt({ ...recording, commands }, end);

@@ -32,7 +32,7 @@ export interface Reproduction {
 interface HarmWatcher {
   take(records: readonly JournalRecord[]): void;
   /** Checks for the failure after each window of virtual time. An expensive check may be skipped unless `isEnd` is set. */
-  look(conductor: Conductor, isEnd: boolean): ReproducedHarm | null;
+  check(conductor: Conductor, isEnd: boolean): ReproducedHarm | null;
 }
 
 /** Creates the watcher for one run of a recording. */
@@ -68,7 +68,7 @@ export const violationDetector =
             offer(harmOf('bug', 'no-bug', text));
           }
       },
-      look: () => found,
+      check: () => found,
     };
   };
 
@@ -82,7 +82,7 @@ export const notLinearizable: HarmDetector = ({ base }) => {
       operationHistory.observe(records);
       for (const { event } of records) if (event.type === 'client/op-ended') ended += 1;
     },
-    look(_conductor, isEnd) {
+    check(_conductor, isEnd) {
       if (ended < due && !isEnd) return null;
       // Each check reads the whole operation history, so check less often as the history grows.
       due = ended + 1 + Math.floor(ended / 8);
@@ -109,7 +109,7 @@ export const conditions =
     let due = 0;
     return {
       take: (records) => lab.take(records),
-      look(conductor, isEnd) {
+      check(conductor, isEnd) {
         if (conductor.now < due && !isEnd) return null;
         due = conductor.now + CONDITION_EVERY;
         lab.attach(conductor);
@@ -151,7 +151,7 @@ export async function tryRecording(
   const watcher = detector(recording);
   let attempt: ShrinkAttempt = { reproduction: null, records: 0 };
   const isOver = (conductor: Conductor, isEnd: boolean): boolean => {
-    const harm = watcher.look(conductor, isEnd);
+    const harm = watcher.check(conductor, isEnd);
     const { records } = conductor;
     if (harm === null && !isEnd && records < recordsMax) return false;
     const reproduction = harm && { recording: conductor.recording(), hash: conductor.hash(), harm };

@@ -37,7 +37,7 @@ export const RETENTION: Trials = {
     journal(n) {
       const journal = new PageJournal();
       let heard = 0;
-      journal.take(records(n), n);
+      journal.append(records(n), n);
       journal.listen({ reset: () => undefined, records: ({ length }) => void (heard = length) });
       return cutTo(heard, n);
     },
@@ -47,7 +47,7 @@ export const RETENTION: Trials = {
       const tail = new JournalTail();
       for (const record of records(n)) {
         tail.take(record);
-        if (tail.wholeFrom > 0) return `Loom dropped some after ${record.n}.`;
+        if (tail.completeFrom > 0) return `Loom dropped some after ${record.n}.`;
       }
       return null;
     },

@@ -23,7 +23,7 @@ export const reportOf = ({ term, region: { epoch }, behind }: PeerFsm): Report =
  * Returns whether there is a new leader, a new epoch or a peer that has caught up, any of which PD may be waiting for.
  * (any_new_peer_catch_up)
  */
-export const isNews = (before: Report | undefined, now: PeerFsm): boolean =>
+export const needsImmediateHeartbeat = (before: Report | undefined, now: PeerFsm): boolean =>
   before === undefined ||
   before.term !== now.term ||
   before.epoch.confVer !== now.region.epoch.confVer ||
@@ -31,7 +31,7 @@ export const isNews = (before: Report | undefined, now: PeerFsm): boolean =>
   before.pending.some((id) => !now.behind.some((peer) => peer.id === id));
 
 /** Builds the Region heartbeat that a leader sends to PD. */
-export const beatOf = (peer: PeerFsm, counted: Counted): RegionHeartbeat => ({
+export const regionHeartbeatOf = (peer: PeerFsm, counted: Counted): RegionHeartbeat => ({
   region: peer.region,
   leader: peer.me,
   term: peer.term,

@@ -15,7 +15,7 @@ test.each(['raft', 'kv'] as const)(
         score.onTimer('inspect-disk');
       }
     };
-    score.want(true);
+    score.setEnabled(true);
 
     // A write is late once two inspections have found it pending.
     const scores = [2, 1, 2, 2, 2, 2, 2, 2, 2, 1, 0].map((pendingFor, i) => {

@@ -57,7 +57,7 @@ export class SlowScore {
   }
 
   /** Starts or stops the inspections. */
-  want(isWanted: boolean): void {
+  setEnabled(isWanted: boolean): void {
     if (isWanted === (this.#round !== null)) return;
     if (isWanted) return this.#inspect(SLOW_SCORE.well, 0, false);
     this.#round = null;

@@ -7,7 +7,7 @@ import type { Micros, RegionId, StoreId } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
 import type { PdAnswer, PdCall, PdOrder, StoreStats } from '../pd/message.ts';
 import type { PdClient } from '../pd/pd-client.ts';
-import { adminWords, type AdminRequest } from '../raftstore/admin-command.ts';
+import { adminSummary, type AdminRequest } from '../raftstore/admin-command.ts';
 import type { SplitAsk } from '../raftstore/peer-context.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
 import { removalLeaseOf } from '../raftstore/removal-lease.ts';
@@ -16,7 +16,12 @@ import type { OrderedAdmin } from '../raftstore/store-admin.ts';
 import { minResolvedTs } from '../resolved-ts/locks.ts';
 import type { TikvEvent } from './event.ts';
 import type { NodeMessage } from './message.ts';
-import { beatOf, isNews, reportOf, type Report } from './region-report.ts';
+import {
+  regionHeartbeatOf,
+  needsImmediateHeartbeat,
+  reportOf,
+  type Report,
+} from './region-report.ts';
 import type { RegionWatch } from './region-watch.ts';
 import type { SlowScore } from './slow-score.ts';
 import { PENDING_CHANGES_MAX, type PendingChange } from './pending-member-change.ts';
@@ -170,7 +175,7 @@ export class StorePd {
    */
   #onSlowness(status: 'watched' | 'evicted' | undefined): void {
     const { out, store, storeId, slowness } = this.#options;
-    slowness.want(status !== undefined);
+    slowness.setEnabled(status !== undefined);
     if (status !== 'evicted') return;
     for (const { regionId, peerId, region, settled } of [...store.leaders()]) {
       const voters = region.peers.filter((peer) => peer.role === 'Voter' && peer.id !== peerId);
@@ -273,7 +278,7 @@ export class StorePd {
     const counted = this.#options.watch.take(peer.regionId);
     this.#reported.set(peer.regionId, reportOf(peer));
     peer.seenAt = 0;
-    this.#ask({ type: 'region-heartbeat', ...beatOf(peer, counted) });
+    this.#ask({ type: 'region-heartbeat', ...regionHeartbeatOf(peer, counted) });
   }
 
   /** Sends the queued requests to PD, and reports new leaders and changed Regions before the next regular heartbeat. */
@@ -289,7 +294,7 @@ export class StorePd {
       }
       if (!peer.settled) continue;
       const report = this.#reported.get(regionId);
-      if (isNews(report, peer)) this.#heartbeat(peer);
+      if (needsImmediateHeartbeat(report, peer)) this.#heartbeat(peer);
       else if (report?.pending.length === 0) peer.seenAt = changeCountOf(peer);
     }
   }
@@ -321,7 +326,7 @@ function adminRequestOf(order: PdOrder['order']): OrderedAdmin['wanted'] {
 
 function orderWords(order: PdOrder['order']): string {
   if (order.type === 'ChangePeerV2')
-    return adminWords({ type: 'change-peer', changes: order.changes });
+    return adminSummary({ type: 'change-peer', changes: order.changes });
   if (order.type === 'SplitRegion') return order.policy;
   if (order.type === 'Merge') return `r${order.target.id}`;
   return transferees(order)

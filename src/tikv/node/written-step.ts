@@ -11,7 +11,7 @@ import type { Node, NodeInput, NodeOutput } from './node.ts';
  * Counts the appends that a store has sent for each Region, to detect endless message loops. A commit resets that
  * Region's count, and a new period resets all counts. `since` is the start of the current period.
  */
-export interface Talk {
+export interface AppendCounts {
   since: Micros;
   appends: Record<RegionId, number>;
 }
@@ -22,7 +22,7 @@ const APPENDS_MAX = 2000;
 
 export const ENDLESS_TALK = 'it kept sending appends without committing anything';
 
-export function stepOnWrittenRules(node: Node, input: NodeInput, talk: Talk): NodeOutput {
+export function stepOnWrittenRules(node: Node, input: NodeInput, talk: AppendCounts): NodeOutput {
   const answers: RuleAnswer[] = [];
   const answerEvents = () =>
     answers.map((answer) => ({ type: 'node/rule-asked', ...answer }) as const);
@@ -40,7 +40,7 @@ export function stepOnWrittenRules(node: Node, input: NodeInput, talk: Talk): No
     : output;
 }
 
-function isEndless(talk: Talk, now: Micros, { events, messages }: NodeOutput): boolean {
+function isEndless(talk: AppendCounts, now: Micros, { events, messages }: NodeOutput): boolean {
   if (Math.abs(now - talk.since) >= PERIOD) Object.assign(talk, { since: now, appends: {} });
   for (const event of events) if (event.type === 'raft/committed') talk.appends[event.region] = 0;
   return messages.some(({ message }) => {

@@ -203,7 +203,7 @@ export class RaftCluster {
   }
 
   #onHeardFrom(id: StoreId, stats: StoreStats | null): void {
-    const changed = this.stores.heard(id, this.#parts.sink.now, stats);
+    const changed = this.stores.recordContact(id, this.#parts.sink.now, stats);
     if (changed !== null) {
       this.#parts.sink.emit({ type: 'pd/store-changed', store: infoOf(changed) });
       this.coordinator.hurry();
@@ -433,8 +433,8 @@ export class RaftCluster {
     if (problem !== null) return problem;
     if (command.type === 'add-scheduler' || command.type === 'remove-scheduler')
       this.#parts.write([this.#configRow()]);
-    this.coordinator.tellSchedulers();
-    this.coordinator.watch();
+    this.coordinator.emitSchedulers();
+    this.coordinator.setScheduleTimer();
     return null;
   }
 

@@ -86,21 +86,21 @@ export class Coordinator {
     const { now } = sink;
     this.#bootedAt = now;
     if (stored !== null) this.#schedulers = Schedulers.from(stored, now);
-    this.tellSchedulers();
+    this.emitSchedulers();
     sink.timer(PATROL_TIMER, now + this.#patrolInterval());
     sink.timer(PUSH_TIMER, now + PUSH_INTERVAL);
-    this.watch();
+    this.setScheduleTimer();
   }
 
   #patrolInterval = (): Micros => microsOf(this.#parts.settings['schedule.patrol-region-interval']);
 
-  tellSchedulers(): void {
+  emitSchedulers(): void {
     const schedulers = this.#schedulers.infos();
     this.#parts.sink.emit({ type: 'pd/schedulers-changed', schedulers });
   }
 
   /** Sets the timer for the next scheduler that is due. */
-  watch(): void {
+  setScheduleTimer(): void {
     const { sink } = this.#parts;
     const at = this.#schedulers.nextAt();
     sink.timer(SCHEDULE_TIMER, at === null ? null : Math.max(at, sink.now + 1));
@@ -109,7 +109,7 @@ export class Coordinator {
   /** Runs the schedulers sooner after a change to a store or to the configuration. */
   hurry(): void {
     this.#schedulers.hurry(this.#parts.sink.now);
-    this.watch();
+    this.setScheduleTimer();
   }
 
   /** Runs after a store's heartbeat. Returns true if a slow store was evicted or released. */
@@ -120,7 +120,7 @@ export class Coordinator {
     if (change === null) return false;
     const type = change.evicted ? 'pd/slow-store-evicted' : 'pd/slow-store-released';
     sink.emit({ type, store: change.store });
-    this.tellSchedulers();
+    this.emitSchedulers();
     this.hurry();
     return true;
   }
@@ -225,7 +225,7 @@ export class Coordinator {
     if (this.#prepared()) {
       const add = (proposal: Proposal) => void this.operators.add(proposal);
       const changed = this.#schedulers.run(sink.now, () => this.view(), add);
-      if (changed) this.tellSchedulers();
+      if (changed) this.emitSchedulers();
     } else this.#schedulers.hurry(sink.now);
     const at = this.#schedulers.nextAt();
     if (at !== null) sink.timer(SCHEDULE_TIMER, Math.max(at, sink.now + PUSH_INTERVAL));

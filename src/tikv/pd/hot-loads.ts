@@ -79,7 +79,7 @@ export class HotLoads {
   }
 
   /** Returns whether the target's load after the move would still be clearly below the source's current load. */
-  pays(resource: Resource, move: Move, to: StoreId): boolean {
+  isWorthwhile(resource: Resource, move: Move, to: StoreId): boolean {
     const rate = this.moved(resource, move);
     const remaining = this.of(resource, move.from) - rate;
     if (!this.isWeighed) return remaining > this.of(resource, to);

@@ -89,7 +89,7 @@ function relieve(
     const to = movesReplica
       ? targetOf(view, known, source, load)?.id
       : leaderTargets(view, known, from, load)[0];
-    if (to === undefined || !loads.pays(resource, move, to)) continue;
+    if (to === undefined || !loads.isWorthwhile(resource, move, to)) continue;
     if (movesLeader && barToLeaders(view, to) !== null) continue;
     // Skip a move that balancing another resource would undo. Replica write load has priority, so it is exempt.
     const others = resource === 'write-peer' ? [] : RESOURCES.filter((each) => each !== resource);

@@ -42,7 +42,7 @@ export class IdAllocator {
   }
 
   /** Allocates an id for immediate use. Returns null if no durably reserved id is left. */
-  takeNoted(): number | null {
+  takeDurable(): number | null {
     this.prepare();
     if (this.#next >= this.#durable) return null;
     return this.#next++;

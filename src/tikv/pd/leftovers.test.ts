@@ -32,7 +32,7 @@ function answer(known: readonly Region[], { others = [] as Region[], connected =
     })),
   );
   const stores = new StoreList(() => ({ disconnect: 1, down: 2 }), []);
-  for (const id of connected) stores.heard(id, 0, null);
+  for (const id of connected) stores.recordContact(id, 0, null);
   const place = { regions, stores, now: 0, settings: settingsFrom({}) };
   return successorsOf({ type: 'check-leftover', store: 3, region: SOURCE, others }, place);
 }

@@ -38,7 +38,7 @@ export const isolationOf = (labels: readonly string[], stores: readonly KnownSto
   stores.reduce((sum, store, i) => sum + distinctScore(labels, stores.slice(i + 1), store), 0);
 
 /** Returns whether the store shares its location with one of the others, down to the isolation level. */
-export function sharesPlace(
+export function sharesLocation(
   labels: readonly string[],
   isolationLevel: string,
   others: readonly KnownStore[],

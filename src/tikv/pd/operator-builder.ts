@@ -25,7 +25,7 @@ export interface TargetLayout {
   readonly leaders?: readonly StoreId[];
 }
 
-export interface BuildPlace {
+export interface BuildContext {
   /** Returns null if PD has no durably reserved id at the moment. */
   readonly newPeerId: () => PeerId | null;
   readonly mayLead: (store: StoreId) => boolean;
@@ -50,7 +50,7 @@ interface Changes {
 }
 
 /** Builds the steps that lead to the target layout, or returns the reason why that is not possible. */
-export function buildSteps(known: KnownRegion, layout: TargetLayout, context: BuildPlace): Built {
+export function buildSteps(known: KnownRegion, layout: TargetLayout, context: BuildContext): Built {
   const { region, leader } = known;
   if (isJoint(region)) return failure(`Region ${region.id} is in a joint configuration`);
   if (leader === null) return failure(`PD knows no leader of Region ${region.id}`);
@@ -75,7 +75,7 @@ export function buildSteps(known: KnownRegion, layout: TargetLayout, context: Bu
 function changesOf(
   { region }: KnownRegion,
   layout: TargetLayout,
-  context: BuildPlace,
+  context: BuildContext,
 ): Changes | null {
   const changes: Changes = { added: [], removed: [], promoted: [], demoted: [] };
   for (const wanted of layout.peers) {
@@ -102,7 +102,7 @@ function changesOf(
 function chooseLeader(
   known: KnownRegion,
   layout: TargetLayout,
-  context: BuildPlace,
+  context: BuildContext,
 ): StoreId | null {
   if (layout.leader !== null) return layout.leader;
   const voters = layout.peers.filter(({ role }) => role === 'Voter').map(({ storeId }) => storeId);

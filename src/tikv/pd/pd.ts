@@ -114,7 +114,7 @@ export class PlacementDriver {
     const saveIdBound = (bound: number) => void this.#write([putOp('meta', 'alloc-id', bound)]);
     this.#ids = new IdAllocator(saveIdBound, state?.ids);
     const write = (ops: readonly DiskOp[]) => void this.#write(ops);
-    const newPeerId = () => this.#ids.takeNoted();
+    const newPeerId = () => this.#ids.takeDurable();
     const parts = { sink, settings, rng, broken, newPeerId, write };
     this.#cluster = new RaftCluster(parts, state?.cluster);
     this.#gc = new GcState(state?.gc);

@@ -4,7 +4,7 @@
 import type { StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
 import type { Bar } from './bar.ts';
-import { distinctScore, sharesPlace } from './location.ts';
+import { distinctScore, sharesLocation } from './location.ts';
 import { meetsLabels, type PlacementRule } from './placement-rules.ts';
 import type { KnownRegion } from './regions.ts';
 import { hasSpace, isMember, isUp, type KnownStore } from './stores.ts';
@@ -83,7 +83,7 @@ export function barsToAdding(
   const lastingBar = (store: KnownStore): Bar | null => {
     if (peerOn(region, store.id) !== undefined) return 'holds';
     if (!meetsLabels(store.labels, rule.constraints)) return 'labels';
-    if (sharesPlace(locationLabels, isolationLevel, others, store)) return 'isolation';
+    if (sharesLocation(locationLabels, isolationLevel, others, store)) return 'isolation';
     if (!isMember(store) || store.liveness === 'Down') return 'absent';
     return hasSpace(store) ? null : 'full';
   };

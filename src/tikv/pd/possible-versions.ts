@@ -25,7 +25,7 @@ export function noteMerge(versions: PossibleVersions, { from, to }: MergeStep): 
  * approved. A merge starts only from versions reported to PD, and every later split consumed ids. So no version can
  * exceed the highest known one by more than the number of ids allocated.
  */
-export function beyondMemory(
+export function estimatedVersions(
   versions: PossibleVersions,
   regions: readonly Region[],
   ids: number,

@@ -4,7 +4,7 @@
 
 import type { StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
-import { sharesPlace } from './location.ts';
+import { sharesLocation } from './location.ts';
 import type { TargetPeer } from './operator-builder.ts';
 import { takesPeers } from './placement.ts';
 import { meetsLabels, type PlacementRule } from './placement-rules.ts';
@@ -75,7 +75,7 @@ export function refit(view: ClusterView, known: KnownRegion): TargetPeer[] | nul
         .filter(({ labels }) => meetsLabels(labels, rule.constraints))
         .toSorted((a, b) => cost(rule, a.id) - cost(rule, b.id) || a.id - b.id);
     for (const [i, store] of candidates.entries()) {
-      if (sharesPlace(locationLabels, isolationLevel, chosen, store)) continue;
+      if (sharesLocation(locationLabels, isolationLevel, chosen, store)) continue;
       const plan = place(rules, free, [...chosen, store], candidates.slice(i + 1));
       if (plan !== null) return plan;
     }

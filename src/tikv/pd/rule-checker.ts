@@ -5,7 +5,7 @@
 import type { Peer } from '../raftstore/region.ts';
 import { isOn } from '../rules/decide.ts';
 import type { Bar } from './bar.ts';
-import { distinctScore, sharesPlace } from './location.ts';
+import { distinctScore, sharesLocation } from './location.ts';
 import type { TargetPeer } from './operator-builder.ts';
 import type { OperatorReason } from './operator-types.ts';
 import { barToLeaders, rulesLetLead, storeToAdd, storeToRemove } from './placement.ts';
@@ -198,7 +198,12 @@ class RuleChecker {
     const { locationLabels, isolationLevel } = this.#view.placement;
     const store = this.#storeOf(orphan);
     if (store === undefined || !meetsLabels(store.labels, fit.rule.constraints)) return false;
-    return !sharesPlace(locationLabels, isolationLevel, this.#storesOf(fit, lost.storeId), store);
+    return !sharesLocation(
+      locationLabels,
+      isolationLevel,
+      this.#storesOf(fit, lost.storeId),
+      store,
+    );
   }
 
   /**

@@ -175,7 +175,7 @@ export class Schedulers {
       if (each.nextAt > now) return each;
       const ended = each.pausedUntil !== null && each.pausedUntil <= now;
       changed ||= ended;
-      const proposal = look(each, (current ??= view()));
+      const proposal = proposalOfScheduler(each, (current ??= view()));
       if (proposal !== null) {
         add(proposal);
         current = null;
@@ -212,7 +212,10 @@ const dueIn = (scheduler: Scheduler, interval: Micros, now: Micros): Scheduler =
   withFields(scheduler, { pausedUntil: null, interval, nextAt: now + interval });
 
 /** Returns the scheduler's current proposal, if any. */
-export function look({ name, stores }: StoredScheduler, view: ClusterView): Proposal | null {
+export function proposalOfScheduler(
+  { name, stores }: StoredScheduler,
+  view: ClusterView,
+): Proposal | null {
   switch (name) {
     case 'balance-leader-scheduler':
       return balanceLeader(view);

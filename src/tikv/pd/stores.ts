@@ -109,7 +109,7 @@ export class StoreList {
   }
 
   /** Records a registration or a heartbeat. Returns the store if its displayed state has changed. */
-  heard(id: StoreId, now: Micros, stats: StoreStats | null): KnownStore | null {
+  recordContact(id: StoreId, now: Micros, stats: StoreStats | null): KnownStore | null {
     const known = this.get(id);
     const store: KnownStore = {
       id,

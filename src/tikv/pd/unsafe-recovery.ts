@@ -17,7 +17,7 @@ import { removalLeaseOf } from '../raftstore/removal-lease.ts';
 import { isOn } from '../rules/decide.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
-import { beyondMemory, noteVersion, type PossibleVersions } from './possible-versions.ts';
+import { estimatedVersions, noteVersion, type PossibleVersions } from './possible-versions.ts';
 import { nextStage, type Planned } from './recovery-plan.ts';
 import { ALL_KEYS } from './recovery-remnants.ts';
 import type { Survivor, Tombstone } from './recovery-reports.ts';
@@ -208,7 +208,7 @@ export class UnsafeRecovery {
     const { versions, forgottenIds } = this;
     if (forgottenIds === 0 || !isOn(outrankForgotten, this.#parts.broken.rules)) return versions;
     const regions = [...survivors, ...this.#parts.regions()].map(({ region }) => region);
-    return beyondMemory(versions, regions, forgottenIds);
+    return estimatedVersions(versions, regions, forgottenIds);
   }
 
   /**

@@ -138,5 +138,5 @@ export function equalHardState(a: HardState, b: HardState): boolean {
 }
 
 /** Returns true for the message types that only a leader sends. */
-export const isOfALeader = (type: MessageType): boolean =>
+export const isLeaderMessage = (type: MessageType): boolean =>
   type === 'MsgAppend' || type === 'MsgHeartbeat' || type === 'MsgSnapshot';

@@ -10,7 +10,7 @@ import {
   decodeMerge,
   encodeMerge,
   isMergeCommand,
-  mergeWords,
+  mergeSummary,
   type MergeCommand,
 } from './merge.ts';
 import type { HashCommand } from './consistency.ts';
@@ -147,8 +147,8 @@ export function decodeAdmin(reader: ByteReader): AdminCommand {
 }
 
 /** Summarizes the command in a few words, such as `+s4 -s1`. */
-export function adminWords(command: AdminCommand): string {
-  if (isMergeCommand(command)) return mergeWords(command);
+export function adminSummary(command: AdminCommand): string {
+  if (isMergeCommand(command)) return mergeSummary(command);
   if (command.type === 'compute-hash') return 'hash';
   if (command.type === 'verify-hash') return `hash of ${command.index}`;
   if (command.type === 'compact-log') return `compact to ${command.compactIndex}`;

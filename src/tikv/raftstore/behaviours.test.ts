@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { KvEngine } from '../kv/engine.ts';
 import { SortedMap } from '../../base/sorted-map.ts';
-import { CmdEpochChecker, epochNeeds, NEEDS_OF_WRITES } from './cmd-epoch-checker.ts';
+import { CmdEpochChecker, epochNeeds, WRITE_EPOCH_NEEDS } from './cmd-epoch-checker.ts';
 import { boundOf } from './key-space.ts';
 import { newMessage } from '../raft/message.ts';
 import type { Region } from './region.ts';
@@ -66,14 +66,14 @@ test('store:S9 only commands that depend on a pending epoch change wait for it',
   const split = epochNeeds('batch-split');
   const change = epochNeeds('change-peer');
   checker.proposed('batch-split', 5, 7);
-  expect(checker.conflict(NEEDS_OF_WRITES, 7)).toBe(5);
+  expect(checker.conflict(WRITE_EPOCH_NEEDS, 7)).toBe(5);
   expect(checker.conflict(change, 7)).toBeNull();
   expect(checker.conflict(split, 7)).toBe(5);
   checker.proposed('change-peer', 6, 7);
   expect(checker.conflict(change, 7)).toBe(6);
   checker.wait(5, 70);
   expect(checker.applied(5)).toEqual([70]);
-  expect(checker.conflict(NEEDS_OF_WRITES, 7)).toBeNull();
+  expect(checker.conflict(WRITE_EPOCH_NEEDS, 7)).toBeNull();
   expect(checker.conflict(split, 7)).toBe(6);
   checker.wait(6, 71);
   expect(checker.leave(8)).toEqual([71]);

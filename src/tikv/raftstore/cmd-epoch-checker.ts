@@ -6,22 +6,22 @@ import { NONE } from '../../base/lists.ts';
 import type { AdminCommand } from './admin-command.ts';
 
 /** Says which of the epoch's two counters a command changes or depends on. */
-export interface EpochHalves {
+export interface EpochCounters {
   readonly version: boolean;
   readonly confVer: boolean;
 }
 
-const NEITHER: EpochHalves = { version: false, confVer: false };
-const VERSION: EpochHalves = { version: true, confVer: false };
-const CONF_VER: EpochHalves = { version: false, confVer: true };
-const BOTH: EpochHalves = { version: true, confVer: true };
+const NEITHER: EpochCounters = { version: false, confVer: false };
+const VERSION: EpochCounters = { version: true, confVer: false };
+const CONF_VER: EpochCounters = { version: false, confVer: true };
+const BOTH: EpochCounters = { version: true, confVer: true };
 
 /**
  * Lists the counters that each admin command depends on, and the ones that it changes. (TiKV: util.rs
  * admin_cmd_epoch_lookup)
  */
 const EPOCHS: Readonly<
-  Record<AdminCommand['type'], readonly [needs: EpochHalves, changes: EpochHalves]>
+  Record<AdminCommand['type'], readonly [needs: EpochCounters, changes: EpochCounters]>
 > = {
   'compact-log': [NEITHER, NEITHER],
   'compute-hash': [NEITHER, NEITHER],
@@ -33,11 +33,11 @@ const EPOCHS: Readonly<
   'rollback-merge': [BOTH, VERSION],
 };
 
-export const epochNeeds = (type: AdminCommand['type']): EpochHalves => EPOCHS[type][0];
-const epochChanges = (type: AdminCommand['type']): EpochHalves => EPOCHS[type][1];
+export const epochNeeds = (type: AdminCommand['type']): EpochCounters => EPOCHS[type][0];
+const epochChanges = (type: AdminCommand['type']): EpochCounters => EPOCHS[type][1];
 
 /** A write depends only on the Region's key range, so membership changes do not affect it. */
-export const NEEDS_OF_WRITES: EpochHalves = VERSION;
+export const WRITE_EPOCH_NEEDS: EpochCounters = VERSION;
 
 interface Proposed {
   readonly type: AdminCommand['type'];
@@ -61,7 +61,7 @@ export class CmdEpochChecker {
   }
 
   /** Returns the index of a pending entry that will change one of the needed counters, or null if there is none. */
-  conflict(needs: EpochHalves, term: number): number | null {
+  conflict(needs: EpochCounters, term: number): number | null {
     if (term !== this.#term) return null;
     const conflicting = this.#proposed.findLast(({ type }) => {
       const changes = epochChanges(type);

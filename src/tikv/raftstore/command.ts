@@ -6,7 +6,7 @@ import { assert, must } from '../../base/assert.ts';
 import { CFS, type Cf, type KvOp, type WriteBatch } from '../kv/engine.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
 import { onceForEntry, type Entry } from '../raft/entry.ts';
-import { adminWords, decodeAdmin, encodeAdmin, type AdminCommand } from './admin-command.ts';
+import { adminSummary, decodeAdmin, encodeAdmin, type AdminCommand } from './admin-command.ts';
 import { byte, ByteReader, sized, varint } from './byte-codec.ts';
 import type { EntryContent } from './event.ts';
 import { keyOfBound } from './key-space.ts';
@@ -73,7 +73,8 @@ export function contentOf(
 ): EntryContent {
   if (entry.data === '' && entry.entryType === 'EntryNormal') return { type: 'empty' };
   const { ops, admin } = commandOf(entry);
-  if (admin !== undefined) return { type: 'admin', command: admin.type, detail: adminWords(admin) };
+  if (admin !== undefined)
+    return { type: 'admin', command: admin.type, detail: adminSummary(admin) };
   return describe(ops) ?? rawContent(ops);
 }
 

@@ -64,7 +64,7 @@ export class DiskUsage {
   }
 
   /** Records the sender's disk usage, which every Raft message carries. */
-  hear({ fromPeer, diskUsage }: RaftMessage): void {
+  noteSenderUsage({ fromPeer, diskUsage }: RaftMessage): void {
     if (diskUsage !== undefined) this.#others.set(fromPeer.storeId, diskUsage);
     else if (this.#others.size > 0) this.#others.delete(fromPeer.storeId);
   }

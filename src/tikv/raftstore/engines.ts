@@ -143,7 +143,7 @@ export class Engines {
       log.push(value);
     }
     for (const { region_state: state } of this.#regions.values())
-      this.giveUp(state?.failedStores ?? NONE);
+      this.addFailedStores(state?.failedStores ?? NONE);
   }
 
   /** The stores that unsafe recoveries have declared failed. */
@@ -151,7 +151,7 @@ export class Engines {
     return this.#failedStores;
   }
 
-  giveUp(stores: readonly StoreId[]): void {
+  addFailedStores(stores: readonly StoreId[]): void {
     if (stores.length === 0) return;
     this.#failedStores = [...new Set(this.#failedStores.concat(stores))].toSorted((a, b) => a - b);
   }

@@ -117,7 +117,7 @@ function decodeEntry(reader: ByteReader): Entry {
 }
 
 /** Summarizes the command in a few words, such as `into r5`. */
-export function mergeWords(command: MergeCommand): string {
+export function mergeSummary(command: MergeCommand): string {
   if (command.type === 'prepare-merge') return `into r${command.target.id}`;
   return command.type === 'commit-merge' ? `r${command.source.id}` : `entry ${command.commit}`;
 }

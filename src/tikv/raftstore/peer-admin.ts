@@ -8,7 +8,7 @@ import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import {
-  adminWords,
+  adminSummary,
   type AdminCommand,
   type PeerChange,
   type RequestedChange,
@@ -194,7 +194,7 @@ export class PeerAdmin {
       region: peer.regionId,
       ...place,
       command: admin.type,
-      detail: adminWords(admin),
+      detail: adminSummary(admin),
     });
     peer.handleReady();
     return null;

@@ -11,7 +11,7 @@ import { decodeConfChange } from '../raft/conf-change.ts';
 import { type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
 import { becomeFollower } from '../raft/raft.ts';
-import { isOfALeader, type RaftSnapshot, type SoftState } from '../raft/message.ts';
+import { isLeaderMessage, type RaftSnapshot, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
 import { holds } from '../rules/decide.ts';
 import { covers } from './merge.ts';
@@ -165,13 +165,13 @@ export class PeerFsm extends PeerState {
   /** Passes a message from another peer to Raft, and handles the resulting work. */
   step(envelope: RaftMessage): void {
     const { message, fromPeer } = envelope;
-    this.options.disk.hear(envelope);
+    this.options.disk.noteSenderUsage(envelope);
     if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
     if (this.isLeader) this.heartbeats.noteMessage(fromPeer.id, this.options.sink.now);
     this.stale.noteMessage(envelope.regionEpoch.confVer);
     if (envelope.extra !== undefined) return this.#onExtraMessage(envelope);
     const { msgType } = message;
-    if (isOfALeader(msgType)) this.stale.noteLeaderContact();
+    if (isLeaderMessage(msgType)) this.stale.noteLeaderContact();
     else if (msgType === 'MsgAppendResponse' || msgType === 'MsgHeartbeatResponse')
       this.heartbeats.answered(fromPeer.id);
     if (this.hibernation.onMessage(msgType, message.context === undefined))

@@ -3,7 +3,7 @@
 
 import type { Settings } from '../config.ts';
 import type { WriteBatch } from '../kv/engine.ts';
-import { NEEDS_OF_WRITES } from './cmd-epoch-checker.ts';
+import { WRITE_EPOCH_NEEDS } from './cmd-epoch-checker.ts';
 import { encodeCommand } from './command.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
 import type { RegionError, RequestContext } from './message.ts';
@@ -39,7 +39,7 @@ export function proposeWrite(
   const data = encodeCommand({ epoch: context.regionEpoch, ops });
   const limit = settings['raftstore.raft-entry-max-size'];
   if (data.length > limit) return refuse({ type: 'RaftEntryTooLarge', size: data.length, limit });
-  const conflict = peer.epochChecker.conflict(NEEDS_OF_WRITES, peer.term);
+  const conflict = peer.epochChecker.conflict(WRITE_EPOCH_NEEDS, peer.term);
   if (conflict !== null) {
     peer.epochChecker.wait(conflict, tag);
     return { ok: true, place: null };

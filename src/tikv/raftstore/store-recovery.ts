@@ -104,7 +104,7 @@ export class StoreRecovery {
             vouchedAt: null,
           }
         : clonePlain(saved);
-    parts.engines.giveUp(this.#state.failed);
+    parts.engines.addFailedStores(this.#state.failed);
   }
 
   /** Whether a recovery is in progress on this store. If not, there is no need to call `advance`. */
@@ -182,7 +182,7 @@ export class StoreRecovery {
     state.activeAt = now;
     state.targets = null;
     if (isOn(ignoreFailedStores, broken.rules)) {
-      engines.giveUp(order.failed);
+      engines.addFailedStores(order.failed);
       state.failed = engines.failedStores;
     }
     for (const peer of this.#store.peers.values()) {

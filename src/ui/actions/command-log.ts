@@ -9,7 +9,7 @@ import type { Consequences } from '../../projections/explanations/triggers/conse
 export interface CommandLogEntry {
   readonly id: number;
   /** The session that received the command. The reference is weak, so that the log does not keep old lessons' sessions alive. */
-  readonly givenIn: WeakRef<Session>;
+  readonly session: WeakRef<Session>;
   readonly line: string;
   /** Null while the line is running. */
   readonly answer: RunAnswer | null;
@@ -18,7 +18,7 @@ export interface CommandLogEntry {
   /** Identifies the timeline branch in which the command ran. Its record and operation numbers are valid only there. */
   readonly history: object | null;
   /** The command's first effects, as far as they are known. */
-  readonly caused: Pick<Consequences, 'own' | 'lines' | 'done'> | null;
+  readonly caused: Pick<Consequences, 'commandLine' | 'lines' | 'done'> | null;
 }
 
 const ENTRIES_MAX = 200;
@@ -57,7 +57,7 @@ export function logLine(
   const id = lastId;
   const entry = {
     id,
-    givenIn: new WeakRef(session),
+    session: new WeakRef(session),
     line: line.trim(),
     answer: null,
     words: '',
@@ -84,6 +84,6 @@ export function logIssued(session: Session, line: string, result: IssueResult): 
 
 export function clearCommandLog(session: Session): void {
   useCommandLog.setState(({ entries }) => ({
-    entries: entries.filter(({ givenIn }) => givenIn.deref() !== session),
+    entries: entries.filter((entry) => entry.session.deref() !== session),
   }));
 }

@@ -16,7 +16,7 @@ export function moveByKey(
   else if (key === 'End') lookBack.backToNow();
   else if (by === undefined) return false;
   // The playhead cannot move forward from the present.
-  else if (by < 0 || lookBack.looking !== null) lookBack.by(isLargeStep ? by * 10 : by);
+  else if (by < 0 || lookBack.looking !== null) lookBack.moveBy(isLargeStep ? by * 10 : by);
   return true;
 }
 

@@ -52,7 +52,7 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     expect(transferPrompt(lab.world, lab.world.at, ['ann', 'bob'], kind)).toContain(
       'Move some money',
     );
-    expect(useViewer.getState().said).toBeNull();
+    expect(useViewer.getState().consoleResult).toBeNull();
     expect(bankOf(lab.world, lab.world.at, useViewer.getState().pinned).read).toBe(200);
     expect(useNotices.getState().notices).toMatchObject([
       {

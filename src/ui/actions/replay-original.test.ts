@@ -15,6 +15,9 @@ test('an unreadable recording is reported without first exporting the open clust
   } as unknown as Session;
 
   await replayOriginal(session, cluster, leave);
-  expect(useViewer.getState().said).toMatchObject({ answer: 'It is gone.', refused: true });
+  expect(useViewer.getState().consoleResult).toMatchObject({
+    answer: 'It is gone.',
+    refused: true,
+  });
   expect(leave).not.toHaveBeenCalled();
 });

@@ -28,7 +28,8 @@ const settle = ({ session }: Live): Promise<unknown> => session.run('settle with
 
 export async function takeStep(live: Live, client: NodeId, step: ManualStep): Promise<void> {
   const { mode, isOpen } = columnOf(live.source.world, client);
-  const options = isOpen && mode !== 'none' ? {} : { mode, ...useSteps.getState().ways[client] };
+  const options =
+    isOpen && mode !== 'none' ? {} : { mode, ...useSteps.getState().txnOptions[client] };
   useSteps.setState({ draft: null, sending: client });
   await run(live, printTry({ type: 'step', client, step, way: options })).finally(() =>
     useSteps.setState({ sending: null }),
@@ -44,7 +45,7 @@ export async function issueAndSettle(live: Live, command: Command): Promise<void
   if (await run(live, printCommand(command))) await settle(live);
 }
 
-export async function takeHelp(live: Live, action: UnblockAction): Promise<void> {
+export async function runUnblockAction(live: Live, action: UnblockAction): Promise<void> {
   if ('command' in action) return issueAndSettle(live, action.command);
   if ('request' in action) return takeStep(live, action.request.client, action.request.step);
   const ms = Math.max(1, Math.ceil((action.until - live.source.shownAt()) / 1000));

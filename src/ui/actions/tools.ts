@@ -38,13 +38,14 @@ export async function runLine(
   const closeSelection = selectionCloser();
   const complete = logLine(session, line);
   const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
-  const said = consoleResultOf(line, answer);
-  complete(answer, said.answer);
+  const consoleResult = consoleResultOf(line, answer);
+  complete(answer, consoleResult.answer);
   if (answer.ok && answer.kind === 'command' && !keepsSelection) closeSelection(answer.command);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) illustrate(answer.look);
-  setViewer({ said });
-  if (!showsAnswer && needsNotice(answer, said)) showAnswer(said.answer, said.refused);
-  return { said, answer };
+  setViewer({ consoleResult });
+  if (!showsAnswer && needsNotice(answer, consoleResult))
+    showAnswer(consoleResult.answer, consoleResult.refused);
+  return { said: consoleResult, answer };
 }
 
 /** The maximum length of a console answer that is shown as a notice. Longer ones appear only in the command palette. */

@@ -68,7 +68,7 @@ export function staticSession({ records, at, state, runs = false }: StaticPage):
     },
   };
   const session = new PageSession(connect<ConductorCalls>(port));
-  session.hear(port);
+  session.listenTo(port);
   session.setSpeed(shown.speed);
   session.setAutoPace(shown.autoPace);
   if (!runs) session.stop();

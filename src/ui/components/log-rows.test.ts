@@ -67,10 +67,10 @@ describe('the event log', () => {
   test('marks the node that acts, and the other nodes involved', () => {
     const columns = ['s1', 's2', 's3', 'pd1', 'c1'];
     expect(marksOf(line(1, { nodes: ['s2', 's1', 's3', 's1'] }), columns)).toEqual({
-      acts: 1,
+      actor: 1,
       others: [0, 2],
     });
-    expect(marksOf(line(1, { nodes: [] }), columns)).toEqual({ acts: null, others: [] });
+    expect(marksOf(line(1, { nodes: [] }), columns)).toEqual({ actor: null, others: [] });
   });
 
   test('draws only the rows near the visible area', () => {

@@ -57,15 +57,15 @@ function kindRank(node: NodeId): number {
 
 export interface RowMarks {
   /** The column of the acting node, or null if there is none. */
-  readonly acts: number | null;
+  readonly actor: number | null;
   /** The columns of the other nodes involved. */
   readonly others: readonly number[];
 }
 
 export function marksOf(line: ListLine, columns: readonly NodeId[]): RowMarks {
   const indexes = line.nodes.map((node) => columns.indexOf(node)).filter((index) => index >= 0);
-  const [acts = null, ...others] = indexes;
-  return { acts, others: [...new Set(others)].filter((index) => index !== acts) };
+  const [actor = null, ...others] = indexes;
+  return { actor, others: [...new Set(others)].filter((index) => index !== actor) };
 }
 
 /** The range of rows to render: those in view plus a margin. A scroll position past the end is clamped. */

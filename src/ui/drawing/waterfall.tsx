@@ -260,11 +260,11 @@ interface CostPart {
 interface CostBarProps extends PropsWithChildren {
   readonly parts: readonly CostPart[];
   /** The screen reader text for the bar and its legend. */
-  readonly says: string;
+  readonly ariaLabel: string;
 }
 
 /** Renders costs as one stacked bar with a legend. `children` are appended to the legend. */
-export function CostBar({ parts, says, children }: CostBarProps): ReactNode {
+export function CostBar({ parts, ariaLabel, children }: CostBarProps): ReactNode {
   const barProps = (cost: SpanCost) => ({
     className: 'span-bar',
     'data-tone': COLORS[cost],
@@ -273,7 +273,7 @@ export function CostBar({ parts, says, children }: CostBarProps): ReactNode {
   });
   return (
     <div className="trace-bar">
-      <div className="trace-bar-parts" role="img" aria-label={says}>
+      <div className="trace-bar-parts" role="img" aria-label={ariaLabel}>
         {parts.map(({ cost, size }) => (
           <i key={cost} {...barProps(cost)} style={{ flexGrow: size }} />
         ))}
@@ -296,7 +296,7 @@ export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace
   if (trace.to === trace.from) return null;
   const parts = timedParts(trace).map((part) => ({ ...part, size: part.time }));
   return (
-    <CostBar parts={parts} says={partsText(trace)}>
+    <CostBar parts={parts} ariaLabel={partsText(trace)}>
       {children}
     </CostBar>
   );

@@ -18,10 +18,10 @@ interface Offline {
   /** How long Loom keeps working without a network. */
   readonly works: 'not-yet' | 'until-reload' | 'always';
   /** Whether the browser reports being offline. */
-  readonly gone: boolean;
+  readonly isOffline: boolean;
 }
 
-export const useOffline = create<Offline>()(() => ({ works: 'not-yet', gone: false }));
+export const useOffline = create<Offline>()(() => ({ works: 'not-yet', isOffline: false }));
 
 /**
  * The delay before the remaining code runs, which keeps the first clicks fast. The files are downloaded immediately,
@@ -33,7 +33,7 @@ const LOAD_ALL_DELAY_MS = 12_000;
 
 export function cacheForOffline(): void {
   for (const type of ['online', 'offline'])
-    addEventListener(type, () => useOffline.setState({ gone: !navigator.onLine }));
+    addEventListener(type, () => useOffline.setState({ isOffline: !navigator.onLine }));
   const isServed = import.meta.env.PROD && singleFile() === undefined;
   const isCached = isServed && isSecureContext ? hasServiceWorker() : Promise.resolve(false);
   // Wait for any service worker update first. Chromium can lose a request during the handover, and a failed import stays

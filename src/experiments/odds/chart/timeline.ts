@@ -84,7 +84,7 @@ function intervalMarks(
 }
 
 function laneMarks(
-  { store, stretches }: RoleLane,
+  { store, intervals }: RoleLane,
   y: number,
   rings: readonly Ring[],
   layout: OddsLayout,
@@ -93,7 +93,7 @@ function laneMarks(
   const nameStyle = { size: layout.textSize, fill: 'ink', anchor: 'end', isBold: true } as const;
   const marks: ChartMark[] = [
     textMark(nodeName(store), { x: layout.left - 8, y }, nameStyle),
-    ...stretches.flatMap((interval) => intervalMarks(interval, y, ring, layout)),
+    ...intervals.flatMap((interval) => intervalMarks(interval, y, ring, layout)),
   ];
   if (ring !== undefined)
     marks.push({ kind: 'circle', x: layout.x(ring.at), y, radius: RING_RADIUS, ...RING_STYLE });

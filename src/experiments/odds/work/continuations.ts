@@ -8,7 +8,7 @@ import { fitConversion } from '../../../lab/what-if/conversion.ts';
 import { Conductor, type ConductorOptions } from '../../../sim/conductor.ts';
 import { actionAround } from '../../../sim/mark.ts';
 import { memoryHosts, type MemoryHosts } from '../../../sim/memory-hosts.ts';
-import { keyAt, rebase, withoutKeys, type HistoryPosition } from '../../../sim/rebase.ts';
+import { keyAt, rebase, withoutKeptInputs, type HistoryPosition } from '../../../sim/rebase.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { planOf, type Recording, type TimedCommand } from '../../../sim/recording.ts';
 import { replayOn } from '../../../sim/replay.ts';
@@ -120,7 +120,7 @@ async function runCommands<Timed extends TimedCommand>(
     if (timed.command.type === 'reseed') continue;
     if (timed.at > end.at || !(await reach(timed))) break;
     onGiving?.(timed);
-    const result = await conductor.give(withoutKeys(timed.command), { mark: timed.mark });
+    const result = await conductor.give(withoutKeptInputs(timed.command), { mark: timed.mark });
     hasSkipped ||= !result.ok;
   }
   await reach(end);
@@ -137,13 +137,13 @@ async function adaptCommands(
 ): Promise<{ readonly later: TimedCommand[]; readonly hasSkipped: boolean } | null> {
   const { commands, end } = recording;
   const startOf = (index: number): number => actionAround(commands, index).from;
-  const isFree = (index: number): boolean => startOf(index) >= moment.commands;
-  const next = commands.findIndex(({ mark }, i) => mark?.role === 'convert' && isFree(i));
+  const isReplaceable = (index: number): boolean => startOf(index) >= moment.commands;
+  const next = commands.findIndex(({ mark }, i) => mark?.role === 'convert' && isReplaceable(i));
   if ((commands[startOf(next)]?.at ?? Infinity) > until) return null;
   const seed = FIRST_SEED + run;
   const past = { ...recording, commands: commands.slice(0, moment.commands), end: moment };
   const { replaced, leftOut } = await fitConversion(recording, {
-    isFree,
+    isReplaceable,
     // Replay from the beginning instead of the checkpoint, because a trial run must also observe the earlier writes.
     async run(tried, options) {
       const hasStarted = moment.records > 0;

@@ -46,7 +46,7 @@ export async function traceOf(recording: Recording, recordsMax: number): Promise
     const draws = openDrawsIn(fresh, world);
     const commands = conductor.commands.length;
     if (draws.length > 0)
-      moments.push({ ...conductor.stand, commands, records: records.length, draws });
+      moments.push({ ...conductor.position, commands, records: records.length, draws });
   };
   const runTo = async (position: HistoryPosition): Promise<boolean> => {
     const until = keyAt(position);

@@ -14,7 +14,7 @@ import { keysWord } from '../../topics/transactions/txn-words.ts';
 import { asSentence, withoutPeriod } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, AS_USER, type Perspective } from '../../topics/wording/perspective.ts';
-import { changeText, turnText } from './traffic-rows.ts';
+import { changeText, keepingUpText } from './traffic-rows.ts';
 import { firstFew } from '../../topics/clients/request-words.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 
@@ -106,7 +106,7 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
     case 'leader-moves':
       return count === 1 ? moveText(item.plan) : t('PD moved {count, number} leaders.', { count });
     case 'traffic':
-      return turnText(item);
+      return keepingUpText(item);
     case 'load': {
       const { client, failed } = item;
       return failed === 0

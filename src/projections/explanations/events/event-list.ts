@@ -38,7 +38,7 @@ export interface EventList {
   /** When each overdue follower last heard from its leader, so that a missed heartbeat is reported only once. */
   overdue: Record<string, number>;
   /** No heartbeat can become overdue before this time. */
-  lookAgain: Micros;
+  nextOverdueCheck: Micros;
 }
 
 export const newEventList = (): EventList => ({
@@ -47,7 +47,7 @@ export const newEventList = (): EventList => ({
   sending: null,
   beats: null,
   overdue: {},
-  lookAgain: -1,
+  nextOverdueCheck: -1,
 });
 
 /** Adds one record to the list. Call this before `foldRecord`, because `world` must be the state before the record. */
@@ -192,7 +192,7 @@ function beatsParts({ count, lost, late }: HeartbeatCounts): TextPart[] {
  * earliest deadline, because an arriving message can only postpone a deadline.
  */
 function listOverdue(list: EventList, world: World, record: JournalRecord): void {
-  if (record.at <= list.lookAgain) return;
+  if (record.at <= list.nextOverdueCheck) return;
   const late: { store: NodeId; due: number }[] = [];
   let next = record.at + RECHECK_INTERVAL;
   for (const store of storesOf(world)) {
@@ -209,7 +209,7 @@ function listOverdue(list: EventList, world: World, record: JournalRecord): void
       late.push({ store, due });
     }
   }
-  list.lookAgain = next;
+  list.nextOverdueCheck = next;
   if (late.length === 0) return;
   const due = Math.min(...late.map((each) => each.due));
   const stores = [...new Set(late.map(({ store }) => store))];

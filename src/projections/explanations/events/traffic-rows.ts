@@ -36,7 +36,7 @@ export function changeText(actor: string, earlier: Load | undefined, load: Load)
   return first && !second ? first : t('{actor} changed the traffic.', { actor });
 }
 
-export function turnText({ isBehind, full, isAll }: ItemOf<'traffic'>): string {
+export function keepingUpText({ isBehind, full, isAll }: ItemOf<'traffic'>): string {
   const count = full.length;
   if (!isBehind) return t('The cluster keeps up again.');
   if (count === 0) return t('The cluster fell behind.');

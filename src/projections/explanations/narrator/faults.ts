@@ -14,7 +14,7 @@ import { canTalk, hasCuts } from '../../topics/cluster/reach.ts';
 import {
   reaches,
   mapRegions,
-  passes,
+  isLinkOpen,
   reachesMajority,
   type MappedRegion,
 } from '../../topics/cluster/region-map.ts';
@@ -204,7 +204,7 @@ function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
   const running = replicasOf(world, region)
     .map(({ store }) => store)
     .filter((store) => world.nodes[store]?.status === 'up');
-  const reachable = running.filter((store) => store !== old && passes(world, old, store));
+  const reachable = running.filter((store) => store !== old && isLinkOpen(world, old, store));
   const isCutOff = running.includes(old) && !reachesMajority(world, region, old);
   if (!isMany && isCutOff && reachable.length > 0)
     return {

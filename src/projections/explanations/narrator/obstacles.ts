@@ -92,7 +92,7 @@ export interface OrphanedKey {
   readonly hasDied: boolean;
   readonly old: NodeId;
   /** The next leader and the time of its election, or null if there is none yet. */
-  readonly heir: { readonly store: NodeId; readonly at: Micros } | null;
+  readonly successor: { readonly store: NodeId; readonly at: Micros } | null;
   /** Whether the key's lock was committed to the Raft log before the next leader was elected. */
   readonly wasLocked: boolean;
   readonly claims: readonly Claim[];
@@ -117,8 +117,8 @@ export function orphansOf(world: World, { keys, since, txn }: TxnInProgress): Or
     );
     const next = end === Infinity && isLeaderless(world, region) ? undefined : spans.pop();
     const { leader: old = null, leaderTo = null } = spans.at(-1) ?? {};
-    const heir = next?.leader ? { store: next.leader, at: next.leaderFrom ?? 0 } : null;
-    if (old === null || (heir !== null && heir.at <= since)) return [];
+    const successor = next?.leader ? { store: next.leader, at: next.leaderFrom ?? 0 } : null;
+    if (old === null || (successor !== null && successor.at <= since)) return [];
     const hasDied =
       world.deeds.list.some(
         ({ at, command }) => at === leaderTo && command.type === 'kill' && command.node === old,
@@ -129,17 +129,17 @@ export function orphansOf(world: World, { keys, since, txn }: TxnInProgress): Or
       hasDied
         ? { type: 'died', node: old, since: leaderTo ?? 0 }
         : { type: 'node', node: old, is: 'out' },
-      heir === null
+      successor === null
         ? { type: 'region', region, is: 'vacant' }
-        : { type: 'led', store: heir.store, region },
+        : { type: 'led', store: successor.store, region },
     ];
-    const wasLocked = isSound(world) && (row?.lockedAt ?? Infinity) < (heir?.at ?? Infinity);
-    return { key, old, hasDied, heir, wasLocked, claims };
+    const wasLocked = isSound(world) && (row?.lockedAt ?? Infinity) < (successor?.at ?? Infinity);
+    return { key, old, hasDied, successor, wasLocked, claims };
   });
 }
 
 export const successorsOf = (orphans: readonly OrphanedKey[]): NodeId[] =>
-  [...new Set(orphans.flatMap(({ heir }) => heir?.store ?? []))].toSorted();
+  [...new Set(orphans.flatMap(({ successor }) => successor?.store ?? []))].toSorted();
 
 /** Narrates a transaction from the moment one of its keys loses its leader until it makes progress again. */
 export function leaderLost(world: World, work: TxnInProgress): Narration | null {
@@ -153,16 +153,16 @@ export function leaderLost(world: World, work: TxnInProgress): Narration | null 
       ? []
       : [txn.committedAt, txn.asked.at(-1)?.at, ...txn.keys.map(({ lockedAt }) => lockedAt)];
   const steppedAt = Math.max(0, ...steps.map((at) => at ?? 0));
-  if (orphans.every(({ heir }) => heir !== null && heir.at < steppedAt)) return null;
+  if (orphans.every(({ successor }) => successor !== null && successor.at < steppedAt)) return null;
   const claims = orphans.flatMap((each) => each.claims);
   const keys = keysWord(orphans.map(({ key }) => key));
   const count = orphans.length;
   const old = nodeNames([...new Set(orphans.map((each) => each.old))]);
   const areLocked = orphans.every(({ wasLocked }) => wasLocked);
-  if (orphans.every(({ heir }) => heir !== null)) {
+  if (orphans.every(({ successor }) => successor !== null)) {
     const narrateAs = narrating('resumed', 'wait', claims);
     return narrateAs(
-      orphans.some((each) => each.heir?.store === each.old)
+      orphans.some((each) => each.successor?.store === each.old)
         ? t('{keys} {count, plural, one {has} other {have}} a leader again.', { keys, count })
         : t('{stores} took over from {old}.', { stores: nodeNames(successorsOf(orphans)), old }),
       areLocked

@@ -398,7 +398,7 @@ function narrateFinished(world: World, work: StartedTxn): Narration {
   if (commitTs === null) return narrateAs(what);
   const orphans = orphansOf(world, work);
   const successors = successorsOf(
-    orphans.filter(({ wasLocked, heir, old }) => wasLocked && heir?.store !== old),
+    orphans.filter(({ wasLocked, successor, old }) => wasLocked && successor?.store !== old),
   );
   const helper = txn.met.findLast(({ status }) => status === 'committed')?.client;
   if (successors.length > 0) {

@@ -39,11 +39,11 @@ async function effectsOf(line: string): Promise<{ own: string | null; then: stri
   if (!answer.ok || answer.kind !== 'command') throw new Error(JSON.stringify(answer));
   const what = new Consequences(answer.record);
   for (let i = 0; i < 40 && !what.done; i++) {
-    what.look(eventIndex());
+    what.scan(eventIndex());
     await runAll(lab, ['wait 50ms']);
   }
-  const { own, lines } = what;
-  return { own: own === null ? null : summaryOf(own), then: lines.map(summaryOf) };
+  const { commandLine, lines } = what;
+  return { own: commandLine === null ? null : summaryOf(commandLine), then: lines.map(summaryOf) };
 }
 
 describe('a command’s immediate effects', () => {
@@ -66,11 +66,11 @@ describe('a command’s immediate effects', () => {
     const kill = new Consequences(first.record);
     const put = new Consequences(second.record);
     await runAll(lab, ['wait 11s']);
-    expect([kill.look(eventIndex()), put.look(eventIndex())]).toEqual([true, true]);
+    expect([kill.scan(eventIndex()), put.scan(eventIndex())]).toEqual([true, true]);
     expect([kill.lines, kill.done]).toEqual([[], true]);
-    expect(summaryOf(must(put.own, 'its own line'))).toBe('client c1');
+    expect(summaryOf(must(put.commandLine, 'its own line'))).toBe('client c1');
     expect(put.lines).toHaveLength(3);
-    expect([kill.look(eventIndex()), put.look(eventIndex())]).toEqual([false, false]);
+    expect([kill.scan(eventIndex()), put.scan(eventIndex())]).toEqual([false, false]);
   });
 
   test('are not reported once the journal has dropped those records', async () => {
@@ -80,7 +80,7 @@ describe('a command’s immediate effects', () => {
     await runAll(lab, ['wait 1s']);
     const { kept, ...rest } = eventIndex();
     const what = new Consequences(answer.record);
-    expect(what.look({ ...rest, kept: kept.slice(answer.record + 10) })).toBe(false);
+    expect(what.scan({ ...rest, kept: kept.slice(answer.record + 10) })).toBe(false);
     expect(what.done).toBe(true);
   });
 });
@@ -93,7 +93,7 @@ test('a queued request and its own log entry link to each other', async () => {
   const { kept, lines } = eventIndex();
   const proposed = kept.findLast(({ event }) => event.type === 'raftstore/proposed')!;
   const entry = lineOfRecord(lines, proposed.n)!;
-  what.look(eventIndex());
+  what.scan(eventIndex());
   expect(what.lines.some(({ at }) => at === proposed.at)).toBe(true);
   let trigger = entry;
   while (trigger.at === entry.at) trigger = triggerOf(eventIndex(), trigger)!;

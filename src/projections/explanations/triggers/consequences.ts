@@ -13,7 +13,7 @@ const MAX_TIME: Micros = 10_000_000;
 
 export class Consequences {
   /** The line for the command itself or for the client request that it started, or null if there is none. */
-  own: ListLine | null = null;
+  commandLine: ListLine | null = null;
   /** The lines that followed from the command, oldest first. */
   readonly lines: ListLine[] = [];
   /** Whether the search has ended. */
@@ -31,9 +31,9 @@ export class Consequences {
   }
 
   /** Scans the records that arrived since the last call, and returns true if it found a line. */
-  look(index: EventIndex): boolean {
+  scan(index: EventIndex): boolean {
     const { kept } = index;
-    const before = this.lines.length + (this.own === null ? 0 : 1);
+    const before = this.lines.length + (this.commandLine === null ? 0 : 1);
     const first = kept[0]?.n ?? 0;
     if (this.#next < first) this.done = true;
     while (!this.done) {
@@ -47,7 +47,7 @@ export class Consequences {
       const late = record.at - this.#startedAt > MAX_TIME || this.#next - this.#first > MAX_RECORDS;
       if (late || this.lines.length === MAX_LINES) this.done = true;
     }
-    return this.lines.length + (this.own === null ? 0 : 1) > before;
+    return this.lines.length + (this.commandLine === null ? 0 : 1) > before;
   }
 
   #collect({ lines, kept }: EventIndex, n: number): void {
@@ -57,7 +57,7 @@ export class Consequences {
     if (line === null || line.glyph === 'heartbeats' || line.glyph === 'overdue') return;
     const { event } = kept[n - (kept[0]?.n ?? 0)] ?? {};
     const isOwn = event?.type === 'command/given' || event?.type === 'client/op-started';
-    if (isOwn && this.own === null && this.lines.length === 0) this.own = line;
+    if (isOwn && this.commandLine === null && this.lines.length === 0) this.commandLine = line;
     else if (this.lines.at(-1) !== line) this.lines.push(line);
   }
 }

@@ -4,7 +4,7 @@
 import { countWhile } from '../../../base/sorted.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { sameId } from '../../../sim/record-id.ts';
-import { ownCause } from '../../topics/journal/queue-turns.ts';
+import { actualCause } from '../../topics/journal/queue-turns.ts';
 import type { ListLine } from '../../topics/wording/line.ts';
 import type { RecordNumbers } from './record-numbers.ts';
 
@@ -28,7 +28,7 @@ const recordOf = (kept: EventIndex['kept'], n: number): JournalRecord | undefine
 
 /** The number of the record that triggered this one, or null if there is none or it has been dropped. */
 export function causeNumber({ kept, numbers }: EventIndex, record: JournalRecord): number | null {
-  const cause = ownCause(record, (n) => recordOf(kept, n));
+  const cause = actualCause(record, (n) => recordOf(kept, n));
   return cause && numbers.of(cause);
 }
 
@@ -42,8 +42,8 @@ export function lineOfRecord(lines: readonly ListLine[], n: number): ListLine | 
 
 function areSiblings(kept: EventIndex['kept'], a: JournalRecord, b: JournalRecord): boolean {
   if (a.id.node !== b.id.node) return false;
-  const causeOfA = ownCause(a, (n) => recordOf(kept, n));
-  const causeOfB = ownCause(b, (n) => recordOf(kept, n));
+  const causeOfA = actualCause(a, (n) => recordOf(kept, n));
+  const causeOfB = actualCause(b, (n) => recordOf(kept, n));
   return !!causeOfA && !!causeOfB && sameId(causeOfA, causeOfB);
 }
 

@@ -15,7 +15,7 @@ import {
   type Query,
   type RecordOf,
 } from '../../topics/journal/search.ts';
-import { ownCause } from '../../topics/journal/queue-turns.ts';
+import { actualCause } from '../../topics/journal/queue-turns.ts';
 import { rpcName } from '../../topics/network/rpc-name.ts';
 import { duration, nameIn, nodeName } from '../../state/format.ts';
 import type { SendRecord } from '../../topics/journal/calls.ts';
@@ -64,7 +64,7 @@ import { roundBlocker } from './safe-ts/rounds.ts';
 import { writtenAnswer } from './blame/rule-causes.ts';
 import {
   operatorCause,
-  unheardByPd,
+  whyNoHeartbeats,
   whyChanged,
   whyFrozen,
   whyMerged,
@@ -343,7 +343,7 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: CauseFinder<Type> } = {
   'pd/campaign-yielded': pdOutageCauses,
   'pd/region-learned': (query, { at, event }) => whyLeader(query, event.region.id, at),
   'pd/store-changed': (query, { at, event: { store } }) =>
-    isSilent(store.state) ? unheardByPd(query, store.id, { at }) : [],
+    isSilent(store.state) ? whyNoHeartbeats(query, store.id, { at }) : [],
   'pd/operator-created': (query, record) => [operatorCause(query, record)],
   'pd/operator-started': (query, record) => whyOrdered(query, record.event.regionId, record),
   'pd/operator-step-finished': (query, record) => whyOrdered(query, record.event.regionId, record),
@@ -363,7 +363,7 @@ function triggerCauses(query: Query, record: JournalRecord): Cause[] {
   const [first] = inputOf(query, record);
   if (first.event.type === 'disk/durable')
     return syncCauses(query, { ...first, event: first.event });
-  const trigger = ownCause(record, (n) => query.records.numbered(n));
+  const trigger = actualCause(record, (n) => query.records.numbered(n));
   const sent = withId(query, 'network/sent', record, trigger);
   if (sent === null) return commandBehind(query, record).filter((each) => each.record.at === at);
   const arrivals = during(query, 'network/delivered', instantAt(at));

@@ -15,7 +15,7 @@ import {
   keyText,
   mapped,
   mapRegions,
-  withKind,
+  withKeySpace,
   type MappedRegion,
   rangeName,
 } from '../../topics/cluster/region-map.ts';
@@ -102,7 +102,7 @@ function rowsOf(world: StableWorld): RangeRow[] {
 export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, 'from' | 'to'> {
   const { from, to } = mapped(region);
   return replicaTableOf(world).rows[0]?.space
-    ? { from: withKind(region.startKey, from), to: withKind(region.endKey, to) }
+    ? { from: withKeySpace(region.startKey, from), to: withKeySpace(region.endKey, to) }
     : { from, to };
 }
 

@@ -11,7 +11,7 @@ export interface HeldRegion {
   readonly region: RegionId;
   /** The Region's key range as text. Empty while the replica waits for its first snapshot. */
   readonly keys: string;
-  readonly standing: DetailedStatus;
+  readonly status: DetailedStatus;
 }
 
 /** Returns the store's Regions in key order. */
@@ -21,5 +21,5 @@ export const heldRegions = (world: World, store: NodeId): HeldRegion[] =>
     .map((replica) => ({
       region: replica.region,
       keys: replica.initialized && replica.described ? rangeName(mapped(replica.described)) : '',
-      standing: detailedStatusOf(world, replica),
+      status: detailedStatusOf(world, replica),
     }));

@@ -44,7 +44,7 @@ export interface ReplicaInside {
   readonly keys: string | null;
   readonly isDown: boolean;
   /** A message that replaces all the fields below when there is nothing to show. */
-  readonly nothing: string | null;
+  readonly emptyMessage: string | null;
   /** A one-sentence summary, which a lesson shows below the picture. */
   readonly verdict: string;
   readonly role: string;
@@ -106,7 +106,7 @@ export function insideOf(world: World, disk: ReplicaDisk): ReplicaInside {
     region,
     keys: described && (rowNames(described)[0] ?? null),
     isDown,
-    nothing: emptyMessageOf(world, disk),
+    emptyMessage: emptyMessageOf(world, disk),
     verdict: emptyMessageOf(world, disk) ?? verdictOf(disk),
     role: roleWords(world, store, replica),
     waiting: isDown ? downWords(world, disk) : unsyncedWords(disk),
@@ -265,9 +265,9 @@ export type InsideSection = readonly [head: string, beside: string, lines: reado
 
 /** Converts the model to text sections, in the same order as the picture. */
 export function insideSections(inside: ReplicaInside): InsideSection[] {
-  const { store, region, keys, nothing, role, waiting, vote, progress, before } = inside;
+  const { store, region, keys, emptyMessage, role, waiting, vote, progress, before } = inside;
   const title = t('Inside {name}', { name: nodeName(store) });
-  if (nothing !== null) return [[title, '', [nothing]]];
+  if (emptyMessage !== null) return [[title, '', [emptyMessage]]];
   const nonNull = (...parts: (string | null)[]): string[] => parts.filter((part) => part !== null);
   const rowLine = (row: InsideRow): string => {
     const from = row.entry === null ? null : t('entry {index}', { index: row.entry });

@@ -88,7 +88,7 @@ export class Diagram {
   /** The number of the next record to process. */
   next = 0;
   /** The span from the first to the last item that the filter accepted, not counting faults. */
-  ownSpan: Interval | null = null;
+  focusSpan: Interval | null = null;
   readonly #filter: RecordFilter;
   readonly #showsHeartbeats: boolean;
   readonly #arrows = new Map<string, DiagramArrow>();
@@ -165,7 +165,7 @@ export class Diagram {
   }
 
   #extendSpan(at: Micros): void {
-    this.ownSpan = { from: this.ownSpan?.from ?? at, to: at };
+    this.focusSpan = { from: this.focusSpan?.from ?? at, to: at };
   }
 
   /** Removes the mark of the command that caused a node event, such as a kill, because the event has its own mark. */

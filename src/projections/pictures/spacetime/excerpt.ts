@@ -57,7 +57,7 @@ export interface DiagramLane {
   readonly node: NodeId;
   /** The node's role at the end of the span. */
   readonly role: string;
-  readonly stints: readonly StatePeriod[];
+  readonly periods: readonly StatePeriod[];
 }
 
 /** Builds a node's lane. A store has a Raft role in each Region, so roles are shown only for a single Region. */
@@ -69,7 +69,7 @@ export function laneIn(
 ): DiagramLane {
   const roles = new Map<RegionId, LaneChange>();
   const only = regions.length === 1 ? regions[0] : undefined;
-  const stints: StatePeriod[] = [];
+  const periods: StatePeriod[] = [];
   let status: LaneState = 'up';
   let open: Omit<StatePeriod, 'to'> = { from: span.from, state: status, term: 0 };
   for (const change of changesOf(diagram, world, node)) {
@@ -80,12 +80,12 @@ export function laneIn(
     const role = status === 'up' && only !== undefined ? roles.get(only) : undefined;
     const now = { state: role?.state ?? status, term: role?.term ?? 0 };
     if (now.state === open.state && now.term === open.term) continue;
-    if (change.at > open.from) stints.push({ ...open, to: change.at });
+    if (change.at > open.from) periods.push({ ...open, to: change.at });
     open = { ...now, from: Math.max(span.from, change.at) };
   }
-  stints.push({ ...open, to: span.to });
+  periods.push({ ...open, to: span.to });
   const led = regions.filter((region) => roles.get(region)?.state === 'leader');
-  return { node, stints, role: roleWords(node, open, led) };
+  return { node, periods, role: roleWords(node, open, led) };
 }
 
 function roleWords(

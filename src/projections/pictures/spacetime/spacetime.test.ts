@@ -83,7 +83,7 @@ test('the append is in the past of the next leader; the kill and the lost answer
   expect(diagram.within({ from: 6e6, to: 9e6 })).toEqual([]);
   expect(lanesOf(items)).toEqual(['c1', 'pd1', 's1', 's2', 's3']);
   const about = { span: { from: 3e6, to: 9e6 }, regions: [1] };
-  expect(laneIn(diagram, newWorld(), 's3', about).stints).toMatchObject([
+  expect(laneIn(diagram, newWorld(), 's3', about).periods).toMatchObject([
     { state: 'leader', from: 3e6, to: 3.1e6 },
     { state: 'down', to: 9e6 },
   ]);

@@ -36,7 +36,7 @@ export interface StackedLock {
   readonly holder: string;
   readonly label: string;
   /** How long until the lock expires, unless a heartbeat renews it. */
-  readonly life: string | null;
+  readonly timeLeft: string | null;
 }
 
 export interface KeyStack {
@@ -106,8 +106,15 @@ export function stackKeys(
       // Skip a lock that starts and ends within one row, as when a hidden transaction removes it in a collapsed step.
       if (to !== null && to <= from) return [];
       const holder = txnName(world, lock.startTs);
-      const life = to === null ? timeLeftOf(world, now, key, lock) : null;
-      return { startTs: lock.startTs, from, to, holder, label: lockLabel(key, lock, holder), life };
+      const timeLeft = to === null ? timeLeftOf(world, now, key, lock) : null;
+      return {
+        startTs: lock.startTs,
+        from,
+        to,
+        holder,
+        label: lockLabel(key, lock, holder),
+        timeLeft,
+      };
     }),
   }));
   return { rows, stacks };

@@ -14,8 +14,8 @@ export function rowText({ type, txn, client, label, value, note, why }: StepsRow
 }
 
 export function stackText({ key, versions, locks }: KeyStack): string {
-  const activeLocks = locks.flatMap(({ to, holder, life }) =>
-    to === null ? [t('locked by {holder}', { holder }), life ?? []].flat() : [],
+  const activeLocks = locks.flatMap(({ to, holder, timeLeft }) =>
+    to === null ? [t('locked by {holder}', { holder }), timeLeft ?? []].flat() : [],
   );
   const values = versions.map(({ value, stamp }) => `${valueWord(value)} ${stamp}`.trim());
   return `${shown(key)}: ${series([...values, ...activeLocks])}`;

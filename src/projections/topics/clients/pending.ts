@@ -11,7 +11,10 @@ export const pendingOf = (world: World, client: NodeId): PendingWork =>
   world.clients[client]?.pending ?? NOTHING;
 
 /** Whether the call tries to access the locked key, on behalf of the operation that encountered the lock. */
-export function asksFor({ op, request }: PendingCall, { by, key }: BlockingLock): boolean {
+export function accessesLockedKey(
+  { op, request }: PendingCall,
+  { by, key }: BlockingLock,
+): boolean {
   if (request === null || op !== by.op) return false;
   switch (request.type) {
     case 'get':
@@ -32,4 +35,4 @@ export function asksFor({ op, request }: PendingCall, { by, key }: BlockingLock)
 export const polls = (call: PendingCall, lock: BlockingLock): boolean =>
   call.request?.type === 'check-txn-status'
     ? call.request.lockTs === lock.lockTs
-    : asksFor(call, lock);
+    : accessesLockedKey(call, lock);

@@ -60,7 +60,7 @@ export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): stri
 }
 
 /** Prefixes a Region boundary with its key space, so that a mix of raw and transactional boundaries does not look unsorted. */
-export function withKind(bound: Bytes, key: string | null): string | null {
+export function withKeySpace(bound: Bytes, key: string | null): string | null {
   const space = keyOfBound(bound)?.space;
   if (key === null || space === undefined) return key;
   return space === 'raw' ? t('raw {key}', { key }) : t('txn {key}', { key });
@@ -93,7 +93,7 @@ export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId
 }
 
 /** Whether the link from `from` to `to` is open. The opposite direction may be cut. */
-export const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
+export const isLinkOpen = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut !== true;
 
 /** Whether the link works in both directions and `b` is processing messages, which a paused store does not. */
@@ -112,7 +112,7 @@ export function groupsOf(world: StableWorld): NodeId[][] {
     ungrouped.delete(first);
     for (const member of group)
       for (const other of ungrouped)
-        if (passes(world, member, other) || passes(world, other, member)) {
+        if (isLinkOpen(world, member, other) || isLinkOpen(world, other, member)) {
           group.push(other);
           ungrouped.delete(other);
         }

@@ -115,7 +115,7 @@ export function commandClause(issued: IssuedCommand, actor: string): string {
 }
 
 /** Returns the command's special wording for “Why?” explanations, or null if its event list line should be used. */
-export function ownClause(issued: IssuedCommand, perspective: Perspective): string | null {
+export function customClause(issued: IssuedCommand, perspective: Perspective): string | null {
   const { clause } = commandWords(issued.command);
   if (clause === 'bold') return boldText(commandLine(issued, perspective)?.parts ?? []);
   return clause?.(issued.command, factsOf(issued, perspective)) ?? null;

@@ -49,7 +49,7 @@ const requests = new WeakMap<QueueTurn, RecordId | null>();
  * Returns a record's `cause`. For work on a queued request, returns the request's message instead, or null if that
  * message's arrival is no longer in the journal.
  */
-export function ownCause(record: JournalRecord, recordAt: RecordLookup): RecordId | null {
+export function actualCause(record: JournalRecord, recordAt: RecordLookup): RecordId | null {
   const { id, cause } = record;
   const turn = id.node !== WORLD && cause?.node === id.node ? turnOf(record, recordAt) : null;
   if (turn === null) return cause;

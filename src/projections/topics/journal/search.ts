@@ -18,7 +18,7 @@ interface Records {
   /** Returns the record at position `n` in the journal, or null if it is not available. */
   numbered(n: number): JournalRecord | null;
   /** All records from this position on are kept. Earlier ones may have been dropped. */
-  readonly wholeFrom: number;
+  readonly completeFrom: number;
 }
 
 /** The context of a query: the state at the moment of interest, and the records that led to that state. */
@@ -158,6 +158,6 @@ export function recordsOf(kept: readonly JournalRecord[]): Records {
   return {
     ofType: (type) => byType.get(type) ?? [],
     numbered: (n) => kept[n - (kept[0]?.n ?? 0)] ?? null,
-    wholeFrom: kept[0]?.n ?? 0,
+    completeFrom: kept[0]?.n ?? 0,
   };
 }

@@ -12,7 +12,7 @@ import { KEYS_KEPT, newestValue } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { versionsNow } from '../transactions/key-lookup.ts';
 import { leaderOf } from '../cluster/selectors.ts';
-import { mapRegions, regionAt, withKind } from '../cluster/region-map.ts';
+import { mapRegions, regionAt, withKeySpace } from '../cluster/region-map.ts';
 
 export interface MapKey {
   readonly space: KeySpace;
@@ -75,7 +75,7 @@ function readMap(world: World): OrderedMap {
   const boundWords = (bound: Bytes, text: string | null): string | null => {
     const at = keyOfBound(bound);
     if (at === null) return text;
-    return spaces.length > 1 ? withKind(bound, shown(at.key)) : shown(at.key);
+    return spaces.length > 1 ? withKeySpace(bound, shown(at.key)) : shown(at.key);
   };
   return {
     regions: regions.map(({ id, region, from, to, stores }) => ({

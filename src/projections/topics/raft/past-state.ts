@@ -85,7 +85,7 @@ export function stateAt(query: Query, member: ReplicaRef, limit: Limit): PastSta
   const origin = latest([started, created]);
   // The replica may have been created before the oldest record that the journal still holds.
   const isOld =
-    origin === null && destroyed === null && (lifecycleEvent?.n ?? -1) < query.records.wholeFrom;
+    origin === null && destroyed === null && (lifecycleEvent?.n ?? -1) < query.records.completeFrom;
   const current = query.world.replicas[store]?.[region];
   const exists = isOld ? current !== undefined : isAfter(origin, destroyed, lifecycleEvent);
   const change = lastRole(query, member, limit);

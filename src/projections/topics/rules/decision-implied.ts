@@ -20,7 +20,7 @@ import {
   type RecordOf,
 } from '../journal/search.ts';
 import { inputOf, recordsIn } from '../journal/inputs.ts';
-import { isSameInput, ownCause } from '../journal/queue-turns.ts';
+import { isSameInput, actualCause } from '../journal/queue-turns.ts';
 import { lastRole, lastStart, regionAt } from '../raft/past-state.ts';
 import { callSent, routeOf, type SendRecord } from '../journal/calls.ts';
 import type { Peer } from '../../../tikv/raftstore/region.ts';
@@ -181,7 +181,7 @@ function tooFewCopies(query: Query, record: ReplicaRecord, index: number): Impli
   const isOurs = isOf(replica);
   const won = lastRole(query, replica, record);
   if (won?.event.type !== 'raft/became-leader' || index <= won.event.lastIndex) return null;
-  if (won.n < query.records.wholeFrom) return null;
+  if (won.n < query.records.completeFrom) return null;
   if ((last(query, 'raft/committed', record.at, isOurs)?.event.index ?? 0) >= index) return null;
   const voters = votersAt(query, record);
   if (voters === null) return null;
@@ -252,7 +252,7 @@ function compactedLog(
       (each) => each.n > record.n && isOfPeer(each),
     ) ?? last(query, 'raft/progress-changed', record, isOfPeer);
   const firstIndex = firstIndexAt(query, record);
-  if (progress === null || progress.n < query.records.wholeFrom || firstIndex === null)
+  if (progress === null || progress.n < query.records.completeFrom || firstIndex === null)
     return yes('raft/needs-snapshot', null);
   const nextIndex = progress.event.nextIdx;
   // If the log still has the entries, the snapshot had another cause, such as a delayed copy of an old request.
@@ -269,7 +269,7 @@ function firstIndexAt(query: Query, record: ReplicaRecord): number | null {
     last(query, 'raftstore/log-compacted', record, isOf(replica)),
     last(query, 'raftstore/snapshot-installed', record, isOf(replica)),
   ]);
-  if (change === null || change.n < query.records.wholeFrom || isSameInput(change, record))
+  if (change === null || change.n < query.records.completeFrom || isSameInput(change, record))
     return null;
   return 'firstIndex' in change.event ? change.event.firstIndex : change.event.index + 1;
 }
@@ -292,7 +292,7 @@ function waitingSecondaries(
   const { startTs, primary, keys: batch } = record.event;
   const isOurs = having({ startTs }, record.id.node);
   const begun = last(query, 'client/txn-begun', record, isOurs);
-  if (begun === null || begun.n < query.records.wholeFrom) return null;
+  if (begun === null || begun.n < query.records.completeFrom) return null;
   const lifetime = { from: begun.at, to: record.at };
   if (during(query, 'client/txn-committing', lifetime, isOurs)[0]?.n !== record.n) return null;
   const prewritten = last(query, 'client/txn-prewriting', record, isOurs)?.event.keys ?? [];
@@ -326,7 +326,7 @@ function cachedRoute(query: Query, record: RecordOf<'client/routed'>): ImpliedVe
     record,
     ({ id, event }) => id.node === record.id.node && event.region.id === regionId,
   );
-  if (entry === null || entry.n < query.records.wholeFrom)
+  if (entry === null || entry.n < query.records.completeFrom)
     return yes('client/cache-covers-key', null);
   const startKey = rawBound(entry.event.region.startKey);
   const endKey = rawBound(entry.event.region.endKey);
@@ -353,7 +353,7 @@ function refusal(
     return no('resolved-ts/read-within-safe-ts', staleReadFacts(sent, error.safeTs));
   if (sent === null || !('context' in sent.event.message)) return null;
   const { regionEpoch, read } = sent.event.message.context;
-  const trigger = ownCause(record, (n) => query.records.numbered(n));
+  const trigger = actualCause(record, (n) => query.records.numbered(n));
   const isOnArrival = trigger !== null && sameId(trigger, sent.id);
   if (error.type === 'EpochNotMatch') {
     const { version } = regionEpoch;

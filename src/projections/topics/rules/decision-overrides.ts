@@ -32,7 +32,8 @@ export function editionAt(query: Query, n: number): number {
   const { before, since } = commandsAround(query, 'upgrade', n);
   // If old records have been dropped, an upgrade may have been among them, so the first edition cannot be assumed.
   return (
-    before.at(-1)?.edition ?? (since.length > 0 || records.wholeFrom === 0 ? firstEdition : edition)
+    before.at(-1)?.edition ??
+    (since.length > 0 || records.completeFrom === 0 ? firstEdition : edition)
   );
 }
 

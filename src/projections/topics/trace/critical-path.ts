@@ -59,7 +59,7 @@ export function lifetimeOf(query: Query, op: number): OpLifetime | null {
   const isForOp = having({ op });
   const started = newest(query, 'client/op-started', isForOp);
   // Give up if the journal may have dropped records since the start, because a gap would look like a lost message.
-  if (started === null || started.n < query.records.wholeFrom) return null;
+  if (started === null || started.n < query.records.completeFrom) return null;
   const client = started.id.node;
   const since = { from: started.at, to: query.world.at };
   const [ended = null] = during(query, 'client/op-ended', since, isForOp);

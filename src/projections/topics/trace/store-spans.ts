@@ -21,7 +21,7 @@ import { txnName } from '../transactions/txn-words.ts';
 import { callId, type SendRecord } from '../journal/calls.ts';
 import { hopsTo, type TracedWork } from './hops.ts';
 import { inputOf, recordsIn, type InputRecords } from '../journal/inputs.ts';
-import { ownCause } from '../journal/queue-turns.ts';
+import { actualCause } from '../journal/queue-turns.ts';
 import { writesAhead } from './latch-queue.ts';
 import { queueSpans, turnAfter } from './queue-spans.ts';
 import { groupOf, waitSpan, type Timepoint } from './spans.ts';
@@ -229,7 +229,7 @@ function waitReasonOf(query: Query, call: CallAtStore, stage: Stage): WaitReason
   const { sent, store, begun } = call;
   const instant = { from: stage.from, to: stage.from };
   const isForCall = (record: JournalRecord): boolean => {
-    const cause = ownCause(record, (n) => query.records.numbered(n));
+    const cause = actualCause(record, (n) => query.records.numbered(n));
     return (
       record.id.node === store &&
       (stage.begun !== begun || (cause !== null && sameId(cause, sent.id)))

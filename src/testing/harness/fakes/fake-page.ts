@@ -36,7 +36,7 @@ export async function fakePage(
   });
   const caller = connect<ConductorCalls>(port2);
   const session = new PageSession(caller);
-  session.hear(port2);
+  session.listenTo(port2);
   const first = { stores: 3, clients: 1, seed: 1, settings: {} };
   const defaults = { memory: null, link: null, host: null, cluster: null, stopped: null, first };
   await caller.call.begin({ ...defaults, ...request });

@@ -29,7 +29,7 @@ export function withCommandAsAction(
     const step = scene?.script[steps.length];
     if (step === undefined) return false;
     const { commandMatcher } = await import('../../../scenes/command-matcher.ts');
-    const isCommand = await commandMatcher(step, thread.source.live, thread.on.lab);
+    const isCommand = await commandMatcher(step, thread.source.live, thread.worker.lab);
     if (!(await isCommand(input)) || thread !== shownThread()) return false;
     startedStep = { done: steps.length, isCommand };
     if (threadState(thread).steps.length === steps.length) takeAction();
@@ -43,7 +43,7 @@ export function withCommandAsAction(
         : session.give(command, mark),
     run: async (line) =>
       isWatching() && (await intercept(line))
-        ? { ok: true, kind: 'nothing', at: thread.left.at }
+        ? { ok: true, kind: 'nothing', at: thread.clockAfterStep.at }
         : session.run(line),
     // Ignore `play` while a step started by the student's command is running. Callers resume the clock after a command,
     // which would let time pass before the step has issued its commands.

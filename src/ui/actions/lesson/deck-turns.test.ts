@@ -15,7 +15,7 @@ const after = (steps: number, more: Partial<SceneState> = {}): SceneState =>
     ...more,
   }) as SceneState;
 
-const ASKED = after(2, { asking: true, heard: 2 });
+const ASKED = after(2, { asking: true, questionShownAt: 2 });
 
 test.each<[string, SceneState, SceneAnchor, string[]]>([
   ['at the first step', after(1), {}, ['prev']],
@@ -25,7 +25,7 @@ test.each<[string, SceneState, SceneAnchor, string[]]>([
   ['at the question after that step', ASKED, { step: 2 }, []],
   ['at the question of the address', ASKED, { question: 1 }, ['prev']],
   ['at the last step', after(4), {}, ['next']],
-  ['just as the last step ends', after(4, { hastens: true }), {}, []],
+  ['just as the last step ends', after(4, { hasJustEnded: true }), {}, []],
   ['after a kill at the last step', after(4, { touched: true }), {}, []],
   ['with a step beyond the lesson', after(4), { step: 9 }, ['prev', 'next']],
   ['after a step has failed', after(2, { phase: 'failed' }), {}, ['next']],

@@ -9,10 +9,12 @@ export type DeckDirection = 'next' | 'prev';
 
 /** Whether the lesson has nothing more to show in this direction. `start` is where the embedded lesson begins. */
 export function isAtEnd(state: SceneState, direction: DeckDirection, start: SceneAnchor): boolean {
-  const { scene, steps, phase, hastens, touched } = state;
+  const { scene, steps, phase, hasJustEnded, touched } = state;
   if (scene === null || phase === 'coming' || phase === 'running') return false;
   if (direction === 'next')
-    return phase === 'failed' || (steps.length === scene.script.length && !hastens && !touched);
+    return (
+      phase === 'failed' || (steps.length === scene.script.length && !hasJustEnded && !touched)
+    );
   const hasAsked = isQuestionShown(state) && start.question === undefined;
   return steps.length <= stepsAt(scene, start) && !hasAsked;
 }

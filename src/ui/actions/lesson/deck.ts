@@ -15,7 +15,7 @@ import { toggleBlack, usePresentation } from './presentation.ts';
 /** A screen that handles stepping forward and back itself, because it shows no live cluster. */
 interface SteppedScreen {
   /** Whether the screen is still loading and cannot handle a press yet. */
-  readonly isComing: boolean;
+  readonly isLoading: boolean;
   readonly enter: (end: 'first' | 'last') => void;
   /** Returns whether the screen handled the press. */
   readonly take: (direction: DeckDirection) => boolean;
@@ -93,7 +93,7 @@ function onMessage({ source, data }: MessageEvent<{ readonly loom?: unknown } | 
 /** While the lesson is loading, the deck gets no reply, so that it can move past a lesson that never loads. */
 function isLoading(): boolean {
   const { scene, phase } = useScene.getState();
-  return steppedScreen()?.isComing ?? (scene !== null && phase === 'coming');
+  return steppedScreen()?.isLoading ?? (scene !== null && phase === 'coming');
 }
 
 /** Replies to the deck, and moves the lesson to its first or last step as the deck requested. */

@@ -18,13 +18,13 @@ export const hasFailed = (live: Live | null): boolean =>
 
 /** Handles a clicker press. Presses are ignored while the lesson is replaying toward a step. */
 export function step(live: Live, direction: DeckDirection): void {
-  const { scene, phase, hastens } = useScene.getState();
+  const { scene, phase, hasJustEnded } = useScene.getState();
   if (scene !== null && phase === 'coming') return;
   // Clear the selection, which belonged to the step being left.
   if (scene !== null) select(null);
   if (direction === 'prev') return back(live);
   // Ignore a press just after a long step ends. It was meant to fast-forward that step, not to dismiss its text.
-  if (!hastens) forward(live);
+  if (!hasJustEnded) forward(live);
 }
 
 /** Advances through a step's explanation, question and answer. Without a lesson, runs to the next notable event. */
@@ -34,7 +34,7 @@ export function forward(live: Live): void {
   const { chosen } = usePresentation.getState();
   if (!scene.asking || scene.touched || scene.predicted) return nextStep();
   usePresentation.setState({ chosen: null });
-  if (!isQuestionShown(scene)) return setScene({ heard: scene.steps.length });
+  if (!isQuestionShown(scene)) return setScene({ questionShownAt: scene.steps.length });
   submitAnswer(chosen);
   if (useScene.getState().predicted) nextStep();
 }
@@ -54,9 +54,9 @@ export function back(live: Live): void {
   // A running step is not in `steps` yet, so return to the last finished step rather than the one before it.
   if (scene.phase === 'running' && !isQuestionShown(scene)) return backTo(scene.steps.length);
   const wasAnswered = (scene.steps.at(-1)?.answer ?? null) !== null;
-  if (scene.asking && scene.heard === scene.steps.length && !wasAnswered)
-    return setScene({ heard: null });
+  if (scene.asking && scene.questionShownAt === scene.steps.length && !wasAnswered)
+    return setScene({ questionShownAt: null });
   // Going back from an answer leads to its question.
-  if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });
+  if (scene.phase !== 'running') setScene({ questionShownAt: scene.steps.length - 1 });
   previousStep();
 }

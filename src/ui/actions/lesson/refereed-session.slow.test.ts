@@ -29,22 +29,22 @@ async function openChallenge(id: string) {
   serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
   const caller = connect<ConductorCalls>(port2);
   const page = new PageSession(caller);
-  page.hear(port2);
-  const on = newSceneSession(page, caller, () => port1.close());
+  page.listenTo(port2);
+  const worker = newSceneSession(page, caller, () => port1.close());
   const source = new WorldSource(page);
   const referee = watchChallenge(scene, page);
   showReferee(referee);
   onTestFinished(() => {
     showReferee(null);
-    on.close();
+    worker.close();
   });
-  await on.begin(scene);
-  on.pace = 'fast';
-  const script = new SceneRun(scene, on.lab);
+  await worker.begin(scene);
+  worker.pace = 'fast';
+  const script = new SceneRun(scene, worker.lab);
   await script.begin();
   for (const step of scene.script) expect((await script.next()).ok, step.id).toBe(true);
-  await on.fence();
-  const session = refereedSession({ on, referee });
+  await worker.fence();
+  const session = refereedSession({ worker, referee });
   const run = (line: string) => session.run(line) as Promise<RunAnswer>;
   return { session, source, run, referee, program: caller.call };
 }

@@ -8,14 +8,14 @@ import type { Referee } from '../../../scenes/referee.ts';
 import type { RefereeWatcher } from '../../state/lesson/referee-store.ts';
 
 interface Refereed {
-  readonly on: SceneSession;
+  readonly worker: SceneSession;
   readonly referee: RefereeWatcher | null;
 }
 
 const kind = 'challenge-forbids';
 
 export function refereedSession(thread: Refereed): Session {
-  const { session } = thread.on;
+  const { session } = thread.worker;
   let queue: Promise<unknown> = Promise.resolve();
   /**
    * Runs actions one at a time, because each may use up the challenge's budget. For an action taken in the past,

@@ -14,8 +14,11 @@ import { placeNow } from '../../state/lesson/scene-places.ts';
 import { addressOf } from '../../platform/public-address.ts';
 
 export function keepAddress(): void {
-  useScene.subscribe(({ phase, steps, asking, heard }, before) => {
-    const hasMoved = steps !== before.steps || asking !== before.asking || heard !== before.heard;
+  useScene.subscribe(({ phase, steps, asking, questionShownAt }, before) => {
+    const hasMoved =
+      steps !== before.steps ||
+      asking !== before.asking ||
+      questionShownAt !== before.questionShownAt;
     if (hasMoved || phase !== before.phase) writePlace();
   });
   // Also update the URL after navigating, because the lesson may have advanced while Help was open.

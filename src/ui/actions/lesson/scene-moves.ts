@@ -7,7 +7,7 @@ import { forkOf, playMoves, tryOf, withMove, type HandleMove } from '../../../sc
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { setScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { replayScene } from './scene-player.ts';
-import { inTurn, setDrawn, shownThread, threadState, type Thread } from './scene-threads.ts';
+import { enqueue, setDrawn, shownThread, threadState, type Thread } from './scene-threads.ts';
 import { triesOf } from './scene-tries.ts';
 import { postpone } from '../../clock/timers.ts';
 import type { Cancel } from '../../clock/wall-clock.ts';
@@ -79,13 +79,18 @@ async function simulateMoves(handle: string): Promise<void> {
 }
 
 function catchUp(thread: Thread, scene: Scene, step: number): void {
-  void inTurn(thread, async () => {
+  void enqueue(thread, async () => {
     const state = threadState(thread);
     if (state.tried === null || tryShown(state) === null) return;
     setDrawn(thread, false);
     const { done } = await replayScene(thread, scene, forkOf(scene, step));
-    await playMoves(thread.on.lab, tryOf(scene, step), state.drawnMoves, done.at(-1)?.bound ?? {});
-    thread.left = await thread.on.standing();
+    await playMoves(
+      thread.worker.lab,
+      tryOf(scene, step),
+      state.drawnMoves,
+      done.at(-1)?.bound ?? {},
+    );
+    thread.clockAfterStep = await thread.worker.standing();
     setDrawn(thread, true);
   });
 }

@@ -10,7 +10,7 @@ import type { SceneRun, StepDone, StepFailed } from '../../../scenes/scene-run.t
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { navigate, routeNow } from '../../navigation/navigate.ts';
 import {
-  inTurn,
+  enqueue,
   setDrawn,
   shownThread,
   startThread,
@@ -63,7 +63,7 @@ export function openHandIn(scene: Scene, handIn: HandIn): void {
 export async function playScene(scene: Scene, place: SceneAnchor): Promise<void> {
   const steps = stepsAt(scene, place);
   const note = place.say === undefined ? null : { text: place.say, until: steps };
-  const state = { ...NO_SCENE, scene, note, heard: place.question === undefined ? null : steps };
+  const state = { ...NO_SCENE, scene, note, questionShownAt: place.question === undefined ? null : steps };
   const { live, phase } = useScene.getState();
   // The editor replays one lesson repeatedly, so an idle thread is reused instead of starting a new one.
   const idle = phase === 'standing' || phase === 'failed' ? shownThread() : null;
@@ -71,10 +71,10 @@ export async function playScene(scene: Scene, place: SceneAnchor): Promise<void>
   const thread = idle ?? (await startThread((thread) => ({ ...state, live: liveOf(thread) })));
   if (thread === null) return;
   thread.step = steps;
-  await inTurn(thread, async () => {
+  await enqueue(thread, async () => {
     thread.referee?.stop();
     const code = scene.challenge && (await import('../../state/lesson/watch-challenge.ts'));
-    thread.referee = code && code.watchChallenge(scene, thread.on.session);
+    thread.referee = code && code.watchChallenge(scene, thread.worker.session);
     if (thread === shownThread()) showReferee(thread.referee);
     // Show the question immediately, even if the previous step answered another question.
     thread.steppedBack = place.question !== undefined;
@@ -91,8 +91,8 @@ export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
     live: liveOf(thread),
   }));
   if (thread === null) return;
-  await inTurn(thread, async () => {
-    const shown = await thread.on.show(handIn.moment.recording);
+  await enqueue(thread, async () => {
+    const shown = await thread.worker.show(handIn.moment.recording);
     update(thread, { phase: shown.ok ? 'standing' : 'failed' });
   });
 }
@@ -109,7 +109,8 @@ function liveOf(thread: Thread): Live {
     rewind: () => markTouched(thread),
     records(batch) {
       const last = pending > 0 && batch.findLast(({ event }) => event.type === 'command/given');
-      if (last) update(thread, { ownAt: [...threadState(thread).ownAt, last.at] });
+      if (last)
+        update(thread, { userCommandTimes: [...threadState(thread).userCommandTimes, last.at] });
     },
   });
   /**
@@ -150,9 +151,9 @@ function liveOf(thread: Thread): Live {
 /** Finishes any running step, which would fail if the session switched to another history. */
 async function finishStep(thread: Thread): Promise<void> {
   if (threadState(thread).phase !== 'running') return;
-  thread.on.pace = 'fast';
-  await thread.on.hurry();
-  await thread.turn;
+  thread.worker.pace = 'fast';
+  await thread.worker.hurry();
+  await thread.queue;
 }
 
 function markTouched(thread: Thread): void {
@@ -162,14 +163,21 @@ function markTouched(thread: Thread): void {
   if (scene === null || phase === 'coming' || touched) return;
   update(thread, { touched: true });
   // Time was paused for reading, but a user who acts wants to see the effect.
-  thread.on.session.play();
+  thread.worker.session.play();
 }
 
 /** Plays the given number of steps from the start of the scene, as fast as possible. */
 async function playTo(thread: Thread, scene: Scene, steps: number): Promise<void> {
   if (steps !== threadState(thread).steps.length) update(thread, { predicted: false });
-  update(thread, { scene, phase: 'coming', failure: null, touched: false, ownAt: [], ...NO_MOVES });
-  setViewer({ said: null });
+  update(thread, {
+    scene,
+    phase: 'coming',
+    failure: null,
+    touched: false,
+    userCommandTimes: [],
+    ...NO_MOVES,
+  });
+  setViewer({ consoleResult: null });
   // Freeze the picture until the cluster has reached the target step.
   setDrawn(thread, false);
   const { run, done, failure } = await replayScene(thread, scene, steps);
@@ -181,11 +189,11 @@ async function playTo(thread: Thread, scene: Scene, steps: number): Promise<void
 /** Replays the given number of steps on the thread's cluster, without changing the page's scene state. */
 export async function replayScene(thread: Thread, scene: Scene, steps: number) {
   thread.source.lookBack.backToNow();
-  const begun = await thread.on.begin(scene);
+  const begun = await thread.worker.begin(scene);
   if (!begun.ok) throw new Error(begun.reason);
-  thread.on.pace = 'fast';
+  thread.worker.pace = 'fast';
   const { SceneRun: Run } = await import('../../../scenes/scene-run.ts');
-  const run = new Run(scene, thread.on.lab);
+  const run = new Run(scene, thread.worker.lab);
   const done: StepDone[] = [];
   let failure = await run.begin();
   while (failure === null && run.done < steps) {
@@ -201,9 +209,9 @@ async function settleAt(
   steps: readonly StepDone[],
   failure: StepFailed | null,
 ): Promise<void> {
-  thread.left = await thread.on.standing();
+  thread.clockAfterStep = await thread.worker.standing();
   const { script, challenge } = runOf(thread).scene;
-  if (challenge !== null) await thread.on.fence();
+  if (challenge !== null) await thread.worker.fence();
   // If the last step answered a question, hold back the next question until the user presses “Next”.
   const mayAsk = (steps.at(-1)?.answer ?? null) === null || thread.steppedBack;
   update(thread, {
@@ -227,11 +235,11 @@ export function takeAction(): void {
 }
 
 function advance(actor: Actor): void {
-  const { scene, handIn, phase, steps, touched, hastens, asking, world } = useScene.getState();
+  const { scene, handIn, phase, steps, touched, hasJustEnded, asking, world } = useScene.getState();
   const thread = shownThread();
-  if (scene === null || thread === null || hastens || handIn !== null) return;
+  if (scene === null || thread === null || hasJustEnded || handIn !== null) return;
   if (touched) return backTo(steps.length);
-  if (phase === 'running') return void thread.on.hurry();
+  if (phase === 'running') return void thread.worker.hurry();
   if (phase !== 'standing' || runOf(thread).done >= scene.script.length) return;
   if (asking) return useScene.getState().predicted ? play(thread, actor) : submitAnswer(null);
   if (world !== null || useScene.getState().tried !== null)
@@ -251,7 +259,7 @@ export function submitAnswer(option: string | null): void {
   if (!asking || predicted || thread === null || step === undefined) return;
   const waits = option !== null && step.action !== undefined;
   setScene({ asking: waits, predicted: waits, answers: { ...answers, [step.id]: option } });
-  if (waits) setScene({ hastens: false });
+  if (waits) setScene({ hasJustEnded: false });
   else play(thread, 'lesson');
 }
 
@@ -262,12 +270,12 @@ export function playWorld(option: string): void {
   const last = steps.length - 1;
   const world = scene?.script[last]?.ask?.options.find(({ id }) => id === option)?.world ?? null;
   if (scene === null || thread === null || world === null || phase !== 'standing') return;
-  void inTurn(thread, async () => {
+  void enqueue(thread, async () => {
     await playTo(thread, scene, last);
     update(thread, { steps, asking: false, world: { option, step: null }, phase: 'running' });
-    thread.on.pace = 'shown';
+    thread.worker.pace = 'shown';
     const shown = await runOf(thread).other(world);
-    thread.left = await thread.on.standing();
+    thread.clockAfterStep = await thread.worker.standing();
     update(thread, {
       phase: shown.ok ? 'standing' : 'failed',
       world: { option, step: shown.ok ? shown : null },
@@ -285,25 +293,25 @@ function play(thread: Thread, actor: Actor): void {
   thread.step = done + 1;
   setScene({ phase: 'running', asking: false, predicted: false, acted });
   const began = wallClock.now();
-  void inTurn(thread, async () => {
-    const { at, commands } = await thread.on.standing();
+  void enqueue(thread, async () => {
+    const { at, commands } = await thread.worker.standing();
     // Detect commands issued through `window.lab`, which bypass the views' tracking of user changes.
-    if (commands !== thread.left.commands) {
+    if (commands !== thread.clockAfterStep.commands) {
       thread.step = done;
       return update(thread, { phase: 'standing', touched: true });
     }
-    if (at !== thread.left.at) await playTo(thread, scene, runOf(thread).done);
+    if (at !== thread.clockAfterStep.at) await playTo(thread, scene, runOf(thread).done);
     update(thread, { phase: 'running', asking: false });
     thread.source.lookBack.backToNow();
-    thread.on.pace = 'shown';
+    thread.worker.pace = 'shown';
     const { steps } = threadState(thread);
     const answer = await runOf(thread).next();
     // A key press just as the step ends was meant for this step, not the next one.
-    update(thread, { hastens: wallClock.now() - began > LONG_MS });
-    postpone(PAUSE_MS, () => update(thread, { hastens: false }));
+    update(thread, { hasJustEnded: wallClock.now() - began > LONG_MS });
+    postpone(PAUSE_MS, () => update(thread, { hasJustEnded: false }));
     await settleAt(thread, answer.ok ? [...steps, answer] : steps, answer.ok ? null : answer);
     // The step pauses time when it ends, but a user who acted in the meantime is still watching the effect.
-    if (threadState(thread).touched) thread.on.session.play();
+    if (threadState(thread).touched) thread.worker.session.play();
   });
 }
 
@@ -312,10 +320,10 @@ export function backTo(step: number, then: () => void = () => undefined): void {
   const { scene, handIn, phase } = useScene.getState();
   const thread = shownThread();
   if (scene === null || thread === null || phase === 'coming' || handIn !== null) return;
-  if (phase === 'running') void thread.on.hurry();
+  if (phase === 'running') void thread.worker.hurry();
   const to = Math.min(Math.max(1, step), scene.script.length);
   thread.step = to;
-  void inTurn(thread, () => playTo(thread, scene, to)).then(
+  void enqueue(thread, () => playTo(thread, scene, to)).then(
     () => thread === shownThread() && then(),
   );
 }
@@ -325,7 +333,7 @@ export function previousStep(): void {
   const { scene, phase, steps, failure, asking, world } = useScene.getState();
   const thread = shownThread();
   if (phase === 'running' && world === null && hasQuestion(scene?.script[steps.length]))
-    return backTo(steps.length, () => setScene({ asking: true, heard: steps.length }));
+    return backTo(steps.length, () => setScene({ asking: true, questionShownAt: steps.length }));
   const hasAnswer = (steps.at(-1)?.answer ?? null) !== null;
   if (asking && hasAnswer) return setScene({ asking: false, predicted: false });
   if (world !== null) return backTo(steps.length);

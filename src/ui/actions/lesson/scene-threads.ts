@@ -24,7 +24,7 @@ import { closeSheet } from '../../state/selection/panels.ts';
 export interface Thread {
   readonly visit: string;
   /** The connection to the worker that runs the scene. */
-  readonly on: SceneSession;
+  readonly worker: SceneSession;
   readonly source: WorldSource;
   /** Points `window.lab` at this worker until the returned function is called. */
   readonly takeLab: () => () => void;
@@ -33,14 +33,14 @@ export interface Thread {
   /** Null until the script has begun, and when showing a student's submission. */
   run: SceneRun | null;
   /** The cluster's time and command count after the scene's last step. */
-  left: SceneClock;
+  clockAfterStep: SceneClock;
   /** The step that the scene is at, or on its way to. */
   step: number;
   /** Whether the user went back to a question. */
   steppedBack: boolean;
   referee: RefereeWatcher | null;
   /** The task in progress, which the next task waits for. */
-  turn: Promise<unknown>;
+  queue: Promise<unknown>;
 }
 
 /** The maximum number of paused workers, each of which holds a whole cluster. An evicted lesson reopens from its URL. */
@@ -71,20 +71,20 @@ export function update(thread: Thread, change: Partial<SceneState>): void {
 }
 
 /** Queues work on the thread. Resolves when it is done, or when the thread closes and the work can never finish. */
-export function inTurn(thread: Thread, work: () => Promise<void>): Promise<void> {
-  const next = thread.turn.then(work).catch((error: unknown) => {
+export function enqueue(thread: Thread, work: () => Promise<void>): Promise<void> {
+  const next = thread.queue.then(work).catch((error: unknown) => {
     if (thread === shown) reportFailure(error);
     else close(thread);
   });
-  thread.turn = next;
-  return Promise.race([next, thread.on.closed]);
+  thread.queue = next;
+  return Promise.race([next, thread.worker.closed]);
 }
 
 /** Stops or resumes drawing the thread's cluster, if it is the one on screen. */
 export function setDrawn(thread: Thread, isDrawn: boolean): void {
   if (thread !== shown) return;
   stopFrames();
-  if (isDrawn) stopFrames = startFrames(thread.on.session, thread.source);
+  if (isDrawn) stopFrames = startFrames(thread.worker.session, thread.source);
 }
 
 function resume({ session, source }: Live): void {
@@ -96,7 +96,7 @@ function resume({ session, source }: Live): void {
 }
 
 /** The session of the user's own cluster, once the page has opened it. */
-export const homeSession = (): Live['session'] | undefined => userCluster?.session;
+export const userSession = (): Live['session'] | undefined => userCluster?.session;
 
 /** Pauses whichever cluster is drawn. */
 function pause(): void {
@@ -111,11 +111,18 @@ function pause(): void {
   showReferee(null);
   setScene(NO_SCENE);
   const hasFailed = useViewer.getState().failure !== null;
-  setViewer({ selection: null, tool: null, opened: null, region: null, said: null, failure: null });
+  setViewer({
+    selection: null,
+    tool: null,
+    opened: null,
+    region: null,
+    consoleResult: null,
+    failure: null,
+  });
   // Close the worker if it failed or is still replaying toward a step. It holds no user work and may be busy for a while.
-  const isLost = hasFailed || thread.on.session.state().phase.name === 'failed';
+  const isLost = hasFailed || thread.worker.session.state().phase.name === 'failed';
   if (isLost || thread.paused.phase === 'coming') close(thread);
-  else thread.on.session.setVisible(false);
+  else thread.worker.session.setVisible(false);
 }
 
 function show(thread: Thread): void {
@@ -123,19 +130,19 @@ function show(thread: Thread): void {
   threads.set(thread.visit, thread);
   shown = thread;
   releaseLab = thread.takeLab();
-  setViewer({ selection: null, tool: null, region: null, view: null, said: null });
+  setViewer({ selection: null, tool: null, region: null, view: null, consoleResult: null });
   setViewer({ panelOpen: false });
   closeSheet();
   setScene(thread.paused);
   showReferee(thread.referee);
-  resume({ session: thread.on.session, source: thread.source });
+  resume({ session: thread.worker.session, source: thread.source });
 }
 
 /** Terminates a worker, even if it is busy. */
 function close(thread: Thread): void {
   if (threads.get(thread.visit) === thread) threads.delete(thread.visit);
   thread.referee?.stop();
-  thread.on.close();
+  thread.worker.close();
 }
 
 /** Closes a paused worker if there are too many. Submissions and unmodified lessons go first, since they lose nothing. */
@@ -155,11 +162,11 @@ export async function startThread(init: (thread: Thread) => SceneState): Promise
   const { visit } = useNavigation.getState();
   const request = { visit };
   starting = request;
-  const { on, takeLab } = await openSceneSession(pageSearch());
+  const { on: worker, takeLab } = await openSceneSession(pageSearch());
   const isNeeded = starting === request && isCurrent(visit);
   if (starting === request) starting = null;
   if (!isNeeded) {
-    on.close();
+    worker.close();
     return null;
   }
   pause();
@@ -168,16 +175,16 @@ export async function startThread(init: (thread: Thread) => SceneState): Promise
   evictThread();
   const thread: Thread = {
     visit,
-    on,
-    source: new WorldSource(on.session),
+    worker,
+    source: new WorldSource(worker.session),
     takeLab,
     paused: NO_SCENE,
     run: null,
-    left: { at: 0, commands: 0 },
+    clockAfterStep: { at: 0, commands: 0 },
     step: 1,
     steppedBack: false,
     referee: null,
-    turn: Promise.resolve(),
+    queue: Promise.resolve(),
   };
   thread.paused = init(thread);
   show(thread);

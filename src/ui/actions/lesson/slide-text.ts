@@ -37,11 +37,14 @@ export function optionLines(
 
 /** Whether the slide shows the question, which it does once the text leading up to it has been read. */
 export const isQuestionShown = (state: SceneState): boolean => {
-  const { asking, predicted, phase, scene, steps, heard } = state;
+  const { asking, predicted, phase, scene, steps, questionShownAt } = state;
   const next = scene?.script[steps.length];
   if (!next?.ask || (!asking && phase !== 'running')) return false;
   return (
-    phase === 'running' || predicted || hasNothingToRead(steps.at(-1)) || heard === steps.length
+    phase === 'running' ||
+    predicted ||
+    hasNothingToRead(steps.at(-1)) ||
+    questionShownAt === steps.length
   );
 };
 

@@ -14,7 +14,7 @@ import { showSide } from '../../state/selection/panels.ts';
 import { SPEEDS, stopOf } from '../../state/selection/speed.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { NO_SCENE, type RunNote, type WatchedRun } from '../../state/lesson/scene-store.ts';
-import { inTurn, startThread, update, type Thread } from './scene-threads.ts';
+import { enqueue, startThread, update, type Thread } from './scene-threads.ts';
 
 interface RunToWatch {
   readonly recording: Recording;
@@ -41,7 +41,7 @@ const SPAN_MIN: Micros = 500_000;
 const spanFor = ({ recording: { end }, at }: RunToWatch): Micros =>
   at === undefined || !end ? Infinity : Math.ceil((2 * (end.at - at) + 1) / SPAN_MIN) * SPAN_MIN;
 
-function noteOn({ on: { session }, source }: Thread, run: RunToWatch): Omit<RunNote, 'close'> {
+function noteOn({ worker: { session }, source }: Thread, run: RunToWatch): Omit<RunNote, 'close'> {
   const { name, title = name, about, tellsEnding = false, at } = run;
   const ending = tellsEnding && at !== undefined ? endingOf(session.kept(), source.live, at) : null;
   if (ending === null) return { title, text: about, subject: null, outcome: null };
@@ -63,7 +63,7 @@ function showNote(thread: Thread, watched: WatchedRun, run: RunToWatch): void {
   update(thread, { watched: { ...watched, note: { ...noteOn(thread, run), close } } });
 }
 
-function placePlayhead({ on: { session }, source }: Thread, at: Micros): void {
+function placePlayhead({ worker: { session }, source }: Thread, at: Micros): void {
   const { speed } = session.state();
   const remaining = source.liveAt() - at;
   const stop = Math.min(stopOf(remaining / PLAY_SECONDS), stopOf(speed));
@@ -77,17 +77,17 @@ export async function watchRun(run: RunToWatch): Promise<void> {
   const chart = useNavigation.getState();
   const watched: WatchedRun = { name, span: spanFor(run), note: null, leave: () => revisit(chart) };
   navigate({ screen: 'watch', from: chart.route });
-  const thread = await startThread(({ on, source }) => ({
+  const thread = await startThread(({ worker, source }) => ({
     ...NO_SCENE,
-    live: { session: actingInPast(on.session, source), source },
+    live: { session: actingInPast(worker.session, source), source },
     watched,
     staged: { actor, at: recording.commands.map((command) => command.at) },
   }));
   if (thread === null) return;
-  await inTurn(thread, async () => {
-    const shown = await thread.on.show(recording);
+  await enqueue(thread, async () => {
+    const shown = await thread.worker.show(recording);
     // Make one round trip to the worker, to be sure that all its records have reached the page.
-    if (shown.ok) await thread.on.standing();
+    if (shown.ok) await thread.worker.standing();
     if (!isCurrent(thread.visit)) return;
     if (!shown.ok) {
       revisit(chart);

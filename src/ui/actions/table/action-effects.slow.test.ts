@@ -236,7 +236,7 @@ test('eviction and stale reads can be switched on and off', async () => {
 test('the keys that need no target do what the manual lists', async () => {
   const live = await after('kill s2');
   const press = (keys: string) => perform(live, must(actionByShortcut(live, keys), keys));
-  const look = vi.spyOn(live.source.lookBack, 'by').mockReturnValue();
+  const look = vi.spyOn(live.source.lookBack, 'moveBy').mockReturnValue();
   const step = vi.spyOn(live.source.lookBack, 'step').mockReturnValue();
   const setSpeed = vi.spyOn(live.session, 'setSpeed');
   const hurry = vi.spyOn(live.session, 'setAutoPace');

@@ -140,12 +140,12 @@ const isUnrelated = ({ event }: JournalRecord): boolean =>
   (event.command.type !== 'request' || isRaw(event.command.request));
 
 function sceneStatus(): RemoteSceneStatus | null {
-  const { scene, steps, phase, hastens, asking, failure } = useScene.getState();
+  const { scene, steps, phase, hasJustEnded, asking, failure } = useScene.getState();
   if (scene === null) return isInScene() ? STARTING : null;
   return {
     done: steps.length,
     steps: scene.script.length,
-    busy: hastens || phase === 'coming' || phase === 'running',
+    busy: hasJustEnded || phase === 'coming' || phase === 'running',
     asking,
     failure: failure === null ? null : failureWords(failure),
   };

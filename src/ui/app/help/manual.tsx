@@ -167,8 +167,8 @@ function Article({ page, visit, hidden }: { page: Page; visit: ManualPosition; h
     const bannerHeight = element.querySelector('.help-only-english')?.clientHeight ?? 0;
     element.scrollTop = visit.scrollTop ?? (heading?.offsetTop ?? 0) - bannerHeight;
     element.querySelector('.help-found')?.classList.remove('help-found');
-    if (heading && visit.sought && visit.scrollTop === null)
-      showMatch(heading, visit.sought, element);
+    if (heading && visit.foundBy && visit.scrollTop === null)
+      showMatch(heading, visit.foundBy, element);
     noteScroll(element.scrollTop);
     // Focus the heading for keyboard and screen reader users, or the search field if the user went back to a search.
     heading?.setAttribute('tabindex', '-1');

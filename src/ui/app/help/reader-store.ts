@@ -11,7 +11,7 @@ export interface ManualPosition {
   /** The search that was open when the user left. Back returns to its results. */
   readonly query: string;
   /** The search query that led to this page. */
-  readonly sought?: string;
+  readonly foundBy?: string;
 }
 
 interface Reader {
@@ -56,7 +56,7 @@ export function enterManual(urlPlace: string, screenDefault: string): void {
 
 export const goTo = (place: string, foundBy = useReader.getState().query): void =>
   useReader.setState(({ visit, earlier, query }) => ({
-    visit: { place, scrollTop: null, query: '', sought: foundBy },
+    visit: { place, scrollTop: null, query: '', foundBy },
     earlier:
       visit.place === '' ? [] : [...earlier, { ...visit, scrollTop, query }].slice(-HISTORY_MAX),
     query: '',

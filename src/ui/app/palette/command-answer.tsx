@@ -60,9 +60,9 @@ function useConsequences(entry: CommandLogEntry): void {
     const consequences = new Consequences(record);
     const collect = (): void => {
       if (historyOf(session) !== history || consequences.done) return;
-      const isNew = consequences.look(source.eventIndex());
-      const { own, lines, done } = consequences;
-      if (isNew || done) updateEntry(id, { caused: { own, lines: [...lines], done } });
+      const isNew = consequences.scan(source.eventIndex());
+      const { commandLine, lines, done } = consequences;
+      if (isNew || done) updateEntry(id, { caused: { commandLine, lines: [...lines], done } });
     };
     collect();
     return source.subscribe(collect);
@@ -75,7 +75,9 @@ const NO_LINES: readonly ListLine[] = [];
 export function useSummary(entry: CommandLogEntry): string {
   const outcome = useOutcome(entry);
   useConsequences(entry);
-  const [ownLine] = useLinesForScene(entry.caused?.own ? [entry.caused.own] : NO_LINES);
+  const [ownLine] = useLinesForScene(
+    entry.caused?.commandLine ? [entry.caused.commandLine] : NO_LINES,
+  );
   const { cluster } = useLive().session.state();
   const isRuleSecret = useScene(isCaseOpen);
   const { answer, words } = entry;
@@ -135,9 +137,9 @@ function AnswerBody({ entry, onFill }: Props): ReactNode {
 
 function CommandEffects({ entry, answer }: { entry: CommandLogEntry; answer: Issued }): ReactNode {
   const summary = useSummary(entry);
-  const { own = null, lines = NO_LINES } = entry.caused ?? {};
-  const hasOwnLine = answer.op === null && own !== null;
-  const narrated = useLinesForScene(hasOwnLine ? [own, ...lines] : lines);
+  const { commandLine = null, lines = NO_LINES } = entry.caused ?? {};
+  const hasOwnLine = answer.op === null && commandLine !== null;
+  const narrated = useLinesForScene(hasOwnLine ? [commandLine, ...lines] : lines);
   return (
     <>
       {!hasOwnLine && <p className="palette-result">{summary}</p>}

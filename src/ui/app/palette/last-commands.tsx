@@ -15,7 +15,7 @@ const focusPrompt = (): void => document.getElementById(PROMPT_ID)?.focus();
 
 export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
   const { session } = useLive();
-  const entries = useCommandLog().entries.filter(({ givenIn }) => givenIn.deref() === session);
+  const entries = useCommandLog().entries.filter((entry) => entry.session.deref() === session);
   const { phone } = useScreenKind();
   const [showsAll, setShowsAll] = useState(false);
   const newest = entries.at(-1);

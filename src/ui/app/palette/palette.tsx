@@ -70,11 +70,11 @@ function Panel({ isSearch, hasCluster }: Omit<PaletteContext, 'live'>): ReactNod
   const context = useMemo(() => ({ live, isSearch, hasCluster }), [live, isSearch, hasCluster]);
   const line = useLine(context);
   const { state } = line;
-  const { sections, lead, isLoading } = useListing(context, state);
+  const { sections, defaultRowId, isLoading } = useListing(context, state);
   const rows = useMemo(() => sections.flatMap((section) => section.rows), [sections]);
   const [choice, setChoice] = useState<Choice | null>(null);
   if (choice !== null && choice.text !== state.text) setChoice(null);
-  const index = rows.findIndex(({ id }) => id === (choice?.id ?? lead));
+  const index = rows.findIndex(({ id }) => id === (choice?.id ?? defaultRowId));
   const row = rows[index];
   const choose = (chosen: PaletteRow | undefined): void =>
     setChoice(chosen === undefined ? null : { id: chosen.id, text: state.text });

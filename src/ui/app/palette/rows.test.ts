@@ -83,7 +83,7 @@ test.each([
   ['scorm package', 'SCORM packages'],
   ['', null],
 ])('Enter takes `%s` to mean %s', (text, lead) => {
-  expect(listing(text).lead).toEqual(lead);
+  expect(listing(text).defaultRowId).toEqual(lead);
 });
 
 test.each([
@@ -107,8 +107,8 @@ test.each([
   'store del',
   'partition',
 ])('`%s` is the first row and runs as typed, whether it is right or wrong', (line) => {
-  const { sections, lead } = listing(line);
-  expect(sections[0]?.rows[0]).toMatchObject({ id: lead, effect: { type: 'line', line } });
+  const { sections, defaultRowId } = listing(line);
+  expect(sections[0]?.rows[0]).toMatchObject({ id: defaultRowId, effect: { type: 'line', line } });
 });
 
 test('a line that equals an action’s command is listed once, as that action', () => {
@@ -142,11 +142,11 @@ test('with no text, the palette lists the selection’s actions and then all oth
 
 test('in the course, words find lessons even if they are also a valid console line', () => {
   const isSearch = true;
-  expect(listing('split brain', { isSearch }).lead).toBe('lesson:partition');
-  expect(listing('split brain').lead).toBe('line');
-  expect(listing('kill s1', { isSearch }).lead).toBe('line');
-  expect(listing('kill', { isSearch, library: null }).lead).toBeNull();
-  expect(listing('xylophone', { isSearch })).toEqual({ sections: [], lead: null });
+  expect(listing('split brain', { isSearch }).defaultRowId).toBe('lesson:partition');
+  expect(listing('split brain').defaultRowId).toBe('line');
+  expect(listing('kill s1', { isSearch }).defaultRowId).toBe('line');
+  expect(listing('kill', { isSearch, library: null }).defaultRowId).toBeNull();
+  expect(listing('xylophone', { isSearch })).toEqual({ sections: [], defaultRowId: null });
   const alone = titles('kill', { isSearch, world: null, actions: [] });
   expect(alone.map(([title]) => title)).toEqual(['Learn', 'Look up']);
 });
@@ -198,7 +198,7 @@ test.each([
 test('a typed schedule is the default row with or without a cluster, and a console line keeps its meaning', () => {
   for (const text of ['r1(x) r2(x) w1(x) w2(x) c1 c2', 'S: R1(A), W2(A)', 'T1: R(A) T2: W(A'])
     for (const more of [{}, { world: null, isSearch: true, library: null }])
-      expect(listing(text, more).lead).toBe('schedule');
+      expect(listing(text, more).defaultRowId).toBe('schedule');
   for (const text of ['c1: get a', 'commit', 'put a "r1(x) w2(x)"'])
-    expect(listing(text).lead).toBe('line');
+    expect(listing(text).defaultRowId).toBe('line');
 });

@@ -46,7 +46,7 @@ export interface PaletteQuery {
 export interface Listing {
   readonly sections: readonly PaletteSection[];
   /** The id of the row that Enter picks. */
-  readonly lead: string | null;
+  readonly defaultRowId: string | null;
 }
 
 /** Longer text is treated as pasted data, not as a search query. */
@@ -246,11 +246,14 @@ export function listingFor(query: PaletteQuery): Listing {
   if (text.trim() === '') {
     const all = { id: 'learn', title: t('Learn'), rows: library?.lessons.map(lessonRow) ?? [] };
     const sections = isSearch ? [all] : actionGroups(query.actions, query.selected);
-    return { sections: nonEmpty(sections), lead: null };
+    return { sections: nonEmpty(sections), defaultRowId: null };
   }
   const schedule = scheduleRow(text, query.world);
   if (schedule !== null)
-    return { sections: [{ id: 'do', title: t('Do'), rows: [schedule] }], lead: schedule.id };
+    return {
+      sections: [{ id: 'do', title: t('Do'), rows: [schedule] }],
+      defaultRowId: schedule.id,
+    };
   const matches = matchesFor(query);
   const defaultRow = defaultRowOf(query, matches);
   const { line, read, words } = matches;
@@ -282,5 +285,5 @@ export function listingFor(query: PaletteQuery): Listing {
   );
   // Drop the default row if it ended up in a collapsed part of its section.
   const isListed = sections.some(({ rows }) => rows.some(({ id }) => id === defaultRow?.id));
-  return { sections, lead: isListed ? (defaultRow?.id ?? null) : null };
+  return { sections, defaultRowId: isListed ? (defaultRow?.id ?? null) : null };
 }

@@ -173,8 +173,8 @@ function lineOf(context: PaletteContext, input: PaletteLine['input'], set: SetSt
     moveCursor: (cursor) => set((current) => ({ ...current, cursor })),
     async enter(text, keepOpen) {
       if (text.trim() === '') return;
-      const { sections, lead } = await settledListing(context, text);
-      const row = sections.flatMap(({ rows }) => rows).find(({ id }) => id === lead);
+      const { sections, defaultRowId } = await settledListing(context, text);
+      const row = sections.flatMap(({ rows }) => rows).find(({ id }) => id === defaultRowId);
       if (input.current === null) return;
       if (row === undefined) set((current) => (current.text === '' ? lineWith(text) : current));
       // The user has not seen which action a bare verb such as `kill` would pick, so run it as a line to show its error.

@@ -56,7 +56,7 @@ function listingNow(
 export async function settledListing(context: PaletteContext, text: string): Promise<Listing> {
   const typed = { text, cursor: text.length, unfolded: [] };
   const quick = listingNow(context, typed, null);
-  return quick.lead === null ? listingNow(context, typed, await loadLibrary()) : quick;
+  return quick.defaultRowId === null ? listingNow(context, typed, await loadLibrary()) : quick;
 }
 
 /** Returns the palette's rows. `isLoading` is true while more may still be added. */

@@ -32,7 +32,8 @@ const listing = (text: string, isSearch: boolean): Listing =>
     unfolded: [],
   });
 
-const leadFor = (text: string, isSearch: boolean): string | null => listing(text, isSearch).lead;
+const leadFor = (text: string, isSearch: boolean): string | null =>
+  listing(text, isSearch).defaultRowId;
 
 test.each([
   ['死锁时哪个事务会被拒绝', 'txn-deadlock'],
@@ -78,8 +79,11 @@ test('the contents are Chinese, and an English page is found by its title there'
 test.each(['租约', '什么是租约', 'lease'])(
   'in the course, %s lists its definition first',
   (query) => {
-    const { sections, lead } = listing(query, true);
-    expect([sections[0]?.rows[0]?.id, lead]).toEqual(['glossary.md#lease', 'glossary.md#lease']);
+    const { sections, defaultRowId } = listing(query, true);
+    expect([sections[0]?.rows[0]?.id, defaultRowId]).toEqual([
+      'glossary.md#lease',
+      'glossary.md#lease',
+    ]);
   },
 );
 

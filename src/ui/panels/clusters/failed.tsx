@@ -8,7 +8,7 @@ import { isAllStored } from '../../../browser/protocol/storage-advice.ts';
 import { t } from '../../../language/translate.ts';
 import { saveRecording } from '../../actions/cluster-files.ts';
 import { clusterScreen } from '../../actions/cluster-screen.ts';
-import { homeSession } from '../../actions/lesson/scene-threads.ts';
+import { userSession } from '../../actions/lesson/scene-threads.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { Button } from '../../components/button.tsx';
 import { tryAgain } from '../../components/loading.tsx';
@@ -35,7 +35,7 @@ const noSubscribe = () => () => undefined;
 
 /** Returns the state of the user's own cluster, even while a lesson is open. Undefined while the page is starting. */
 function useHomeState(): SessionState | undefined {
-  const home = homeSession();
+  const home = userSession();
   return useSyncExternalStore(home?.subscribe ?? noSubscribe, () => home?.state());
 }
 
@@ -52,7 +52,7 @@ interface RecoveryOptionsProps {
 }
 
 function RecoveryOptions({ canRetry, reloadHelps }: RecoveryOptionsProps): ReactNode {
-  const home = homeSession();
+  const home = userSession();
   const state = useHomeState();
   const isPastStartScreen = useRoute(({ screen }) => screen !== 'first');
   const isRunning = home !== undefined && state?.phase.name === 'running';

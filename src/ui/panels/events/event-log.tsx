@@ -266,14 +266,14 @@ const Row = memo(function Row(props: GridRowProps) {
           {columns.map((node, i) => (
             <path key={node} className="log-lane" d={`M${middle(i)} 0V${ROW_HEIGHT}`} />
           ))}
-          {marks.acts !== null &&
+          {marks.actor !== null &&
             marks.others.map((other) => (
-              <Arrow key={other} from={middle(marks.acts ?? 0)} to={middle(other)} />
+              <Arrow key={other} from={middle(marks.actor ?? 0)} to={middle(other)} />
             ))}
         </svg>
         <span
           className="log-glyph"
-          style={{ insetInlineStart: px(middle(marks.acts ?? columns.length / 2 - 0.5) - 9) }}
+          style={{ insetInlineStart: px(middle(marks.actor ?? columns.length / 2 - 0.5) - 9) }}
         >
           <GlyphMark glyph={line.glyph} />
         </span>

@@ -146,7 +146,7 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
   const shown = lines.slice(-drawn).toReversed();
   const [slots] = useState(() => new Slots());
   const keys = shown.map(lineKey);
-  const rows = slots.of(keys);
+  const rows = slots.keysFor(keys);
   const many = useManyRegions();
   return (
     <WholeLines

@@ -6,7 +6,7 @@ export class Slots {
   #next = 0;
 
   /** Returns each line's row key, in the same order. */
-  of(lines: readonly string[]): number[] {
+  keysFor(lines: readonly string[]): number[] {
     const shown = new Set(lines);
     const free = [...this.#slots].filter(([line]) => !shown.has(line)).map(([, slot]) => slot);
     let taken = 0;

@@ -171,7 +171,7 @@ function SliderField({ name, unit, value, min, max, parts = 1, onChange }: Slide
         className="slider quality-slider"
         name={name}
         value={shown}
-        says={`${shown} ${unit}`}
+        valueText={`${shown} ${unit}`}
         min={min}
         max={Math.max(max, min + 1)}
         disabled={max <= min}

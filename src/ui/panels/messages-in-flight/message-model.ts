@@ -17,7 +17,7 @@ export interface MessageRow {
   /** The message type, such as `MsgAppend` or `RawPut`. */
   readonly name: string;
   /** The sender and receiver, such as `S1 to S2`. */
-  readonly way: string;
+  readonly route: string;
   /** A summary of the contents, such as `entries 7 to 9`. */
   readonly label: string;
   /** The delivery status, such as `arrives in 19 ms` or `held since 3.120`. */
@@ -63,7 +63,7 @@ function lossRow({ flight, at, reason }: LostMessage): MessageRow {
 
 const rowOf = (flight: Flight, state: MessageRow['state'], status: string): MessageRow => ({
   name: rpcName(flight.message),
-  way: t('{from} to {to}', { from: nodeName(flight.from), to: nodeName(flight.to) }),
+  route: t('{from} to {to}', { from: nodeName(flight.from), to: nodeName(flight.to) }),
   label: messageLabel(flight.message),
   id: flight.id,
   state,

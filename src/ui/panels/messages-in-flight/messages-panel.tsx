@@ -73,7 +73,7 @@ function Row({ row, first }: { row: MessageRow; first: boolean }) {
   const chosen = useViewer(
     ({ selection }) => selection?.type === 'message' && selection.id === row.id,
   );
-  const { id, name, way, label, status, state } = row;
+  const { id, name, route, label, status, state } = row;
   return (
     <li>
       <button
@@ -89,7 +89,7 @@ function Row({ row, first }: { row: MessageRow; first: boolean }) {
           select({ type: 'message', id, isInList: true });
         }}
       >
-        <strong>{name}</strong> <span className="message-row-way">{way}</span>
+        <strong>{name}</strong> <span className="message-row-way">{route}</span>
         <span className="message-row-label">{label}</span>
         <span className="message-row-status">{status}</span>
       </button>

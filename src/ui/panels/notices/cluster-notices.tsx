@@ -163,8 +163,8 @@ function Replays() {
 }
 
 function Offline() {
-  const { gone, works } = useOffline();
-  if (!gone || works === 'always') return null;
+  const { isOffline, works } = useOffline();
+  if (!isOffline || works === 'always') return null;
   return (
     <PersistentNotice
       topic="offline"

@@ -71,7 +71,7 @@ export function plainStoreFacts(world: World, store: NodeId, focus: RegionId): S
 export function soleRole(world: World, store: NodeId): string {
   const status = world.nodes[store]?.status ?? 'down';
   if (status !== 'up') return status;
-  const [role = '', other] = new Set(heldRegions(world, store).map((held) => held.standing));
+  const [role = '', other] = new Set(heldRegions(world, store).map((held) => held.status));
   if (other !== undefined) return '';
   return role === 'pre-candidate' ? 'candidate' : role;
 }
@@ -90,12 +90,12 @@ function stateWords(world: World, store: NodeId, replicas: readonly HeldRegion[]
   const stopped = stoppedWords(world, store);
   const [first] = replicas;
   if (stopped !== null || first === undefined) return stopped ?? t('no replica');
-  if (!hasManyRegions(world)) return roleLabel(first.standing);
+  if (!hasManyRegions(world)) return roleLabel(first.status);
   return t(
     '{count, plural, one {# replica} other {# replicas}}, {led, plural, =0 {no leaders} one {# leader} other {# leaders}}',
     {
       count: replicas.length,
-      led: replicas.filter(({ standing }) => standing === 'leader').length,
+      led: replicas.filter(({ status }) => status === 'leader').length,
     },
   );
 }
@@ -120,15 +120,15 @@ function queueParts(world: World, store: NodeId): SelectionFacts['parts'] {
 }
 
 function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): FactTable {
-  const row = ({ region, keys, standing }: HeldRegion): FactCell[] => [
+  const row = ({ region, keys, status }: HeldRegion): FactCell[] => [
     toRegion(region),
     keys,
-    roleLabel(standing),
+    roleLabel(status),
   ];
   // A truncated list must still include the Region in focus, followed by those that the store leads.
-  const rank = ({ region, standing }: HeldRegion): number => {
+  const rank = ({ region, status }: HeldRegion): number => {
     if (region === focus) return 0;
-    return standing === 'follower' ? 2 : 1;
+    return status === 'follower' ? 2 : 1;
   };
   const listed =
     replicas.length > ROWS_SHOWN ? replicas.toSorted((a, b) => rank(a) - rank(b)) : replicas;

@@ -69,7 +69,7 @@ export function EmbedAdvice(): ReactNode {
 }
 
 function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
-  const { said, save } = useClassFile();
+  const { status, save } = useClassFile();
   const opens = link.replace(/^[^?#]*/, '');
   const route = parseRoute(opens);
   // Do not offer a class file for a student's submission, which has its own file format for the gradebook.
@@ -83,7 +83,9 @@ function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
       >
         {t('Save a file instead')}
       </Button>
-      <p role="status">{said || t('It has all of Loom inside, and opens where the link would.')}</p>
+      <p role="status">
+        {status || t('It has all of Loom inside, and opens where the link would.')}
+      </p>
     </>
   );
 }

@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 
 interface ClassFileSaving {
   /** The progress or result message, initially empty. */
-  readonly said: string;
+  readonly status: string;
   /** Packs and downloads the file, unless packing is already under way. */
   readonly save: (content: ClassContent, stem: string) => void;
 }
@@ -24,7 +24,7 @@ export function useClassFile(): ClassFileSaving {
     }
   };
   return {
-    said: isPacking ? t('Packing Loom into one file.') : outcome,
+    status: isPacking ? t('Packing Loom into one file.') : outcome,
     save: (content, stem) => void (isPacking || pack(content, stem)),
   };
 }

@@ -6,7 +6,7 @@ import { nextHelp } from '../../../projections/explanations/actions/step-column.
 import { SCHEDULE_EXAMPLES } from '../../../schedules/examples.ts';
 import { hasCrashedCommit } from '../../../schedules/from-table.ts';
 import { leaveForSchedule, offersSchedules, openAsSchedule } from '../../actions/open-schedule.ts';
-import { takeHelp } from '../../actions/take-step.ts';
+import { runUnblockAction } from '../../actions/take-step.ts';
 import { answerAbout } from '../../actions/why-answer.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
@@ -21,7 +21,7 @@ export function HelpButton(): ReactNode {
   const crashes = hasCrashed && offersSchedules(live);
   if (help === null && !crashes) return null;
   const run = (): Promise<void> =>
-    help === null ? openAsSchedule(live, { crashes: true }) : takeHelp(live, help);
+    help === null ? openAsSchedule(live, { crashes: true }) : runUnblockAction(live, help);
   return (
     <Button
       className="job-button try-next"

@@ -219,7 +219,7 @@ function CurrentValues({ rows, phone }: { rows: CurveRows; phone: boolean }): Re
       <div style={{ top: px(rows.time.foot) }}>
         <dt>{t('Typical time')}</dt>
         <dd>
-          <TrafficWhy className="curve-time" says={series([t('Typical time'), time])}>
+          <TrafficWhy className="curve-time" text={series([t('Typical time'), time])}>
             {time}
             <Icon name="help" size={14} />
           </TrafficWhy>

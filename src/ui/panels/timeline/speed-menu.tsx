@@ -57,7 +57,7 @@ function SpeedSlider() {
         name={t('Speed')}
         max={SPEEDS.length - 1}
         value={stopOf(speed)}
-        says={secondWords(speed)}
+        valueText={secondWords(speed)}
         onChoose={(stop) => session.setSpeed(SPEEDS[stop] ?? 'max')}
       />
     </DropdownMenu.Item>

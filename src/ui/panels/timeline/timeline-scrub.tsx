@@ -70,14 +70,14 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
 
   const scrubTo = (x: number): void => {
-    if (dragX.current === null) setTimelineZoom({ held: window });
+    if (dragX.current === null) setTimelineZoom({ frozen: window });
     dragX.current = x;
     lookBack.to(instantAt(x));
   };
   const onMove = (pointer: DragPointer): void => scrubTo(xOf(pointer));
   const onEnd = (): void => {
     dragX.current = null;
-    if (source.looking === null) setTimelineZoom({ held: null });
+    if (source.looking === null) setTimelineZoom({ frozen: null });
   };
   const scrub = useDrag({ onStart: (event) => scrubTo(xOf(event)), onMove, onEnd });
   // On the traffic charts, scrub only after a drag begins, because a click selects a second.
@@ -102,7 +102,7 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
       Math.max(earliest, source.liveAt() - span / 2),
     );
     if (from === window.from) return;
-    setTimelineZoom({ held: { from, to: from + span } });
+    setTimelineZoom({ frozen: { from, to: from + span } });
     lookBack.to(layout.at(x));
   });
   return (

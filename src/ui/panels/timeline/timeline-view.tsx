@@ -8,7 +8,7 @@ import { defaultSpan } from '../../state/selection/timeline-window.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { usePinned, useOfAllRegions } from '../../state/view/use-view.ts';
+import { usePinned, useCoversAllRegions } from '../../state/view/use-view.ts';
 import { histogramPath } from './histogram.ts';
 import { LeaderRow } from './leader-row.tsx';
 import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
@@ -62,7 +62,7 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
     [window, width, left, rightMargin],
   );
   const rows = timelineRowsOf(height);
-  const isAllRegions = useOfAllRegions();
+  const isAllRegions = useCoversAllRegions();
   const showsTerms = usePanels(({ drawer }) => drawer.includes('logs'));
   const model = useLiveModel(
     (world, _now, region) =>

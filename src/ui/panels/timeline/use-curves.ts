@@ -30,7 +30,7 @@ export function hasCurves(world: World, from: Micros): boolean {
 
 export function useHasCurves(): boolean {
   const span = useTimelineZoom((zoom) => Math.max(LINGER_TIME, zoom.span ?? 0));
-  const heldFrom = useTimelineZoom(({ held }) => held?.from ?? Infinity);
+  const heldFrom = useTimelineZoom(({ frozen }) => frozen?.from ?? Infinity);
   const showsTxn = useViewer(({ selection }) => selection?.type === 'transaction');
   return useLiveModel(
     (world, now) => !showsTxn && hasCurves(world, Math.min(heldFrom, now - span)),

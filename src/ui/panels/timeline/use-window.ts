@@ -1,4 +1,4 @@
-// Chooses the timeline's time window. It moves in steps, and is frozen (`held`) while the user views the past.
+// Chooses the timeline's time window. It moves in steps, and is frozen while the user views the past.
 
 import { useEffect } from 'react';
 import { hasCommandSince, slowWrites, storyStart, latestProblemWrite } from './slow-writes.ts';
@@ -27,7 +27,7 @@ function writeEpisode(world: World): FocusInterval | null {
 /** Unfreezes the timeline when a new “Why?” explanation opens, so that its steps come into view. */
 const releaseOnNewQuestion = (): (() => void) =>
   useWhyMarks.subscribe(({ marks }, before) => {
-    if (marks?.steps.join() !== before.marks?.steps.join()) setTimelineZoom({ held: null });
+    if (marks?.steps.join() !== before.marks?.steps.join()) setTimelineZoom({ frozen: null });
   });
 
 /** Returns the time window to show. `showsWrites` is false while the rows show accounts or transactions instead. */
@@ -36,7 +36,7 @@ export function useTimelineWindow(
   showsWrites: boolean,
   phone: boolean,
 ): TimelineWindow {
-  const { span, held } = useTimelineZoom();
+  const { span, frozen } = useTimelineZoom();
   const firstStep = useWhyMarks(({ marks }) => marks?.steps[0]);
   const lastStep = useWhyMarks(({ marks }) => marks?.steps.at(-1));
   const following = useLiveModel(
@@ -50,12 +50,12 @@ export function useTimelineWindow(
     },
     [span, usualSpan, showsWrites, phone, firstStep, lastStep],
   );
-  const around = useModel((_, now) => windowAround(now, held ?? following), [held, following]);
+  const around = useModel((_, now) => windowAround(now, frozen ?? following), [frozen, following]);
   const isPast = useIsPast();
-  const window = isPast || held !== null ? around : following;
+  const window = isPast || frozen !== null ? around : following;
   const shown = windowSpanOf(window);
   useEffect(() => setTimelineZoom({ shown }), [shown]);
-  useEffect(() => setTimelineZoom({ held: isPast ? around : null }), [isPast, around]);
+  useEffect(() => setTimelineZoom({ frozen: isPast ? around : null }), [isPast, around]);
   useEffect(releaseOnNewQuestion, []);
   return window;
 }

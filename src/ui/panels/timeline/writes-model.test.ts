@@ -28,11 +28,11 @@ test('a write without a leader waits, and is done only after the election', asyn
   await runAll(lab, ['wait 3s', 'kill leader', 'put a 1', 'wait 600ms']);
   expect(bars()).toMatchObject({
     bars: [{ line: 'put a 1', ending: 'waiting', endedAt: null }],
-    asked: null,
+    problemOp: null,
   });
   await runAll(lab, ['wait 4s']);
   const elected = lab.world.timeline.terms[1]?.at(-1)?.leaderFrom ?? Infinity;
-  expect(bars()).toMatchObject({ bars: [{ ending: 'done', lanes: 1 }], asked: 1 });
+  expect(bars()).toMatchObject({ bars: [{ ending: 'done', lanes: 1 }], problemOp: 1 });
   expect(bars().bars[0]?.endedAt).toBeGreaterThan(elected);
 });
 
@@ -56,8 +56,8 @@ test('only overlapping bars split the row into lanes, and a dense group shows it
 
 test('under load, writes are counted where they were done, and a slow one keeps its bar', () => {
   const quick = Array.from({ length: 30 }, (_, i) => [i * 100, i * 100 + 50] as const);
-  const { bars, counts, asked } = modelOf([...quick, [5000, 9000]]);
+  const { bars, counts, problemOp } = modelOf([...quick, [5000, 9000]]);
   expect(bars.map(({ op }) => op)).toEqual([31]);
-  expect(asked).toBe(31);
+  expect(problemOp).toBe(31);
   expect([5e6, 9e6].map((at) => counts?.[bucketOf(layout, at)])).toEqual([0, 1]);
 });

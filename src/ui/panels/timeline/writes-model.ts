@@ -33,7 +33,7 @@ export interface WritesModel {
   /** Under load, the number of writes completed in each bucket. */
   readonly counts: readonly number[] | null;
   /** The operation id of the write that gets a “Why?” button, if it is in view. */
-  readonly asked: number | null;
+  readonly problemOp: number | null;
 }
 
 /** With more visible writes than this, ordinary ones are drawn as a histogram instead of as bars. */
@@ -151,6 +151,6 @@ export function writesModel(
       .filter((group) => group.count > group.bars.length)
       .map(({ at, count }) => ({ at, count })),
     counts: isLoad ? histogram(layout, doneAt) : null,
-    asked: bars.some(({ op }) => op === problemOp) ? problemOp : null,
+    problemOp: bars.some(({ op }) => op === problemOp) ? problemOp : null,
   };
 }

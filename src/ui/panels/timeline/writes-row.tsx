@@ -42,7 +42,7 @@ export function WritesRow(props: RowProps) {
   const choose = ({ op }: WriteBar): void => setChosen(op);
   const problemBar = bars.find(
     ({ op, startedAt }) =>
-      op === model.asked && op !== explained && perspectiveAt(scene, startedAt).actor === 'you',
+      op === model.problemOp && op !== explained && perspectiveAt(scene, startedAt).actor === 'you',
   );
   const row = boxOver({ from: layout.left, to: layout.right });
   const barBoxes = bars.map((bar) => boxOf(bar, layout));

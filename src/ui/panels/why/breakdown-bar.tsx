@@ -16,7 +16,7 @@ export function BreakdownBar({ brief: { breakdown = [] }, children }: Props): Re
     shown: t('{percent}%', { percent }),
   }));
   return (
-    <CostBar parts={parts} says={breakdownSentence(breakdown)}>
+    <CostBar parts={parts} ariaLabel={breakdownSentence(breakdown)}>
       {children}
     </CostBar>
   );

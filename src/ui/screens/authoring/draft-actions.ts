@@ -32,7 +32,7 @@ const centered = (at: number) => ({
 export function showMistake(view: EditorView): void {
   const status = draftStatusOf(view);
   const { doc } = view.state;
-  const line = (mistakesOf(status)[0] ?? status.wrong[0])?.line ?? 1;
+  const line = (mistakesOf(status)[0] ?? status.problems[0])?.line ?? 1;
   view.dispatch(centered(doc.line(Math.min(line, doc.lines)).to));
   view.focus();
 }

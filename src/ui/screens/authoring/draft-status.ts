@@ -20,13 +20,13 @@ export interface DraftStatus {
   /** Null if the text is invalid, or has not been parsed yet. */
   readonly scene: Scene | null;
   /** The mistakes and warnings, in line order. */
-  readonly wrong: readonly EditorProblem[];
+  readonly problems: readonly EditorProblem[];
 }
 
 export const useDraftStatus = create<DraftStatus>()(() => ({
   phase: 'checking',
   scene: null,
-  wrong: [],
+  problems: [],
 }));
 
 /** The check waits this long after the last keystroke, so that errors do not appear mid-word. */
@@ -57,7 +57,7 @@ export function checkNow(text: string): DraftStatus {
   checkedText = text;
   const status = parseDraft(text);
   useDraftStatus.setState(status);
-  if (status.scene !== null) void playDraft(status.scene, text, status.wrong);
+  if (status.scene !== null) void playDraft(status.scene, text, status.problems);
   return status;
 }
 
@@ -66,10 +66,14 @@ const byLine = (a: EditorProblem, b: EditorProblem): number => a.line - b.line;
 
 function parseDraft(text: string): DraftStatus {
   const read = readSceneText(text);
-  if (!read.ok) return { phase: 'fails', scene: null, wrong: examineDraft(text, read).mistakes };
+  if (!read.ok) return { phase: 'fails', scene: null, problems: examineDraft(text, read).mistakes };
   const { scene, cuts = [] } = read;
   const typos = onLines([...typosOf(scene), ...translationProblems(scene)], text);
-  return { phase: 'checking', scene, wrong: [...cuts, ...typos].map(asWarning).toSorted(byLine) };
+  return {
+    phase: 'checking',
+    scene,
+    problems: [...cuts, ...typos].map(asWarning).toSorted(byLine),
+  };
 }
 
 async function playDraft(
@@ -95,15 +99,15 @@ async function playDraft(
   ];
   useDraftStatus.setState({
     phase: found.plays ? 'plays' : 'fails',
-    wrong: problems.toSorted(byLine),
+    problems: problems.toSorted(byLine),
   });
 }
 
-export const mistakesOf = ({ wrong }: DraftStatus): EditorProblem[] =>
-  wrong.filter(({ isWarning }) => isWarning !== true);
+export const mistakesOf = ({ problems }: DraftStatus): EditorProblem[] =>
+  problems.filter(({ isWarning }) => isWarning !== true);
 
 export function statusWords(status: DraftStatus): string {
-  const { phase, wrong } = status;
+  const { phase, problems } = status;
   if (phase === 'checking') return t('Checking that the lesson plays…');
   if (phase === 'unknown')
     return t(
@@ -115,9 +119,9 @@ export function statusWords(status: DraftStatus): string {
       '{count, plural, one {Line {line} has a mistake.} other {# mistakes, from line {line} on.}}',
       { count: mistakes.length, line: mistakes[0].line },
     );
-  if (wrong[0] === undefined) return t('No mistakes. Press Ctrl Enter to play.');
+  if (problems[0] === undefined) return t('No mistakes. Press Ctrl Enter to play.');
   return t(
     '{count, plural, one {# warning} other {# warnings}}, from line {line} on. Press Ctrl Enter to play anyway.',
-    { count: wrong.length, line: wrong[0].line },
+    { count: problems.length, line: problems[0].line },
   );
 }

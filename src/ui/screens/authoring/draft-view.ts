@@ -19,8 +19,8 @@ const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: 
 let cached: { readonly view: EditorView; readonly opened: number; readonly label: string } | null =
   null;
 
-useDraftStatus.subscribe(({ wrong }, before) => {
-  if (cached !== null && wrong !== before.wrong) showProblems(cached.view, wrong);
+useDraftStatus.subscribe(({ problems }, before) => {
+  if (cached !== null && problems !== before.problems) showProblems(cached.view, problems);
 });
 
 /** Puts the open draft into `parent`, checks it, and shows its preview. */
@@ -39,7 +39,7 @@ export function showDraft(parent: HTMLElement): EditorView {
   const { view } = cached;
   parent.append(view.dom);
   view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main, { y: 'center' }) });
-  showProblems(view, draftStatusOf(view).wrong);
+  showProblems(view, draftStatusOf(view).problems);
   if (isOtherDraft || shownThread() === null) previewDraft(view);
   return view;
 }

@@ -65,7 +65,7 @@ function EditorFooter({ view }: { readonly view: EditorView }): ReactNode {
   return (
     <div className="editor-said">
       <p role="status">
-        {status.phase === 'checking' || status.wrong.length === 0 ? (
+        {status.phase === 'checking' || status.problems.length === 0 ? (
           words
         ) : (
           <Button look="text" onClick={() => showMistake(view)}>

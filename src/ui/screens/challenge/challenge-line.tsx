@@ -33,7 +33,9 @@ function waitingWords(
 
 export function ChallengeLine() {
   const tool = useViewer((viewer) => viewer.tool);
-  const refusal = useViewer(({ said }) => (said?.refused === true ? said.answer : null));
+  const refusal = useViewer(({ consoleResult }) =>
+    consoleResult?.refused === true ? consoleResult.answer : null,
+  );
   const { playing } = useSessionState();
   const waiting = useAttempt(({ attempt }) => attempt && waitingWords(attempt, playing));
   const isBank = usePins().length > 0;

@@ -47,7 +47,7 @@ function HandIn({ scene, challenge }: Props) {
   const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
   const copyLink = async () => {
     // Link to the lesson's present state rather than the moment on screen, which may be before the win.
-    const link = await (shownThread()?.on.session ?? session).link();
+    const link = await (shownThread()?.worker.session ?? session).link();
     if (!link.ok) return setStatus(link.reason);
     const customScene = isCustomScene(scene.id) ? carryScene(scene) : '';
     const address = addressOf(`${handInQuery(handedIn)}${link.fragment}${customScene}`);

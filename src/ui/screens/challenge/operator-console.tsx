@@ -28,8 +28,10 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const input = useRef<HTMLInputElement>(null);
   const [sentAt, setSentAt] = useState<number | null>(null);
   // Ignore any response from before this challenge opened, because it is about another cluster.
-  const [staleReply] = useState(() => useViewer.getState().said);
-  const reply = useViewer((viewer) => (viewer.said === staleReply ? null : viewer.said));
+  const [staleReply] = useState(() => useViewer.getState().consoleResult);
+  const reply = useViewer((viewer) =>
+    viewer.consoleResult === staleReply ? null : viewer.consoleResult,
+  );
   // Watch for PD's rejection separately, because it arrives after the console has accepted the line.
   const refusal = useModel(
     ({ pd: { refused } }) =>

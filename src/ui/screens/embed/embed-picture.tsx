@@ -23,7 +23,7 @@ import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import { View } from '../../views/view-components.tsx';
-import { isFree, killOrRestart } from './embed-store.ts';
+import { isOffScript, killOrRestart } from './embed-store.ts';
 import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 
@@ -72,7 +72,7 @@ export function EmbedPicture(): ReactNode {
 /** Switches back to the lesson's picture when the step changes, because the step's text refers to that picture. */
 const returnToFigure = (): (() => void) =>
   useScene.subscribe((state, before) => {
-    if (state.steps !== before.steps && !isFree(state)) setScene({ shows: null });
+    if (state.steps !== before.steps && !isOffScript(state)) setScene({ shows: null });
   });
 
 /** Kills or restarts a store once it is selected. Some views only select on a click, and embeds have no action panel. */
@@ -91,8 +91,8 @@ const hasStoreDown = (world: World): boolean =>
 
 function ClickHint({ hidesStores }: { readonly hidesStores: boolean }): ReactNode {
   const isSwitched = useScene(({ shows }) => shows !== null);
-  const isAsking = useScene((state) => isQuestionShown(state) && !isFree(state));
-  const hasAction = useScene((state) => actionAhead(state) !== null && !isFree(state));
+  const isAsking = useScene((state) => isQuestionShown(state) && !isOffScript(state));
+  const hasAction = useScene((state) => actionAhead(state) !== null && !isOffScript(state));
   const isDown = useModel(hasStoreDown);
   const words = isDown ? t('Click a store to kill or restart it') : t('Click a store to kill it');
   return (
@@ -121,7 +121,8 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
   const isBank = accounts.length > 0 && topicProps.topic === undefined;
   // Hide a lesson's labels (tags) unless the picture shows the step that they describe. Also hide them while a question
   // is pending but not yet visible, because clicking a labeled store would answer it.
-  const isTagged = !isPast && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
+  const isTagged =
+    !isPast && !isOffScript(state) && (!isQuestionOpen(state) || isQuestionShown(state));
   const onNode = (node: NodeId): boolean => {
     const isHandled =
       topicProps.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);
@@ -130,7 +131,7 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
   };
   const cast = useModel(visibleNodesOf);
   // Outside a lesson's steps, the text is generated from events. It may mention any node involved, so draw them all.
-  const isNarrated = state.scene === null || isFree(state) || isPast;
+  const isNarrated = state.scene === null || isOffScript(state) || isPast;
   const footer = isBank || verdict ? FOOTER_HEIGHT : 0;
   return (
     <>

@@ -22,7 +22,7 @@ import { fractionAt, timeAtFraction, type ReplayPart } from '../../state/cluster
 import { useNarratorVersion } from '../../state/view/narration.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { Controls } from './embed-controls.tsx';
-import { isFree } from './embed-store.ts';
+import { isOffScript } from './embed-store.ts';
 
 /** How long it takes to replay one lesson step or the whole run, in real time. */
 const REPLAY_MS = 6000;
@@ -61,7 +61,7 @@ function playOrPause(live: Live): void {
     return source.lookBack.replay({ from, to: segment.to, parts: [segment] });
   }
   if (session.state().playing) return session.stop();
-  if (isFree(state) || state.phase === 'running') return session.play();
+  if (isOffScript(state) || state.phase === 'running') return session.play();
   return state.steps.length === state.scene?.script.length ? backTo(1) : forward(live);
 }
 
@@ -84,17 +84,19 @@ export function Player(): ReactNode {
 function StepPlayer(): ReactNode {
   const live = useLive();
   const state = useScene();
-  const isOffScript = isFree(state);
-  const at = isOffScript ? 1 : state.steps.length;
-  const steps = isOffScript ? 1 : (state.scene?.script.length ?? 1);
+  const isTimeSlider = isOffScript(state);
+  const at = isTimeSlider ? 1 : state.steps.length;
+  const steps = isTimeSlider ? 1 : (state.scene?.script.length ?? 1);
   return (
     <Controls
       max={steps}
-      step={isOffScript ? 0.005 : 0.05}
+      step={isTimeSlider ? 0.005 : 0.05}
       positionOf={(past) => at - 1 + fractionAt([segmentOf(live)], past ?? Infinity)}
-      wordsOf={(past) => (isOffScript ? timeWords(past) : t('Step {at} of {steps}', { at, steps }))}
+      wordsOf={(past) =>
+        isTimeSlider ? timeWords(past) : t('Step {at} of {steps}', { at, steps })
+      }
       onSeek={(position) =>
-        isOffScript ? showFraction(live, [segmentOf(live)], position) : seek(live, position)
+        isTimeSlider ? showFraction(live, [segmentOf(live)], position) : seek(live, position)
       }
       onPlay={() => playOrPause(live)}
     />

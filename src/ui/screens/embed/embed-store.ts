@@ -40,8 +40,8 @@ export const useEmbed = create<EmbedState>()(() => ({
 }));
 
 /** Whether the cluster is off script, either because there is no lesson or because the reader has acted. */
-export const isFree = ({ scene, touched, ownAt }: SceneState): boolean =>
-  scene === null || touched || ownAt.length > 0;
+export const isOffScript = ({ scene, touched, userCommandTimes }: SceneState): boolean =>
+  scene === null || touched || userCommandTimes.length > 0;
 
 /** The requested step, held here while the lesson is loading and cannot report its own position yet. */
 let opening: { readonly step: number | undefined } | null = null;

@@ -13,7 +13,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { tryWords } from '../../state/lesson/try-words.ts';
 import { useNarrator } from '../../state/view/use-narration.ts';
 import { Chip } from '../../views/highlights/chip.tsx';
-import { isFree, useEmbed } from './embed-store.ts';
+import { isOffScript, useEmbed } from './embed-store.ts';
 import { useStepCaption } from '../../state/lesson/step-caption.ts';
 
 export function EmbedWords(): ReactNode {
@@ -22,7 +22,7 @@ export function EmbedWords(): ReactNode {
   const stepCaption = useStepCaption();
   const { refusal } = useEmbed();
   const { scene, steps, moves, asking, note } = state;
-  if (scene === null || isFree(state) || isPast) return <Narrated />;
+  if (scene === null || isOffScript(state) || isPast) return <Narrated />;
   const renderText = sceneTextRenderer(scene, steps.at(-1)?.bound);
   const { head, lines, stretches } = slideTextOf(state, null, { head: null, lines: [] });
   if (isQuestionShown(state))

@@ -19,12 +19,12 @@ import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
 import { findScene } from './embed-files.ts';
 import { EmbedPicture } from './embed-picture.tsx';
 import { OpenInLoom, Player } from './embed-player.tsx';
-import { isFree, openEmbed, useEmbed } from './embed-store.ts';
+import { isOffScript, openEmbed, useEmbed } from './embed-store.ts';
 import { reloadEmbed, useNeedsReload } from './embed-update.ts';
 import { EmbedWords, FittedText } from './embed-words.tsx';
 
 export function Embed(): ReactNode {
-  const phase = useScene((state) => state.scene && (state.hastens ? 'ending' : state.phase));
+  const phase = useScene((state) => state.scene && (state.hasJustEnded ? 'ending' : state.phase));
   const step = useScene(({ steps }) => steps.length);
   return (
     <main className="embed" data-phase={phase} data-step={step}>
@@ -136,7 +136,7 @@ function pauseOutOfSight({ session, source }: Live): () => void {
 function Figure(): ReactNode {
   const live = useLive();
   const closing = useEndedClosing();
-  const free = useScene(isFree);
+  const free = useScene(isOffScript);
   const { playing } = useSessionState();
   useLessonSpeed(playing && !free);
   useEffect(() => (free ? paceByNarrator(live, { followsAll: true }) : undefined), [free, live]);

@@ -10,7 +10,7 @@ import { Ballot, Quorum, TwoTerms } from './count-pictures.tsx';
 import { Card, FactControl, type FactPictureProps } from './fact-controls.tsx';
 import { TwoLogs } from './log-picture.tsx';
 import { Exchange, RuleEvaluation, YesOrNo } from './rule-parts.tsx';
-import { onTheLine, Timestamps } from './time-picture.tsx';
+import { fitToTimeLine, Timestamps } from './time-picture.tsx';
 import type { ExerciseAttempt } from './use-attempt.ts';
 
 type Kind = 'logs' | 'voters' | 'times' | 'ballot' | 'terms' | 'facts';
@@ -53,7 +53,7 @@ export function FactPicture({ attempt }: { attempt: ExerciseAttempt }) {
   const { exercise, compiled, work } = attempt;
   const { picture } = exercise;
   const { phone } = useScreenKind();
-  const facts = KINDS[picture] === 'times' ? onTheLine(attempt.facts) : attempt.facts;
+  const facts = KINDS[picture] === 'times' ? fitToTimeLine(attempt.facts) : attempt.facts;
   const says = compiled.ok ? evaluateRule(compiled.rule, facts) : null;
   const [head, instruction] = captions()[KINDS[picture]];
   const set = (changed: Facts): void => attempt.change(reconcile(exercise, facts, changed));

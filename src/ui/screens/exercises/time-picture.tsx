@@ -45,7 +45,7 @@ function participants(): Readonly<Record<TimePicture, readonly [Participant, Par
 const TIMES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 /** Maps timestamps that are too large for the time line to small ones, preserving their order. */
-export function onTheLine(facts: Facts): Facts {
+export function fitToTimeLine(facts: Facts): Facts {
   const times = [...new Set(Object.values(facts).filter((value) => typeof value === 'number'))];
   if (times.every((time) => TIMES.includes(time))) return facts;
   const ranked = times.toSorted((a, b) => a - b);

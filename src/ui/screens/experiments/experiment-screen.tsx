@@ -130,7 +130,7 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
       )}
       {tab !== null && (
         <Loading onClose={closeSetup}>
-          <SetupDialog experiment={experiment} isOwn={isCustom} tab={tab} onClose={closeSetup} />
+          <SetupDialog experiment={experiment} isCustom={isCustom} tab={tab} onClose={closeSetup} />
         </Loading>
       )}
     </ChartFrame>

@@ -69,7 +69,7 @@ function marksOf({ plotted, guess }: Props, axes: Axes): ChartMark[] {
     .map(({ x }) => lineMark({ x, y: top }, { x, y: bottom }, { stroke: 'line2', dash: [3, 5] }));
   const places = columns.map(({ index, x }) => ({ column: index, x }));
   return [
-    ...axisMarks(plotted, { ...axes, shelves: [] }),
+    ...axisMarks(plotted, { ...axes, strips: [] }),
     ...guides,
     ...guessMarks(guess, places, axes),
   ];
@@ -160,7 +160,7 @@ export function GuessChart(props: Props): ReactNode {
     >
       {columns.map((column, place) => {
         const { index, x } = column;
-        const width = Math.min(column.room, 52);
+        const width = Math.min(column.spreadWidth, 52);
         const y = heightOf(column);
         return (
           <g

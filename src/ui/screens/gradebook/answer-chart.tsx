@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { TallyLine } from '../../../grading/tally.ts';
 import { t } from '../../../language/translate.ts';
 
-export const Share = ({ part, of }: { part: number; of: number }): ReactNode => (
+export const ShareBar = ({ part, of }: { part: number; of: number }): ReactNode => (
   <span className="share-bar" aria-hidden="true">
     <i style={{ width: `${(100 * part) / Math.max(1, of)}%` }} />
   </span>
@@ -31,7 +31,7 @@ export function AnswerChart({ question, lines, total }: Props): ReactNode {
               {note !== undefined && <small> {note}</small>}
             </th>
             <td>
-              <Share part={count} of={fullBar} />
+              <ShareBar part={count} of={fullBar} />
             </td>
             <td>{count}</td>
           </tr>

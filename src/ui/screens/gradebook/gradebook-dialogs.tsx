@@ -112,7 +112,7 @@ function UndoPick({ decision }: { decision: string | undefined }) {
 
 function CellDetails({ book: { short }, cell }: { book: Gradebook; cell: GradeCell }) {
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
-  const { best, look } = cell;
+  const { best, reviewItem } = cell;
   const work = best?.entry.work?.tasks[keyOf(cell.task)];
   // Experiments and puzzles show full details below, so they need no short note.
   const hasDetails = best?.diagnosis.kind === 'experiment' || best?.diagnosis.kind === 'puzzle';
@@ -120,7 +120,7 @@ function CellDetails({ book: { short }, cell }: { book: Gradebook; cell: GradeCe
     <>
       <p>
         <strong>{t('{text}.', { text: cellWords(cell, short) })}</strong>{' '}
-        {look?.kind === 'same-run' && reviewWords(look.concern, short).text}{' '}
+        {reviewItem?.kind === 'same-run' && reviewWords(reviewItem.concern, short).text}{' '}
         {best && !hasDetails && noteWords(best.diagnosis)}
       </p>
       {cell.task.kind === 'experiment' && work?.kind === 'experiment' && (

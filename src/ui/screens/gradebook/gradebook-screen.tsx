@@ -173,18 +173,18 @@ const VISIBLE_ITEMS_MAX = 4;
 
 function CheckResults({ book, count }: { book: Book; count: number }) {
   const [showsAll, setShowsAll] = useState(false);
-  const { looks, short } = book;
+  const { reviewItems, short } = book;
   const missing = withoutHandIn(book);
-  const same = looks.find(({ kind }) => kind === 'same-run');
+  const same = reviewItems.find(({ kind }) => kind === 'same-run');
   const [sameCell] = same?.cells ?? [];
   return (
     <>
       <h1 className="lesson-head">
-        {looks.length === 0
+        {reviewItems.length === 0
           ? t('Everything is checked.')
           : t('{number} {count, plural, one {thing needs} other {things need}} a look.', {
-              number: capital(counted(looks.length)),
-              count: looks.length,
+              number: capital(counted(reviewItems.length)),
+              count: reviewItems.length,
             })}
       </h1>
       <p className="lesson-say" role="status">
@@ -196,9 +196,9 @@ function CheckResults({ book, count }: { book: Book; count: number }) {
             count: missing.length,
           })}
       </p>
-      {looks.length > 0 && (
+      {reviewItems.length > 0 && (
         <ol className="looks">
-          {looks.slice(0, showsAll ? undefined : VISIBLE_ITEMS_MAX).map((look) => (
+          {reviewItems.slice(0, showsAll ? undefined : VISIBLE_ITEMS_MAX).map((look) => (
             <li key={look.number}>
               <button type="button" onClick={() => openReviewItem(look)}>
                 <i className="look-number">{look.number}</i>
@@ -211,9 +211,9 @@ function CheckResults({ book, count }: { book: Book; count: number }) {
           ))}
         </ol>
       )}
-      {!showsAll && looks.length > VISIBLE_ITEMS_MAX && (
+      {!showsAll && reviewItems.length > VISIBLE_ITEMS_MAX && (
         <Button look="link" onClick={() => setShowsAll(true)}>
-          {t('Show all {count}', { count: looks.length })}
+          {t('Show all {count}', { count: reviewItems.length })}
         </Button>
       )}
       {same !== undefined && sameCell !== undefined && canReplay(sameCell) && (
@@ -263,7 +263,7 @@ function openReviewItem({ kind, number, rows: [row], cells: [cell] }: ReviewItem
 const UNMATCHED_MAX = 20;
 
 function UnmatchedList({ book }: { book: Book }) {
-  const unmatched = book.looks.filter(({ kind }) => kind === 'unknown');
+  const unmatched = book.reviewItems.filter(({ kind }) => kind === 'unknown');
   if (unmatched.length === 0) return null;
   const hidden = unmatched.length - UNMATCHED_MAX;
   return (

@@ -44,7 +44,7 @@ const secrecyWords = ({ tasks }: Assignment): string =>
   ]);
 
 export function HandOut({ assignment }: Props): ReactNode {
-  const { said: message, save } = useClassFile();
+  const { status: message, save } = useClassFile();
   const grade = (): void => {
     chooseAssignment(assignment.id);
     navigate({ screen: 'teachers', page: 'gradebook' });

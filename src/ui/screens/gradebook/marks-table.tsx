@@ -21,7 +21,7 @@ import { isAsPlanned } from '../../../lessons/schedule.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { Share } from './answer-chart.tsx';
+import { ShareBar } from './answer-chart.tsx';
 import { useBusy, useGradebook } from './gradebook-store.ts';
 import { isTallied, openCell, showDialog } from './open-cell.ts';
 
@@ -59,7 +59,7 @@ interface MarkProps {
 }
 
 function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
-  const { best, same, look, task } = cell;
+  const { best, same, reviewItem, task } = cell;
   const state = isFlagged(cell) ? 'flagged' : cellStatus(cell);
   const isPending = useBusy() && best === null;
   const absent = isPending ? t('checking') : stateWord('missing');
@@ -85,7 +85,7 @@ function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
       {state === 'solved' && <Icon name="check" size={14} />}
       {state === 'flagged' ? (
         <>
-          {look !== null && <i className="look-number">{look.number}</i>}
+          {reviewItem !== null && <i className="look-number">{reviewItem.number}</i>}
           <span>
             <strong>{flagTitle}</strong> {flagText}
           </span>
@@ -305,7 +305,7 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
                 count: <strong>{length}</strong>,
                 all: book.rows.length,
               })}
-              <Share part={length} of={book.rows.length} />
+              <ShareBar part={length} of={book.rows.length} />
             </td>
           );
         })}

@@ -54,6 +54,6 @@ export function replayListed({ entry, task, row }: SubmissionResult): void {
 }
 
 export const openCell = (row: GradeRow, cell: GradeCell): void =>
-  canReplay(cell) && cell.look === null
+  canReplay(cell) && cell.reviewItem === null
     ? replayCell(cell)
     : showDialog({ kind: 'cell', row, cell });

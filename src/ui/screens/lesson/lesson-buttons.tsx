@@ -23,14 +23,14 @@ function footerText(state: SceneState): string {
 
 /** Set `isQuiet` when the text above or the picture already has a primary button. */
 export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: boolean }) {
-  const { scene, steps, phase, hastens, asking, predicted, touched, failure, world } = state;
+  const { scene, steps, phase, hasJustEnded, asking, predicted, touched, failure, world } = state;
   const nextButton = useRef<HTMLButtonElement>(null);
   // Move focus to Next after a prediction, because the focused option has just been disabled.
   useEffect(() => void (predicted && nextButton.current?.focus()), [predicted]);
   if (scene === null) return null;
   const footer = <p className="lesson-foot">{footerText(state)}</p>;
   if ((asking && !predicted) || touched || failure !== null || world !== null) return footer;
-  const isRunning = phase === 'running' || hastens;
+  const isRunning = phase === 'running' || hasJustEnded;
   const isBusy = isRunning || phase === 'coming';
   const isQuestionNext = (scene.script[steps.length]?.ask ?? null) !== null;
   const action = actionAwaited(state);

@@ -42,7 +42,7 @@ export function LessonColumn() {
     <section
       className="lesson"
       aria-label={t('Lesson: {title}', { title: sceneTitle(scene) })}
-      data-phase={state.hastens ? 'ending' : state.phase}
+      data-phase={state.hasJustEnded ? 'ending' : state.phase}
       data-step={steps.length}
       data-tried={state.moves.length > 0 || undefined}
     >

@@ -57,7 +57,7 @@ export function Present() {
   const [ref, size] = useSize<HTMLDivElement>();
   const isOnSlide = useRoute(({ screen }) => screen === 'slides');
   const isRuleShown = useIsRuleShown();
-  const { scene, phase, hastens } = useScene();
+  const { scene, phase, hasJustEnded } = useScene();
   useLessonSpeed(phase === 'running');
   return (
     <main
@@ -65,7 +65,7 @@ export function Present() {
       aria-label={t('Cluster')}
       ref={ref}
       style={size === null ? undefined : ({ '--unit': `${unitOf(size)}px` } as CSSProperties)}
-      data-phase={scene === null ? undefined : hastens ? 'ending' : phase}
+      data-phase={scene === null ? undefined : hasJustEnded ? 'ending' : phase}
       onClick={dropClickedFocus}
     >
       <SceneMarks isAlone />

@@ -33,7 +33,7 @@ function useTurnKeys({ choice, undo }: Turns): void {
     const index = choice?.programs.findIndex(
       ({ txn, state }) => `${txn}` === event.key && state === 'ready',
     );
-    return index === undefined || index < 0 ? null : () => choice?.give(index);
+    return index === undefined || index < 0 ? null : () => choice?.takeTurn(index);
   });
   useEffect(() => listenToKeys('schedule', onKey), []);
 }
@@ -66,16 +66,16 @@ export function BreakHalf(props: HalfProps): ReactNode {
     [puzzle],
   );
   const judged = useNewest(order, judge);
-  const isBroken = judged?.ask === order ? judged.answer : null;
+  const isBroken = judged?.request === order ? judged.answer : null;
   const save = useEffectEvent(() => order !== answer.order && onAnswer({ ...answer, order }));
   useEffect(() => void (isBroken === true && save()), [isBroken]);
   const error = shown?.error ?? judged?.error;
   const words =
     shown === null || picture === null || error
       ? wordsWithoutRun(error)
-      : headlineOf(picture, shown.ask.given, isBroken);
+      : headlineOf(picture, shown.request.given, isBroken);
   return (
-    <main className="schedule-main puzzle-main" aria-busy={shown?.ask.given !== given}>
+    <main className="schedule-main puzzle-main" aria-busy={shown?.request.given !== given}>
       <div className="schedule-words">
         <div className="puzzle-brief">
           <p className="schedule-story">{puzzleText(puzzle, puzzle.story)}</p>

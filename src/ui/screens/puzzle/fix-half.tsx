@@ -111,7 +111,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   );
   const shown = useNewest(ask, draw);
   const picture = shown?.answer ?? undefined;
-  const isDrawn = shown?.ask === ask;
+  const isDrawn = shown?.request === ask;
   const save = useEffectEvent(
     () => JSON.stringify(fix) !== JSON.stringify(answer.fix) && onAnswer({ ...answer, fix }),
   );
@@ -171,7 +171,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
         <ProgramEditor puzzle={puzzle} fix={fix} schedule={plan.schedule} onChange={edit} />
       )}
       <ScheduleTableView
-        schedule={(shown?.ask ?? ask).plan.schedule}
+        schedule={(shown?.request ?? ask).plan.schedule}
         table={picture?.table}
         roles={rolesOf(puzzle)}
       />
@@ -198,7 +198,7 @@ function OrderGrid({ test, ask, onOpen }: OrderGridProps): ReactNode {
       </div>
       <OrderRows
         plan={ask.plan}
-        orders={{ list, rows, error, modes, offered: modes, ask: () => undefined }}
+        orders={{ list, rows, error, modes, offered: modes, runMode: () => undefined }}
         onOpen={(_, order) => onOpen(order)}
       />
     </section>

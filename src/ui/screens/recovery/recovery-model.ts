@@ -73,7 +73,7 @@ const MARGIN_SHARE = 0.25;
 const MARGIN_MIN: Micros = 1000;
 
 /** Lists the first few names, as in `ann = 60, bob = 7 and 2 more`. */
-export const firstOf = (names: readonly string[], limit: number): string =>
+export const listFirst = (names: readonly string[], limit: number): string =>
   listed(
     names.length > limit
       ? [...names.slice(0, limit), t('{count} more', { count: names.length - limit })]
@@ -98,10 +98,12 @@ export function lossSentences({ recovery: { run, losses } }: World): string[] {
   const keys = [...new Set(txnKeys)].map((key) => shown(key));
   const sentences: string[] = [];
   if (writes.length > 0)
-    sentences.push(t('The recovery lost {writes}.', { writes: firstOf(writes, LOSSES_NAMED) }));
+    sentences.push(t('The recovery lost {writes}.', { writes: listFirst(writes, LOSSES_NAMED) }));
   if (keys.length > 0)
     sentences.push(
-      t('The recovery lost transaction records for {keys}.', { keys: firstOf(keys, LOSSES_NAMED) }),
+      t('The recovery lost transaction records for {keys}.', {
+        keys: listFirst(keys, LOSSES_NAMED),
+      }),
     );
   return sentences;
 }

@@ -38,7 +38,7 @@ import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { actAll, issueLogged } from '../../actions/tools.ts';
 import { select, setViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
 import {
-  firstOf,
+  listFirst,
   blockerWords,
   isSurvivorCutOff,
   pdRestartsOf,
@@ -263,7 +263,7 @@ const harmsUnconfirmed = (model: RecoveryModel): boolean =>
   model.forecast.transactions.length + unconfirmedOf(model).length > 0;
 
 const listWrites = (writes: readonly (readonly [Bytes, Bytes | null])[]): string =>
-  firstOf(
+  listFirst(
     writes.map(([key, value]) => writeWords(key, value)),
     WRITES_NAMED,
   );

@@ -49,7 +49,7 @@ export function SchedulePicture(
   props: ScheduleSnapshot & { readonly onDone: () => void },
 ): ReactNode {
   const { route, open, run, picture, onDone } = props;
-  const { schedule, mode } = run.shown?.ask.plan ?? open.plan;
+  const { schedule, mode } = run.shown?.request.plan ?? open.plan;
   const ref = useRef<HTMLDivElement>(null);
   const name = `${open.example?.id ?? 'schedule'}-${mode}`;
   useEffect(() => {

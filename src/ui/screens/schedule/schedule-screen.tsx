@@ -58,7 +58,7 @@ function SchedulePage({ route }: Props): ReactNode {
   const { visit } = useNavigation();
   const canUndo = useScheduleUndos((undos) => undos.visit === visit && undos.earlier.length > 0);
   useEffect(listenToUndo, []);
-  const { ask, answer } = run.shown ?? {};
+  const { request, answer } = run.shown ?? {};
   const picture = answer ?? undefined;
   const present = (): void => {
     replaceRoute({ ...route, step: undefined });
@@ -87,7 +87,10 @@ function SchedulePage({ route }: Props): ReactNode {
           </Button>
         )}
       </LearnBar>
-      <main className="schedule-main" aria-busy={hasSteps(open.plan) && ask?.plan !== open.plan}>
+      <main
+        className="schedule-main"
+        aria-busy={hasSteps(open.plan) && request?.plan !== open.plan}
+      >
         <div className="schedule-words">
           <Headline
             open={open}
@@ -102,13 +105,13 @@ function SchedulePage({ route }: Props): ReactNode {
           <ModeButtons mode={open.plan.mode} />
         </div>
         <ScheduleTableView
-          schedule={(ask?.plan ?? open.plan).schedule}
+          schedule={(request?.plan ?? open.plan).schedule}
           table={picture?.table}
           roles={open.example?.roles()}
           onFold={run.onFold}
-          onWhy={ask && ((op) => void watchSchedule(ask, { op, shows: 'why' }))}
-          onEdit={ask?.crash ? undefined : typed.edit}
-          canAdd={!ask?.crash}
+          onWhy={request && ((op) => void watchSchedule(request, { op, shows: 'why' }))}
+          onEdit={request?.crash ? undefined : typed.edit}
+          canAdd={!request?.crash}
         />
         {hasSteps(open.plan) && <Squares run={run} route={route} />}
       </main>

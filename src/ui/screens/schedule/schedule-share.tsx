@@ -49,7 +49,7 @@ export function ScheduleShare({ route, open, run }: Omit<ScheduleSnapshot, 'pict
         </MenuItem>
         <MenuItem
           icon="download"
-          onSelect={() => void saveScheduleRun(shown.ask).catch(reportFailure)}
+          onSelect={() => void saveScheduleRun(shown.request).catch(reportFailure)}
         >
           {t('Save the recording')}
         </MenuItem>

@@ -66,7 +66,7 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
   const isOver = step >= verdictAt;
   // Once the run is over, the picture also reflects folded rows and the selected crash.
   const picture =
-    (isOver && run.shown?.ask.plan === drawn?.ask && run.shown?.answer) ||
+    (isOver && run.shown?.request.plan === drawn?.request && run.shown?.answer) ||
     frames[Math.min(step, verdictAt)];
   // A running demo can replace the headline with its own caption.
   const caption = useScene(({ headline }) => headline);
@@ -107,7 +107,7 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
             <ModeButtons mode={open.plan.mode} />
           </div>
           <ScheduleTableView
-            schedule={(drawn?.ask ?? open.plan).schedule}
+            schedule={(drawn?.request ?? open.plan).schedule}
             table={picture?.table}
             roles={open.example?.roles()}
             {...(embed ? { isWide: embed.isWide } : { fits: frames.map(({ table }) => table) })}

@@ -146,8 +146,8 @@ function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): 
 }
 
 export function NextSteps({ run }: { readonly run: ScheduleRun }): ReactNode {
-  const { ask, answer: picture } = run.shown ?? {};
-  if (!ask || !picture) return null;
+  const { request, answer: picture } = run.shown ?? {};
+  if (!request || !picture) return null;
   const { op, rule } = picture.words;
   const [label, change] = (picture.outcome && suggestionFor(run, picture)) ?? [];
   const link = (words: string, onClick: () => unknown): ReactNode => (
@@ -157,17 +157,17 @@ export function NextSteps({ run }: { readonly run: ScheduleRun }): ReactNode {
   );
   return (
     <div className="schedule-next">
-      {!ask.crash && <p className="schedule-story">{t('Drag a step to change the order.')}</p>}
+      {!request.crash && <p className="schedule-story">{t('Drag a step to change the order.')}</p>}
       <div className="headline-links">
-        {op !== null && link(t('Why?'), () => watchSchedule(ask, { op, shows: 'why' }))}
+        {op !== null && link(t('Why?'), () => watchSchedule(request, { op, shows: 'why' }))}
         {op !== null &&
           rule &&
-          link(t('Show the rule'), () => watchSchedule(ask, { op, shows: 'rule' }))}
+          link(t('Show the rule'), () => watchSchedule(request, { op, shows: 'rule' }))}
         {rule &&
-          !ask.plan.without &&
+          !request.plan.without &&
           link(t('Switch the rule off'), () => changeSchedule({ without: rule }))}
       </div>
-      {ask.crash ? (
+      {request.crash ? (
         <Button look="primary" onClick={() => run.crashes.pick(undefined)}>
           {t('Show the run without a crash')}
         </Button>
@@ -179,7 +179,7 @@ export function NextSteps({ run }: { readonly run: ScheduleRun }): ReactNode {
         )
       )}
       <div className="headline-links">
-        {link(t('Watch this run in the cluster'), () => watchSchedule(ask))}
+        {link(t('Watch this run in the cluster'), () => watchSchedule(request))}
       </div>
     </div>
   );

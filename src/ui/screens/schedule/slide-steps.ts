@@ -37,15 +37,15 @@ export const scheduleSlideProgress = (): { readonly done: number; readonly steps
 });
 
 /**
- * Registers the slide's steps for navigation. The last frame shows the conclusion, and `isComing` means that the frames
+ * Registers the slide's steps for navigation. The last frame shows the conclusion, and `isLoading` means that the frames
  * are still loading. In a slide deck, the slide opens at step `first`.
  */
-export function useSlideSteps(frames: number, isComing: boolean, first: number): void {
+export function useSlideSteps(frames: number, isLoading: boolean, first: number): void {
   useLayoutEffect(() => {
     const rows = Array.from({ length: frames - 1 }, (_, step) => step);
     stops = frames === 0 ? [] : [...rows, VERDICT_STEP, LAST_STEP];
     joinDeck({
-      isComing,
+      isLoading,
       enter: (end) => showStep(end === 'first' ? first : LAST_STEP),
       take: (direction) =>
         (direction === 'next' || stepNow() > first) && stepScheduleSlide(direction),
@@ -54,5 +54,5 @@ export function useSlideSteps(frames: number, isComing: boolean, first: number):
       stops = [];
       joinDeck(null);
     };
-  }, [frames, isComing, first]);
+  }, [frames, isLoading, first]);
 }

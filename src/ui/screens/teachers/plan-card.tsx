@@ -29,7 +29,7 @@ interface Props {
 
 export function PlanCard({ plan, children }: Props): ReactNode {
   const index = useWeeks((weeks) => weeks[plan.id] ?? 0);
-  const { said, save } = useClassFile();
+  const { status, save } = useClassFile();
   const meeting = must(plan.meetings[index], 'a meeting');
   const assignment = usePlanned(meeting);
   // Disable saving if the teacher changed the tasks, because only the Assignments page checks that they work.
@@ -84,7 +84,7 @@ export function PlanCard({ plan, children }: Props): ReactNode {
         <span>{t('For students: {total}', { total: totalWords(assignment.tasks) })}</span>
         {isChanged
           ? t('You changed the tasks, so save the file under “Edit the assignment”.')
-          : said}
+          : status}
       </p>
       <NewerPlan assignment={assignment} />
     </div>

@@ -14,7 +14,7 @@ import { useCustomScenes } from '../../state/library/custom-scenes.ts';
 export function SaveForClass(): ReactNode {
   const lessons = useCustomScenes(({ scenes }) => scenes);
   const [isChoosing, setChoosing] = useState(false);
-  const { said, save } = useClassFile();
+  const { status, save } = useClassFile();
   const saveWith = (scenes: readonly Scene[]): void => {
     setChoosing(false);
     save(classContent(null, scenes), scenes.length === 1 ? `loom-${scenes[0]?.id}` : 'loom');
@@ -28,7 +28,7 @@ export function SaveForClass(): ReactNode {
         {t('Save for my class')}
       </Button>
       <p role="status">
-        {said || t('One file with all of Loom and your lessons, but no assignment.')}
+        {status || t('One file with all of Loom and your lessons, but no assignment.')}
       </p>
       <Modal
         className="dialog-narrow"

@@ -35,7 +35,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
       (action) => Math.abs(action.index - index) <= NEIGHBORS,
     );
     return near.map((action) => {
-      const isHidden = action.asked.some((each) => revealsRule(each, { isRuleSecret }));
+      const isHidden = action.mainCommands.some((each) => revealsRule(each, { isRuleSecret }));
       return (
         <option key={action.index} value={action.index} disabled={isHidden}>
           {action.index + 1}. {isHidden ? t('hidden until you answer') : actionLine(action)} (

@@ -80,9 +80,9 @@ describe('looking back', () => {
   });
 
   test('steps back from the latest requested time, even if it has not been drawn yet', () => {
-    lookBack.by(-100_000);
+    lookBack.moveBy(-100_000);
     lookBack.frame(0);
-    lookBack.by(-1_000_000);
+    lookBack.moveBy(-1_000_000);
     lookBack.step(-1);
     lookBack.frame(16);
     const until = records.filter(({ at }) => at <= NOW - 1_100_000).length;

@@ -134,7 +134,7 @@ export class LookBack {
   }
 
   /** Moves by this much time, backward if it is negative. */
-  by(micros: Micros): void {
+  moveBy(micros: Micros): void {
     this.to((this.targetAt ?? this.#session.shownAt()) + micros);
   }
 

@@ -104,7 +104,7 @@ export class WorldSource {
     const keepsSelection = ['node', 'link', 'key', 'dying'].includes(
       useViewer.getState().selection?.type ?? '',
     );
-    setViewer({ opened: null, said: null, ...(!keepsSelection && { selection: null }) });
+    setViewer({ opened: null, consoleResult: null, ...(!keepsSelection && { selection: null }) });
     this.version++;
     this.liveVersion++;
   }

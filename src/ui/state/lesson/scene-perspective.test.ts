@@ -138,7 +138,7 @@ test('“you” is only the visitor', () => {
 test('a command that the visitor gives during a step is attributed to them, and the rest to the lesson', () => {
   const steps = open.steps.slice(0, 1);
   const end = Math.round(steps[0]!.at * 1000);
-  const acted = { ...open, steps, touched: true, ownAt: [end + 5] };
+  const acted = { ...open, steps, touched: true, userCommandTimes: [end + 5] };
   const actors = (state: SceneState) => [0, 5, 9].map((by) => perspectiveAt(state, end + by).actor);
   expect(actors({ ...acted, phase: 'coming', steps: [] })).toEqual(['lesson', 'you', 'lesson']);
   expect(actors({ ...acted, phase: 'running' })).toEqual(['lesson', 'you', 'lesson']);

@@ -10,15 +10,15 @@ import { isCaseOpen, type SceneState } from './scene-store.ts';
 
 export type SceneActors = Pick<
   SceneState,
-  'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'ownAt' | 'staged' | 'acted'
+  'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'userCommandTimes' | 'staged' | 'acted'
 >;
 
 function actorAt(state: SceneActors, at: Micros): Actor {
-  const { scene, steps, phase, touched, handIn, ownAt, staged } = state;
+  const { scene, steps, phase, touched, handIn, userCommandTimes, staged } = state;
   if (scene === null) return staged?.at === 'all' || staged?.at.includes(at) ? staged.actor : 'you';
-  if (handIn !== null || ownAt.includes(at)) return 'you';
+  if (handIn !== null || userCommandTimes.includes(at)) return 'you';
   if (!touched && scene.challenge === null) return 'lesson';
-  // Attribute any command after the script's end to the user. This covers those from `window.lab`, which `ownAt` omits.
+  // Attribute any command after the script's end to the user. This covers those from `window.lab`, which `userCommandTimes` omits.
   const isPlaying = phase === 'running' || phase === 'coming';
   const end = isPlaying ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
   return at > end || at === Infinity ? 'you' : 'lesson';

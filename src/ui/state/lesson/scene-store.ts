@@ -55,14 +55,14 @@ export interface SceneState {
   readonly note: { readonly text: string; readonly until: number } | null;
   readonly phase: ScenePhase;
   /** True just after a long step ends, when a key press was probably meant to speed that step up, not to advance. */
-  readonly hastens: boolean;
+  readonly hasJustEnded: boolean;
   /** The completed steps. */
   readonly steps: readonly StepDone[];
   readonly failure: StepFailed | null;
   /** Whether the user has issued a command or moved time outside the script. */
   readonly touched: boolean;
   /** The times at which the user issued a command in this scene. */
-  readonly ownAt: readonly Micros[];
+  readonly userCommandTimes: readonly Micros[];
   /** The commands that Loom issued on the user's behalf outside a scene. */
   readonly staged: Staged | null;
   /** Whether time is paused at the next step's question. */
@@ -72,7 +72,7 @@ export interface SceneState {
   /** The ids of the steps whose action the student performed instead of leaving it to the lesson. */
   readonly acted: readonly string[];
   /** The number of completed steps when the presenter moved from a question's introduction to the question itself. */
-  readonly heard: number | null;
+  readonly questionShownAt: number | null;
   /** The answers by step id. Null means that the student asked to see the answer. */
   readonly answers: Readonly<Record<string, string | null>>;
   /** The alternative run shown in place of the real one. In it, `option` is the right answer to the last question. */
@@ -109,16 +109,16 @@ export const NO_SCENE: SceneState = {
   watched: null,
   note: null,
   phase: 'coming',
-  hastens: false,
+  hasJustEnded: false,
   steps: [],
   failure: null,
   touched: false,
-  ownAt: [],
+  userCommandTimes: [],
   staged: null,
   asking: false,
   predicted: false,
   acted: NONE,
-  heard: null,
+  questionShownAt: null,
   answers: {},
   world: null,
   shows: null,

@@ -26,7 +26,7 @@ export function actionAhead({ scene, steps }: SceneState): ShownAction | null {
 
 /** Returns null until the student may act. A step's question comes before its action. */
 export function actionAwaited(state: SceneState): ShownAction | null {
-  const { scene, steps, phase, hastens, touched, world, predicted } = state;
-  if (phase !== 'standing' || hastens || touched || world !== null) return null;
+  const { scene, steps, phase, hasJustEnded, touched, world, predicted } = state;
+  if (phase !== 'standing' || hasJustEnded || touched || world !== null) return null;
   return scene?.script[steps.length]?.ask && !predicted ? null : actionAhead(state);
 }

@@ -15,15 +15,19 @@ export interface StepDraft {
 
 interface StepsState {
   /** Each client's options for its next transaction. If no mode is set, the client reuses its last transaction's mode. */
-  readonly ways: Readonly<Record<NodeId, StepRequest['way']>>;
+  readonly txnOptions: Readonly<Record<NodeId, StepRequest['way']>>;
   readonly draft: StepDraft | null;
   /** The client whose step the cluster is processing. */
   readonly sending: NodeId | null;
 }
 
-export const useSteps = create<StepsState>()(() => ({ ways: {}, draft: null, sending: null }));
+export const useSteps = create<StepsState>()(() => ({
+  txnOptions: {},
+  draft: null,
+  sending: null,
+}));
 
 export const setDraft = (draft: StepDraft | null): void => useSteps.setState({ draft });
 
 export const setTxnOptions = (client: NodeId, options: StepRequest['way']): void =>
-  useSteps.setState(({ ways }) => ({ ways: { ...ways, [client]: options } }));
+  useSteps.setState(({ txnOptions }) => ({ txnOptions: { ...txnOptions, [client]: options } }));

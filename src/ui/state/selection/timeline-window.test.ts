@@ -63,7 +63,7 @@ test('zoom ranges from two seconds to the whole run', () => {
 });
 
 test('zooming out while you view the past reaches back to the beginning', () => {
-  setTimelineZoom({ span: null, shown: SPAN, held: { from: 20_000_000, to: 36_000_000 } });
+  setTimelineZoom({ span: null, shown: SPAN, frozen: { from: 20_000_000, to: 36_000_000 } });
   for (let i = 0; i < 3; i++) zoomBy(-1, 30_000_000);
-  expect(useTimelineZoom.getState().held?.from).toBe(0);
+  expect(useTimelineZoom.getState().frozen?.from).toBe(0);
 });

@@ -10,23 +10,24 @@ interface TimelineZoom {
   /** The span that is drawn. */
   readonly shown: Micros;
   /** The frozen window, or null if the timeline follows the present. */
-  readonly held: TimelineWindow | null;
+  readonly frozen: TimelineWindow | null;
 }
 
 export const useTimelineZoom = create<TimelineZoom>()(() => ({
   span: null,
   shown: 12_000_000,
-  held: null,
+  frozen: null,
 }));
 
 export const setTimelineZoom = useTimelineZoom.setState;
 
 /** Zooms in (1) or out (−1). */
 export function zoomBy(direction: 1 | -1, liveAt: Micros): void {
-  const { span: chosen, shown, held } = useTimelineZoom.getState();
+  const { span: chosen, shown, frozen } = useTimelineZoom.getState();
   const span = zoomed(chosen ?? shown, direction, liveAt);
-  if (held === null) return setTimelineZoom({ span });
+  if (frozen === null) return setTimelineZoom({ span });
   // When zooming out, extend the frozen range into the past too. Otherwise it would gain only empty future time.
-  const from = direction > 0 ? held.from : Math.min(held.from, timelineWindow(liveAt, span).from);
-  return setTimelineZoom({ span, held: { from, to: from + span } });
+  const from =
+    direction > 0 ? frozen.from : Math.min(frozen.from, timelineWindow(liveAt, span).from);
+  return setTimelineZoom({ span, frozen: { from, to: from + span } });
 }

@@ -131,7 +131,7 @@ export interface ViewerState {
   /** The unsafe recovery awaiting confirmation, or null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   readonly recoveryStagesOpen: boolean;
-  readonly said: ConsoleResult | null;
+  readonly consoleResult: ConsoleResult | null;
   /** An internal error thrown outside React, which the page reports instead of freezing. */
   readonly failure: string | null;
 }
@@ -163,7 +163,7 @@ const viewerStore = create<ViewerState>()(() => ({
   panelOpen: false,
   recovery: null,
   recoveryStagesOpen: false,
-  said: null,
+  consoleResult: null,
   failure: null,
 }));
 
@@ -198,7 +198,7 @@ export function setTheme(theme: ViewerState['theme']): void {
 
 /** Shows a notice with a console line's result, or with the reason for a refusal. */
 export function showStatus(line: string, answer: string, refused = false): void {
-  setViewer({ said: { line, answer, refused } });
+  setViewer({ consoleResult: { line, answer, refused } });
   showAnswer(answer, refused);
 }
 

@@ -136,7 +136,7 @@ export const openedByTab = (view: ViewName): ViewName | null =>
   familyOf(view) === 'keys' && familyOf(pictureShown(useScene.getState())) === 'keys' ? null : view;
 
 /** Whether the timeline and its legend cover all Regions, as they do when the picture is not about a single Region. */
-export function useOfAllRegions(): boolean {
+export function useCoversAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);
   return view === 'steps' || (view === 'weave' && chosen === null);

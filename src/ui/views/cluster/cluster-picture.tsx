@@ -100,10 +100,10 @@ export const ClusterPicture = memo(function ClusterPicture(
     );
   const open = useOpenRows({
     rows: visible.map(({ startKey }) => startKey),
-    room: maxOpen,
+    maxOpen,
     chosen,
     eventful: rowsOf(overview.eventful.slice(0, maxOpen), visible),
-    isHeld: isHovered || keys.row !== null,
+    isFrozen: isHovered || keys.row !== null,
   });
   const plan = useMemo(() => {
     const shown = overview.rows.filter(

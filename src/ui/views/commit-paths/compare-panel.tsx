@@ -25,7 +25,7 @@ export function ComparePanel() {
       </div>
       <dl className="compare-counting">
         {comparison.ways.map((run) => {
-          const [when, because] = protocolWords(run).counts;
+          const [when, because] = protocolWords(run).commitPoint;
           return (
             <div key={run.path}>
               <dt>{when}</dt>

@@ -114,14 +114,14 @@ function Counts({ run }: { run: ProtocolRun }) {
 }
 
 function Recovery({ run }: { run: ProtocolRun }) {
-  const { asked, head, text, why } = protocolWords(run);
+  const { checkedKeys, head, text, why } = protocolWords(run);
   const read = readerWords(run);
   return (
     <div className="compare-recovery">
       <p>{read === null ? t('If c1 dies, a reader looks at') : t('c1 died. A reader looked at')}</p>
       <p>
         {run.keys.map(shown).map((key) => (
-          <code key={key} data-asked={asked.includes(key) || undefined}>
+          <code key={key} data-asked={checkedKeys.includes(key) || undefined}>
             {key}
           </code>
         ))}

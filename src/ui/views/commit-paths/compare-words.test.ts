@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 
 test('the words say whom a reader asks, and what it found', () => {
-  expect(lived.map((way) => protocolWords(way).asked)).toEqual([['ann'], ['ann', 'bob'], []]);
+  expect(lived.map((way) => protocolWords(way).checkedKeys)).toEqual([['ann'], ['ann', 'bob'], []]);
   expect(lived.map(readerWords)).toEqual([null, null, null]);
   for (const way of died) expect(readerWords(way)?.found).toBe('It found ann = 70 and bob = 130.');
 });

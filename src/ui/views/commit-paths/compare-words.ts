@@ -6,12 +6,12 @@ import { duration, listed, shown } from '../../../projections/state/format.ts';
 
 interface ProtocolWords {
   /** The keys that a reader checks. */
-  readonly asked: readonly string[];
+  readonly checkedKeys: readonly string[];
   readonly head: string;
   readonly text: string;
   /** Why the read was slow or fast. */
   readonly why: string;
-  readonly counts: readonly [when: string, because: string];
+  readonly commitPoint: readonly [when: string, because: string];
 }
 
 export function protocolWords({ path, keys }: Pick<ProtocolRun, 'path' | 'keys'>): ProtocolWords {
@@ -20,22 +20,22 @@ export function protocolWords({ path, keys }: Pick<ProtocolRun, 'path' | 'keys'>
   switch (path) {
     case '2pc':
       return {
-        asked: [first],
+        checkedKeys: [first],
         head: t('{first} decides for both.', { first }),
         text: t('If {first} is committed, so is {second}.', { first, second }),
         why: t('It met one lock and asked {first}: committed.', { first }),
-        counts: [
+        commitPoint: [
           t('Two-phase: when {first} is committed', { first }),
           t('Until then, a reader may undo it once the locks expire.'),
         ],
       };
     case 'async':
       return {
-        asked: names,
+        checkedKeys: names,
         head: t('All keys decide together.'),
         text: t('All locked: committed. One lock missing: undone.'),
         why: t('It waited until the locks expired, then looked at every one.'),
-        counts: [
+        commitPoint: [
           t('Async: when the last lock is stored'),
           t(
             'Each lock carries the earliest timestamp it may commit at, and the latest of them is used. PD’s timestamp is only the lower limit.',
@@ -44,11 +44,11 @@ export function protocolWords({ path, keys }: Pick<ProtocolRun, 'path' | 'keys'>
       };
     case '1pc':
       return {
-        asked: [],
+        checkedKeys: [],
         head: t('There is nothing to decide.'),
         text: t('No lock is ever left behind.'),
         why: t('It met no lock.'),
-        counts: [
+        commitPoint: [
           t('One-phase: when the entry is stored'),
           t('A single log entry writes both keys.'),
         ],

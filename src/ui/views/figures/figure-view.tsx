@@ -103,7 +103,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
   const margin = narrow ? 10 : 36;
   const top = narrow ? 6 : 20;
   const verdictHeight = narrow ? 46 : 60;
-  const room = {
+  const space = {
     width: Math.max(NARROWEST, Math.min(WIDEST, Math.floor(width - 2 * margin))),
     height: Math.floor(height - top - verdictHeight - tracks.length * TRACK),
   };
@@ -126,7 +126,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
       <ScrollArea style={{ paddingTop: top }} aria-label={figure.title()}>
         <Drawing
           facts={facts as never}
-          room={room}
+          space={space}
           narrow={narrow}
           isMarked={(ref) => showsHighlight && options.highlight.includes(ref)}
           isSecret={isSecret}
@@ -140,7 +140,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
       </ScrollArea>
       <div>
         {tracks.map((handle) => (
-          <Track key={handle.name} held={handle} width={room.width} narrow={narrow} />
+          <Track key={handle.name} held={handle} width={space.width} narrow={narrow} />
         ))}
       </div>
       <figcaption aria-live={handles.length > 0 ? 'polite' : 'off'}>

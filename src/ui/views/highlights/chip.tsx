@@ -10,7 +10,7 @@ const MAX_UNWRAPPED = 18;
 
 /** A phrase that refers to no entity is rendered as plain text. */
 export function Chip({ stretch: { text, ref } }: { readonly stretch: SceneTextSpan }) {
-  const { lit, hues } = useMarks();
+  const { hovered, hues } = useMarks();
   if (ref === null) return text;
   return (
     <mark
@@ -18,7 +18,7 @@ export function Chip({ stretch: { text, ref } }: { readonly stretch: SceneTextSp
       data-ref={ref}
       data-short={lengthInLetters(text) <= MAX_UNWRAPPED || undefined}
       data-tone={hues[ref] ?? 'ink'}
-      data-lit={lit === ref || undefined}
+      data-lit={hovered === ref || undefined}
       {...highlightOnHover(ref)}
     >
       {unbroken(text)}

@@ -44,15 +44,15 @@ function followPointer(): () => void {
   const onOver = ({ target }: PointerEvent): void => {
     if (!(target instanceof Element)) return;
     const handlesOwnHover = target.closest('.mark-chip, .figure-thing') !== null;
-    const lit = handlesOwnHover || target.closest('.stage') === null ? null : chipFor(target);
-    if (lit !== lastLit && !handlesOwnHover) useMarks.setState({ lit });
-    lastLit = lit;
+    const hovered = handlesOwnHover || target.closest('.stage') === null ? null : chipFor(target);
+    if (hovered !== lastLit && !handlesOwnHover) useMarks.setState({ hovered });
+    lastLit = hovered;
   };
   addEventListener('pointerover', onOver);
   return () => {
     removeEventListener('pointerover', onOver);
     // Clear the hover state, because a chip that is removed under the pointer gets no pointer-leave event.
-    useMarks.setState({ lit: null });
+    useMarks.setState({ hovered: null });
   };
 }
 
@@ -71,7 +71,7 @@ export function SceneMarks({ isAlone = false }) {
 
 function Highlights() {
   const highlight = useScene(highlightShown);
-  const lit = useMarks((marks) => marks.lit);
+  const lit = useMarks((marks) => marks.hovered);
   // Use the stronger, glowing style in a demo, whose caption has no highlighted words to draw the eye.
   const style = useScene(({ pointed }) => (pointed.length > 0 ? LIT : MARKED));
   useEffect(() => (highlight.length > 0 ? followPointer() : undefined), [highlight]);

@@ -61,7 +61,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
         <StoreCard look={inside.isDown ? 'down' : 'follower'} className="inside-store">
           <PictureVerdict verdict={inside.verdict} />
           <InsideHeader inside={inside} choose={choose} isInLesson={isInLesson} />
-          {inside.nothing === null ? (
+          {inside.emptyMessage === null ? (
             <>
               <Memory inside={inside} />
               <OnDisk
@@ -72,7 +72,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
               />
             </>
           ) : (
-            <p className="inside-nothing">{inside.nothing}</p>
+            <p className="inside-nothing">{inside.emptyMessage}</p>
           )}
         </StoreCard>
       )}
@@ -84,10 +84,10 @@ type RegionChoice = [id: string, name: string, role: string];
 
 /** Lists the store's Regions. The open Region stays in the list even after its replica has moved away. */
 function regionChoices(world: World, store: NodeId, open: RegionId): RegionChoice[] {
-  const choices = heldRegions(world, store).map(({ region, keys, standing }): RegionChoice => [
+  const choices = heldRegions(world, store).map(({ region, keys, status }): RegionChoice => [
     `${region}`,
     [t('Region {region}', { region }), keys].filter(Boolean).join(' · '),
-    roleLabel(standing),
+    roleLabel(status),
   ]);
   if (choices.some(([id]) => id === `${open}`)) return choices;
   return [[`${open}`, t('Region {region}', { region: open }), t('no replica')], ...choices];
@@ -100,12 +100,12 @@ interface HeaderProps {
 }
 
 function InsideHeader({ inside, choose, isInLesson }: HeaderProps): ReactNode {
-  const { store, region, keys, isDown, nothing } = inside;
+  const { store, region, keys, isDown, emptyMessage } = inside;
   const stores = useModel((world) => replicasOf(world, region).map((each) => each.store), [region]);
   const regions = useModel((world) => regionChoices(world, store, region), [store, region]);
   const hasChoice = !isInLesson && regions.length > 1;
   const live = useLive();
-  const hasPowerButton = useRoute(isOnBench) && nothing === null;
+  const hasPowerButton = useRoute(isOnBench) && emptyMessage === null;
   const name = nodeName(store);
   return (
     <div className="store-card-head inside-head">

@@ -38,7 +38,7 @@ import {
   useScrollWindow,
   type PictureProps,
 } from './picture-parts.tsx';
-import { Leads, NamedRegion } from './region-parts.tsx';
+import { RegionStatusLabel, NamedRegion } from './region-parts.tsx';
 import { useHeadline } from '../../state/selection/view-words.ts';
 import { clientMapVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -243,7 +243,7 @@ function Route({ region, isActual }: { region: RegionDescription; isActual?: boo
   return (
     <div className="routes-route">
       {leader === null ? (
-        <p>{isActual ? <Leads id={id} /> : t('no leader')}</p>
+        <p>{isActual ? <RegionStatusLabel id={id} /> : t('no leader')}</p>
       ) : (
         <StoreCard look="leader" name={nodeName(leader)} words={t('leader')} />
       )}

@@ -33,7 +33,7 @@ async function verdictsOf(source: SceneSource, verdict: (world: World) => Figure
 function scanVerdict(world: World): FigureVerdict {
   const map = orderedMap(world);
   const scan = newestScan(world);
-  const layout = layOutMap(map, scan, { pitch: 30, pad: 2, gap: 4, least: 60 });
+  const layout = layOutMap(map, scan, { pitch: 30, pad: 2, gap: 4, minHeight: 60 });
   return mapVerdict(map, scan && walkOf(layout, scan));
 }
 

@@ -8,7 +8,7 @@ import type { ClientMap } from './client-map-model.ts';
 import type { IteratorWalk } from './map-model.ts';
 
 /** Returns the Regions that a scan contacts, from its start to its last key, including any where it finds nothing. */
-export function regionsAsked(
+export function regionsScanned(
   { regions }: OrderedMap,
   { start, visited }: IteratorWalk,
 ): MapRegion[] {
@@ -26,7 +26,7 @@ export function mapVerdict(map: OrderedMap, walk: IteratorWalk | null): FigureVe
     );
   if (walk.visited.length === 0)
     return verdict(rich('There is no key at or after {key}.', { key: shown(walk.start.key) }));
-  const contacted = regionsAsked(map, walk);
+  const contacted = regionsScanned(map, walk);
   const leaders = [...new Set(contacted.flatMap(({ leader }) => leader ?? []))];
   if (contacted.some(({ leader }) => leader === null))
     return verdict(rich('A Region on this scan’s way <strong>has no leader</strong>.'), 'fault');

@@ -67,7 +67,7 @@ export interface MapSpacing {
   readonly pad: number;
   readonly gap: number;
   /** The height that a Region needs to fit its labels. */
-  readonly least: number;
+  readonly minHeight: number;
 }
 
 /** Orders keys by key space and then by bytes. Raw keys come first, because `raw` sorts before `txn`. */
@@ -78,7 +78,7 @@ export const isSameKey = (a: MapKey, b: MapKey): boolean => a.space === b.space 
 
 /** Positions every row. A Seek target that is not stored also gets a row, in the Region that would hold it. */
 export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: MapSpacing): MapLayout {
-  const { pitch, pad, gap, least } = spacing;
+  const { pitch, pad, gap, minHeight } = spacing;
   const bound = sought === null ? null : boundOf(sought.space, sought.key);
   const soughtRegion = map.regions.findLast(({ start }) => bound !== null && start <= bound);
   const rows: MapRow[] = [];
@@ -95,7 +95,7 @@ export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: MapSp
       const { space, key } = entry ?? (sought as MapKey);
       rows.push({ space, key, entry, region, y: top + pad + i * pitch });
     }
-    const height = Math.max(least, entries.length * pitch + 2 * pad);
+    const height = Math.max(minHeight, entries.length * pitch + 2 * pad);
     bands.push({ region, y: top, height });
     top += height + gap;
   }

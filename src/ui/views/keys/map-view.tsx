@@ -32,13 +32,13 @@ import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
 import { figureHandlesOf } from '../figures/use-figure.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
-import { Leads, NamedRegion, ReplicaCard } from './region-parts.tsx';
+import { RegionStatusLabel, NamedRegion, ReplicaCard } from './region-parts.tsx';
 import { Handle } from '../../drawing/handle.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useHeadline } from '../../state/selection/view-words.ts';
 import { isSameEntity, keyEntity, entityOf } from '../../state/selection/entities.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
-import { mapVerdict, regionsAsked } from './key-verdicts.ts';
+import { mapVerdict, regionsScanned } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 // Untranslated: these are console lines.
@@ -67,9 +67,9 @@ function measuresOf({ width, height, projected, tools }: PictureProps, map: Orde
   const top =
     tools && !narrow ? Math.max(0, Math.floor((free - Math.max(lines, 3) * pitch) / 3)) : 0;
   const rowHeight = pitch - (pitch > 34 ? 4 : 2);
-  const least = map.regions.length === 1 && !narrow ? 132 : 60;
+  const minHeight = map.regions.length === 1 && !narrow ? 132 : 60;
   const columns = { size, width, margin, left, rowWidth } as const;
-  return { ...columns, head, top, rowHeight, pitch, pad, gap, least };
+  return { ...columns, head, top, rowHeight, pitch, pad, gap, minHeight };
 }
 
 type Seek = (to: MapKey, count?: number) => void;
@@ -107,10 +107,10 @@ export function MapView(props: PictureProps) {
   const hasRegions = !useIsAhead('mark:range');
   const seek: Seek = ({ space, key }, count = 1) => choose({ space, key, count });
   const dims = measuresOf(props, map);
-  const { pitch, pad, gap, least } = dims;
+  const { pitch, pad, gap, minHeight } = dims;
   const layout = useMemo(
-    () => layOutMap(map, cursor, { pitch, pad, gap, least }),
-    [map, cursor, pitch, pad, gap, least],
+    () => layOutMap(map, cursor, { pitch, pad, gap, minHeight }),
+    [map, cursor, pitch, pad, gap, minHeight],
   );
   const walk = useMemo(() => cursor && walkOf(layout, cursor), [layout, cursor]);
   const focus = (cursor?.found === undefined ? walk?.visited.at(-1) : undefined) ?? walk?.start;
@@ -123,7 +123,9 @@ export function MapView(props: PictureProps) {
     `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
   );
   const visited = new Set(walk?.visited);
-  const scannedRegions = new Set(walk === null ? [] : regionsAsked(map, walk).map(({ id }) => id));
+  const scannedRegions = new Set(
+    walk === null ? [] : regionsScanned(map, walk).map(({ id }) => id),
+  );
   useHeadline({
     what: t('The cluster stores one sorted map.'),
     then:
@@ -269,7 +271,7 @@ function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandP
       detail={
         !isWide && (
           <span className="ellipsis" data-names={scanMark}>
-            <Leads id={id} />
+            <RegionStatusLabel id={id} />
           </span>
         )
       }
@@ -306,7 +308,7 @@ function RegionBand({ band: { region, y, height }, dims, tools, isAsked }: BandP
             ))}
           </div>
           <p className="ellipsis">
-            <Leads id={id} />
+            <RegionStatusLabel id={id} />
           </p>
         </div>
       )}

@@ -40,7 +40,7 @@ async function run(lab: ClusterLab, ...lines: string[]) {
 }
 
 const layoutOf = (lab: ClusterLab, cursor: Cursor | null) =>
-  layOutMap(orderedMap(lab.world), cursor, { pitch: 30, pad: 2, gap: 4, least: 60 });
+  layOutMap(orderedMap(lab.world), cursor, { pitch: 30, pad: 2, gap: 4, minHeight: 60 });
 
 const walk = (lab: ClusterLab, cursor: Cursor) =>
   must(walkOf(layoutOf(lab, cursor), cursor), 'a walk');

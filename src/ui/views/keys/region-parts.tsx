@@ -41,7 +41,7 @@ export function NamedRegion(props: BoxProps): ReactNode {
 }
 
 /** Renders a Region's status, such as which store leads it. */
-export const Leads = ({ id }: { readonly id: RegionId }): string =>
+export const RegionStatusLabel = ({ id }: { readonly id: RegionId }): string =>
   useModel((world) => statusLabel(regionStatus(world, id)), [id]);
 
 interface CardProps {

@@ -101,7 +101,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
   const toggleFollowing = (): void => {
     if (follows) return setRange(live, span);
     select(null);
-    setMessagesOptions(live, { range: null, isHeld: false });
+    setMessagesOptions(live, { range: null, isFrozen: false });
   };
   useRequests({
     earlier: () => shift(-1),

@@ -33,7 +33,7 @@ export interface MessagesLayout {
   readonly height: number;
   readonly laneY: ReadonlyMap<NodeId, number>;
   /** The messages and marks to draw. */
-  readonly figures: readonly PlacedItem[];
+  readonly placedItems: readonly PlacedItem[];
 }
 
 const AXIS_HEIGHT = 22;
@@ -55,7 +55,7 @@ export function layOutMessages(
     lanes.map((node, i) => [node, Math.round(AXIS_HEIGHT + 8 + pitch * (i + 0.5))]),
   );
   const axis = axisOf(items, span, left + 12, right);
-  const figures = items.map((item): PlacedItem => {
+  const placedItems = items.map((item): PlacedItem => {
     const x = xAt(axis, item.at);
     if (item.type === 'mark') {
       const y = item.lane === null ? undefined : laneY.get(item.lane);
@@ -77,7 +77,7 @@ export function layOutMessages(
     const n = ended === null ? item.n : recordOf(item);
     return { item, n, x1: x, y1: yAt(span.from), x2, y2, end };
   });
-  return { axis, left, right, top: AXIS_HEIGHT, height: bottom, laneY, figures };
+  return { axis, left, right, top: AXIS_HEIGHT, height: bottom, laneY, placedItems };
 }
 
 export interface ItemLabel extends Box {
@@ -87,7 +87,7 @@ export interface ItemLabel extends Box {
 
 const LABEL_HEIGHT = 16;
 /** A fold (collapsed interval) at least this wide gets a label. */
-export const WORDY_FOLD = 16;
+export const MIN_LABELED_FOLD = 16;
 /** How far a fold's label extends above and below its center. */
 const FOLD_LABEL_REACH = 88;
 const LONGEST_LABEL = 28;
@@ -146,7 +146,7 @@ export function labelsOf(
   const lanes = [...laneY.values()].map((y) => ({ ...area, y: y - 5, height: 10 }));
   const y = (top + height) / 2 - FOLD_LABEL_REACH;
   const folds = axis
-    .filter((part) => part.folded && part.right - part.left >= WORDY_FOLD)
+    .filter((part) => part.folded && part.right - part.left >= MIN_LABELED_FOLD)
     .map((part) => ({
       x: part.left + 6,
       y,
@@ -171,10 +171,10 @@ export function labelsOf(
 const HIT_RADIUS = 22;
 
 /** The nearest item. Marks take priority over the lines that start at them. */
-export function itemAt({ figures }: MessagesLayout, x: number, y: number): PlacedItem | null {
+export function itemAt({ placedItems }: MessagesLayout, x: number, y: number): PlacedItem | null {
   let best: PlacedItem | null = null;
   let nearest = HIT_RADIUS;
-  for (const figure of figures) {
+  for (const figure of placedItems) {
     const dx = figure.x2 - figure.x1;
     const dy = figure.y2 - figure.y1;
     const along = ((x - figure.x1) * dx + (y - figure.y1) * dy) / (dx * dx + dy * dy || 1);

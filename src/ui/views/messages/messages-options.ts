@@ -25,22 +25,22 @@ export interface MessagesOptions {
   /** The visible time range, or null to follow the playhead. */
   readonly range: Interval | null;
   /** Whether the range was set only to freeze the view while something is selected. If so, it is cleared with the selection. */
-  readonly isHeld: boolean;
+  readonly isFrozen: boolean;
   /** The number of items that fit side by side. */
   readonly capacity: number;
 }
 
 export const ALL: DiagramFocus = { type: 'all' };
 
-const DEFAULTS = { focus: ALL, range: null, isHeld: false } as const;
+const DEFAULTS = { focus: ALL, range: null, isFrozen: false } as const;
 
 const useStore = create<MessagesOptions>(() => ({ ...DEFAULTS, history: 0, capacity: 36 }));
 
 /** Unfreezes the view once nothing is selected. The subject of an open “Why?” panel counts as selected. */
 function unfreeze(): void {
   const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
-  if (about === null && useStore.getState().isHeld)
-    useStore.setState({ range: null, isHeld: false });
+  if (about === null && useStore.getState().isFrozen)
+    useStore.setState({ range: null, isFrozen: false });
 }
 
 useViewer.subscribe(unfreeze);
@@ -66,7 +66,7 @@ export function setRange(live: Live, requested: Interval): void {
   const length = Math.max(1000, Math.abs(requested.to - requested.from));
   const from = Math.max(begins, Math.min(requested.from, requested.to, ends - 1000));
   const range = { from: Math.round(from), to: Math.round(Math.min(ends, from + length)) };
-  setMessagesOptions(live, { range, isHeld: false });
+  setMessagesOptions(live, { range, isFrozen: false });
 }
 
 /** The selected journal record's number. */
@@ -101,7 +101,7 @@ export function visibleMessages(live: Live): VisibleMessages {
   diagram.forgetBefore(first?.at ?? 0);
   const now = Math.round(live.source.shownAt());
   const focusSpan =
-    focus.type === 'operation' || focus.type === 'transaction' ? diagram.ownSpan : null;
+    focus.type === 'operation' || focus.type === 'transaction' ? diagram.focusSpan : null;
   const range =
     requested ??
     (focusSpan === null

@@ -8,7 +8,7 @@ import type { MarkShape } from '../../../projections/pictures/spacetime/marks.ts
 import { ticksOf, xAt } from '../../../projections/pictures/spacetime/time-axis.ts';
 import { clock, duration, nameAmong } from '../../../projections/state/format.ts';
 import type { MessageKind } from '../../../projections/state/messages.ts';
-import { WORDY_FOLD, type PlacedItem, type MessagesLayout } from './messages-layout.ts';
+import { MIN_LABELED_FOLD, type PlacedItem, type MessagesLayout } from './messages-layout.ts';
 
 export function Axis({ layout, diagram }: { layout: MessagesLayout; diagram: Diagram }) {
   const { axis, top, height } = layout;
@@ -32,7 +32,7 @@ export function Axis({ layout, diagram }: { layout: MessagesLayout; diagram: Dia
           <g key={from} className="st-fold">
             <rect x={left} y={top} width={right - left} height={height - top} />
             <path d={`M${left} ${top}V${height}M${right} ${top}V${height}`} />
-            {right - left >= WORDY_FOLD && (
+            {right - left >= MIN_LABELED_FOLD && (
               <text
                 className="st-note"
                 textAnchor="middle"
@@ -68,7 +68,7 @@ export function LaneLine({ lane, layout }: { lane: DiagramLane; layout: Messages
           {lane.role}
         </text>
       )}
-      {lane.stints.map(({ from, to, state }, i) => {
+      {lane.periods.map(({ from, to, state }, i) => {
         const begins = i === 0 ? left : xAt(axis, from);
         const ends = xAt(axis, to);
         const d = axis.map((segment, k) => {

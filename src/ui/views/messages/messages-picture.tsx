@@ -36,7 +36,7 @@ const idOf = ({ n }: PlacedItem): string => `st-record-${n}`;
 
 export function MessagesPicture(props: PictureProps) {
   const { diagram, layout, lanes, width, selected, isSolid, playhead, onSelect } = props;
-  const { axis, figures, top, height, right } = layout;
+  const { axis, placedItems, top, height, right } = layout;
   const [drag, setDrag] = useState<readonly [number, number] | null>(null);
   const isRange = drag !== null && Math.abs(drag[1] - drag[0]) >= SHORTEST_DRAG;
   const selectedId = selected === null ? undefined : idOf(selected);
@@ -62,19 +62,19 @@ export function MessagesPicture(props: PictureProps) {
   });
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const at = selected === null ? -1 : figures.indexOf(selected);
+    const at = selected === null ? -1 : placedItems.indexOf(selected);
     const before = at < 0 ? -1 : Math.max(0, at - 1);
-    const after = Math.min(figures.length - 1, at + 1);
+    const after = Math.min(placedItems.length - 1, at + 1);
     const targets = { ArrowLeft: before, ArrowUp: before, ArrowRight: after, ArrowDown: after };
     const target = ({ ...targets, Home: 0, End: -1 } as Record<string, number>)[event.key];
     const zoom = ZOOMS[event.key];
-    if (target !== undefined) onSelect(figures.at(target) ?? null);
+    if (target !== undefined) onSelect(placedItems.at(target) ?? null);
     else if (zoom === undefined) return;
     else props.onZoom(zoom);
     event.preventDefault();
   };
 
-  const solid = figures.filter(isSolid);
+  const solid = placedItems.filter(isSolid);
   const option = (figure: PlacedItem) => (
     <g
       key={figure.n}
@@ -108,7 +108,7 @@ export function MessagesPicture(props: PictureProps) {
       aria-orientation="horizontal"
       aria-activedescendant={selectedId}
       // The marks are drawn last so that they are on top, but screen readers get all items in time order.
-      aria-owns={figures.map(idOf).join(' ')}
+      aria-owns={placedItems.map(idOf).join(' ')}
       onKeyDown={onKeyDown}
       onPointerDown={press}
     >
@@ -116,8 +116,8 @@ export function MessagesPicture(props: PictureProps) {
       {lanes.map((lane) => (
         <LaneLine key={lane.node} lane={lane} layout={layout} />
       ))}
-      {figures.filter(({ item }) => item.type === 'message').map(option)}
-      {figures.filter(({ item }) => item.type === 'mark').map(option)}
+      {placedItems.filter(({ item }) => item.type === 'message').map(option)}
+      {placedItems.filter(({ item }) => item.type === 'mark').map(option)}
       <g aria-hidden="true" className="st-over">
         {selected !== null && (
           <circle

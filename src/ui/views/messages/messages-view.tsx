@@ -155,7 +155,7 @@ function reveal(live: Live, n: number | null, capacity: number): void {
   if (at === null) return;
   const { span, diagram } = visibleMessages(live);
   if (at < span.from || at > span.to)
-    setMessagesOptions(live, { range: rangeUpTo(diagram, at, capacity), isHeld: true });
+    setMessagesOptions(live, { range: rangeUpTo(diagram, at, capacity), isFrozen: true });
 }
 
 function emptyWords(
@@ -164,7 +164,7 @@ function emptyWords(
   { type }: DiagramFocus,
 ): string {
   const first = session.kept()[0];
-  const isGone = first !== undefined && first.n > 0 && (diagram.ownSpan?.to ?? 0) < first.at;
+  const isGone = first !== undefined && first.n > 0 && (diagram.focusSpan?.to ?? 0) < first.at;
   if (isGone && (type === 'operation' || type === 'transaction'))
     return type === 'operation'
       ? t('This operation is older than the records that Loom keeps. Choose a newer one.')
@@ -206,8 +206,8 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const lanes = nodes.map((node) => laneIn(diagram, source.live, node, about));
   const layout = layOutMessages(shown, nodes, { width, height: (size?.height ?? 0) / scale - 1 });
   const selected =
-    layout.figures.find((figure) => figure.n === n) ??
-    layout.figures.find(
+    layout.placedItems.find((figure) => figure.n === n) ??
+    layout.placedItems.find(
       ({ item }) => item.n === n || (item.type === 'mark' && n !== null && item.command === n),
     ) ??
     null;
@@ -218,7 +218,7 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   };
   const choose = (figure: PlacedItem | null): void => {
     if (figure === null) return select(null);
-    if (range === null) setMessagesOptions(live, { range: shown.range, isHeld: true });
+    if (range === null) setMessagesOptions(live, { range: shown.range, isFrozen: true });
     const via = { n: figure.n, text: itemWords(figure.item) };
     select({ type: 'event', key: `${figure.n}`, via });
   };

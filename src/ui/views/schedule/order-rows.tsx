@@ -73,7 +73,7 @@ interface RowProps extends Props {
 }
 
 function OrderRow({ plan, orders, onOpen, mode, isBar }: RowProps): ReactNode {
-  const { list, rows, modes, ask, error } = orders;
+  const { list, rows, modes, runMode, error } = orders;
   const row = rows[mode] ?? [];
   const counts = countOutcomes(row);
   const done = OUTCOMES.reduce((sum, outcome) => sum + counts[outcome], 0);
@@ -147,7 +147,7 @@ function OrderRow({ plan, orders, onOpen, mode, isBar }: RowProps): ReactNode {
         ) : modes.includes(mode) || error !== null ? (
           t('{done, number} of {planned, number} done', { done, planned: list.orders.length })
         ) : (
-          <Button look="text" aria-description={title} onClick={() => ask(mode)}>
+          <Button look="text" aria-description={title} onClick={() => runMode(mode)}>
             {t('Run these too')}
           </Button>
         )}

@@ -147,7 +147,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   const isSecret = useScene(isQuestionOpen);
   const error = hasCrashes ? crashes.error : orders.error;
   // The lesson's text already explains the step's original run, so the caption leaves out its explanation.
-  const isOriginalRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
+  const isOriginalRun = !shown?.error && !shown?.request.crash && show !== 'orders';
   const outcome = shown?.answer?.outcome;
   const commits =
     (outcome === 'right' || outcome === 'waited') &&
@@ -155,7 +155,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   return (
     <>
       <TableWithRoles
-        schedule={(shown?.ask.plan ?? plan).schedule}
+        schedule={(shown?.request.plan ?? plan).schedule}
         table={shown?.answer?.table}
         onFold={run.onFold}
       />

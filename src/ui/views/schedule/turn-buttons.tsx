@@ -11,7 +11,7 @@ import type { TableParts } from '../steps/table-parts.ts';
 export interface TurnChoice {
   readonly programs: readonly RemainingProgram[];
   /** `who` is the program's index in `programs`. */
-  readonly give: (who: number) => void;
+  readonly takeTurn: (who: number) => void;
 }
 
 /** The height of a button and the two lines under it. */
@@ -63,7 +63,7 @@ interface Props {
   readonly style?: CSSProperties;
 }
 
-function TurnButton({ turns: { programs, give }, who, style }: Props): ReactNode {
+function TurnButton({ turns: { programs, takeTurn }, who, style }: Props): ReactNode {
   const program = programs[who];
   if (program === undefined) return null;
   const isReady = program.state === 'ready';
@@ -75,7 +75,7 @@ function TurnButton({ turns: { programs, give }, who, style }: Props): ReactNode
         look={isReady ? 'primary' : ''}
         aria-disabled={!isReady}
         data-turn={who}
-        onClick={() => isReady && give(who)}
+        onClick={() => isReady && takeTurn(who)}
       >
         {labelOf(program)}
       </Button>

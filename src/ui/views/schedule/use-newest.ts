@@ -6,7 +6,7 @@ import { errorText } from '../../../base/assert.ts';
 import { beginWork } from '../../../browser/protocol/pending-work.ts';
 
 export interface NewestResult<Args, Answer> {
-  readonly ask: Args;
+  readonly request: Args;
   /** Null if the work failed. */
   readonly answer: Answer | null;
   readonly error: string | null;
@@ -25,9 +25,9 @@ export function useNewest<Args, Answer>(
     const end = beginWork('schedule');
     const run = async (): Promise<void> => {
       try {
-        if (isCurrent) setResult({ ask: request, answer: await work(request), error: null });
+        if (isCurrent) setResult({ request, answer: await work(request), error: null });
       } catch (error) {
-        setResult({ ask: request, answer: null, error: errorText(error) });
+        setResult({ request, answer: null, error: errorText(error) });
       }
       end();
     };

@@ -35,7 +35,7 @@ export const hasSteps = ({ schedule }: RunPlan): boolean => schedule.steps.lengt
 
 /** Whether all the squares shown have finished running or failed. */
 export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): boolean {
-  if (shown?.ask.plan !== plan) return false;
+  if (shown?.request.plan !== plan) return false;
   if ((crashes.isShown ? crashes : orders).error !== null) return true;
   return crashes.isShown
     ? crashes.grid?.squares.flat().includes(undefined) === false
@@ -66,7 +66,7 @@ export function useScheduleRun(
   );
   const shown = useNewest(hasSteps(plan) ? args : null, draw);
   // Wait for the picture first, so that fast typing does not start a search on every keystroke.
-  const isDrawn = needsSquares && shown?.ask.plan === plan;
+  const isDrawn = needsSquares && shown?.request.plan === plan;
   return {
     plan,
     shown,

@@ -45,7 +45,7 @@ export interface OrderSquares extends Pick<OrderResults, 'rows' | 'error'> {
   readonly offered: readonly Mode[];
   /** The modes that have run or will run. */
   readonly modes: readonly Mode[];
-  readonly ask: (mode: Mode) => void;
+  readonly runMode: (mode: Mode) => void;
 }
 
 async function runMissing(
@@ -103,7 +103,7 @@ export function useOrderSquares(
     error,
     offered,
     modes,
-    ask: (added) => useOrderResults.setState({ requested: [...requested, added] }),
+    runMode: (added) => useOrderResults.setState({ requested: [...requested, added] }),
   };
 }
 

@@ -28,18 +28,18 @@ export function useTurns(plan: RunPlan, first = ''): Turns {
   const args = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);
   const { given } = args;
   const result = useNewest(args, draw);
-  const shown = result?.ask.plan === plan ? result : null;
+  const shown = result?.request.plan === plan ? result : null;
   const programs = shown?.answer?.programs;
-  const give = (who: number): void => {
+  const takeTurn = (who: number): void => {
     // Count the clicks that the picture does not show yet, so that fast clicking cannot run past the end of a program.
-    const pendingTurns = given.slice(shown?.ask.given.length).split(`${who}`).length - 1;
+    const pendingTurns = given.slice(shown?.request.given.length).split(`${who}`).length - 1;
     if (pendingTurns < (programs?.[who]?.steps.length ?? 0))
       choose({ plan, given: `${given}${who}` });
   };
   return {
     given,
     shown,
-    choice: programs && { programs, give },
+    choice: programs && { programs, takeTurn },
     undo: () => choose({ plan, given: given.slice(0, -1) }),
     restart: () => choose({ plan, given: '' }),
   };

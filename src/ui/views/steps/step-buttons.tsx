@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import type { StepColumn } from '../../../projections/explanations/actions/step-column.ts';
 import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { takeHelp, takeStep } from '../../actions/take-step.ts';
+import { runUnblockAction, takeStep } from '../../actions/take-step.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { isPhoneNow } from '../../components/use-size.ts';
@@ -111,7 +111,7 @@ function Ready({ column }: { readonly column: StepColumn }): ReactNode {
       {help === null ? (
         <Commit column={column} />
       ) : (
-        <Button look="primary small" onClick={ignoringRepeat(() => takeHelp(live, help))}>
+        <Button look="primary small" onClick={ignoringRepeat(() => runUnblockAction(live, help))}>
           {t('Finish the write')}
         </Button>
       )}
@@ -181,7 +181,7 @@ function Waiting({ column }: { readonly column: StepColumn }): ReactNode {
     <>
       <p>{reason}</p>
       {help !== null && (
-        <Button look="small" onClick={ignoringRepeat(() => takeHelp(live, help))}>
+        <Button look="small" onClick={ignoringRepeat(() => runUnblockAction(live, help))}>
           {help.label}
         </Button>
       )}

@@ -74,7 +74,7 @@ const COMMIT_PATHS = {
 
 export function ModeMenu({ column }: { readonly column: StepColumn }): ReactNode {
   const { client, name, mode, isOpen } = column;
-  const options = useSteps(({ ways }) => ways[client]) ?? {};
+  const options = useSteps(({ txnOptions }) => txnOptions[client]) ?? {};
   const next = options.mode ?? mode;
   const paths = ['asyncCommit', 'onePc'] as const;
   const words = [

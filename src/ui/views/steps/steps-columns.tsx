@@ -144,7 +144,7 @@ function Stack({ stack, layout, keyPrompt }: StackProps): ReactNode {
           </p>
         </div>
       ))}
-      {locks.map(({ startTs, from, to, label, holder, life }) => (
+      {locks.map(({ startTs, from, to, label, holder, timeLeft }) => (
         <div
           key={`${startTs}/${from}`}
           className="key-lock"
@@ -159,7 +159,7 @@ function Stack({ stack, layout, keyPrompt }: StackProps): ReactNode {
         >
           <Icon name="lock" size={20} />
           <p className="ellipsis">{label}</p>
-          {life !== null && <small>{life}</small>}
+          {timeLeft !== null && <small>{timeLeft}</small>}
         </div>
       ))}
     </div>

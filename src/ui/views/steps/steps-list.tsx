@@ -22,7 +22,7 @@ export function StepsList({ table, row, keyHead, older, after, footer }: TablePa
               </p>
               {lock && (
                 <small>
-                  {[t('{holder}’s lock', { holder: lock.holder }), lock.life ?? []]
+                  {[t('{holder}’s lock', { holder: lock.holder }), lock.timeLeft ?? []]
                     .flat()
                     .join(' · ')}
                 </small>

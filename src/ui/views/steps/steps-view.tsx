@@ -33,7 +33,7 @@ import { Field, Prompt } from './prompt-form.tsx';
 import { StepsColumns } from './steps-columns.tsx';
 import { stepsLayout } from './steps-layout.ts';
 import { StepsList } from './steps-list.tsx';
-import { COLUMNS_FROM, SCROLLBAR } from './table-parts.ts';
+import { MIN_COLUMNS_WIDTH, SCROLLBAR } from './table-parts.ts';
 import { hidesVerdict, useTable } from './use-table.ts';
 
 /** How many more of the older transactions each click reveals. */
@@ -71,7 +71,7 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
     followed.current = scrollKey;
     scroller.current.scrollTop = scroller.current.scrollHeight;
   }, [scrollKey]);
-  const Layout = phone || (width < COLUMNS_FROM && !isPresented) ? StepsList : StepsColumns;
+  const Layout = phone || (width < MIN_COLUMNS_WIDTH && !isPresented) ? StepsList : StepsColumns;
   const live = useLive();
   const everyOrder = offersSchedules(live) && (
     <Button look="text" onClick={() => void openAsSchedule(live)}>

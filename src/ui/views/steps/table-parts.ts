@@ -42,5 +42,5 @@ export interface TableParts {
 }
 
 /** Two clients and two keys need this much room side by side. */
-export const COLUMNS_FROM = 740;
+export const MIN_COLUMNS_WIDTH = 740;
 export const SCROLLBAR = 10;

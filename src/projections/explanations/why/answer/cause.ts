@@ -156,7 +156,7 @@ export function unexplained(query: Query, known: string | null): AnswerRoot {
 }
 
 /** Whether the records reach back to the start of the cluster. */
-export const hasFullHistory = ({ records }: Query): boolean => records.wholeFrom === 0;
+export const hasFullHistory = ({ records }: Query): boolean => records.completeFrom === 0;
 
 /** Rules whose verdict text is just a count of stores, and so stays accurate even when the rule is disabled. */
 const COUNTING_RULES: readonly string[] = ['raft/commit-quorum', 'raft/read-index-quorum'];

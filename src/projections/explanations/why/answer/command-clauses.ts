@@ -3,7 +3,7 @@
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
-import { ownClause, commandMark, commandText } from '../../../topics/commands/command-words.ts';
+import { customClause, commandMark, commandText } from '../../../topics/commands/command-words.ts';
 import { planWords, reasonWords } from '../../../topics/pd/operator-words.ts';
 import type { RecordedAct, IssuedCommand } from '../../../state/acts.ts';
 import { nodeName } from '../../../state/format.ts';
@@ -43,7 +43,7 @@ export const stepInPerspective = (
 
 /** Returns one clause without a period, such as `You killed S1`. Reuses the event list's wording if more text can follow it. */
 export const commandClause = (issued: IssuedCommand, perspective: Perspective): string =>
-  ownClause(issued, perspective) ??
+  customClause(issued, perspective) ??
   actWords({ type: 'command', given: { ...issued, standing: null } }, perspective);
 
 /** Appends the node's role, as in `You killed S1, the leader`. A comma or the end of the sentence must follow. */

@@ -36,7 +36,7 @@ export function blamedDecision(
   ].flatMap(cluesIn);
   // Disabling the rule may have changed many decisions. Pick the most relevant to the summary's steps, then the newest.
   let best: { record: JournalRecord; verdict: Verdict; shared: number } | null = null;
-  const first = Math.max('n' in root ? root.n : 0, query.records.wholeFrom);
+  const first = Math.max('n' in root ? root.n : 0, query.records.completeFrom);
   for (let n = first; n < query.world.records; n++) {
     const record = query.records.numbered(n);
     if (record === null || record.at > until) break;

@@ -179,7 +179,7 @@ function specialTrigger(query: Query, campaign: Campaign): ReasonAndCauses | nul
   if (order) return [t('an unsafe recovery told it to lead'), () => [stageCause(query, order)]];
   if (lastElection(query, region, campaign) !== null) return null;
 
-  const split = splitOff(query, region, campaign.at);
+  const split = creatingSplit(query, region, campaign.at);
   const origin = (): Cause[] =>
     split === null ? [] : whyOrdered(query, split.event.region, split);
   const parent = { store, region: split?.event.region ?? 0 };
@@ -257,7 +257,7 @@ export function whyTransfer(query: Query, started: RecordOf<'raft/transfer-start
 }
 
 /** Finds the split that created a Region, as recorded by the first replica to apply it. */
-export const splitOff = (query: Query, region: RegionId, at: Micros) =>
+export const creatingSplit = (query: Query, region: RegionId, at: Micros) =>
   during(query, 'raftstore/region-split', { from: 0, to: at }, ({ event }) =>
     event.regions.some(({ id }) => id === region && id !== event.region),
   )[0] ?? null;

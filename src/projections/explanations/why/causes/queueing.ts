@@ -61,7 +61,7 @@ function sendersOf(query: Query, calls: readonly SendRecord[], total: number): S
   );
   // On a tie, rank a `load` command first, because it keeps filling the queue.
   all.sort((a, b) => Number(loadClientOf(b) !== null) - Number(loadClientOf(a) !== null));
-  const isComplete = all.length === total || query.records.wholeFrom === 0;
+  const isComplete = all.length === total || query.records.completeFrom === 0;
   const shares = isComplete ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
   const commands = shares.flatMap(({ id }) => all.find(({ record }) => record.n === id) ?? []);
   const [load] = shares;

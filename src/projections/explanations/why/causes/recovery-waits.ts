@@ -9,7 +9,7 @@ import { nodeName } from '../../../state/format.ts';
 import { cause, effectCause, type Cause } from '../answer/cause.ts';
 import { noMajority } from './majority.ts';
 import { firstStage, forceOrder, stageCause, type StageRecord } from './recovery.ts';
-import { unheardByPd } from './scheduling.ts';
+import { whyNoHeartbeats } from './scheduling.ts';
 import { during, last, type Query, type Interval } from '../../../topics/journal/search.ts';
 import { regionAt } from '../../../topics/raft/past-state.ts';
 
@@ -61,7 +61,7 @@ function stageDelays(query: Query, region: RegionId, stage: StageRecord, at: num
     ({ node, state }) => !failed.includes(node) && state !== 'Tombstone',
   );
   return survivors.flatMap(({ id, node: store }) => {
-    const unheard = unheardByPd(query, id, { at });
+    const unheard = whyNoHeartbeats(query, id, { at });
     const sentence = t('PD had to wait for the report of {store}.', { store: nodeName(store) });
     if (unheard.length > 0) return cause(['unreported', store], stage, sentence, () => unheard);
     // Also check at the start of the stage, because a force leader may have given up before the stage ended.

@@ -140,7 +140,7 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
     case 'learner':
       return [];
     case 'store-down':
-      return unheardByPd(query, reason.store, { at });
+      return whyNoHeartbeats(query, reason.store, { at });
     case 'store-offline': {
       // Check for an unsafe recovery first, because it removes failed stores without a `delete-store` command.
       const stage = lastPlanFor(query, region, at);
@@ -200,7 +200,7 @@ export function whySlow(query: Query, store: StoreId, limit: Limit): Cause[] {
 }
 
 /** Explains why PD got no heartbeats from a store. */
-export function unheardByPd(query: Query, store: StoreId, { at }: { at: Micros }): Cause[] {
+export function whyNoHeartbeats(query: Query, store: StoreId, { at }: { at: Micros }): Cause[] {
   const direction = { from: storeNode(store), to: pdNode(query.world) };
   return [
     ...outages(query, direction.from, instantAt(at)),

@@ -15,7 +15,13 @@ import { nodeNames } from '../../../state/format.ts';
 import type { Cause } from '../answer/cause.ts';
 import { diskFaults, whySilent, SLOW_DISK } from '../causes/obstacles.ts';
 import type { PdProbe } from './view.ts';
-import { unheardByPd, whyConfigured, whyLabeled, whySet, whySlow } from '../causes/scheduling.ts';
+import {
+  whyNoHeartbeats,
+  whyConfigured,
+  whyLabeled,
+  whySet,
+  whySlow,
+} from '../causes/scheduling.ts';
 
 /** A condition that blocks PD, as a complete clause with its causes. */
 export interface PdBlocker {
@@ -111,7 +117,7 @@ function causesOf({ query, view, known }: PdProbe, kind: BlockerKind, store: Sto
     whyConfigured(query, at, { type: 'add-scheduler', name, store });
   switch (kind) {
     case 'absent':
-      return unheardByPd(query, store, { at });
+      return whyNoHeartbeats(query, store, { at });
     case 'deleted':
       return whyConfigured(query, at, { type: 'delete-store', store });
     case 'full': {

@@ -19,7 +19,7 @@ import type { Proposal } from '../../../../tikv/pd/proposal.ts';
 import { isMet, type RuleFit } from '../../../../tikv/pd/region-fit.ts';
 import { isUnwell } from '../../../../tikv/pd/regions.ts';
 import { barToLeadingByRule, isDead } from '../../../../tikv/pd/rule-checker.ts';
-import { look, schedulerNamed } from '../../../../tikv/pd/schedulers.ts';
+import { proposalOfScheduler, schedulerNamed } from '../../../../tikv/pd/schedulers.ts';
 import { FORGOTTEN_AFTER } from '../../../../tikv/pd/stalls.ts';
 import { limitedMoves } from '../../../../tikv/pd/store-limit.ts';
 import { isMember, isUp } from '../../../../tikv/pd/stores.ts';
@@ -49,7 +49,7 @@ import {
   type PdBlocker,
 } from './blockers.ts';
 import { OneRegionView, probeOf, silentSince, type PdProbe } from './view.ts';
-import { unheardByPd, whyConfigured, whyPlanned } from '../causes/scheduling.ts';
+import { whyNoHeartbeats, whyConfigured, whyPlanned } from '../causes/scheduling.ts';
 
 export interface PdFinding {
   /** PD is acting or would act now (`due`), has a reason to act but cannot (`barred`), or has no reason to (`even`). */
@@ -148,7 +148,7 @@ export function explainInaction(
   const oneRegionView = new OneRegionView(probe);
   const moves = query.world.pd.schedulers.flatMap(({ name: rawName, stores, pausedUntil }) => {
     const name = pausedUntil === null ? schedulerNamed(rawName) : null;
-    return (name && look({ name, stores }, oneRegionView)) ?? [];
+    return (name && proposalOfScheduler({ name, stores }, oneRegionView)) ?? [];
   });
   const movesReplica = moves.map(({ kinds }) => kinds.includes('region'));
   const isFree = view.isFree(known);
@@ -377,7 +377,7 @@ function lostReplica(probe: PdProbe, fit: RuleFit, peer: Peer): PdFinding[] {
   const deleted = whyConfigured(query, view.now, { type: 'delete-store', store: id });
   const need =
     membership === 'Serving'
-      ? blocker(t('{store} is down', { store }), unheardByPd(query, id, query.world))
+      ? blocker(t('{store} is down', { store }), whyNoHeartbeats(query, id, query.world))
       : blocker(t('{store} is being emptied', { store }), deleted);
   const statement = t('PD cannot move the replica off {store}', { store });
   if (isLost(probe, peer)) return noTarget(probe, fit, { need, statement, without: id });

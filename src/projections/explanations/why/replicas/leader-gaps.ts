@@ -21,7 +21,7 @@ import {
   leaderLost,
   whyLeader,
   ledUntil,
-  splitOff,
+  creatingSplit,
   type ElectionWin,
 } from '../causes/elections.ts';
 import { noMajority } from '../causes/majority.ts';
@@ -64,7 +64,7 @@ export function leaderGaps(query: Query, region: RegionId, span: Interval): Lead
 export function regionEnd(query: Query, region: RegionId): Cause | null {
   if (query.world.regions[region] !== undefined) return null;
   const to = query.world.at;
-  const split = splitOff(query, region, to);
+  const split = creatingSplit(query, region, to);
   const since = { from: lastElection(query, region, to)?.at ?? split?.at ?? 0, to };
   const [merged] = mergesOf(query, region, to);
   if (merged !== undefined) return mergeCause(query, merged);
@@ -91,7 +91,7 @@ function firstGap(query: Query, region: RegionId, next: ElectionWin | null): Lea
   const { world } = query;
   if (next === null && leaderOf(world, region) !== null) return null;
   const to = next?.at ?? world.at;
-  const split = splitOff(query, region, to);
+  const split = creatingSplit(query, region, to);
   const starts = during(query, 'raftstore/peer-started', { from: 0, to });
   const created = split ?? starts.find(({ event }) => event.region.id === region);
   // If the journal has dropped its oldest records, the Region may have had an earlier leader that no record shows.

@@ -35,7 +35,7 @@ const timeIn = (ts: number): Micros => microsOf(physicalOf(ts));
 function momentOf(query: Query, chosen: StaleTsRecord): Micros | null {
   const { readTs } = chosen.event;
   const before = last(query, 'pd/tso-given', chosen, ({ event }) => event.timestamp <= readTs);
-  if (before === null && query.records.wholeFrom > 0) return null;
+  if (before === null && query.records.completeFrom > 0) return null;
   const since = { from: before?.at ?? 0, to: chosen.at };
   const [after] = during(query, 'pd/tso-given', since, ({ event }) => event.timestamp > readTs);
   const due = since.from + timeIn(readTs) - timeIn(before?.event.timestamp ?? 0);

@@ -27,7 +27,7 @@ import { answer, type AnswerRoot } from '../answer/cause.ts';
 import { wasClaim, type WhyClaim } from '../answer/claims.ts';
 import { pruneCauses, type TracedOp } from '../waits/delays.ts';
 import { diskWaits } from '../causes/disk-waits.ts';
-import { lastElection, splitOff } from '../causes/elections.ts';
+import { lastElection, creatingSplit } from '../causes/elections.ts';
 import type { Explanation } from '../blame/explanation.ts';
 import {
   commandCause,
@@ -203,7 +203,7 @@ function freshStart(query: Query, lag: Lag): SafeTsBlocker | null {
   const resumed = last(query, 'node/resumed', to, having({ node: store }));
   const record = latest([configChange, started, merged, installed, resumed]);
   if (record === null || to - record.at > lag.usual) return null;
-  const split = splitOff(query, region, to);
+  const split = creatingSplit(query, region, to);
   const booted = last(query, 'node/booted', record, having({ node: store })) ?? record;
   const recovered = record === resumed ? resumed : booted;
   const stops = whyLastStopped(query, store, recovered.at);

@@ -15,7 +15,7 @@ import { isOpen, voteRounds, winnersOf, type VoteRound } from './vote-rounds.ts'
 
 export interface ElectionStore {
   readonly store: NodeId;
-  readonly standing: DetailedStatus;
+  readonly status: DetailedStatus;
   readonly knowsLeader: boolean;
   readonly term: number;
   readonly spans: readonly TimerSpan[];
@@ -42,9 +42,9 @@ export interface ElectionFacts {
   /** The rounds since the previous leader was elected. */
   readonly rounds: readonly VoteRound[];
   /** The one or two rounds whose ballots are drawn. */
-  readonly opened: readonly VoteRound[];
+  readonly roundsWithBallots: readonly VoteRound[];
   /** The timers whose expiry started the newest round. */
-  readonly firsts: readonly TimerWait[];
+  readonly expiredTimers: readonly TimerWait[];
   /** The running stores that believe they lead, newest term first. */
   readonly leaders: readonly { readonly store: NodeId; readonly term: number }[];
   /** The leader before these rounds, if it has stopped leading. */
@@ -171,7 +171,7 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
     to,
     stores: replicas.map((replica) => ({
       store: replica.store,
-      standing: detailedStatusOf(world, replica),
+      status: detailedStatusOf(world, replica),
       knowsLeader: (spans.get(replica.store) ?? []).some(({ kind }) => kind === 'follows'),
       term: replica.term,
       spans: (spans.get(replica.store) ?? []).filter((span) => span.to >= from && span.from <= to),
@@ -179,8 +179,10 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
     })),
     cuts: cuts.filter((cut) => cut.from <= to && (cut.to ?? now) >= from),
     rounds,
-    opened: show.includes('no-ballots') ? [] : roundsWithBallotsOf(rounds, show.includes('plain')),
-    firsts: timersOf(rounds.at(-1), spans),
+    roundsWithBallots: show.includes('no-ballots')
+      ? []
+      : roundsWithBallotsOf(rounds, show.includes('plain')),
+    expiredTimers: timersOf(rounds.at(-1), spans),
     leaders,
     former: episode.former,
     hasMajority: regionStatus(world, region).kind !== 'no-majority',

@@ -38,9 +38,9 @@ export const ELECTION: FigureDef<ElectionFacts> = {
   facts: electionFacts,
   verdict: electionVerdict,
   text: electionText,
-  hues: ({ opened, stores }) =>
+  hues: ({ roundsWithBallots, stores }) =>
     Object.fromEntries([
-      ...opened.map(({ term }): [string, Hue] => [`term:${term}`, 'election']),
+      ...roundsWithBallots.map(({ term }): [string, Hue] => [`term:${term}`, 'election']),
       ...stores.map(({ store }): [string, Hue] => [`timer:${store}`, 'cloth']),
     ]),
 };

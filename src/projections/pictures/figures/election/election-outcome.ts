@@ -38,7 +38,7 @@ function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): 
   if (!hasMajority) return { kind: 'no-majority' };
   const round = rounds.at(-1);
   const isStillUp = stores.some(
-    ({ store, standing }) => store === former?.store && standing === 'follower',
+    ({ store, status }) => store === former?.store && status === 'follower',
   );
   if (former !== null && isStillUp && former.until > (round?.from ?? 0))
     return { kind: 'deposed', store: former.store };
@@ -79,7 +79,7 @@ export function electionOutcomeOf(facts: ElectionFacts): ElectionOutcome {
   const { store, term } = leader;
   const rivals = leaders.filter((each) => each.term === term).map((each) => each.store);
   if (rivals.length > 1) return { kind: 'rivals', stores: rivals.toSorted() };
-  const ahead = stores.find((each) => each.term > term && each.standing !== 'down');
+  const ahead = stores.find((each) => each.term > term && each.status !== 'down');
   if (ahead !== undefined)
     return { kind: 'outrun', store, term, other: ahead.store, higher: ahead.term };
   if (!facts.hasMajority) return { kind: 'no-majority' };

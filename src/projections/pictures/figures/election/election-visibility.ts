@@ -33,7 +33,7 @@ export const isGranted = ({ state }: Vote): boolean =>
  */
 export function ballotsOf(facts: ElectionFacts, round: VoteRound, { votes }: Candidacy): Vote[] {
   const isMarked = (mark: string) =>
-    round === facts.opened.at(-1) && facts.highlight.includes(mark);
+    round === facts.roundsWithBallots.at(-1) && facts.highlight.includes(mark);
   const isAlone = round.candidacies.length === 1;
   const isShown = ({ state, refusal, voter }: Vote): boolean => {
     if (state === 'refused') {

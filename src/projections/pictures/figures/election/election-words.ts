@@ -192,12 +192,12 @@ export const majorityWords = (needed: number): string[] => [
 ];
 
 export function statusWord(
-  { standing, knowsLeader }: ElectionStore,
+  { status, knowsLeader }: ElectionStore,
   { show }: ElectionFacts,
 ): string {
-  if (standing === 'pre-candidate') return t('asking');
-  const isIdle = standing === 'follower' && !knowsLeader && show.includes('plain');
-  return isIdle ? t('waiting') : roleLabel(standing);
+  if (status === 'pre-candidate') return t('asking');
+  const isIdle = status === 'follower' && !knowsLeader && show.includes('plain');
+  return isIdle ? t('waiting') : roleLabel(status);
 }
 
 function storeLines(elector: ElectionStore, facts: ElectionFacts, isSecret: boolean): string[] {
@@ -249,7 +249,7 @@ function roundLines(round: VoteRound, facts: ElectionFacts, isSecret: boolean): 
 }
 
 export function electionText(facts: ElectionFacts, isSecret: boolean): string[] {
-  const { stores, opened, client } = facts;
+  const { stores, roundsWithBallots, client } = facts;
   const requests = (client?.requests ?? []).map(({ request, from, to, state }) =>
     t(
       '{state, select, waiting {{client} has waited {time} to {request}.} ok {{client} took {time} to {request}.} other {{client} gave up after {time} of trying to {request}.}}',
@@ -263,7 +263,7 @@ export function electionText(facts: ElectionFacts, isSecret: boolean): string[] 
   );
   return [
     ...stores.flatMap((elector) => storeLines(elector, facts, isSecret)),
-    ...opened.flatMap((round) => roundLines(round, facts, isSecret)),
+    ...roundsWithBallots.flatMap((round) => roundLines(round, facts, isSecret)),
     ...requests,
   ];
 }

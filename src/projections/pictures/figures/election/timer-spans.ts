@@ -18,7 +18,7 @@ export interface TimerWait extends Interval {
   deadline: Micros;
   end: 'running' | 'ran-out' | 'reset' | 'stopped';
   /** Whether a message from a leader started this wait. */
-  readonly isHeard: boolean;
+  readonly isStartedByLeader: boolean;
 }
 
 export type TimerSpan =
@@ -146,17 +146,30 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
       continue;
     } else {
       const { length, deadline } = timer;
-      const isHeard = moment.isElection !== true && !isSteered;
-      next = { kind: 'wait', from: at, to: now, length, deadline, end: 'running', isHeard };
+      const isStartedByLeader = moment.isElection !== true && !isSteered;
+      next = {
+        kind: 'wait',
+        from: at,
+        to: now,
+        length,
+        deadline,
+        end: 'running',
+        isStartedByLeader,
+      };
     }
     if (open !== null) open.to = at;
     if (wait !== null) {
       const hasRunOut = hasCampaigned && at >= wait.deadline - tick / 2;
       wait.end = hasRunOut ? 'ran-out' : next?.kind === 'wait' ? 'reset' : 'stopped';
-      const isHeartbeat = wait.isHeard && next?.kind === 'wait' && next.isHeard;
+      const isHeartbeat = wait.isStartedByLeader && next?.kind === 'wait' && next.isStartedByLeader;
       if (isHeartbeat && at - wait.from <= gap) mergeIntoFollowing(spans, wait, at);
       // If a candidate loses its election immediately, extend the wait that it began as a candidate.
-      else if (before !== 'follower' && next?.kind === 'wait' && !next.isHeard && !hasCampaigned)
+      else if (
+        before !== 'follower' &&
+        next?.kind === 'wait' &&
+        !next.isStartedByLeader &&
+        !hasCampaigned
+      )
         if (at - wait.from <= 2 * tick) next = { ...next, from: spans.pop()?.from ?? at };
     }
     if (next !== null) spans.push(next);
@@ -178,7 +191,7 @@ export function timerSpans(
     [...momentsOf(run, region, tick)].map(([store, moments]) => {
       const spans = spansFrom(moments, { now, tick, gap });
       const last = spans.at(-1);
-      const isFresh = last?.kind === 'wait' && last.isHeard && now - last.from <= gap;
+      const isFresh = last?.kind === 'wait' && last.isStartedByLeader && now - last.from <= gap;
       if (isFresh && last.end === 'running' && hasLeaderContact(store))
         mergeIntoFollowing(spans, last, now);
       return [store, spans];

@@ -54,7 +54,7 @@ export interface LogsFacts {
   /** The entry that the summary line describes: a lost write, else the highlighted entry, else the newest write. */
   readonly subject: EntryOutcome | null;
   /** How each voter would do as a candidate in the next election. */
-  readonly prospects: readonly VoteForecast[];
+  readonly forecasts: readonly VoteForecast[];
   /** The terms that get a color, oldest first. */
   readonly terms: readonly number[];
   /** The clients' writes, or null unless the `client` option is on. */
@@ -222,7 +222,7 @@ export function logsFacts(run: FigureRun, options: FigureOptions): LogsFacts {
     voters: votersIn(members).length,
     needed: Math.max(...majoritiesOf(members).map(({ needed }) => needed)),
     subject,
-    prospects: forecastsOf(group, subject),
+    forecasts: forecastsOf(group, subject),
     terms: termsIn(columns),
     writes,
     read,
@@ -237,7 +237,7 @@ export function logsFacts(run: FigureRun, options: FigureOptions): LogsFacts {
 }
 
 /** Returns the stores that could win the next election even though their logs lack the entry being described. */
-export const rivalsIn = ({ subject, prospects }: LogsFacts): NodeId[] =>
+export const rivalsIn = ({ subject, forecasts }: LogsFacts): NodeId[] =>
   subject === null || ['lost', 'replaced', 'gone'].includes(subject.kind)
     ? []
-    : prospects.filter(({ wins, keeps }) => wins && !keeps).map(({ store }) => store);
+    : forecasts.filter(({ wins, hasEntry }) => wins && !hasEntry).map(({ store }) => store);

@@ -67,14 +67,14 @@ function outcomeVerdict({ voters, needed }: LogsFacts, outcome: EntryOutcome): F
 function winnersVerdict(facts: LogsFacts, { entry, kind }: EntryOutcome): FigureVerdict | null {
   const write = entryName(entry);
   const rivals = listed(rivalsIn(facts).map(nodeName), 'or');
-  const { leader, prospects } = facts;
+  const { leader, forecasts } = facts;
   if (rivals === '') {
-    if (kind !== 'committed' || !prospects.some(({ wins }) => wins)) return null;
+    if (kind !== 'committed' || !forecasts.some(({ wins }) => wins)) return null;
     return asSuccess(
       rich('Every store that could win has {write}, so <strong>it is safe</strong>.', { write }),
     );
   }
-  const isKeptByLeader = prospects.some(({ store, keeps }) => store === leader && keeps);
+  const isKeptByLeader = forecasts.some(({ store, hasEntry }) => store === leader && hasEntry);
   if (kind === 'old-term' && leader !== null && isKeptByLeader)
     return asFault(
       rich('{rivals} could <strong>erase {write}</strong>, so {leader} has not committed it.', {
@@ -94,7 +94,7 @@ function outageVerdict(facts: LogsFacts, outcome: EntryOutcome): FigureVerdict |
   const { entry, kind, disks } = outcome;
   const isOpen = kind === 'minority' || kind === 'uncounted';
   const isAllDown = facts.rows.every(({ status }) => status === 'down');
-  if (!isOpen || !isAllDown || !facts.prospects.some(({ wins, keeps }) => wins && keeps))
+  if (!isOpen || !isAllDown || !facts.forecasts.some(({ wins, hasEntry }) => wins && hasEntry))
     return null;
   const write = entryName(entry);
   if (rivalsIn(facts).length === 0)
@@ -204,7 +204,7 @@ function linkText({ link }: LogsFacts): string[] {
 }
 
 export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
-  const { columns, commit, writes, prospects, showsWinners } = facts;
+  const { columns, commit, writes, forecasts, showsWinners } = facts;
   const showsCommit = columns.length > 0 && facts.showsCommit;
   return [
     ...rowsText(facts),
@@ -219,6 +219,6 @@ export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
         heard: resultLabel(write),
       }),
     ),
-    ...(showsWinners && !isSecret ? prospects.map(forecastText) : []),
+    ...(showsWinners && !isSecret ? forecasts.map(forecastText) : []),
   ];
 }

@@ -128,9 +128,9 @@ test('each store of figure 8 really gets the votes that the figure gives it', as
   expect(positions).toHaveLength(5);
   for (const moves of positions) {
     const { tried } = await playTry(scene, step, moves);
-    const { prospects } = LOGS.facts(tried.run, { region: 1, show: [], highlight: [] });
-    expect(prospects).toHaveLength(5);
-    for (const { store, votes, wins } of prospects) {
+    const { forecasts } = LOGS.facts(tried.run, { region: 1, show: [], highlight: [] });
+    expect(forecasts).toHaveLength(5);
+    for (const { store, votes, wins } of forecasts) {
       const { lab } = await playTry(scene, step, moves);
       const where = `${store} after ${moves.map(({ value }) => value).join()}`;
       expect(await electionOf(lab, store), where).toEqual(votes.toSorted());

@@ -25,7 +25,7 @@ async function stepsOf(source: SceneSource): Promise<(step: string) => LogsFacts
 }
 
 const verdictOf = (facts: LogsFacts): string => textOfParts(LOGS.verdict(facts).parts);
-const votesIn = ({ prospects }: LogsFacts): number[] => prospects.map(({ votes }) => votes.length);
+const votesIn = ({ forecasts }: LogsFacts): number[] => forecasts.map(({ votes }) => votes.length);
 const kindsIn = ({ columns }: LogsFacts, row: number) =>
   columns.map(({ cells }) => cells[row]?.kind ?? null);
 

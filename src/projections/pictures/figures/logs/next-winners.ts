@@ -15,7 +15,7 @@ export interface VoteForecast {
   readonly votes: readonly NodeId[];
   readonly wins: boolean;
   /** Whether this store's log has the entry that the figure is about. */
-  readonly keeps: boolean;
+  readonly hasEntry: boolean;
 }
 
 function wouldVote(voter: ReplicaLog, candidate: ReplicaLog, broken: Broken): boolean {
@@ -43,7 +43,7 @@ export function forecastsOf(
         store: log.store,
         votes,
         wins: canDecide(world, region, (store) => votes.includes(store)),
-        keeps: subject === null || holds(log, subject.entry, subject.kind === 'committed'),
+        hasEntry: subject === null || holds(log, subject.entry, subject.kind === 'committed'),
       };
     });
 }

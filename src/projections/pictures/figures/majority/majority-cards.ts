@@ -25,7 +25,7 @@ export interface ValueCopy {
 export interface StoreCard {
   readonly store: NodeId;
   /** `vacant` means that the store has no replica, and `tombstone` that it has deleted its replica. */
-  readonly standing: DetailedStatus | 'destroyed' | 'vacant' | 'tombstone';
+  readonly status: DetailedStatus | 'destroyed' | 'vacant' | 'tombstone';
   readonly isCutOff: boolean;
   /** The leader, if this store cannot reach it. If there is no leader, any running member that this store cannot reach. */
   readonly cannotReach: NodeId | null;
@@ -147,7 +147,7 @@ export function cardsOf(
     const hasCopy = replica?.initialized === true && key !== null;
     return {
       store,
-      standing: kind === 'destroyed' ? kind : status,
+      status: kind === 'destroyed' ? kind : status,
       isCutOff: kind === 'cut-off',
       cannotReach: kind === 'running' ? (unreachable ?? null) : null,
       reaches: alive.includes(store)

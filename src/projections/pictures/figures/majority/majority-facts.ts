@@ -137,9 +137,12 @@ function groupsIn(run: FigureRun, region: RegionId, saved: SavedGroup | null) {
     ({ event }) => event.type === 'raftstore/region-changed' && event.region === region,
   );
   const latest = electedOf(run, region);
-  const elected = latest !== null && latest.place > changed ? latest : null;
+  const elected = latest !== null && latest.recordIndex > changed ? latest : null;
   const isInOrder =
-    saved !== null && elected !== null && changed < saved.place && saved.place < elected.place;
+    saved !== null &&
+    elected !== null &&
+    changed < saved.recordIndex &&
+    saved.recordIndex < elected.recordIndex;
   const both = isInOrder ? saved.stores.filter((store) => elected.stores.includes(store)) : null;
   return { saved, elected, both };
 }

@@ -22,14 +22,14 @@ export interface SavedGroup extends LoggedPut {
   /** The time from proposal to commit. */
   readonly took: Micros;
   /** The index of the commit in the run's records. */
-  readonly place: number;
+  readonly recordIndex: number;
 }
 
 export interface ElectingGroup {
   readonly leader: NodeId;
   /** The leader itself, and the stores whose votes it had received when it won. */
   readonly stores: readonly NodeId[];
-  readonly place: number;
+  readonly recordIndex: number;
 }
 
 /** Returns the Region's newest put, ignoring keys that a split has since moved to another Region. */
@@ -65,8 +65,8 @@ export function savedOf(
   const proposed = records[from];
   if (proposed === undefined) return null;
   const onDisk: { store: NodeId; term: number }[] = [];
-  for (let place = from; place < records.length; place++) {
-    const { event, id, at } = records[place] ?? proposed;
+  for (let recordIndex = from; recordIndex < records.length; recordIndex++) {
+    const { event, id, at } = records[recordIndex] ?? proposed;
     if (event.type !== 'raft/persisted' && event.type !== 'raft/committed') continue;
     if (event.region !== region || event.index < put.index) continue;
     if (event.type === 'raft/persisted') {
@@ -76,7 +76,7 @@ export function savedOf(
     // Count only logs that end in the write's or the commit's term. Any other may have a different entry at this index.
     const matching = onDisk.filter(({ term }) => term === put.term || term === event.term);
     const stores = [...new Set(matching.map(({ store }) => store))].toSorted();
-    return { ...put, stores, took: at - proposed.at, place };
+    return { ...put, stores, took: at - proposed.at, recordIndex };
   }
   return null;
 }
@@ -87,11 +87,13 @@ export function electedOf({ world, records }: FigureRun, region: RegionId): Elec
   if (leader === null) return null;
   const isLeaderEvent = ({ id, event }: JournalRecord, type: string): boolean =>
     event.type === type && id.node === leader.store && 'region' in event && event.region === region;
-  const place = records.findLastIndex((record) => isLeaderEvent(record, 'raft/became-leader'));
+  const recordIndex = records.findLastIndex((record) =>
+    isLeaderEvent(record, 'raft/became-leader'),
+  );
   const from = records.findLastIndex((record) => isLeaderEvent(record, 'raft/became-candidate'));
-  if (from < 0 || place < from) return null;
+  if (from < 0 || recordIndex < from) return null;
   const peers = records
-    .slice(from, place)
+    .slice(from, recordIndex)
     .filter((record) => isLeaderEvent(record, 'raft/vote-received'))
     .flatMap(({ event }) =>
       event.type === 'raft/vote-received' && event.granted && !event.pre ? [event.from] : [],
@@ -99,5 +101,5 @@ export function electedOf({ world, records }: FigureRun, region: RegionId): Elec
   const stores = replicasOf(world, region)
     .filter(({ peer }) => peer === leader.peer || peers.includes(peer))
     .map(({ store }) => store);
-  return { leader: leader.store, stores, place };
+  return { leader: leader.store, stores, recordIndex };
 }

@@ -16,11 +16,11 @@ export interface CardRemark {
 }
 
 /** A store's status label. A pre-candidate is shown as a candidate, because early lessons do not cover pre-vote. */
-export function statusWord(facts: MajorityFacts, { standing }: StoreCard): string {
-  if (standing === 'destroyed') return t('lost');
-  if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('tombstone');
-  if (standing === 'tombstone' || standing === 'vacant') return t('no replica');
-  return roleLabel(standing === 'pre-candidate' ? 'candidate' : standing);
+export function statusWord(facts: MajorityFacts, { status }: StoreCard): string {
+  if (status === 'destroyed') return t('lost');
+  if (status === 'tombstone' && shows(facts, 'tombstones')) return t('tombstone');
+  if (status === 'tombstone' || status === 'vacant') return t('no replica');
+  return roleLabel(status === 'pre-candidate' ? 'candidate' : status);
 }
 
 /** Returns a store's most serious problem, apart from its status. */
@@ -57,10 +57,10 @@ export function detailsOf(facts: MajorityFacts, { zone, delay, peer, check }: St
 }
 
 /** Returns the text to show in place of the data when a store has none. */
-export function placeholderText(facts: MajorityFacts, { standing }: StoreCard): string | null {
-  if (standing === 'destroyed') return t('Its keys are gone.');
-  if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('Its replica was deleted.');
-  if (standing === 'empty') return t('no data yet');
+export function placeholderText(facts: MajorityFacts, { status }: StoreCard): string | null {
+  if (status === 'destroyed') return t('Its keys are gone.');
+  if (status === 'tombstone' && shows(facts, 'tombstones')) return t('Its replica was deleted.');
+  if (status === 'empty') return t('no data yet');
   return null;
 }
 

@@ -32,7 +32,7 @@ export interface MergeFacts {
   readonly isUnderWay: boolean;
   readonly rows: readonly KeyRow[];
   readonly boxes: readonly RegionBox[];
-  readonly errands: readonly MergeOp[];
+  readonly operations: readonly MergeOp[];
   readonly locks: readonly LockInterval[];
   /** The time at which the displayed split was requested. */
   readonly splitAskedAt: Micros | null;
@@ -111,7 +111,7 @@ export function mergeFacts(run: FigureRun, options: FigureOptions): MergeFacts {
     isUnderWay,
     rows,
     boxes,
-    errands: shownOps,
+    operations: shownOps,
     locks: subject === null ? [] : locksOf(world, rows, from, to),
     splitAskedAt: hasSplit ? (split?.at ?? null) : null,
     breach: violationOf(subject, shownOps),

@@ -10,9 +10,9 @@ import type { MergeFacts } from './merge-facts.ts';
 import type { MergeSubject, SplitSubject } from './merge-subject.ts';
 
 function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict {
-  const { source, target, doubts, voters, stores } = subject;
+  const { source, target, rollbackRequests, voters, stores } = subject;
   const late = stores.filter(({ hasMerged }) => !hasMerged).map(({ store }) => store);
-  const count = doubts.length;
+  const count = rollbackRequests.length;
   const total = voters.length;
   switch (subject.state) {
     case 'lining-up':
@@ -39,7 +39,7 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict
           ),
           'election',
         );
-      if (doubts.length === 0 || !hasBallots)
+      if (rollbackRequests.length === 0 || !hasBallots)
         return asWarning(rich('Region {source} is <strong>frozen</strong>.', { source }));
       return verdict(
         rich(
@@ -106,7 +106,7 @@ function secondSentence(
 }
 
 export function mergeFigureVerdict(facts: MergeFacts): FigureVerdict {
-  const { subject, errands, breach, boxes, show } = facts;
+  const { subject, operations, breach, boxes, show } = facts;
   if (subject === null) {
     const count = boxes.length;
     if (count === 0) return verdict(rich('There is no Region yet.'));
@@ -131,7 +131,7 @@ export function mergeFigureVerdict(facts: MergeFacts): FigureVerdict {
     subject.kind === 'merge'
       ? mergeVerdict(subject, show.includes('ballots'))
       : splitVerdict(subject);
-  const second = secondSentence(subject, errands.at(-1));
+  const second = secondSentence(subject, operations.at(-1));
   if (second === null) return first;
   const parts = rich('{before} {next}', { before: first.parts, next: second.parts });
   return verdict(parts, ...first.hues, ...second.hues);
@@ -168,14 +168,14 @@ const operationSentence = (operation: MergeOp): string =>
   );
 
 function mergeSentences(subject: MergeSubject, zero: number, showsLease: boolean): string[] {
-  const { source, target, epoch, doubts, lease } = subject;
+  const { source, target, epoch, rollbackRequests, lease } = subject;
   const lines = [
     t('PD has ordered Region {source} to join Region {target} at epoch {epoch}.', {
       source,
       target,
       epoch,
     }),
-    ...doubts.map(({ store, at }) =>
+    ...rollbackRequests.map(({ store, at }) =>
       t('At {time}, {store} finds that Region {target} has changed.', {
         time: duration(at - zero),
         store: nodeName(store),
@@ -200,13 +200,13 @@ export const showsLease = ({ show, breach }: MergeFacts, isSecret: boolean): boo
   !isSecret && (show.includes('lease') || breach !== null);
 
 export function mergeText(facts: MergeFacts, isSecret: boolean): string[] {
-  const { subject, boxes, errands, from } = facts;
+  const { subject, boxes, operations, from } = facts;
   return [
     ...(subject?.kind === 'merge'
       ? mergeSentences(subject, from, showsLease(facts, isSecret))
       : []),
     ...boxes.map((box) => boxSentence(facts, box)),
-    ...errands.map(operationSentence),
+    ...operations.map(operationSentence),
     ...facts.locks.map(({ key, to }) =>
       to === null ? t('{key} is locked.', { key }) : t('{key} was locked.', { key }),
     ),

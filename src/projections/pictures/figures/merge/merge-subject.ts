@@ -22,7 +22,7 @@ export interface MergeSubject {
   readonly endedAt: Micros | null;
   readonly voters: readonly NodeId[];
   /** The frozen replicas that requested a rollback after finding that the target had changed. */
-  readonly doubts: readonly { readonly store: NodeId; readonly at: Micros }[];
+  readonly rollbackRequests: readonly { readonly store: NodeId; readonly at: Micros }[];
   /** Whether the source Region's leader has proposed a rollback. */
   readonly isRollingBack: boolean;
   /** The target's leader has refused a split, because the merge was already in its log. */
@@ -114,7 +114,7 @@ function subjectOf(run: FigureRun, mark: MergeMark): MergeSubject {
     frozenAt,
     endedAt,
     voters: mapped(source).voters.toSorted(),
-    doubts: [...doubts].map(([store, at]) => ({ store, at })),
+    rollbackRequests: [...doubts].map(([store, at]) => ({ store, at })),
     ...proposalsIn(run, mark),
     stores: mapped(target)
       .stores.toSorted()

@@ -37,9 +37,9 @@ function oracle(journal: readonly JournalRecord[]) {
   };
 }
 
-function claimsOf({ boxes, errands, breach }: MergeFacts): ReturnType<typeof oracle> {
+function claimsOf({ boxes, operations, breach }: MergeFacts): ReturnType<typeof oracle> {
   const start = (origin: string) => boxes.find((box) => box.origin === origin)?.from ?? null;
-  const errand = errands.at(-1);
+  const errand = operations.at(-1);
   return {
     frozenAt: start('frozen'),
     mergedAt: start('merged'),

@@ -54,9 +54,9 @@ test('a split that comes after the merge in the log is refused', async () => {
 
 test('the source is drawn frozen when the lesson says that it rejects a write', async () => {
   const at = await factsOf(twoBecomeOne);
-  const { boxes, errands } = at('freeze');
+  const { boxes, operations } = at('freeze');
   expect(boxes.at(-1)).toMatchObject({ region: 1005, origin: 'frozen', to: null });
-  expect(errands[0]?.attempts.at(-1)).toMatchObject({ answer: 'ProposalInMergingMode' });
+  expect(operations[0]?.attempts.at(-1)).toMatchObject({ answer: 'ProposalInMergingMode' });
   expect(verdictOf(at('take-over'))).toContain('S3 has not applied it');
   expect(at('one').subject).toMatchObject({ state: 'merged', lease: null });
 });

@@ -51,7 +51,7 @@ export type RoundOutcome =
 export interface RaceRound extends AttemptRound {
   readonly outcome: RoundOutcome;
   /** The round's transaction mode, or null if the round has no transactions or mixes both modes. */
-  readonly way: 'optimistic' | 'pessimistic' | null;
+  readonly mode: 'optimistic' | 'pessimistic' | null;
   /** The attempt that committed last. Set only once all attempts have ended. */
   readonly last: { readonly client: NodeId; readonly from: Micros; readonly to: Micros } | null;
 }
@@ -70,7 +70,7 @@ export function raceFacts(run: FigureRun, options: FigureOptions): RaceFacts {
       anomalyIn(run.world, round) ??
       costOf(round) ??
       resultOf(round),
-    way: modeOf(round),
+    mode: modeOf(round),
     last: lastOf(round),
   }));
   return { rounds, isTimed: options.show.includes('way') || options.show.includes('compare') };
@@ -87,7 +87,7 @@ function anomalyIn(world: World, { attempts }: AttemptRound): RoundOutcome | nul
   return involvesRound ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
 }
 
-function modeOf({ attempts }: AttemptRound): RaceRound['way'] {
+function modeOf({ attempts }: AttemptRound): RaceRound['mode'] {
   const modes = new Set(attempts.map(({ mode }) => mode.pessimistic === true));
   if (modes.size !== 1) return null;
   return modes.has(true) ? 'pessimistic' : 'optimistic';

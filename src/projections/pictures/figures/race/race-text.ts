@@ -12,7 +12,7 @@ type Clock = (at: Micros) => string;
 export const raceText = ({ rounds, isTimed }: RaceFacts, isSecret: boolean): string[] =>
   rounds.flatMap((round) => {
     const clock: Clock = (at) => seconds(Math.max(0, at - round.from));
-    const heading = isTimed && !isSecret && round.way !== null ? modeHeading(round.way) : null;
+    const heading = isTimed && !isSecret && round.mode !== null ? modeHeading(round.mode) : null;
     return [
       ...(heading ? [t('{title} ({term}):', { title: heading[0], term: heading[1] })] : []),
       ...(round.attempts.length === 0 ? [t('No transaction is running.')] : []),

@@ -22,8 +22,8 @@ const txnWords = ({ client, actor }: RaceSubject): string =>
 export function raceVerdict({ rounds }: RaceFacts): FigureVerdict {
   const newest = rounds.at(-1);
   if (newest === undefined) return verdict(rich('No transaction has begun yet.'));
-  const optimistic = rounds.find(({ way }) => way === 'optimistic');
-  const pessimistic = rounds.find(({ way }) => way === 'pessimistic');
+  const optimistic = rounds.find(({ mode }) => mode === 'optimistic');
+  const pessimistic = rounds.find(({ mode }) => mode === 'pessimistic');
   return (optimistic && pessimistic && comparison(optimistic, pessimistic)) ?? roundVerdict(newest);
 }
 

@@ -22,11 +22,11 @@ import { OutcomeChooser } from './outcome-chooser.tsx';
 interface AreaProps {
   readonly visit: string;
   /** The outcome in the URL, or an empty string if it names none. */
-  readonly asked: string;
+  readonly requested: string;
   readonly actor: Actor;
 }
 
-export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
+export function OddsArea({ visit, requested, actor }: AreaProps): ReactNode {
   const { stage, odds, offers } = useOdds(visit);
   const [isTable, setTable] = useState(false);
   const outcome = odds?.survey.question.outcome ?? null;
@@ -53,7 +53,7 @@ export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
         hasSurvey && (
           <OutcomeChooser
             offers={offers}
-            asked={asked}
+            requested={requested}
             measured={outcome}
             onChoose={(chosen) => measureOdds(visit, chosen)}
           />

@@ -99,7 +99,7 @@ export function OddsScreen({ route }: { readonly route: RouteTo<'odds'> }): Reac
         )
       }
     >
-      {run !== null && <OddsArea visit={visit} asked={route.outcome ?? ''} actor={actor} />}
+      {run !== null && <OddsArea visit={visit} requested={route.outcome ?? ''} actor={actor} />}
     </ChartFrame>
   );
 }

@@ -19,7 +19,7 @@ const EXAMPLE = "leader('r1') == 's2'";
 interface ChooserProps {
   readonly offers: readonly TimedOutcome[];
   /** The outcome in the URL, which may have been rejected. */
-  readonly asked: string;
+  readonly requested: string;
   readonly measured: RunOutcome | null;
   readonly onChoose: (outcome: string) => void;
 }
@@ -35,27 +35,27 @@ function optionOf(outcome: RunOutcome, isMissing: boolean): Option {
   ];
 }
 
-export function OutcomeChooser({ offers, asked, measured, onChoose }: ChooserProps): ReactNode {
+export function OutcomeChooser({ offers, requested, measured, onChoose }: ChooserProps): ReactNode {
   const [wantsTyped, setWantsTyped] = useState(false);
   const options = offers.map(({ outcome, at }) => optionOf(outcome, at === null));
-  const isListed = (): boolean => options.some(([name]) => name === asked);
+  const isListed = (): boolean => options.some(([name]) => name === requested);
   if (measured !== null && measured.kind !== 'condition' && !isListed())
     options.push(optionOf(measured, false));
   const isTyped = wantsTyped || !isListed();
   const choose = (name: string): void => {
     setWantsTyped(name === TYPED);
-    if (name !== TYPED && name !== asked) onChoose(name);
+    if (name !== TYPED && name !== requested) onChoose(name);
   };
   return (
     <div className="odds-chooser">
       <span aria-hidden>{t('Outcome')}</span>
       <Choice
         label={t('Outcome')}
-        value={isTyped ? TYPED : asked}
+        value={isTyped ? TYPED : requested}
         options={[...options, [TYPED, t('A condition'), t('that holds at the run’s end')]]}
         onChoose={choose}
       />
-      {isTyped && <ConditionForm initial={isListed() ? '' : asked} onChoose={onChoose} />}
+      {isTyped && <ConditionForm initial={isListed() ? '' : requested} onChoose={onChoose} />}
     </div>
   );
 }

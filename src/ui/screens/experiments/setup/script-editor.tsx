@@ -11,12 +11,12 @@ import {
 
 interface ScriptEditorProps {
   readonly text: string;
-  readonly wrong: EditorProblem | undefined;
+  readonly problem: EditorProblem | undefined;
   readonly onChange: (text: string) => void;
   readonly onRun: () => void;
 }
 
-export function ScriptEditor({ text, wrong, onChange, onRun }: ScriptEditorProps): ReactNode {
+export function ScriptEditor({ text, problem, onChange, onRun }: ScriptEditorProps): ReactNode {
   const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   const initialText = useEffectEvent(() => text);
@@ -33,7 +33,7 @@ export function ScriptEditor({ text, wrong, onChange, onRun }: ScriptEditorProps
     return () => editor.destroy();
   }, []);
   useEffect(() => {
-    if (view.current !== null) showProblems(view.current, wrong === undefined ? [] : [wrong]);
-  }, [wrong]);
+    if (view.current !== null) showProblems(view.current, problem === undefined ? [] : [problem]);
+  }, [problem]);
   return <div ref={container} className="setup-script" />;
 }

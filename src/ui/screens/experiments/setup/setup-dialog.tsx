@@ -26,13 +26,13 @@ import { SetupForm } from './setup-form.tsx';
 interface SetupDialogProps {
   readonly experiment: Experiment;
   /** Whether the user opened the experiment from a file or a link, and so may be its author. */
-  readonly isOwn: boolean;
+  readonly isCustom: boolean;
   readonly tab: SetupDraft['tab'];
   readonly onClose: () => void;
 }
 
-export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProps): ReactNode {
-  const original = isOwn ? experiment : withoutCommentary(experiment);
+export function SetupDialog({ experiment, isCustom, tab, onClose }: SetupDialogProps): ReactNode {
+  const original = isCustom ? experiment : withoutCommentary(experiment);
   const [draft, setDraft] = useState(() =>
     draftIn(tab, unfinishedDrafts.get(experiment.file) ?? draftOf(original, tab)),
   );
@@ -85,7 +85,7 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
           ) : (
             <ScriptEditor
               text={draft.text}
-              wrong={failure?.mistake}
+              problem={failure?.mistake}
               onChange={(text) => change({ tab: 'script', text })}
               onRun={run}
             />

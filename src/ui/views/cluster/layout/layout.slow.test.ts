@@ -221,13 +221,19 @@ test('a card divides on the store that has applied a split, and the reverse anim
 });
 
 test('an event does not close a row that is new or under the pointer, but the user’s choice does', () => {
-  const requests = { rows: ['a', 'b', 'c'], room: 1, chosen: [], eventful: ['b'], isHeld: false };
+  const requests = {
+    rows: ['a', 'b', 'c'],
+    maxOpen: 1,
+    chosen: [],
+    eventful: ['b'],
+    isFrozen: false,
+  };
   const open = (isNew: boolean, more = {}) => [
     ...nextOpenRows(new Map([['a', isNew]]), { ...requests, ...more }),
   ];
   expect(open(false)).toEqual([['b', true]]);
   expect(open(true)).toEqual([['a', true]]);
-  expect(open(false, { isHeld: true })).toEqual([['a', false]]);
+  expect(open(false, { isFrozen: true })).toEqual([['a', false]]);
   expect(open(true, { chosen: ['c'] })).toEqual([['c', true]]);
 });
 

@@ -10,22 +10,22 @@ export type OpenRowMap = ReadonlyMap<Bytes, boolean>;
 
 export interface OpenRowOptions {
   readonly rows: readonly Bytes[];
-  readonly room: number;
+  readonly maxOpen: number;
   /** The rows that the user or a lesson asked for, which open immediately. */
   readonly chosen: readonly Bytes[];
   /** The rows in which something is happening, most urgent first. */
   readonly eventful: readonly Bytes[];
   /** Whether the rows have the pointer or keyboard focus, in which case none may close automatically. */
-  readonly isHeld: boolean;
+  readonly isFrozen: boolean;
 }
 
 export function nextOpenRows(before: OpenRowMap, options: OpenRowOptions): OpenRowMap {
-  const { rows, room, chosen, eventful, isHeld } = options;
+  const { rows, maxOpen, chosen, eventful, isFrozen } = options;
   const exists = new Set([...rows, ...chosen]);
   const open = [...before.keys()];
-  const locked = open.filter((row) => isHeld || before.get(row));
+  const locked = open.filter((row) => isFrozen || before.get(row));
   const candidates = new Set([...chosen, ...locked, ...eventful, ...open, ...rows]);
-  const next = [...candidates].filter((row) => exists.has(row)).slice(0, room);
+  const next = [...candidates].filter((row) => exists.has(row)).slice(0, maxOpen);
   if (next.length === before.size && next.every((row) => before.has(row))) return before;
   // Only chosen or active rows stay open for a minimum time. A row that merely fills spare space can close at once.
   const isNew = (row: Bytes): boolean =>

@@ -32,7 +32,7 @@ export interface CardStyle {
 export interface CardProps extends CardStyle {
   readonly card: CardModel;
   readonly box: Box;
-  readonly room: CardSpace;
+  readonly space: CardSpace;
   /** The boxes of the card's tiles, relative to its corner. */
   readonly places: readonly Box[];
   readonly column: number;
@@ -67,11 +67,11 @@ export function cellOf(
 }
 
 export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNode {
-  const { card, box, places, room, indent } = props;
+  const { card, box, places, space, indent } = props;
   const { store, status, role, notes, log, parts, received, amount } = card;
   const tiles = parts.flatMap((part) => part.tiles);
-  const size = box.width < 120 ? 13 : room.head >= 40 && !props.hasNumbers ? 16 : 14;
-  const headWidth = box.width - 2 * room.padding - 4 - indent;
+  const size = box.width < 120 ? 13 : space.head >= 40 && !props.hasNumbers ? 16 : 14;
+  const headWidth = box.width - 2 * space.padding - 4 - indent;
   const timerWidth = props.hasNumbers && status !== 'down' && headWidth > 240 ? 90 : 0;
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color already identifies a follower or candidate, so a note can replace the role.
@@ -80,18 +80,18 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
   const fontSize = textWidth(head, size, true) <= headWidth ? size : size - 1;
   const free = headWidth - textWidth(head, size, true);
   const hasMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
-  const hasGap = card.gap !== null && room.log >= NUMBERED_LOG && box.width >= 220;
+  const hasGap = card.gap !== null && space.log >= NUMBERED_LOG && box.width >= 220;
   return (
     <StoreCard
       {...cellOf(props, amount?.words)}
-      style={{ ...styleOf(box), padding: `0 ${room.padding}px`, fontSize }}
+      style={{ ...styleOf(box), padding: `0 ${space.padding}px`, fontSize }}
       data-narrow={box.width < 220 || undefined}
       data-thin={box.height < 40 || box.width < 40 || undefined}
     >
-      <div className="replica-head" style={{ height: room.head, marginInlineStart: indent }}>
+      <div className="replica-head" style={{ height: space.head, marginInlineStart: indent }}>
         <span className="ellipsis">{head}</span>
-        {props.hasTimer && <Timer card={card} isAlways={props.hasNumbers} room={free - 8} />}
-        {room.log === 0 && hasMarks && log.length > 0 && (
+        {props.hasTimer && <Timer card={card} showsAlways={props.hasNumbers} room={free - 8} />}
+        {space.log === 0 && hasMarks && log.length > 0 && (
           <ReplicaLog store={store} cells={log} height={0} />
         )}
       </div>
@@ -102,7 +102,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
           key={`${tile.key}/${parts.length > 1 && tiles.findIndex(({ key }) => key === tile.key) < i}`}
           tile={tile}
           box={places[i] ?? NOWHERE}
-          isSmall={room.perCut > 0}
+          isSmall={space.perCut > 0}
           namesOwner={props.namesOwners}
           isSelected={tile.bound === props.selectedKey}
           isAfterSplit={tile.isAfterSplit || tile.bound === props.aimedKey}
@@ -125,7 +125,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
           {card.gap}
         </p>
       ) : (
-        room.log > 0 && log.length > 0 && <ReplicaLog store={store} cells={log} height={room.log} />
+        space.log > 0 &&
+        log.length > 0 && <ReplicaLog store={store} cells={log} height={space.log} />
       )}
       {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
     </StoreCard>

@@ -55,7 +55,7 @@ export function ReplicaTable(props: Props): ReactNode {
         {...look}
         card={card}
         box={box}
-        room={space}
+        space={space}
         places={tileIds(card).map((id) => inside(boxIn(boxes, id)))}
         indent={header ? header.box.width - plan.card.inset - space.padding : 0}
         column={plan.stores.indexOf(card.store) + 2}

@@ -16,7 +16,7 @@ import { useShown } from '../../../state/cluster/live.ts';
 interface Props {
   readonly card: CardModel;
   /** Whether to show leases and all election timers. Otherwise a timer appears only when heartbeats are overdue. */
-  readonly isAlways: boolean;
+  readonly showsAlways: boolean;
   /** The width available for the text. */
   readonly room: number;
 }
@@ -29,7 +29,7 @@ function wordings({ kind, left }: TimeLeft, canOmitLabel: boolean): string[] {
 }
 
 /** The timer is updated outside React, because every heartbeat resets it. */
-export function Timer({ card, isAlways, room }: Props): ReactNode {
+export function Timer({ card, showsAlways, room }: Props): ReactNode {
   const { store, region, status, notes } = card;
   const source = useShown();
   const bar = useRef<HTMLElement>(null);
@@ -38,7 +38,7 @@ export function Timer({ card, isAlways, room }: Props): ReactNode {
   useMotion((now) => {
     if (bar.current === null || label.current === null) return;
     const replica = source.world.replicas[store]?.[region];
-    const time = replica === undefined ? null : timeLeft(source.world, replica, now, isAlways);
+    const time = replica === undefined ? null : timeLeft(source.world, replica, now, showsAlways);
     // Show no countdown text for a candidate, which is already asking for votes and shows their count instead.
     const hasWords = time !== null && (status === 'follower' || status === 'leader');
     // Show the time without a label only if the card has no notes. Otherwise it would look like part of the last note.

@@ -19,7 +19,7 @@ import { PILE, pileOf, type Pile } from './traffic-layout.ts';
 import { TrafficWhy } from './traffic-why.tsx';
 
 /** A queue at least this long is highlighted. Shorter ones come and go at random. */
-export const LONG = 10;
+export const LONG_QUEUE = 10;
 /** The minimum width for a count. */
 const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
@@ -112,7 +112,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
     >
       <TrafficWhy
         className="store-pile"
-        says={t('{store}: {waits}', { store: nodeName(store), waits })}
+        text={t('{store}: {waits}', { store: nodeName(store), waits })}
         // While a fault tool is active, the pile is not a button, so that clicks reach the link behind it.
         isPlain={hasTool || points.length === 0}
         // Leave short queues out of the tab order, because they keep appearing and disappearing.
@@ -140,7 +140,9 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
         </svg>
         {isLabeled && (
           <span style={place} aria-hidden="true">
-            {queueLabel !== null && <b data-full={queued >= LONG || undefined}>{queueLabel}</b>}
+            {queueLabel !== null && (
+              <b data-full={queued >= LONG_QUEUE || undefined}>{queueLabel}</b>
+            )}
             {keyLabel !== null && <b className="key-count">{keyLabel}</b>}
           </span>
         )}

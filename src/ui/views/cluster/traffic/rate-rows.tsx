@@ -54,7 +54,7 @@ export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
       <span className="replica-rate" style={{ fontSize: size }}>
         {rate}
       </span>
-      {props.hasTimer && <Timer card={card} isAlways={false} room={0} />}
+      {props.hasTimer && <Timer card={card} showsAlways={false} room={0} />}
       {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
     </StoreCard>
   );

@@ -18,7 +18,7 @@ export function Skipped({ rate, isShort }: Props): ReactNode {
   return (
     <span className="traffic-skipped" data-short={isShort || undefined}>
       {rate > 0 && (
-        <TrafficWhy className="traffic-count" says={words} title={skipReason()}>
+        <TrafficWhy className="traffic-count" text={words} title={skipReason()}>
           {words}
         </TrafficWhy>
       )}

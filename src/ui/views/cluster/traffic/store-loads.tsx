@@ -18,7 +18,7 @@ import { boundingBox } from '../layout/glide.ts';
 import { boxIn, LABEL_HEIGHT, marginOf } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
-import { isCountBeside, LONG, Queue } from './queue.tsx';
+import { isCountBeside, LONG_QUEUE, Queue } from './queue.tsx';
 import { NOTE, PILE, queueId } from './traffic-layout.ts';
 
 export function StoreLoads({
@@ -48,7 +48,7 @@ export function StoreLoads({
             isLaneTaken={faults.length > 0}
             queued={load.waiting}
             keyWaits={load.keyWaits}
-            isMarked={load.waiting >= Math.min(LONG, longest)}
+            isMarked={load.waiting >= Math.min(LONG_QUEUE, longest)}
             box={boxIn(boxes, queueId(store))}
           />
           <Bar store={store} traffic={load} box={boxIn(boxes, store)} />

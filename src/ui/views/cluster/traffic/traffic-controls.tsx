@@ -142,7 +142,7 @@ function Rate({ rate, change, children }: RateProps): ReactNode {
       <Slider
         className="slider"
         name={t('Requests a second')}
-        says={text}
+        valueText={text}
         value={Math.max(RATE_STEP, draft ?? rate)}
         min={RATE_STEP}
         max={RATE_MAX}

@@ -17,11 +17,11 @@ function useHasWhy(): boolean {
 interface Props extends Pick<ComponentProps<'span'>, 'style' | 'tabIndex' | 'title' | 'children'> {
   readonly className: string;
   /** The statistic as text, used as the start of the button's accessible name. */
-  readonly says: string;
+  readonly text: string;
   readonly isPlain?: boolean;
 }
 
-export function TrafficWhy({ className, says, isPlain, tabIndex, ...shared }: Props): ReactNode {
+export function TrafficWhy({ className, text, isPlain, tabIndex, ...shared }: Props): ReactNode {
   const live = useLive();
   if (!useHasWhy() || isPlain) return <span className={className} {...shared} />;
   // Import this lazily, so that embeds, which have no “Why?” panel, never load it.
@@ -32,7 +32,7 @@ export function TrafficWhy({ className, says, isPlain, tabIndex, ...shared }: Pr
       type="button"
       className={`${className} traffic-why`}
       title={t('Where does the time go?')}
-      aria-label={t('{figure}: where does the time go?', { figure: says })}
+      aria-label={t('{figure}: where does the time go?', { figure: text })}
       tabIndex={tabIndex}
       onClick={() => void ask()}
       {...shared}

@@ -37,10 +37,10 @@ function waitStyle(wait: TimerWait, { store }: ElectionStore, props: ElectionPro
   const timed = [t('waits {time}', { time }), time];
   const timerRef = `timer:${store}`;
   const plain = { hue: 'cloth', look: 'solid' } as const;
-  if (facts.firsts.includes(wait)) {
+  if (facts.expiredTimers.includes(wait)) {
     const refs = ['mark:first'];
     if (!isMarked('mark:first')) return { ...plain, labels: timed, refs };
-    const labels = facts.firsts.length > 1 ? timed : [t('Ends first'), t('First')];
+    const labels = facts.expiredTimers.length > 1 ? timed : [t('Ends first'), t('First')];
     return { hue: 'election', look: 'solid', labels, refs, isMarked: true };
   }
   if (wait.end === 'ran-out') return { ...plain, labels: timed };

@@ -34,15 +34,15 @@ function StoreTerms(props: ElectionProps & { layout: ElectionLayout }): ReactNod
 }
 
 function TimersAndBallots(props: ElectionProps): ReactNode {
-  const { facts, room, narrow, isMarked } = props;
+  const { facts, space, narrow, isMarked } = props;
   const layout = layOutElection(props);
   const beforeZero = [0, layout.lanes.x(layout.zero) - 12] as const;
   return (
-    <FigureSvg width={room.width} height={layout.height} narrow={narrow} handles={layout.grips}>
+    <FigureSvg width={space.width} height={layout.height} narrow={narrow} handles={layout.grips}>
       {layout.titleY !== null && (
         <Title
           y={layout.titleY}
-          width={room.width}
+          width={space.width}
           narrow={narrow}
           about={t('time runs to the right')}
         >

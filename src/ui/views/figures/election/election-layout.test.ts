@@ -13,7 +13,9 @@ test('with a client’s lane, the axis and the ballots still fit a laptop', asyn
     const facts = ELECTION.facts(run, ask);
     const props = { facts, narrow: false, isSecret: false, isMarked: () => false, handles: [] };
     for (const height of [440, 488, 596])
-      expect(layOutElection({ ...props, room: { width: 918, height } }).height, where).toBe(height);
+      expect(layOutElection({ ...props, space: { width: 918, height } }).height, where).toBe(
+        height,
+      );
   });
   expect.hasAssertions();
 });
@@ -23,7 +25,7 @@ test('a running timer’s length labels its end, and not the part that has passe
     if (where !== 'elect/timers') return;
     const facts = ELECTION.facts(run, ask);
     const props = { facts, narrow: false, isSecret: false, isMarked: () => false, handles: [] };
-    const { lanes, deadlines } = layOutElection({ ...props, room: { width: 918, height: 488 } });
+    const { lanes, deadlines } = layOutElection({ ...props, space: { width: 918, height: 488 } });
     expect(
       lanes.lanes.flatMap(({ bars }) => bars.flatMap(({ labels }) => labels)).join(' '),
     ).not.toMatch(/\d/);

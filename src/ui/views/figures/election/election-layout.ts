@@ -65,9 +65,9 @@ export interface ElectionLayout {
 
 /** Whether there is room to list a lone candidate's missing votes beside its stack of ballots instead of below it. */
 export const hasListBeside = (
-  { facts, room }: ElectionProps,
+  { facts, space }: ElectionProps,
   { candidacies }: VoteRound,
-): boolean => candidacies.length === 1 && room.width / facts.opened.length >= 400;
+): boolean => candidacies.length === 1 && space.width / facts.roundsWithBallots.length >= 400;
 
 /** The height of the row below a lane for the handle that sets when its store comes back. */
 const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
@@ -103,7 +103,7 @@ function deadlinesOf(props: ElectionProps, grips: readonly ElectionHandle[]): De
     if (facts.to < facts.now) return [];
     if (last?.kind === 'follows' && facts.show.includes('heartbeats') && deadline !== null)
       return [{ store, from: last.to, at: deadline }];
-    const isFirst = waits.some((wait) => facts.firsts.includes(wait));
+    const isFirst = waits.some((wait) => facts.expiredTimers.includes(wait));
     const isBehind = isMarked('mark:first') && !isFirst && !isSecret;
     const wait =
       (isBehind ? waits.find((each) => isOvertaken(each, facts)) : undefined) ??
@@ -143,23 +143,23 @@ function zeroOf({ facts }: ElectionProps): Micros {
 }
 
 export function nameCardOf(elector: ElectionStore, { facts }: ElectionProps): NameCardData {
-  const { store, standing } = elector;
-  const isLeader = standing === 'leader';
+  const { store, status } = elector;
+  const isLeader = status === 'leader';
   return {
     name: nodeName(store),
     status: statusWord(elector, facts),
-    look: cardLook(standing),
+    look: cardLook(status),
     refs: [`store:${store}`, ...(isLeader ? ['mark:leader'] : [])],
   };
 }
 
 /** Interpolates each height between its minimum and maximum to fit the available space. */
 function heightsOf(props: ElectionProps, slots: number, extra: number) {
-  const { facts, room, narrow } = props;
+  const { facts, space, narrow } = props;
   const count = Math.max(1, facts.stores.length);
   // With handles, always reserve space for ballots, so that the lanes stay put if a drag removes the only round.
   const mayHaveBallots = props.handles.length > 0 && !facts.show.includes('no-ballots');
-  const hasStacks = facts.opened.length > 0 || mayHaveBallots;
+  const hasStacks = facts.roundsWithBallots.length > 0 || mayHaveBallots;
   const heightsAt = (fraction: number) => {
     const between = (low: number, high: number): number => low + (high - low) * fraction;
     const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 88 : 120);
@@ -170,26 +170,26 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
     const funnel = between(4, 26);
     const stacks =
       between(narrow ? 62 : 76, 120) +
-      slots * between(narrow ? 19 : 25, facts.opened.length > 1 ? 46 : 66);
+      slots * between(narrow ? 19 : 25, facts.roundsWithBallots.length > 1 ? 46 : 66);
     const lanes = count * (lane + gap) + (client && client + gap) + extra;
     const total = head + lanes + AXIS + (hasStacks ? funnel + stacks : 0);
     return { lane, gap, head, client, funnel, stacks, total };
   };
   const minTotal = heightsAt(0).total;
   const maxTotal = heightsAt(1).total;
-  const title = room.height - minTotal < 70 ? 0 : narrow ? 26 : 36;
-  const fit = (room.height - title - 2 - minTotal) / (maxTotal - minTotal);
+  const title = space.height - minTotal < 70 ? 0 : narrow ? 26 : 36;
+  const fit = (space.height - title - 2 - minTotal) / (maxTotal - minTotal);
   return { ...heightsAt(Math.max(0, Math.min(1, fit))), title };
 }
 
 export function layOutElection(props: ElectionProps): ElectionLayout {
-  const { facts, room, narrow, isMarked } = props;
+  const { facts, space, narrow, isMarked } = props;
   const grips = electionHandlesOf(props);
   const deadlines = deadlinesOf(props, grips);
   const returns = grips.filter(({ held }) => held.place === 'heal').map(({ store }) => store);
   const slots = Math.max(
     grips.length > 0 ? facts.stores.length + (narrow ? Math.min(1, returns.length) : 0) : 0,
-    ...facts.opened.map((round) => {
+    ...facts.roundsWithBallots.map((round) => {
       const { above, below } = rowsOf(facts, round, props.isSecret);
       return hasListBeside(props, round) ? Math.max(above, below) : above + below;
     }),
@@ -201,15 +201,15 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   };
   const heights = heightsOf(props, slots, sum(facts.stores, rowBelow));
   const { lane, gap, title, total } = heights;
-  const spare = Math.max(0, room.height - 2 - title - total);
+  const spare = Math.max(0, space.height - 2 - title - total);
   const lanesTop = title + heights.head + spare * 0.35;
   const termWidth = facts.show.includes('store-terms') ? (narrow ? 54 : 96) : 0;
   const lanes = facts.stores.map((elector): FigureLane => {
-    const named = nameCardOf(elector, props);
+    const nameCard = nameCardOf(elector, props);
     return {
       key: elector.store,
-      named,
-      isMarked: named.refs.some(isMarked),
+      nameCard,
+      isMarked: nameCard.refs.some(isMarked),
       height: lane,
       barHeight: Math.max(narrow ? 20 : 26, lane * 0.56),
       gap: gap + rowBelow(elector),
@@ -221,7 +221,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     const refs = [`client:${node}`];
     lanes.push({
       key: node,
-      named: { name: nodeName(node), status: null, look: 'follower', refs },
+      nameCard: { name: nodeName(node), status: null, look: 'follower', refs },
       isMarked: refs.some(isMarked),
       height: heights.client,
       barHeight: Math.max(narrow ? 20 : 26, lane * 0.5),
@@ -233,7 +233,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const placed = layOutLanes({
     left: 4,
     top: lanesTop,
-    width: room.width - 8,
+    width: space.width - 8,
     narrow,
     from: facts.from,
     to: endOf(props, grips, deadlines),
@@ -244,7 +244,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const middleOf = (store: NodeId): number => placed.lanes.find(({ key }) => key === store)?.y ?? 0;
   const stacksTop = placed.bottom + AXIS + heights.funnel;
   return {
-    height: Math.max(room.height, Math.ceil(title + total)),
+    height: Math.max(space.height, Math.ceil(title + total)),
     titleY: title === 0 ? null : title / 2 - 2 + spare * 0.35,
     lanes: {
       ...placed,
@@ -270,6 +270,6 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       return { x: x(from), y: middleOf(store) - lane / 2 - 2, width, height: lane + 4 };
     }),
     deadlines,
-    stacks: { x: 4, y: stacksTop, width: room.width - 8, height: heights.stacks },
+    stacks: { x: 4, y: stacksTop, width: space.width - 8, height: heights.stacks },
   };
 }

@@ -13,22 +13,22 @@ import { nameCardOf } from './election-layout.ts';
 const EDGE = 6;
 
 /** The stores are arranged clockwise in two rows, so three of them form the same triangle as in the cluster picture. */
-function boxOf({ facts: { stores }, room }: ElectionProps, i: number): Box {
+function boxOf({ facts: { stores }, space }: ElectionProps, i: number): Box {
   const above = Math.floor(stores.length / 2);
   const below = stores.length - above;
-  const width = Math.min(280, (0.8 * room.width) / below);
-  const height = Math.min(170, 0.37 * room.height);
+  const width = Math.min(280, (0.8 * space.width) / below);
+  const height = Math.min(170, 0.37 * space.height);
   const middle = i < above ? (i + 0.5) / above : 1 - (i - above + 0.5) / below;
-  const y = i < above ? EDGE : room.height - height - 3 * EDGE;
-  return { x: middle * room.width - width / 2, y, width, height };
+  const y = i < above ? EDGE : space.height - height - 3 * EDGE;
+  return { x: middle * space.width - width / 2, y, width, height };
 }
 
 export function LinkedStores(props: ElectionProps): ReactNode {
-  const { facts, room, narrow, isMarked } = props;
+  const { facts, space, narrow, isMarked } = props;
   const { data, stores } = facts;
   const centers = stores.map((_, i) => centreOf(boxOf(props, i)));
   return (
-    <FigureSvg {...room}>
+    <FigureSvg {...space}>
       {centers.flatMap((from, i) =>
         centers
           .slice(0, i)
@@ -41,7 +41,7 @@ export function LinkedStores(props: ElectionProps): ReactNode {
         const size = Math.max(12, Math.min(20, box.width / 11, box.height / 6));
         return (
           <HtmlBox key={name} refs={refs} box={box} size={size} isMarked={refs.some(isMarked)}>
-            <StoreCard look={cardLook(elector.standing)} name={name} words={status}>
+            <StoreCard look={cardLook(elector.status)} name={name} words={status}>
               <p className="election-copy">
                 {data && copy ? (
                   <b>{dataWords(data, copy)}</b>

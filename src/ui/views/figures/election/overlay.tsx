@@ -68,7 +68,7 @@ function leadNote(
   taken: readonly Box[],
 ): NoteRequest[] {
   const { facts, narrow, isMarked } = props;
-  const [first, second] = facts.firsts;
+  const [first, second] = facts.expiredTimers;
   const owner = facts.stores.find(({ spans }) => spans.some((span) => span === first));
   const lane = laneOf(layout, owner?.store ?? '');
   const [next] = layout.deadlines
@@ -90,7 +90,7 @@ function leadNote(
 }
 
 export function Overlay(props: ElectionProps & { layout: ElectionLayout }): ReactNode {
-  const { facts, room, narrow, isMarked, layout } = props;
+  const { facts, space, narrow, isMarked, layout } = props;
   const { x } = layout.lanes;
   const radius = narrow ? 9 : 15;
   const hasHandle = (span: unknown) => layout.grips.some(({ wait }) => wait === span);
@@ -108,7 +108,7 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
   const boxes = [
     ...clocks.map((at) => around(at, radius)),
     ...remainders.map(({ to }) => around(to, radius)),
-    ...layout.grips.map((grip) => handleBox(grip, narrow, room.width)),
+    ...layout.grips.map((grip) => handleBox(grip, narrow, space.width)),
     ...[...requests, ...beats].map((arrow) => corridorOf(arrow, 2)),
   ];
   const noteRequests = [

@@ -70,7 +70,7 @@ function Stack(props: StackProps): ReactNode {
   });
   const ballot = (vote: Vote, box: Box): ReactNode => {
     const [state, name] = VOTES[vote.state];
-    const mark = round === facts.opened.at(-1) || state === 'refused' ? name : null;
+    const mark = round === facts.roundsWithBallots.at(-1) || state === 'refused' ? name : null;
     const textSpace = box.width - height - largest / 2;
     const wordings = ballotWords(vote, round);
     const { size } = fitted(wordings, [small, largest], textSpace);
@@ -107,7 +107,7 @@ function Stack(props: StackProps): ReactNode {
 
 /** Draws the labeled line that a stack of ballots must reach to win. */
 function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): ReactNode {
-  const isHighlighted = isMarked('mark:majority') && round === facts.opened.at(-1);
+  const isHighlighted = isMarked('mark:majority') && round === facts.roundsWithBallots.at(-1);
   const wordings = majorityWords(round.needed ?? 0);
   const { text, size } = fitted(wordings, [minFontSize(narrow), box.height - 4], box.width - 20);
   const x = box.x + box.width;
@@ -137,7 +137,10 @@ function Panel(props: PanelProps): ReactNode {
   const isBeside = hasListBeside(props, round) && below > 0;
   const rows = isBeside ? Math.max(above, below) : above + below;
   const free = box.height - head - foot - line - pad / 3;
-  const slot = Math.min(narrow || facts.opened.length > 1 ? 46 : 70, free / Math.max(1, rows));
+  const slot = Math.min(
+    narrow || facts.roundsWithBallots.length > 1 ? 46 : 70,
+    free / Math.max(1, rows),
+  );
   const baseline =
     box.y + head + line + (free - rows * slot) / 2 + (isBeside ? rows : above) * slot;
   const candidacies = round.candidacies.toSorted((a, b) => a.store.localeCompare(b.store));
@@ -145,7 +148,7 @@ function Panel(props: PanelProps): ReactNode {
   const titles = roundTitles(round, facts);
   const wordings = titles.map((parts) => parts.map(({ text }) => text).join(''));
   const title = fitted(wordings, [small, Math.min(head - 8, isMarked(term) ? 28 : 24)], width);
-  const isNewest = round === facts.opened.at(-1);
+  const isNewest = round === facts.roundsWithBallots.at(-1);
   const x = box.x + pad;
   const lineY = baseline - slot * (round.needed ?? 0) - line - 2;
   const lineBox = { x, y: lineY, width: isBeside ? column : width, height: line };
@@ -192,26 +195,26 @@ function Panel(props: PanelProps): ReactNode {
 
 /** Draws the rounds below the lanes. A lone panel is only as wide as its stacks need, and stays near its band. */
 export function Rounds(props: Props): ReactNode {
-  const { facts, room, narrow, isSecret, layout } = props;
+  const { facts, space, narrow, isSecret, layout } = props;
   const { stacks: area, lanes } = layout;
   const small = minFontSize(narrow);
   const [gap, overhang] = narrow ? [8, 6] : [24, 14];
-  const share = (area.width + gap) / facts.opened.length - gap;
-  let captionLimit = room.width;
+  const share = (area.width + gap) / facts.roundsWithBallots.length - gap;
+  let captionLimit = space.width;
   // Place the newest round first, because its caption has priority.
-  return facts.opened.toReversed().map((round, age) => {
+  return facts.roundsWithBallots.toReversed().map((round, age) => {
     const left = lanes.x(round.from) - overhang;
-    const right = Math.min(room.width, lanes.x(round.to) + overhang);
+    const right = Math.min(space.width, lanes.x(round.to) + overhang);
     const hasList = hasListBeside(props, round) && rowsOf(facts, round, isSecret).below > 0;
     const idealWidth = (round.candidacies.length + (hasList ? 1 : 0.4)) * WIDEST_COLUMN;
-    const width = facts.opened.length > 1 ? share : Math.min(share, idealWidth);
-    const start = area.x + (facts.opened.length - 1 - age) * (share + gap);
+    const width = facts.roundsWithBallots.length > 1 ? share : Math.min(share, idealWidth);
+    const start = area.x + (facts.roundsWithBallots.length - 1 - age) * (share + gap);
     const x = Math.max(start, Math.min((left + right - width) / 2, start + share - width));
     const box = { ...area, x, width };
     const neck = Math.min(lanes.bottom + 26, box.y);
     const caption = roundCaption(round, facts);
     const half = textWidth(caption, small, true) / 2;
-    const middle = Math.min((left + right) / 2, room.width - half);
+    const middle = Math.min((left + right) / 2, space.width - half);
     const hasCaption = middle + half <= captionLimit;
     captionLimit = middle - half - 8;
     return (

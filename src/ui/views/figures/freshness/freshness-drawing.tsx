@@ -26,7 +26,7 @@ import {
 import { figureView } from '../figure-view.tsx';
 
 type Props = DrawingProps<FreshnessFacts>;
-type Row = Pick<FigureLane, 'key' | 'named' | 'bars'>;
+type Row = Pick<FigureLane, 'key' | 'nameCard' | 'bars'>;
 
 const SECOND = 1_000_000;
 /** The height above the lanes for the read's handle. */
@@ -38,7 +38,7 @@ const BADGE_MARGIN = 10;
 const FreshnessDrawing = (props: Props): ReactNode =>
   props.facts.showsTimes ? <ReadDurations {...props} /> : <RecentPast {...props} />;
 
-function ReadDurations({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
+function ReadDurations({ facts: { times }, space, narrow, isMarked }: Props): ReactNode {
   const lanes = times.map(({ kind, client, store, took }): FigureLane => {
     const ref = `mark:${kind}-read`;
     const time = duration(took);
@@ -51,9 +51,9 @@ function ReadDurations({ facts: { times }, room, narrow, isMarked }: Props): Rea
     const bar = { key: kind, from: 0, to: took, labels, refs: [ref], isMarked: isLarge };
     return {
       key: kind,
-      named: { name: readName(kind), status: null, look: 'follower', refs: [] },
+      nameCard: { name: readName(kind), status: null, look: 'follower', refs: [] },
       isMarked: false,
-      height: Math.min(56, Math.max(32, (room.height - AXIS) / 3 - 2 * GAP - 2)),
+      height: Math.min(56, Math.max(32, (space.height - AXIS) / 3 - 2 * GAP - 2)),
       gap: 2 * GAP,
       sides: ['right'],
       bars: [{ ...bar, hue, look: 'soft' }],
@@ -61,7 +61,7 @@ function ReadDurations({ facts: { times }, room, narrow, isMarked }: Props): Rea
   });
   const to = axisEnd(0, Math.max(...times.map(({ took }) => took)));
   const nameWidth = narrow ? 116 : 170;
-  const { width } = room;
+  const { width } = space;
   const layout = layOutLanes({ left: 0, top: 4, width, narrow, from: 0, to, nameWidth, lanes });
   return (
     <FigureSvg width={width} height={layout.bottom + AXIS}>
@@ -94,7 +94,7 @@ const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row
     if (lockedFrom !== null)
       bars.push({ ...lock, hue: 'lock', look: isRolledBack ? 'dashed' : 'soft', labels });
     const key = `key:${name}`;
-    return { key, named: { name, status: null, look: 'key', refs: [key] }, bars };
+    return { key, nameCard: { name, status: null, look: 'key', refs: [key] }, bars };
   });
 
 /** Returns the stores that served a refused stale read when the client retried it as an ordinary read. */
@@ -128,7 +128,7 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
     const look = !isUp ? 'down' : leads ? 'leader' : 'follower';
     return {
       key,
-      named: { name: nodeName(store), status, look, refs: [key] },
+      nameCard: { name: nodeName(store), status, look, refs: [key] },
       bars: [{ ...rest, hue: 'cloth', look: 'dashed' }, safe],
     };
   });
@@ -148,9 +148,9 @@ function besideLine(layout: LanesLayout, x: number): LanesLayout {
 }
 
 function RecentPast(props: Props): ReactNode {
-  const { facts, room, narrow, isMarked, isSecret, handles } = props;
+  const { facts, space, narrow, isMarked, isSecret, handles } = props;
   const { now, read } = facts;
-  const { width } = room;
+  const { width } = space;
   const held = handles.find(({ place }) => place === 'read');
   const switches = handles.filter((each) => each !== held);
   const ages = held?.values.map((value) => Number(value) || 0);
@@ -160,7 +160,7 @@ function RecentPast(props: Props): ReactNode {
   const steps = Math.ceil(maxAge / step);
   const rows = [...keyRows(props), ...(facts.showsReplicas ? replicaRows(props) : [])];
   const top = held ? HEAD : 3 * GAP;
-  const free = room.height - top - AXIS - (switches.length > 0 ? TRACK : 0);
+  const free = space.height - top - AXIS - (switches.length > 0 ? TRACK : 0);
   const height = Math.max(24, Math.min(48, Math.floor(free / rows.length) - GAP));
   const layout = layOutLanes({
     left: 4,

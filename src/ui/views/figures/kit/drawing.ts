@@ -20,7 +20,7 @@ export type FigureHandle = HandlePlacement<HandleValue>;
 export interface DrawingProps<Facts> {
   readonly facts: Facts;
   /** The size to fill. A drawing that needs more height grows and scrolls. */
-  readonly room: Size;
+  readonly space: Size;
   /** Whether the space is as narrow as a phone, where the font size may drop from 14 to 12. */
   readonly narrow: boolean;
   /** Whether the step highlights this entity, which is then drawn largest. */

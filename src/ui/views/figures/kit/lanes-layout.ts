@@ -29,7 +29,7 @@ export interface LaneBar extends LaneInterval {
 
 export interface FigureLane {
   readonly key: string;
-  readonly named: NameCardData;
+  readonly nameCard: NameCardData;
   readonly isMarked: boolean;
   readonly height: number;
   /** The bars' height, if it is less than the lane's. */

@@ -16,9 +16,9 @@ import { Line, HtmlBox, Markable, Tile } from './primitives.tsx';
 
 /** Draws each lane's name and bars. The bars' labels are placed separately, by `labelLanes`. */
 export function Lanes({ layout: { lanes, narrow } }: { layout: LanesLayout }): ReactNode {
-  return lanes.map(({ key, named, card, isMarked, bars }) => (
+  return lanes.map(({ key, nameCard, card, isMarked, bars }) => (
     <g key={key} data-lane={key}>
-      <NameCard {...named} box={card} narrow={narrow} isMarked={isMarked} />
+      <NameCard {...nameCard} box={card} narrow={narrow} isMarked={isMarked} />
       {bars.map(({ key: id, look, ...bar }) => {
         if (look === 'key') return <KeyBar key={id} {...bar} narrow={narrow} />;
         return (

@@ -48,7 +48,7 @@ export function FigureSvg(props: FigureSvgProps) {
 }
 
 function useMarkable(refs: readonly string[]) {
-  const isLit = useMarks(({ lit }) => lit !== null && refs.includes(lit));
+  const isLit = useMarks(({ hovered }) => hovered !== null && refs.includes(hovered));
   const ref = useMarks(({ hues }) => refs.find((each) => each in hues)) ?? refs[0];
   if (ref === undefined) return {};
   return { 'data-ref': refs.join(' '), 'data-lit': isLit || undefined, ...highlightOnHover(ref) };

@@ -80,7 +80,7 @@ function sideOf(
   if (copy !== null && copy.home === null) return 'copy';
   if (facts.data !== null) return facts.read === null ? 'data' : 'read';
   if (facts.link !== null) return 'link';
-  return facts.showsWinners && facts.prospects.length > 0 && !isSecret ? 'winners' : null;
+  return facts.showsWinners && facts.forecasts.length > 0 && !isSecret ? 'winners' : null;
 }
 
 function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[]) {
@@ -97,7 +97,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly LogsColumn[])
   const copy = copyHandle === undefined ? null : copyPlanOf(facts, columns, copyHandle);
   const side = sideOf(props, copy);
   const needs = {
-    space: props.room,
+    space: props.space,
     narrow,
     rows: rows.length,
     marked,

@@ -23,7 +23,7 @@ function ballotsOf({ facts: { voters, needed }, layout: { side, narrow } }: Logs
 
 function outcomeWords(
   { facts }: LogsContext,
-  { store, votes, wins, keeps }: VoteForecast,
+  { store, votes, wins, hasEntry }: VoteForecast,
 ): string[] {
   const { subject, voters } = facts;
   const name = nodeName(store);
@@ -35,11 +35,11 @@ function outcomeWords(
       t('No (context: it can win)'),
     ];
   const short = [t('Yes, {count} of {voters}', { count, voters }), t('Yes (context: it can win)')];
-  if (subject === null || (!keeps && !rivalsIn(facts).includes(store)))
+  if (subject === null || (!hasEntry && !rivalsIn(facts).includes(store)))
     return [t('{name} could win', { name }), ...short];
   const write = entryName(subject.entry);
   return [
-    keeps
+    hasEntry
       ? t('{name} would keep {write}', { name, write })
       : t('{name} would erase {write}', { name, write }),
     ...short,
@@ -127,7 +127,7 @@ export function NextWinners({ context }: { readonly context: LogsContext }) {
         </>
       )}
       {facts.rows.map(({ store }, at) => {
-        const forecast = facts.prospects.find((each) => each.store === store);
+        const forecast = facts.forecasts.find((each) => each.store === store);
         const row = layout.rows[at];
         if (forecast === undefined || row === undefined) return null;
         return (

@@ -33,9 +33,9 @@ interface Props extends DrawingProps<MajorityFacts> {
 /** A card narrower than this has room only for its name and value. */
 const SLIM = 72;
 
-function lookOf({ standing }: Card): ReplicaStatus {
-  if (standing === 'vacant' || standing === 'tombstone') return 'empty';
-  return standing === 'learner' || standing === 'empty' ? standing : cardLook(standing);
+function lookOf({ status }: Card): ReplicaStatus {
+  if (status === 'vacant' || status === 'tombstone') return 'empty';
+  return status === 'learner' || status === 'empty' ? status : cardLook(status);
 }
 
 function Value({ facts, card: { copy, store }, width, size, isMarked }: Props): ReactNode {

@@ -120,22 +120,22 @@ function Actor(props: Props & { name: string; id: string; remark: CardRemark | n
 }
 
 function MajorityDrawing(props: Props): ReactNode {
-  const { facts, room, narrow, isSecret } = props;
+  const { facts, space, narrow, isSecret } = props;
   const { cards, bounds, region, request } = facts;
   const heading = majorityHeading(facts);
   const client = request?.client ?? 'c1';
   const hasStacks = shows(facts, 'stacks') && !isSecret;
   const outlines = outlinesOf(facts).slice(0, 2);
   const hasLists = shows(facts, 'lists') && outlines[1]?.mark === 'old-voters';
-  const column = Math.min(WIDEST_COLUMN, (room.width - 4) / Math.max(1, cards.length));
+  const column = Math.min(WIDEST_COLUMN, (space.width - 4) / Math.max(1, cards.length));
   const margin = Math.round(Math.min(18, Math.max(5, column / 13)));
   const width = column - 2 * margin;
-  const free = room.height - (hasStacks ? stacksHeight(props) : 0);
+  const free = space.height - (hasStacks ? stacksHeight(props) : 0);
   const size = Math.floor(
     Math.max(minFontSize(narrow), Math.min(24, width / 10.5, free / (hasStacks ? 20 : 25))),
   );
   const style = {
-    ...room,
+    ...space,
     fontSize: size,
     '--margin': `${margin}px`,
     '--width': `${column * cards.length}px`,

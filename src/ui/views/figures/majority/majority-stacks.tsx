@@ -15,15 +15,15 @@ import { HtmlMarkable, FigureSvg } from '../kit/primitives.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
 
-export const stacksHeight = ({ room, narrow }: Props): number =>
-  Math.max(narrow ? 150 : 210, Math.min(330, Math.round(0.44 * room.height)));
+export const stacksHeight = ({ space, narrow }: Props): number =>
+  Math.max(narrow ? 150 : 210, Math.min(330, Math.round(0.44 * space.height)));
 
 export function Stacks(props: Props): ReactNode {
-  const { facts, room, narrow, isMarked, handles } = props;
+  const { facts, space, narrow, isMarked, handles } = props;
   const held = handles.find(({ place }) => place === 'replicas');
   const sizes = stackSizes({ ...facts, stores: Math.max(facts.stores, held?.values.length ?? 0) });
   const namesWidth = narrow ? 76 : 190;
-  const column = Math.min(180, (room.width - namesWidth) / sizes.length);
+  const column = Math.min(180, (space.width - namesWidth) / sizes.length);
   const voterCount = facts.count?.voters.length ?? 0;
   // An even number of replicas tolerates no more failures than the odd number below it.
   const even = voterCount + (voterCount % 2);

@@ -42,11 +42,11 @@ export function tallyOf(
   box: PlacedBox,
 ): Tally | null {
   if (subject?.kind !== 'merge' || isSecret) return null;
-  const { doubts, voters } = subject;
-  if (box.origin === 'frozen' && show.includes('ballots') && doubts.length > 0) {
+  const { rollbackRequests, voters } = subject;
+  if (box.origin === 'frozen' && show.includes('ballots') && rollbackRequests.length > 0) {
     const stores = voters.map((store) => ({
       store,
-      isDone: doubts.some((each) => each.store === store),
+      isDone: rollbackRequests.some((each) => each.store === store),
     }));
     const about = t('Asked to roll back ({needed} of {total} needed):', {
       needed: Math.floor(voters.length / 2) + 1,

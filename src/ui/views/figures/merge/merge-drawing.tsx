@@ -42,7 +42,7 @@ function subtitle({ facts: { subject } }: MergeProps): string {
 }
 
 function MergeDrawing(props: MergeProps): ReactNode {
-  const { facts, room, narrow } = props;
+  const { facts, space, narrow } = props;
   const layout = layOutMerge(props);
   const marks = mergeMarksOf(props, layout);
   const { clients, boxes, handles } = layout;
@@ -50,8 +50,8 @@ function MergeDrawing(props: MergeProps): ReactNode {
   const { lease, attempts, mismatch, join } = marks;
   const strokes = mismatch === null ? attempts : [...attempts, mismatch];
   return (
-    <FigureSvg width={room.width} height={layout.height} narrow={narrow} handles={handles}>
-      <Title width={room.width} narrow={narrow} about={subtitle(props)}>
+    <FigureSvg width={space.width} height={layout.height} narrow={narrow} handles={handles}>
+      <Title width={space.width} narrow={narrow} about={subtitle(props)}>
         {MERGE.title()}
       </Title>
       {boxes.map(({ box, region, epoch, origin, refs, isMarked }) => (

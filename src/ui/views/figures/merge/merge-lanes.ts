@@ -62,7 +62,7 @@ export function clientLanes(
     const clientOps = operations.filter((operation) => operation.client === client);
     return {
       key: client,
-      named: { name: client, status: t('client'), look: 'follower', refs: [ref] },
+      nameCard: { name: client, status: t('client'), look: 'follower', refs: [ref] },
       isMarked: false,
       height,
       gap,

@@ -56,10 +56,10 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const newest = Math.max(from, ...boxes.map((box) => box.from));
   const instants = handles.flatMap((each) => each.values.map((value) => instantOf(each, value)));
   const last = Math.max(from + 1, to, ...instants);
-  const isBusy = facts.isUnderWay || facts.errands.length > 0;
+  const isBusy = facts.isUnderWay || facts.operations.length > 0;
   const before = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
   // A stage that has just begun has no width yet, so its label needs room after it.
-  const isOpen = facts.errands.some(
+  const isOpen = facts.operations.some(
     (operation) => operation.to === null && operation.stages.length > 0,
   );
   const share = isOpen ? 0.8 : narrow ? 0.95 : 0.97;
@@ -113,22 +113,22 @@ function layOutRows({ facts, handles }: MergeProps, area: Box, measures: typeof 
 }
 
 export function layOutMerge(props: MergeProps): MergeLayout {
-  const { facts, room, narrow, isMarked } = props;
-  const measures = MEASURES[narrow ? 'narrow' : room.height < 600 ? 'low' : 'wide'];
+  const { facts, space, narrow, isMarked } = props;
+  const measures = MEASURES[narrow ? 'narrow' : space.height < 600 ? 'low' : 'wide'];
   const { title, strip, lane, gap, pad, name, axis } = measures;
   const hasStrip = props.handles.some(({ place }) => place === 'start');
   const clients = layOutLanes({
     left: 2,
     top: title + (hasStrip ? strip : 0),
-    width: room.width - 4,
+    width: space.width - 4,
     narrow,
     nameWidth: name,
     from: facts.from,
     to: endOf(props),
-    lanes: clientLanes(facts.errands, facts.to, { height: lane, gap }, isMarked),
+    lanes: clientLanes(facts.operations, facts.to, { height: lane, gap }, isMarked),
   });
   const { x, bottom: top } = clients;
-  const free = { ...areaOf(clients), y: top, height: room.height - top - axis };
+  const free = { ...areaOf(clients), y: top, height: space.height - top - axis };
   const { rows, head, bottom } = layOutRows(props, free, measures);
   const boxes = facts.boxes.map((each): PlacedBox => {
     const y = (rows[each.first]?.box.y ?? top) - head;

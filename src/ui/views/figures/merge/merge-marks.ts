@@ -128,7 +128,7 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand
   return clients.lanes.flatMap(({ key, card, gap: height }) => {
     const y = card.y + card.height;
     const gap = { x: area.x, y, width: area.width, height };
-    const attempts = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
+    const attempts = facts.operations.flatMap((each) => (each.client === key ? each.attempts : []));
     return attempts.flatMap((attempt): AttemptStroke[] => {
       // Skip attempts from before the axis starts. Also hide a stale read during a question, because its arrow would
       // either give away the cause or point at the wrong Region.
@@ -157,8 +157,8 @@ function mismatchOf(
   { facts: { subject }, narrow }: MergeProps,
   layout: MergeLayout,
 ): MergeMarks['mismatch'] {
-  if (subject?.kind !== 'merge' || subject.doubts[0] === undefined) return null;
-  const { at } = subject.doubts[0];
+  if (subject?.kind !== 'merge' || subject.rollbackRequests[0] === undefined) return null;
+  const { at } = subject.rollbackRequests[0];
   const source = layout.boxes.find(({ region }) => region === subject.source)?.box;
   const found = boxAt(layout, subject.target, at);
   if (source === undefined || found === undefined) return null;
@@ -192,7 +192,7 @@ export function mergeMarksOf(props: MergeProps, layout: MergeLayout): MergeMarks
   const { facts, narrow } = props;
   const lease = leaseBand(props, layout);
   const locks = lockBands(props, layout);
-  const endings = facts.errands.flatMap((operation) => {
+  const endings = facts.operations.flatMap((operation) => {
     const lane = layout.clients.lanes.find(({ key }) => key === operation.client);
     if (operation.to === null || lane === undefined) return [];
     const [icon, hue] = endingOf(operation, facts.breach);

@@ -37,13 +37,17 @@ export interface MergeWords {
   readonly notes: Note[];
 }
 
-function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: MergeMarks): Box[] {
+function takenBy(
+  { narrow, space }: MergeProps,
+  { handles }: MergeLayout,
+  marks: MergeMarks,
+): Box[] {
   const strokes = [...marks.attempts, marks.mismatch, marks.join].filter((each) => each !== null);
   return [
     ...[...strokes, ...handles.map(({ stem }) => stem)].map((line) => corridorOf(line, 4)),
     ...strokes.flatMap(({ to, badge }) => (badge ? [around(to, badge.radius)] : [])),
     ...[...marks.keys, ...marks.locks].map(({ box }) => box),
-    ...handles.map((handle) => handleBox(handle, narrow, room.width)),
+    ...handles.map((handle) => handleBox(handle, narrow, space.width)),
   ];
 }
 
@@ -202,17 +206,17 @@ function answerNotes(
 
 /** The instants labeled on the axis, most important first. */
 export function milestonesOf(facts: MergeFacts): { at: Micros; text: string }[] {
-  const { subject, boxes, errands, from, to, isUnderWay, splitAskedAt } = facts;
+  const { subject, boxes, operations, from, to, isUnderWay, splitAskedAt } = facts;
   if (subject === null) return [];
   const merge = subject.kind === 'merge' ? subject : null;
-  const operation = errands.at(-1);
+  const operation = operations.at(-1);
   const isOk = operation?.outcome?.status === 'ok';
   const instants: [Micros | null | undefined, string][] = [
     [merge?.frozenAt, t('Freeze')],
     [merge?.state === 'merged' ? merge.endedAt : null, t('Merge')],
     [merge?.state === 'rolled-back' ? merge.endedAt : null, t('Roll back')],
     [boxes.find(isSplitAfter(from))?.from, t('Split')],
-    [merge?.doubts[0]?.at, t('Check')],
+    [merge?.rollbackRequests[0]?.at, t('Check')],
     [splitAskedAt, t('Split asked')],
     [isOk ? operation.to : null, operation?.isRead === true ? t('Answered') : t('Saved')],
     [isUnderWay ? to : null, t('Now')],

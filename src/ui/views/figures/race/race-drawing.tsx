@@ -23,14 +23,14 @@ const startOf = ({ round, lanes, axisY }: RoundLayout, value: HandleValue | null
 });
 
 function RaceDrawing(props: Props): ReactNode {
-  const { room, narrow } = props;
+  const { space, narrow } = props;
   const { rounds, height } = layOutRace(props);
   const [first] = rounds;
   const held = props.handles.find(({ place }) => place === 'start');
   const handles =
     first && held ? [{ held, spot: (value: HandleValue) => startOf(first, value) }] : [];
   return (
-    <FigureSvg width={room.width} height={height} narrow={narrow} handles={handles}>
+    <FigureSvg width={space.width} height={height} narrow={narrow} handles={handles}>
       {rounds.map((layout, i) => (
         <Round key={i} {...props} layout={layout} held={held} hasHandle={i === 0} />
       ))}
@@ -41,22 +41,22 @@ function RaceDrawing(props: Props): ReactNode {
 function Round(
   props: Props & { layout: RoundLayout; held: HandleRef | undefined; hasHandle: boolean },
 ) {
-  const { facts, room, narrow, isSecret, isMarked, layout, held, hasHandle } = props;
+  const { facts, space, narrow, isSecret, isMarked, layout, held, hasHandle } = props;
   const { round, titleY, lanes, frames, arrows, notes, losses, axisY } = layout;
   const [title, about] =
-    facts.isTimed && !isSecret && round.way !== null
-      ? modeHeading(round.way)
+    facts.isTimed && !isSecret && round.mode !== null
+      ? modeHeading(round.mode)
       : [t('Clients and keys'), t('time runs to the right')];
   const start = startOf(layout, held?.value ?? 0);
   const started = lanes.lanes.find(({ key }) => key === `client:${held?.of}`);
-  const grip = hasHandle && held && handleBox({ held, spot: () => start }, narrow, room.width);
+  const grip = hasHandle && held && handleBox({ held, spot: () => start }, narrow, space.width);
   const avoid = grip ? ([grip.x - 4, grip.x + grip.width + 4] as const) : ([0, 0] as const);
   const x = lanes.x(round.to);
   const now = round.isGoingOn && { until: round.to, named: [{ at: round.to, text: t('now') }] };
   const radius = isMarked('mark:lost') && !narrow ? 11 : 8;
   return (
-    <g data-round={round.way ?? undefined}>
-      <Title y={titleY} width={room.width} narrow={narrow} about={about}>
+    <g data-round={round.mode ?? undefined}>
+      <Title y={titleY} width={space.width} narrow={narrow} about={about}>
         {title}
       </Title>
       <TimeAxis layout={lanes} y={axisY} zero={round.from} avoid={avoid} {...now} />
@@ -68,7 +68,7 @@ function Round(
         </Markable>
       ))}
       {lanes.lanes
-        .filter(({ named, bars }) => bars.length === 0 || named.look === 'key')
+        .filter(({ nameCard, bars }) => bars.length === 0 || nameCard.look === 'key')
         .map(({ key, y }) => (
           <Line
             key={key}

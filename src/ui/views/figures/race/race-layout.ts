@@ -101,7 +101,7 @@ function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
 }
 
 export function layOutRace(props: Props): { rounds: RoundLayout[]; height: number } {
-  const { facts, room, narrow } = props;
+  const { facts, space, narrow } = props;
   const span = spanOf(props);
   const plans = facts.rounds
     .map((round) => ({ ...round, minLength: Math.floor(span * FUTURE_SHARE) }))
@@ -115,15 +115,15 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
     );
   const least = needed(heightsAt(0, narrow));
   const most = needed(heightsAt(1, narrow));
-  const share = Math.max(0, Math.min(narrow ? 0.6 : 1, (room.height - least) / (most - least)));
+  const share = Math.max(0, Math.min(narrow ? 0.6 : 1, (space.height - least) / (most - least)));
   const heights = heightsAt(share, narrow);
-  let top = Math.max(0, Math.floor((room.height - needed(heights)) / 2.5));
+  let top = Math.max(0, Math.floor((space.height - needed(heights)) / 2.5));
   const rounds = plans.map((plan) => {
     const placed = layOutRound(plan, { props, heights, top, span });
     top = placed.axisY + heights.axis - AXIS_LEAD;
     return placed;
   });
-  return { rounds, height: Math.max(room.height, least) };
+  return { rounds, height: Math.max(space.height, least) };
 }
 
 /** The extra space above the axis, for the top half of a handle. */
@@ -176,7 +176,7 @@ function laneOf(
     const ref = `key:${textOf(row.key.key)}`;
     return {
       key: ref,
-      named: { name: shown(row.key.key), status: null, look: 'key', refs: [ref] },
+      nameCard: { name: shown(row.key.key), status: null, look: 'key', refs: [ref] },
       isMarked: isMarked(ref),
       height: heights.key,
       barHeight: Math.max(19, heights.key * 0.8),
@@ -188,7 +188,7 @@ function laneOf(
   const isDead = diedAt !== null;
   return {
     key: ref,
-    named: {
+    nameCard: {
       name: client,
       status: isDead ? t('dead') : txn ? t('runs {txn}', { txn }) : t('client'),
       look: isDead ? 'down' : 'follower',
@@ -273,12 +273,12 @@ function layOutRound(
   options: RoundOptions,
 ): RoundLayout {
   const { props, heights, top, span } = options;
-  const { narrow, room, isMarked } = props;
+  const { narrow, space, isMarked } = props;
   const cuts = cutsOf(round);
   const lanes = layOutLanes({
     left: 5,
     top: top + heights.title,
-    width: room.width - 10,
+    width: space.width - 10,
     narrow,
     from: round.from,
     to: round.from + span + cutBefore(cuts, round.to),

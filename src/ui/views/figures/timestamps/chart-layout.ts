@@ -131,7 +131,7 @@ function gripOf(props: StampChartProps, start: TakeoverMarks | null): StampChart
     const middle = Math.min(y(clockMs - GRIP_MS), bottom - height / 2 + 2);
     return { x: start.ring.x - 12 - Math.max(width, widest) / 2, y: middle };
   };
-  return { spot, box: handleBox({ held, spot }, narrow, props.room.width) };
+  return { spot, box: handleBox({ held, spot }, narrow, props.space.width) };
 }
 
 function fallOf(dots: readonly StampDot[]): StampChart['fall'] {

@@ -22,7 +22,7 @@ function subtitle({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): st
 }
 
 function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
-  const { room, narrow, isMarked, isSecret } = props;
+  const { space, narrow, isMarked, isSecret } = props;
   const facts = isSecret ? withoutSpoilers(props.facts) : props.facts;
   const placed = layOutTimestamps({ ...props, facts });
   const { axis, lanes, chart, chartNotes, moment, handles, rail, height } = placed;
@@ -34,8 +34,8 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const handleX = moment && x(instantOf(moment, moment.value));
   const handleLane = layout.lanes.find(({ key }) => key === moment?.of);
   return (
-    <FigureSvg width={room.width} height={height} narrow={narrow} handles={handles}>
-      <Title width={room.width} narrow={narrow} about={subtitle(facts, narrow)}>
+    <FigureSvg width={space.width} height={height} narrow={narrow} handles={handles}>
+      <Title width={space.width} narrow={narrow} about={subtitle(facts, narrow)}>
         {facts.oracle === null ? t('Leaders and their leases') : t('Timestamps given out')}
       </Title>
       {chart !== null && (

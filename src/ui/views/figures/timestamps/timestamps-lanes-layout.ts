@@ -193,7 +193,7 @@ function laneOf(props: LanesProps, laneNode: LaneNode): FigureLane {
   const spans = facts.spans.filter((span) => span.node === node && span.from <= end);
   return {
     key: node,
-    named: { name, status: ROLE_WORDS[role](), look: LOOKS[role], refs },
+    nameCard: { name, status: ROLE_WORDS[role](), look: LOOKS[role], refs },
     isMarked: refs.some(isMarked),
     height,
     barHeight: Math.max(Math.min(height, 24), height * 0.8),
@@ -281,9 +281,9 @@ const overlapNote = ({ isMarked }: LanesProps, box: Box): NoteRequest => ({
 });
 
 export function layOutTimestampsLanes(props: LanesProps): TimestampsLanes {
-  const { facts, nodes, top, room, to, narrow } = props;
+  const { facts, nodes, top, space, to, narrow } = props;
   const { from } = facts;
-  const { width } = room;
+  const { width } = space;
   const lanes = nodes.map((node) => laneOf(props, node));
   const nameWidth = narrow ? 66 : 132;
   const layout = layOutLanes({ left: 0, top, width, narrow, from, to, lanes, nameWidth });

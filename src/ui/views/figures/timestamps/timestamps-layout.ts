@@ -42,14 +42,14 @@ function endOf({ facts, narrow, isMarked }: Props, moment: HandleRef | undefined
 }
 
 export function layOutTimestamps(props: Props) {
-  const { facts, room, narrow, handles } = props;
+  const { facts, space, narrow, handles } = props;
   const { oracle } = facts;
   const nodes = laneNodesOf(props);
   const moment = handles.find(({ place }) => place === 'time');
   const clock = handles.find(({ place }) => place === 'clock');
   const head = narrow ? 24 : 40;
   const footer = moment === undefined ? 0 : narrow ? 40 : 46;
-  const free = room.height - head - AXIS - 4 - footer;
+  const free = space.height - head - AXIS - 4 - footer;
   const share =
     (oracle === null ? free : free * (facts.showsBound ? 0.4 : 0.5)) / Math.max(1, nodes.length);
   const pitch = Math.max(MIN_PITCH, Math.min(share, oracle === null ? 124 : 66));
