@@ -203,7 +203,7 @@ function forcedLosses(
     .flatMap(({ source }) => regions.get(source)?.frozen ?? [])
     .map(({ region, record }) => ({ region, since: record, until, kept: null, isExact: true }));
   if (since === null) return sourceLosses;
-  // Exclude keys that a split in the survivor's log moves away, because their fate depends on their new Regions' logs.
+  // Exclude keys that a split in the survivor's log moves away, because their outcome depends on their new Regions' logs.
   const remaining = history.shapes.findLast(({ index }) => index > applied)?.region ?? described;
   const sources = sourceLosses.map(({ region }) => region);
   const parts = partsOutside(remaining, sources);

@@ -93,14 +93,14 @@ function checkStep(
     const { key, lock, writes } = now[i] as Stored;
     if (old.lock !== null && old.lock.startTs !== lock?.startTs) {
       const { startTs } = old.lock;
-      const isTold = writes.some(
+      const hasOutcomeRecord = writes.some(
         (one) =>
           one.write.startTs === startTs ||
           // A commit at this timestamp counts too, because it may have overwritten the lock's unprotected rollback
           // record.
           one.commitTs === startTs,
       );
-      if (old.lock.type !== 'Pessimistic' && !isTold) {
+      if (old.lock.type !== 'Pessimistic' && !hasOutcomeRecord) {
         return {
           invariant: 'M2',
           what: `the lock of ${startTs} on ${key} is gone without a record`,

@@ -14,8 +14,8 @@ interface WhatIfRequest {
 }
 
 /** The last “What if” question opened from a button or menu. It is stored here because the URL cannot hold its title. */
-export const useWhatIfRequest = create<{ readonly asked: WhatIfRequest | null }>()(() => ({
-  asked: null,
+export const useWhatIfRequest = create<{ readonly request: WhatIfRequest | null }>()(() => ({
+  request: null,
 }));
 
 async function open(session: Session, subject: WhatIfSubject): Promise<void> {
@@ -28,7 +28,7 @@ async function open(session: Session, subject: WhatIfSubject): Promise<void> {
   if (!isCurrent(visit)) return;
   const read = readRecording(text);
   const number = read.ok ? indexOf(read.recording, subject) + 1 : 0;
-  useWhatIfRequest.setState({ asked: { visit, number, question: subject.question ?? null } });
+  useWhatIfRequest.setState({ request: { visit, number, question: subject.question ?? null } });
   openLayer('whatIf', number);
 }
 

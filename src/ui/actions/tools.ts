@@ -34,7 +34,7 @@ export async function runLine(
   session: Session,
   line: string,
   { keepsSelection = false, showsAnswer = false }: LineOptions = {},
-): Promise<{ readonly said: ConsoleResult; readonly answer: RunAnswer }> {
+): Promise<{ readonly consoleResult: ConsoleResult; readonly answer: RunAnswer }> {
   const closeSelection = selectionCloser();
   const complete = logLine(session, line);
   const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
@@ -45,7 +45,7 @@ export async function runLine(
   setViewer({ consoleResult });
   if (!showsAnswer && needsNotice(answer, consoleResult))
     showAnswer(consoleResult.answer, consoleResult.refused);
-  return { said: consoleResult, answer };
+  return { consoleResult, answer };
 }
 
 /** The maximum length of a console answer that is shown as a notice. Longer ones appear only in the command palette. */

@@ -20,7 +20,7 @@ export interface HandleState<Value> {
 
 export interface HandlePlacement<Value> {
   /** The handle's values, and the callback that changes the current one. */
-  readonly held: HandleState<Value>;
+  readonly control: HandleState<Value>;
   /** Returns the pill's center for a value, relative to the corner of its parent element. */
   readonly spot: (value: Value) => Point;
   /** If set, the pill rests here, and a value takes effect only when the user drops the pill on it or presses Enter. */
@@ -46,13 +46,13 @@ export const handleSize = (label: string, narrow: boolean) => ({
 
 /** Returns the pill's box at its current value, clamped horizontally between 0 and `within`. */
 export function handleBox<Value>(
-  { held, spot }: HandlePlacement<Value>,
+  { control, spot }: HandlePlacement<Value>,
   narrow: boolean,
   within: number,
 ): Box {
-  const value = held.value ?? (held.values[0] as Value);
+  const value = control.value ?? (control.values[0] as Value);
   const point = spot(value);
-  const { width, height } = handleSize(held.label(value), narrow);
+  const { width, height } = handleSize(control.label(value), narrow);
   const x = Math.max(2, Math.min(point.x - width / 2, within - width - 2));
   return { x, y: point.y - height / 2, width, height };
 }
@@ -83,20 +83,20 @@ export const dragAmong = (start: Point, spotsOf: () => Point[], goTo: (index: nu
 });
 
 export function Handle<Value>(props: HandleProps<Value>): ReactNode {
-  const { held, spot, home, name, narrow, within, pageStep = 0, field, ...rest } = props;
-  const { values } = held;
+  const { control, spot, home, name, narrow, within, pageStep = 0, field, ...rest } = props;
+  const { values } = control;
   const [pending, setPending] = useState<number | null>(null);
   // The index of the value that the pill is on, or null while it rests at `home`.
-  const at = home === undefined ? Math.max(0, values.indexOf(held.value as Value)) : pending;
+  const at = home === undefined ? Math.max(0, values.indexOf(control.value as Value)) : pending;
   const value = values[at ?? 0] as Value;
   const point = at === null && home !== undefined ? home : spot(value);
-  const label = held.label(value);
+  const label = control.label(value);
   const goTo = (index: number): void => {
     if (home !== undefined) setPending(index < values.length ? index : null);
-    else if (index !== at) held.move(values[index] as Value);
+    else if (index !== at) control.move(values[index] as Value);
   };
   const drop = (): void => {
-    if (pending !== null) held.move(value);
+    if (pending !== null) control.move(value);
     setPending(null);
   };
   const isSlider = field === undefined;
@@ -140,7 +140,11 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
     event.preventDefault();
     event.stopPropagation();
   };
-  const { x, width } = handleBox({ held: { ...held, value }, spot: () => point }, narrow, within);
+  const { x, width } = handleBox(
+    { control: { ...control, value }, spot: () => point },
+    narrow,
+    within,
+  );
   const horizontal = isSlider ? { left: x, width } : { left: point.x, maxWidth: within - point.x };
   const Tag = isSlider ? 'div' : 'label';
   return (
@@ -157,7 +161,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
       {...rest}
       className="picture-pill picture-handle"
       style={{ ...horizontal, top: point.y }}
-      data-handle={held.name}
+      data-handle={control.name}
       data-narrow={narrow || undefined}
       onPointerDown={onPointerDown}
       onClick={onClick}

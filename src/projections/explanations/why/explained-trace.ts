@@ -9,8 +9,8 @@ import type { Trace } from '../../topics/trace/trace.ts';
 import { AS_USER, type PerspectiveAt } from '../../topics/wording/perspective.ts';
 import { reasonSentence, type WhySummary } from './answer/summary.ts';
 import { commandClause } from './answer/command-clauses.ts';
-import { journeyOf, transactionJourney } from './waits/delays.ts';
-import { whyJourney, whyTook } from './clients/operation.ts';
+import { tracedOpOf, tracedTxnOf } from './waits/delays.ts';
+import { whyTracedOp, whyTook } from './clients/operation.ts';
 import type { WhySubject } from './answer/subject.ts';
 import { nodesNamed } from './blame/suspects.ts';
 import { transactionNamed } from './clients/transaction.ts';
@@ -32,14 +32,14 @@ export function explainTrace(question: Query, subject: TraceSubject): ExplainedT
   if (!traced) return null;
   const isOneRequest = subject.type === 'operation' || traced.started.event.request.type === 'move';
   const hasFailed = traced.ended?.event.outcome.status === 'failed';
-  const { brief } = isOneRequest ? whyJourney(query, traced, !hasFailed) : whyTook(query, traced);
+  const { brief } = isOneRequest ? whyTracedOp(query, traced, !hasFailed) : whyTook(query, traced);
   return { trace: brief.trace ?? traced.trace, brief };
 }
 
 function traceOf(query: Query, subject: TraceSubject) {
-  if (subject.type === 'operation') return journeyOf(query, subject.op);
+  if (subject.type === 'operation') return tracedOpOf(query, subject.op);
   const startTs = subject.startTs ?? transactionNamed(query, subject.name)?.startTs;
-  return startTs === undefined ? null : transactionJourney(query, startTs)?.whole;
+  return startTs === undefined ? null : tracedTxnOf(query, startTs)?.whole;
 }
 
 /** Describes faults that had no effect, because after them the operation neither waited nor used the affected nodes. */

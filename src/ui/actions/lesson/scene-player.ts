@@ -63,7 +63,12 @@ export function openHandIn(scene: Scene, handIn: HandIn): void {
 export async function playScene(scene: Scene, place: SceneAnchor): Promise<void> {
   const steps = stepsAt(scene, place);
   const note = place.say === undefined ? null : { text: place.say, until: steps };
-  const state = { ...NO_SCENE, scene, note, questionShownAt: place.question === undefined ? null : steps };
+  const state = {
+    ...NO_SCENE,
+    scene,
+    note,
+    questionShownAt: place.question === undefined ? null : steps,
+  };
   const { live, phase } = useScene.getState();
   // The editor replays one lesson repeatedly, so an idle thread is reused instead of starting a new one.
   const idle = phase === 'standing' || phase === 'failed' ? shownThread() : null;

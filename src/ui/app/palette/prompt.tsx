@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNode {
-  const { text, cursor, wrong } = line.state;
+  const { text, cursor, errorRange } = line.state;
   const copy = useRef<HTMLDivElement>(null);
   const verb = isSearch ? null : verbIn(text);
   const syncFrom = ({ value, selectionEnd }: HTMLInputElement): void =>
@@ -37,13 +37,15 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
       <Icon name={isSearch ? 'search' : 'console'} />
       <div className="palette-line">
         <div className="palette-copy" aria-hidden="true" ref={copy}>
-          {wrong === null ? text : text.slice(0, wrong.from)}
-          {wrong !== null && (
+          {errorRange === null ? text : text.slice(0, errorRange.from)}
+          {errorRange !== null && (
             <>
-              <span className={wrong.from < wrong.to ? 'palette-wrong' : 'palette-missing'}>
-                {text.slice(wrong.from, wrong.to)}
+              <span
+                className={errorRange.from < errorRange.to ? 'palette-wrong' : 'palette-missing'}
+              >
+                {text.slice(errorRange.from, errorRange.to)}
               </span>
-              {text.slice(wrong.to)}
+              {text.slice(errorRange.to)}
             </>
           )}
           {verb !== null && <span className="palette-usage">{usageLeft(verb)}</span>}

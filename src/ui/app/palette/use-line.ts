@@ -31,7 +31,7 @@ import { earlyLine } from './typed-schedule.ts';
 
 export interface LineState extends TypedInput, PromptInput {
   /** The range of the text that caused an error, or null. */
-  readonly wrong: { readonly from: number; readonly to: number } | null;
+  readonly errorRange: { readonly from: number; readonly to: number } | null;
 }
 
 export interface PaletteLine {
@@ -50,7 +50,7 @@ const lineWith = (text: string, cursor = text.length): LineState => ({
   text,
   cursor,
   unfolded: [],
-  wrong: null,
+  errorRange: null,
   recalled: null,
 });
 
@@ -142,7 +142,7 @@ function lineOf(context: PaletteContext, input: PaletteLine['input'], set: SetSt
       closePalette();
     if (answer.ok) return;
     const { from, to } = answer;
-    set(() => ({ ...lineWith(text), wrong: from === null ? null : { from, to: to ?? from } }));
+    set(() => ({ ...lineWith(text), errorRange: from === null ? null : { from, to: to ?? from } }));
   };
   const take: PaletteLine['take'] = async (effect, keepOpen) => {
     switch (effect.type) {

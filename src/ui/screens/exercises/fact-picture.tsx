@@ -54,7 +54,7 @@ export function FactPicture({ attempt }: { attempt: ExerciseAttempt }) {
   const { picture } = exercise;
   const { phone } = useScreenKind();
   const facts = KINDS[picture] === 'times' ? fitToTimeLine(attempt.facts) : attempt.facts;
-  const says = compiled.ok ? evaluateRule(compiled.rule, facts) : null;
+  const answer = compiled.ok ? evaluateRule(compiled.rule, facts) : null;
   const [head, instruction] = captions()[KINDS[picture]];
   const set = (changed: Facts): void => attempt.change(reconcile(exercise, facts, changed));
   return (
@@ -66,13 +66,15 @@ export function FactPicture({ attempt }: { attempt: ExerciseAttempt }) {
         </span>
       </p>
       <Drawing exercise={exercise} facts={facts} set={set}>
-        <Exchange picture={picture} says={says}>
+        <Exchange picture={picture} answer={answer}>
           <div role="status">
-            {compiled.ok && says !== null ? (
+            {compiled.ok && answer !== null ? (
               <RuleEvaluation
                 rule={compiled.rule}
                 facts={facts}
-                verdict={sentence('Your rule says {answer}.', { answer: <YesOrNo says={says} /> })}
+                verdict={sentence('Your rule says {answer}.', {
+                  answer: <YesOrNo answer={answer} />,
+                })}
               />
             ) : (
               <p className="rule-silent">

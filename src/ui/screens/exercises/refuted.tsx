@@ -69,13 +69,13 @@ export function Refuted(props: Refutation & { attempt: ExerciseAttempt }) {
   const decision = step?.decision ?? undefined;
   const shown = [decision, step?.refusal].flatMap((each) => each ?? []);
   const answerSentence = ({ node, said }: (typeof shown)[number]): ReactNode => {
-    const answer = <YesOrNo says={said} />;
+    const answer = <YesOrNo answer={said} />;
     return shown.length > 1
       ? sentence('On {store} it said {answer}.', { store: nodeName(node), answer })
       : sentence('Your rule said {answer}.', { answer });
   };
   const exchange = (
-    <Exchange picture={exercise.picture} says={decision?.said ?? null}>
+    <Exchange picture={exercise.picture} answer={decision?.said ?? null}>
       {shown.map((each) => (
         <RuleEvaluation
           key={each.node}

@@ -74,12 +74,12 @@ const exchanges = (): Readonly<Record<ExercisePicture, readonly [string, string,
 interface ExchangeProps {
   readonly picture: ExercisePicture;
   /** The rule's result, or null while there is no valid rule. */
-  readonly says: boolean | null;
+  readonly answer: boolean | null;
   readonly children: ReactNode;
 }
 
 /** Shows the question as a down arrow and the answer as an up arrow, with the rule between them. */
-export function Exchange({ picture, says, children }: ExchangeProps) {
+export function Exchange({ picture, answer: says, children }: ExchangeProps) {
   const [question, yes, no] = exchanges()[picture];
   const answer = says ? yes : no;
   return (
@@ -156,8 +156,8 @@ function linesOf(node: Expression, join = '', within = ''): Line[] {
 /** A rule with one comparison and at most this many tokens is drawn in large type. */
 const LARGE_TOKENS_MAX = 5;
 
-export const YesOrNo = ({ says }: { says: boolean }): ReactNode => (
-  <em>{says ? t('yes') : t('no')}</em>
+export const YesOrNo = ({ answer }: { answer: boolean }): ReactNode => (
+  <em>{answer ? t('yes') : t('no')}</em>
 );
 
 interface EvaluationProps {

@@ -4,10 +4,11 @@ import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 
 /** Opens the recovery forecast for the manual's example, in which S1 misses ann = 60 and is then the only survivor. */
-async function openForecast(language = 'en') {
-  const page = await openPage(`?seed=1&storage=memory&lang=${language}`);
+async function openForecast({ isChinese = false, lostFor = '4s' } = {}) {
+  const page = await openPage('?seed=1&storage=memory');
+  if (isChinese) await page.click('中文');
   await page.run('put ann 100', 'wait 2s', 'isolate s1', 'wait 3s', 'put ann 60', 'wait 4s');
-  await page.run('destroy s2', 'destroy s3', 'heal', 'wait 4s');
+  await page.run('destroy s2', 'destroy s3', 'heal', `wait ${lostFor}`);
   await page.newCommands();
   await page.click(page.css('.try-next'));
   const press = (name: string) => page.click(name, { within: page.css('.recovery') });
@@ -38,9 +39,8 @@ test('the dialog says what will be lost, recovers, and replaces the lost stores'
 });
 
 test('the time axis is translated', async () => {
-  const { page } = await openForecast('zh');
-  // A fresh fault extends the axis to the present.
-  await page.run('isolate s1', 'wait 10ms');
+  // The axis reaches the present only if the stores were lost a moment ago.
+  const { page } = await openForecast({ isChinese: true, lostFor: '100ms' });
   expect(page.texts('.recovery-axis span').at(-1)).toMatch(/^现在，[\d.]+\ss$/);
 });
 

@@ -108,8 +108,8 @@ export function WhatIfView({ subject }: { subject: Subject }) {
 
 function Comparison({ given, subject }: { given: Recording; subject: Subject }) {
   const [recording, setRecording] = useState(() => extendIfRuleOff(given, subject));
-  const customTitle = useWhatIfRequest(({ asked }) =>
-    asked?.number === subject && isCurrent(asked.visit) ? asked.question : null,
+  const customTitle = useWhatIfRequest(({ request }) =>
+    request?.number === subject && isCurrent(request.visit) ? request.question : null,
   );
   const [change, setChange] = useState(firstChange(subject));
   const [shown, setShown] = useState<WhatIfSide | 'both'>('other');

@@ -140,7 +140,7 @@ function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
       </ScrollArea>
       <div>
         {tracks.map((handle) => (
-          <Track key={handle.name} held={handle} width={space.width} narrow={narrow} />
+          <Track key={handle.name} control={handle} width={space.width} narrow={narrow} />
         ))}
       </div>
       <figcaption aria-live={handles.length > 0 ? 'polite' : 'off'}>

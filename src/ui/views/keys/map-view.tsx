@@ -396,7 +396,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
         </div>
       )}
       <Handle
-        held={{ values: layout.rows, value: start, label: () => METHODS.seek, move: seek }}
+        control={{ values: layout.rows, value: start, label: () => METHODS.seek, move: seek }}
         spot={({ y }) => ({ x: dims.margin, y: y + dims.rowHeight / 2 })}
         narrow={dims.size !== 'wide'}
         within={dims.left - 16}

@@ -128,7 +128,7 @@ export function RowsOnDiskView(props: PictureProps) {
   const bars = dims.size !== 'narrow' && hasAxis;
   const { from, to } = axis.range;
   const handle: HandlePlacement<number> | null = reading && {
-    held: {
+    control: {
       // Extend the range to include the current read, because a client's read may lie outside the axis.
       values: range(Math.min(from, position), Math.max(to, position) + 1),
       value: position,
@@ -178,7 +178,9 @@ export function RowsOnDiskView(props: PictureProps) {
             </p>
           </>
         )}
-        {hasAxis && <Ruler axis={axis} marked={[position, safePoint]} onRead={handle?.held.move} />}
+        {hasAxis && (
+          <Ruler axis={axis} marked={[position, safePoint]} onRead={handle?.control.move} />
+        )}
         {hasAxis && handle !== null && (
           <Handle
             {...handle}

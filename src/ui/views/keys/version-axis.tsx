@@ -49,8 +49,8 @@ interface ReadLineProps extends HandlePlacement<number> {
 }
 
 /** Draws the vertical line at the read's timestamp. It can be dragged like the handle above it. */
-export function ReadLine({ axis, held, spot, height }: ReadLineProps): ReactNode {
-  const { values, value, move } = held;
+export function ReadLine({ axis, control, spot, height }: ReadLineProps): ReactNode {
+  const { values, value, move } = control;
   const start = spot(value ?? 0);
   const go = (index: number): void => move(values[index] ?? 0);
   const drag = useDrag(dragAmong(start, () => values.map(spot), go));

@@ -31,10 +31,10 @@ test('a commit points to its key, and an old read comes from above the newer ver
   const read = row('c1', 'read');
   expect(row('c2', 'write').lines).toEqual([]);
   expect(commit.lines).toMatchObject([
-    { type: 'commit', dot: { x: layout.client('c2').left }, tip: { x: rightOf(bob), way: -1 } },
+    { type: 'commit', dot: { x: layout.client('c2').left }, tip: { x: rightOf(bob), direction: -1 } },
   ]);
   expect(read.lines).toMatchObject([
-    { type: 'read', tip: { x: rightOf(layout.client('c1')), way: -1 } },
+    { type: 'read', tip: { x: rightOf(layout.client('c1')), direction: -1 } },
   ]);
   const { dot, tip } = must(read.lines[0], 'an arrow');
   expect(dot?.x).toBeGreaterThan(bob.left);

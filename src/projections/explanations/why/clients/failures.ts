@@ -9,7 +9,7 @@ import { nodeName, shown } from '../../../state/format.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from '../answer/cause.ts';
 import { cameFirst } from '../causes/conflicts.ts';
-import { deathOf, journeyOf, whyLocked, type TracedOp } from '../waits/delays.ts';
+import { deathOf, tracedOpOf, whyLocked, type TracedOp } from '../waits/delays.ts';
 import { whyLost } from '../causes/recovery.ts';
 import { operationOfMessage, requestOf } from '../causes/requests.ts';
 import { longestFirst } from '../waits/path-segments.ts';
@@ -22,7 +22,7 @@ type Ended = RecordOf<'client/op-ended'>;
 type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
 
 /** Collects the causes of an operation's outcome: what it waited for, why it failed, and who requested it. */
-export function journeyCauses(query: Query, traced: TracedOp | null): Cause[] {
+export function operationCauses(query: Query, traced: TracedOp | null): Cause[] {
   if (traced === null) return [];
   const waits = longestFirst(traced.delays).map((each) => each.cause);
   const found = [...whyFailed(query, traced), ...waits, ...traced.causes];
@@ -108,7 +108,9 @@ function whyNoTransaction(query: Query, ended: Ended): Cause[] {
   if (outcome.status === 'ok') return deathOf(query, client, { from: boundary.at, to: ended.at });
   const sentence = t('Operation {op} had failed before it.', { op });
   return [
-    cause('earlier-failure', boundary, sentence, () => journeyCauses(query, journeyOf(query, op))),
+    cause('earlier-failure', boundary, sentence, () =>
+      operationCauses(query, tracedOpOf(query, op)),
+    ),
   ];
 }
 

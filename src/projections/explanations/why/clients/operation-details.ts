@@ -18,7 +18,7 @@ import { answer, type AnswerRoot } from '../answer/cause.ts';
 import type { Delay, TracedOp } from '../waits/delays.ts';
 import { handlingRecords } from '../causes/requests.ts';
 import { entryProgress } from '../replicas/entry.ts';
-import { journeyCauses } from './failures.ts';
+import { operationCauses } from './failures.ts';
 import { howRead, servingsOf } from './servers.ts';
 import { wasClaim, type WhyClaim } from '../answer/claims.ts';
 import { stateAtRecord } from '../../../topics/raft/past-state.ts';
@@ -35,7 +35,7 @@ export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
       : endedSentence(found ?? { ...ended.event, client, unseen: [] });
   const time = ended === null ? 0 : lengthOf(trace);
   const took = answer(null, t('The operation took {time}.', { time: duration(time) }));
-  const root = answer(ended, sentence, () => journeyCauses(query, traced));
+  const root = answer(ended, sentence, () => operationCauses(query, traced));
   const { fallback } = found ?? {};
   const servers = fallback === undefined ? [] : [fallback.store, ...(fallback.others ?? [])];
   const claims = servers.map((store): WhyClaim => ({ type: 'served', op, store, way: null }));

@@ -34,7 +34,7 @@ import { ledClaim, type WhyClaim } from '../answer/claims.ts';
 import { errorClaims } from '../causes/conflicts.ts';
 import { costliestDelay, ordinaryBlame } from '../waits/costs.ts';
 import { delayEffect, gapEffect } from '../waits/delay-words.ts';
-import { journeyOf, type Delay, type TracedOp } from '../waits/delays.ts';
+import { tracedOpOf, type Delay, type TracedOp } from '../waits/delays.ts';
 import { explainTopic, type Explanation } from '../blame/explanation.ts';
 import { whyFailed } from './failures.ts';
 import { lostMajority } from '../waits/lost-majority.ts';
@@ -92,12 +92,12 @@ interface OpFinding extends Partial<StepCandidates> {
 }
 
 export function whyOperation(query: Query, op: number): Explanation {
-  const traced = journeyOf(query, op);
-  return traced === null ? explainUnknown(query, op) : whyJourney(query, traced);
+  const traced = tracedOpOf(query, op);
+  return traced === null ? explainUnknown(query, op) : whyTracedOp(query, traced);
 }
 
 /** Explains a traced operation. With `isAboutTime`, the explanation leaves out what the operation read or wrote. */
-export function whyJourney(query: Query, traced: TracedOp, isAboutTime = false): Explanation {
+export function whyTracedOp(query: Query, traced: TracedOp, isAboutTime = false): Explanation {
   const harm = explainHarm(query, traced);
   const finding =
     harm ??

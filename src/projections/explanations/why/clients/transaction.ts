@@ -8,10 +8,10 @@ import type { TrackedTxn } from '../../../state/mvcc.ts';
 import { lockedKeys } from '../../../topics/transactions/transaction.ts';
 import { keysWord } from '../../../topics/transactions/txn-words.ts';
 import { answer, ofKind, type AnswerRoot } from '../answer/cause.ts';
-import { deathOf, transactionJourney, type TracedOp } from '../waits/delays.ts';
+import { deathOf, tracedTxnOf, type TracedOp } from '../waits/delays.ts';
 import { explainTopic, type Explanation } from '../blame/explanation.ts';
-import { journeyCauses } from './failures.ts';
-import { whyJourney, whyOperation, whyTook } from './operation.ts';
+import { operationCauses } from './failures.ts';
+import { whyTracedOp, whyOperation, whyTook } from './operation.ts';
 import { mentions } from '../blame/rule-causes.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { expiryOf, isBlockedWrite, obstaclesTo, decisionAnswer } from '../causes/rule-decisions.ts';
@@ -39,24 +39,24 @@ export function whyTransaction(query: Query, name: string): Explanation {
       question: t('What became of transaction {txn}?', { txn: name }),
       answer: answer(null, t('There is no transaction {txn}.', { txn: name })),
     });
-  const found = txn.phase === 'abandoned' ? null : transactionJourney(query, txn.startTs);
+  const found = txn.phase === 'abandoned' ? null : tracedTxnOf(query, txn.startTs);
   if (found === null) return whyInactive(query, txn);
   const { whole, step } = found;
   const { request } = step.started.event;
   const ended = newest(query, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
   // Ignore commits made after this transaction ended. They belong to a bank transfer's retry, a new transaction.
   const root = answer(ended, stateWords(query, txn, step), () =>
-    journeyCauses(query, whole).filter(
+    operationCauses(query, whole).filter(
       ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
     ),
   );
   const roots = [root, ...decisionsOn(query, txn, step)];
-  if (request.type === 'move') return { ...whyJourney(query, step), roots };
+  if (request.type === 'move') return { ...whyTracedOp(query, step), roots };
   // If the latest request failed or is still delayed, explain that request instead of the whole transaction.
   const status = step.ended?.event.outcome.status;
   if (status === 'ok' && ended === null)
     return { ...whyInactive(query, txn), roots: [...roots, ...lastRead(query, txn)] };
-  const stepExplanation = whyJourney(query, step);
+  const stepExplanation = whyTracedOp(query, step);
   const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
   const isHarmed =
     step.delays.length === 0 &&

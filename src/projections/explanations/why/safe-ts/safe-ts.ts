@@ -361,8 +361,8 @@ export function whySafeTs(query: Query, member: ReplicaRef): Explanation | null 
  * Explains a stale read that was newer than the safe-ts, so that a replica refused it or a leader served it under its
  * lease. Returns null for any other operation.
  */
-export function missedSafeTs(query: Query, journey: TracedOp) {
-  const { op, client, trace, started } = journey;
+export function missedSafeTs(query: Query, traced: TracedOp) {
+  const { op, client, trace, started } = traced;
   if (!isStaleRead(started.event.request)) return null;
   const miss = [
     ...during(
@@ -394,7 +394,7 @@ export function missedSafeTs(query: Query, journey: TracedOp) {
     '{store} {isRefused, select, true {refused the stale read} other {needed its lease for the stale read}}',
     { store, isRefused: refusal !== null },
   );
-  const shift = shiftOf(query, journey, miss);
+  const shift = shiftOf(query, traced, miss);
   // Blame clock skew only if the safe-ts was high enough for the time that the client meant to read at.
   const finding =
     shift !== null && lag.safeTs > 0 && shift.wanted <= lag.from

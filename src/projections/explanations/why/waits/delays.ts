@@ -94,18 +94,18 @@ export interface TracedOp extends OpLifetime {
   readonly causes: readonly Cause[];
 }
 
-/** Caches the results of `journeyOf`. When operations wait for each other, the same ones are looked up many times. */
-const journeyCache = new WeakMap<Query, Map<number, TracedOp | null>>();
+/** Caches the results of `tracedOpOf`. When operations wait for each other, the same ones are looked up many times. */
+const tracedOpCache = new WeakMap<Query, Map<number, TracedOp | null>>();
 
 /** Traces an operation and explains its delays. Returns null if the journal does not contain its start. */
-export function journeyOf(query: Query, op: number): TracedOp | null {
-  const journeys = journeyCache.get(query) ?? new Map<number, TracedOp | null>();
-  journeyCache.set(query, journeys);
-  if (!journeys.has(op)) {
+export function tracedOpOf(query: Query, op: number): TracedOp | null {
+  const tracedOps = tracedOpCache.get(query) ?? new Map<number, TracedOp | null>();
+  tracedOpCache.set(query, tracedOps);
+  if (!tracedOps.has(op)) {
     const lifetime = lifetimeOf(query, op);
-    journeys.set(op, lifetime && traceOp(query, lifetime));
+    tracedOps.set(op, lifetime && traceOp(query, lifetime));
   }
-  return journeys.get(op) ?? null;
+  return tracedOps.get(op) ?? null;
 }
 
 /**
@@ -113,9 +113,9 @@ export function journeyOf(query: Query, op: number): TracedOp | null {
  * last one if all have ended. Time that the operations spend queued behind each other does not count as a delay.
  * Returns null if the journal does not contain the transaction's start.
  */
-export function transactionJourney(query: Query, startTs: number) {
+export function tracedTxnOf(query: Query, startTs: number) {
   const [first, ...rest] = operationsOf(query, startTs).flatMap(
-    ({ op }) => journeyOf(query, op) ?? [],
+    ({ op }) => tracedOpOf(query, op) ?? [],
   );
   if (first === undefined) return null;
   const later = rest.map((each) => ({
@@ -479,7 +479,7 @@ export function deathOf(query: Query, node: NodeId, span: Interval): Cause[] {
  */
 function mainDelays(query: Query, ops: readonly number[], span: Interval, wait: Micros): Cause[] {
   const delays = ops
-    .flatMap((op) => journeyOf(query, op)?.delays ?? [])
+    .flatMap((op) => tracedOpOf(query, op)?.delays ?? [])
     .filter(({ from, to }) => from <= span.to && to >= span.from)
     // Ignore the time that these operations spent queued behind each other.
     .filter(({ cost, facts }) => cost !== 'queue' || !ops.includes(facts.op ?? 0));
@@ -496,7 +496,7 @@ function mainDelays(query: Query, ops: readonly number[], span: Interval, wait: 
 
 /** Finds faults that delayed a transaction's background lock cleanup, which only other transactions wait for. */
 function stuckCleanups(query: Query, ops: readonly number[], span: Interval): Cause[] {
-  const trace = journeyOf(query, ops.at(-1) ?? 0)?.trace;
+  const trace = tracedOpOf(query, ops.at(-1) ?? 0)?.trace;
   const calls = trace?.spans.filter(({ from, to }) => from >= trace.to && to > span.from) ?? [];
   return calls.flatMap((call) => {
     const [client = '', store = ''] = call.nodes;

@@ -29,7 +29,7 @@ const boxesOf = ({ boxes, from: zero }: MergeFacts): string[] =>
 test('a merge whose target splits is frozen for 340 ms, and rolled back', async () => {
   const at = await factsOf(mergeFails);
   expect(verdictOf(at('owner'))).toBe('Region 1001 is frozen. c1 is waiting.');
-  expect(at('owner').subject).toMatchObject({ epoch: 2, doubts: [{ at: 4_310_000 }] });
+  expect(at('owner').subject).toMatchObject({ epoch: 2, rollbackRequests: [{ at: 4_310_000 }] });
   expect(verdictOf(at('majority'))).toContain('3 of 3 have asked, so the rollback is on its way');
   expect(boxesOf(at('thaw'))).toEqual([
     '1001 born 0',

@@ -29,7 +29,7 @@ import {
 /** A draggable handle, with a function that maps each of its values to a time. */
 interface ElectionHandle {
   /** The handle's current value, and the values that it can take. */
-  readonly held: HandleRef;
+  readonly control: HandleRef;
   readonly store: NodeId;
   /** The timer whose expiry the handle sets, or null if the handle sets when a store comes back. */
   readonly wait: TimerWait | null;
@@ -79,15 +79,15 @@ const AFTER_QUIET_RETURN: Micros = 700_000;
 const MIN_SPAN: Micros = 2_000_000;
 
 function electionHandlesOf({ facts, handles }: ElectionProps): ElectionHandle[] {
-  return handles.flatMap((held): ElectionHandle[] => {
-    const elector = facts.stores.find(({ store }) => store === held.of);
+  return handles.flatMap((control): ElectionHandle[] => {
+    const elector = facts.stores.find(({ store }) => store === control.of);
     if (elector === undefined) return [];
     const { store, spans } = elector;
-    if (held.place === 'heal')
-      return [{ held, store, wait: null, at: (value) => instantOf(held, value) }];
-    const wait = spans.filter((span) => span.kind === 'wait').find(({ to }) => to > held.fork);
-    const start = wait === undefined ? held.fork : wait.deadline - wait.length;
-    return [{ held, store, wait: wait ?? null, at: (value) => start + Number(value) * 1000 }];
+    if (control.place === 'heal')
+      return [{ control, store, wait: null, at: (value) => instantOf(control, value) }];
+    const wait = spans.filter((span) => span.kind === 'wait').find(({ to }) => to > control.fork);
+    const start = wait === undefined ? control.fork : wait.deadline - wait.length;
+    return [{ control, store, wait: wait ?? null, at: (value) => start + Number(value) * 1000 }];
   });
 }
 
@@ -122,8 +122,8 @@ function endOf(
   deadlines: readonly Deadline[],
 ) {
   const after = facts.hasPreVote ? AFTER_QUIET_RETURN : AFTER_RETURN;
-  const handleEnds = grips.flatMap(({ held, at }) =>
-    held.values.map((value) => at(value) + (held.place === 'heal' ? after : 0)),
+  const handleEnds = grips.flatMap(({ control, at }) =>
+    control.values.map((value) => at(value) + (control.place === 'heal' ? after : 0)),
   );
   const last = Math.max(
     facts.to,
@@ -186,7 +186,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const { facts, space, narrow, isMarked } = props;
   const grips = electionHandlesOf(props);
   const deadlines = deadlinesOf(props, grips);
-  const returns = grips.filter(({ held }) => held.place === 'heal').map(({ store }) => store);
+  const returns = grips.filter(({ control }) => control.place === 'heal').map(({ store }) => store);
   const slots = Math.max(
     grips.length > 0 ? facts.stores.length + (narrow ? Math.min(1, returns.length) : 0) : 0,
     ...facts.roundsWithBallots.map((round) => {
@@ -256,11 +256,11 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     termWidth,
     zero: zeroOf(props),
     grips: grips.map((grip) => {
-      const below = grip.held.place === 'heal' ? (lane + returnRow(narrow)) / 2 + 4 : 0;
+      const below = grip.control.place === 'heal' ? (lane + returnRow(narrow)) / 2 + 4 : 0;
       const y = middleOf(grip.store) + below;
       const store = nodeName(grip.store);
       const name =
-        grip.held.place === 'heal'
+        grip.control.place === 'heal'
           ? t('When {store} returns', { store })
           : t('{store}’s timer', { store });
       return { ...grip, name, spot: (value) => ({ x: x(grip.at(value)), y }) };

@@ -151,15 +151,15 @@ function RecentPast(props: Props): ReactNode {
   const { facts, space, narrow, isMarked, isSecret, handles } = props;
   const { now, read } = facts;
   const { width } = space;
-  const held = handles.find(({ place }) => place === 'read');
-  const switches = handles.filter((each) => each !== held);
-  const ages = held?.values.map((value) => Number(value) || 0);
+  const control = handles.find(({ place }) => place === 'read');
+  const switches = handles.filter((each) => each !== control);
+  const ages = control?.values.map((value) => Number(value) || 0);
   const moments = read ? [read.moment] : facts.replicas.map(({ safeUntil }) => safeUntil);
   const maxAge = Math.max(6, ...(ages ?? moments.map((at) => (now - (at ?? now)) / SECOND)));
   const step = 2 * Math.ceil(maxAge / 8);
   const steps = Math.ceil(maxAge / step);
   const rows = [...keyRows(props), ...(facts.showsReplicas ? replicaRows(props) : [])];
-  const top = held ? HEAD : 3 * GAP;
+  const top = control ? HEAD : 3 * GAP;
   const free = space.height - top - AXIS - (switches.length > 0 ? TRACK : 0);
   const height = Math.max(24, Math.min(48, Math.floor(free / rows.length) - GAP));
   const layout = layOutLanes({
@@ -173,7 +173,7 @@ function RecentPast(props: Props): ReactNode {
     nameWidth: narrow ? 48 : 112,
     lanes: rows.map((row) => ({ ...row, height, gap: GAP, isMarked: isMarked(row.key) })),
   });
-  const named = Array.from({ length: steps + 1 }, (_, i) => ({
+  const labeledTicks = Array.from({ length: steps + 1 }, (_, i) => ({
     at: now - i * step * SECOND,
     text: i === 0 ? t('now') : t('{seconds} s ago', { seconds: i * step }),
   }));
@@ -196,10 +196,10 @@ function RecentPast(props: Props): ReactNode {
         width={width}
         height={layout.bottom + AXIS}
         narrow={narrow}
-        handles={held ? [{ held, spot }] : []}
+        handles={control ? [{ control, spot }] : []}
       >
         <Lanes layout={layout} />
-        <TimeAxis layout={layout} y={layout.bottom} zero={null} named={named} />
+        <TimeAxis layout={layout} y={layout.bottom} zero={null} labeledTicks={labeledTicks} />
         <Notes notes={labelLanes(hasLine ? besideLine(layout, x) : layout, {})} />
         <Markable refs={['mark:read']}>
           {hasLine && <Line {...line} kind="strong" />}
@@ -212,7 +212,7 @@ function RecentPast(props: Props): ReactNode {
       </FigureSvg>
       <div className="figure-switches">
         {switches.map((each) => (
-          <Track key={each.name} held={each} width={Math.min(300, width / 2)} narrow={narrow} />
+          <Track key={each.name} control={each} width={Math.min(300, width / 2)} narrow={narrow} />
         ))}
       </div>
     </>

@@ -59,7 +59,7 @@ interface AxisProps {
   /** The instant that the labels count from. If null, the axis shows only its named instants. */
   readonly zero?: Micros | null;
   /** Instants that get a dot and a label, the most important first. */
-  readonly named?: readonly { readonly at: Micros; readonly text: string }[];
+  readonly labeledTicks?: readonly { readonly at: Micros; readonly text: string }[];
   /** There are no ticks after this instant. */
   readonly until?: Micros;
   /** An x range that is kept free of labels, because something else is drawn there. */
@@ -71,7 +71,7 @@ export const AXIS = 28;
 const TICK_SPACING = 170;
 
 export function TimeAxis(props: AxisProps): ReactNode {
-  const { layout, y, zero = 0, named = [], until = Infinity, avoid } = props;
+  const { layout, y, zero = 0, labeledTicks = [], until = Infinity, avoid } = props;
   const { x, narrow } = layout;
   const sizes = [minFontSize(narrow)];
   const row = { ...areaOf(layout), y: y + (narrow ? 6 : 8), height: 40 };
@@ -98,7 +98,11 @@ export function TimeAxis(props: AxisProps): ReactNode {
         y: row.y,
       }));
   const requests = [
-    ...named.map(({ at, text }): NoteRequest => ({ texts: [text], hue: 'ink', spots: below(at) })),
+    ...labeledTicks.map(({ at, text }): NoteRequest => ({
+      texts: [text],
+      hue: 'ink',
+      spots: below(at),
+    })),
     ...pieces.flatMap(({ left, right, isCut, marks, time }): NoteRequest[] => {
       if (!isCut) return marks.map(({ at, text }) => ({ texts: [text], spots: below(at) }));
       const spots = inside({ x: left, y: row.y, width: right - left, height: 18 });
@@ -117,7 +121,7 @@ export function TimeAxis(props: AxisProps): ReactNode {
           ))}
         </g>
       ))}
-      {named.map(({ at }, i) => (
+      {labeledTicks.map(({ at }, i) => (
         <circle key={i} cx={x(at)} cy={y} r={narrow ? 3 : 4} />
       ))}
       <Notes notes={placeNotes(placer, requests, narrow)} />

@@ -32,10 +32,10 @@ export function FigureSvg(props: FigureSvgProps) {
       <svg width={width} height={height} aria-hidden="true">
         {children}
       </svg>
-      {handles.map(({ held, spot, home, name }) => (
+      {handles.map(({ control, spot, home, name }) => (
         <Handle
-          key={held.name}
-          held={held}
+          key={control.name}
+          control={control}
           spot={spot}
           home={home}
           name={name}

@@ -165,7 +165,7 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
       {data !== null && hasData && <DataColumn context={context} data={data} />}
       {copy !== null && <DropTargets context={context} copy={copy} />}
       {switches.map((handle) => (
-        <PowerTrack key={handle.held.name} context={context} handle={handle} />
+        <PowerTrack key={handle.control.name} context={context} handle={handle} />
       ))}
       {side === 'winners' && <NextWinners context={context} />}
       {side === 'link' && link !== null && <LinkBetween context={context} link={link} />}

@@ -16,7 +16,7 @@ import type { LogsContext } from './logs-context.ts';
 /** The column and row indexes for dragging a copy of the leader's newest entry. */
 export interface CopyHandlePlan {
   /** The handle. Its values are the stores that the entry can be dropped on. */
-  readonly held: HandleRef;
+  readonly control: HandleRef;
   readonly column: number;
   readonly source: number;
   /** The rows that are valid drop targets and do not have the entry yet. */
@@ -28,16 +28,16 @@ export interface CopyHandlePlan {
 export function copyPlanOf(
   facts: LogsFacts,
   columns: readonly LogsColumn[],
-  held: HandleRef,
+  control: HandleRef,
 ): CopyHandlePlan | null {
   const source = facts.rows.findIndex(({ store }) => store === facts.leader);
   const column = columns.findLastIndex(({ cells }) => (cells[source] ?? null) !== null);
   const cells = columns[column]?.cells;
   if (cells === undefined) return null;
   const free = cells.flatMap((cell, row) => (cell === null || cell.kind === 'held' ? [row] : []));
-  const targets = free.filter((row) => held.values.includes(facts.rows[row]?.store ?? ''));
+  const targets = free.filter((row) => control.values.includes(facts.rows[row]?.store ?? ''));
   const home = free.find((row) => !targets.includes(row)) ?? null;
-  return { held, column, source, targets, home };
+  return { control, column, source, targets, home };
 }
 
 function restingPoint({ layout }: LogsContext, { column, source, home }: CopyHandlePlan): Point {
@@ -71,7 +71,7 @@ export function DropTargets({ context, copy }: { context: LogsContext; copy: Cop
         const box = boxOver(layout, [copy.column, row]);
         const wordings = [t('Drop it here'), t('Drop here'), t('Here')];
         const words = fitted(wordings, [minSize, minSize + 1], box.width - 4);
-        const drop = (): void => copy.held.move(facts.rows[row]?.store ?? '');
+        const drop = (): void => copy.control.move(facts.rows[row]?.store ?? '');
         return (
           <g key={row} className="logs-drop-place" onClick={drop}>
             <LabeledTile box={box} hue="replication" look="dashed" weight={400} {...words} />
@@ -86,16 +86,20 @@ export function copyHandles(context: LogsContext, copy: CopyHandlePlan | null): 
   if (copy === null || copy.targets.length === 0) return [];
   const { facts, layout } = context;
   const { narrow, gap } = layout;
-  const { held, column, targets } = copy;
+  const { control, column, targets } = copy;
   const values = targets.map((row) => facts.rows[row]?.store ?? '');
   const boxOf = (value: HandleValue): Box =>
     boxOver(layout, [column, facts.rows.findIndex(({ store }) => store === value)]);
   const available = copy.home === null ? layout.side.width : boxOf(values[0] ?? '').width;
   const label = (value: HandleValue): string =>
-    handleSize(held.label(value), narrow).width <= available + gap ? held.label(value) : t('Copy');
+    handleSize(control.label(value), narrow).width <= available + gap
+      ? control.label(value)
+      : t('Copy');
   const spot = (value: HandleValue): Point => centreOf(boxOf(value));
-  const name = held.label(values[0] ?? '');
-  return [{ held: { ...held, values, label }, spot, home: restingPoint(context, copy), name }];
+  const name = control.label(values[0] ?? '');
+  return [
+    { control: { ...control, values, label }, spot, home: restingPoint(context, copy), name },
+  ];
 }
 
 export function powerHandles(
@@ -103,24 +107,29 @@ export function powerHandles(
   handles: readonly HandleRef[],
 ): FigureHandle[] {
   const { side, narrow } = layout;
-  return handles.flatMap((held) => {
-    const row = layout.rows[facts.rows.findIndex(({ store }) => store === held.of)];
-    if (held.place !== 'power' || row === undefined) return [];
+  return handles.flatMap((control) => {
+    const row = layout.rows[facts.rows.findIndex(({ store }) => store === control.of)];
+    if (control.place !== 'power' || row === undefined) return [];
     const y = row.y + row.height / 2;
     const spot = (value: HandleValue): Point => {
-      const half = handleSize(held.label(value), narrow).width / 2;
-      return { x: value === held.values[0] ? side.x + half : side.x + side.width - half, y };
+      const half = handleSize(control.label(value), narrow).width / 2;
+      return { x: value === control.values[0] ? side.x + half : side.x + side.width - half, y };
     };
-    return { held, spot, name: t('Power of {store}', { store: nodeName(held.of ?? '') }) };
+    return { control, spot, name: t('Power of {store}', { store: nodeName(control.of ?? '') }) };
   });
 }
 
 export function PowerTrack({ context, handle }: { context: LogsContext; handle: FigureHandle }) {
-  const { held, spot } = handle;
-  const other = held.values.find((value) => value !== held.value) ?? '';
+  const { control, spot } = handle;
+  const other = control.values.find((value) => value !== control.value) ?? '';
   const height = handleSize('', context.layout.narrow).height - 8;
   const box = { ...context.layout.side, y: spot(other).y - height / 2, height };
   return (
-    <rect className="logs-power-track" {...box} rx={height / 2} onClick={() => held.move(other)} />
+    <rect
+      className="logs-power-track"
+      {...box}
+      rx={height / 2}
+      onClick={() => control.move(other)}
+    />
   );
 }

@@ -20,8 +20,11 @@ export const stacksHeight = ({ space, narrow }: Props): number =>
 
 export function Stacks(props: Props): ReactNode {
   const { facts, space, narrow, isMarked, handles } = props;
-  const held = handles.find(({ place }) => place === 'replicas');
-  const sizes = stackSizes({ ...facts, stores: Math.max(facts.stores, held?.values.length ?? 0) });
+  const control = handles.find(({ place }) => place === 'replicas');
+  const sizes = stackSizes({
+    ...facts,
+    stores: Math.max(facts.stores, control?.values.length ?? 0),
+  });
   const namesWidth = narrow ? 76 : 190;
   const column = Math.min(180, (space.width - namesWidth) / sizes.length);
   const voterCount = facts.count?.voters.length ?? 0;
@@ -71,7 +74,9 @@ export function Stacks(props: Props): ReactNode {
             <b data-tone={spareOf(replicas) > 0 ? 'commit' : 'cloth'}>{spareOf(replicas)}</b>
           </HtmlMarkable>
         ))}
-        {held && <hr style={{ margin: `0 ${column / 2}px`, width: column * (sizes.length - 1) }} />}
+        {control && (
+          <hr style={{ margin: `0 ${column / 2}px`, width: column * (sizes.length - 1) }} />
+        )}
         {sizes.map((each) => (
           <span
             key={each}
@@ -79,14 +84,16 @@ export function Stacks(props: Props): ReactNode {
             style={{ gridColumn: each + 1 }}
             aria-hidden="true"
             data-now={each === voterCount || undefined}
-            data-free={held?.values.includes(each) || undefined}
-            onClick={() => held?.values.includes(each) && held.move(each)}
+            data-free={control?.values.includes(each) || undefined}
+            onClick={() => control?.values.includes(each) && control.move(each)}
           >
-            {(held === undefined || each !== Number(thumbValue(facts, held))) && each}
+            {(control === undefined || each !== Number(thumbValue(facts, control))) && each}
           </span>
         ))}
       </div>
-      {held && <Slider {...props} held={held} column={column} width={column * sizes.length} />}
+      {control && (
+        <Slider {...props} control={control} column={column} width={column * sizes.length} />
+      )}
     </div>
   );
 }
@@ -99,20 +106,20 @@ function thumbValue({ targets, count }: MajorityFacts, { value }: HandleRef): Ha
 
 const TRACK = 44;
 
-function Slider(props: Props & { held: HandleRef; column: number; width: number }): ReactNode {
-  const { facts, narrow, held, column, width } = props;
-  const value = thumbValue(facts, held);
+function Slider(props: Props & { control: HandleRef; column: number; width: number }): ReactNode {
+  const { facts, narrow, control, column, width } = props;
+  const value = thumbValue(facts, control);
   const requestedFor = useRef<MajorityFacts | null>(null);
   // Avoid requesting the same number repeatedly, which would happen if the thumb snaps back during a drag.
   const move = (to: HandleValue): void => {
-    if (to === held.value && (facts.isChangeBlocked || requestedFor.current === facts)) return;
+    if (to === control.value && (facts.isChangeBlocked || requestedFor.current === facts)) return;
     requestedFor.current = facts;
-    held.move(to);
+    control.move(to);
   };
   // Show only the number if the full label would cover the next stop.
-  const fits = handleSize(held.label(value), narrow).width <= 2 * column - 36;
+  const fits = handleSize(control.label(value), narrow).width <= 2 * column - 36;
   const handle = {
-    held: { ...held, value, label: fits ? held.label : String, move },
+    control: { ...control, value, label: fits ? control.label : String, move },
     spot: (each: HandleValue) => ({ x: (Number(each) - 0.5) * column, y: TRACK / 2 }),
     name: t('Number of replicas'),
   };

@@ -63,8 +63,8 @@ function MergeDrawing(props: MergeProps): ReactNode {
           />
         </HtmlBox>
       ))}
-      {handles.map(({ held, stem }) => (
-        <Line key={held.name} {...stem} kind="strong" />
+      {handles.map(({ control, stem }) => (
+        <Line key={control.name} {...stem} kind="strong" />
       ))}
       {marks.keys.map((row, i) => (
         <Key key={i} {...props} row={row} />
@@ -89,7 +89,12 @@ function MergeDrawing(props: MergeProps): ReactNode {
         <Badge key={i} {...ending} />
       ))}
       {facts.subject !== null && (
-        <TimeAxis layout={clients} y={layout.axisY} zero={null} named={milestonesOf(facts)} />
+        <TimeAxis
+          layout={clients}
+          y={layout.axisY}
+          zero={null}
+          labeledTicks={milestonesOf(facts)}
+        />
       )}
       {names.map((name, i) => (
         <g key={i} pointerEvents="none">

@@ -139,17 +139,18 @@ export function layOutMerge(props: MergeProps): MergeLayout {
     return { ...each, box, refs, isMarked: refs.some(isMarked) };
   });
   const axisY = bottom + (narrow ? 9 : 18);
-  const handles = props.handles.map((held): PlacedHandle => {
-    const isStart = held.place === 'start';
+  const handles = props.handles.map((control): PlacedHandle => {
+    const isStart = control.place === 'start';
     const y = isStart
       ? title + strip / 2 - 4
-      : (rows[rowOf(facts, held)]?.box.y ?? bottom) - (head + pad) / 2;
-    const clientLane = clients.lanes.find(({ key }) => key === held.of);
-    const offset = handleSize(held.label(held.value ?? 0), narrow).width / 2 - (narrow ? 14 : 18);
-    const at = x(instantOf(held, held.value));
+      : (rows[rowOf(facts, control)]?.box.y ?? bottom) - (head + pad) / 2;
+    const clientLane = clients.lanes.find(({ key }) => key === control.of);
+    const offset =
+      handleSize(control.label(control.value ?? 0), narrow).width / 2 - (narrow ? 14 : 18);
+    const at = x(instantOf(control, control.value));
     return {
-      held,
-      spot: (value) => ({ x: x(instantOf(held, value)) + offset, y }),
+      control,
+      spot: (value) => ({ x: x(instantOf(control, value)) + offset, y }),
       stem: { from: { x: at, y }, to: { x: at, y: isStart ? (clientLane?.card.y ?? top) : axisY } },
     };
   });

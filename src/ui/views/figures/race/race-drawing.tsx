@@ -26,30 +26,31 @@ function RaceDrawing(props: Props): ReactNode {
   const { space, narrow } = props;
   const { rounds, height } = layOutRace(props);
   const [first] = rounds;
-  const held = props.handles.find(({ place }) => place === 'start');
+  const control = props.handles.find(({ place }) => place === 'start');
   const handles =
-    first && held ? [{ held, spot: (value: HandleValue) => startOf(first, value) }] : [];
+    first && control ? [{ control, spot: (value: HandleValue) => startOf(first, value) }] : [];
   return (
     <FigureSvg width={space.width} height={height} narrow={narrow} handles={handles}>
       {rounds.map((layout, i) => (
-        <Round key={i} {...props} layout={layout} held={held} hasHandle={i === 0} />
+        <Round key={i} {...props} layout={layout} control={control} hasHandle={i === 0} />
       ))}
     </FigureSvg>
   );
 }
 
 function Round(
-  props: Props & { layout: RoundLayout; held: HandleRef | undefined; hasHandle: boolean },
+  props: Props & { layout: RoundLayout; control: HandleRef | undefined; hasHandle: boolean },
 ) {
-  const { facts, space, narrow, isSecret, isMarked, layout, held, hasHandle } = props;
+  const { facts, space, narrow, isSecret, isMarked, layout, control, hasHandle } = props;
   const { round, titleY, lanes, frames, arrows, notes, losses, axisY } = layout;
   const [title, about] =
     facts.isTimed && !isSecret && round.mode !== null
       ? modeHeading(round.mode)
       : [t('Clients and keys'), t('time runs to the right')];
-  const start = startOf(layout, held?.value ?? 0);
-  const started = lanes.lanes.find(({ key }) => key === `client:${held?.of}`);
-  const grip = hasHandle && held && handleBox({ held, spot: () => start }, narrow, space.width);
+  const start = startOf(layout, control?.value ?? 0);
+  const started = lanes.lanes.find(({ key }) => key === `client:${control?.of}`);
+  const grip =
+    hasHandle && control && handleBox({ control, spot: () => start }, narrow, space.width);
   const avoid = grip ? ([grip.x - 4, grip.x + grip.width + 4] as const) : ([0, 0] as const);
   const x = lanes.x(round.to);
   const now = round.isGoingOn && { until: round.to, named: [{ at: round.to, text: t('now') }] };

@@ -118,20 +118,20 @@ function takeoverOf({ facts, oracle, x, top }: StampChartProps, y: Scale): Takeo
 
 /** Positions the new leader's clock handle. Each value uses the scale it would produce, so the handle tracks the pointer. */
 function gripOf(props: StampChartProps, start: TakeoverMarks | null): StampChart['grip'] {
-  const { held, oracle, narrow, bottom } = props;
-  if (held === undefined || start === null) return null;
+  const { held: control, oracle, narrow, bottom } = props;
+  if (control === undefined || start === null) return null;
   const { at, found } = start.takeover;
   const spot = (value: HandleValue): Point => {
-    const { width, height } = handleSize(held.label(value), narrow);
+    const { width, height } = handleSize(control.label(value), narrow);
     const clockMs = at / 1000 + Number(value);
     const y = scaleOf(props, [Math.max(clockMs, found.ms) + oracle.aheadMs]);
     const widest = Math.max(
-      ...held.values.map((each) => handleSize(held.label(each), narrow).width),
+      ...control.values.map((each) => handleSize(control.label(each), narrow).width),
     );
     const middle = Math.min(y(clockMs - GRIP_MS), bottom - height / 2 + 2);
     return { x: start.ring.x - 12 - Math.max(width, widest) / 2, y: middle };
   };
-  return { spot, box: handleBox({ held, spot }, narrow, props.space.width) };
+  return { spot, box: handleBox({ control, spot }, narrow, props.space.width) };
 }
 
 function fallOf(dots: readonly StampDot[]): StampChart['fall'] {

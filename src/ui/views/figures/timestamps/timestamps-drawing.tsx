@@ -41,7 +41,7 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
       {chart !== null && (
         <TimestampsChart chart={chart} narrow={narrow} isBoundMarked={isMarked('mark:bound')} />
       )}
-      <TimeAxis layout={layout} y={axis} named={[{ at: facts.now, text: t('now') }]} />
+      <TimeAxis layout={layout} y={axis} labeledTicks={[{ at: facts.now, text: t('now') }]} />
       <Line from={{ x: now, y: axis + 27 }} to={{ x: now, y: layout.bottom }} kind="thin" />
       {layout.lanes.map(({ key, y }) => (
         <Line key={key} from={{ x: left, y }} to={{ x: right, y }} kind="faint" />

@@ -65,8 +65,11 @@ export function layOutTimestamps(props: Props) {
   const rail = bottom + footer / 2 - 2;
   const placed: FigureHandle[] = [];
   if (moment)
-    placed.push({ held: moment, spot: (value) => ({ x: x(instantOf(moment, value)), y: rail }) });
-  if (clock && chart?.grip) placed.push({ held: clock, spot: chart.grip.spot });
+    placed.push({
+      control: moment,
+      spot: (value) => ({ x: x(instantOf(moment, value)), y: rail }),
+    });
+  if (clock && chart?.grip) placed.push({ control: clock, spot: chart.grip.spot });
   return {
     axis,
     lanes,
