@@ -45,6 +45,7 @@ function anomaly(kind: Anomaly['kind'], edges: readonly (readonly KeyAccess[])[]
 export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
   // Only a transaction's last write to a key becomes a version.
   const writes = accesses
+    .filter(({ type, ts }) => type === 'write' && ts !== null)
     .filter(
       (write, _i, all) =>
         write === all.findLast(({ key, ts }) => key === write.key && ts === write.ts),

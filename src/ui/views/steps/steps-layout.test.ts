@@ -31,7 +31,11 @@ test('a commit points to its key, and an old read comes from above the newer ver
   const read = row('c1', 'read');
   expect(row('c2', 'write').lines).toEqual([]);
   expect(commit.lines).toMatchObject([
-    { type: 'commit', dot: { x: layout.client('c2').left }, tip: { x: rightOf(bob), direction: -1 } },
+    {
+      type: 'commit',
+      dot: { x: layout.client('c2').left },
+      tip: { x: rightOf(bob), direction: -1 },
+    },
   ]);
   expect(read.lines).toMatchObject([
     { type: 'read', tip: { x: rightOf(layout.client('c1')), direction: -1 } },
