@@ -22,7 +22,10 @@ export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly ReproRow[];
   /** The wrong decision made in this step, if any. Its timestamps are replaced by the small ordinals that the UI displays. */
   readonly decision: WrongDecision | null;
-  /** If the decision denied a candidate a vote, the candidate's own last refusal. The two stores block each other. */
+  /**
+   * If the decision denied a candidate a vote, and the candidate's own last answer also denied one, this is that
+   * answer. It shows that the two stores block each other.
+   */
   readonly refusal: Refusal | null;
   /** The index of the log entry that the decision was about, for rules whose inputs give only its term. */
   readonly judged: number | null;

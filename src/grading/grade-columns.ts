@@ -62,7 +62,10 @@ function assignmentRows({ students, meanings }: RosterTable, title: string): She
 const limitColumns = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
-/** Reads a column's maximum grade from its companion column, or else the worksheet's. Empty if the rows disagree. */
+/**
+ * Reads a column's maximum grade from its companion column, or else from the worksheet's maximum column. Returns an
+ * empty string if the rows disagree.
+ */
 function maximumInCells(table: RosterTable, heading: string, rows: readonly SheetRow[]): string {
   const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
   const stated = (paired.length > 0 ? paired : limitColumns(table))

@@ -33,7 +33,10 @@ export interface Checkpoint {
 
 /** The most records between checkpoints, except in a long wait. A reload may replay this many with a cold JIT. */
 export const CHECKPOINT_EVERY = 50_000;
-/** At slow speeds, checkpoints are up to this many times more frequent, within `MAX_TIME_SHARE` of real time. */
+/**
+ * At slow speeds, checkpoints are up to this many times more frequent, as long as they take at most `MAX_TIME_SHARE` of
+ * real time.
+ */
 const SLOW_PACE_FACTOR = 25;
 const MAX_TIME_SHARE = 0.01;
 /** The delay before the first extra checkpoint, so that taking it does not slow down a page that has just loaded. */

@@ -15,7 +15,7 @@ export interface Locks {
   held(): Promise<ReadonlySet<string>>;
 }
 
-/** Returns the browser's Web Locks. Insecure origins have none, so there only `claim` keeps other tabs out. */
+/** Returns the browser's Web Locks. An insecure origin has none, in which case only `claim` keeps other tabs out. */
 export function browserLocks(): Locks {
   // The DOM types say that this always exists, but it is missing on insecure origins.
   const manager = navigator.locks as LockManager | undefined;

@@ -174,7 +174,10 @@ export class ClusterSwitcher {
     return resources.session;
   }
 
-  /** Records that a database was lost or is about to be upgraded, at any time. Returns true if `recover` must run. */
+  /**
+   * Records that a database was lost or is about to be upgraded, which can happen during any other call. Returns true
+   * if `recover` must run.
+   */
   interrupt({ kind, where }: Interruption): boolean {
     if (this.#list === null) return false;
     const cluster = this.#cluster;

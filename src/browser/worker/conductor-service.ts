@@ -341,7 +341,10 @@ class ConductorService {
     return isStuck(state) ? running : null;
   }
 
-  /** Exports the recording without waiting for storage. If that is stuck, a command may be half done, so omit the hash. */
+  /**
+   * Exports the recording without waiting for storage. If storage is stuck, a command may be half done, so the hash is
+   * omitted.
+   */
   async #export(): Promise<string> {
     const recording = this.#stuckCluster?.lab.conductor.recording();
     return recording ? writeRecording(recording) : (await this.#opened()).lab.export();

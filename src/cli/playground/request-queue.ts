@@ -36,7 +36,10 @@ class Lane<Item> {
   #opensAt: Micros = 0;
   #needsPause = false;
 
-  /** Takes a batch of the oldest requests. After a full batch, it takes none until that one is done, plus a short pause. */
+  /**
+   * Takes a batch of the oldest requests. After a full batch, it takes none until that batch is done and a short pause
+   * has passed.
+   */
   takeShare(now: Micros, due: Micros): Item[] {
     if (now < this.#opensAt) return [];
     if (this.#needsPause) {

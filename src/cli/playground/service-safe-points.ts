@@ -32,7 +32,10 @@ export interface ServiceSafePoint {
 }
 
 export class ServiceSafePoints {
-  /** How far clients have advanced PD's safe points. The simulated PD cannot represent times before its start. */
+  /**
+   * How far clients have advanced PD's safe points. They are kept here because the simulated PD cannot represent times
+   * before its start.
+   */
   readonly reached = { txnSafePoint: UNSET, gcSafePoint: UNSET };
   readonly #services = new Map<Bytes, ServiceSafePoint>();
   /** The highest safe point that garbage collection has been allowed to use. It may not have reached PD yet. */

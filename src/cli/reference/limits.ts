@@ -42,7 +42,7 @@ const characters = (count: number): string => `${countText(count)} characters`;
 /** Formats a duration in minutes, the largest unit that the console accepts. */
 const minutes = (micros: number): string => `${micros / 60_000_000} min`;
 
-/** Limits by description. A number is a plain count. */
+/** Maps each limit's description to its value: a number for a plain count, or else formatted text. */
 type Limits = Readonly<Record<string, string | number>>;
 
 const LIMITS: Readonly<Record<string, Limits>> = {

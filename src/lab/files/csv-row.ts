@@ -2,7 +2,7 @@
 
 import papa from 'papaparse';
 
-/** Prefixes an apostrophe to text that looks like a formula. Numbers are never escaped. */
+/** Puts an apostrophe before text that a spreadsheet would run as a formula. Numbers are never escaped. */
 function cellText(cell: Cell): string {
   if (typeof cell !== 'string') return `${cell ?? ''}`;
   return /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell;

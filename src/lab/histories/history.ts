@@ -18,7 +18,10 @@ export type History = NumberedHistory & { readonly live: boolean };
 export interface HistoryContext {
   readonly historyStore: WithStorage;
   conductor(): Conductor;
-  /** The running history's generation (the number of its set of disks), and the one that the next history will get. */
+  /**
+   * Returns the generation of the running history, and the one that the next history will get. A generation is a number
+   * that identifies a history's set of disks.
+   */
   generations(): { readonly live: number; readonly next: number };
   /** Returns the current wall-clock time, in milliseconds since 1970. */
   date(): number;

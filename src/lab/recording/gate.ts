@@ -12,7 +12,10 @@ import type { Refused } from '../verbs/refusals.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
 import { refuse } from './recording-format.ts';
 
-/** The maximum total length of a recording's commands as JSON: about 400,000 small ones. A workload counts as one. */
+/**
+ * The maximum total length of a recording's commands as JSON, which is enough for about 400,000 small commands. A whole
+ * workload counts as one command.
+ */
 export const RECORDING_SIZE_MAX = 64 * 1024 * 1024;
 
 export class CommandValidator {

@@ -22,7 +22,7 @@ async function startAndRun(lines: string) {
   const run = (more: string) => runAll(lab, more.split('; '));
   await run(`wait 200ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 2800ms; ${lines}`);
   const truth = new GroundTruth();
-  /** Asks why the operation took its time, checks the answer against the journal, and adds the time per cost. */
+  /** Asks “Why?” about an operation and checks the answer against the journal. `parts` is the time per kind of cost. */
   const checkedWhy = async (op: number) => {
     const answer = await whyOf(lab, `why op ${op}`);
     truth.follow(records);

@@ -25,7 +25,10 @@ import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { FigureName } from '../../projections/pictures/views/names.ts';
 import type * as reports from './reports.ts';
 
-/** A request to show a figure. If `region` is null, the console uses the first Region and the page the one in focus. */
+/**
+ * A request to show a figure. If `region` is null, the console describes the first Region, and the page draws the
+ * Region that is in focus.
+ */
 interface FigureQuery {
   readonly type: 'figure';
   readonly name: FigureName;

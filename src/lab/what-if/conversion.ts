@@ -92,7 +92,10 @@ function leftOutWords(action: RecordedAction, stray: StrayWrite | null): string 
 }
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
-/** The most times to recompute the copied values. They may never converge, because a delayed read sees later writes. */
+/**
+ * How many times the copied values may be recomputed. They may never converge, because a delayed read can see later
+ * writes.
+ */
 const COPIES_MAX = 8;
 
 class ConversionRepairer implements Repairs {

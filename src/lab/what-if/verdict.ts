@@ -171,8 +171,8 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
 };
 
 /**
- * `checks` names the first invariant and counts the rest. `harm` is the effect of violating the first, if Loom has
- * words for it. Null for an empty list.
+ * Describes a list of invariants, or returns null if it is empty. `checks` names the first and counts the rest. `harm`
+ * is the effect of violating the first, if Loom has a message for it.
  */
 function invariantsWords([name, ...others]: readonly string[]): {
   checks: string;

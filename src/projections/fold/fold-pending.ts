@@ -65,7 +65,10 @@ export function foldPendingCall(
     add(op, message.request);
 }
 
-/** Returns the locks that block a client after a response, which supersedes what was known about its keys. */
+/**
+ * Returns the locks that block a client after a response. The response supersedes what was known about the requested
+ * keys.
+ */
 function locksAfter(
   known: readonly BlockingLock[],
   by: PendingCall,

@@ -70,7 +70,8 @@ export function foldGenerated(
   const described = world.replicas[store]?.[region]?.described;
   if (!described) return;
   const { at, snapshots, regions, replicas } = world;
-  // If there are too many snapshots, drop one from the middle, because a hung store resumes with an old or a new one.
+  // If there are too many snapshots, drop one from the middle, because a hung store resumes with one of the oldest or
+  // one of the newest.
   const earlier = snapshots.filter((each) => each.to === to);
   const evicted = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
   const kept = snapshots.filter(

@@ -82,7 +82,10 @@ function startNextStatement(world: World, client: NodeId, request: ClientRequest
 
 type LockEvent = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
-/** Records that a client ran into a lock. It is kept on the holder, as the client may be outside a transaction. */
+/**
+ * Records that a client ran into a lock. This is stored on the transaction that holds the lock, because the client may
+ * be reading outside a transaction.
+ */
 function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): void {
   const holder = ownTxn(world, event.lockTs);
   if (holder === undefined) return;

@@ -140,7 +140,9 @@ export function noteLocked(world: World, at: Micros, startTs: number): void {
     putActivity(world, at, { type: 'locked', client, txn: txn.name, startTs, keys });
 }
 
-/** Lists a rejected prewrite, unless a workload sent it. A blocked client retries, so only its newest one is kept. */
+/**
+ * Lists a rejected prewrite, unless a workload sent it. A blocked client retries, so only the newest rejection is kept.
+ */
 export function noteRejectedPrewrite(
   world: World,
   at: Micros,

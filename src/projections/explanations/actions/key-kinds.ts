@@ -71,7 +71,10 @@ const RAW_SAMPLES_MAX = 8;
 export const kindToCreate = (world: World): KeySpace =>
   world.samples.raw.length < RAW_SAMPLES_MAX ? newKeyKind(world) : 'txn';
 
-/** Whether a new raw key can be a sample key. It cannot if the user has other raw keys, which would stay raw. */
+/**
+ * Whether a new raw key can be a sample key. It cannot if the user has other raw keys, because those would stay raw
+ * when the sample keys become transactional.
+ */
 export const takesSamples = (world: World): boolean =>
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 

@@ -212,7 +212,8 @@ export function whyMembership(query: Query, member: ReplicaRef, at: Micros): Cau
   const roles = changes.map(
     ({ event }) => event.to.peers.find(({ storeId }) => storeNode(storeId) === store)?.role,
   );
-  // Find the change that began the store's current state: being a learner if it is one, or else being a member or not.
+  // Find the change that began the store's current state. For a learner, that is the change that made it a learner.
+  // Otherwise it is the change that added the store to the Region or removed it.
   const matches = roles.map((role) => (roles.at(-1) === 'Learner' ? role === 'Learner' : !!role));
   const changeIndex = matches.lastIndexOf(!matches.at(-1)) + 1;
   const change = changes[changeIndex];

@@ -46,7 +46,6 @@ interface Senders {
   /** The (up to three) commands that caused the most calls, in descending order. */
   readonly commands: readonly Cause[];
   /** The number of calls that came from the first of `commands` if that is a `load` command, and otherwise null. */
-  /** Says how many of the calls that `load` command sent. */
   readonly load: RequestShare | null;
   readonly sentence: string | null;
 }

@@ -56,7 +56,10 @@ interface KeyHistory {
   readonly locks: readonly LockChange[];
 }
 
-/** Explains a key's value or lock. Without `space`, the transactional key comes first, then any such raw key. */
+/**
+ * Explains a key's value or lock. Without `space`, it prefers the transactional key, unless the raw key of that name
+ * scores higher in `activityOf`. If that raw key is not chosen but has a value, it is described afterward.
+ */
 export function whyKey(query: Query, key: Bytes, space?: 'raw'): Explanation {
   const raw = keyHistoryOf(query, 'raw', key);
   const txn = space === 'raw' ? null : keyHistoryOf(query, 'txn', key);

@@ -185,7 +185,10 @@ export function slotBlocker(probe: PdProbe, kind: LimitedKind): PdBlocker[] {
   return [limit === 0 ? settingBlocker(probe, setting) : blocker(taken)];
 }
 
-/** Returns a blocker if the scheduler is paused or removed. There is no time check, as PD reports a pause's end. */
+/**
+ * Returns a blocker if the scheduler is paused or removed. The pause's end time needs no check, because PD reports when
+ * a pause ends.
+ */
 export function schedulerBlocker({ query }: PdProbe, name: SchedulerName): PdBlocker[] {
   const { pd, at } = query.world;
   const scheduler = pd.schedulers.find((each) => each.name === name);

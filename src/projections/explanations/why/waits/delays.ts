@@ -400,7 +400,10 @@ function whyLatched(
   return queue.length > 0 ? queue : latchHolder(query, store, segment);
 }
 
-/** Finds the latch's holder. A store releases a latch as it responds, so look for a lone response as the wait ended. */
+/**
+ * Finds the request that held the latch. A store releases a latch when it answers the holder, so this looks for a
+ * single response sent just as the wait ended.
+ */
 function latchHolder(query: Query, store: NodeId, { to, facts, isOpen }: PathSegment): Cause[] {
   const isAnswer = ({ event: { from, message } }: SendRecord): boolean =>
     from === store && 'result' in message && regionOf(message) === facts.region;
