@@ -16,7 +16,10 @@ export interface WhatIfSubject {
   readonly question?: string;
 }
 
-/** The index of the chosen command, or else of the last fault up to that time. It is −1 if there is only setup. */
+/**
+ * The index of the chosen command, or else of the last fault up to that time. It is −1 if there are only automatic
+ * setup commands.
+ */
 export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject): number {
   const matchers: ((timed: TimedCommand) => boolean)[] = [
     (timed) => timed.at === at && equalPlain(timed.command, command),

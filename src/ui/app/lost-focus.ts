@@ -25,7 +25,10 @@ const WAIT_MS = 150;
  * Enter in a dialog. A click resets it. It outlives the listeners, which can be restarted.
  */
 let focusPath: readonly HTMLElement[] | null = null;
-/** The control that last received Enter, and its ancestors. Palette and screen reader users may never press Tab. */
+/**
+ * The control that last received Enter, and its ancestors. It is tracked because palette and screen reader users may
+ * never press Tab.
+ */
 let enterPath: readonly HTMLElement[] | null = null;
 
 const pathOf = (event: Event): HTMLElement[] =>

@@ -64,7 +64,10 @@ export function showNotice(notice: PageNotice): void {
   useNotices.setState({ notices: notice.givesWay ? [notice, ...others] : [...others, notice] });
 }
 
-/** Shows a notice about an ongoing condition. Unless it is urgent, it waits behind an error that is already showing. */
+/**
+ * Shows a notice about an ongoing condition. Unless it is urgent, it waits behind an error that is already showing,
+ * because the error may be why the user is on this screen.
+ */
 export function showCondition(notice: PageNotice): void {
   const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;
   showNotice({ givesWay: !isUrgent && noticesNow().at(-1)?.tone === 'fault', ...notice });

@@ -20,7 +20,10 @@ export interface Searchable {
   /** Alternative names, comma-separated with the best first. Each language has its own line. */
   readonly keywords: string;
   readonly text: string;
-  /** The name of the item's parent, such as its page. It can match only part of a query, as in “console kill”. */
+  /**
+   * The name of the item's parent, such as its page. It can match part of a query, as in “console kill”, but a match
+   * here alone is not enough.
+   */
   readonly context: string;
   /** A multiplier for the score. */
   readonly weight: number;
@@ -47,7 +50,10 @@ const BOOST = { title: 4, keywords: 3, context: 0.5 };
 const CHUNK = 25;
 const WORDS_MAX = 12;
 const PAIRS_MAX = 40;
-/** The fraction of a Chinese query's character pairs that a result needs. It is low, as about half straddle two words. */
+/**
+ * The fraction of a Chinese query's character pairs that a result must contain. It is low because about half of the
+ * pairs straddle two words.
+ */
 const SHARE_MIN = 1 / 4;
 
 /** Joins the stems with spaces, so that a phrase can be found as a substring. */

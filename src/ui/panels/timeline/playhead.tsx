@@ -117,7 +117,7 @@ export const WhySteps = ({ marks, places, rows }: Markers) =>
     </Toolbar.Root>
   );
 
-/** Draws a connector from each shifted mark to its actual time. */
+/** Draws a connector from each shifted step to its actual time. */
 export function StepLeads({ marks, places, layout, rows }: Markers) {
   if (marks === null) return null;
   const paths = marks.steps.flatMap((at, i) => {

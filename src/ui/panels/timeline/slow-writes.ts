@@ -8,7 +8,7 @@ import type { World } from '../../../projections/state/world.ts';
 
 /** A write must take longer than this to count as slow. */
 export const SLOW_FROM: Micros = 500_000;
-/** A slow write also takes more than this many times the median duration of a call. */
+/** To count as slow, a write must also take more than this many times the median duration of a call. */
 const MEDIAN_FACTOR = 3;
 /** The median is taken over this many recent writes. */
 const RECENT = 20;

@@ -15,7 +15,10 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
-/** All drills share one command history. Each attempt has a new cluster, so a history per cluster would evict the user's. */
+/**
+ * All drills share one command history. Each attempt has a new cluster, so a history per cluster would soon evict those
+ * of the user's own clusters.
+ */
 const HISTORY_KEY = 'drills';
 
 const typed = (text: string): PromptInput => ({ text, recalled: null });

@@ -75,7 +75,10 @@ const returnToFigure = (): (() => void) =>
     if (state.steps !== before.steps && !isOffScript(state)) setScene({ shows: null });
   });
 
-/** Kills or restarts a store once it is selected. Some views only select on a click, and embeds have no action panel. */
+/**
+ * Kills or restarts a store once it is selected. In some views a click only selects the store, and an embed has no
+ * panel to offer these actions.
+ */
 function useKillSelected(): void {
   const live = useLive();
   const selection = useViewer((viewer) => viewer.selection);

@@ -1,4 +1,5 @@
-// Lets the teacher choose what to grade (an assignment or single challenges), and links to submissions for the others.
+// Lets the teacher choose what to grade (an assignment or single challenges), and links to any submissions that belong
+// to another choice.
 
 import { useState } from 'react';
 import { assignmentTitle } from '../../../grading/assignment.ts';

@@ -210,7 +210,8 @@ function connectToLms(assignment: Assignment): void {
     // Keep the LMS session open if the page enters the back/forward cache, because a closed session cannot be reopened.
     if (!persisted) lms?.close();
   });
-  // The platform may have ended the session meanwhile. Report again, so that the student finds out before doing more work.
+  // The platform may have ended the session while the page was cached. Report again, so that the student finds out
+  // before doing more work.
   addEventListener('pageshow', ({ persisted }) => persisted && reportToLms());
 }
 

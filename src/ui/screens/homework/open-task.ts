@@ -46,7 +46,10 @@ import { saveWork, loadHomework, useHomework } from './homework-store.ts';
 import { recheckPuzzle } from './puzzle-progress.ts';
 import { freePredictions, isBlockDone, taskAfter } from './task-progress.ts';
 
-/** The student and scene of each history entry, so that Back cannot add one student's run to another's worksheet. */
+/**
+ * The student and scene of each browser history entry, so that Back cannot add one student's run to another's
+ * worksheet.
+ */
 const opened = new Map<string, { assignment: Assignment; by: string; scene: Scene }>();
 
 export const openTask = (task: Task): void =>

@@ -96,7 +96,10 @@ function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | n
   return ask ? ruleLinkOf(ask) : null;
 }
 
-/** Opens a question's rule once the answer is revealed. A presentation omits the principle, so this goes in its toolbar. */
+/**
+ * The button that opens a question's rule once the answer is revealed. It normally sits beside the principle, but a
+ * presentation omits the principle and shows the button in the toolbar.
+ */
 export function PresentationRuleButton(): ReactNode {
   const { scene, steps, phase, asking, world } = useScene();
   const ask = scene?.script[steps.length - 1]?.ask;

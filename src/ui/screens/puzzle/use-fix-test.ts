@@ -46,7 +46,10 @@ const emptyResults = (fix: PuzzleFix): FixResults => ({
   error: null,
 });
 
-/** `first` is the order that broke the puzzle. It runs first, so that it stays the counterexample until it is fixed. */
+/**
+ * `first` is the order with which the student broke the puzzle. It runs first, so that it remains the counterexample
+ * until the fix handles it.
+ */
 export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTest {
   const plan = useMemo(() => planOfPuzzle(puzzle, fix), [puzzle, fix]);
   const list = useMemo(() => listOrders(puzzle.schedule), [puzzle]);

@@ -6,7 +6,10 @@ import type { Recording } from '../../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../../tikv/client/commit-step.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
-/** How far one press moves a command: about one round trip on the default network, which is enough to reorder two events. */
+/**
+ * How far one press of Earlier or Later moves a command. It is about one round trip on the default network, which is
+ * enough to reorder two events.
+ */
 const NUDGE: Micros = 50_000;
 
 /** Returns a change that runs the command slightly earlier or later than `change` does, or null if it cannot move. */

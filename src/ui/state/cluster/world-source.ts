@@ -215,7 +215,8 @@ export class WorldSource {
     if (this.#foldError !== null) reportFailure(this.#foldError);
     this.announceStage();
     const version = this.version + this.liveVersion;
-    // Also notify if a round is unfinished, because time may have stopped and no later frame would finish it.
+    // Also notify if a round of panel updates is unfinished, because time may have stopped and no later frame would
+    // finish it.
     if (this.#announced === version && this.#due.length === 0) return;
     this.#announced = version;
     this.#due = [];

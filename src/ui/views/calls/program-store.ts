@@ -134,7 +134,10 @@ export function notableCall(log: CallLog, now: Micros): ApiCall | null {
   return slowestOf(recent.filter(hasProblem), now) ?? commit ?? recent.at(-1) ?? null;
 }
 
-/** The time to show for a request: when its response is in flight or, if it has none, when the request is. */
+/**
+ * The time to show for a request: a moment when its response is in flight or, if there is no response, when the request
+ * itself is in flight.
+ */
 function momentOf({ sentAt, endedAt, answer }: ProgramRpc, { live }: WorldSource): Micros {
   const halfway = microsOf(live.settings['network.latency']) / 2;
   if (answer === null || endedAt === null) return sentAt + halfway;

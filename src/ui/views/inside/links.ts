@@ -70,5 +70,8 @@ export function revealRow(root: HTMLElement | null, name: string | undefined): v
   view.scrollTop += overflow(row.top - top - PADLOCK, row.bottom - bottom + PADLOCK);
 }
 
-/** How far to scroll to reveal an element, given its edges' offsets from its container's. Its start takes priority. */
+/**
+ * How far to scroll to bring an element into view. `start` and `end` are the offsets of its edges from the container's
+ * edges. If the element is too large to fit, its start is shown.
+ */
 const overflow = (start: number, end: number): number => Math.min(start, Math.max(0, end));

@@ -63,7 +63,7 @@ export function useReplica(): ReplicaChoice {
   return { query, choose, isInLesson };
 }
 
-/** The limits on the pause between disk reads. It is twice the last read's duration, to spare the worker. */
+/** The limits on the pause between disk reads. The pause is twice the last read's duration, to spare the worker. */
 const PAUSE_MS = { least: 30, most: 1000 };
 
 /** Returns null until the first result. Each new result replaces the last, so the picture never goes blank. */

@@ -43,7 +43,7 @@ function trialsOf(live: KeyPlacement, typed: ScanRange | null): PlacementTrial[]
     scan: typed ?? live.scan,
     written: live.written,
   };
-  // Run a scan that the user typed on a copy of the range cluster too, so that the lesson's cluster is untouched.
+  // If the user typed a scan, run it on a copy of the range cluster too, so that the lesson's cluster is untouched.
   return [
     { ...trial, by: 'hash' },
     ...(typed === null ? [] : [{ ...trial, by: 'range' } as const]),

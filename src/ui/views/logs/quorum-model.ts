@@ -44,7 +44,10 @@ const bothWords = (leader: Replica, index: number): string =>
         commitWords(leader, index),
       ]);
 
-/** Says whether a majority's newest entry is committed. A leader commits by counting replicas only in its own term. */
+/**
+ * Says whether the newest entry held by a majority is committed. A leader commits by counting replicas only for entries
+ * from its own term.
+ */
 function commitWords({ log, commit, term }: Replica, index: number): string | null {
   if (index < commit) return null;
   if (index === commit) return t('The log is committed up to there.');

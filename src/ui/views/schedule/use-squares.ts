@@ -70,7 +70,7 @@ async function runMissing(
   }
 }
 
-/** Runs the schedule in every order and returns the outcomes so far. Unless `isEnabled`, it leaves the workers free. */
+/** Runs the schedule in every order and returns the outcomes so far. Nothing runs while `isEnabled` is false. */
 export function useOrderSquares(
   plan: RunPlan,
   isEnabled: boolean,

@@ -1,4 +1,4 @@
-// Lays out one Region's stores in a ring, with space for messages between them. A partition splits it into two stacks.
+// Lays out one Region's stores in a ring, with space for messages. A partition splits the ring into two stacks.
 
 import { max, range } from 'd3';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';

@@ -23,7 +23,10 @@ interface Props {
   readonly box: Box;
 }
 
-/** A small tile with only the key's name. A long name is cut to its start, or to its end if it ends in a number. */
+/**
+ * A small tile with only the key's name. A shortened name keeps its start, unless it ends in a number. Then it keeps
+ * its end, which is the part that differs between keys.
+ */
 export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   const name = printable(key) || shown(key);
   const letters = Math.floor((box.width - 6) / codeWidth('a', 14));

@@ -93,7 +93,10 @@ function rowsOf(round: DrawnRound, { facts }: Props): Row[] {
   return [...clients.slice(0, 1), ...round.keys.map((key) => ({ key })), ...clients.slice(1)];
 }
 
-/** Chooses the gap below a row. Space for captions is reserved in advance, so that the first does not move the axis. */
+/**
+ * Chooses the gap below a row. Space for captions is reserved in advance, so that the axis does not jump when the first
+ * caption appears.
+ */
 function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
   if ('key' in row) return 'keyGap';
   const hasCaptions = rows.some((each) => 'captions' in each && each.captions.length > 0);

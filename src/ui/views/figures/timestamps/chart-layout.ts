@@ -87,7 +87,7 @@ function dotsOf(props: StampChartProps, y: Scale, level: StampChart['level']): S
     const isNewest = i === oracle.stamps.length - 1;
     const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
     const radius = (narrow ? 5 : 8) + (refs.some(isMarked) ? 3 : 0);
-    // Nudge a timestamp that exceeds the bound, so that it is visibly above it. The real 1 ms is less than a pixel.
+    // Nudge a timestamp that exceeds the bound, so that it is visibly above it. A 1 ms gap is less than a pixel.
     const isAbove = level !== null && stamp.ms > level.bound.ms;
     const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
     const hue = stamp.isBack ? 'fault' : isNewest ? 'commit' : 'ink';
