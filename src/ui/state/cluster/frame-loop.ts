@@ -1,7 +1,7 @@
 // The page's single animation loop. Each frame advances the session, notifies the stage (the main picture) and runs the
 // animations. Panels are notified about twelve times a second. No frames are requested while time is stopped and
 // nothing changes. The loop has two cheaper modes, in which a timer advances the session:
-// - Idling, while only heartbeats move. Each result is drawn once, and the browser's compositor animates the heartbeats.
+// - Idling, while only heartbeats move. Each result is drawn once, and the browser's compositor moves the heartbeats.
 // - Batching, under heavy load. Only a change, such as a command's records or a move into the past, gets a frame. A
 //   demo that is filmed frame by frame never batches.
 
