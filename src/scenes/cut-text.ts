@@ -66,7 +66,10 @@ export function cutsIn(document: Document.Parsed, text: string): TruncatedText[]
   return cuts.toSorted((a, b) => a.at - b.at);
 }
 
-/** Guesses whether a comma is a thousands separator: always in `1,000`, and in `1,500` if other commas have a space. */
+/**
+ * Guesses whether a comma is a thousands separator. It always is in `1,000`. In `1,500`, it is only if other commas are
+ * followed by a space.
+ */
 const isOneNumber = (pair: string, isSpaced: boolean): boolean =>
   NUMBER_WITH_COMMA.test(pair) && (isSpaced || /,0\d/.test(pair));
 

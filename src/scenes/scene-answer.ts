@@ -12,7 +12,9 @@ interface WrittenAsk {
   readonly answer: string | number | boolean;
 }
 
-/** Whether `answer` is an option's id rather than an expression. In case of doubt it is an id, unless it is `null`. */
+/**
+ * Whether `answer` is an option's id rather than an expression. If it could be either, it is an id, except for `null`.
+ */
 const isId = ({ options, answer }: WrittenAsk): boolean =>
   answer !== WITHHELD && options.some(({ id }) => id === String(answer));
 

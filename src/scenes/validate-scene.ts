@@ -86,7 +86,8 @@ const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line)
 
 function setupProblem(scene: Scene): Problem {
   const { setup = [], script, challenge } = scene;
-  // The student's attempt is found by counting the script's lines, so each line must issue exactly one command.
+  // The student's attempt is found by counting script lines, so each line of a challenge must issue exactly one
+  // command.
   const hasHiddenLines =
     setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
   if (challenge !== null && hasHiddenLines)

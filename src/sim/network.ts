@@ -140,7 +140,7 @@ export class Network {
         if (!link.hasOwnTiming) Object.assign(link, this.usualTiming(from, to));
   }
 
-  /** The link's timing unless it was set explicitly: that between its nodes' zones, or else the cluster's default. */
+  /** The link's timing if none was set for it: the timing between its nodes' zones, or else the cluster's default. */
   usualTiming(from: NodeId, to: NodeId): LinkTiming {
     return linkTiming(this.#geography, from, to) ?? this.#timing;
   }

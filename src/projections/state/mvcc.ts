@@ -31,7 +31,10 @@ export interface KeyVersions {
   readonly values: readonly ValueRow[];
   /** The versions that garbage collection has removed from this store, newest first. */
   readonly collected: readonly CollectedVersion[];
-  /** How many old versions were dropped to stay within `VERSIONS_KEPT`. Reads at their timestamps are unknown. */
+  /**
+   * How many old versions were dropped to stay within `VERSIONS_KEPT`. What a read at their timestamps would see is
+   * unknown.
+   */
   readonly dropped: number;
   readonly changedAt: Micros;
 }

@@ -37,7 +37,10 @@ export interface AppliedData {
   readonly raw: Pages;
   /** Recent changes that a restart could revert, oldest first. */
   readonly changes: readonly RowChange[];
-  /** The newest entry dropped from `changes`, per Region. A replica that restarts before it has unknown rows. */
+  /**
+   * The newest entry dropped from `changes`, per Region. If a replica restarts from an earlier entry, its rows are
+   * unknown.
+   */
   readonly forgotten: Readonly<Record<RegionId, number>>;
   /** The key ranges in which the store may have keys that are not tracked here. */
   readonly gaps: readonly Bounds[];

@@ -105,7 +105,10 @@ export function outcomeStep(dryRun: LessonDryRun, sideNotes: readonly string[]):
   return { id: narration.kind, ...textsOf(narration, sideNotes, verdict) };
 }
 
-/** Builds a step that follows hidden setup lines. It describes the cluster, as the headline would reveal them. */
+/**
+ * Builds a step that follows hidden setup lines. It describes the cluster's status, because the usual headline would
+ * mention those lines.
+ */
 export function restingStep(
   id: string,
   dryRun: LessonDryRun,

@@ -18,7 +18,10 @@ import { heldLocks } from '../../projections/topics/transactions/transaction.ts'
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import { LONGEST_WAIT } from '../scene-format.ts';
 
-/** Returns the conditions that hold now, simplest first. Under load, it skips the ever-changing ones about requests. */
+/**
+ * Returns the conditions that hold now, simplest first. Under load, conditions about requests change constantly, so
+ * they are skipped.
+ */
 export const conditionsMet = (world: World): string[] => [
   ...(hasLoad(world) ? [] : aboutRequests(world)),
   ...aboutRegions(world),

@@ -4,7 +4,7 @@ import type { SourceSpan } from '../../base/expression.ts';
 import { toHalfWidth } from '../../base/full-width.ts';
 
 export interface PastedText {
-  /** The text with subscripts, full-width characters and comments cleaned up, and only single quotes. */
+  /** The text with subscripts, full-width characters and comments cleaned up, and all quotes made single quotes. */
   readonly plain: string;
   /** `plain` with each quoted character replaced by an underscore, so that no pattern matches inside quotes. */
   readonly masked: string;

@@ -40,7 +40,10 @@ export type ScheduleParse =
   | ScheduleSyntaxError;
 
 interface ReadOptions {
-  /** Whether Loom generated the text. If so, its commits may have been implicit, and do not count toward the step limit. */
+  /**
+   * Whether Loom generated the text. If so, it spells out the implicit commits, which must not count toward the step
+   * limit.
+   */
   readonly isPrinted?: boolean;
 }
 

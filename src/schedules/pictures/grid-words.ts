@@ -45,7 +45,9 @@ export const ordersTitle = ({ total, orders, isSample }: OrderList): string =>
       })
     : t('{count, plural, one {The only order} other {All # orders}}', { count: total });
 
-/** Summarizes how many orders gave a wrong result, failed or waited. A sample never claims that none are wrong. */
+/**
+ * Summarizes how many orders gave a wrong result, failed or waited. For a sample, it never says that none are wrong.
+ */
 export function countWords(
   { wrong, failed, waited }: OutcomeCounts,
   isSample: boolean,

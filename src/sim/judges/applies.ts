@@ -80,7 +80,10 @@ export const appliedBound = (): Judge =>
     },
   });
 
-/** Whether the Region or a neighbor overlaps the destroyed range. A merge may be applied but not yet reported. */
+/**
+ * Whether the Region or a neighbor overlaps the destroyed range. Neighbors count because a merge with one may be
+ * applied but not yet reported.
+ */
 function isNearDestroyedRange(
   destroyed: BytesRange,
   id: RegionId,

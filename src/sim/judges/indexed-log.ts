@@ -26,7 +26,9 @@ export class IndexedLog<T> {
     return at >= 0 && at < this.items.length ? this.items[at] : undefined;
   }
 
-  /** Puts an item at `index` and drops everything from there on. If `index` is out of range, only this item is kept. */
+  /**
+   * Puts an item at `index`, replacing everything from there on. If `index` is out of range, only this item is kept.
+   */
   put(index: number, item: T): void {
     if (index > this.last + 1 || index <= this.floor) this.reset(index - 1);
     else this.cut(index);

@@ -83,7 +83,7 @@ export interface TxnPast {
   failed: RecordId | null;
   /** The transaction's first rollback record, on any key. */
   rollback: { readonly key: Bytes; readonly by: RecordId } | null;
-  /** The keys on which a store has reported the transaction as rolled back. If one is the primary, that is final. */
+  /** The keys on which a store has reported the transaction as rolled back. A rollback on the primary is final. */
   readonly over: Map<Bytes, RecordId>;
 }
 

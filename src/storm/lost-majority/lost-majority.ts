@@ -481,7 +481,7 @@ class LostMajority {
     return doomed.toSorted((a, b) => a - b);
   }
 
-  /** Lets the clients begin no new work, and waits until PD shows the failed stores as disconnected. */
+  /** Stops the clients from beginning new work, and waits until PD shows the failed stores as disconnected. */
   async waitForPd(failed: readonly StoreId[]): Promise<void> {
     const { world } = this.#storm;
     const rng = this.#rng;

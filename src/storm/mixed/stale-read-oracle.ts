@@ -96,7 +96,10 @@ export class StaleReadOracle {
       if (isAffectedBy(commit, loss)) this.#commits.delete(versionKey);
   }
 
-  /** Reports reads that disagree with the final data, unless a recovery may have lost what they saw. No locks may be left. */
+  /**
+   * Reports reads that disagree with the final data, unless a recovery may have lost what they saw. Call it once no
+   * locks are left.
+   */
   wrongReads(): StormViolation[] {
     const commits = [...this.#commits.values()].toSorted((a, b) => a.ts - b.ts);
     return this.#reads.flatMap((read) => {

@@ -64,7 +64,10 @@ export class StaleReads {
     return { type: 'read', keys, at, read };
   }
 
-  /** Checks that every safe-ts catches up, and reports wrong reads. No locks may be left, since they hold safe-ts back. */
+  /**
+   * Checks that every safe-ts catches up, and reports wrong reads. Call it once no locks are left, since a lock holds
+   * safe-ts back.
+   */
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     Object.assign(storm.counts, this.#oracle.counts, this.#availability.counts);
     await storm.conductor.give(switchStaleReads(true));

@@ -89,7 +89,10 @@ export class BankWorkload {
     this.#next.clear();
   };
 
-  /** Runs the final audit once every lock has expired. Reads must clear prewrite locks, and a writer the rest. */
+  /**
+   * Runs the final audit once every lock has expired. Reads must clear the prewrite locks, and a writer must clear the
+   * pessimistic ones.
+   */
   async afterwards(storm: Storm): Promise<readonly StormViolation[]> {
     const { conductor, world } = storm;
     const accounts = this.#plan.accounts;

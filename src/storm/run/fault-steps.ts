@@ -13,7 +13,7 @@ export type FaultSteps = readonly [
   lasts?: Micros,
 ];
 
-/** Needs no end, because a storm restarts any node that it finds down. */
+/** Kills a node. No command is needed to end this fault, because a storm restarts any node that it finds down. */
 export const crash = (node: NodeId): FaultSteps => [[{ type: 'kill', node }]];
 
 /** Kills a client at a random step of its next commit. */

@@ -37,7 +37,10 @@ const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
 const BROAD_SEEDS = 300;
 /** The total number of records that storms and shrinker runs may produce after the first failure. */
 const RECORDS_BUDGET = 5_000_000;
-/** The records to spend looking for a run that fails early. This pays off, since shrinking repeats it hundreds of times. */
+/**
+ * How many journal records may be spent looking for a run that fails early. This pays off, because shrinking repeats
+ * that run hundreds of times.
+ */
 const SEARCH_BUDGET = 200_000;
 const SHRINK_BUDGET = 2_500_000;
 

@@ -187,7 +187,9 @@ export class Etcd {
     this.#unsynced = this.#unsynced.filter((each) => each.write > write);
   }
 
-  /** Writes, sends and applies what Raft has ready. Returns the requests that took effect, or null without a Ready. */
+  /**
+   * Writes, sends and applies what Raft has ready. Returns the requests that took effect, or null if nothing was ready.
+   */
   handleReady(): Applied[] | null {
     const node = this.#node;
     if (!node.hasReady()) return null;

@@ -124,7 +124,7 @@ describe('who wins', () => {
   });
 });
 
-/** Returns the role of a candidate in a group of `n` voters, after this many others grant and refuse their votes. */
+/** Returns the role of a candidate in a group of `n` voters, after it gets the given numbers of grants and refusals. */
 function roleAfter(n: number, grants: number, refusals: number) {
   const node = new BenchNode(1, { voters: upTo(n) });
   node.campaign();

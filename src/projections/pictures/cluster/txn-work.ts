@@ -144,7 +144,7 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
-/** Lines from a dead client's card to the locks that it left behind. At most two are drawn, or they hide the locks. */
+/** Lines from a dead client's card to the locks that it left behind. At most two, because more would hide the locks. */
 const leftLocks = (world: World, txn: TrackedTxn, step: number): WaitLine[] =>
   lockedKeys(txn)
     .slice(0, 2)

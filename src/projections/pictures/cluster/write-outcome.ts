@@ -57,7 +57,10 @@ function waitingEntry(
   );
 }
 
-/** Whether a replica's committed log rules out an entry, by having a different one there or a newer term before it. */
+/**
+ * Whether a replica's committed log rules out an entry, by having a different entry at that index or one from a newer
+ * term before it.
+ */
 export function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
   const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
   return index <= commit ? committed !== term : committed > term;

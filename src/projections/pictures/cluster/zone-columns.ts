@@ -49,7 +49,7 @@ export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =
   delayBetween(world, [from], [to]) !== null &&
   linksBetween(world, from, to).every((link) => !link.cut && faultRateWords(link).length === 0);
 
-/** Groups the stores by zone. The clients and PD members in `actors` are included only if one of them has a zone. */
+/** Groups the stores by zone. The clients and PD members in `actors` are included only if at least one has a zone. */
 export function zonesOf(world: World, actors: readonly NodeId[] = []): StoreGroup[] {
   const all = storesOf(world);
   const placed = actors.some((node) => zoneOf(world, node) !== null) ? actors : [];
@@ -75,7 +75,10 @@ function captionsOf({ geography }: World, zone: string): string[] {
     : [t('Zone {zone} · {time} within', { zone, time: duration(within.latency) }), ...names];
 }
 
-/** The links between neighboring zones. With three zones, the outer two also get a link if it was configured or cut. */
+/**
+ * The links between neighboring zones. With three zones, the outer two are linked too if their latency was set or their
+ * link was cut.
+ */
 function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   const named = groups.filter(({ zone }) => zone).length;
   return groups.flatMap(({ zone: b = null, stores }, to) =>

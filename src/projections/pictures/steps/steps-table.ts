@@ -25,7 +25,7 @@ export interface StepsTableOptions {
   readonly keys?: readonly Bytes[];
   /** How many older transactions to show in addition to the newest. */
   readonly older?: number;
-  /** Whether each step is expanded, by `TxnStep.n`. By default, only the newest step can be (`isWorthUnfolding`). */
+  /** Whether each step is expanded, by `TxnStep.n`. By default, only the newest is, and only if `isWorthUnfolding`. */
   readonly folds?: Readonly<Record<number, boolean>>;
   /** Shows only the newest group of overlapping transactions, without mentioning that earlier ones are hidden. */
   readonly isNewestOnly?: boolean;

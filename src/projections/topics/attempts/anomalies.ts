@@ -98,7 +98,7 @@ const RANKING: readonly Anomaly['kind'][] = [
 
 /** Finds the shortest dependency cycles. Each cycle is listed once for every edge at which it can start. */
 function shortestCycles(edges: readonly Edge[]): Edge[][] {
-  // Only two-edge cycles map to named anomalies, so one edge per pair of transactions is enough for longer ones.
+  // Only two-edge cycles map to named anomalies, so longer cycles need just one edge per pair of transactions.
   const distinct = edges.filter(
     (edge) =>
       edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),

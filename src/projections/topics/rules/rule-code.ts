@@ -16,7 +16,9 @@ export interface PredicateCode {
 
 export interface FactCode {
   readonly name: string;
-  /** The input's doc comment, which is also a translatable message. It may be empty only if no predicate uses it. */
+  /**
+   * The input's doc comment, which is also a translatable message. It may be empty only if no predicate uses the input.
+   */
   readonly comment: string;
   readonly isTimestamp: boolean;
   /** True if the value is the id of a peer. */

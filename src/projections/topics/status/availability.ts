@@ -92,7 +92,7 @@ export interface RegionCost {
   readonly isLeader: boolean;
 }
 
-/** Returns each Region's impact from losing a store, in key order. A kill, a pause and isolation all count the same. */
+/** Returns how losing a store affects each Region, in key order. Killing, pausing and isolating it are equivalent. */
 export function costOfLosing(world: StableWorld, store: NodeId): RegionCost[] {
   return mapRegions(world).map((region) => {
     const after = availabilityOf(world, region, store);

@@ -125,7 +125,10 @@ function leaderlessPhrase({ world, region, at }: PhraseContext, state: string): 
     : t('no leader for {time}, {state}', { time: duration(time), state });
 }
 
-/** Returns `2 of 3 disks are full` if that is the only problem. Those stores still vote, so “no majority” misleads. */
+/**
+ * Returns `2 of 3 disks are full` if that is the only problem. Those stores still vote, so “no majority” would be
+ * misleading.
+ */
 function fullDisks(
   { availability }: StatusOfKind<'no-majority'>,
   { world }: PhraseContext,

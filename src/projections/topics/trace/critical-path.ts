@@ -70,7 +70,7 @@ export function lifetimeOf(query: Query, op: number): OpLifetime | null {
 }
 
 export interface CriticalPath {
-  /** The earlier operations that this one waited for in the client's queue. `end` is null until one has ended. */
+  /** The earlier operations that this one waited for in the client's queue. `end` is null for an unfinished one. */
   readonly queue: readonly { readonly op: number; readonly end: Ended | null }[];
   readonly legs: readonly PathLeg[];
   /** The operation's other calls to stores. They ran in parallel with the path, or in the background after it. */

@@ -94,7 +94,10 @@ function queueSpans({ client, started, to }: OpLifetime, { queue }: CriticalPath
   });
 }
 
-/** Returns the trace rows for one call or sleep on the critical path, plus any time then spent asleep or paused. */
+/**
+ * Returns the trace rows for one call or sleep on the critical path, followed by rows for any time that the client then
+ * spent asleep or paused.
+ */
 function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<RpcCall>): PathRow[] {
   const { op, client } = lifetime;
   const [first] = leg.start;

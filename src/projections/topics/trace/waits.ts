@@ -90,7 +90,7 @@ const BY_ERROR: Readonly<Partial<Record<string, WaitReason>>> = {
   'pd-refused': 'pd',
 };
 
-/** The waits that remain the reason for the retries while the client tries other stores to find the leader. */
+/** If one of these waits makes the client try other stores to find the leader, those retries are blamed on it too. */
 const DETOURS: readonly WaitReason[] = ['answer', 'transfer', 'room'];
 const UNANSWERED: readonly string[] = ['timed-out', 'unreachable'];
 const LEADERLESS: readonly string[] = [

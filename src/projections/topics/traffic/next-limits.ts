@@ -19,7 +19,7 @@ export interface NextLimits {
   readonly faults: SlowParts | null;
 }
 
-/** At this share of request time, on average more than one of a client's 32 requests is waiting for the latch. */
+/** At this share of request time, on average more than one of a client's 32 concurrent requests waits for the latch. */
 const LATCH_BUSY = 0.04;
 
 const NON_CPU_LIMITS: readonly RateLimit['type'][] = [

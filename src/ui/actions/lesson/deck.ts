@@ -133,7 +133,10 @@ function handlePress(live: Live | SteppedScreen, direction: DeckDirection): bool
   return true;
 }
 
-/** Handles a press in an embedded run with no lesson steps. The first starts playback, and the next leaves the slide. */
+/**
+ * Handles a key press in an embedded run that has no lesson steps. The first press starts playback, and the next leaves
+ * the slide.
+ */
 function handleInRun({ session, source }: Live, direction: DeckDirection): boolean {
   source.lookBack.backToNow();
   if (direction === 'prev' || hasPlayed || session.state().playing) {

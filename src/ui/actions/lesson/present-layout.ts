@@ -8,7 +8,10 @@ import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../components/use-size.ts';
 
-/** The smallest font size on a 720-unit slide. Its capitals span 15 arc minutes from six screen heights away. */
+/**
+ * The smallest font size on a slide 720 units high. Its capitals span 15 arc minutes when viewed from six screen
+ * heights away.
+ */
 export const MIN_FONT_SIZE = 26;
 
 const MARGIN = 48;

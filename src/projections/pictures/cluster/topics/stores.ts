@@ -27,7 +27,7 @@ function keysOn(world: World, store: NodeId, range: Bounds): Remark {
   return { kind: count === 0 ? 'empty' : 'keys', words, tone: 'plain' };
 }
 
-/** Labels a replica with its term and vote. With only one Region, this is shown because all key counts are equal. */
+/** Labels a replica with its term and vote. Used when there is only one Region, where all key counts would be equal. */
 function voteOf({ term, votedFor }: Replica): Remark {
   const vote = votedFor === null ? [] : [t('voted for {store}', { store: nodeName(votedFor) })];
   return { kind: 'vote', words: series([t('term {term}', { term }), ...vote]), tone: 'plain' };

@@ -44,7 +44,10 @@ export const servesWordings = (rate: number): string[] => [
   perSecond(rate),
 ];
 
-/** Labels for the replication rate, longest first. The last is empty because a bare number would read as requests. */
+/**
+ * Labels for the replication rate, longest first. The last is empty, because a bare number would be mistaken for the
+ * request rate.
+ */
 export const copiesWordings = (rate: number): string[] => [
   t('copies {rate} a second', { rate }),
   t('copies {rate}/s', { rate }),

@@ -114,7 +114,10 @@ function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
   return { node: client.node, requests };
 }
 
-/** Selects the rounds after an election, and finds when that election's winner stopped leading or was cut off. */
+/**
+ * Selects the rounds after the last election, and finds when its winner stopped leading or was cut off. If nothing has
+ * happened since that election, the one before it is used.
+ */
 function relevantRounds(
   all: readonly VoteRound[],
   spans: Map<NodeId, TimerSpan[]>,

@@ -20,7 +20,10 @@ export interface KeyRow {
   readonly isFirst: boolean;
 }
 
-/** The event that began an epoch. In a split, `split` is the part that keeps the Region's ID, and `born` is new. */
+/**
+ * The event that began an epoch. After a split, the part that keeps the Region's ID is `split`, and the new part is
+ * `born`.
+ */
 export type EpochOrigin = 'earlier' | 'split' | 'born' | 'frozen' | 'thawed' | 'merged';
 
 export interface RegionBox {

@@ -95,7 +95,7 @@ export function mergeOperationsOf(
         event.type === 'raftstore/request-refused' ||
         event.type === (isRead ? 'raftstore/read-served' : 'raftstore/proposed')
       ) {
-        // An operation lists only its latest calls, so assume that any unlisted call belongs to this operation.
+        // An operation lists only its latest calls, so assume that a call is its own unless another operation lists it.
         const isPartOfOperation = calls.includes(event.request) || !others.has(event.request);
         const answer = 'error' in event ? event.error.type : 'accepted';
         if (event.client === client && isPartOfOperation)

@@ -63,7 +63,7 @@ export function instantWords({ kind, others }: LaneInstant): string[] {
   return [kind === 'died' ? t('dies') : t('restarts')];
 }
 
-/** Alternative labels for an operation, longest first. With `isTerse`, reads and writes add one without a verb. */
+/** Alternative labels for an operation, longest first. `isTerse` adds a label without a verb for reads and writes. */
 export function laneOpWords(op: LaneOperation, isTerse = false): string[] {
   const { kind, state, pair, request, missed } = op;
   const time = duration(op.to - op.from);

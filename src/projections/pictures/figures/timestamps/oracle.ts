@@ -79,7 +79,7 @@ export function oracleOf(run: FigureRun, since: Micros): Oracle {
       const { timestamp, to } = event;
       const isBack: boolean = highest !== null && timestamp <= highest.timestamp;
       const stamp: Stamp = { at, ms: physicalOf(timestamp), by: id.node, to, isBack };
-      // Include a routine timestamp only if it went backward, because they would crowd out the clients' timestamps.
+      // Include routine timestamps only if they went backward, because they would crowd out the clients' timestamps.
       if (!event.isRoutine || isBack) {
         stamps.push(stamp);
         earlier = highest?.stamp ?? null;
