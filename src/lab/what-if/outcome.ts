@@ -12,7 +12,7 @@ import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { isSetup } from '../../sim/mark.ts';
-import { canonicalJson } from '../recording/recording-format.ts';
+import { isRecord } from '../../base/plain.ts';
 
 /** A client operation that a command requested. */
 export interface RequestedOp {
@@ -39,7 +39,12 @@ export interface HistoryOutcome {
 }
 
 export const operationId = (at: Micros, command: Command): string =>
-  `${at} ${canonicalJson(command)}`;
+  `${at} ${JSON.stringify(command, sortedKeys)}`;
+
+const sortedKeys = (_: string, value: unknown): unknown =>
+  isRecord(value)
+    ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+    : value;
 
 const DEATHS: readonly string[] = ['node/killed', 'node/destroyed', 'node/panicked'];
 
