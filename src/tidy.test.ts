@@ -467,7 +467,7 @@ describe('documentation and comments', () => {
   });
 
   test('every source file opens with a comment', () => {
-    const code = sources.filter((path) => isCode(path) && !isTest(path) && !isTestData(path));
+    const code = sources.filter((path) => isCode(path) && !isTestData(path));
     expect(code.filter((path) => !/^(#!.*\n)?\/[/*]/.test(read(path)))).toEqual([]);
   });
 

@@ -65,7 +65,7 @@ class Runner {
   readonly #clusters: ClusterConfig[] = [];
   /** Invariant checks make a run 10% more expensive, so they are enabled only if an expression uses them. */
   readonly #checksInvariants: boolean;
-  /** The steps before the first use of a varied parameter, which points can share. */
+  /** The steps before the first one that uses a varied parameter. They are the same for every parameter value. */
   readonly #commonSteps: readonly ExperimentStep[];
 
   constructor(experiment: Experiment, { isHashed }: { readonly isHashed: boolean }) {

@@ -120,8 +120,8 @@ function columnAt(
 const isAssignmentColumn = ({ kind }: GradeColumn): boolean => kind === 'own' || kind === 'scale';
 
 /**
- * Checks whether this is a grading worksheet's grade column, the only one that the platform imports. A "maximum points"
- * column does not prove that the table is a worksheet, because any table may have one.
+ * Checks whether this is the grade column of a Moodle grading worksheet, the only column that Moodle imports. A worksheet
+ * is recognized by its maximum grade or scale column. "Maximum points" does not count, because any table may have that.
  */
 const isOnlyChoice = (table: RosterTable, column: GradeColumn | UnfitReason): boolean =>
   typeof column !== 'string' &&

@@ -168,6 +168,8 @@ async function splitRegions(
   const keys = checkedKeys(splitKeys).filter((key) => key !== '');
   checkCount(keys.length);
   await leaderPdState(call);
+  // The request does not say whether its keys are raw or transactional, and encoded keys could be either. Split the
+  // likelier key space now, and the other one only once a request shows that it has encoded keys too.
   const isRaw = keys.some(isUnencoded);
   const space = isRaw ? 'raw' : call.encodedSplits.likelySpace(call.connection);
   const regionsId = await splitSpace(call, space, keys);

@@ -22,8 +22,10 @@ export async function* runLines(
   { lines, isInOrder }: Script,
   onBegin?: (line: ScriptLine) => void,
 ): AsyncGenerator<RanLine> {
+  // Advances virtual time until `isDone` holds. Resolves to false if it times out first.
   const waitFor = (isDone: () => boolean): Promise<boolean> =>
     lab.waits.finish(() => beginSettle(lab, { isDone }, (end) => end === 'done'));
+  // An `in-order` script also waits for each line to take effect, such as for a write to commit, before the next one.
   const order = isInOrder ? new InOrder(waitFor) : null;
   await order?.ready(lab);
   for (const line of lines) {

@@ -1,4 +1,5 @@
 // Defines the figures' controls for store power and replica count, and the write that c1 attempts after each change.
+// A `{{$name}}` in a line stands for a control's value, or for an expression in `bind` that is evaluated just then.
 
 import type { HandleSource, TrySource } from '../../scenes/scene-format.ts';
 
@@ -28,14 +29,15 @@ export function replicasUpTo(max: number, start: number): HandleSource {
     do: [
       'config set max-replicas {{$replicas}}',
       `wait until {operators().length == 0 && region('r1').voters.length == $replicas || ${STOPPED}} within 15s`,
+      // `thenWrite` binds $voters to the Region's current number of voters.
       'config set max-replicas {{$voters}}',
     ],
   };
 }
 
 /**
- * Writes to `key` after earlier writes finish, so that this write is last in the log. Each value is unique, and too large
- * to be mistaken for a store count.
+ * Writes to `key` after earlier writes finish, so that this write is last in the log. Each value is unique, and large
+ * enough that a student does not mistake it for a number of stores.
  */
 export const thenWrite = (key: string): Pick<TrySource, 'bind' | 'do'> => ({
   bind: { $voters: "region('r1').voters.length", $fresh: 'ops().length * 10 + 5' },
@@ -55,6 +57,7 @@ const lineIf = (condition: string, line: string): string => `${condition} ? ${li
 export function upToFiveStores(key: string): Omit<TrySource, 'say'> {
   const write = thenWrite(key);
   const replicas = replicasUpTo(5, 3);
+  // $join4 is the line that adds S4 if it is needed, and $s4Line kills or restarts S4 if it exists. S5 has the same two.
   const lines = [4, 5].flatMap((n) => [
     [`$join${n}`, lineIf(`$replicas >= ${n} && stores().length < ${n}`, `'join s${n}'`)],
     [`$s${n}Line`, lineIf(`stores().length >= ${n}`, `$s${n} + ' s${n}'`)],

@@ -97,9 +97,9 @@ class PieceReader {
       return;
     }
     // Try each parser from the same position, because one that fails may already have consumed some input.
-    for (const read of [this.#step, this.#label, this.#assignment]) {
+    for (const read of [() => this.#step(), () => this.#label(), () => this.#assignment()]) {
       this.#at = from;
-      if (read.call(this)) return;
+      if (read()) return;
     }
     const [word = ''] = /^\S*/.exec(this.#masked.slice(from)) ?? [];
     const place = { from, to: from + word.length };

@@ -1,5 +1,5 @@
-// The transaction layer's events. A command's event carries the verdicts that explain its result. Changes to individual
-// versions are reported separately by `eventsOfBatch`, when the batch is applied.
+// The transaction layer's events. The event of a request, such as a prewrite, lists the rule checks (verdicts) behind its
+// result. Changes to individual versions are reported separately by `eventsOfBatch`, when the batch is applied.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Verdict } from '../rules/rule.ts';

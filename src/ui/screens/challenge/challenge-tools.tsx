@@ -207,7 +207,7 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   });
 }
 
-/** Renders a transfer and a read for each client, and a button to kill a client at an exact step. */
+/** Renders buttons that make each client transfer or read, and one that kills a client at an exact step. */
 function BankTools({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const keys = useAccounts();
