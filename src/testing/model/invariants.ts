@@ -1,5 +1,7 @@
 // Invariants M1 to M14 of the transaction model checker. They look only at stored data and responses, and remember
 // records that garbage collection has removed.
+//
+// These numbers are unrelated to those of mutations such as `mut:M19`.
 
 import { MvccReader } from '../../tikv/mvcc/reader.ts';
 import type { WriteAt } from '../../tikv/mvcc/reader.ts';
@@ -84,6 +86,11 @@ export function violationOf(
   );
 }
 
+/**
+ * Compares the stored data before and after a move. M2: a prewritten lock leaves a record when it goes. M7: only
+ * garbage collection removes a record, and none is overwritten, unless it is collapsible. M11: no other transaction
+ * commits a change under a pessimistic lock.
+ */
 function checkStep(
   before: readonly Stored[],
   now: readonly Stored[],
@@ -139,6 +146,7 @@ function checkStep(
   return null;
 }
 
+/** Whether this is an unprotected rollback record, which the engine may remove or overwrite. */
 const isCollapsible = ({ write }: WriteAt): boolean =>
   write.type === 'Rollback' && !isProtected(write);
 
@@ -157,9 +165,12 @@ function checkOutcomes(state: ModelState, profile: ModelProfile): ModelViolation
     if (decision === undefined && !isAsync) {
       return { invariant: 'M4', what: `${startTs} is committed on ${key}, not on its primary` };
     }
-    const taken = rollbacks.find((one) => one.startTs === startTs);
-    if (decision !== undefined && taken !== undefined) {
-      return { invariant: 'M5', what: `${startTs} is committed, and rolled back on ${taken.key}` };
+    const rollback = rollbacks.find((one) => one.startTs === startTs);
+    if (decision !== undefined && rollback !== undefined) {
+      return {
+        invariant: 'M5',
+        what: `${startTs} is committed, and rolled back on ${rollback.key}`,
+      };
     }
     if (decision !== undefined && decision.commitTs !== commitTs) {
       return {

@@ -70,6 +70,10 @@ function clientMoves(profile: ModelProfile, client: ModelClient, i: number): Mod
   return [...planMoves(profile, client, { plan, move }), ...deaths];
 }
 
+/**
+ * Returns a client's next steps through its plan. `decide` asks one of the engine's rules, so disabling a rule allows
+ * moves that it would forbid.
+ */
 function planMoves(
   profile: ModelProfile,
   client: ModelClient,
@@ -104,6 +108,7 @@ function planMoves(
   return moves;
 }
 
+/** Returns the steps that a client can take to resolve the lock `met` that blocks it. */
 function settlingMoves(
   profile: ModelProfile,
   met: ModelBlocker,
@@ -117,6 +122,7 @@ function settlingMoves(
   return moves;
 }
 
+/** Returns the oldest start timestamp of any active transaction, or null. */
 const activeSince = (state: ModelState): number | null => {
   const starts = state.clients
     .filter(({ phase, startTs }) => phase === 'active' && startTs > 0)

@@ -202,7 +202,7 @@ export class MustStore extends LocalStore {
     return record === undefined ? null : decodeLock(record, at);
   }
 
-  /** Lists a key's write records, newest first, in short form such as `Put 5→10` or `Rollback* 7`. */
+  /** Lists a key's write records, newest first, in short form such as `Put 5→10` or `Rollback* 7` (protected). */
   recordsOf(key: Bytes): string[] {
     const { writes } = this.must<'mvcc-get-by-key'>({ type: 'mvcc-get-by-key', key });
     return writes.map(({ commitTs, write }) => {

@@ -21,6 +21,7 @@ export interface ModelSearchResult {
   readonly complete: boolean;
   /** The number of terminal states with write skew, which is allowed. */
   readonly skews: number;
+  /** The first violation found, with the moves that lead to it, or null. */
   readonly breach: (ModelViolation & { readonly moves: readonly string[] }) | null;
 }
 

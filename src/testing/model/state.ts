@@ -1,5 +1,7 @@
 // One state of the model check: the store, the clients and the history so far. States are immutable, and two are equal if
 // `keyOfState` gives the same key.
+//
+// Each key is one letter, so a string such as `ab` stands for a set of keys.
 
 import { KvEngine } from '../../tikv/kv/engine.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
@@ -77,6 +79,7 @@ export interface ModelState {
   readonly clients: readonly ModelClient[];
   readonly gc: { readonly safePoint: number; readonly done: boolean } | null;
   readonly past: ModelHistory;
+  /** The state of the Percolator paper's model, or null if the profile does not compare with it. */
   readonly naive: Naive | null;
   /** Describes where the engine and the paper's model disagreed. */
   readonly mismatch: string | null;

@@ -253,6 +253,7 @@ class ClientStep {
     this.#checkPrimary(met, verb === 'check-expired');
   }
 
+  /** Asks the primary key for the blocking transaction's status. `isExpired` treats its lock as timed out. */
   #checkPrimary(met: ModelBlocker, isExpired: boolean): void {
     const response = this.#execute(
       statusRequest(met.primary, met.startTs, {
@@ -280,9 +281,9 @@ class ClientStep {
       const bypass = [...new Set([...this.#client.bypass, ...passed])];
       return this.#set({ met: null, bypass });
     }
-    const isUndecided =
+    const onlyUnlocks =
       response.status === 'PessimisticRollBack' || response.status === 'LockNotExistDoNothing';
-    this.#decide(met, { commitTs: response.commitTs, unlock: isUndecided });
+    this.#decide(met, { commitTs: response.commitTs, unlock: onlyUnlocks });
   }
 
   #decide(met: ModelBlocker, decided: NonNullable<ModelBlocker['decided']>): void {

@@ -23,6 +23,11 @@ import { memoryHosts } from '../../../sim/memory-hosts.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 import { runAll } from './lab-of.ts';
 
+/** The cluster keeps up if it completes this share of the requested operations. */
+const KEEP_UP_SHARE = 0.95;
+/** Every scenario starts with the same lines, which write the keys. The reported script omits them. */
+const COMMON_SETUP_LINES = 4;
+
 export interface RemedyResult {
   readonly lines: readonly string[];
   /** The throughput some time after the remedy (`done`), and at the same time in the control run (`without`). */
@@ -142,7 +147,7 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
   }
 }
 
-const UNDECIDED = ['measuring', 'moving'];
+const UNDECIDED_LIMITS = ['measuring', 'moving'];
 /** Seconds to wait for a remedy to take effect. A suggested step gets more time, because PD may have to move Regions. */
 const SETTLE_SECONDS = { removal: 6, step: 20 };
 const MEASURED_SECONDS = 8;
@@ -158,15 +163,18 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
   // Ignore rejected commands, because random faults can conflict, such as two kills of the same store.
   for (const line of lines) await lab.run(line);
   for (let waited = 0; waited < 30; waited++) {
-    if (!UNDECIDED.includes(bottleneckOf(lab.world).limit.type)) break;
+    if (!UNDECIDED_LIMITS.includes(bottleneckOf(lab.world).limit.type)) break;
     await lab.pass(SECOND);
   }
 
   const { world } = lab;
   const diagnosis = bottleneckOf(world);
-  const script = [`${stores} stores, ${replicas} replicas`, ...lines.slice(4)].join('; ');
+  const script = [
+    `${stores} stores, ${replicas} replicas`,
+    ...lines.slice(COMMON_SETUP_LINES),
+  ].join('; ');
   if (diagnosis.limit.type === 'keeps-up') return { script, diagnosis, removal: null, step: null };
-  const offered = UNDECIDED.includes(diagnosis.limit.type)
+  const offered = UNDECIDED_LIMITS.includes(diagnosis.limit.type)
     ? null
     : trafficStep(world, must(world.traffic.lastLoad, 'a load'), diagnosis);
   const removal = removalOf(world, diagnosis);
@@ -187,7 +195,7 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
       lines: changes,
       done,
       without,
-      hasHelped: done >= 0.95 * wanted || done > GAIN * without,
+      hasHelped: done >= KEEP_UP_SHARE * wanted || done > GAIN * without,
     };
   };
   return {

@@ -11,6 +11,7 @@ import { regionActions } from '../../../ui/actions/table/region-actions.ts';
 import { commandsOf } from '../../../ui/actions/tool-commands.ts';
 import { tryNext } from '../../../ui/panels/story/try-next.ts';
 
+/** The kinds of click. Repeating one makes it more likely to be picked. */
 export const GESTURES = [
   'tool',
   'tool',

@@ -31,7 +31,10 @@ export interface ClientCall {
   readonly at: Micros;
 }
 
-/** How a test intercepts a call: it supplies a response, drops the call or its response, or holds it until `letGo`. */
+/**
+ * How a test intercepts a call: it supplies a response, drops the call (`lose`) or its response (`mute`), or holds it
+ * until `letGo`.
+ */
 type Interception =
   | { readonly refuse: RegionError }
   | { readonly answer: TxnAnswer }
@@ -75,6 +78,7 @@ export class ClientHarness {
   readonly #gc = new GcState();
   readonly #outcomes = new Map<number, ClientOutcome>();
   readonly #timers = new Map<string, Micros>();
+  /** The callback for each unanswered request, by the key (“cookie”) that `store.submit` returned. */
   readonly #waiting = new Map<number, (answer: TxnAnswer) => void>();
   #queue: { readonly at: Micros; readonly n: number; readonly run: () => void }[] = [];
   #held: (() => void)[] = [];
@@ -183,6 +187,7 @@ export class ClientHarness {
     if (event.type === 'client/op-ended') this.#outcomes.set(event.op, event.outcome);
   }
 
+  /** Starts any request without waiting for it, and returns its operation id. */
   begin(client: number, request: ClientRequest): number {
     const op = ++this.#op;
     this.#client(client).request(op, request);

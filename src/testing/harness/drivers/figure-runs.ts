@@ -24,6 +24,7 @@ export interface ShownFigure {
   /** A label for test failures, such as `split-vote/elected $s1=1.2`. */
   readonly where: string;
   readonly run: FigureRun;
+  /** The options to draw the figure with. */
   readonly ask: FigureOptions;
   /** The whole journal, which is the only input that a test oracle may read. */
   readonly journal: readonly JournalRecord[];

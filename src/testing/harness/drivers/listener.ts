@@ -14,6 +14,9 @@ import { NarrationOracle } from '../oracles/narration-oracle.ts';
 import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 import type { Recording } from '../../../sim/recording.ts';
 
+/** How long `hear` waits, in virtual time, before it reports that the narration does not end. */
+const LISTEN_MICROS = 40e6;
+
 export interface TimedNarration extends Narration {
   readonly at: Micros;
 }
@@ -55,7 +58,11 @@ export async function listener(seed: number): Promise<NarrationListener> {
   const hear: NarrationListener['hear'] = async (lines, isDone = ({ pace }) => pace === 'rest') => {
     await runAll(lab, lines);
     const narrations: TimedNarration[] = [];
-    for (const end = lab.conductor.now + 40e6; lab.conductor.now < end; await lab.pass(5000)) {
+    for (
+      const end = lab.conductor.now + LISTEN_MICROS;
+      lab.conductor.now < end;
+      await lab.pass(5000)
+    ) {
       const at = lab.conductor.now;
       const now = { ...narrate(lab.world, at), at };
       problems.push(...oracle.check(now, at));

@@ -30,6 +30,7 @@ export const isOf = (region: RegionId, message: NodeMessage): boolean =>
 export class MergeCluster {
   /** The names of the invariants that were violated. */
   readonly violated: string[];
+  /** The underlying cluster. */
   readonly w: TestCluster;
 
   private constructor(w: TestCluster, violated: string[]) {

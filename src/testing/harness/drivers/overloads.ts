@@ -15,7 +15,7 @@ export interface Overload {
   readonly end: readonly string[];
 }
 
-const KINDS: readonly string[] = [
+const LOAD_OPTIONS: readonly string[] = [
   '--reads 100',
   '--reads 0',
   '--reads 50',
@@ -30,16 +30,17 @@ const TRANSACTIONS = 'c2: load names 2/s --txn';
 export function overloadOf(seed: number): Overload {
   const rng = newRng(seed, 'overload');
   const cost = pick(rng, [20, 50, 62, 100, 200]);
-  const kind = pick(rng, KINDS);
+  const kind = pick(rng, LOAD_OPTIONS);
   const settings = {
     'cpu.request-time': cost,
     'cpu.queue-limit': pick(rng, [2, 8, 40, 40, 200]),
     'client.rpc-timeout': pick(rng, cost > 100 ? [1000, 2000] : [500, 1000, 2000, 4000]),
   };
   const others = cost <= 62 ? pick(rng, [[], [TRANSACTIONS]]) : [];
+  // A light load is at most 8 requests per second, and at most half of one CPU at `cost` ms per request.
   const light = `load traffic ${Math.min(8, Math.floor(500 / cost))}/s ${kind}`;
   const heavy = `load traffic ${pick(rng, [60, 200])}/s ${kind}`;
-  const endings: readonly (readonly [start: string[], end: string[]])[] = [
+  const scenarios: readonly (readonly [start: string[], end: string[]])[] = [
     [[heavy], [light]],
     [[heavy], ['load stop', `c3: ${light}`]],
     [['config set cpu.request-time 1000', light], [`config set cpu.request-time ${cost}`]],
@@ -52,7 +53,7 @@ export function overloadOf(seed: number): Overload {
       ['lag s1 30ms', 'lag c1 30ms'],
     ],
   ];
-  const [start, end] = endings[seed % endings.length]!;
+  const [start, end] = scenarios[seed % scenarios.length]!;
   return { seed, settings, start: [...others, ...start], end };
 }
 

@@ -64,6 +64,7 @@ export class PdHarness {
   answers: PdAnswer[] = [];
   now = SECOND;
   readonly #seed: number;
+  /** PD's durable storage, which survives a reboot. */
   readonly #rows = new Map<string, Plain>();
   readonly #timers = new Map<string, number>();
   #out = new Outbox<PdResponse | PdOrder, PdEvent>();
@@ -251,6 +252,9 @@ export class PdHarness {
     this.now = this.#out.now = end;
   }
 
+  /**
+   * Collects PD's output and makes its writes durable until none are left. Then executes its orders, if `obeys` is set.
+   */
   #processOutput(): void {
     const orders: PdOrder[] = [];
     for (;;) {

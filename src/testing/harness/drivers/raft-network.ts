@@ -1,5 +1,7 @@
 // A test harness for Raft peers. Each peer has its own storage and host, and tests choose which messages the network
 // drops.
+//
+// A “Ready” is a batch of work that Raft hands to its host: state to persist, entries to apply and messages to send.
 
 import { bytesOf } from '../../../base/bytes.ts';
 import { deepFreeze } from '../../../base/plain.ts';

@@ -45,6 +45,7 @@ interface GeneratorOptions {
   readonly steps: { readonly minLength: number; readonly maxLength: number };
 }
 
+/** Repeats each kind of step by its weight, so that a uniform pick follows the weights. */
 const kinds = (weights: Partial<Record<Kind, number>>): Kind[] =>
   Object.entries(weights).flatMap(([does, weight]) => Array<Kind>(weight).fill(does as Kind));
 
@@ -69,6 +70,10 @@ function namesInScope(earlier: readonly ScheduleStep[], keys: readonly Bytes[]):
     .filter((name) => name === name.normalize('NFKC'));
 }
 
+/**
+ * Builds valid schedules from random numbers, each of which picks among the options that are valid at that point.
+ * Transactions that are still open at the end get a commit.
+ */
 function schedules(of: GeneratorOptions): fc.Arbitrary<Schedule> {
   const request = fc.record({
     who: choice,

@@ -9,6 +9,9 @@ import { NarrationOracle } from '../oracles/narration-oracle.ts';
 import { labOf, runAll } from './lab-of.ts';
 import { isSettled } from '../../../projections/topics/clients/client-status.ts';
 
+/** The longest that a step may take to settle, in virtual time, before its narration is returned anyway. */
+const SETTLE_MICROS = 800_000;
+
 export interface Stepper {
   readonly lab: ClusterLab;
   /** Runs semicolon-separated console lines, and waits for each to take effect. */
@@ -40,7 +43,7 @@ export async function stepper(): Promise<Stepper> {
     'wait 2s',
   ]);
   const settle = async (): Promise<string> => {
-    for (const end = lab.conductor.now + 800_000; ; await lab.pass(10_000)) {
+    for (const end = lab.conductor.now + SETTLE_MICROS; ; await lab.pass(10_000)) {
       const narration = narrate(lab.world, lab.conductor.now);
       const problems = oracle.check(narration, lab.conductor.now);
       if (narration.what.length > LONGEST_HEADLINE)

@@ -51,22 +51,22 @@ export class StepsUser {
   }
 
   static async start(seed: number, counts: Record<string, number> = {}): Promise<StepsUser> {
-    const visit = new StepsUser(seed, counts);
+    const user = new StepsUser(seed, counts);
     let monitor = new InvariantMonitor();
-    visit.lab = await firstVisit(seed, (records) => {
+    user.lab = await firstVisit(seed, (records) => {
       if (records[0]?.n === 0) {
-        visit.truth = new StepsTruth();
+        user.truth = new StepsTruth();
         monitor = new InvariantMonitor();
       }
       // Tolerate a missing-lock violation if console commands were typed, because they let a pessimistic transaction
       // commit a key that it never locked.
       const isExpected = ({ facts }: { facts: object }): boolean =>
         'missingLock' in facts &&
-        visit.#lines.some((line) => /^(c\d: )?(txn-put|commit)/.test(line));
-      visit.#violated.push(...monitor.observe(records).filter((each) => !isExpected(each)));
-      for (const record of records) visit.truth.records.push(record);
+        user.#lines.some((line) => /^(c\d: )?(txn-put|commit)/.test(line));
+      user.#violated.push(...monitor.observe(records).filter((each) => !isExpected(each)));
+      for (const record of records) user.truth.records.push(record);
     });
-    return visit;
+    return user;
   }
 
   /** Throws at the first failed check. Each round ends all transactions, so that there is a verdict to check. */
@@ -76,12 +76,12 @@ export class StepsUser {
       for (const node of this.#clients.slice(1)) await this.run(`join ${node}`);
     for (let round = 0; round < ROUNDS; round++) {
       this.#modes = pick(rng, [MODES, [pick(rng, MODES)]]);
-      const unrest = pick(rng, [0, 15, 40]);
+      const disturbPercent = pick(rng, [0, 15, 40]);
       for (let left = between(rng, 6, 20); left > 0; left--) {
         const client = pick(rng, [
           ...new Set(['c1', 'c2', ...Object.keys(this.lab.world.clients)]),
         ]);
-        await (below(rng, 100) < unrest ? this.#disturb(client) : this.#press(client));
+        await (below(rng, 100) < disturbPercent ? this.#disturb(client) : this.#press(client));
       }
       await this.#finish({ mayFail: true });
     }
@@ -97,6 +97,7 @@ export class StepsUser {
     }
   }
 
+  /** Ends every open transaction with the controls that the tab offers, and throws if they are not enough. */
   async #finish({ mayFail = false } = {}): Promise<void> {
     for (let presses = 0; presses < PRESSES_TO_FINISH; presses++) {
       const { world } = this.lab;
@@ -120,6 +121,7 @@ export class StepsUser {
     this.#fail('the offers lead nowhere');
   }
 
+  /** Presses a random button in the client's column. */
   async #press(client: string): Promise<unknown> {
     const rng = this.#rng;
     const { world } = this.lab;
@@ -154,6 +156,7 @@ export class StepsUser {
     );
   }
 
+  /** Does something other than a step, such as killing a node, waiting, typing commands, or undoing. */
   #disturb(client: string): Promise<unknown> {
     const rng = this.#rng;
     const { world } = this.lab;

@@ -50,7 +50,7 @@ export class TestCluster {
   watch: (from: NodeId, to: NodeId, message: NodeMessage) => void = () => undefined;
   readonly #hosts = memoryHosts({ create: (options) => this.#create(options) });
   #conductor!: Conductor;
-  #doomed: RecordId[] = [];
+  #toDrop: RecordId[] = [];
   #toHold: RecordId[] = [];
   #held: RecordId[] = [];
   /** An injected input, which replaces the real input of the next node to run. */
@@ -91,7 +91,7 @@ export class TestCluster {
       if (event.type === 'network/sent') {
         const { from, to, message } = event;
         this.watch(from, to, message);
-        if (this.lose(from, to, message)) this.#doomed.push(id);
+        if (this.lose(from, to, message)) this.#toDrop.push(id);
         else if (this.holdBack(from, to, message)) this.#toHold.push(id);
       } else if (id.node !== 'world') {
         this.emitted.push({ node: id.node, event: event as TikvEvent });
@@ -199,14 +199,15 @@ export class TestCluster {
   async #advance(to: Micros, done: () => boolean): Promise<void> {
     while (!done()) {
       await this.#disturb();
-      const isDisturbed = () => this.#doomed.length + this.#toHold.length > 0;
+      const isDisturbed = () => this.#toDrop.length + this.#toHold.length > 0;
       if (!(await this.#conductor.advance(to, () => isDisturbed() || done()))) return;
     }
     await this.#disturb();
   }
 
+  /** Drops and holds the messages that `lose` and `holdBack` matched. */
   async #disturb(): Promise<void> {
-    for (const message of this.#doomed.splice(0)) await this.give({ type: 'drop', message });
+    for (const message of this.#toDrop.splice(0)) await this.give({ type: 'drop', message });
     for (const message of this.#toHold.splice(0)) {
       await this.give({ type: 'hold', message });
       this.#held.push(message);

@@ -48,21 +48,21 @@ export async function trafficDriver(seed: number): Promise<TrafficDriver> {
       }
     );
   };
-  let checked = 0;
+  let checkedSecond = 0;
   const watch: TrafficDriver['watch'] = async (seconds, isDone) => {
     const heard: TimedNarration[] = [];
     for (let look = 0; look < seconds * CHECKS_PER_SECOND; look++) {
       await lab.pass(SECOND / CHECKS_PER_SECOND);
       const { world } = lab;
       const now = { ...narration(), at: lab.conductor.now };
-      if (world.traffic.current.second !== checked) {
-        checked = world.traffic.current.second;
+      if (world.traffic.current.second !== checkedSecond) {
+        checkedSecond = world.traffic.current.second;
         const wrong = [
           ...pictureProblems(world, oracle.traffic.counts),
           ...countProblems(world, oracle.traffic.counts),
           ...(world.verdict ? oracle.traffic.check(world.verdict.held) : []),
         ];
-        problems.push(...wrong.map((problem) => `At ${checked} s, ${problem}`));
+        problems.push(...wrong.map((problem) => `At ${checkedSecond} s, ${problem}`));
       }
       problems.push(...oracle.check(now, now.at), ...wordingProblems(world, now));
       if (narrationText(now) !== narrationText(heard.at(-1))) heard.push(now);

@@ -34,6 +34,7 @@ interface Draw {
 type Actors = Readonly<
   Record<'a' | 'b' | 'c' | 'x' | 'y' | 'leader' | 'other' | 'third' | 'region', string>
 >;
+/** Generates console lines. In `Actors`, `a`, `b` and `c` are the clients, and `x` and `y` are the keys. */
 type Lines = (draw: Draw, actors: Actors) => string[];
 
 const onClient = (client: string, ...lines: string[]): string[] =>
@@ -320,9 +321,9 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   const count = pick(rng, [3, 3, 4, 5]);
   const pds = pick(rng, [1, 1, 3]);
   const records: JournalRecord[] = [];
-  const isStale = seed >= FIRST_STALE_SEED;
+  const hasStaleReads = seed >= FIRST_STALE_SEED;
   const hasRoles = seed >= FIRST_ROLE_SEED;
-  const hasZones = isStale && seed % 3 > 0;
+  const hasZones = hasStaleReads && seed % 3 > 0;
   const cluster = {
     stores: count,
     clients: 3,
@@ -356,7 +357,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     for (const line of lines) if ((await lab.run(line)).ok) script.push(line);
   };
 
-  if (isStale) await runLines(['config set resolved-ts.enable true']);
+  if (hasStaleReads) await runLines(['config set resolved-ts.enable true']);
   await runLines([draw.of('wait 1s', 'wait 4s', 'wait 4s')]);
   await runLines([`config set client.lease-reads ${draw.of(true, false, false)}`]);
   await runLines(['begin', ...TXN_KEYS.map((key) => `put ${key} 100`), 'commit']);
@@ -371,19 +372,20 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
       `config set cpu.queue-limit ${draw.of(3, 8, 40)}`,
       `c2: load traffic 18/s for 9s ${draw.of('', '', '--keys one', '--reads 50 --path any')}`,
     ]);
+  // The lines that repair faults, by the round in which they are due.
   const repairs = new Map<number, string[]>();
   for (let round = 0; round < ROUNDS; round++) {
     await runLines(repairs.get(round) ?? []);
     if (below(rng, 3) === 0)
       await runLines([...pick(rng, CHANGES)(draw, actors()), draw.wait(0, 300)]);
-    const isStruck = seed % 2 === 1 && round % 4 === 1;
-    const usual = isStale && below(rng, 3) === 0 ? [staleFault] : FAULTS;
+    const hasFault = seed % 2 === 1 && round % 4 === 1;
+    const usual = hasStaleReads && below(rng, 3) === 0 ? [staleFault] : FAULTS;
     const faults = hasRoles && below(rng, 2) === 0 ? ROLE_FAULTS : usual;
-    const fault = isStruck ? pick(rng, faults)(draw, actors()) : [];
+    const fault = hasFault ? pick(rng, faults)(draw, actors()) : [];
     const due = round + between(rng, 1, 5);
     repairs.set(due, [...(repairs.get(due) ?? []), ...fault.splice(-1)]);
     const requests = [...pick(rng, REQUESTS)(draw, actors()), draw.wait(0, 300)];
-    if (isStale) await runLines([...staleRead(draw, actors()), ...staleRead(draw, actors())]);
+    if (hasStaleReads) await runLines([...staleRead(draw, actors()), ...staleRead(draw, actors())]);
     if (hasRoles) await runLines(replicaRead(draw, actors()));
     await runLines(draw.of([...fault, ...requests], [...requests, ...fault]));
     if (round % 4 === 2) yield { lab, records, script, isOver: false };

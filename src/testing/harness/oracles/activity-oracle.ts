@@ -45,6 +45,7 @@ const hasEvent = (
   by: number,
 ): boolean => facts.all(type).some((each) => each.node === store && each.at <= by);
 
+/** The command type for each verb in a line such as “You killed S1”. */
 const VERBS: Readonly<Record<string, string>> = {
   killed: 'kill',
   paused: 'pause',
@@ -57,9 +58,9 @@ const VERBS: Readonly<Record<string, string>> = {
 
 const checkPdCommand =
   (type: string): SentenceCheck =>
-  (f, [who], at) =>
+  (facts, [who], at) =>
     wasCommandGiven(
-      f,
+      facts,
       at,
       (c) =>
         c.type === 'pd' &&
@@ -69,8 +70,8 @@ const checkPdCommand =
 
 const checkOutcome =
   (status: string): SentenceCheck =>
-  (f, [who, what = ''], at) =>
-    f.all('client/op-ended').some(({ event: { op, outcome }, ...each }) => {
+  (facts, [who, what = ''], at) =>
+    facts.all('client/op-ended').some(({ event: { op, outcome }, ...each }) => {
       if (each.at !== at || each.node !== who || outcome.status !== status) return false;
       const result = outcome.status === 'ok' ? outcome.result : null;
       if (
@@ -84,15 +85,17 @@ const checkOutcome =
         !result.balances.every(([key, value]) => what.includes(`${key} = ${value}`))
       )
         return false;
-      return matchesRequest(f.requests.get(op), what);
+      return matchesRequest(facts.requests.get(op), what);
     });
 
+/** Returns the elections won up to `at`, within the chapter (see `SeenEvent`) of the one won at `at`. */
 const winsUntil = (facts: JournalFacts, at: number) => {
   const all = facts.all('raft/became-leader');
   const chapter = all.findLast((each) => each.at === at)?.chapter;
   return all.filter((each) => each.chapter === chapter && each.at <= at);
 };
 
+/** Returns PD's finished operators that changed replicas or, if `replicas` is false, that only moved a leader. */
 const movesOf = (facts: JournalFacts, replicas: boolean) =>
   facts.moves.filter(({ plan }) => {
     const copies = storesIn(plan, 'AddLearner').length + storesIn(plan, 'RemovePeer').length > 0;
@@ -101,9 +104,9 @@ const movesOf = (facts: JournalFacts, replicas: boolean) =>
 
 const checkMove =
   (id = '', from = '', to = ''): SentenceCheck =>
-  (f, _, at) =>
+  (facts, _, at) =>
     matchesGroup(
-      movesOf(f, true),
+      movesOf(facts, true),
       at,
       ([only, more]) =>
         more === undefined &&
@@ -114,59 +117,69 @@ const checkMove =
 
 const checkStoreState =
   (state: string): SentenceCheck =>
-  (f, [who], at) =>
-    f
+  (facts, [who], at) =>
+    facts
       .all('pd/store-changed')
       .some(
         ({ event: { store }, ...each }) =>
           each.at === at && store.node === node(who) && store.state === state,
       );
 
+/** Pairs of a pattern and its check, which receives the pattern's capture groups. The first match decides. */
 const LINE_CHECKS: Claims = [
   [
     /^You set (\S+) to (true|false)\.$/,
-    (f, [name, value], at) =>
+    (facts, [name, value], at) =>
       wasCommandGiven(
-        f,
+        facts,
         at,
         (c) => c.type === 'config-set' && c.name === name && `${c.value}` === value,
       ),
   ],
   [
     /^You (killed|paused|resumed|restarted|added|cut(?! the link between| .+ off from S)|healed the links of) (\w+)/,
-    (f, [verb = '', who], at) =>
-      wasCommandGiven(f, at, (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who)),
+    (facts, [verb = '', who], at) =>
+      wasCommandGiven(
+        facts,
+        at,
+        (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who),
+      ),
   ],
   [
     /^You healed the network/,
-    (f, _, at) => wasCommandGiven(f, at, (c) => c.type === 'heal' && c.node === null),
+    (facts, _, at) => wasCommandGiven(facts, at, (c) => c.type === 'heal' && c.node === null),
   ],
   [
     /^You (?:partitioned the network:|cut) (.+)/,
-    (f, [who], at) =>
+    (facts, [who], at) =>
       wasCommandGiven(
-        f,
+        facts,
         at,
         (c) => c.type === 'partition' && c.groups.flat().join() === nodes(who).join(),
       ),
   ],
   [
     /^You restored the link (.+)/,
-    (f, [who], at) =>
-      wasCommandGiven(f, at, (c) => c.type === 'mend' && `${c.from},${c.to}` === nodes(who).join()),
+    (facts, [who], at) =>
+      wasCommandGiven(
+        facts,
+        at,
+        (c) => c.type === 'mend' && `${c.from},${c.to}` === nodes(who).join(),
+      ),
   ],
   [
     /^You started a load on (c\d)/,
-    (f, [who], at) => wasCommandGiven(f, at, (c) => c.type === 'load' && c.client === who),
+    (facts, [who], at) => wasCommandGiven(facts, at, (c) => c.type === 'load' && c.client === who),
   ],
   [
     /^You stopped the load on (c\d)/,
-    (f, [who], at) => wasCommandGiven(f, at, (c) => c.type === 'load-stop' && c.client === who),
+    (facts, [who], at) =>
+      wasCommandGiven(facts, at, (c) => c.type === 'load-stop' && c.client === who),
   ],
   [
     /^(PD\d) became PD’s leader\.$/,
-    (f, [who], at) =>
-      f.all('pd/became-leader').some((each) => each.at === at && each.node === node(who)),
+    (facts, [who], at) =>
+      facts.all('pd/became-leader').some((each) => each.at === at && each.node === node(who)),
   ],
   [/^You asked PD to retire (S\d+)/, checkPdCommand('delete-store')],
   [/^You asked PD to keep (S\d+)/, checkPdCommand('cancel-delete-store')],
@@ -175,8 +188,8 @@ const LINE_CHECKS: Claims = [
   [/^You asked PD to split /, checkPdCommand('split-region')],
   [
     /^PD refused\. (.+)\.$/,
-    (f, [why = ''], at) =>
-      f
+    (facts, [why = ''], at) =>
+      facts
         .all('pd/command-refused')
         .some((each) => each.at === at && each.event.reason.startsWith(why)),
   ],
@@ -184,9 +197,9 @@ const LINE_CHECKS: Claims = [
   [/^(S\d+) has left the cluster for good\.$/, checkStoreState('Tombstone')],
   [
     /^(c\d) made ([\d,]+) requests?(?:, and ([\d,]+) did not succeed)?\.$/,
-    (f, [who, all, failed = '0'], at) =>
+    (facts, [who, all, failed = '0'], at) =>
       matchesGroup(
-        f.all('client/op-ended').filter((each) => each.node === who && isOfLoad(each.event.op)),
+        facts.all('client/op-ended').filter((each) => each.node === who && isOfLoad(each.event.op)),
         at,
         (ops) =>
           ops.length === parseCount(all) &&
@@ -198,24 +211,25 @@ const LINE_CHECKS: Claims = [
   [/^(c\d) ((?:wrote|read|moved|collected) .+?)\.(?: |$)/, checkOutcome('ok')],
   [
     /^(S\d+) was elected leader in term (\d+)\.$/,
-    (f, [who, term], at) =>
-      winsUntil(f, at).some(
+    (facts, [who, term], at) =>
+      winsUntil(facts, at).some(
         (won) => won.at === at && won.node === node(who) && won.event.term === parseCount(term),
       ),
   ],
   [
     /^(.+) took over after /,
-    (f, [who], at) =>
-      nodes(who).every((store) => winsUntil(f, at).some((won) => won.node === store)),
+    (facts, [who], at) =>
+      nodes(who).every((store) => winsUntil(facts, at).some((won) => won.node === store)),
   ],
   [
     /^(.+) split the vote\.$/,
-    (f, [who], at) => nodes(who).every((store) => hasEvent(f, 'raft/became-candidate', store, at)),
+    (facts, [who], at) =>
+      nodes(who).every((store) => hasEvent(facts, 'raft/became-candidate', store, at)),
   ],
   [
     /^(S\d+) refused S\d+ a (pre-vote|vote)\.$/,
-    (f, [who, kind], at) =>
-      f
+    (facts, [who, kind], at) =>
+      facts
         .all('raft/voted')
         .some(
           ({ event, ...each }) =>
@@ -227,39 +241,44 @@ const LINE_CHECKS: Claims = [
   ],
   [
     /^(S\d+) rejected c\d’s prewrite of (\w+)/,
-    (f, [who, key], at) =>
-      f
+    (facts, [who, key], at) =>
+      facts
         .all('txn/prewrite-rejected')
         .some((each) => each.at === at && each.node === node(who) && each.event.keys[0] === key),
   ],
-  [/^(S\d+) caught up from the log/, (f, [who], at) => hasEvent(f, 'raft/appended', node(who), at)],
+  [
+    /^(S\d+) caught up from the log/,
+    (facts, [who], at) => hasEvent(facts, 'raft/appended', node(who), at),
+  ],
   [
     /^(S\d+) caught up from .* snapshot/,
-    (f, [who], at) => hasEvent(f, 'raft/snapshot-restored', node(who), at),
+    (facts, [who], at) => hasEvent(facts, 'raft/snapshot-restored', node(who), at),
   ],
   [
     /^(S\d+) discarded /,
-    (f, [who], at) =>
-      [...f.all('raft/truncated'), ...f.all('raft/snapshot-restored')].some(
+    (facts, [who], at) =>
+      [...facts.all('raft/truncated'), ...facts.all('raft/snapshot-restored')].some(
         (each) => each.at === at && each.node === node(who),
       ),
   ],
   [
     /^\S+ locked (.+)\.$/,
-    (f, [keys = ''], at) =>
-      f.all('mvcc/lock-written').some((each) => each.at === at && keys.includes(each.event.key)),
+    (facts, [keys = ''], at) =>
+      facts
+        .all('mvcc/lock-written')
+        .some((each) => each.at === at && keys.includes(each.event.key)),
   ],
   [
     /^(S\d+) took over Region (\d+)\.$/,
-    (f, [who, id], at) =>
-      winsUntil(f, at).some(
+    (facts, [who, id], at) =>
+      winsUntil(facts, at).some(
         (won) => won.at === at && won.node === node(who) && won.event.region === parseCount(id),
       ),
   ],
   [
     /^(.+) took over (\d+) Regions\.$/,
-    (f, [who, many], at) => {
-      const wins = winsUntil(f, at).filter((won) => nodes(who).includes(won.node));
+    (facts, [who, many], at) => {
+      const wins = winsUntil(facts, at).filter((won) => nodes(who).includes(won.node));
       return (
         new Set(wins.map((won) => won.node)).size === nodes(who).length &&
         new Set(wins.map(({ event }) => event.region)).size >= parseCount(many)
@@ -268,22 +287,26 @@ const LINE_CHECKS: Claims = [
   ],
   [
     /^Region (\d+) split at /,
-    (f, [id], at) =>
-      matchesGroup(f.splits, at, (all) => all.length === 1 && all[0]?.region === parseCount(id)),
+    (facts, [id], at) =>
+      matchesGroup(
+        facts.splits,
+        at,
+        (all) => all.length === 1 && all[0]?.region === parseCount(id),
+      ),
   ],
   [
     /^(\d+) Regions? split into (\d+)\.$/,
-    (f, [before, after], at) =>
+    (facts, [before, after], at) =>
       matchesGroup(
-        f.splits,
+        facts.splits,
         at,
         (all) => all[0]?.before === parseCount(before) && all.at(-1)?.after === parseCount(after),
       ),
   ],
   [
     /^(?:(\d+) merges left (\d+) Regions?|Region (\d+) merged into Region (\d+))\.$/,
-    (f, [many = '1', left, source, target], at) =>
-      matchesGroup(f.merges, at, (all) => {
+    (facts, [many = '1', left, source, target], at) =>
+      matchesGroup(facts.merges, at, (all) => {
         const newest = all.at(-1);
         const isLeft = left === undefined || newest?.after === parseCount(left);
         const isNamed =
@@ -294,40 +317,47 @@ const LINE_CHECKS: Claims = [
   ],
   [
     /^Region (\d+)’s merge was rolled back\.$/,
-    (f, [id], at) =>
-      f
+    (facts, [id], at) =>
+      facts
         .all('raftstore/merge-rolled-back')
         .some((each) => each.at === at && each.event.region === parseCount(id)),
   ],
   [
     /^PD moved Region (\d+) from (.+) to (.+)\.$/,
-    (f, [id, from, to], at) => checkMove(id, from, to)(f, [], at),
+    (facts, [id, from, to], at) => checkMove(id, from, to)(facts, [], at),
   ],
-  [/^PD copied Region (\d+) to (.+)\.$/, (f, [id, to], at) => checkMove(id, '', to)(f, [], at)],
-  [/^PD removed Region (\d+) from (.+)\.$/, (f, [id, from], at) => checkMove(id, from)(f, [], at)],
+  [
+    /^PD copied Region (\d+) to (.+)\.$/,
+    (facts, [id, to], at) => checkMove(id, '', to)(facts, [], at),
+  ],
+  [
+    /^PD removed Region (\d+) from (.+)\.$/,
+    (facts, [id, from], at) => checkMove(id, from)(facts, [], at),
+  ],
   [
     /^PD made (\d+) changes to replicas\.$/,
-    (f, [many], at) => matchesGroup(movesOf(f, true), at, (all) => all.length === parseCount(many)),
+    (facts, [many], at) =>
+      matchesGroup(movesOf(facts, true), at, (all) => all.length === parseCount(many)),
   ],
   [
     /^Each store now has (\d+) replicas?\.$/,
-    (f, [each], at) =>
+    (facts, [each], at) =>
       matchesGroup(
-        movesOf(f, true),
+        movesOf(facts, true),
         at,
         (all) => all.at(-1)?.counts.every((held) => held === parseCount(each)) === true,
       ),
   ],
   [
     /^PD moved (\d+) leaders\.$/,
-    (f, [many], at) =>
-      matchesGroup(movesOf(f, false), at, (all) => all.length === parseCount(many)),
+    (facts, [many], at) =>
+      matchesGroup(movesOf(facts, false), at, (all) => all.length === parseCount(many)),
   ],
   [
     /^PD gave Region (\d+) a new leader\.$/,
-    (f, [id], at) =>
+    (facts, [id], at) =>
       matchesGroup(
-        movesOf(f, false),
+        movesOf(facts, false),
         at,
         (all) => all.length === 1 && all[0]?.plan.regionId === parseCount(id),
       ),

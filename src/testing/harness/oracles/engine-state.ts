@@ -18,6 +18,7 @@ export interface EngineKeyState {
   value: Bytes | null;
   commitTs?: number;
   lock?: { readonly startTs: number; readonly isPrimary: boolean };
+  /** The value that the key will have if its lock commits. Null means a deletion. */
   next?: Bytes | null;
 }
 
@@ -91,6 +92,7 @@ const logOn = (disk: DiskImage, region: RegionId): Entry[] =>
     .filter(([key]) => (key as readonly number[])[0] === region)
     .map(([, row]) => row as unknown as Entry);
 
+/** Returns each transactional key's newest committed value and its lock, by encoded key. */
 function versionsIn(events: readonly MvccEvent[]): Map<Bytes, EngineKeyState> {
   const keys = new Map<Bytes, EngineKeyState>();
   const longValues = new Map<string, Bytes>();
@@ -117,6 +119,7 @@ function versionsIn(events: readonly MvccEvent[]): Map<Bytes, EngineKeyState> {
   return keys;
 }
 
+/** Returns the newest write to each key in `tail`, the unapplied entries. `durable` is the log on disk. */
 function writesOf(
   tail: readonly Entry[],
   durable: readonly Entry[],

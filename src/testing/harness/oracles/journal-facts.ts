@@ -22,8 +22,10 @@ export class JournalFacts {
   readonly regions = new Map<number, Region>();
   /** The role and term of each leader or candidate, keyed by store and Region, as in `s1 5`. */
   readonly roles = new Map<string, { role: string; term: number }>();
+  /** PD's running operators (its plans for changing a Region), by id. `plans` also keeps those that have ended. */
   readonly operators = new Map<number, OperatorPlan>();
   readonly plans = new Map<number, OperatorPlan>();
+  /** The user's operations that have not ended, by id. */
   readonly open = new Map<number, SeenEvent<JournalEventOf<'client/op-started'>>>();
   readonly requests = new Map<number, JournalEventOf<'client/op-started'>['request']>();
   /** The stores that cannot persist entries. */
@@ -41,6 +43,7 @@ export class JournalFacts {
   readonly #seen = new Map<string, SeenEvent[]>();
   #chapter = 0;
 
+  /** Returns the events of this type so far. It is empty for types that `take` does not keep. */
   all<Type extends LoomEvent['type']>(type: Type): readonly SeenEvent<JournalEventOf<Type>>[] {
     return (this.#seen.get(type) ?? []) as SeenEvent<JournalEventOf<Type>>[];
   }
@@ -132,11 +135,12 @@ export class JournalFacts {
     if (event.type === 'raftstore/peer-destroyed') this.roles.delete(`${node} ${event.region}`);
     if (event.type.startsWith('raft/became-') && 'term' in event && 'region' in event)
       this.roles.set(`${node} ${Number(event.region)}`, {
-        role: event.type.slice(12),
+        role: event.type.slice('raft/became-'.length),
         term: event.term,
       });
   }
 
+  /** Stores a Region's metadata, unless it is no newer than what is known or the Region was merged away. */
   #learn(region: Region): void {
     const age = ({ epoch }: Region) => epoch.version + epoch.confVer;
     if (this.merges.some(({ source }) => source === region.id)) return;
@@ -199,6 +203,7 @@ export class JournalFacts {
   /** Whether this store can reach a majority of the Region's voters, without counting the store `lost`. */
   couldLead(region: number, store: string, lost = ''): boolean {
     const reached = this.reached(region, store, lost);
+    // During a membership change, both the old voters and the new voters need a majority.
     const sets = ['IncomingVoter', 'DemotingVoter'].map((role) =>
       this.holders(region, 'Learner', role),
     );
@@ -207,9 +212,11 @@ export class JournalFacts {
     return reached.includes(store) && sets.every(isMajority);
   }
 
+  /** Whether any store could lead the Region, even without the store `lost`. */
   works = (region: number, lost = ''): boolean =>
     this.holders(region).some((store) => this.couldLead(region, store, lost));
 
+  /** Returns the Regions that no store could lead. */
   stopped = (): number[] => this.ids().filter((id) => !this.works(id));
 
   /** Returns the store that is the Region's leader with the highest term. */

@@ -10,6 +10,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { termsIn } from '../../../projections/topics/wording/terms.ts';
 import { mainText } from '../../../language/authored.ts';
 
+/** A phrase, and a check that receives the phrase's capture groups and must return true. */
 type Claim = readonly [RegExp, (world: World, ...parts: string[]) => boolean];
 
 const COUNTS: Readonly<Record<string, number>> = { one: 1, two: 2, three: 3, four: 4, five: 5 };

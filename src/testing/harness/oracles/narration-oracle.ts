@@ -113,6 +113,7 @@ class Evidence extends JournalFacts {
   }
 }
 
+/** A transaction is committed once its primary key is or, with async commit, once all its keys are prewritten. */
 function isCommitted(facts: Evidence, startTs: number): boolean {
   const prewrite = facts
     .all('client/txn-prewriting')
@@ -191,11 +192,13 @@ function statusOf(facts: Evidence, op: number): string | null {
   return ended?.event.outcome.status ?? (facts.requests.has(op) ? 'abandoned' : null);
 }
 
+/** Whether a node has a bad disk, is not up, or is cut off from some running node. */
 const isOut = (facts: Evidence, node: string): boolean =>
   facts.badDisks.has(node) ||
   !facts.talk(node, node) ||
   [...facts.status].some(([other, status]) => status === 'up' && !facts.talk(node, other));
 
+/** Whether the journal supports the claim at time `now`. */
 function holds(facts: Evidence, claim: Claim, now: number): boolean {
   const isSince = (since: number, ...types: LoomEvent['type'][]): boolean =>
     types.some((type) => (facts.all(type).at(-1)?.at ?? -1) >= since);

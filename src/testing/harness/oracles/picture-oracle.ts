@@ -26,6 +26,11 @@ import { covers } from '../../../tikv/raftstore/merge.ts';
 import { regionsOverlap, type Bounds } from '../../../tikv/raftstore/region.ts';
 import { engineStateOf, type EngineReplicaState, type EngineStoreState } from './engine-state.ts';
 
+/** How many times more likely a comparison is after one of the `RISKY_EVENTS`. */
+const RISKY_WEIGHT = 20;
+/** Encoded transactional keys start with this. Raw keys start with `r`, so they sort before it. */
+const TXN_KEY_PREFIX = 'x';
+
 export interface PictureComparison {
   readonly faults: string[];
   /** How many items of each kind were compared or skipped. Tiles are counted by state. */
@@ -36,6 +41,7 @@ export interface PictureComparison {
 const RISKY_EVENTS =
   /killed|peer-started|installed|split$|merged|destroyed|truncated|range-deleted/;
 
+/** `perMillion` is the chance of a comparison after each batch of records. Comparing stops once one fails. */
 export async function comparePicture(
   recording: Recording,
   perMillion = 40_000,
@@ -70,7 +76,7 @@ export async function comparePicture(
           event.type === 'node/killed' ? `${states.get(event.node)} killed` : event.type,
         );
     }
-    const weight = records.some(({ event }) => RISKY_EVENTS.test(event.type)) ? 20 : 1;
+    const weight = records.some(({ event }) => RISKY_EVENTS.test(event.type)) ? RISKY_WEIGHT : 1;
     if (result.faults.length > 0 || !chance(rng, Math.min(1e6, weight * perMillion))) return;
     const stores = hosts.images().flatMap(([store, disk]) => {
       const state = states.get(store);
@@ -102,6 +108,7 @@ interface ObservedStore extends EngineStoreState {
 const containsKey = ({ startKey, endKey }: Bounds, bound: Bytes): boolean =>
   bound >= startKey && (endKey === '' || bound < endKey);
 
+/** Compares the picture with the stores at one instant. */
 class Moment {
   readonly #world: World;
   readonly #stores: readonly ObservedStore[];
@@ -118,6 +125,7 @@ class Moment {
     this.#result.counts[what] = (this.#result.counts[what] ?? 0) + 1;
   }
 
+  /** Records a fault if the drawn value differs from the real one. */
   #same(what: string, drawn: unknown, real: unknown): void {
     const [a, b] = [drawn, real].map((each) => JSON.stringify(each));
     if (a !== b)
@@ -267,9 +275,9 @@ class Moment {
     // Skip a killed store whose disk state is uncertain: it may have finished a write while paused, or lost one that it
     // acknowledged.
     if (!seen.hasPower && (seen.hasLied || seen.isPaused)) return;
-    if (isPending || bound < 'x')
+    if (isPending || bound < TXN_KEY_PREFIX)
       this.#same(`the logged write of ${bound}`, isPending ? tile.next : undefined, pending?.value);
-    if (isPending && bound < 'x' && !seen.hasLied && !seen.isPaused)
+    if (isPending && bound < TXN_KEY_PREFIX && !seen.hasLied && !seen.isPaused)
       this.#same(`${bound} being on disk`, tile.state === 'disk', pending?.isOnDisk);
   }
 }

@@ -41,6 +41,7 @@ interface Txn {
   /** An optimistic commit checks that nobody has touched these keys, and that the inserted ones do not exist yet. */
   readonly checked: Set<Bytes>;
   readonly inserted: Set<Bytes>;
+  /** The values that the transaction has read, which its later expressions can refer to by name. */
   readonly names: ModelValues;
   /** The blocked step, if any, and the keys that it is waiting for. */
   open: { readonly run: Generator<Bytes[], void>; readonly at: ModelStep; keys: Bytes[] } | null;
@@ -104,6 +105,7 @@ export class ScheduleModel {
     return [...this.valuesAt()].every(([key, value]) => values.get(key) === value);
   }
 
+  /** Aborts a failing transaction, or starts the first step that is not blocked. Returns false if there is neither. */
   #next(): boolean {
     const failing = this.#txns.find(({ state }) => state === 'failing');
     const all = this.#schedule.steps;
@@ -147,6 +149,7 @@ export class ScheduleModel {
     if (open.at.failure !== undefined) txn.state = 'failing';
   }
 
+  /** Whether `waiter` waits for `wanted`, directly or through other transactions. */
   #waitsFor(waiter: Txn, wanted: Txn): boolean {
     const holders = waiter.open?.keys.flatMap((key) => this.#locks.get(key) ?? []) ?? [];
     return holders.some((holder) => holder === wanted || this.#waitsFor(holder, wanted));
@@ -182,6 +185,7 @@ export class ScheduleModel {
     }
   }
 
+  /** Executes one step. Whenever it is blocked, it yields the keys that it is waiting for. */
   *#run(txn: Txn, at: ModelStep, index: number): Generator<Bytes[], void> {
     const { step } = at;
     const mode = this.#mode;

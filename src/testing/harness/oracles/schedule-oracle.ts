@@ -41,6 +41,7 @@ export async function checkRun(plan: RunPlan): Promise<string[]> {
   const words = `${picture.words.what} ${picture.words.then}`.replace(/\s/g, ' ');
   expect(words).toMatch(OPENINGS[run.outcome]!);
   const model = new ScheduleModel(plan.schedule, plan.mode);
+  // If timing decides who gets a lock, the model cannot predict the steps that met one.
   const isKnown = (at: ModelStep | undefined): at is ModelStep =>
     at !== undefined && !(model.isRace && at.met.length > 0);
   expect(
@@ -68,9 +69,9 @@ export async function checkRun(plan: RunPlan): Promise<string[]> {
   const steps = model.steps.map((at) => at!);
   expect(new Map(endValues(run.player))).toEqual(model.valuesAt());
   const failures = steps.flatMap(({ failure }) => failure ?? []);
-  const isRight = permutations(model.committed).some((order) => model.isSerialOrder(order));
+  const isSerializable = permutations(model.committed).some((order) => model.isSerialOrder(order));
   const cost = steps.some(({ hasWaited }) => hasWaited) ? 'waited' : 'right';
-  expect(run.outcome).toBe(isRight ? (failures.length > 0 ? 'failed' : cost) : 'wrong');
+  expect(run.outcome).toBe(isSerializable ? (failures.length > 0 ? 'failed' : cost) : 'wrong');
   if (keysOf(plan.schedule).every((key) => /^[a-z]$/.test(key))) checkClaims(words, model);
   return [run.outcome, ...failures];
 }

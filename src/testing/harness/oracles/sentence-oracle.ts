@@ -10,8 +10,10 @@ export type SentenceCheck = (facts: JournalFacts, found: string[], at: number) =
 export type Claims = readonly (readonly [RegExp, SentenceCheck])[];
 
 const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+/** Parses a count such as `1,200` or `three`. Returns -1 for an unknown word. */
 export const parseCount = (word = ''): number =>
   /^\d/.test(word) ? Number(word.replaceAll(',', '')) : WORDS.indexOf(word.toLowerCase());
+/** Extracts node ids from prose: `S1 and PD` gives `s1` and `pd1`. */
 export const nodes = (names = ''): string[] =>
   (names.match(/S\d+|PD\d?|c\d/g) ?? []).map((name) =>
     name === 'PD' ? 'pd1' : name.toLowerCase(),
@@ -50,6 +52,7 @@ export function matchesRequest(request: ClientRequest | undefined, words = ''): 
   return request?.type === 'gc' && words.startsWith('collect');
 }
 
+/** Returns the stores that an operator's steps of this type act on. */
 export const storesIn = ({ steps }: OperatorPlan, type: string): string[] =>
   steps.flatMap((step) => {
     if (step.type !== type) return [];
@@ -71,43 +74,44 @@ const TROUBLE = String.raw`(.+ (?:down|paused|cut off))`;
 const NOW_PANEL_CHECKS: Claims = [
   [
     /^(\w+) of \w+ (?:is|are) down\.$/,
-    (f, [down]) =>
-      f
+    (facts, [down]) =>
+      facts
         .stopped()
         .some(
           (id) =>
-            f.holders(id, 'Learner').filter((store) => f.status.get(store) === 'down').length ===
-            parseCount(down),
+            facts.holders(id, 'Learner').filter((store) => facts.status.get(store) === 'down')
+              .length === parseCount(down),
         ),
   ],
-  [RegExp(`^${SUBJECT} ha(?:s|ve) stopped\\.$`), (f, [who]) => names(who, f.stopped())],
+  [RegExp(`^${SUBJECT} ha(?:s|ve) stopped\\.$`), (facts, [who]) => names(who, facts.stopped())],
   [
     RegExp(`^${TROUBLE}, so (?:the Region has|these Regions have) no majority\\.$`),
-    (f, [why]) => namesOutages(f, why, f.stopped()),
+    (facts, [why]) => namesOutages(facts, why, facts.stopped()),
   ],
-  [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
-  [/^(PD has no leader|It issues no timestamps or new orders)\.$/, (f) => f.pd() === null],
-  [/^Its members are electing one\.$/, (f) => f.pd() === null && canElectPd(f)],
+  [/^No write to (its|their) keys can be committed\.$/, (facts) => facts.stopped().length > 0],
+  [/^(PD has no leader|It issues no timestamps or new orders)\.$/, (facts) => facts.pd() === null],
+  [/^Its members are electing one\.$/, (facts) => facts.pd() === null && canElectPd(facts)],
   [
     /^It needs (\d) of its (\d) members, running and connected/,
-    (f, [needed, of]) =>
-      !canElectPd(f) &&
-      parseCount(of) === membersOfPd(f).length &&
+    (facts, [needed, of]) =>
+      !canElectPd(facts) &&
+      parseCount(of) === membersOfPd(facts).length &&
       parseCount(needed) === (parseCount(of) >> 1) + 1,
   ],
   [
     /^(PD\d) won the election, and waits until the lease of (PD\d|the old leader) /,
-    (f, [who]) => f.pd() === null && f.all('pd/lease-awaited').at(-1)?.node === node(who),
+    (facts, [who]) =>
+      facts.pd() === null && facts.all('pd/lease-awaited').at(-1)?.node === node(who),
   ],
   [
     /^PD is changing (Region \d+|\d+ Regions)\.$/,
-    (f, [who]) =>
-      names(who, [...new Set([...f.operators.values()].map(({ regionId }) => regionId))]),
+    (facts, [who]) =>
+      names(who, [...new Set([...facts.operators.values()].map(({ regionId }) => regionId))]),
   ],
   [
     /^It wants to (.*Region (\d+).*?), because /,
-    (f, [what, id]) =>
-      [...f.operators.values()].some(
+    (facts, [what, id]) =>
+      [...facts.operators.values()].some(
         ({ regionId, steps }) =>
           regionId === parseCount(id) &&
           nodes(what).every((store) =>
@@ -122,6 +126,7 @@ const NOW_PANEL_CHECKS: Claims = [
 /** General explanations of Raft and TiKV, which claim nothing about this cluster. */
 const EXPLANATIONS = /^Nothing can be read/;
 
+/** Replaces nonbreaking spaces with ordinary ones. */
 export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
 /** Returns whether the sentence is true, or null if no pattern matches it. */

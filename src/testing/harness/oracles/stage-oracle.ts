@@ -20,6 +20,7 @@ interface Facts {
 }
 
 export class StageOracle {
+  /** Each client's operations that have not ended, oldest first. */
   readonly #queues = new Map<string, Started[]>();
   readonly #txns = new Map<number | 'max', Facts>();
 
@@ -60,6 +61,10 @@ export class StageOracle {
     return txn.committed.has(primary) || keys.every((key) => txn.prewritten.get(key));
   }
 
+  /**
+   * Returns the stage that the transaction is in or heading for. `finish` means that it has committed, but some of its
+   * keys have not.
+   */
   stageOf(startTs: number): string {
     const txn = this.#txns.get(startTs);
     if (txn === undefined) return 'unknown';

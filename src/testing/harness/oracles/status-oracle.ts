@@ -131,6 +131,7 @@ export class StatusOracle {
     return { kind: this.#isSwallowed(region) ? 'absent' : this.#kind(region, peers, all), leaders };
   }
 
+  /** Classifies a Region. `leaders` lists the replicas that believe they lead it, highest term first. */
   #kind(region: Region, peers: readonly LivePeer[], leaders: readonly LivePeer[]): string {
     const [leader, rival] = leaders;
     if (leader?.isForced) return 'forced';
@@ -139,20 +140,20 @@ export class StatusOracle {
       this.#works(store) &&
       this.#hasQuorum(region, store);
     if (!this.#stores.some(({ id }) => couldLead(id))) return 'no-majority';
-    const asking = peers.filter(
+    const candidates = peers.filter(
       ({ id, store, role }) =>
         role.endsWith('Candidate') &&
         this.#node(store)?.status === 'up' &&
         region.peers.some((member) => member.id === id),
     );
-    if (leader === undefined) return asking.length > 0 ? 'electing' : 'leaderless';
+    if (leader === undefined) return candidates.length > 0 ? 'electing' : 'leaderless';
     const { status, diskFault } = this.#node(leader.store) ?? {};
-    const isSilent = status === 'paused' || !this.#hasQuorum(region, leader.store);
+    const isLeaderSilent = status === 'paused' || !this.#hasQuorum(region, leader.store);
     const couldDepose = ({ role, term, store }: LivePeer) =>
       role === 'Candidate' && term > leader.term && this.#hasQuorum(region, store);
-    if (isSilent ? asking.length > 0 : asking.some(couldDepose)) return 'electing';
+    if (isLeaderSilent ? candidates.length > 0 : candidates.some(couldDepose)) return 'electing';
     if (rival?.term === leader.term) return 'rivals';
-    if (isSilent) return status === 'paused' ? 'impaired/paused' : 'impaired/cut-off';
+    if (isLeaderSilent) return status === 'paused' ? 'impaired/paused' : 'impaired/cut-off';
     if (['stuck', 'full', 'almost-full'].includes(diskFault?.type ?? ''))
       return `impaired/disk-${diskFault?.type}`;
     return rival === undefined ? 'led' : 'rivals';
@@ -200,6 +201,7 @@ export class StatusOracle {
     return ['running', 'cut-off'].includes(this.store(id));
   }
 
+  /** Whether the link between two nodes is open in both directions. */
   #talk(a: NodeId, b: NodeId): boolean {
     return !this.#cuts.has(`${a} ${b}`) && !this.#cuts.has(`${b} ${a}`);
   }

@@ -1,5 +1,8 @@
 // Checks the transaction table's serializability verdict by trying every serial order, and checks any named anomaly
 // against the versions that were read.
+//
+// `claim(condition, message)` reports the message if the condition is false, so each message says the opposite of its
+// condition. `n` and `endN` are journal indexes. A “unit” is an `OracleUnit`, usually one transaction.
 
 import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import {
@@ -9,6 +12,9 @@ import {
   type StepsTruth,
   type OracleUnit,
 } from './steps-truth.ts';
+
+/** With more units than this, the table must decline to give a verdict. */
+const JUDGED_UNITS_MAX = 6;
 
 export interface TableCheck {
   readonly truth: StepsTruth;
@@ -46,15 +52,16 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
   } = trial;
   const { stored } = truth;
   const named = all.filter((work) => nameOf(work) !== '');
+  // Judge only the latest group of overlapping units: those that began after all earlier ones had ended.
   const units = named.slice(
     named.findLastIndex(({ txns }, i) => named.slice(0, i).every(({ endN }) => endN < txns[0].n)),
   );
-  const isDue =
+  const isVerdictDue =
     units.filter(({ txns }) => !isHidden(txns[0])).length > 1 &&
     units.every(({ endN }) => endN < Infinity);
-  claim(isDue === (verdict !== null), 'a verdict is missing or early', verdict);
+  claim(isVerdictDue === (verdict !== null), 'a verdict is missing or early', verdict);
   claim(verdict?.type === 'wrong' || !rows.some(({ isMarked }) => isMarked), 'a row is marked');
-  if (!isDue || verdict === null) return;
+  if (!isVerdictDue || verdict === null) return;
   count(
     `verdict ${verdict.type === 'wrong' ? verdict.anomaly.kind : verdict.type === 'serial' ? 'serial' : verdict.why}`,
   );
@@ -62,7 +69,7 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
   const firstTs = Math.min(...txns.map(({ startTs }) => startTs ?? Infinity));
   if (verdict.type === 'unjudged') {
     const reasons = {
-      many: units.length > 6,
+      many: units.length > JUDGED_UNITS_MAX,
       unknown: txns.some(
         ({ end, startTs }) =>
           (end === 'died' || end === 'undetermined') &&
@@ -76,15 +83,16 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
     };
     return claim(reasons[verdict.why], 'it could be judged', verdict);
   }
-  if (units.length > 6) return claim(false, 'too many are judged');
+  if (units.length > JUDGED_UNITS_MAX) return claim(false, 'too many are judged');
   const keys = [
     ...new Set(truth.txns.flatMap(({ statements }) => statements.flatMap((each) => each.keys))),
   ];
-  const touches = units.flatMap((work) => accessesOf(truth, work, keys));
+  const accesses = units.flatMap((work) => accessesOf(truth, work, keys));
+  // Whether running the units one by one, in this order, gives the same reads and final values.
   const explains = (order: readonly OracleUnit[]): boolean => {
     const values = new Map(keys.map((key) => [key, stored.visible(key, firstTs).value]));
     for (const { isWrite, statement, key, value } of order.flatMap((work) =>
-      touches.filter((each) => each.work === work),
+      accesses.filter((each) => each.work === work),
     )) {
       if (
         isWrite
@@ -102,10 +110,14 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
   if (verdict.type === 'serial')
     return claim(serial.includes(verdict.order.join()), 'wrong order', [verdict, serial]);
   claim(serial.length === 0, 'a serial order exists', [verdict, serial]);
-  const marked = touches.filter(
+  const marked = accesses.filter(
     ({ statement }) => trial.rowsOf.get(statement)?.some(({ isMarked }) => isMarked) ?? true,
   );
-  claim(hasPattern(verdict.anomaly, marked, touches), 'the marked steps lack the pattern', verdict);
+  claim(
+    hasPattern(verdict.anomaly, marked, accesses),
+    'the marked steps lack the pattern',
+    verdict,
+  );
 }
 
 const accessesOf = (truth: StepsTruth, work: OracleUnit, keys: readonly string[]): Access[] =>
@@ -127,6 +139,7 @@ const accessesOf = (truth: StepsTruth, work: OracleUnit, keys: readonly string[]
     }),
   );
 
+/** Whether the accesses in the table's marked rows really form the anomaly that the verdict names. */
 function hasPattern(
   { kind, names, keys }: Anomaly,
   marked: readonly Access[],
@@ -136,16 +149,18 @@ function hasPattern(
   const [key, second = key] = keys;
   const among =
     (isWrite: boolean) =>
-    (name?: string, on?: string, touches = marked): Access[] =>
-      touches.filter(
+    (name?: string, on?: string, accesses = marked): Access[] =>
+      accesses.filter(
         (each) => each.isWrite === isWrite && nameOf(each.work) === name && each.key === on,
       );
   const reads = among(false);
   const writes = among(true);
+  // The reader's reads of key `on` that are older than a version that the writer wrote.
   const missing = (reader?: string, writer?: string, on?: string): Access[] =>
     reads(reader, on).filter((read) =>
       writes(writer, on).some(({ version }) => version > read.version),
     );
+  // The first transaction's reads of key `on` that returned the second one's write.
   const seeing = (on?: string): Access[] =>
     reads(one, on).filter((read) =>
       writes(other, on).some(({ version }) => version === read.version),

@@ -1,4 +1,7 @@
 // Checks every row, arrow, version and lock in the table of transaction steps against the journal and the recording.
+//
+// `claim(condition, message)` reports the message if the condition is false, so each message says the opposite of its
+// condition. `n` and `endN` are journal indexes. A “unit” is an `OracleUnit`, usually one transaction.
 
 import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
 import type { StepsRow } from '../../../projections/pictures/steps/row.ts';
@@ -12,6 +15,11 @@ import {
   type StepsTruth,
   type OracleUnit,
 } from './steps-truth.ts';
+
+/** The table may hide ended units, but never this many of the newest. */
+const NEWEST_UNITS_SHOWN = 6;
+/** A list names this many items, and then says “and 2 more”. */
+const LISTED_MAX = 4;
 
 /** Lists the problems in the table, and adds the number of checks made to `counts`. */
 export function tableProblems(
@@ -30,7 +38,7 @@ export function tableProblems(
   };
   const units = oracleUnitsOf(truth);
   const own = units.filter(({ txns }) => !isHidden(txns[0]));
-  const ended = own.slice(0, -6).filter(({ endN }) => endN < Infinity);
+  const ended = own.slice(0, -NEWEST_UNITS_SHOWN).filter(({ endN }) => endN < Infinity);
   const hidden = ended.slice(0, table.hiddenTransactions);
   checkRows(
     trial,
@@ -44,7 +52,10 @@ export function tableProblems(
 
 const plain = (text = ''): string => text.replaceAll('\u00a0', ' ');
 const shortList = (words: readonly string[]): string =>
-  [...words.slice(0, 4), ...(words.length > 4 ? [`and ${words.length - 4} more`] : [])].join(', ');
+  [
+    ...words.slice(0, LISTED_MAX),
+    ...(words.length > LISTED_MAX ? [`and ${words.length - LISTED_MAX} more`] : []),
+  ].join(', ');
 
 function checkRows(trial: TableCheck, units: readonly OracleUnit[]): void {
   const {
@@ -54,10 +65,10 @@ function checkRows(trial: TableCheck, units: readonly OracleUnit[]): void {
     count,
     rowsOf,
   } = trial;
-  const left = new Set(rows.filter(({ type }) => type !== 'gap'));
+  const unmatched = new Set(rows.filter(({ type }) => type !== 'gap'));
   claim(new Set(rows.map(({ id }) => id)).size === rows.length, 'row ids repeat');
   let last = 0;
-  for (const row of left) {
+  for (const row of unmatched) {
     claim(last <= row.n, 'a row is out of order', row);
     last = row.n;
     count('rows');
@@ -71,7 +82,9 @@ function checkRows(trial: TableCheck, units: readonly OracleUnit[]): void {
         : `starts at ${truth.stored.word(startTs)}`;
     if (startTs !== null)
       claim(
-        start?.client === client && left.delete(start) && plain(start.label) === `${name} ${words}`,
+        start?.client === client &&
+          unmatched.delete(start) &&
+          plain(start.label) === `${name} ${words}`,
         'wrong start',
         [name, words, start],
       );
@@ -79,11 +92,11 @@ function checkRows(trial: TableCheck, units: readonly OracleUnit[]): void {
       const mine = rows.filter(
         (row) =>
           row.startTs === statement.txn.startTs &&
-          left.has(row) &&
+          unmatched.has(row) &&
           statement.calls.some(({ op }) => op === row.op),
       );
       const own = mine.filter(({ step }) => step === Math.min(...mine.map((row) => row.step!)));
-      for (const row of own) left.delete(row);
+      for (const row of own) unmatched.delete(row);
       rowsOf.set(statement, own);
       claim(own.length > 0, 'a step has no row', [name, statement.calls]);
       if (own.length > 0) checkStatement(trial, statement, own);
@@ -99,7 +112,7 @@ function checkRows(trial: TableCheck, units: readonly OracleUnit[]): void {
         );
     }
   }
-  for (const row of left)
+  for (const row of unmatched)
     claim(row.type === 'incident' && matchesRecord(truth, row), 'a row is invented', row);
   const tops = new Map([...rowsOf].map(([statement, [top]]) => [top, statement]));
   let begun = 0;
@@ -121,6 +134,7 @@ function matchesRecord({ records }: StepsTruth, { n, label }: StepsRow): boolean
     : event.type === 'raftstore/region-split';
 }
 
+/** Returns the pattern that a statement's first row must have as its label. */
 function labelOf({ does, keys, calls, written }: OracleStatement): RegExp {
   const put = calls.find(({ request }) => 'value' in request);
   const value = put && 'value' in put.request ? put.request.value : written;
@@ -203,21 +217,28 @@ function checkStatement(
   checkAnswer(trial, statement, rows);
 }
 
-const LINES = { locked: 'lock', prewritten: 'lock', committed: 'commit', unlocked: 'unlock' };
+const LINE_OF_CHANGE = {
+  locked: 'lock',
+  prewritten: 'lock',
+  committed: 'commit',
+  unlocked: 'unlock',
+};
 
 function checkLines({ truth, table, claim, count }: TableCheck, row: StepsRow): void {
   const changes = row.changes.flatMap((n) => truth.stored.changes.get(n) ?? []);
   const events = row.changes.map((n) => truth.records[n]!.event);
   for (const change of changes) {
     if (change.by) claim(change.by === row.client, 'another client did this', [change, row]);
-    if (LINES[change.type] === 'lock') claim(change.startTs === row.startTs, 'wrong holder', row);
+    if (LINE_OF_CHANGE[change.type] === 'lock')
+      claim(change.startTs === row.startTs, 'wrong holder', row);
     count(change.by ? 'changes with their client' : 'changes without an answer');
   }
   for (const { type, key, lockTs } of row.links) {
     if (type === 'read' || lockTs === undefined) continue;
-    const isReal = Object.values(LINES).includes(type)
+    const isReal = Object.values(LINE_OF_CHANGE).includes(type)
       ? changes.some(
-          (each) => LINES[each.type] === type && each.key === key && each.startTs === lockTs,
+          (each) =>
+            LINE_OF_CHANGE[each.type] === type && each.key === key && each.startTs === lockTs,
         )
       : events.some((event) => 'lockTs' in event && event.lockTs === lockTs) &&
         truth.stored.locks.some(
@@ -247,6 +268,7 @@ function checkLines({ truth, table, claim, count }: TableCheck, row: StepsRow): 
     );
 }
 
+/** Checks the value that a read shows, and its arrows from the versions that it read. */
 function checkAnswer(
   { truth, table, claim, count }: TableCheck,
   statement: OracleStatement,
@@ -310,17 +332,19 @@ function checkAnswer(
   }
 }
 
+/** Checks a key's stack: the versions and locks that the table draws for it. */
 function checkStack(
   { truth, table, claim, count }: TableCheck,
   { key, versions, locks }: KeyStack,
 ): void {
   const { stored, txns, commands } = truth;
   const { rows } = table;
-  const makers = new Map(rows.flatMap(({ changes }, i) => changes.map((n) => [n, i])));
-  const makerOf = (n: number): number => makers.get(n) ?? -1;
+  const rowsByChange = new Map(rows.flatMap(({ changes }, i) => changes.map((n) => [n, i])));
+  const rowOfChange = (n: number): number => rowsByChange.get(n) ?? -1;
+  // Whether row index `place` is where record `n` belongs: at the row that shows it, or else in journal order.
   const isAt = (place: number | null, n: number | null): boolean => {
     if (place === null || n === null) return place === n;
-    if (makerOf(n) >= 0) return place === makerOf(n);
+    if (rowOfChange(n) >= 0) return place === rowOfChange(n);
     return rows.every((row, i) => row.type === 'gap' || i < place === row.n < n);
   };
   const real = stored.versions.filter((each) => each.key === key);
@@ -337,26 +361,26 @@ function checkStack(
     count('versions');
   }
   for (const own of real)
-    if (own === real.at(-1) || makerOf(own.n) >= 0)
+    if (own === real.at(-1) || rowOfChange(own.n) >= 0)
       claim(
         versions.some(({ commitTs }) => commitTs === own.commitTs),
         'a version is missing',
         own,
       );
-  const left = new Set(locks);
+  const unmatched = new Set(locks);
   for (const { n, endN, startTs } of stored.locks.filter((each) => each.key === key)) {
-    const drawn = [...left].find(
+    const drawn = [...unmatched].find(
       (each) => each.startTs === startTs && isAt(each.from, n) && isAt(each.to, endN),
     );
     const isBrief = (): boolean =>
       [...rows.keys(), rows.length].some(
         (i) =>
           isAt(i, n) &&
-          (isAt(i, endN) || (endN !== null && makerOf(endN) < 0 && endN < (rows[i]?.n ?? 0))),
+          (isAt(i, endN) || (endN !== null && rowOfChange(endN) < 0 && endN < (rows[i]?.n ?? 0))),
       );
     claim(drawn ?? isBrief(), 'a lock is missing', [key, n, endN, locks]);
     if (drawn === undefined) continue;
-    left.delete(drawn);
+    unmatched.delete(drawn);
     claim(
       drawn.holder === txns.find((txn) => txn.startTs === startTs)?.name &&
         drawn.from < (drawn.to ?? Infinity),
@@ -365,9 +389,9 @@ function checkStack(
     );
     count('locks');
   }
-  claim(left.size === 0, 'a lock is invented', [key, ...left]);
+  claim(unmatched.size === 0, 'a lock is invented', [key, ...unmatched]);
   for (const change of table.hiddenTransactions > 0 ? [] : stored.changes.values()) {
-    if (change.key !== key || makerOf(change.n) >= 0) continue;
+    if (change.key !== key || rowOfChange(change.n) >= 0) continue;
     // Allow lock changes by Loom's own setup transactions and by garbage collection, which have no rows in the table.
     const isUnseen = commands.some(({ n, event, mark }) => {
       const command = event.type === 'command/given' && n < change.n ? event.command : null;
@@ -380,7 +404,7 @@ function checkStack(
     });
     const owner = txns.find(({ startTs }) => startTs === change.startTs)!;
     claim(
-      isHidden(owner) || (isUnseen && LINES[change.type] !== 'lock'),
+      isHidden(owner) || (isUnseen && LINE_OF_CHANGE[change.type] !== 'lock'),
       'a change has no row',
       change,
     );

@@ -1,4 +1,6 @@
 // Uses only the journal to derive what the stores did to transactional keys, and for which client.
+//
+// `n` is a record's index in the journal, and `endN` is the index of the record that removed a lock.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 
@@ -48,7 +50,9 @@ export class StoredTruth {
   readonly prewriting = new Set<number | null>();
   readonly #timestamps: number[] = [];
   readonly #applied = new Map<number, number>();
+  /** The MVCC records of the entry being applied. They count only for the first replica that applies it. */
   #entry: JournalRecord[] = [];
+  /** The reads and changes of this instant. The next successful response tells which client they were for. */
   #unanswered: { by?: string }[] = [];
   #at = 0;
 
@@ -116,6 +120,7 @@ export class StoredTruth {
     }
   }
 
+  /** An async commit is decided once all its keys are locked. It commits at their highest `minCommitTs`. */
   #decideAsync(startTs: number): void {
     const rows = this.locks.flatMap(({ row, endN }) =>
       row.startTs === startTs && row.useAsyncCommit && endN === null ? row : [],

@@ -1,5 +1,7 @@
 // Derives the requests and results of a run's transactions from its journal and recording alone. It shares no code with
 // the table of steps, which `steps-oracle.ts` checks against it.
+//
+// `n` and `endN` are the journal indexes at which something began and ended. `endN` is Infinity until then.
 
 import type { Mark } from '../../../sim/mark.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -7,6 +9,7 @@ import type { Recording } from '../../../sim/recording.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import { StoredTruth } from './steps-truth-stores.ts';
 
+/** One step of a transaction, such as a read or a commit. `does` is its kind, and `got` has the values it read. */
 export interface OracleStatement {
   readonly txn: Txn;
   readonly does: string;
@@ -75,7 +78,7 @@ export class StepsTruth {
   readonly commands: JournalRecord[] = [];
   readonly meetings: JournalRecord[] = [];
   readonly #marks = new Map<number | null, Pick<Call, 'mark' | 'action'>>();
-  readonly #desks = new Map<string, ClientState>();
+  readonly #clients = new Map<string, ClientState>();
   readonly #statements = new Map<number, OracleStatement>();
   #read = 0;
 
@@ -92,7 +95,7 @@ export class StepsTruth {
         for (const txn of this.txns)
           if (txn.client === event.node && txn.end === null)
             Object.assign(txn, { end: 'died', endN: n });
-        this.#desks.delete(event.node);
+        this.#clients.delete(event.node);
         this.deaths.push({ n, client: event.node });
       } else if (event.type === 'client/lock-met' || event.type === 'txn/lock-wait-started')
         this.meetings.push(record);
@@ -102,44 +105,44 @@ export class StepsTruth {
   }
 
   #hear({ n, id: { node: client }, event }: JournalRecord): void {
-    const desk = this.#desks.get(client) ?? { client, waiting: [], running: null, txn: null };
-    this.#desks.set(client, desk);
-    const { running, txn } = desk;
+    const state = this.#clients.get(client) ?? { client, waiting: [], running: null, txn: null };
+    this.#clients.set(client, state);
+    const { running, txn } = state;
     if (event.type === 'client/op-started') {
       const { type } = event.request;
       if (type in STATEMENT_KINDS || type === 'begin' || type === 'move')
-        this.#queue(desk, { ...event, ...this.#marks.get(event.op)! });
+        this.#queue(state, { ...event, ...this.#marks.get(event.op)! });
     } else if (event.type === 'client/op-ended') {
       const statement = this.#statements.get(event.op);
       if (statement) recordOutcome(statement, n, event.request, event.outcome);
       const own = running?.op === event.op ? txn : statement?.txn;
       if (own?.startTs === null) Object.assign(own, { end: event.outcome.status, endN: n });
-      if (running?.op === event.op) desk.running = null;
+      if (running?.op === event.op) state.running = null;
     } else if (running && 'op' in event && event.op === running.op) {
       if (txn) this.#progress(txn, running, n, event);
       else if (event.type === 'client/backed-off' && event.kind === 'txnRestart')
-        this.#serve(desk, running, n);
+        this.#serve(state, running, n);
     }
-    if (desk.txn?.end) desk.txn = null;
-    while (desk.running === null && desk.waiting.length > 0)
-      this.#serve(desk, desk.waiting.shift()!, n);
+    if (state.txn?.end) state.txn = null;
+    while (state.running === null && state.waiting.length > 0)
+      this.#serve(state, state.waiting.shift()!, n);
   }
 
-  #queue(desk: ClientState, call: Call): void {
-    const statement = desk.txn?.statements.at(-1);
+  #queue(state: ClientState, call: Call): void {
+    const statement = state.txn?.statements.at(-1);
     if (statement && isCallOf(call, statement)) addCall(statement, call);
-    desk.waiting.push(call);
+    state.waiting.push(call);
   }
 
-  #serve(desk: ClientState, call: Call, n: number): void {
+  #serve(state: ClientState, call: Call, n: number): void {
     const { request, mark } = call;
-    const isLone = request.type === 'read' && (desk.txn === null || request.at !== null);
+    const isStandaloneRead = request.type === 'read' && (state.txn === null || request.at !== null);
     const begins = request.type === 'begin' || request.type === 'move';
-    if (!isLone) desk.running = call;
-    if (!isLone && begins !== (desk.txn === null)) return;
-    if (isLone || begins)
+    if (!isStandaloneRead) state.running = call;
+    if (!isStandaloneRead && begins !== (state.txn === null)) return;
+    if (isStandaloneRead || begins)
       this.txns.push({
-        client: desk.client,
+        client: state.client,
         n,
         mark,
         mode: begins ? request : {},
@@ -149,8 +152,8 @@ export class StepsTruth {
         endN: Infinity,
         end: null,
       });
-    const txn = isLone || begins ? this.txns.at(-1)! : desk.txn!;
-    if (begins) desk.txn = txn;
+    const txn = isStandaloneRead || begins ? this.txns.at(-1)! : state.txn!;
+    if (begins) state.txn = txn;
     const ofMove = txn.mode.pessimistic ? 'lock' : 'read';
     const does =
       mark?.step?.does ?? (request.type === 'move' ? ofMove : STATEMENT_KINDS[request.type]);
@@ -158,7 +161,7 @@ export class StepsTruth {
     const last = txn.statements.at(-1);
     const statement = last && isCallOf(call, last) ? last : this.#add(txn, does, call, n);
     addCall(statement, call);
-    for (const next of desk.waiting) if (isCallOf(next, statement)) addCall(statement, next);
+    for (const next of state.waiting) if (isCallOf(next, statement)) addCall(statement, next);
     statement.endN = Infinity;
     this.#statements.set(call.op, statement);
   }
@@ -270,13 +273,15 @@ export function learned(
 export interface OracleUnit {
   readonly txns: [Txn, ...Txn[]];
   endN: number;
+  /** Whether the unit counts as committed. */
   isKept: boolean;
 }
 
+/** Whether Loom issued the transaction itself, as it does for setup. */
 export const isHidden = ({ mark }: Txn): boolean => mark?.role !== undefined;
 
 export function oracleUnitsOf({ txns, deaths, stored }: StepsTruth): OracleUnit[] {
-  const works: OracleUnit[] = [];
+  const units: OracleUnit[] = [];
   const loose = new Map<string, OracleUnit>();
   for (const txn of txns) {
     const { client, name, mark, n } = txn;
@@ -286,18 +291,18 @@ export function oracleUnitsOf({ txns, deaths, stored }: StepsTruth): OracleUnit[
         .findLast((call) => call.mark?.step?.group === name)?.mark?.step ?? mark?.step;
     const before = name === '' || isHidden(txn) ? undefined : loose.get(client);
     const open = before && before.endN > n ? before : undefined;
-    const goesOn = step?.mode === 'none' && open?.txns[0].name === name;
-    const work: OracleUnit = goesOn ? open : { txns: [txn], endN: txn.endN, isKept: false };
-    if (goesOn) work.txns.push(txn);
-    else works.push(work);
-    if (open && !goesOn) Object.assign(open, { endN: n - 1, isKept: true });
+    const continuesGroup = step?.mode === 'none' && open?.txns[0].name === name;
+    const unit: OracleUnit = continuesGroup ? open : { txns: [txn], endN: txn.endN, isKept: false };
+    if (continuesGroup) unit.txns.push(txn);
+    else units.push(unit);
+    if (open && !continuesGroup) Object.assign(open, { endN: n - 1, isKept: true });
     if (step?.mode === 'none' && step.does !== 'commit' && step.does !== 'rollback') {
-      work.endN = deaths.find((death) => death.client === client && death.n > n)?.n ?? Infinity;
-      loose.set(client, work);
+      unit.endN = deaths.find((death) => death.client === client && death.n > n)?.n ?? Infinity;
+      loose.set(client, unit);
     } else {
-      work.endN = txn.endN;
-      work.isKept = txn.end === 'committed' || stored.commits.has(txn.startTs);
+      unit.endN = txn.endN;
+      unit.isKept = txn.end === 'committed' || stored.commits.has(txn.startTs);
     }
   }
-  return works;
+  return units;
 }

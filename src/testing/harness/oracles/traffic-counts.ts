@@ -16,6 +16,7 @@ interface Span {
   to: number;
 }
 
+/** One counted event. `amount` is a duration or CPU cost in microseconds, or 1 for a plain count. */
 interface Note {
   readonly what:
     | 'started'
@@ -60,6 +61,7 @@ export class TrafficCounts {
   /** The time that each request spent in a store's queue. */
   readonly #stays: (Span & { readonly call: string })[] = [];
   readonly #started = new Map<number, number>();
+  /** Indexed by virtual second. */
   readonly #notes: Note[][] = [];
   readonly keyWaits = new KeyWaitCounts();
 
@@ -153,6 +155,7 @@ export class TrafficCounts {
       const own = notes.filter(({ node }) => node === store);
       const serving = rate(total(amounts(own, 'serving'))) / SECOND;
       const copying = rate(total(amounts(own, 'copying'))) / SECOND;
+      // Scale the two shares down if they add up to more than the whole CPU.
       const excess = Math.max(1, serving + copying);
       const waits = amounts(own, 'waited');
       const regions = [...new Set(own.flatMap(({ id }) => id || []))];

@@ -7,6 +7,13 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { isOfLoad, type JournalFacts } from './journal-facts.ts';
 import { differences, total, TrafficCounts } from './traffic-counts.ts';
 
+/** A store is full if its CPU is busy for this share of the time. */
+const FULL = 0.9;
+/** A store that is less busy than this has room for more work. */
+const NEARLY_FULL = 0.8;
+/** The share of served requests that a Region or store needs to be named as the bottleneck. */
+const DOMINANT_SHARE = 0.8;
+
 const SECOND = 1e6;
 const EPSILON = 1e-9;
 
@@ -28,6 +35,7 @@ export class TrafficOracle {
   readonly counts = new TrafficCounts();
   readonly #facts: JournalFacts;
   readonly #layouts: (Layout | null)[] = [];
+  /** The times of the commands that changed the cluster or its load, apart from setup. */
   readonly #changes: number[] = [];
   readonly #verdicts = new WeakMap<object, boolean>();
 
@@ -115,7 +123,7 @@ export class TrafficOracle {
       Object.values(measured).some(({ replicas }) => replicas[id]?.served),
     );
     const busy = (store: string): number => (measured[store]?.busy ?? 0) + EPSILON;
-    const full = stores.filter((store) => busy(store) >= 0.9);
+    const full = stores.filter((store) => busy(store) >= FULL);
     const problems = differences(
       { ...found, regions: found.regions.toSorted((a, b) => a - b) },
       {
@@ -130,6 +138,7 @@ export class TrafficOracle {
       },
       limit.type,
     );
+    // Reports `what` as missing if `isMet` is false.
     const needs = (what: string, isMet: boolean): void =>
       void (isMet || problems.push(`${limit.type} needs ${what}`));
     const from = at - seconds * SECOND;
@@ -153,6 +162,7 @@ export class TrafficOracle {
     if (['stopped', 'measuring', 'outage'].includes(limit.type)) return problems;
 
     const { wanted, done } = counted;
+    // The cluster keeps up if it falls short by at most 5%, or by one operation in the whole window.
     const keepsUp = done > 0 && wanted - done <= Math.max(wanted / 20, 1 / seconds) + EPSILON;
     needs(
       'another rate',
@@ -197,15 +207,19 @@ export class TrafficOracle {
       if (type === 'leader-writes')
         needs(
           'writes, and a follower that serves and has room',
-          written.length > 0 && followers.some((each) => busy(each) < 0.8),
+          written.length > 0 && followers.some((each) => busy(each) < NEARLY_FULL),
         );
       else if (type === 'hot-region')
         needs(
           'a Region that is most of its store’s work, and another busy one',
-          (measured[store]?.replicas[region]?.served ?? 0) >= 0.8 * servedByStore &&
+          (measured[store]?.replicas[region]?.served ?? 0) >= DOMINANT_SHARE * servedByStore &&
             used.length > 1,
         );
-      else needs('nearly all answers from it', type === 'latch' || servedByStore >= 0.8 * served);
+      else
+        needs(
+          'nearly all answers from it',
+          type === 'latch' || servedByStore >= DOMINANT_SHARE * served,
+        );
       needs(
         'another number of keys',
         new Set(keys).size <= 1 === (type === 'latch' || type === 'one-key'),
@@ -223,13 +237,13 @@ export class TrafficOracle {
       const servers = stores.filter((store) => measured[store]?.replicas[limit.region]?.served);
       needs(
         'several replicas that answer, and none with room',
-        servers.length > 1 && servers.every((store) => busy(store) >= 0.8),
+        servers.length > 1 && servers.every((store) => busy(store) >= NEARLY_FULL),
       );
     }
     if (limit.type === 'moving')
       needs('an operator', layout.isMoving || this.#facts.all('pd/operator-ended').some(isWithin));
     if (limit.type === 'copying' || limit.type === 'all-full')
-      needs('busy stores', full.length > 0 && stores.every((store) => busy(store) >= 0.8));
+      needs('busy stores', full.length > 0 && stores.every((store) => busy(store) >= NEARLY_FULL));
     if (limit.type === 'copying')
       needs(
         'writes, and every Region on every store',
@@ -239,7 +253,7 @@ export class TrafficOracle {
     if (limit.type === 'uneven') {
       needs(
         'a full store and one with room',
-        full.includes(limit.most.store) && busy(limit.least.store) < 0.8,
+        full.includes(limit.most.store) && busy(limit.least.store) < NEARLY_FULL,
       );
       needs('other shares', isShare(limit.most) && isShare(limit.least));
     }

@@ -8,11 +8,13 @@ type TurningPoint = Extract<
   { type: 'tie' | 'gap' | 'stranded' | 'discarded' | 'retried' | 'caught-up' | 'asked' }
 >;
 
+/** Whether the journal supports the claim. */
 export function isTurningPoint(facts: JournalFacts, claim: TurningPoint): boolean {
   const isInRegion = ({ event }: { event: { region: number } }): boolean =>
     'region' in claim && event.region === claim.region;
   const wins = facts.all('raft/became-leader').filter(isInRegion);
   switch (claim.type) {
+    // Several stores were candidates in a term that nobody won.
     case 'tie': {
       const candidacies = facts
         .all('raft/became-candidate')
@@ -23,6 +25,7 @@ export function isTurningPoint(facts: JournalFacts, claim: TurningPoint): boolea
         wins.every(({ event }) => event.term !== claim.term)
       );
     }
+    // The interval runs from a command, a crash or a step-down to the next election win.
     case 'gap': {
       const causes = [
         ...facts.all('command/given'),
@@ -35,6 +38,8 @@ export function isTurningPoint(facts: JournalFacts, claim: TurningPoint): boolea
         wins.find(({ at }) => at > claim.from)?.at === claim.to
       );
     }
+    // The store was the first to log the entry. It is stranded until it is committed there, or discarded by a
+    // truncation or a snapshot.
     case 'stranded':
     case 'discarded': {
       const { store, index, term } = claim;

@@ -1,4 +1,8 @@
 // Checks what “Why?” explanations say about queues, CPUs and latches, by replaying each store's records from the start.
+//
+// In a `Checks` object, each value is a condition that must be true, and its key is the message to report if it is
+// false. So a key says the opposite of its condition. Times are in microseconds, and `n` is a record's index in the
+// journal.
 
 import type { ByType } from '../../../base/by-type.ts';
 import type {
@@ -8,6 +12,9 @@ import type {
 import type { RecordOf } from '../../../sim/judges/record-of.ts';
 import { isOfLoad } from './journal-facts.ts';
 import type { OracleCall, Checks, OracleSpan, GroundTruth } from './why-oracle-truth.ts';
+
+/** How far a claimed replication time may be off, in microseconds. */
+const COPY_TIME_TOLERANCE = 100;
 
 /** A request's time in a queue. `left` is the journal index of the record at which it left the queue. */
 interface Stay extends OracleSpan {
@@ -19,6 +26,7 @@ interface Stay extends OracleSpan {
   isSkewed?: boolean;
 }
 
+/** A store's queued requests, and the intervals that its CPU spent on replication (“copying”). */
 interface CpuHistory {
   readonly stays: Stay[];
   readonly copying: OracleSpan[];
@@ -26,6 +34,7 @@ interface CpuHistory {
 
 const cache = new WeakMap<object, Map<string, CpuHistory>>();
 
+/** Returns a store's CPU history, which is cached until the journal grows. */
 export function processorOf(truth: GroundTruth, store: string): CpuHistory {
   const newest = truth.records.at(-1)!;
   const known = cache.get(newest) ?? new Map<string, CpuHistory>();
@@ -98,6 +107,7 @@ const loadOf = ({ op }: OracleCall, truth: GroundTruth): number | undefined =>
         isOfLoad(op.op) && at <= op.from && command.type === 'load' && command.client === op.client,
     )?.n;
 
+/** Whether `share.id` occurs `share.count` times in `ids`, and no other id occurs more often. Null passes. */
 function isLargest(share: RequestShare | null, ids: readonly (number | undefined)[]): boolean {
   const countOf = (id: number): number => ids.filter((each) => each === id).length;
   return (
@@ -144,7 +154,7 @@ export const QUEUE_CLAIMS: ByType<
       0,
     );
     // Allow a small error, because even a request with no CPU cost takes a microsecond.
-    return { [`it copied for ${real}`]: Math.abs(real - time) < 100 };
+    return { [`it copied for ${real}`]: Math.abs(real - time) < COPY_TIME_TOLERANCE };
   },
   latched: ({ sent, at, count, load }, truth) => {
     const own = truth.hopAt(sent)!;
@@ -156,6 +166,7 @@ export const QUEUE_CLAIMS: ByType<
         keyOf(request.sent) === keyOf(own.sent) &&
         request.isDelivered &&
         (booted?.at ?? 0) <= request.to &&
+        // Order the writes by arrival time, then by send time, then by call id.
         (request.to - own.to || request.from - own.from || idOf(request.sent) - idOf(own.sent)) <
           0 &&
         (answer?.from ?? Infinity) > at,

@@ -1,5 +1,8 @@
 // Verifies what “Why?” explanations say about store roles, election winners and who served a read. Every such sentence
 // must be backed by a claim (a machine-checkable assertion).
+//
+// In a `Checks` object, each value is a condition that must be true, and its key is the message to report if it is
+// false. So a key says the opposite of its condition.
 
 import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { ByType } from '../../../base/by-type.ts';
@@ -30,6 +33,7 @@ export const usedCalls = ({ calls, to }: OracleOp): OracleCall[] =>
       ),
   );
 
+/** Returns how the store served each of the call's reads, in the terms of a `served` claim's `way`. */
 function readPathsOf({ reads, store, region }: OracleCall, truth: GroundTruth): string[] {
   return reads.map(({ n, at, event: { path } }) => {
     if (path === 'stale' || path === 'local') return path;
@@ -74,7 +78,7 @@ export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: GroundTruth]> = {
     const place = reigns.findIndex((reign) => reign.term === term && reign.store === store);
     const from = reigns[place - 1]?.from ?? 0;
     const to = reigns[place]?.from ?? 0;
-    const failed = truth
+    const termsWithoutWinner = truth
       .all('raft/became-candidate')
       .filter(({ at, event }) => event.region === region && from <= at && at <= to)
       .map(({ event }) => event.term)
@@ -94,7 +98,8 @@ export const ROLE_CLAIMS: ByType<RoleClaim, Checks, [truth: GroundTruth]> = {
       'a store did not vote for it': voters.every((voter) =>
         votes.some(({ id }) => id.node === voter),
       ),
-      'other terms before it had no winner': [...new Set(failed)].join() === unwon.join(),
+      'other terms before it had no winner':
+        [...new Set(termsWithoutWinner)].join() === unwon.join(),
     };
   },
   unwon: ({ region, term, stores }, truth) => ({

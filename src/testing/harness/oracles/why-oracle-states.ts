@@ -10,11 +10,12 @@ interface ReplicaState {
   readonly raftRole: 'candidate' | 'leader' | 'transferring' | null;
 }
 
+/** A store's state just after journal record `n`. `replicas` is keyed by Region id. */
 interface StoreState {
   readonly at: number;
   readonly n: number;
   readonly outage: 'down' | 'starting' | null;
-  readonly places: Readonly<Record<number, ReplicaState>>;
+  readonly replicas: Readonly<Record<number, ReplicaState>>;
 }
 
 const NO_REPLICA: ReplicaState = { seat: 'absent', raftRole: null };
@@ -61,19 +62,22 @@ export class States {
     const put = (
       store: string,
       outage: StoreState['outage'],
-      places: StoreState['places'] = {},
+      replicas: StoreState['replicas'] = {},
     ): void =>
       void this.#byStore.set(store, [
         ...(this.#byStore.get(store) ?? []),
-        { at, n, outage, places },
+        { at, n, outage, replicas },
       ]);
     if (event.type === 'node/booted') put(event.node, 'starting');
     if (event.type === 'node/killed' || event.type === 'node/destroyed') put(event.node, 'down');
     if (event.type === 'raftstore/store-started') put(id.node, null);
     const [region, change] = changeIn(record) ?? [];
     if (region === undefined) return;
-    const { places = {} } = this.#byStore.get(id.node)?.at(-1) ?? {};
-    put(id.node, null, { ...places, [region]: { ...(places[region] ?? NO_REPLICA), ...change } });
+    const { replicas = {} } = this.#byStore.get(id.node)?.at(-1) ?? {};
+    put(id.node, null, {
+      ...replicas,
+      [region]: { ...(replicas[region] ?? NO_REPLICA), ...change },
+    });
   }
 
   /** Returns the replica's state just before record `n`. If `n` is null, returns its state just after time `at`. */
@@ -91,7 +95,7 @@ export class States {
     const then = this.#byStore
       .get(store)
       ?.findLast((each) => (n === null ? each.at <= at : each.n < n));
-    const { seat, raftRole } = then?.places[region] ?? NO_REPLICA;
+    const { seat, raftRole } = then?.replicas[region] ?? NO_REPLICA;
     return then?.outage ?? raftRole ?? seat;
   }
 }

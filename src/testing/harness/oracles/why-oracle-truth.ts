@@ -1,5 +1,7 @@
 // Reconstructs what really happened in a run from its complete journal: operations and their calls, writers, locks,
 // leaders and faults. It shares no code with `projections`, so that it can check them.
+//
+// Times are in microseconds, and `n` is a record's index in the journal.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { RecordId } from '../../../sim/record-id.ts';
@@ -15,7 +17,10 @@ export interface OracleSpan {
   to: number;
 }
 
-/** Maps each check's failure message to whether the check passed. */
+/**
+ * Maps each check's failure message to whether the check passed. A key therefore says the opposite of its condition:
+ * `{ 'it was late': at <= deadline }` reports “it was late” only if `at` is past the deadline.
+ */
 export type Checks = Readonly<Record<string, boolean>>;
 
 export const overlap = (a: OracleSpan, b: OracleSpan): boolean => a.from < b.to && b.from < a.to;
@@ -45,6 +50,7 @@ export interface OracleCall extends OracleSpan {
   readonly blocks: (OracleSpan & { readonly key: string; readonly lockTs: unknown })[];
 }
 
+/** A client operation, such as a put or a commit, with the calls that it made. `op` is its id. */
 export interface OracleOp extends OracleSpan {
   readonly op: number;
   readonly client: string;
@@ -77,6 +83,7 @@ export interface LeaderPeriod extends OracleSpan {
   readonly term: number;
 }
 
+/** One client's state. `running` is the operation that blocks those in `queue`. */
 interface Session {
   running: OracleOp | null;
   readonly queue: OracleOp[];
@@ -103,6 +110,7 @@ export class GroundTruth {
   readonly hops = new Map<string, Hop>();
   /** The periods during which each key was locked. Prewriting or renewing a lock does not start a new period. */
   readonly locks = new Map<string, LockPeriod[]>();
+  /** The periods of leadership in each Region, in order of election. */
   readonly reigns = new Map<number, LeaderPeriod[]>();
   readonly states = new States();
   /** The intervals in which each command's faults were active, keyed by the command's journal index. */
@@ -133,12 +141,14 @@ export class GroundTruth {
     readonly isRange: boolean;
   })[] = [];
   readonly #longValues = new Map<string, string>();
+  /** The journal index of the most recent command. */
   #command = -1;
 
   all<Type extends LoomEvent['type']>(type: Type) {
     return (this.#byType.get(type) ?? []) as RecordOf<Type>[];
   }
 
+  /** Returns the message that record `n` sent, if any. */
   hopAt(n: number): Hop | undefined {
     const record = this.records[n];
     return record && this.hops.get(nameOf(record.id));
@@ -363,8 +373,8 @@ export class GroundTruth {
     }
     if (change.type === 'mvcc/lock-removed') close(this.locks.get(change.key)?.at(-1), at);
     if (change.type === 'mvcc/range-deleted')
-      for (const [key, tenures] of this.locks)
-        if (isInRange(key, change)) close(tenures.at(-1), at);
+      for (const [key, periods] of this.locks)
+        if (isInRange(key, change)) close(periods.at(-1), at);
     if (change.type !== 'mvcc/lock-written') return;
     const { key, startTs } = change;
     const newest = this.locks.get(key)?.at(-1);
@@ -415,15 +425,15 @@ export class GroundTruth {
 function backOff(op: OracleOp, event: JournalEventOf<'client/backed-off'>, at: number): void {
   const { error, waitMs } = event;
   op.backoffs.push({ ...event, from: at, to: at + waitMs * 1000 });
-  const silent = op.calls.filter(
+  const unanswered = op.calls.filter(
     ({ to, store }) => to === Infinity && 'node' in error && store === error.node,
   );
   // Match the error to a call: a timeout belongs to the oldest pending call, and `unreachable` to the newest one that was
   // lost.
   const call =
     error.type === 'unreachable'
-      ? silent.findLast(({ request }) => request.to <= at && !request.isDelivered)
-      : silent[0];
+      ? unanswered.findLast(({ request }) => request.to <= at && !request.isDelivered)
+      : unanswered[0];
   close(call, at);
   if (call !== undefined) call.error = error.type;
 }

@@ -1,4 +1,8 @@
 // Verifies how “Why?” explanations account for an operation's time: each wait, and each span of a trace.
+//
+// In a `Checks` object, each value is a condition that must be true, and its key is the message to report if it is
+// false. So a key says the opposite of its condition. Times are in microseconds, and `n` is a record's index in the
+// journal. A span is “deciding” if it lies on the critical path.
 
 import { isStayOf, processorOf } from './why-oracle-queues.ts';
 import type { Trace, TraceSpan, WaitReason } from '../../../projections/topics/trace/trace.ts';
@@ -10,6 +14,10 @@ import { isRoutineCall } from '../../../tikv/pd/message.ts';
 export const failed = (checks: Checks): string[] =>
   Object.keys(checks).filter((flaw) => !checks[flaw]);
 
+/**
+ * An interval in which `op` is said to have waited, for the reason `wait`. `lockTs` is the lock holder's start
+ * timestamp, and `behind` is the operation ahead of it in the client's queue.
+ */
 export interface Waited extends OracleSpan {
   readonly op: OracleOp;
   readonly wait: WaitReason;
@@ -42,7 +50,13 @@ const refusedAs = ({ op }: Waited, error: string, state: string): OracleCall[] =
 const leaderPeriodsOf = ({ store, region }: OracleCall, { reigns }: GroundTruth): OracleSpan[] =>
   (reigns.get(region) ?? []).filter((period) => period.store === store);
 
-const OUTDATED = ['EpochNotMatch', 'RegionNotFound', 'KeyNotInRegion', 'MismatchPeerId'];
+/** Errors that mean that the client's information about the Region does not match the store's. */
+const OUTDATED_ROUTE_ERRORS = [
+  'EpochNotMatch',
+  'RegionNotFound',
+  'KeyNotInRegion',
+  'MismatchPeerId',
+];
 
 const regionsOf = (waited: Waited): number[] =>
   waited.region === null ? waited.op.calls.map(({ region }) => region) : [waited.region];
@@ -71,7 +85,7 @@ function lockChecks(waited: Waited, truth: GroundTruth): Checks {
     (isCrowded || block.from <= waited.to);
   const blocked = op.calls.filter(({ blocks }) => blocks.some(isThisLock));
   const holders = blocked.flatMap(({ blocks }) => blocks.filter(isThisLock).map((b) => b.lockTs));
-  const tenures = (truth.locks.get(key ?? '') ?? []).filter(({ startTs }) =>
+  const lockPeriods = (truth.locks.get(key ?? '') ?? []).filter(({ startTs }) =>
     holders.includes(startTs),
   );
   // Extend the wait to the next response about this key, because only then does the client learn that the lock is gone.
@@ -83,13 +97,13 @@ function lockChecks(waited: Waited, truth: GroundTruth): Checks {
       isSameRequest(sent, last?.request.sent) &&
       isAbout(sent, key),
   );
-  const isAwaited = isCrowded && tenures.some((tenure) => overlap(tenure, waited));
+  const isAwaited = isCrowded && lockPeriods.some((period) => overlap(period, waited));
   return {
     'no call of it met that lock': blocked.length > 0,
     'it begins before the first call that met the lock':
       isAwaited || (blocked[0]?.from ?? 0) <= waited.from,
     'it ends after the lock was gone and the request had passed':
-      waited.to <= (next?.to ?? Infinity) || tenures.some(({ to }) => waited.to <= to),
+      waited.to <= (next?.to ?? Infinity) || lockPeriods.some(({ to }) => waited.to <= to),
   };
 }
 
@@ -109,6 +123,7 @@ function isSameRequest(
   return b !== undefined && typeOf(a) === typeOf(b);
 }
 
+/** For each reason for a wait, what the journal must show. An empty object means that the wait passes. */
 const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) => Checks>> = {
   paused: (waited, { outages }) => ({
     'no node was paused all that time': [...outages].some(
@@ -147,11 +162,16 @@ const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) =>
     };
   },
   route: (waited, truth) => {
-    const right = [
+    // These refusals come from the right store, so the time is not spent on finding a route.
+    const refusedByRightStore = [
       ...refusedAs(waited, 'NotLeader', 'transferring'),
       ...refusedAs(waited, 'RegionNotFound', 'starting'),
     ];
-    if (callsIn(waited).some((call) => call.from === waited.from && right.includes(call)))
+    if (
+      callsIn(waited).some(
+        (call) => call.from === waited.from && refusedByRightStore.includes(call),
+      )
+    )
       return { 'it had found the right store': false };
     // Also check PD's responses. If PD knows no Region for the key, a client that targets a specific replica records no
     // backoff.
@@ -165,7 +185,7 @@ const WAITS: Readonly<Record<WaitReason, (waited: Waited, truth: GroundTruth) =>
             event.region === null &&
             within({ from: at, to: at }, waited),
         );
-    if (isUnknown || refusedWith(waited, ...OUTDATED)) return {};
+    if (isUnknown || refusedWith(waited, ...OUTDATED_ROUTE_ERRORS)) return {};
     return {
       'no store turned it away': refusedWith(waited, 'NotLeader', 'StaleCommand'),
       'the Region had no leader': regionsOf(waited).some((region) =>

@@ -1,6 +1,10 @@
 // Verifies a “Why?” explanation against the complete journal: its claims (machine-checkable assertions), steps and trace.
 // It imports only types from `projections`. A missing claim is an error too: for example, a sentence may not call a store
 // the leader without one. Adding a kind of claim is a compile error until it is checked here.
+//
+// In a `Checks` object, each value is a condition that must be true, and its key is the message to report if it is
+// false. So a key says the opposite of its condition. Times are in microseconds, and `n` is a record's index in the
+// journal.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type { WhyClaim } from '../../../projections/explanations/why/answer/claims.ts';
@@ -30,6 +34,7 @@ const SLOWEST_CALL = 600_000;
 /** The calls that were sent before the operation ended. Later ones clean up in the background. */
 const callsOf = ({ calls, to }: OracleOp) => calls.filter(({ from }) => from < to);
 
+/** Checks a `calm` claim, which says that no failure, lock or fault delayed the operation. */
 function noDelayChecks(op: OracleOp, truth: GroundTruth, now: number): Checks {
   const end = Math.min(op.to, now);
   const answered = callsOf(op).filter(({ to }) => to <= end);
@@ -152,6 +157,7 @@ function isSnapshotOverlooked(
 /** These claims are about the future, so they are checked again with the rest of the journal. */
 export const isForecast = ({ type }: WhyClaim): boolean => type === 'pd-idle' || type === 'pd-due';
 
+/** The checks for each type of claim. `WhyClaim` defines the types and their fields. */
 const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
   'safe-ts': safeTsChecks,
   shifted: shiftChecks,
@@ -203,14 +209,16 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
     'it was written': !truth.writesOf(space, key).some(({ isChange }) => isChange),
   }),
   holds: ({ key, startTs, op, at }, truth) => {
-    const tenures = (truth.locks.get(key) ?? []).filter(({ from, to }) => from <= at && at <= to);
-    if (startTs === null) return { 'it was locked': tenures.every(({ to }) => to === at) };
+    const lockPeriods = (truth.locks.get(key) ?? []).filter(
+      ({ from, to }) => from <= at && at <= to,
+    );
+    if (startTs === null) return { 'it was locked': lockPeriods.every(({ to }) => to === at) };
     // A follower that has not yet applied a lock's removal can still block a read on that lock.
-    const isMet = truth
+    const hasBlockedRead = truth
       .all('mvcc/read-blocked')
       .some(({ at: then, event }) => then === at && event.key === key && event.lockTs === startTs);
-    const own = (isMet ? (truth.locks.get(key) ?? []) : tenures).findLast(
-      (tenure) => tenure.startTs === startTs && tenure.from <= at,
+    const own = (hasBlockedRead ? (truth.locks.get(key) ?? []) : lockPeriods).findLast(
+      (period) => period.startTs === startTs && period.from <= at,
     );
     if (own === undefined && isLockedInMemory(truth, { key, startTs, op, at })) return {};
     return {
@@ -399,6 +407,7 @@ function operationsOf(subject: WhySubject, truth: GroundTruth): OracleOp[] {
   );
 }
 
+/** Whether the operation failed for a reason other than giving up on retries, or its client died first. */
 const isOwnFailure = ({ op }: OracleOp, truth: GroundTruth): boolean => {
   const outcome = truth.all('client/op-ended').find(({ event }) => event.op === op)?.event.outcome;
   if (outcome === undefined) return truth.operations.get(op)?.to !== Infinity;
@@ -511,6 +520,7 @@ export const flawsOfAsserted = (
   }),
 ];
 
+/** Returns the journal indexes of the commands that the explanation cites as causes. */
 export function blamedIn({ brief: { reason, steps }, chain }: WhyAnswer): number[] {
   const acts = [...steps, ...chain].filter(({ act }) => act?.type === 'command');
   return [...(reason.root.kind === 'command' ? [reason.root] : []), ...acts].map(({ n }) => n);
