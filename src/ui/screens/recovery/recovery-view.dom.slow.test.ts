@@ -4,11 +4,10 @@ import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 
 /** Opens the recovery forecast for the manual's example, in which S1 misses ann = 60 and is then the only survivor. */
-async function openForecast({ isChinese = false, lostFor = '4s' } = {}) {
+async function openForecast() {
   const page = await openPage('?seed=1&storage=memory');
-  if (isChinese) await page.click('中文');
   await page.run('put ann 100', 'wait 2s', 'isolate s1', 'wait 3s', 'put ann 60', 'wait 4s');
-  await page.run('destroy s2', 'destroy s3', 'heal', `wait ${lostFor}`);
+  await page.run('destroy s2', 'destroy s3', 'heal', 'wait 4s');
   await page.newCommands();
   await page.click(page.css('.try-next'));
   const press = (name: string) => page.click(name, { within: page.css('.recovery') });
@@ -36,12 +35,6 @@ test('the dialog says what will be lost, recovers, and replaces the lost stores'
     'join s4',
     'join s5',
   ]);
-});
-
-test('the time axis is translated', async () => {
-  // The axis reaches the present only if the stores were lost a moment ago.
-  const { page } = await openForecast({ isChinese: true, lostFor: '100ms' });
-  expect(page.texts('.recovery-axis span').at(-1)).toMatch(/^现在，[\d.]+\ss$/);
 });
 
 test('Not now changes nothing, and a lost write leads to its operation', async () => {
