@@ -71,12 +71,12 @@ function actionOf(card: Card, { place }: HandleRef): keyof typeof ACTIONS {
 }
 
 /** The whole card acts as the button, so that it is easy to tap even with seven cards in a row. */
-function Switch({ card, held }: { card: Card; held: HandleRef }): ReactNode {
-  const action = actionOf(card, held);
-  if (!held.values.includes(action)) return null;
+function Switch({ card, control }: { card: Card; control: HandleRef }): ReactNode {
+  const action = actionOf(card, control);
+  if (!control.values.includes(action)) return null;
   const { icon, name } = ACTIONS[action];
   // Ignore a second click before the cluster responds and the card updates, or the command would be sent twice.
-  const press = (): void => void (held.value === action || held.move(action));
+  const press = (): void => void (control.value === action || control.move(action));
   return (
     <button type="button" aria-label={name(nodeName(card.store))} onClick={press}>
       <Icon name={icon} />
@@ -91,7 +91,7 @@ export function MajorityCard(props: Props): ReactNode {
   const status = statusWord(facts, card);
   const remark = width < SLIM ? null : remarkOf(facts, card);
   const placeholder = width < SLIM ? null : placeholderText(facts, card);
-  const held = handles.find(({ of }) => of === card.store);
+  const control = handles.find(({ of }) => of === card.store);
   return (
     <HtmlMarkable
       refs={[ref]}
@@ -117,7 +117,7 @@ export function MajorityCard(props: Props): ReactNode {
           {remark && <p data-tone={remark.hue}>{remark.text}</p>}
         </div>
       </StoreCard>
-      {held && <Switch card={card} held={held} />}
+      {control && <Switch card={card} control={control} />}
     </HtmlMarkable>
   );
 }

@@ -53,7 +53,10 @@ function Round(
     hasHandle && control && handleBox({ control, spot: () => start }, narrow, space.width);
   const avoid = grip ? ([grip.x - 4, grip.x + grip.width + 4] as const) : ([0, 0] as const);
   const x = lanes.x(round.to);
-  const now = round.isGoingOn && { until: round.to, named: [{ at: round.to, text: t('now') }] };
+  const now = round.isGoingOn && {
+    until: round.to,
+    labeledTicks: [{ at: round.to, text: t('now') }],
+  };
   const radius = isMarked('mark:lost') && !narrow ? 11 : 8;
   return (
     <g data-round={round.mode ?? undefined}>

@@ -21,7 +21,7 @@ export interface StampChartProps extends DrawingProps<TimestampsFacts> {
   readonly top: number;
   readonly bottom: number;
   /** The handle that sets the new leader's clock. */
-  readonly held: HandleRef | undefined;
+  readonly control: HandleRef | undefined;
 }
 
 export interface StampDot extends Point {
@@ -118,7 +118,7 @@ function takeoverOf({ facts, oracle, x, top }: StampChartProps, y: Scale): Takeo
 
 /** Positions the new leader's clock handle. Each value uses the scale it would produce, so the handle tracks the pointer. */
 function gripOf(props: StampChartProps, start: TakeoverMarks | null): StampChart['grip'] {
-  const { held: control, oracle, narrow, bottom } = props;
+  const { control, oracle, narrow, bottom } = props;
   if (control === undefined || start === null) return null;
   const { at, found } = start.takeover;
   const spot = (value: HandleValue): Point => {

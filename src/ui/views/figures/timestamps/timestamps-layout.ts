@@ -59,7 +59,7 @@ export function layOutTimestamps(props: Props) {
   const top = axis + AXIS + 4;
   const lanes = layOutTimestampsLanes({ ...props, nodes, top, pitch, to });
   const { x, bottom } = lanes.layout;
-  const chartProps = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, held: clock };
+  const chartProps = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, control: clock };
   const chart = chartProps && layOutChart(chartProps);
   // The vertical center of the row in which a lane's handle moves.
   const rail = bottom + footer / 2 - 2;
