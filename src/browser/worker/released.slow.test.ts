@@ -1,5 +1,5 @@
 // Tests that recordings and clusters from the first release still run, and what happens when they are damaged.
-// testing/release/samples.test.ts checks that the samples from every release open.
+// testing/release/samples.slow.test.ts checks that the samples from every release open.
 
 // @ci
 import { IDBFactory } from 'fake-indexeddb';

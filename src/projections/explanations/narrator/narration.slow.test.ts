@@ -1,5 +1,5 @@
 // Tests the narrator on a real cluster: its first headline and its activity log. The expected wording is in
-// projections/testdata, and ui/panels/now/now.test.ts checks it in free play.
+// projections/testdata, and ui/panels/story/free-play.test.ts checks it in free play.
 
 // @ci
 import { expect, test } from 'vitest';
