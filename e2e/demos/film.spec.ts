@@ -67,6 +67,8 @@ const DRAWN: Partial<Record<Picture, string>> = {
   bank: '.bank-foot',
   program: '.program',
   steps: '.steps-view',
+  // Only a lesson's step can supply a schedule, so elsewhere this picture says that there is none.
+  schedule: '.schedule-view',
 };
 
 test('a demo can show every lesson picture, even inside another lesson', async ({

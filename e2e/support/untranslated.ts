@@ -92,7 +92,7 @@ const ALLOWED: readonly RegExp[] = [
 /** Identifiers that are also ordinary English words, so each is allowed only in specific elements. */
 const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   // An iterator's methods.
-  [/^keys-(?:pill|step)$/, /^(?:Seek|Next)$/],
+  [/^(?:picture-pill|keys-step)$/, /^(?:Seek|Next)$/],
   // TiKV's lock and peer field names, and PD's store states.
   [/^locks-record$/, /^(?:primary|secondaries)$/],
   [/^field-pair$/, /^(?:term|applied|tick|tso)$/],
@@ -110,7 +110,7 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   // Each language is listed under its native name.
   [/^palette-title$/, /^[^A-Za-z]+English$/],
   // The console line being edited in the “What if” view.
-  [/^what-if-form$/, /^\d+\. /],
+  [/^input$/, /^\d+\. /],
   // The title of an English manual page, and the build hash.
   [/^help-page\[aria-label\]$/, /./],
   [/^help-colophon$/, /[\da-f]{16}/],

@@ -38,7 +38,7 @@ export function SettingList() {
       {groups.length === 0 && <p className="panel-empty">{t('No setting matches.')}</p>}
       {groups.map((group) => (
         <section key={group} aria-label={group}>
-          <h3 className="small-heading settings-group">{group}</h3>
+          <h3 className="settings-group small-heading">{group}</h3>
           <ul>
             {namesIn(group).map((name) => (
               <SettingRow key={name} name={name} />
