@@ -7,13 +7,14 @@ import { evaluate, isTrue } from './expression-interpreter.ts';
 import type { BooleanContext, Mistake, RuleType } from './expression-mistake.ts';
 import { parseExpression } from './expression-parser.ts';
 import { readTokens } from './expression-tokens.ts';
-import { catchProblem, ExpressionError } from './expression.ts';
-import type {
-  Expression,
-  ExpressionFailure,
-  ExpressionProblem,
-  Value,
-  Vocabulary,
+import {
+  catchProblem,
+  ExpressionError,
+  type Expression,
+  type ExpressionFailure,
+  type ExpressionProblem,
+  type Value,
+  type Vocabulary,
 } from './expression.ts';
 import { toHalfWidth } from './full-width.ts';
 

@@ -1,8 +1,7 @@
 // Reads a stored cluster's disks after a reload: each one's contents, and the position of its last transaction.
 // lost-disks.ts handles missing or damaged disks.
 
-import type { InputKey } from '../../sim/input-key.ts';
-import { compareKeys, justAfter, startOf } from '../../sim/input-key.ts';
+import { compareKeys, justAfter, startOf, type InputKey } from '../../sim/input-key.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { DiskImage } from '../../tikv/node/node.ts';

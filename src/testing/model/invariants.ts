@@ -3,16 +3,13 @@
 //
 // These numbers are unrelated to those of mutations such as `mut:M19`.
 
-import { MvccReader } from '../../tikv/mvcc/reader.ts';
-import type { WriteAt } from '../../tikv/mvcc/reader.ts';
+import { MvccReader, type WriteAt } from '../../tikv/mvcc/reader.ts';
 import type { Lock } from '../../tikv/mvcc/lock.ts';
 import { isProtected } from '../../tikv/mvcc/write.ts';
 import type { ModelMove } from './moves.ts';
-import { lettersOf } from './plan.ts';
-import type { ModelProfile, TxnPlan } from './plan.ts';
+import { lettersOf, type ModelProfile, type TxnPlan } from './plan.ts';
 import { locksUpTo, settleLock } from './settle.ts';
-import { KEYS, oncePerPart } from './state.ts';
-import type { ModelHistory, ModelState } from './state.ts';
+import { KEYS, oncePerPart, type ModelHistory, type ModelState } from './state.ts';
 
 const ALL_KEYS = lettersOf(KEYS);
 

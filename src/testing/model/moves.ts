@@ -9,8 +9,7 @@ import {
   primaryFirst,
   resolvedBeforeGc,
 } from '../../tikv/txn/protocol-rules.ts';
-import { lettersOf } from './plan.ts';
-import type { ModelProfile, TxnPlan } from './plan.ts';
+import { lettersOf, type ModelProfile, type TxnPlan } from './plan.ts';
 import { locksUpTo } from './settle.ts';
 import type { ModelClient, ModelBlocker, ModelState } from './state.ts';
 

@@ -3,10 +3,8 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
-import { decodeLock } from '../../tikv/mvcc/lock.ts';
-import type { Lock } from '../../tikv/mvcc/lock.ts';
-import { plainTs, TS_MAX } from '../../tikv/mvcc/timestamp.ts';
-import type { Ts } from '../../tikv/mvcc/timestamp.ts';
+import { decodeLock, type Lock } from '../../tikv/mvcc/lock.ts';
+import { plainTs, TS_MAX, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { TxnError } from '../../tikv/txn/error.ts';
 import type {
   AcquirePessimisticLockRequest,

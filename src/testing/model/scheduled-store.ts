@@ -1,8 +1,7 @@
 // One store with its scheduler, lock waits and deadlock detector, without Raft: batches are held until `apply` is called.
 
 import { must } from '../../base/assert.ts';
-import { KvEngine } from '../../tikv/kv/engine.ts';
-import type { WriteBatch } from '../../tikv/kv/engine.ts';
+import { KvEngine, type WriteBatch } from '../../tikv/kv/engine.ts';
 import { cleanUpWaitFor, detect, newDeadlockDetector } from '../../tikv/txn/deadlock.ts';
 import { newConcurrencyManager } from '../../tikv/txn/concurrency.ts';
 import { newPessimisticLocks } from '../../tikv/txn/pessimistic-locks.ts';
@@ -15,8 +14,9 @@ import {
   refuseWait,
   runCommand,
   submit,
+  type SchedulerConfig,
+  type SchedulerStep,
 } from '../../tikv/txn/scheduler.ts';
-import type { SchedulerConfig, SchedulerStep } from '../../tikv/txn/scheduler.ts';
 
 export class ScheduledStore {
   readonly engine = new KvEngine();

@@ -1,13 +1,10 @@
 // The model check's search. It explores all interleavings breadth first, so that the first violation found has the
 // shortest trace.
 
-import { violationOf, isWriteSkew, remember } from './invariants.ts';
-import type { ModelViolation } from './invariants.ts';
-import { movesOf, moveName } from './moves.ts';
-import type { ModelMove } from './moves.ts';
+import { violationOf, isWriteSkew, remember, type ModelViolation } from './invariants.ts';
+import { movesOf, moveName, type ModelMove } from './moves.ts';
 import type { ModelProfile } from './plan.ts';
-import { initialState, keyOfState } from './state.ts';
-import type { ModelState } from './state.ts';
+import { initialState, keyOfState, type ModelState } from './state.ts';
 import { applyMove } from './steps.ts';
 
 export interface ModelSearchResult {

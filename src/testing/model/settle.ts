@@ -3,8 +3,7 @@
 import type { TxnResponse } from '../../tikv/txn/response.ts';
 import { statusRequest } from './must-store.ts';
 import type { ModelProfile } from './plan.ts';
-import { runRequest } from './state.ts';
-import type { ModelState } from './state.ts';
+import { runRequest, type ModelState } from './state.ts';
 
 export function locksUpTo(state: ModelState, profile: ModelProfile, maxTs: number) {
   const request = { type: 'scan-lock', maxTs, startKey: '', endKey: null, limit: 0 } as const;

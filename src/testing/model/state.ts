@@ -9,8 +9,7 @@ import { encodeLock } from '../../tikv/mvcc/lock.ts';
 import { executeCommand } from '../../tikv/txn/execute-command.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
-import { newNaive } from './naive.ts';
-import type { Naive } from './naive.ts';
+import { newNaive, type Naive } from './naive.ts';
 import type { ModelProfile } from './plan.ts';
 
 export const KEYS = 'ab';

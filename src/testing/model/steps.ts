@@ -3,17 +3,14 @@
 
 import type { TxnError } from '../../tikv/txn/error.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
-import { planOf, safePointOf, without } from './moves.ts';
-import type { ModelMove } from './moves.ts';
+import { planOf, safePointOf, without, type ModelMove } from './moves.ts';
 import { getRequest, lockRequest, mutation, prewriteRequest, statusRequest } from './must-store.ts';
 import { naiveCommit, naiveGet, naivePrewrite } from './naive.ts';
 import { naiveResolve, naiveRollback, naiveStatus } from './naive.ts';
 import type { Naive } from './naive.ts';
-import { lettersOf } from './plan.ts';
-import type { ModelProfile, TxnPlan } from './plan.ts';
+import { lettersOf, type ModelProfile, type TxnPlan } from './plan.ts';
 import { locksUpTo, asyncCommitTsOf, settleLock } from './settle.ts';
-import { runRequest } from './state.ts';
-import type { ModelClient, ModelBlocker, ModelState } from './state.ts';
+import { runRequest, type ModelClient, type ModelBlocker, type ModelState } from './state.ts';
 
 /** Returns the state after a move. */
 export function applyMove(state: ModelState, profile: ModelProfile, move: ModelMove): ModelState {

@@ -1,16 +1,13 @@
 // Tests the encoding of keys and records: round trips, ordering, exact bytes, and corrupt data from disk.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bytesOfHex, hexOf } from '../../base/bytes.ts';
-import type { Bytes } from '../../base/bytes.ts';
+import { bytesOfHex, hexOf, type Bytes } from '../../base/bytes.ts';
 import { DamagedRecord, encodeU64, encodeVarU64, RecordReader } from './codec.ts';
 import { appendTs, decodeBytes, decodeKey, encodeBytes, encodeKey } from './key.ts';
 import { isVersionOf, truncateTs, tsOfKey } from './key.ts';
-import { decodeLock, encodeLock, newLock } from './lock.ts';
-import type { Lock } from './lock.ts';
+import { decodeLock, encodeLock, newLock, type Lock } from './lock.ts';
 import { composeTs, logicalOf, physicalOf, plainTs, prevTs, TS_MAX, tsOf } from './timestamp.ts';
-import { decodeWrite, encodeWrite, newRollback, newWrite } from './write.ts';
-import type { Write } from './write.ts';
+import { decodeWrite, encodeWrite, newRollback, newWrite, type Write } from './write.ts';
 
 const bytes = (max = 40): fc.Arbitrary<Bytes> =>
   fc.uint8Array({ maxLength: max }).map((list) => String.fromCharCode(...list));

@@ -15,8 +15,7 @@ import {
 } from '../../testing/harness/drivers/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
 import type { Config } from './config.ts';
-import type { RawNode } from './raw-node.ts';
-import { newRawNode } from './raw-node.ts';
+import { newRawNode, type RawNode } from './raw-node.ts';
 import { newMemStorage, type MemStorage } from './storage.ts';
 
 describe('a restart', () => {

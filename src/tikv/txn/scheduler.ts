@@ -25,16 +25,18 @@ import {
   waitersOf,
   wakeDelayed,
   wakeUp,
+  type LockWaitQueues,
+  type Waiter,
+  type Woken,
 } from './lock-waiting-queue.ts';
-import type { LockWaitQueues, Waiter, Woken } from './lock-waiting-queue.ts';
 import {
   dropReplaced,
   keepInMemory,
   lockOps,
   markLeaving,
   unmarkLeaving,
+  type PessimisticLocks,
 } from './pessimistic-locks.ts';
-import type { PessimisticLocks } from './pessimistic-locks.ts';
 import { isReadOnly, keysOf, type TxnRequest } from './request.ts';
 import type { TxnResponse, WaitResponse } from './response.ts';
 import type { CommandResult, TxnContext } from './work.ts';

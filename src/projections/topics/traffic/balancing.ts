@@ -1,7 +1,6 @@
 // Checks whether PD's settings and schedulers allow it to balance the load across stores.
 
-import type { NodeId } from '../../../tikv/ids.ts';
-import { storeNode } from '../../../tikv/ids.ts';
+import { storeNode, type NodeId } from '../../../tikv/ids.ts';
 import { isPaused } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 

@@ -21,8 +21,8 @@ import {
   playTry,
   sceneOf,
   scenesWith,
+  type ShownFigure,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
-import type { ShownFigure } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { figure8 } from '../../../../lessons/scenes/figure-8.ts';
 import { everyNth } from '../../../../testing/harness/whole-matrix.ts';

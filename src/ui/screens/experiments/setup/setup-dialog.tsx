@@ -5,11 +5,10 @@ import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
 import type { Experiment } from '../../../../experiments/experiment.ts';
 import { t } from '../../../../language/translate.ts';
 import { experimentFragment } from '../../../../experiments/experiment-link.ts';
-import { navigate } from '../../../navigation/navigate.ts';
+import { navigate, openHelp } from '../../../navigation/navigate.ts';
 import { Button } from '../../../components/button.tsx';
 import { Ticked } from '../../../components/ticked.tsx';
 import { Modal } from '../../../components/modal.tsx';
-import { openHelp } from '../../../navigation/navigate.ts';
 import { saveExperiment } from '../../../actions/lesson/experiment-address.ts';
 import {
   draftIn,
