@@ -1,4 +1,5 @@
-// Tests finding the point at which a reopened cluster's history is cut, from the last window that each disk committed.
+// Tests how a reopened cluster decides how much of its history to keep, given the last write that each disk stored.
+
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { justAfter, startOf, type InputKey } from '../../sim/input-key.ts';

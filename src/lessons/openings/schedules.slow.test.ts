@@ -30,6 +30,7 @@ test('no crash leaves a partial transfer, and a client that dies before the prim
   const plan = planOf('transactions-closing', 'every-crash');
   expect(planOf('transactions-closing', 'choose')).toEqual(plan);
   const points = await findCrashPoints({ plan, txn: 1 });
+  // Each row kills one node (first the client) at every point of the commit, and lists how much of the transfer remains.
   const rows: string[] = [];
   for (const victim of victimsOf(plan.schedule)) {
     const row: string[] = [];
@@ -46,12 +47,14 @@ test('every order that loses a withdrawal matches the opening’s text, and lose
   const plan = planOf('isolation-opening', 'order');
   const onTikv = planOf('isolation-closing', 'same-order');
   const wrong: string[] = [];
+  // Each digit says which of the two transactions takes the next turn.
   for (const given of ['0011', '0101', '0110', '1001', '1010', '1100']) {
     const { outcome, order } = await drawTurns({ plan, given });
     if (outcome !== 'wrong') continue;
     wrong.push(given);
     const schedule = inOrder(plan.schedule, must(order, 'an order'));
     const simple = await playToEnd({ ...planOf('isolation-opening', 'lost'), schedule });
+    // On the simplified design, a withdrawal is lost, so the balance ends too high.
     expect(Number(endValues(simple.player)[0]?.[1])).toBeGreaterThan(50);
     const { player } = await playToEnd({ ...onTikv, schedule });
     for (const { results } of [simple.player, player])
