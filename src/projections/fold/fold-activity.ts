@@ -32,7 +32,7 @@ import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { isWriteStep, stepAround } from '../topics/clients/step-requests.ts';
 
-/** Appends an item to the activity list. If `earlier` is given, the new item replaces it and carries over its count. */
+/** Appends an item to the activity list, `world.history`. It replaces `earlier`, if given, and continues its count. */
 export function putActivity(
   world: World,
   at: Micros,
@@ -158,18 +158,18 @@ export function noteSplit(
   at: Micros,
   { region, regions }: EventOfType<'raftstore/region-split'>,
 ): void {
-  const known = world.regions[region]?.region;
-  const part = regions.find(({ id }) => id === region);
-  if (known === undefined || part === undefined || !isNewer(part, known)) return;
+  const oldRegion = world.regions[region]?.region;
+  const newRegion = regions.find(({ id }) => id === region);
+  if (oldRegion === undefined || newRegion === undefined || !isNewer(newRegion, oldRegion)) return;
   const earlier = mergeableItem(world, 'splits');
   const count = Object.keys(world.regions).length;
   const keys = regions
-    .filter(({ startKey }) => startKey !== known.startKey)
+    .filter(({ startKey }) => startKey !== oldRegion.startKey)
     .flatMap((each) => mapped(each).from ?? []);
   const isOrdered = operatorOn(world.pd, region)?.plan.kinds.includes('split') === true;
-  const isHot = isSplitByLoad(world.regions[region]!, regions);
-  const byLoad = isHot && (!earlier || earlier.byLoad);
-  const bySize = !isOrdered && !isHot && earlier?.bySize !== false;
+  const isLoadSplit = isSplitByLoad(world.regions[region]!, regions);
+  const byLoad = isLoadSplit && (!earlier || earlier.byLoad);
+  const bySize = !isOrdered && !isLoadSplit && earlier?.bySize !== false;
   const before = earlier?.before ?? count;
   const after = count + regions.length - 1;
   putActivity(
@@ -213,8 +213,8 @@ export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent)
   const plan = world.pd.operators[event.operator]?.plan;
   const type = plan === undefined ? null : moveKind(plan);
   if (plan === undefined || type === null) return;
-  const each = plan.reason.type === 'size' ? replicasOnEach(world) : null;
-  putActivity(world, at, { type, plan, each }, mergeableItem(world, type));
+  const replicasPerStore = plan.reason.type === 'size' ? replicasOnEach(world) : null;
+  putActivity(world, at, { type, plan, each: replicasPerStore }, mergeableItem(world, type));
 }
 
 function moveKind({ steps }: OperatorPlan): 'replica-moves' | 'leader-moves' | null {

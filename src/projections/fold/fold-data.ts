@@ -25,16 +25,17 @@ export function foldRegionData(
   if (region === undefined) return;
   const entry = entryAt(replica.log, index);
   region.applied = index;
+  // Without the entry's content, `data` may miss a write, so it no longer reflects the Region's `whole` history.
   if (entry === null && refused !== true) region.whole = false;
   const content = entry === null || refused === true ? NOTHING : entry.content;
-  const before = overwritten(region, content);
-  remember(world, {
+  const previousValues = overwritten(region, content);
+  keepForRecovery(world, {
     region: replica.described ?? region.region,
     index,
     term,
     at: world.at,
     content,
-    before,
+    before: previousValues,
   });
   apply(world, region, content);
 }
@@ -58,7 +59,7 @@ function indexRangeOf(
 }
 
 /** Keeps the applied entry, because an unsafe recovery may later have to undo it and report it as lost. */
-function remember(world: World, entry: AppliedEntry): void {
+function keepForRecovery(world: World, entry: AppliedEntry): void {
   const recovery = own(world, world, 'recovery');
   const applied = own(world, recovery, 'applied');
   if (applied.push(entry) < APPLIED_KEPT) return;

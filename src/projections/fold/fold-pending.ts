@@ -56,6 +56,7 @@ export function foldPendingCall(
     });
   };
   if (message.type === 'pd-request') {
+    // A Region lookup has no operation ID. Assume the operation that was just `active`, or whose backoff just ended.
     const caller = active?.at === at ? active : backoffs.find(({ until }) => until === at);
     if (message.call.type === 'get-region' && caller !== undefined) add(caller.op, null);
     return;
@@ -66,12 +67,12 @@ export function foldPendingCall(
 }
 
 /**
- * Returns the locks that block a client after a response. The response supersedes what was known about the requested
- * keys.
+ * Returns the locks that block a client after the response to `call`. The response supersedes what was known about the
+ * requested keys. A lock's `by` is the call that ran into it.
  */
 function locksAfter(
   known: readonly BlockingLock[],
-  by: PendingCall,
+  call: PendingCall,
   errors: readonly PlainTxnError[],
 ): BlockingLock[] {
   const encountered = errors.flatMap((error): BlockingLock[] => {
@@ -79,11 +80,11 @@ function locksAfter(
     const { key } = error;
     const lockTs = Number(error.lockVersion);
     const before = known.find(
-      (each) => each.by.op === by.op && each.key === key && each.lockTs === lockTs,
+      (each) => each.by.op === call.op && each.key === key && each.lockTs === lockTs,
     );
-    return [{ key, lockTs, found: null, queuedAt: null, ...before, by }];
+    return [{ key, lockTs, found: null, queuedAt: null, ...before, by: call }];
   });
-  return [...known.filter((lock) => !accessesLockedKey(by, lock)), ...encountered];
+  return [...known.filter((lock) => !accessesLockedKey(call, lock)), ...encountered];
 }
 
 export function foldPendingAnswer(world: World, at: Micros, { to, message }: Flight): void {
@@ -152,21 +153,21 @@ function backOff(
   const { calls, backoffs, locks, active } = pendingOf(world, node);
   // Update the status of the operation's locks. Unless the error is `txnNotFound`, the operation is now waiting for the
   // cluster, not for a lock.
-  const found = kind === 'txnNotFound' ? 'no-primary' : null;
+  const lockStatus = kind === 'txnNotFound' ? 'no-primary' : null;
   if (locks.some(({ by }) => by.op === op))
     updatePending(world, at, node, {
-      locks: locks.map((lock) => (lock.by.op === op ? { ...lock, found } : lock)),
+      locks: locks.map((lock) => (lock.by.op === op ? { ...lock, found: lockStatus } : lock)),
     });
-  if (found !== null) return;
-  const failed = calls.find(
+  if (lockStatus !== null) return;
+  const failedCall = calls.find(
     (call) =>
       'node' in error &&
       call.op === op &&
       (kind === 'pdRPC' ? call.request === null : call.to === error.node),
   );
-  if (failed === undefined && active?.at !== at) return;
+  if (failedCall === undefined && active?.at !== at) return;
   updatePending(world, at, node, {
-    calls: calls.filter((call) => call !== failed),
+    calls: calls.filter((call) => call !== failedCall),
     backoffs: [...backoffs, { op, until: at + microsOf(waitMs) }],
   });
 }

@@ -140,8 +140,8 @@ function rememberRegion(world: World, region: Region, applied: number): void {
   const known = regions[region.id];
   if (known === undefined) {
     if (isMergedAway(world, region)) return;
-    const whole = applied <= RAFT_INIT_LOG_INDEX;
-    regions[region.id] = { region, applied, data: [], whole };
+    const hasFullHistory = applied <= RAFT_INIT_LOG_INDEX;
+    regions[region.id] = { region, applied, data: [], whole: hasFullHistory };
   } else if (isNewer(region, known.region)) {
     regions[region.id] = { ...known, region };
   }
@@ -369,8 +369,8 @@ function changeProgress(
     recentActive,
   };
   const all = own(world, replica, 'progress');
-  const known = all.findIndex((each) => each.peer === peer);
-  all[known < 0 ? all.length : known] = progress;
+  const index = all.findIndex((each) => each.peer === peer);
+  all[index < 0 ? all.length : index] = progress;
 }
 
 const PROGRESS_STATES = { Probe: 'probe', Replicate: 'replicate', Snapshot: 'snapshot' } as const;

@@ -34,16 +34,16 @@ export function foldRecoveryStage(
   { stage, failed, plans, error }: EventOfType<'pd/recovery-stage'>,
 ): void {
   const recovery = own(world, world, 'recovery');
-  const before = stage === 'CollectReport' ? null : recovery.run;
-  const stages = [...(before?.stages ?? []), { at, stage, plans, error }];
-  recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
-  if (before === null) recovery.salvageable = {};
+  const ongoingRun = stage === 'CollectReport' ? null : recovery.run;
+  const stages = [...(ongoingRun?.stages ?? []), { at, stage, plans, error }];
+  recovery.run = { failed, stages, isForgotten: false, lost: ongoingRun?.lost ?? [] };
+  if (ongoingRun === null) recovery.salvageable = {};
   // Forget the lost entries once the recovery has reverted all their keys, so that a later recovery does not count them
   // as lost again.
-  if (stage === 'Finished' && before !== null)
-    recovery.applied = except(recovery.applied, before.lost);
+  if (stage === 'Finished' && ongoingRun !== null)
+    recovery.applied = except(recovery.applied, ongoingRun.lost);
   // A failed store never starts again, so the versions on its disk no longer count.
-  if (before === null)
+  if (ongoingRun === null)
     for (const store of failed.map(storeNode)) {
       if (store in world.transactions.versions) addGap(world, store, TXN_KEYS);
       foldDestroyed(world, store);
@@ -97,12 +97,12 @@ export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent
   world.returning = world.returning.filter(({ lacks }) =>
     lacks.every((lack) => lack.region !== region.id),
   );
-  const sources = Object.values(world.replicas[store] ?? {})
+  const mergeSources = Object.values(world.replicas[store] ?? {})
     .flatMap(({ described }) => described ?? [])
     .filter((other) => other.id !== region.id && other.peers.length > 0 && covers(region, other));
-  const isMerging = event.type === 'raftstore/leader-forced' && sources.length > 0;
-  for (const part of isMerging ? unclaimedParts(world, region, sources) : [region])
-    revertToSurvivor(world, part, { store, event, sources });
+  const isMerging = event.type === 'raftstore/leader-forced' && mergeSources.length > 0;
+  for (const part of isMerging ? unclaimedParts(world, region, mergeSources) : [region])
+    revertToSurvivor(world, part, { store, event, sources: mergeSources });
 }
 
 /**
@@ -112,13 +112,13 @@ export function foldLoss(world: Writable<World>, store: NodeId, event: LossEvent
 function unclaimedParts(world: World, target: Region, sources: readonly Region[]): Region[] {
   const version = mergedVersion([target, ...sources]);
   const failed = world.recovery.run?.failed.map(storeNode) ?? [];
-  const later = Object.entries(world.replicas)
+  const newerRegions = Object.entries(world.replicas)
     .flatMap(([store, replicas]) => (failed.includes(store) ? [] : Object.values(replicas)))
     .flatMap(({ described }) => described ?? [])
     .filter((other) => other.epoch.version > version && regionsOverlap(other, target));
-  if (later.length === 0) return [target];
+  if (newerRegions.length === 0) return [target];
   // Give the parts the post-merge version now, so that applying the merge does not widen them again.
-  return partsOutside({ ...target, epoch: { ...target.epoch, version } }, later);
+  return partsOutside({ ...target, epoch: { ...target.epoch, version } }, newerRegions);
 }
 
 /** Reverts the keys of `region` to the surviving replica's data, and records the entries that are lost as a result. */
@@ -127,7 +127,7 @@ function revertToSurvivor(
   region: Region,
   { store, event, sources }: { store: NodeId; event: LossEvent; sources: readonly Region[] },
 ): void {
-  const known = world.regions[region.id];
+  const regionState = world.regions[region.id];
   const survivor = survivorIn(event);
   // A merge source's entries are never lost, whatever their version, because the survivor's CommitMerge carries them.
   const isCarried = ({ region: origin }: AppliedEntry): boolean =>
@@ -138,16 +138,17 @@ function revertToSurvivor(
     );
   const isLost = (entry: AppliedEntry) => lacksWithin(region, survivor, entry) && !isCarried(entry);
   const lost = world.recovery.applied.filter(isLost);
-  const isComplete = !Object.values(world.recovery.dropped).some((entry) =>
+  const areAllLossesKnown = !Object.values(world.recovery.dropped).some((entry) =>
     lacksWithin(region, survivor, entry),
   );
   // Match by ID as well as by range. After a lost merge and split, the Region with this ID may not overlap `region`.
-  const parts = Object.values(world.regions).filter(
-    (part) => part === known || regionsOverlap(part.region, region),
+  const affectedRegions = Object.values(world.regions).filter(
+    (part) => part === regionState || regionsOverlap(part.region, region),
   );
   const isInside = ([key]: readonly [Bytes, unknown]) => regionHolds(region, boundOf('raw', key));
-  const pairs = [...world.recovery.unplaced, ...parts.flatMap((part) => part.data)];
+  const pairs = [...world.recovery.unplaced, ...affectedRegions.flatMap((part) => part.data)];
   const data = new Map<Bytes, Bytes | null>(pairs.filter(isInside));
+  // Undo the lost entries, newest first. An entry's `before` holds the previous values of the keys that it changed.
   for (const { before } of lost.toReversed())
     for (const [key, value] of before.filter(isInside)) data.set(key, value);
   if (event.type === 'raftstore/region-salvaged') {
@@ -155,13 +156,14 @@ function revertToSurvivor(
     for (const [key, value] of contents.flatMap(writesIn).filter(isInside)) data.set(key, value);
   }
   const regions = own(world, world, 'regions');
+  // Shrink or remove the overlapping Regions. Keys left without a Region stay `unplaced` until theirs is recovered.
   let unplaced = pairs.filter((pair) => !isInside(pair));
-  for (const part of parts) {
+  for (const part of affectedRegions) {
     delete regions[part.region.id];
     if (covers(region, part.region) || part.region.id === region.id) continue;
-    const rest = withoutRange(part.region, region);
-    const stays = ([key]: readonly [Bytes, Bytes]) => regionHolds(rest, boundOf('raw', key));
-    regions[rest.id] = { ...part, region: rest, data: part.data.filter(stays) };
+    const remainder = withoutRange(part.region, region);
+    const stays = ([key]: readonly [Bytes, Bytes]) => regionHolds(remainder, boundOf('raw', key));
+    regions[remainder.id] = { ...part, region: remainder, data: part.data.filter(stays) };
     unplaced = unplaced.filter((pair) => !stays(pair));
   }
   const firstLost = lost.find((entry) => entry.region.id === region.id)?.index ?? Infinity;
@@ -171,11 +173,11 @@ function revertToSurvivor(
       : RAFT_INIT_LOG_INDEX;
   regions[region.id] = {
     region,
-    applied: Math.min(known?.applied ?? lastIndex, lastIndex, firstLost - 1),
+    applied: Math.min(regionState?.applied ?? lastIndex, lastIndex, firstLost - 1),
     data: [...(survivor === null ? [] : data)]
       .flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]))
       .toSorted(([a], [b]) => (a < b ? -1 : 1)),
-    whole: survivor === null || (isComplete && parts.every(({ whole }) => whole)),
+    whole: survivor === null || (areAllLossesKnown && affectedRegions.every(({ whole }) => whole)),
   };
   const recovery = own(world, world, 'recovery');
   recovery.unplaced = unplaced;
@@ -184,9 +186,9 @@ function revertToSurvivor(
     // A merged Region's entry may also cover keys that another surviving replica has not reverted yet. Remove this
     // replica's keys from the entry, because it may be made a force leader again.
     const before = entry.before.filter((pair) => !isInside(pair));
-    const isDone =
+    const isFullyReverted =
       covers(region, entry.region) || (entry.region.id === region.id && before.length === 0);
-    return isDone ? [] : [{ ...entry, before }];
+    return isFullyReverted ? [] : [{ ...entry, before }];
   });
   const loss = { at: world.at, keys: region, entries: lost };
   if (lost.length > 0) recovery.losses = [...recovery.losses, loss].slice(-LOSSES_KEPT);

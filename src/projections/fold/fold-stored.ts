@@ -1,4 +1,6 @@
-// Tracks each store's data rows as it applies entries, installs snapshots and restarts.
+// Tracks each store's data rows as it applies entries, installs snapshots and restarts. Loom keeps limited history, so
+// it may not know every row: a store's `gaps` are the key ranges where it may have rows that are not tracked here.
+// A Region is `whole` if Loom saw its entire history. `described` is the Region (range, epoch) as one replica knows it.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -24,6 +26,7 @@ const SNAPSHOTS_PER_PEER = 8;
 /** How long to keep a snapshot that no current member needs, because a removed peer may still install it. */
 const SNAPSHOT_TTL: Micros = 60_000_000;
 
+/** Applies an entry's raw writes to the store's rows. If the entry is unknown, the replica's range becomes a gap. */
 export function foldApplied(
   world: World,
   replica: Replica,
@@ -31,8 +34,8 @@ export function foldApplied(
 ): void {
   const { store, log, described } = replica;
   if (refused === true || described === null) return;
-  // Fall back to the Region's applied entries, because a replica that is catching up may get more entries than its log
-  // window holds.
+  // A replica that is catching up may get more entries than the `World` keeps of its log. In that case, look in
+  // `recovery.applied`, which lists the recently applied entries of all Regions.
   const entry =
     entryAt(log, index) ??
     world.recovery.applied.findLast(
@@ -62,6 +65,7 @@ const rowsOf = (world: World, store: NodeId, region: Region): StoredRow[] => [
 
 const emptyRow = (row: StoredRow): StoredRow => ('lock' in row ? noVersions : noValue)(row.key);
 
+/** Saves the rows of a snapshot for peer `to`, because the journal does not list them when it is installed. */
 export function foldGenerated(
   world: Writable<World>,
   store: NodeId,
@@ -83,6 +87,7 @@ export function foldGenerated(
         )),
   );
   const { gaps, forgotten } = ownStored(world, store);
+  // `forgotten` is the newest entry whose changes Loom can no longer revert. The rows at an earlier index are unknown.
   if (index < (forgotten[region] ?? 0)) return;
   const rows = rowsOf(world, store, described);
   world.snapshots = [...kept, { region, to, index, at, rows, gaps }];
@@ -109,8 +114,8 @@ export function foldInstalled(world: Writable<World>, store: NodeId, region: Reg
   const replica = world.replicas[store]?.[region.id];
   if (replica === undefined) return;
   install(world, replica, region);
-  const used = snapshotOf(world, replica);
-  world.snapshots = world.snapshots.filter((each) => each !== used);
+  const installedSnapshot = snapshotOf(world, replica);
+  world.snapshots = world.snapshots.filter((each) => each !== installedSnapshot);
 }
 
 /**
@@ -131,10 +136,10 @@ export function foldRestarted(
     const change = changes[i]!;
     if (change.peer === peer && change.index <= applied) return;
     // Also revert newer Regions' changes to these keys, because a disk that fakes syncs can lose a split or a merge.
-    const isLater =
+    const isFromNewerRegion =
       change.region.epoch.version > region.epoch.version &&
       regionHolds(region, boundOfRow(change.before));
-    if (change.peer !== peer && !isLater) continue;
+    if (change.peer !== peer && !isFromNewerRegion) continue;
     storeRow(world, store, change.before);
     changes.splice(i, 1);
   }
@@ -146,10 +151,10 @@ export function foldRecovered(
   store: NodeId,
   { type, described }: EventOfType<'raftstore/region-recreated' | 'raftstore/region-salvaged'>,
 ): void {
-  const known = world.regions[described.id];
+  const regionState = world.regions[described.id];
   for (const row of rowsOf(world, store, described)) storeRow(world, store, emptyRow(row));
   if (type === 'raftstore/region-recreated') return;
-  if (!known?.whole || regionsOverlap(described, TXN_KEYS)) addGap(world, store, described);
-  for (const [key, value] of known?.whole ? known.data : [])
+  if (!regionState?.whole || regionsOverlap(described, TXN_KEYS)) addGap(world, store, described);
+  for (const [key, value] of regionState?.whole ? regionState.data : [])
     storeRow(world, store, { key, value, changedAt: 0 });
 }

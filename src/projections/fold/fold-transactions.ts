@@ -83,8 +83,8 @@ function startNextStatement(world: World, client: NodeId, request: ClientRequest
 type LockEvent = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
 /**
- * Records that a client ran into a lock. This is stored on the transaction that holds the lock, because the client may
- * be reading outside a transaction.
+ * Records that a client ran into a lock. The encounter is stored in the `met` list of the transaction that holds the
+ * lock, because the client may be reading outside a transaction.
  */
 function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): void {
   const holder = ownTxn(world, event.lockTs);
@@ -92,11 +92,11 @@ function noteLock(world: World, at: Micros, client: NodeId, event: LockEvent): v
   const { op, key } = event;
   const index = holder.met.findLastIndex((each) => each.op === op && each.key === key);
   const status = event.type === 'client/lock-settled' ? event.status : null;
-  const before = holder.met[index];
-  if (before === undefined)
+  const encounter = holder.met[index];
+  if (encounter === undefined)
     holder.met = [...holder.met, { client, op, key, at, status }].slice(-ENCOUNTERS_KEPT);
-  else if (status !== null && status !== before.status)
-    holder.met = holder.met.with(index, { ...before, status, at });
+  else if (status !== null && status !== encounter.status)
+    holder.met = holder.met.with(index, { ...encounter, status, at });
 }
 
 function beginTxn(world: World, at: Micros, client: NodeId, event: Begun): void {
@@ -261,8 +261,8 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
       const txn = ownTxn(world, event.startTs);
       if (txn === undefined) return;
       // A lagging replica may apply a lock that has since been released.
-      const isOld = !appliesFirst(world, store, event.region);
-      if (!isOld || (keyOf(txn, event.key)?.endedAt ?? null) === null)
+      const isLagging = !appliesFirst(world, store, event.region);
+      if (!isLagging || (keyOf(txn, event.key)?.endedAt ?? null) === null)
         lockKey(world, txn, at, event);
       return;
     }
@@ -283,19 +283,19 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
       const txn = ownTxn(world, event.startTs);
       if (txn === undefined) return;
       const { key, region } = event;
-      const before = keyOf(txn, key);
-      if (before?.end === 'committed' || before?.end === 'rolled-back') return;
+      const keyState = keyOf(txn, key);
+      if (keyState?.end === 'committed' || keyState?.end === 'rolled-back') return;
       const end = event.writeType === 'Rollback' ? 'rolled-back' : 'committed';
       putKey(world, txn, {
         key,
         region,
-        lockedAt: before?.lockedAt ?? null,
-        expiresAt: before?.expiresAt ?? null,
-        endedAt: before?.endedAt ?? at,
+        lockedAt: keyState?.lockedAt ?? null,
+        expiresAt: keyState?.expiresAt ?? null,
+        endedAt: keyState?.endedAt ?? at,
         end,
-        ...(before?.minCommitTs !== undefined && { minCommitTs: before.minCommitTs }),
-        ...(before?.isPrewritten && { isPrewritten: true }),
-        ...(before?.earlier && { earlier: before.earlier }),
+        ...(keyState?.minCommitTs !== undefined && { minCommitTs: keyState.minCommitTs }),
+        ...(keyState?.isPrewritten && { isPrewritten: true }),
+        ...(keyState?.earlier && { earlier: keyState.earlier }),
       });
       if (end === 'rolled-back') return;
       txn.commitTs ??= Number(event.commitTs);
@@ -365,29 +365,29 @@ function lockKey(
 ): void {
   const { key, region } = event;
   const expiresAt = expiryOf(world, event);
-  const before = keyOf(txn, key);
-  const kind: Partial<TxnKey> = {
+  const keyState = keyOf(txn, key);
+  const lockFlags: Partial<TxnKey> = {
     ...(event.lockType !== 'Pessimistic' && { isPrewritten: true }),
     ...(event.useAsyncCommit && { isAsync: true, minCommitTs: event.minCommitTs }),
   };
-  if (before !== undefined && before.lockedAt !== null && before.endedAt === null) {
+  if (keyState !== undefined && keyState.lockedAt !== null && keyState.endedAt === null) {
     // The client is renewing the lock, or turning a pessimistic lock into a prewrite.
     putKey(world, txn, {
-      ...before,
-      ...kind,
-      expiresAt: Math.max(before.expiresAt ?? 0, expiresAt),
+      ...keyState,
+      ...lockFlags,
+      expiresAt: Math.max(keyState.expiresAt ?? 0, expiresAt),
     });
   } else {
-    const earlier = before === undefined ? [] : locksIn(before).slice(-STEPS_KEPT);
+    const earlier = keyState === undefined ? [] : locksIn(keyState).slice(-STEPS_KEPT);
     // If the key is locked again, keep the outcome of the earlier lock, because its write record is still on the key.
-    const end = earlier.length > 0 && before?.end !== 'unlocked' ? (before?.end ?? null) : null;
-    const lock = { key, region, lockedAt: at, expiresAt, endedAt: null, end, ...kind };
+    const end = earlier.length > 0 && keyState?.end !== 'unlocked' ? (keyState?.end ?? null) : null;
+    const lock = { key, region, lockedAt: at, expiresAt, endedAt: null, end, ...lockFlags };
     putKey(world, txn, earlier.length > 0 ? { ...lock, earlier } : lock);
     if (txn.waits?.key === key) endWait(txn, at);
   }
   // An async commit counts as committed once its last key is prewritten, unless a key has been rolled back by then.
   if (!event.useAsyncCommit || txn.committedAt !== null) return;
-  // Include the keys that the transaction locked without writing to them.
+  // `asked` lists the lock requests. The last one also covers keys that the transaction locked without writing to them.
   const keys = [...txn.buffer.map(([each]) => each), ...(txn.asked.at(-1)?.keys ?? [])];
   if (keys.every((each) => keyOf(txn, each)?.isAsync)) txn.committedAt = at;
 }
@@ -439,16 +439,16 @@ export function foldTxnRequest(world: Writable<World>, { id: call, request }: Tx
   if (request.type !== 'prewrite' && request.type !== 'commit') return;
   const txn = ownTxn(world, request.startTs);
   if (txn === undefined) return;
-  const does = request.type;
+  const requestType = request.type;
   const asked = request.type === 'commit' ? request.keys : request.mutations.map(({ key }) => key);
   const keys = asked.filter((key) => isTracked(txn, key));
   if (keys.length === 0) return;
   const replaced = new Set(keys);
   const stays = (key: Bytes): boolean => !replaced.has(key) && isTracked(txn, key);
   const earlier = txn.calls
-    .map((each) => (each.does === does ? { ...each, keys: each.keys.filter(stays) } : each))
+    .map((each) => (each.does === requestType ? { ...each, keys: each.keys.filter(stays) } : each))
     .filter((each) => each.keys.length > 0);
-  txn.calls = [...earlier, { call, does, keys, hasSucceeded: false }];
+  txn.calls = [...earlier, { call, does: requestType, keys, hasSucceeded: false }];
   world.changes += 1;
 }
 
@@ -458,9 +458,9 @@ export function foldTxnAnswer(
   client: NodeId,
   { id, result }: TxnKvResponse,
 ): void {
-  const does = result.ok ? result.response.type : null;
-  if (does !== 'prewrite' && does !== 'commit') return;
-  const matches = (each: TxnCall) => each.call === id && each.does === does;
+  const responseType = result.ok ? result.response.type : null;
+  if (responseType !== 'prewrite' && responseType !== 'commit') return;
+  const matches = (each: TxnCall) => each.call === id && each.does === responseType;
   const sender = world.transactions.list.findLast(
     (txn) => txn.client === client && txn.calls.some(matches),
   );

@@ -153,8 +153,8 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
   for (const [i, row] of table.rows.entries()) {
     if (!options.open.includes(row.startKey)) continue;
     const all = listedKeys(world, row, options);
-    const cuts = splitKeys(world, row.region);
-    const keys = keysThatFit(all, cuts, options);
+    const pendingSplitKeys = splitKeys(world, row.region);
+    const keys = keysThatFit(all, pendingSplitKeys, options);
     const leader = leaderOf(world, row.region) ?? lastLeadership(world, row.region);
     rows.push({
       ...row,
@@ -168,7 +168,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
       if (replica === undefined) continue;
       const tiles = (replica.initialized ? keys : []).map((key, k): TileModel => {
         const before = keys[k - 1]?.bound ?? key.bound;
-        const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
+        const isAfterSplit = pendingSplitKeys.some((cut) => before < cut && cut <= key.bound);
         return subdued({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
       });
       const part = { row: row.startKey, tiles };
@@ -219,12 +219,12 @@ function splitKeys(world: World, region: RegionId): readonly Bytes[] {
 
 function keysThatFit(
   all: readonly ListedKey[],
-  cuts: readonly Bytes[],
+  pendingSplitKeys: readonly Bytes[],
   { tiles: capacity, perCut = 0, chosen, inUse }: CardOptions,
 ): readonly ListedKey[] {
-  const tiles = Math.max(Math.min(2, capacity), capacity - perCut * cuts.length);
+  const tiles = Math.max(Math.min(2, capacity), capacity - perCut * pendingSplitKeys.length);
   if (all.length <= tiles) return all;
-  const afterCuts = cuts.map((cut) => all.findIndex(({ bound }) => bound >= cut));
+  const afterCuts = pendingSplitKeys.map((cut) => all.findIndex(({ bound }) => bound >= cut));
   const ranked = all.map((key, place) => {
     // A key's rank is the position of the first of these conditions that it meets.
     const reasons = [
@@ -298,9 +298,9 @@ function cardBaseOf(
     ? cardLog(world, replica, group, { cells, isBrief: detail === 'usual' })
     : [];
   const log = hidesDoom ? fullLog.map((cell) => ({ ...cell, isDoomed: false })) : fullLog;
-  const doomed = log.find(({ isDoomed }) => isDoomed)?.label;
-  const outcome = detail === 'logs' ? lossWords(world, replica, doomed) : [];
-  const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
+  const doomedLabel = log.find(({ isDoomed }) => isDoomed)?.label;
+  const lossNotes = detail === 'logs' ? lossWords(world, replica, doomedLabel) : [];
+  const snapshotProgress = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
     region,
@@ -309,11 +309,11 @@ function cardBaseOf(
     notes:
       !initialized || isBare
         ? []
-        : [...outcome, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
+        : [...lossNotes, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
     isFrozen: isUp && replica.mergingInto !== undefined,
-    instead: emptyWords(world, replica, isUp && arrived === 1),
-    snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
-    received: isUp ? arrived : null,
+    instead: emptyWords(world, replica, isUp && snapshotProgress === 1),
+    snapshotFrom: isUp && snapshotProgress === 1 ? (sender?.store ?? null) : null,
+    received: isUp ? snapshotProgress : null,
     log,
     gap:
       detail === 'numbers' && initialized && !isGone && !isBare ? gapWords(world, replica) : null,

@@ -22,7 +22,7 @@ export interface LockWait {
   readonly place: Pick<WaitLine, 'node' | 'lock'>;
 }
 
-/** Lists all waits for locks that still exist. A non-transactional read's wait is recorded only on the lock's holder. */
+/** Lists all waits for existing locks. A non-transactional read's wait appears only in the lock holder's `met` list. */
 export function lockWaits(world: World): LockWait[] {
   const { list } = world.transactions;
   // Skip an optimistic prewrite that hit a later transaction's lock, because it fails instead of waiting.

@@ -113,6 +113,7 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
     const inputs = ([] as unknown[]).concat(...columns.flatMap((each) => Object.values(each)));
     return appliedKeys(`${space} ${range.startKey}`, inputs, () => mergeColumns(columns));
   });
+  // `converted` lists the sample keys that were changed from raw to transactional. List each only as transactional.
   const { converted } = world.samples;
   const listed = raw.filter(({ key }) => !converted.includes(key)).concat(txn);
   for (const holder of holders) {
@@ -218,7 +219,7 @@ function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Mi
   const row = rowOn(world, store, name);
   const value = row === undefined ? null : valueIn(row);
   const versions = row && 'lock' in row ? row : undefined;
-  const isKept =
+  const isValueKnown =
     value !== null ||
     versions?.writes.find(isVersion)?.writeType === 'Delete' ||
     !(versions?.dropped || world.stored[store]!.gaps.some((gap) => regionHolds(gap, bound)));
@@ -226,10 +227,10 @@ function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Mi
     const next = pendingValueIn(versions);
     const { startTs, primary } = versions.lock;
     const lock = { startTs: Number(startTs), isPrimary: primary === key };
-    const state = isKept ? 'locked' : 'not-kept';
+    const state = isValueKnown ? 'locked' : 'not-kept';
     return { state, value, lock, ...(next !== undefined && { next }) };
   }
-  if (!isKept) return { state: 'not-kept', value };
+  if (!isValueKnown) return { state: 'not-kept', value };
   const pending = pendingOn(world, replica)[space].get(key);
   if (pending !== undefined) {
     const persisted = Math.min(replica.persistedIndex, replica.disk.lastIndex);
@@ -272,14 +273,14 @@ function isJustCommitted(world: World, store: NodeId, row: StoredRow, now: Micro
   // Don't highlight a commit that is superseded on some store, either by a newer version or by the lock of a transaction
   // past its commit point.
   return !Object.keys(world.stored).some((other) => {
-    const theirs = rowAt(versionsOf(world, other), key);
-    if (theirs === undefined) return false;
+    const otherRow = rowAt(versionsOf(world, other), key);
+    if (otherRow === undefined) return false;
     const owner =
-      pendingValueIn(theirs) === undefined
+      pendingValueIn(otherRow) === undefined
         ? undefined
-        : world.transactions.list.findLast((txn) => txn.startTs === theirs.lock?.startTs);
+        : world.transactions.list.findLast((txn) => txn.startTs === otherRow.lock?.startTs);
     return (
-      Number(theirs.writes.find(isVersion)?.commitTs) > Number(commitTs) ||
+      Number(otherRow.writes.find(isVersion)?.commitTs) > Number(commitTs) ||
       (owner !== undefined &&
         owner.committedAt !== null &&
         (owner.commitTs ?? Infinity) > Number(commitTs) &&

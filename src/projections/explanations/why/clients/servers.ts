@@ -34,13 +34,13 @@ export interface ServedRead {
  * which responses were used, assumes the response to the last call.
  */
 export function servingsOf(query: Query, { op, client, calls, trace }: TracedOp): ServedRead[] {
-  const used = operation(query.world, op)?.used?.map(({ call }) => call);
+  const usedCallIds = operation(query.world, op)?.used?.map(({ call }) => call);
   const lastCall = calls.filter(({ kind }) => kind !== 'lookup').slice(-1);
   const reads =
-    used === undefined
+    usedCallIds === undefined
       ? handlingRecords(query, lastCall, 'raftstore/read-served')
       : during(query, 'raftstore/read-served', trace, having({ client })).filter(({ event }) =>
-          used.includes(event.request),
+          usedCallIds.includes(event.request),
         );
   return [...new Map(reads.map((read) => [read.id.node, read])).values()].map((read) => {
     const way = readMethodOf(read.event.path, stateAtRecord(query, read).state);
@@ -86,16 +86,17 @@ export function detourOf(query: Query, traced: TracedOp): Cause | null {
   const { client, started, calls, causes } = traced;
   const { request } = started.event;
   if (!('read' in request) || !request.read || !('store' in request.read)) return null;
+  // `facts.was` is the store's state when it rejected a call, and `facts.hidden` a reason that the client cannot see.
   const early = calls.find(({ facts }) => facts.hidden || facts.was?.state === 'empty')?.facts.was;
   if (early !== undefined) return causes.find(({ record }) => record.n === early.n) ?? null;
   const call = calls.find(({ facts }) => facts.region !== undefined);
   if (call?.facts.region === undefined || request.read.store !== null) return null;
   const world = withZonesAt(query, call.from);
   const isNear = (node: string): boolean => zoneOf(world, node) === zoneOf(world, client);
-  const [, chosen = ''] = call.nodes;
-  if (zoneOf(world, client) === null || isNear(chosen)) return null;
+  const [, chosenStore = ''] = call.nodes;
+  if (zoneOf(world, client) === null || isNear(chosenStore)) return null;
   const booted = last(query, 'node/booted', started, having({ node: client }));
-  const region = regionAt(query, { store: chosen, region: call.facts.region }, call.from);
+  const region = regionAt(query, { store: chosenStore, region: call.facts.region }, call.from);
   const avoided = (region?.peers ?? [])
     .filter(({ storeId }) => isNear(storeNode(storeId)))
     .map(({ storeId }) =>

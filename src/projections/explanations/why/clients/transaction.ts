@@ -39,9 +39,10 @@ export function whyTransaction(query: Query, name: string): Explanation {
       question: t('What became of transaction {txn}?', { txn: name }),
       answer: answer(null, t('There is no transaction {txn}.', { txn: name })),
     });
-  const found = txn.phase === 'abandoned' ? null : tracedTxnOf(query, txn.startTs);
-  if (found === null) return whyInactive(query, txn);
-  const { whole, step } = found;
+  const traces = txn.phase === 'abandoned' ? null : tracedTxnOf(query, txn.startTs);
+  if (traces === null) return whyInactive(query, txn);
+  // `whole` traces the entire transaction, and `step` its running request or, if none is running, its last one.
+  const { whole, step } = traces;
   const { request } = step.started.event;
   const ended = newest(query, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
   // Ignore commits made after this transaction ended. They belong to a bank transfer's retry, a new transaction.
@@ -57,11 +58,11 @@ export function whyTransaction(query: Query, name: string): Explanation {
   if (status === 'ok' && ended === null)
     return { ...whyInactive(query, txn), roots: [...roots, ...lastRead(query, txn)] };
   const stepExplanation = whyTracedOp(query, step);
-  const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
-  const isHarmed =
+  const hasFailedOrStalled = status === undefined ? step.delays.length > 0 : status !== 'ok';
+  const hasOutsideCause =
     step.delays.length === 0 &&
     !['none', 'setting'].includes(stepExplanation.brief.reason.root.kind);
-  if (!isEventful && !isHarmed) return { ...whyTook(query, whole), roots };
+  if (!hasFailedOrStalled && !hasOutsideCause) return { ...whyTook(query, whole), roots };
   const scope = t(
     'This is about {client}’s request to {operation}, and not about the whole transaction.',
     { client: nodeName(txn.client), operation: requestWords(request) },

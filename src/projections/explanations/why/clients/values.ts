@@ -29,6 +29,7 @@ import type { TracedOp } from '../waits/delays.ts';
 export function withValue(query: Query, traced: TracedOp, usual: Explanation): Explanation {
   const { world } = query;
   const found = operation(world, traced.op);
+  // Keep the explanation as it is if the operation has a `setback`: a cause of its outcome that the client cannot see.
   if (found === null || found.setback || found.request.type === 'move') return usual;
   const refusal = refusalWords(world, found, usual.brief.reason);
   if (refusal !== null) return withRefusal(usual, refusal);

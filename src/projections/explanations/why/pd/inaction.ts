@@ -1,5 +1,6 @@
 // Explains why PD is not moving a Region that has no operator. It runs PD's real checkers and schedulers to see whether
-// PD would act, and PD's real filters to see why not.
+// PD would act, and PD's real filters to see why not. A filter returns a `bar` (its reason to reject a store) or null.
+// Throughout, `view` is PD's view of the cluster, and `known` is what PD knows about the Region in question.
 
 import { t } from '../../../../language/translate.ts';
 import { microsOf, type SettingName } from '../../../../tikv/config.ts';
@@ -151,13 +152,13 @@ export function explainInaction(
     return (name && proposalOfScheduler({ name, stores }, oneRegionView)) ?? [];
   });
   const movesReplica = moves.map(({ kinds }) => kinds.includes('region'));
-  const isFree = view.isFree(known);
+  const isSchedulable = view.isFree(known);
   const findings = [
     ...(repair === null ? [] : [dueFinding(probe, repair, false)]),
     ...repairs(probe, repair !== null),
     ...moves.map((move) => dueFinding(probe, move, true)),
-    ...(isFree && !movesReplica.includes(true) ? replicaBalance(probe) : []),
-    ...(isFree && !movesReplica.includes(false) ? leaderBalance(probe) : []),
+    ...(isSchedulable && !movesReplica.includes(true) ? replicaBalance(probe) : []),
+    ...(isSchedulable && !movesReplica.includes(false) ? leaderBalance(probe) : []),
     ...(view.isHot(known) && moves.length === 0 ? hotRegionBalance(probe) : []),
     ...(repair === null ? laterMerge(probe) : []),
   ];
@@ -198,7 +199,7 @@ function dueFinding(
     ([store, type]) => pd.limits.some((limit) => limit.store === store && limit.type === type),
   );
   const stores = storeNames(limited.map(([store]) => store));
-  const isMixed =
+  const isHotBothWays =
     plan.reason.type === 'flow' &&
     pd.flow[region]?.hotFor === undefined &&
     view.isHot(known, 'read') &&
@@ -209,7 +210,7 @@ function dueFinding(
       t(
         'After giving up an operator, PD may pause or choose another store, and Loom cannot tell which',
       ),
-    isMixed &&
+    isHotBothWays &&
       t('Loom cannot tell whether PD counts the Region as hot for its reads or its writes'),
   ].filter((caveat) => caveat !== false);
   const effect =
@@ -243,7 +244,7 @@ function laterMerge(probe: PdProbe): PdFinding[] {
 
 // ---- repairs: a missing replica, one on a lost store, a wrong role, or an extra one --------------------------
 
-function repairs(probe: PdProbe, isDue: boolean): PdFinding[] {
+function repairs(probe: PdProbe, hasPlan: boolean): PdFinding[] {
   const { query, view, known, region } = probe;
   if (view.isOutOfReach(known)) {
     const direction = { from: leaderOf(query.world, region)?.store ?? '', to: pdNode(query.world) };
@@ -258,19 +259,21 @@ function repairs(probe: PdProbe, isDue: boolean): PdFinding[] {
       'Region {region} cannot leave its joint configuration, because no voter can take over the leadership',
       { region },
     );
-    if (isDue) return [];
+    if (hasPlan) return [];
     return [blockedFinding(effect, causesOf(blockersOf(probe, unwellVerdicts(probe))))];
   }
   const { rules } = view.fitOf(known);
   const found = [
-    ...(isDue ? [] : switchedOff(probe)),
+    ...(hasPlan ? [] : switchedOff(probe)),
     ...rules.flatMap((fit) => missingReplica(probe, fit)),
     ...rules.flatMap((fit) => fit.peers.flatMap((peer) => lostReplica(probe, fit, peer))),
-    ...(isDue ? [] : [...rules.flatMap((fit) => wrongRoles(probe, fit)), ...extraReplicas(probe)]),
+    ...(hasPlan
+      ? []
+      : [...rules.flatMap((fit) => wrongRoles(probe, fit)), ...extraReplicas(probe)]),
   ];
   const isHealthy =
     view.isReplicated(known) && !known.region.peers.some((peer) => isLost(probe, peer));
-  if (isDue || isHealthy || found.length > 0) return found;
+  if (hasPlan || isHealthy || found.length > 0) return found;
   const sentence = t(
     'Region {region} needs a repair, but PD finds no step toward it, and Loom cannot tell more',
     { region },
@@ -422,13 +425,13 @@ function extraReplicas(probe: PdProbe): PdFinding[] {
   const { view, known } = probe;
   const { rules, orphans } = view.fitOf(known);
   if (orphans.length === 0 || !rules.every(isMet)) return [];
-  const wanted = rules.flatMap(({ peers }) => peers);
-  const silent = wanted
+  const wantedPeers = rules.flatMap(({ peers }) => peers);
+  const silent = wantedPeers
     .filter(({ storeId }) => view.isSilent(storeId))
     .map(({ storeId: store }): FilterVerdict => ({ store, bar: 'absent' }));
-  const unhealthy = [...silent, ...unwellVerdicts(probe, wanted)];
-  const leads = orphans.some(({ id }) => id === known.leader?.id);
-  const verdicts = unhealthy.length === 0 && leads ? successorsOf(probe) : unhealthy;
+  const unhealthy = [...silent, ...unwellVerdicts(probe, wantedPeers)];
+  const isLeaderExtra = orphans.some(({ id }) => id === known.leader?.id);
+  const verdicts = unhealthy.length === 0 && isLeaderExtra ? successorsOf(probe) : unhealthy;
   const stores = storeNames(orphans.map(({ storeId }) => storeId));
   const need = blocker(t('No placement rule wants a replica on {stores}', { stores }));
   return barredFindings(need, t('PD removes no replica'), blockersOf(probe, verdicts));
@@ -450,32 +453,32 @@ function replicaBalance(probe: PdProbe): PdFinding[] {
   const stores = view.stores.all();
   const holders = stores.filter(({ id }) => peerOn(known.region, id) !== undefined);
   const spares = stores.filter((each) => !holders.includes(each) && each.membership !== 'Removed');
-  const gates = [
+  const schedulerBlockers = [
     ...schedulerBlocker(probe, 'balance-region-scheduler'),
     ...slotBlocker(probe, 'region'),
   ];
-  const wanted = holders
+  const balancingMoves = holders
     .flatMap((from) => spares.map((to) => ({ from, to })))
     .filter(({ from, to }) => balance.holdsTooMuch(view, known, from.id, to.id));
-  if (wanted.length === 0) {
+  if (balancingMoves.length === 0) {
     const evidence = spares.some(isUp)
       ? t('no store without a replica holds less by more than a Region’s size')
       : t('every running store in the cluster already has one');
     const statement = t('PD is not moving a replica of Region {region} for balance', { region });
-    return evenFindings(evidence, statement, gates);
+    return evenFindings(evidence, statement, schedulerBlockers);
   }
-  const verdicts = wanted.map(({ from, to }) => [
+  const verdicts = balancingMoves.map(({ from, to }) => [
     ...regionVerdicts(probe, balance.barToMoving(view, known, from.id), from.id),
     { store: from.id, bar: barToGivingPeers(view, from) },
     { store: to.id, bar: balance.barToTaking(view, known, from.id, to) },
   ]);
   // A move that passes every filter can fail only if it removes the leader and no other store is eligible to lead.
-  const isOpen = gates.length === 0 && verdicts.some((move) => move.every(passes));
+  const isOpen = schedulerBlockers.length === 0 && verdicts.some((move) => move.every(passes));
   const blockers = isOpen
     ? [noSuccessor(), ...blockersOf(probe, [...verdicts.flat(), ...successorsOf(probe)])]
-    : [...gates, ...blockersOf(probe, verdicts.flat())];
+    : [...schedulerBlockers, ...blockersOf(probe, verdicts.flat())];
   const storesAt = (end: 'from' | 'to'): string =>
-    listed([...new Set(wanted.map((move) => storeNames([move[end].id])))], 'or');
+    listed([...new Set(balancingMoves.map((move) => storeNames([move[end].id])))], 'or');
   const need = t('{from} holds more than {to} by over a Region’s size', {
     from: storesAt('from'),
     to: storesAt('to'),
@@ -521,7 +524,7 @@ function leaderBalance(probe: PdProbe): PdFinding[] {
         regionVerdicts(probe, balance.barToGranting(view, known, id), id),
       ),
     );
-  const gates = [
+  const schedulerBlockers = [
     ...schedulerBlocker(probe, 'balance-leader-scheduler'),
     ...slotBlocker(probe, 'leader'),
   ];
@@ -534,7 +537,7 @@ function leaderBalance(probe: PdProbe): PdFinding[] {
     );
     return [
       ...grants,
-      ...evenFindings(evidence, t('PD is not moving the leader for balance'), gates),
+      ...evenFindings(evidence, t('PD is not moving the leader for balance'), schedulerBlockers),
     ];
   }
   const stores = storeNames(wanted.map(({ storeId }) => storeId));
@@ -547,7 +550,7 @@ function leaderBalance(probe: PdProbe): PdFinding[] {
     ...regionVerdicts(probe, balance.barToBalancing(view, known), from),
     ...wanted.map(verdictOf),
   ];
-  return [...grants, ...cannotMove([blocker(need)], gates, verdicts)];
+  return [...grants, ...cannotMove([blocker(need)], schedulerBlockers, verdicts)];
 }
 
 function hotRegionBalance(probe: PdProbe): PdFinding[] {

@@ -76,7 +76,7 @@ export function whyEntry(query: Query, entry: EntryRef): Explanation {
 function entryTopic(query: Query, entry: EntryRef): WhyTopic {
   const { world } = query;
   const { index, region } = entry;
-  const lost = whyEntryLost(query, region, index);
+  const lossCauses = whyEntryLost(query, region, index);
   const source = sourceOf(query, entry, world.at);
   const isApplied = index <= (leaderOf(world, region)?.applied ?? Infinity);
   const progressCauses = [
@@ -85,7 +85,7 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
   ];
   const { appended, committed } = historyOf(query, entry, world.at);
   const root = withCauses(entryProgress(query, entry), () => [
-    ...lost,
+    ...lossCauses,
     ...progressCauses,
     ...source,
   ]);
@@ -97,7 +97,7 @@ function entryTopic(query: Query, entry: EntryRef): WhyTopic {
     );
     return { question, answer: root, ...(causes && { causes }) };
   };
-  if (lost.length > 0) return topicFor('lost', lost);
+  if (lossCauses.length > 0) return topicFor('lost', lossCauses);
   const isInLog = replicasOf(world, region).some(({ log }) => log.lastIndex >= index);
   if (index <= RAFT_INIT_LOG_INDEX || !isInLog) return { ...topicFor('absent'), isDecided: true };
   if (!isCommitted(query, entry)) {
@@ -352,13 +352,13 @@ export function commitOf(query: Query, entry: EntryRef, at: Micros): Cause[] {
   const successor = lastAppend(query, { region, index }, committed?.at ?? at);
   const isReplaced = successor !== null && successor !== appended;
   const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
-  const won = lastElection(query, region, appended.at);
+  const election = lastElection(query, region, appended.at);
   const nextLeader = lastElection(query, region, span.to);
-  const until = (won && ledUntil(query, won, span.to)) ?? span.to;
+  const until = (election && ledUntil(query, election, span.to)) ?? span.to;
   const delays = (): Cause[] => [
     ...noMajority(query, { store: appended.id.node, region }, { ...span, to: until }, { index }),
-    ...(won === null ? [] : leaderLost(query, won, span)),
-    ...(nextLeader === null || nextLeader === won || isReplaced
+    ...(election === null ? [] : leaderLost(query, election, span)),
+    ...(nextLeader === null || nextLeader === election || isReplaced
       ? []
       : noMajority(query, { store: nextLeader.id.node, region }, { ...span, from: nextLeader.at })),
   ];
@@ -373,7 +373,7 @@ export function commitOf(query: Query, entry: EntryRef, at: Micros): Cause[] {
   }
   if (committed === null) {
     const found = delays();
-    return found.length > 0 || won !== null ? found : whyLeader(query, region, at);
+    return found.length > 0 || election !== null ? found : whyLeader(query, region, at);
   }
   const isOlder = olderTerm(appended, committed) !== null;
   const quorumIndex = isOlder ? committed.event.index : index;

@@ -68,7 +68,7 @@ export function regionEnd(query: Query, region: RegionId): Cause | null {
   const since = { from: lastElection(query, region, to)?.at ?? split?.at ?? 0, to };
   const [merged] = mergesOf(query, region, to);
   if (merged !== undefined) return mergeCause(query, merged);
-  const keys =
+  const keyRange =
     split?.event.regions.find(({ id }) => id === region) ??
     newest(query, 'raftstore/peer-started', ({ event }) => event.region.id === region)?.event
       .region;
@@ -76,7 +76,7 @@ export function regionEnd(query: Query, region: RegionId): Cause | null {
     ['raftstore/leader-forced', 'raftstore/region-recreated', 'raftstore/region-salvaged'] as const
   )
     .flatMap((type) => during(query, type, since, ({ event }) => event.region !== region))
-    .filter(({ event }) => keys !== undefined && regionsOverlap(event.described, keys))
+    .filter(({ event }) => keyRange !== undefined && regionsOverlap(event.described, keyRange))
     .toSorted((a, b) => a.n - b.n);
   if (takeover === undefined) return null;
   const successor = takeover.event.region;

@@ -56,25 +56,25 @@ export function shiftOf(
 ): ReadShift | null {
   const { request } = started.event;
   if (!isStaleRead(request) || request.at !== null) return null;
-  const chosen = last(query, 'client/stale-ts-chosen', limit, having({ op }));
-  const moment = chosen && momentOf(query, chosen);
-  if (chosen === null || moment === null) return null;
-  const { readTs } = chosen.event;
+  const tsChoice = last(query, 'client/stale-ts-chosen', limit, having({ op }));
+  const actualMoment = tsChoice && momentOf(query, tsChoice);
+  if (tsChoice === null || actualMoment === null) return null;
+  const { readTs } = tsChoice.event;
   const ago = microsOf(request.read.agoMs);
   // Check whether this is the read's second timestamp. A bounded-staleness read computes its bound at the start, and
   // may then pick a safe-ts or PD's last timestamp. If that is in the future, it picks again like a plain stale read.
-  const isSecond = last(query, 'client/stale-ts-chosen', chosen, having({ op })) !== null;
+  const isSecond = last(query, 'client/stale-ts-chosen', tsChoice, having({ op })) !== null;
   const isBound = request.read.isBound && !isSecond;
-  const at = isBound && moment < chosen.at - ago ? started.at : chosen.at;
+  const at = isBound && actualMoment < tsChoice.at - ago ? started.at : tsChoice.at;
   const wanted = Math.max(0, at - ago);
   const isExistingTs =
-    last(query, 'raftstore/safe-ts-changed', chosen, having({ safeTs: readTs })) ??
-    last(query, 'pd/tso-given', chosen, having({ timestamp: readTs }));
-  if (isBound && moment >= wanted && (isExistingTs || at < chosen.at)) return null;
+    last(query, 'raftstore/safe-ts-changed', tsChoice, having({ safeTs: readTs })) ??
+    last(query, 'pd/tso-given', tsChoice, having({ timestamp: readTs }));
+  if (isBound && actualMoment >= wanted && (isExistingTs || at < tsChoice.at)) return null;
   const tsoResponse = last(
     query,
     'network/sent',
-    chosen,
+    tsChoice,
     (sent) =>
       sent.event.to === client &&
       timestampIn(sent) !== null &&
@@ -82,7 +82,7 @@ export function shiftOf(
   );
   if (tsoResponse === null) return null;
   const arrivedAt = deliveryOf(query, tsoResponse, at)?.at ?? at;
-  const shift = moment - wanted;
+  const shift = actualMoment - wanted;
   const clientShift =
     timeIn(readTs) - Math.max(0, timeIn(timestampIn(tsoResponse) ?? 0) + at - arrivedAt - ago);
   // Exclude the timestamp's travel time to the client, which is network latency rather than clock skew.
@@ -90,11 +90,12 @@ export function shiftOf(
   // PD's timestamps advance in steps. Allow one step of error for the timestamp that the client received, and one for
   // the timestamp that `momentOf` used.
   const slack = 2 * microsOf(settingAt(query, 'pd.tso-update-physical-interval', at));
-  const [share, node] =
+  // Blame the client or PD, whichever contributed more in the direction of the total shift.
+  const [blamedShift, node] =
     (clientShift - pdShift) * shift > 0 ? [clientShift, client] : [pdShift, tsoResponse.id.node];
-  if (Math.abs(shift) <= slack || share * Math.sign(shift) <= slack) return null;
-  const since = Math.min(wanted, moment, tsoResponse.at);
-  const found = shiftCause(query, chosen, { node, shift, since });
+  if (Math.abs(shift) <= slack || blamedShift * Math.sign(shift) <= slack) return null;
+  const since = Math.min(wanted, actualMoment, tsoResponse.at);
+  const found = shiftCause(query, tsChoice, { node, shift, since });
   return found && { wanted, cause: found };
 }
 
@@ -119,13 +120,13 @@ function shiftCause(
 ): Cause | null {
   const clockSet = last(query, 'node/clock-set', chosen, having({ node }));
   // A PD that restarts or takes over continues from the last saved timestamp limit, which is ahead of its clock.
-  const start = latest([
+  const takeover = latest([
     last(query, 'node/booted', chosen, ({ event }) => event.node === node && event.incarnation > 1),
     last(query, 'pd/became-leader', chosen, having({}, node)),
   ]);
   const { offset = 0, ppm = 0 } = clockSet?.event ?? {};
-  const hasJumped = start !== null && last(query, 'pd/tso-given', start) !== null;
-  const changes = [clockSet, hasJumped ? start : null].filter(
+  const hasJumped = takeover !== null && last(query, 'pd/tso-given', takeover) !== null;
+  const changes = [clockSet, hasJumped ? takeover : null].filter(
     (each) => each !== null && lastsUntil(query, each, offset, since),
   );
   // When a paused PD resumes, it answers the waiting calls with timestamps from before the pause.

@@ -39,7 +39,7 @@ const INTERVAL = 'resolved-ts.advance-ts-interval';
 const ROUNDS = ['resolved-ts/resolved', 'resolved-ts/stalled'] as const;
 type Round = RecordOf<(typeof ROUNDS)[number]>;
 
-/** Something that held back a replica's safe-ts. `effect` is in the past tense, so it also fits an earlier read. */
+/** Something that held back a safe-ts. `hold` is its kind. `effect` is in the past tense, to fit earlier reads too. */
 export type SafeTsBlocker = Cause & { readonly hold: HoldKind };
 
 export const safeTsBlocker = (
@@ -97,16 +97,16 @@ export function leaderBlocker(query: Query, region: RegionId, at: Micros): SafeT
     const causes = isLeadingAgain || !election ? [lost] : whyLeader(query, region, at);
     return safeTsBlocker('no-leader', lost.record, effect, causes);
   }
-  const check = lastCheck(query, member, at - trip - 1);
-  const since = latest([
+  const lastCheckLeader = lastCheck(query, member, at - trip - 1);
+  const lastActivity = latest([
     newest,
-    check && check.at > newest.at ? check : null,
+    lastCheckLeader && lastCheckLeader.at > newest.at ? lastCheckLeader : null,
     changeOf(query, RESOLVED_TS_ENABLE, at),
     changeOf(query, INTERVAL, at),
   ])!;
-  if (!isRecent(since)) return pdBlocker(query, store, since, at);
-  if (since === check) return majorityBlocker(query, member, check, at);
-  if (since !== election) return null;
+  if (!isRecent(lastActivity)) return pdBlocker(query, store, lastActivity, at);
+  if (lastActivity === lastCheckLeader) return majorityBlocker(query, member, lastCheckLeader, at);
+  if (lastActivity !== election) return null;
   const effect = t('{leader} had only just become the leader', { leader });
   const blocker = safeTsBlocker('new-leader', election, effect, whyLeader(query, region, at));
   return withClaims(blocker, ledClaim(member, election.at));

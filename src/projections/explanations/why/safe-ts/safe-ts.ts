@@ -139,14 +139,14 @@ function blockerOf(query: Query, lag: Lag): SafeTsBlocker | null {
   const { interval, trip } = roundTimingAt(query, to);
   // A follower's safe-ts reflects the leader's state when it sent the last CheckLeader, so examine the leader at that
   // moment. If the next CheckLeader is overdue, examine the leader at `to` instead.
-  const source = [received.at(-1), checks.at(-1)].find(
+  const recentCheck = [received.at(-1), checks.at(-1)].find(
     (sent) => sent && !lag.isLeader && to - sent.at <= interval + trip,
   );
   return (
     unapplied(query, lag, received) ??
     undelivered(query, lag, missing) ??
     (safeTs === 0 ? freshStart(query, lag) : null) ??
-    leaderBlocker(query, region, source?.at ?? to) ??
+    leaderBlocker(query, region, recentCheck?.at ?? to) ??
     (lag.isLate ? (freshStart(query, lag) ?? slowRound(query, lag)) : null)
   );
 }
@@ -263,23 +263,23 @@ function lockRemarks(query: Query, { event, id, at }: JournalRecord): string[] {
  */
 function findingOf(query: Query, lag: Lag, statement: string, wanted: Micros | null = null) {
   const { store, region, to, safeTs, isLate, isLeader } = lag;
-  const found = blockerOf(query, lag);
+  const candidate = blockerOf(query, lag);
   const isOn = settingAt(query, RESOLVED_TS_ENABLE, to);
   const { interval } = roundTimingAt(query, to);
   const rounds = (isLeader ? 1 : 2) * interval;
   // If the lag is normal, only a lock can be blamed, and only if the read asked for a time before the round that the
   // lock limited. A later read would have been too recent anyway.
-  const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
-  const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
-  const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');
-  const causes = pruneCauses(hold === null ? [] : [hold], wanted === null ? to + 1 : to);
+  const isLocked = candidate?.hold === 'lock' && candidate.record.at >= (wanted ?? 0);
+  const blocker = isLate || !isOn || isLocked || to - lag.from > rounds ? candidate : null;
+  const kind = blocker?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');
+  const causes = pruneCauses(blocker === null ? [] : [blocker], wanted === null ? to + 1 : to);
   const blame = blameAmong(query, causes, region);
   const commandBlame = blame?.reason.root.kind === 'command' ? blame : null;
   const ordinary = t(
     'even a healthy {role, select, leader {leader lags by up to a round} learner {learner lags by one to two rounds} other {follower lags by one to two rounds}} of {time}, plus travel time',
     { role: isLeader ? 'leader' : lag.past.state, time: duration(interval) },
   );
-  const because = hold?.effect ?? (isOn ? (isLate ? null : ordinary) : offWords());
+  const because = blocker?.effect ?? (isOn ? (isLate ? null : ordinary) : offWords());
   const clause =
     because === null ? t('{effect}, and Loom cannot tell why', { effect: statement }) : statement;
   const claims: WhyClaim[] = [
@@ -291,16 +291,16 @@ function findingOf(query: Query, lag: Lag, statement: string, wanted: Micros | n
       safeTs,
       isLate,
       hold: kind,
-      n: hold?.record.n ?? null,
+      n: blocker?.record.n ?? null,
     },
     wasClaim(lag.past),
   ];
   if (commandBlame !== null) claims.push(causedBy(commandBlame.suspect, lag));
   if (because === null) claims.push({ type: 'cannot-tell', isKept: true });
-  const remarks = hold?.hold === 'lock' ? lockRemarks(query, hold.record) : [];
+  const remarks = blocker?.hold === 'lock' ? lockRemarks(query, blocker.record) : [];
   if (!query.world.settings[RESOLVED_TS_ENABLE] && !isOn && mayAdvise('config'))
     remarks.push(t('Switch it on with: config set resolved-ts.enable true'));
-  if (hold !== null && wanted !== null && to - wanted < rounds)
+  if (blocker !== null && wanted !== null && to - wanted < rounds)
     remarks.unshift(t('A read this recent can miss anyway: {ordinary}.', { ordinary }));
   const simpleReason = { ...reasonOf({ kind: 'none', clause }), because };
   const reason = commandBlame
@@ -400,7 +400,7 @@ export function missedSafeTs(query: Query, traced: TracedOp) {
     shift !== null && lag.safeTs > 0 && shift.wanted <= lag.from
       ? shiftFinding(query, shift, statement)
       : findingOf(query, lag, statement, lag.from + shortfall);
-  const gap =
+  const lagSentence =
     lag.safeTs === 0
       ? t('{store} had no safe-ts.', { store })
       : t('{store}’s safe-ts was {time} behind, and the read’s timestamp was newer.', {
@@ -416,7 +416,7 @@ export function missedSafeTs(query: Query, traced: TracedOp) {
     );
   return {
     ...finding,
-    remarks: [gap, ...retries, ...finding.remarks],
+    remarks: [lagSentence, ...retries, ...finding.remarks],
     symptom: stepAt(miss, asSentence(statement)),
   };
 }

@@ -104,11 +104,11 @@ function narrowToRival(
   const { delay, suspects } = costliest;
   if (delay.cost !== 'conflict' && delay.cost !== 'lock') return { ...costliest, rivals: 0 };
   const alike = delays.filter((each) => awaitedKey(each) === awaitedKey(delay));
-  const [most = [], ...others] = groupByTime(
+  const [costliestWaits = [], ...others] = groupByTime(
     alike,
     ({ cause }) => ordinaryBlame(query, cause, region)?.suspect.cause.record.n,
   );
-  return { ...(longestOf(most, suspects) ?? costliest), rivals: others.length };
+  return { ...(longestOf(costliestWaits, suspects) ?? costliest), rivals: others.length };
 }
 
 /** Finds the cause of a wait when nothing disrupted the cluster: another request, a setting, an operator or chance. */
@@ -137,8 +137,8 @@ function attributeDelays(delays: readonly Delay[]): CostliestDelay | null {
   // quarter as much time as the longest wait, and any other command at least as much as that wait.
   const weight = isFault(commandOfCause(suspect.cause)) ? 4 * timeOf(topCharges) : timeOf(waits);
   // If the longest delay is a discarded transaction attempt, subtract the waits inside it before comparing.
-  const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;
-  if (weight < longest.time - shared) return longest;
+  const overlapTime = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;
+  if (weight < longest.time - overlapTime) return longest;
   const others = lesser.filter((each) => 10 * timeOf(each) >= timeOf(topCharges));
   const rest = others.map(([charge]) => charge.suspect);
   return longestOf(waits, [suspect, ...otherSuspects(suspect, rest)]);

@@ -199,9 +199,9 @@ function delayOf(
     (call) => call.n === facts.record || (call.from < to && call.to > from),
   );
   const [gap = null] = cost === 'leader' ? leaderGaps(query, facts.region ?? 0, segment) : [];
-  let found: readonly Cause[] | undefined;
+  let cachedCauses: readonly Cause[] | undefined;
   const because = (): readonly Cause[] =>
-    (found ??= pruneCauses(reasonsFor(query, segment, segmentCalls, gap), to));
+    (cachedCauses ??= pruneCauses(reasonsFor(query, segment, segmentCalls, gap), to));
   const roundTrip = 2 * (longestUsual(query, false, from) + longestUsual(query, true, from));
   const isShort =
     ORDINARY_WAITS.includes(cost) && to - from <= roundTrip && facts.error === undefined;
@@ -214,14 +214,15 @@ function delayOf(
   const about = { op, from, to, region, behind, key: lock?.key ?? null };
   const claims: WhyClaim[] =
     cost === 'network' || cost === 'disk' ? [] : [{ type: 'waited', wait: cost, ...about }];
-  const head =
+  const delayCause =
     lock === undefined
       ? cause(['waited', cost, from], record, segmentWords(query, segment), because)
       : lockCause(query, record, lock, because);
-  claims.push(...(head.claims ?? []));
-  return { ...segment, gap, cause: { ...head, took: to - from }, claims };
+  claims.push(...(delayCause.claims ?? []));
+  return { ...segment, gap, cause: { ...delayCause, took: to - from }, claims };
 }
 
+/** Finds a wait's causes. `cost` says what was awaited; trace.ts explains each value, such as `room` or `held`. */
 function reasonsFor(
   query: Query,
   segment: PathSegment,
@@ -232,7 +233,7 @@ function reasonsFor(
   const [first = client, second = client] = nodes;
   const { region = 0, index, lock } = facts;
   const span = { from, to };
-  const need = index === undefined ? 'answers' : { index };
+  const awaitedFromMajority = index === undefined ? 'answers' : { index };
   // A call may have been sent before the wait began, for example if it timed out.
   const callSpan = {
     from: Math.min(from, calls[0]?.from ?? from),
@@ -251,7 +252,7 @@ function reasonsFor(
       if (nodes.includes(client)) return withDetour(query, calls, faults);
       if (facts.region === undefined) return faults;
       // Also explain what delayed the other followers, since one slow follower matters only if none was faster.
-      return [...faults, ...noMajority(query, { store, region }, span, need)];
+      return [...faults, ...noMajority(query, { store, region }, span, awaitedFromMajority)];
     }
     case 'held':
       return [];
@@ -300,7 +301,7 @@ function reasonsFor(
     }
     case 'majority':
     case 'snapshot':
-      return noMajority(query, { store: first, region }, span, need);
+      return noMajority(query, { store: first, region }, span, awaitedFromMajority);
     case 'deposed': {
       const won = last(query, 'raft/became-leader', from, having({ region }, first));
       const nextLeader = lastElection(query, region, to)?.id.node ?? first;
@@ -420,8 +421,8 @@ function conflictOf(query: Query, { client, facts, from, to }: PathSegment): Cau
   const answers = during(query, 'network/sent', { from, to }, ({ event }) => event.to === client);
   const error = answers.flatMap(keyErrorsIn).findLast(({ kind }) => kind === facts.error);
   if (end === null) return [];
-  const first = error === undefined ? [] : cameFirst(query, error, end);
-  return first.length > 0 ? first : whyDiscarded(query, facts.error, end);
+  const winnerCauses = error === undefined ? [] : cameFirst(query, error, end);
+  return winnerCauses.length > 0 ? winnerCauses : whyDiscarded(query, facts.error, end);
 }
 
 type Lock = NonNullable<LeafSpan['facts']['lock']>;

@@ -130,9 +130,9 @@ function relevantRounds(
     const stopped = lane.slice(led + 1).find(({ kind }) => kind !== 'asleep' && kind !== 'leads');
     const former = led < 0 || stopped === undefined ? null : { store, until: stopped.from };
     const cut = cuts.find(({ from }) => won !== undefined && from >= won.to);
-    const problems = [former?.until, cut?.from].filter((at) => at !== undefined);
+    const troubleTimes = [former?.until, cut?.from].filter((at) => at !== undefined);
     const rounds = all.slice(won === undefined ? 0 : all.indexOf(won) + 1);
-    return { rounds, former, problems, since: won?.to ?? 0 };
+    return { rounds, former, problems: troubleTimes, since: won?.to ?? 0 };
   };
   const elections = all.filter(isElection);
   const latest = aftermath(elections.at(-1));
@@ -152,22 +152,22 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
   const cuts = cutOffs(records, stores);
   const episode = relevantRounds(voteRounds(run, region), spans, cuts);
   const rounds = episode.rounds.slice(-MAX_ROUNDS);
-  const problems = rounds.length === episode.rounds.length ? episode.problems : [];
-  const running = waitsOf([...spans.values()].flatMap((each) => each.slice(-1)));
-  const waits = rounds.length === 0 ? running : timersOf(rounds[0], spans);
+  const troubleTimes = rounds.length === episode.rounds.length ? episode.problems : [];
+  const runningTimers = waitsOf([...spans.values()].flatMap((each) => each.slice(-1)));
+  const waits = rounds.length === 0 ? runningTimers : timersOf(rounds[0], spans);
   const starts = [
     ...waits.map((wait) => wait.from),
-    ...problems.map((at) => at - LEAD_IN),
+    ...troubleTimes.map((at) => at - LEAD_IN),
     ...rounds.map((round) => round.from - LEAD_IN),
   ];
   const from = Math.max(episode.since, starts.length === 0 ? now - TAIL : Math.min(...starts));
-  const changes = [...rounds.map((round) => round.to), ...problems, from];
+  const changes = [...rounds.map((round) => round.to), ...troubleTimes, from];
   const heals = cuts.map((cut) => cut.to ?? from);
   const to = Math.min(now, Math.max(...changes, ...heals) + TAIL);
-  const newest = world.recovery.applied.findLast(
+  const newestPut = world.recovery.applied.findLast(
     (each) => each.region.id === region && each.content.type === 'put',
   )?.content;
-  const showsData = show.includes('only-stores') && newest?.type === 'put';
+  const showsData = show.includes('only-stores') && newestPut?.type === 'put';
   return {
     now,
     from,
@@ -191,7 +191,7 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
     hasMajority: regionStatus(world, region).kind !== 'no-majority',
     hasPreVote: world.settings['raftstore.prevote'],
     client: show.includes('client') ? clientOf(world, { from, to }) : null,
-    data: showsData ? dataOf(world, replicas, newest.key) : null,
+    data: showsData ? dataOf(world, replicas, newestPut.key) : null,
     show,
     highlight,
   };

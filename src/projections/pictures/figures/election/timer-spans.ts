@@ -122,22 +122,23 @@ function mergeIntoFollowing(spans: TimerSpan[], wait: TimerWait, at: Micros): vo
   } else spans.push({ kind: 'follows', from: wait.from, to: at, beats: [wait.from] });
 }
 
+/** Turns moments into spans. Each moment either leaves the current span open, or ends it and may begin the next. */
 function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): TimerSpan[] {
   const spans: TimerSpan[] = [];
-  let open: TimerSpan | null = null;
+  let currentSpan: TimerSpan | null = null;
   let role: Role = 'follower';
   for (const moment of moments) {
     const { at, timer, stops } = moment;
-    const before: Role = role;
+    const previousRole: Role = role;
     role = moment.role ?? role;
-    const wait: TimerWait | null = open?.kind === 'wait' ? open : null;
+    const wait: TimerWait | null = currentSpan?.kind === 'wait' ? currentSpan : null;
     const hasCampaigned = moment.role === 'pre-candidate' || moment.role === 'candidate';
-    const passedPreVote = before === 'pre-candidate' && role === 'candidate';
+    const passedPreVote = previousRole === 'pre-candidate' && role === 'candidate';
     const isSteered = moment.role === undefined && (moment.isSteered ?? timer?.isReset === false);
     let next: TimerSpan | null = null;
     if (stops !== undefined) next = stops === 'gone' ? null : { kind: stops, from: at, to: now };
     else if (role === 'leader') {
-      if (open?.kind === 'leads') continue;
+      if (currentSpan?.kind === 'leads') continue;
       next = { kind: 'leads', from: at, to: now, term: moment.term ?? 0 };
     } else if (timer === undefined) continue;
     else if (wait !== null && (isSteered || passedPreVote)) {
@@ -157,7 +158,7 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
         isStartedByLeader,
       };
     }
-    if (open !== null) open.to = at;
+    if (currentSpan !== null) currentSpan.to = at;
     if (wait !== null) {
       const hasRunOut = hasCampaigned && at >= wait.deadline - tick / 2;
       wait.end = hasRunOut ? 'ran-out' : next?.kind === 'wait' ? 'reset' : 'stopped';
@@ -165,7 +166,7 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
       if (isHeartbeat && at - wait.from <= gap) mergeIntoFollowing(spans, wait, at);
       // If a candidate loses its election immediately, extend the wait that it began as a candidate.
       else if (
-        before !== 'follower' &&
+        previousRole !== 'follower' &&
         next?.kind === 'wait' &&
         !next.isStartedByLeader &&
         !hasCampaigned
@@ -173,7 +174,7 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
         if (at - wait.from <= 2 * tick) next = { ...next, from: spans.pop()?.from ?? at };
     }
     if (next !== null) spans.push(next);
-    open = next;
+    currentSpan = next;
   }
   return spans;
 }

@@ -125,8 +125,8 @@ export function cardsOf(
   { region, hasAll, key, committed }: CardsOptions,
 ): StoreCard[] {
   const { world } = run;
-  const described = world.regions[region]?.region;
-  const members = described === undefined ? null : mapped(described).stores;
+  const regionMeta = world.regions[region]?.region;
+  const members = regionMeta === undefined ? null : mapped(regionMeta).stores;
   const leader = leaderOf(world, region)?.store ?? null;
   const running = (members ?? []).filter((store) => storeStatus(world, store).kind === 'running');
   const needed = leader === null ? running : [leader];

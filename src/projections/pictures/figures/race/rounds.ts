@@ -151,7 +151,7 @@ function raceAttemptOf(
   { show, isUnscripted }: FigureOptions,
 ): RaceAttempt {
   const txn = attempt.startTs === null ? null : txnOf(world, attempt.startTs);
-  const isLost = attempt.end === 'failed' || attempt.end === 'rolled-back';
+  const hasFailed = attempt.end === 'failed' || attempt.end === 'rolled-back';
   const error = txn?.conflict ? conflictOf(world, attempt) : null;
   const conflict = error && { key: error.key, cause: conflictCause(world, error) };
   const isDecided =
@@ -168,7 +168,7 @@ function raceAttemptOf(
     stamps,
     conflict,
     isCommitted: attempt.end === 'committed' || isDecided,
-    isWasted: isLost && (conflict !== null || isDeadlocked(attempt)),
+    isWasted: hasFailed && (conflict !== null || isDeadlocked(attempt)),
   };
 }
 
@@ -188,7 +188,7 @@ function keysShown(
   { show, highlight, isUnscripted }: FigureOptions,
 ): Bytes[] {
   const touched = attempts.flatMap(touchedBy);
-  const known = touched.length === 0 && setup !== null ? touchedBy(setup) : touched;
+  const defaultKeys = touched.length === 0 && setup !== null ? touchedBy(setup) : touched;
   const named = highlight.flatMap((ref) => /^(?:key|lock):(.+)$/.exec(ref)?.[1] ?? []).map(bytesOf);
   const uses = (attempt: RaceAttempt, key: Bytes): boolean =>
     touchedBy(attempt).includes(key) ||
@@ -197,12 +197,12 @@ function keysShown(
     new Set(attempts.filter((each) => uses(each, key)).map(({ client }) => client));
   const written = attempts.flatMap(({ writes }) => writes.map(([key]) => key));
   const contested = [...new Set([...written, ...touched])].filter((key) => usersOf(key).size > 1);
-  const prepared = setup === null ? [] : touchedBy(setup);
-  const others = show.includes('keys') ? [...known, ...prepared] : [];
+  const setupKeys = setup === null ? [] : touchedBy(setup);
+  const others = show.includes('keys') ? [...defaultKeys, ...setupKeys] : [];
   const locked = heldLocks(world).flatMap(({ key }) => (touched.includes(key) ? key : []));
   const newest = isUnscripted ? [...locked, ...attempts.toReversed().flatMap(touchedBy)] : [];
   const wanted = [...new Set([...named, ...newest, ...contested, ...others])];
-  return (wanted.length > 0 ? wanted.slice(0, KEYS_SHOWN) : known.slice(0, 1)).toSorted();
+  return (wanted.length > 0 ? wanted.slice(0, KEYS_SHOWN) : defaultKeys.slice(0, 1)).toSorted();
 }
 
 /** Picks the clients that get a lane. Idle clients fill up the minimum, so that lanes stay put when they start. */

@@ -91,16 +91,16 @@ function pairsOf({ request, outcome }: Operation): OpKeyValue[] {
 /** Returns the operations that have started. A commit represents the writes buffered before it. */
 function startedOpsOf({ ended, open }: ClientState): StartedOp[] {
   const started: StartedOp[] = [];
-  let freeAt = 0;
+  let previousEnd = 0;
   let begunAt = 0;
   let buffered: OpKeyValue[] = [];
   for (const operation of [...ended, ...open].toSorted((a, b) => a.op - b.op)) {
     const { request, startedAt, endedAt } = operation;
     const isSequential = SEQUENTIAL.test(request.type);
     const from = isSequential
-      ? Math.max(startedAt, Math.min(freeAt, endedAt ?? freeAt))
+      ? Math.max(startedAt, Math.min(previousEnd, endedAt ?? previousEnd))
       : startedAt;
-    if (isSequential) freeAt = endedAt ?? Infinity;
+    if (isSequential) previousEnd = endedAt ?? Infinity;
     if (request.type === 'begin') {
       begunAt = request.at === undefined ? from : 0;
       buffered = [];
@@ -137,7 +137,7 @@ function writesOf({ operation, from, pairs }: StartedOp): Write[] {
 function missedBy(
   { operation, asOf, pairs }: StartedOp,
   writes: readonly Write[],
-  known: Micros,
+  knownFrom: Micros,
 ): OpKeyValue | null {
   const [read] = pairs;
   if (read === undefined || read.value === null) return null;
@@ -148,9 +148,9 @@ function missedBy(
       (isAnyValue || value === read.value) && from <= (operation.endedAt ?? Infinity),
   );
   if (sources.length === 0) return null;
-  const written = Math.max(known, ...sources.map(({ to }) => to));
+  const lastSourceEnd = Math.max(knownFrom, ...sources.map(({ to }) => to));
   const [newest] = ofKey
-    .filter(({ from, to }) => from >= written && to <= asOf)
+    .filter(({ from, to }) => from >= lastSourceEnd && to <= asOf)
     .toSorted((a, b) => b.to - a.to);
   return newest === undefined ? null : { key: newest.key, value: newest.value };
 }
@@ -187,7 +187,7 @@ export function laneOperationsOf(
       servedTimes.set(`${event.client}#${event.request}`, at);
   const started = Object.values(world.clients).map(startedOpsOf);
   const writes = started.flat().flatMap(writesOf);
-  const known = knownSince(world);
+  const knownFrom = knownSince(world);
   return started
     .flatMap((ofClient) => ofClient.slice(-PER_CLIENT))
     .filter(({ operation }) => (operation.endedAt ?? now) >= since)
@@ -208,7 +208,7 @@ export function laneOperationsOf(
         store: status.kind === 'waiting' ? status.store : (served?.store ?? null),
         servedAt: servedTimes.get(`${client}#${calls.at(-1)}`) ?? null,
         isLocal: served?.path === 'local',
-        missed: kind === 'read' ? missedBy(each, writes, known) : null,
+        missed: kind === 'read' ? missedBy(each, writes, knownFrom) : null,
       };
     })
     .toSorted((a, b) => a.from - b.from || a.op - b.op);
