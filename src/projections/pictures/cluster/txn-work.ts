@@ -93,28 +93,30 @@ export function startingWork(world: World, operation: Operation, move: MoveReque
 
 const takesLocks = ({ kind }: TxnStage): boolean => kind === 'lock' || kind === 'prewrite';
 
+/** Builds a card's steps, and the lines from them to the locks or nodes that they wait for. */
 function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): ClientWork {
   const { client, move, txn, operation } = subject;
-  const names = stages.map((each) => stageStep(subject, each, each === stages.at(-1)));
-  const steps = names.map(
-    (name, i) => (txn && stages[i] && outcomeOf(world, txn, stages[i], name)) ?? name,
+  const plainSteps = stages.map((each) => stageStep(subject, each, each === stages.at(-1)));
+  const steps = plainSteps.map(
+    (plain, i) => (txn && stages[i] && outcomeOf(world, txn, stages[i], plain)) ?? plain,
   );
+  // The index of the stage in progress, or -1 if all are done.
   const step = stages.findIndex(({ isDone }) => !isDone);
-  const name = names[step];
+  const current = plainSteps[step];
   const stage = stages[step];
   const locks = lockWaits(world);
   const waits: WaitLine[] = [];
-  if (stage !== undefined && name !== undefined) {
-    const lock = txn?.endedAt === null && locks.find((wait) => wait.client === client);
-    const { state, note }: Progress = lock
-      ? { state: 'blocked', note: t('waits for {holder}', { holder: lock.holder.name }) }
+  if (stage !== undefined && current !== undefined) {
+    const wait = txn?.endedAt === null && locks.find((each) => each.client === client);
+    const { state, note }: Progress = wait
+      ? { state: 'blocked', note: t('waits for {holder}', { holder: wait.holder.name }) }
       : progressOf(world, subject, stage);
-    steps[step] = clientStep(withNote(name.words, note), state, name.shortWords);
-    if (lock) waits.push({ kind: 'waits', words: t('waits'), step, ...lock.place });
+    steps[step] = clientStep(withNote(current.words, note), state, current.shortWords);
+    if (wait) waits.push({ kind: 'waits', words: t('waits'), step, ...wait.place });
     // After a deadlock, keep showing the wait that would have completed the cycle, until the client moves on.
     const cycle = operation?.outcome?.status === 'failed' ? txn?.deadlock : null;
-    const refused = cycle && placeOfLock(world, cycle.key, cycle.lockTs);
-    if (refused) waits.push({ kind: 'waits', words: t('deadlock'), step, ...refused });
+    const cycleLock = cycle && placeOfLock(world, cycle.key, cycle.lockTs);
+    if (cycleLock) waits.push({ kind: 'waits', words: t('deadlock'), step, ...cycleLock });
   }
   const silent = waits.length === 0 ? silentNodeOf(world, subject) : null;
   if (silent !== null && stages.length > 0) {
@@ -123,7 +125,7 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
     const at = Math.max(0, stage === undefined ? stages.length - 1 : step - Number(isEarlier));
     const words = isPdNode(silent)
       ? t('no answer')
-      : withNote(names[at]?.words ?? '', t('no answer'));
+      : withNote(plainSteps[at]?.words ?? '', t('no answer'));
     waits.push({ kind: 'no-answer', words, step: at, node: silent });
   }
   for (const { holder, key, place } of locks) {
@@ -177,8 +179,10 @@ function outcomeOf(
   { state, words }: ClientStep,
 ): ClientStep | null {
   if (state === 'committed' && !keys.includes(txn.primary ?? '')) {
-    const met = txn.met.find(({ key, status }) => status === 'committed' && keys.includes(key));
-    const client = met?.client ?? txn.client;
+    const encounter = txn.met.find(
+      ({ key, status }) => status === 'committed' && keys.includes(key),
+    );
+    const client = encounter?.client ?? txn.client;
     if (client === txn.client) return null;
     const helped = t('{step}: {client} helped', { step: words, client });
     return clientStep(helped, state, t('{client} helped', { client }));
