@@ -98,35 +98,36 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let drawnKey = '';
   let changedAt = 0;
   let advancedAt = 0;
-  let isRequested = false;
-  let cancelDelay: Cancel | undefined;
+  let isFrameRequested = false;
+  let cancelIdleTimer: Cancel | undefined;
   let cancelBatch: Cancel | undefined;
+  // `runsByItself` means that frames advance time. `looking` is the past instant being shown, or null for the present.
   const isPlaying = (): boolean => session.runsByItself() || world.looking?.replaying === true;
   const wake = (): void => {
-    if (isRequested || signal.aborted) return;
-    cancelDelay?.();
+    if (isFrameRequested || signal.aborted) return;
+    cancelIdleTimer?.();
     const wallMs = wallClock.now();
     // Never idle in a hidden tab. The idle timer would keep firing there, whereas animation frames stop.
-    const delay =
+    const idleMs =
       document.hidden || wallMs - movedAt < IDLE_AFTER_MS ? 0 : idleDelayMs(session, world);
-    idling = delay > 0;
-    isRequested = !idling;
+    idling = idleMs > 0;
+    isFrameRequested = !idling;
     if (idling)
-      cancelDelay = wallClock.after(advancedAt + delay - wallMs, () =>
-        frame(wallClock.now(), delay),
+      cancelIdleTimer = wallClock.after(advancedAt + idleMs - wallMs, () =>
+        frame(wallClock.now(), idleMs),
       );
     else wallClock.nextFrame(frame);
   };
-  const frame = (wallMs: number, delay = 0): void => {
+  const frame = (wallMs: number, idleMs = 0): void => {
     // Clear the flag first, so that a change during this frame requests another one.
-    isRequested = false;
+    isFrameRequested = false;
     if (signal.aborted) return;
-    const wasDrawn = drawnAt > advancedAt;
+    const isLastAdvanceDrawn = drawnAt > advancedAt;
     cancelBatch?.();
     batching = mayBatch();
     if (batching) cancelBatch = wallClock.after(advancedAt + BATCH_MS - wallClock.now(), runBatch);
-    else advance(wallMs, delay);
-    if (delay > 0 && wasDrawn) wake();
+    else advance(wallMs, idleMs);
+    if (idleMs > 0 && isLastAdvanceDrawn) wake();
     else draw(wallMs);
   };
   const mayBatch = (): boolean =>
@@ -137,29 +138,30 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     // Allow up to two batches' worth of time, so that the engine can catch up if it was busy during the last one.
     advance(wallClock.now(), 2 * BATCH_MS);
   };
-  const advance = (wallMs: number, delay: number): void => {
+  const advance = (wallMs: number, sleptMs: number): void => {
     advancedAt = wallMs;
     try {
-      session.frame(wallMs, delay);
+      session.frame(wallMs, sleptMs);
     } catch (error) {
       reportFailure(error);
     }
   };
   const onRecords = (): void => {
     wake();
-    if (!isRequested) draw(wallClock.now());
+    if (!isFrameRequested) draw(wallClock.now());
   };
   const draw = (wallMs: number): void => {
     try {
       world.lookBack.frame(wallMs);
-      const pause = world.looking === null ? redrawDelay(session, world) : 0;
-      if (pause > 0) {
-        if (wallMs - drawnAt < pause) return wake();
+      const redrawGapMs = world.looking === null ? redrawDelay(session, world) : 0;
+      if (redrawGapMs > 0) {
+        if (wallMs - drawnAt < redrawGapMs) return wake();
         world.announce();
         // Wait until React has rendered.
         queueMicrotask(finishAnimations);
       } else if (idling || batching || !session.runsByItself()) world.announce();
       else {
+        // At normal speed, the panels update in rounds, a few per frame (`announceSome`), to keep each frame short.
         if (wallMs - notifiedAt >= PANELS_EVERY_MS) {
           notifiedAt = wallMs;
           world.announceStage();
@@ -186,15 +188,15 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     wakeFrameLoop();
   };
   const onPageHide = () => session.setVisible(false);
-  const stop = new AbortController();
-  const { signal } = stop;
+  const controller = new AbortController();
+  const { signal } = controller;
   document.addEventListener('visibilitychange', onVisibility, { signal });
   addEventListener('pagehide', onPageHide, { signal });
   addEventListener('pageshow', onVisibility, { signal });
   addEventListener('resize', wakeFrameLoop, { signal });
   document.fonts.addEventListener('loadingdone', wakeFrameLoop, { signal });
   // Wake the loop whenever the session's state, its records or `lookBack` change. A frame depends on nothing else.
-  const stops = [
+  const unsubscribers = [
     addPlayer(isPlaying),
     session.subscribe(wake),
     session.onRecords({ reset: wake, rewind: wake, records: onRecords }),
@@ -205,9 +207,9 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   wakers.add(wake);
   wake();
   return () => {
-    stop.abort();
+    controller.abort();
     cancelBatch?.();
     wakers.delete(wake);
-    for (const each of stops) each();
+    for (const each of unsubscribers) each();
   };
 }

@@ -117,7 +117,7 @@ function readSummary(): { summary: CourseProgress; unreadable: UnreadableItem | 
 const facts = storedCollection(KEY, (_, value) => ({ ok: true, value }));
 
 /** Returns either the facts that are stored, or those that could not be stored. */
-const factsByStorage = (areStored: boolean): string[] =>
+const factsWhereStored = (areStored: boolean): string[] =>
   facts.use
     .getState()
     .entries.flatMap(({ value, isStored }) => (isStored === areStored ? [value] : []));
@@ -135,10 +135,10 @@ export const useUnreadableProgress = create<{ readonly unreadable: UnreadableIte
 
 function refresh(last?: string): void {
   const { summary, unreadable } = readSummary();
-  const merged = factsByStorage(true).reduce(withFact, summary);
+  const merged = factsWhereStored(true).reduce(withFact, summary);
   const stored = last === undefined || last === merged.last ? merged : { ...merged, last };
   if (stored !== summary && unreadable === null) writeLocal('localStorage', KEY, stored);
-  const shown = factsByStorage(false).reduce(withFact, stored);
+  const shown = factsWhereStored(false).reduce(withFact, stored);
   const { lessons, challenges, hints = {}, missed = {} } = shown;
   useProgress.setState({ lessons, challenges, hints, missed, last: shown.last });
   useUnreadableProgress.setState({ unreadable });
@@ -148,14 +148,14 @@ refresh();
 facts.use.subscribe(() => refresh());
 onLanguageChange(() => refresh());
 
-function note(fact: Fact, lesson?: string): void {
+function note(fact: Fact, lastLesson?: string): void {
   const known = useProgress.getState();
   if (withFact(known, fact) !== known) {
     // Along with each new fact, retry any that failed to be stored earlier.
-    const refused = factsByStorage(false);
-    for (const name of [...refused, fact]) facts.put('', { name });
-    if (factsByStorage(false).length === 0) askToPersist();
-    else if (refused.length === 0)
+    const unstoredFacts = factsWhereStored(false);
+    for (const name of [...unstoredFacts, fact]) facts.put('', { name });
+    if (factsWhereStored(false).length === 0) askToPersist();
+    else if (unstoredFacts.length === 0)
       showNotice({
         topic: 'progress',
         text: t('Your new progress is not stored. {reason} It lasts until you close this tab.', {
@@ -163,7 +163,7 @@ function note(fact: Fact, lesson?: string): void {
         }),
       });
   }
-  refresh(lesson);
+  refresh(lastLesson);
 }
 
 export const noteAnswer = (id: string, step: string): void => note(`answered.${id}.${step}`, id);

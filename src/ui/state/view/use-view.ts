@@ -72,8 +72,10 @@ interface ViewFacts {
   readonly isBank: boolean;
 }
 
+/** Picks the view. `ring` shows a single Region's stores in a ring, and `weave` shows the whole cluster as a table. */
 function viewOf(facts: ViewFacts): ViewName {
-  const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
+  const { chosen, isDemo, scene, picture, tools, many: needsWholeCluster, calls, isBank } = facts;
+  // `preset` is the view that the lesson's picture asks for. `isWhole` asks for the table even before the first split.
   const { view: preset, isWhole, isPlain, topic } = resolveView(picture);
   // The lesson's figure overrides a chosen cluster view, so that zooming in on a Region cannot hide the next figure.
   const canOverride = chosen === null || (!isDemo && !isNonClusterView(chosen));
@@ -87,7 +89,7 @@ function viewOf(facts: ViewFacts): ViewName {
     scene === null ? calls && !isBank : preset === 'calls' && scene.challenge === null;
   if (isAboutCalls) return 'calls';
   if (isPlain && !topic && !tools) return 'ring';
-  return many || isWhole ? 'weave' : 'ring';
+  return needsWholeCluster || isWhole ? 'weave' : 'ring';
 }
 
 export function useView(): ViewName {

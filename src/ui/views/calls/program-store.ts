@@ -70,7 +70,7 @@ const REFRESH_MS = 250;
 /** The refresh interval while a tab catches up. It is long because redrawing rows costs more than replaying calls. */
 const CATCHING_UP_MS = 4000;
 
-const useLogVersion = create<{ readonly seen: string }>()(() => ({ seen: '' }));
+const useLogFingerprint = create<{ readonly seen: string }>()(() => ({ seen: '' }));
 /** All readers of the log share one timer, so that the explanation and the list show the same moment. */
 const watch = { readers: 0, stop: (): void => undefined };
 
@@ -84,22 +84,22 @@ function watchLog(live: Live): () => void {
     const isWaiting = (source.live.program?.open.length ?? 0) > 0;
     const isBusy = isBusyAt(logOf(live), source.liveAt());
     const seen = `${source.history} ${logOf(live).version} ${isBusy} ${isWaiting && source.liveAt()}`;
-    if (seen !== useLogVersion.getState().seen) useLogVersion.setState({ seen });
+    if (seen !== useLogFingerprint.getState().seen) useLogFingerprint.setState({ seen });
   };
-  const later = throttled(refresh);
-  const scheduleRefresh = (): void => later.request(REFRESH_MS);
+  const throttledRefresh = throttled(refresh);
+  const scheduleRefresh = (): void => throttledRefresh.request(REFRESH_MS);
   const unsubscribe = source.subscribe(scheduleRefresh);
   scheduleRefresh();
   return () => {
     unsubscribe();
-    later.cancel();
+    throttledRefresh.cancel();
   };
 }
 
 /** Re-renders when the log changes, and while a request is waiting for its response. */
 export function useCallLog(): CallLog {
   const live = useLive();
-  useLogVersion();
+  useLogFingerprint();
   useEffect(() => {
     // Watch the cluster of the most recently mounted component, because a lesson has a cluster of its own.
     watch.stop();

@@ -45,28 +45,29 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const hasNumbers = options.detail === 'numbers';
   const live = useLive();
   const detached = useDetached();
+  // `extras` (optional layers) and `tools` (dragging and fault tools) are null until they load, after the first screen.
   const extras = useExtras();
   const tools = useTools();
-  const frame = useGlide(props.layout, props.setting, isBusy, options.placing);
-  const { layout } = frame;
+  const glideFrame = useGlide(props.layout, props.setting, isBusy, options.placing);
+  const { layout } = glideFrame;
   const { plan, cards } = layout;
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
-  const step = useShownStep((shown) => shown.step);
+  const whyStep = useShownStep((shown) => shown.step);
   const linesOf = traffic?.trafficLines ?? pictureLinesOf;
-  const lines = linesOf(drawn, step, options.arrows, extras).filter(
+  const lines = linesOf(drawn, whyStep, options.arrows, extras).filter(
     ({ mark }) => mark !== 'thread' || options.hasMessages !== false,
   );
   const tags = options.tagsOf?.(cards) ?? options.tags;
-  const costs = useCosts();
-  const remarks = { ...(!options.isBare && overview.remarks), ...costs.regions };
+  const toolCosts = useCosts();
+  const remarks = { ...(!options.isBare && overview.remarks), ...toolCosts.regions };
   const [drag, beginDrag] = useDragAndDrop();
   const clicks = useClick((event) => handleClick(detached ?? live, drawn, options, event));
   const selection = useViewer((viewer) => viewer.selection);
   const previewed = useSplitPreview();
   const tiles = cards.flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
   const transactions = [...tiles.map(({ lock }) => lock), ...overview.clients];
-  const look = {
+  const cardStyle = {
     hasNumbers,
     hasTimer: !isBusy,
     hasLogMarks: options.hasLogMarks !== false,
@@ -80,7 +81,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
       style={{ width: plan.width, height: plan.height }}
       data-topic={plan.topic}
       data-shape={plan.shape}
-      data-gliding={frame.glide !== null || undefined}
+      data-gliding={glideFrame.glide !== null || undefined}
       onPointerDown={tools ? beginDrag : undefined}
       {...clicks}
     >
@@ -103,16 +104,16 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         extras && <extras.Actors {...drawn} />
       )}
       {traffic && <traffic.StoreLoads {...drawn} />}
-      <TransitionCards {...frame} />
+      <TransitionCards {...glideFrame} />
       <TopicFaces value={extras}>
         <ReplicaTable
           {...drawn}
-          look={look}
+          look={cardStyle}
           hidesRegion={options.hidesRegion === true}
           traffic={traffic}
           remarks={remarks}
-          costs={costs.stores}
-          outlined={frame.outlined}
+          costs={toolCosts.stores}
+          outlined={glideFrame.outlined}
         />
       </TopicFaces>
       <LineLayer lines={lines}>
@@ -148,8 +149,8 @@ function handleClick(
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.
   const isBackground = target instanceof Element && target.matches('.store-frame, .cluster-ground');
-  const closed = extrasNow()?.closedRows(drawn);
-  const stripe = closed?.find(({ box }) => y >= box.y && y < box.y + box.height);
+  const collapsedRows = extrasNow()?.closedRows(drawn);
+  const stripe = collapsedRows?.find(({ box }) => y >= box.y && y < box.y + box.height);
   if (isBackground && stripe !== undefined) {
     const { region } = stripe.row;
     if (isLive) setViewer({ region, selection: null });
@@ -159,7 +160,7 @@ function handleClick(
 }
 
 /** Elements that exist only during a transition: departing cards, and the leader's dark highlight moving to another store. */
-function TransitionCards({ layout: { boxes }, glide, part }: GlideFrame): ReactNode {
+function TransitionCards({ layout: { boxes }, glide, part: progress }: GlideFrame): ReactNode {
   if (glide === null) return null;
   const ghost = (id: string, look: StoreCardStyle, opacity: number): ReactNode => (
     <StoreCard
@@ -170,7 +171,7 @@ function TransitionCards({ layout: { boxes }, glide, part }: GlideFrame): ReactN
     />
   );
   return [
-    ...glide.leaving.map((card) => ghost(idOf.card(card), card.status, 1 - part ** 2)),
-    ...glide.elected.map((region) => ghost(idOf.leader(region), 'handover', 0.7 * (1 - part))),
+    ...glide.leaving.map((card) => ghost(idOf.card(card), card.status, 1 - progress ** 2)),
+    ...glide.elected.map((region) => ghost(idOf.leader(region), 'handover', 0.7 * (1 - progress))),
   ];
 }

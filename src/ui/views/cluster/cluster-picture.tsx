@@ -1,4 +1,6 @@
-// Draws the cluster or one of its Regions. It reads the model, decides what fits, and lays it out.
+// Draws the cluster, or one Region, with a row per key range and a column per store. It reads an overview of all rows,
+// picks the rows to open (the others collapse into stripes), plans their positions, and then lays out the open rows'
+// replicas (cards) and keys (tiles).
 
 import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -37,6 +39,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
   const { width, height, region, cast, favorsLeaders, hasCorner, canSteer } = props;
+  // Under load, `traffic` is a module that draws rates instead of keys. `extras` and `tools` are null until they load.
   const traffic = useTraffic(props);
   const { topic } = traffic ?? props;
   const detail = (traffic ? undefined : props.detail) ?? 'usual';
@@ -65,23 +68,25 @@ export const ClusterPicture = memo(function ClusterPicture(
     [baseOverview, clients, favorsLeaders],
   );
   const { rows, inUse } = overview;
+  // `attention` holds the keys and Regions that are selected or highlighted. `isTaught` means a lesson names a Region.
   const attention = useAttention(props.keys, topic);
-  const keys = useTableKeys(element, rows);
+  const keyboard = useTableKeys(element, rows);
   const [zoom, setZoom] = useState({ top: 0, share: 1 });
   const from = Math.round(zoom.top * rows.length);
   const to = Math.min(rows.length, Math.round((zoom.top + zoom.share) * rows.length));
   const [isHovered, setHovered] = useState(false);
-  const visible = rows.slice(from, to);
-  const rowsOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
+  const zoomedRows = rows.slice(from, to);
+  const startKeysOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
     regions.flatMap((id) => among.filter((row) => row.region === id).map((row) => row.startKey));
-  const chosen = [
-    ...[keys.row ?? [], rowsOf(props.regions ?? []), attention.keys]
+  // The start keys of the rows to open first: the one with keyboard focus, then those in the props or in `attention`.
+  const wantedRows = [
+    ...[keyboard.row ?? [], startKeysOf(props.regions ?? []), attention.keys]
       .flat()
-      .flatMap((bound) => rows[rowAt(rows, bound)]?.startKey ?? []),
-    ...rowsOf(attention.regions),
+      .flatMap((encodedKey) => rows[rowAt(rows, encodedKey)]?.startKey ?? []),
+    ...startKeysOf(attention.regions),
   ];
-  const isFocused =
-    chosen.length > 0 &&
+  const opensOnlyWanted =
+    wantedRows.length > 0 &&
     (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > LESSON_ROWS_MAX);
   // Prefer collapsed rows (stripes) if they have room for labels, because they are then as informative as full cards.
   const hasRoomForLabels =
@@ -93,51 +98,52 @@ export const ClusterPicture = memo(function ClusterPicture(
     [width, height, detail, spreadZones, hasCorner, canSteer],
   );
   const maxOpen =
-    traffic?.rowsThatFit(overview, size, new Set(chosen).size) ??
+    traffic?.rowsThatFit(overview, size, new Set(wantedRows).size) ??
     Math.min(
       rowsThatFit(overview, size),
-      isFocused || prefersStripes ? new Set(chosen).size : Infinity,
+      opensOnlyWanted || prefersStripes ? new Set(wantedRows).size : Infinity,
     );
-  const open = useOpenRows({
-    rows: visible.map(({ startKey }) => startKey),
+  // Any room that is left goes first to the `eventful` Regions, in which something is happening.
+  const openStartKeys = useOpenRows({
+    rows: zoomedRows.map(({ startKey }) => startKey),
     maxOpen,
-    chosen,
-    eventful: rowsOf(overview.eventful.slice(0, maxOpen), visible),
-    isFrozen: isHovered || keys.row !== null,
+    chosen: wantedRows,
+    eventful: startKeysOf(overview.eventful.slice(0, maxOpen), zoomedRows),
+    isFrozen: isHovered || keyboard.row !== null,
   });
   const plan = useMemo(() => {
-    const shown = overview.rows.filter(
-      (row, i) => (i >= from && i < to) || open.includes(row.startKey),
+    const drawnRows = overview.rows.filter(
+      (row, i) => (i >= from && i < to) || openStartKeys.includes(row.startKey),
     );
-    if (traffic) return traffic.planTraffic(overview, size, shown, open);
+    if (traffic) return traffic.planTraffic(overview, size, drawnRows, openStartKeys);
     const ring = isAboutRequests(overview) ? null : planRing(overview, size);
-    return ring ?? planColumns(overview, size, shown, open);
-  }, [overview, size, traffic, open, from, to]);
-  const shared = sharedSpace(plan);
-  const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
-  const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
+    return ring ?? planColumns(overview, size, drawnRows, openStartKeys);
+  }, [overview, size, traffic, openStartKeys, from, to]);
+  const cardCapacity = sharedSpace(plan);
+  const maxTiles = Math.max(cardCapacity.tiles, props.leastTiles ?? 0);
+  const tiles = Math.min(maxTiles, (props.isExcerpt && props.keys?.length) || Infinity);
   // By default, the `plain` picture does not highlight new values, as beginners never saw the initial writes.
   const { marksNews = detail !== 'plain', hidesDoom = false, isBare = false } = props;
-  const options = {
-    ...shared,
+  const cardOptions = {
+    ...cardCapacity,
     tiles,
     ...(traffic && { tiles: 0, cells: 0 }),
     marksNews,
     hidesDoom,
     isBare,
-    open,
+    open: openStartKeys,
     detail,
     inUse,
     chosen: attention.keys,
   };
-  const opened = usePacedModel(
+  const openRows = usePacedModel(
     isThrottled,
-    (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, options)),
-    [topic, ...Object.values(options)],
+    (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, cardOptions)),
+    [topic, ...Object.values(cardOptions)],
   );
   const layout = useMemo(
-    () => layoutCards(plan, favorsLeaders ? withEmphasis(opened) : opened),
-    [plan, opened, favorsLeaders],
+    () => layoutCards(plan, favorsLeaders ? withEmphasis(openRows) : openRows),
+    [plan, openRows, favorsLeaders],
   );
   const onPointerOver = ({ target }: SyntheticEvent): void =>
     setHovered(target instanceof Element && target.closest(IN_ROWS) !== null);
@@ -152,17 +158,17 @@ export const ClusterPicture = memo(function ClusterPicture(
         style={{ height: px(height) }}
         data-x={plan.width > width || undefined}
         data-y={plan.height > height || undefined}
-        onKeyDown={keys.onKeyDown}
+        onKeyDown={keyboard.onKeyDown}
         onBlur={({ currentTarget, relatedTarget }) =>
-          currentTarget.contains(relatedTarget) || keys.leave()
+          currentTarget.contains(relatedTarget) || keyboard.leave()
         }
-        onPointerDown={keys.leave}
+        onPointerDown={keyboard.leave}
         onPointerOver={onPointerOver}
         onPointerLeave={() => setHovered(false)}
       >
         <ClusterDrawing
           overview={overview}
-          rows={opened.rows}
+          rows={openRows.rows}
           layout={layout}
           setting={`${width} ${height} ${source.history} ${to - from < rows.length && from}`}
           pointedAt={attention.regions}

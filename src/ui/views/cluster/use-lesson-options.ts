@@ -37,7 +37,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
   const live = useLive();
   const state = useScene();
   const isPresented = useRoute((route) => route.present === true) && !state.scene?.challenge;
-  const chosen = usePresentation((presentation) => presentation.chosen);
+  const presenterChoice = usePresentation((presentation) => presentation.chosen);
   const hasTools = useRoute((route) => route.tools === true) && !isPresented;
   const hasManyRegions = useManyRegions();
   return useMemo(() => {
@@ -52,8 +52,8 @@ export function useLessonOptions(): Partial<PictureOptions> {
       (picture === 'bank' || (!hasManyRegions && (isPlain || comesBefore(state.scene.id, 'pd'))));
     // In a presentation, the question counts as open only after the presenter has moved past its introduction.
     const asking = state.asking && (!isPresented || isQuestionShown(state));
-    const marked = markedOf(state, isPresented ? chosen : null);
-    const tags = tagsOf({ ...state, asking }, marked, isPresented);
+    const markedOption = markedOf(state, isPresented ? presenterChoice : null);
+    const tags = tagsOf({ ...state, asking }, markedOption, isPresented);
     const arrows = isPlain ? refusedVoteArrows(live, state) : NONE;
     // If the user switches pictures around a question, hide the notes, which could give away the answer.
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
@@ -81,7 +81,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
         return isAnswer;
       },
     };
-  }, [live, state, isPresented, chosen, hasTools, hasManyRegions]);
+  }, [live, state, isPresented, presenterChoice, hasTools, hasManyRegions]);
 }
 
 const pointsAtLog = ({ highlight }: SceneStep): boolean =>
@@ -99,33 +99,33 @@ function isRelevant(state: SceneState, flight: Flight, hasManyRegions: boolean):
 
 /** Tags the stores that answer a question: the options while it is open, and then the chosen and correct answers. */
 function tagsOf(
-  { scene, steps, asking, phase, answers, world }: SceneState,
-  marked: string | null,
+  { scene, steps, asking, phase, answers, world: alternativeRun }: SceneState,
+  markedOption: string | null,
   isPresented: boolean,
 ): Tags {
   // Omit “your answer” in a presentation, where the list of options shows the choice and the label would cover messages.
-  const yours = { look: 'chosen', words: isPresented ? null : t('your answer') } as const;
+  const chosenTag = { look: 'chosen', words: isPresented ? null : t('your answer') } as const;
   const next = scene?.script[steps.length];
   if (asking || phase === 'running')
     return Object.fromEntries(
       (next?.ask?.options ?? []).map(({ id }) => [
         id,
-        id === marked ? yours : { look: 'option', words: null },
+        id === markedOption ? chosenTag : { look: 'option', words: null },
       ]),
     );
   const step = steps.at(-1);
-  if (step === undefined || step.answer === null || world !== null) return {};
+  if (step === undefined || step.answer === null || alternativeRun !== null) return {};
   const tag = scene?.script[steps.length - 1]?.ask?.tag ?? null;
   return {
-    [answers[step.id] ?? step.answer]: yours,
+    [answers[step.id] ?? step.answer]: chosenTag,
     [step.answer]: { look: 'right', words: scene && tag && sceneText(scene, tag) },
   };
 }
 
 /** Arrows that show a rejected vote again, while the user reads why a store was the right answer to a question. */
 function refusedVoteArrows({ source, session }: Live, state: SceneState): readonly Arrow[] {
-  const { steps, world, asking, phase, touched } = state;
-  const isAnswered = (steps.at(-1)?.answer ?? '') in source.live.nodes && world === null;
+  const { steps, world: alternativeRun, asking, phase, touched } = state;
+  const isAnswered = (steps.at(-1)?.answer ?? '') in source.live.nodes && alternativeRun === null;
   if (!isAnswered || asking || phase !== 'standing' || touched) return NONE;
   const vote = refusedVote(source.live, session.kept(), (steps.at(-2)?.at ?? 0) * 1000);
   if (vote === null) return NONE;

@@ -47,26 +47,26 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
     ? Number(highlightedEntry.split(':')[1])
     : Math.max(...rows.map(({ entry }) => entry ?? 0));
   const entry = selected ?? log.find(({ index }) => index === (open ? open.entry : defaultIndex));
-  const linked = rows.filter((row) => row.entry === entry?.index);
-  // Show unapplied rows only for the linked entry, so that a long backlog does not bury the stored rows.
-  const drawn = families.map((family) => ({
+  const linkedRows = rows.filter((row) => row.entry === entry?.index);
+  // Show `logged` (not yet applied) rows only for the linked entry, so that a backlog does not bury the stored rows.
+  const drawnFamilies = families.map((family) => ({
     ...family,
-    rows: [...family.logged.filter((row) => linked.includes(row)), ...family.rows].toSorted(
+    rows: [...family.logged.filter((row) => linkedRows.includes(row)), ...family.rows].toSorted(
       (a, b) => compareBytes(a.stored[0], b.stored[0]),
     ),
   }));
-  const tone = linked.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
+  const tone = linkedRows.some((row) => row.lock && row.durability !== 'removed') ? 'lock' : 'ink';
   const idPrefix = useId();
   const root = useRef<HTMLDivElement>(null);
-  const revealed = useRef('');
+  const lastScrollKey = useRef('');
   const highlightedRow = useScene((state) =>
     highlightShown(state).find((ref) => /^(?:key|lock):/.test(ref)),
   );
   useLayoutEffect(() => {
     // Scroll only when one of these changes, so that the lists otherwise stay where the user left them.
-    const scrollKey = [entry?.index, linked[0]?.id, picked, log.at(-1)?.index, width].join();
-    if (scrollKey !== revealed.current) revealLinked(root.current, picked === null);
-    revealed.current = scrollKey;
+    const scrollKey = [entry?.index, linkedRows[0]?.id, picked, log.at(-1)?.index, width].join();
+    if (scrollKey !== lastScrollKey.current) revealLinked(root.current, picked === null);
+    lastScrollKey.current = scrollKey;
     drawLinks(root.current);
   });
   useLayoutEffect(() => {
@@ -127,8 +127,8 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
         </div>
       </div>
       <p className="inside-link" data-tone={tone} role="status">
-        {entry && linked.length > 0 && <span>{linkWords(entry.index, linked)}</span>}
-        {entry && linked.length === 0 && <span>{rowlessWords(entry)}</span>}
+        {entry && linkedRows.length > 0 && <span>{linkWords(entry.index, linkedRows)}</span>}
+        {entry && linkedRows.length === 0 && <span>{rowlessWords(entry)}</span>}
         {open && !entry && (
           <span>{t('the entry that wrote this row is not in the log above')}</span>
         )}
@@ -137,7 +137,7 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
         <h3>
           {t('Sorted map')} <span>{t('three column families')}</span>
         </h3>
-        {drawn.map(({ cf, about, rows: familyRows, unlisted }) => (
+        {drawnFamilies.map(({ cf, about, rows: familyRows, unlisted }) => (
           <div
             key={cf}
             className="inside-family"
@@ -154,7 +154,7 @@ export function OnDisk({ inside, initialKey, width }: Props): ReactNode {
                   key={row.id}
                   row={row}
                   open={familyRows.find((each) => each === open)}
-                  isLinked={linked.includes(row)}
+                  isLinked={linkedRows.includes(row)}
                   isFirst={i === 0}
                   pick={pick}
                 />

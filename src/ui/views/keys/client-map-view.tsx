@@ -112,6 +112,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const hasEpoch = !useIsAhead('mark:epoch');
   const model = useModel((world) => clientMapOf(world, client, hasEpoch), [client, hasEpoch]);
   const [picked, pick] = useState<MapKey | null>(null);
+  // `sought` is the key of the client's newest request, with the row of the Region that really holds it.
   const { sought, regions, calls } = model;
   const { wide, low, isBrief, fontSize, pitch, minHeight } = measuresOf(props, model);
   const verdict = clientMapVerdict(model);
@@ -130,7 +131,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const shows = (from: number, to = from): boolean => scroll.shows(from * pitch, (to + 4) * pitch);
   const cells = cellsOf(model).filter(({ from, to }) => shows(from, to));
   const firstKey = regions.flatMap(({ keys }) => keys)[0] ?? { space: 'raw' as const, key: 'ann' };
-  const indexes = [...calls.keys()];
+  const callIndexes = [...calls.keys()];
   // Untranslated: this is CSS.
   const gridTemplateRows = `repeat(${regions.length}, minmax(${pitch}px, auto))`;
   return (
@@ -202,7 +203,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
                 <Calls
                   key={row}
                   model={model}
-                  only={indexes.filter((i) => callRows[i] === row)}
+                  only={callIndexes.filter((i) => callRows[i] === row)}
                   style={rowsOf(row)}
                 />
               ))}
@@ -213,7 +214,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
       {!wide && (
         <Calls
           model={model}
-          only={indexes.slice(isBrief ? -2 : -3)}
+          only={callIndexes.slice(isBrief ? -2 : -3)}
           aria-label={t('The newest request')}
         />
       )}

@@ -52,17 +52,17 @@ function trialsOf(live: KeyPlacement, typed: ScanRange | null): PlacementTrial[]
 
 export function RangeOrHashView({ width, height, question, step, projected }: PictureProps) {
   const live = useModel(placed);
-  const ranges = useModel(namesOf).map((names) => names[width < 960 ? 1 : 0] ?? '');
+  const rangeLabels = useModel(namesOf).map((names) => names[width < 960 ? 1 : 0] ?? '');
   const [edited, setEdited] = useChoice<ScanRange>(step);
   const [hovered, hover] = useState<Bytes | null>(null);
   // A phone has room for either the scan or the writes. It shows the writes until the user returns to the scan.
   const [prefersScan, setPrefersScan] = useChoice<boolean>(step);
   const isEditable = question !== 'open' && !projected;
-  const typed = isEditable && live.scan !== null ? edited : null;
-  const [hashed, copy] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
-  const byRange = typed !== null && copy?.ok === true ? copy.placement : live;
-  const byHash = hashed?.ok === true ? hashed.placement : null;
-  const hashes = byHash?.regions.map((_, hash, all) =>
+  const typedScan = isEditable && live.scan !== null ? edited : null;
+  const [hashTrial, copy] = useTrials(useMemo(() => trialsOf(live, typedScan), [live, typedScan]));
+  const byRange = typedScan !== null && copy?.ok === true ? copy.placement : live;
+  const byHash = hashTrial?.ok === true ? hashTrial.placement : null;
+  const hashLabels = byHash?.regions.map((_, hash, all) =>
     all.length === 1 ? t('all keys') : t('hash {hash}', { hash }),
   );
   const narrow = width < 600;
@@ -88,7 +88,7 @@ export function RangeOrHashView({ width, height, question, step, projected }: Pi
     { keys: live.regions.flatMap(({ keys }) => keys).length, regions: live.regions.length },
   );
   const shared = {
-    scan: typed ?? live.scan,
+    scan: typedScan ?? live.scan,
     narrow,
     hovered,
     hover,
@@ -104,12 +104,12 @@ export function RangeOrHashView({ width, height, question, step, projected }: Pi
       data-low={height < 700 || undefined}
       style={style}
     >
-      <Side by="range" placement={byRange} labels={ranges} {...shared} />
+      <Side by="range" placement={byRange} labels={rangeLabels} {...shared} />
       <Side
         by="hash"
         placement={byHash}
-        labels={hashes ?? []}
-        problem={hashed?.ok === false ? hashed.reason : t('The second cluster is starting.')}
+        labels={hashLabels ?? []}
+        problem={hashTrial?.ok === false ? hashTrial.reason : t('The second cluster is starting.')}
         {...shared}
       />
       {/* Show an overall verdict only until the first scan. After that, each cluster shows its own. */}

@@ -98,42 +98,42 @@ function measuresOf(
 export function RowsOnDiskView(props: PictureProps) {
   const model = useModel(rowsOnDiskModel);
   const { safePoint, newest } = model;
-  const first = model.rows[0] ? { key: model.rows[0].key, at: newest } : null;
-  const read = useModel(newestRead);
-  const [reading, choose] = useSeek<VersionRead>(props, first && read, first);
-  const key = reading?.key ?? null;
-  useRequestedRead(key, choose);
-  const position = reading?.at ?? 0;
-  const landing = useModel(
+  const defaultRead = model.rows[0] ? { key: model.rows[0].key, at: newest } : null;
+  const clientRead = useModel(newestRead);
+  const [shownRead, setRead] = useSeek<VersionRead>(props, defaultRead && clientRead, defaultRead);
+  const key = shownRead?.key ?? null;
+  useRequestedRead(key, setRead);
+  const readAt = shownRead?.at ?? 0;
+  const seekResult = useModel(
     (world) => {
       if (key === null) return null;
-      const sought = { key, at: position };
+      const sought = { key, at: readAt };
       return { ...seekResultOf(world, sought), atLock: lockWords(world, sought) };
     },
-    [key, position],
+    [key, readAt],
   );
   const span = useMemo(() => axisRangeOf(model, key), [model, key]);
   const dims = measuresOf(props, model.rows.length, span);
-  const { rows, place } = reading ? withSought(model.rows, reading) : { ...model, place: -1 };
+  const { rows, place } = shownRead ? withSought(model.rows, shownRead) : { ...model, place: -1 };
   const tops = topsOf(rows, dims.pitch);
-  const top = tops[place] ?? 0;
+  const seekTop = tops[place] ?? 0;
   const scroll = useScrollWindow(
     props.height,
-    reading && [top - dims.pitch, top + 2 * dims.pitch],
-    `${position} ${key}`,
+    shownRead && [seekTop - dims.pitch, seekTop + 2 * dims.pitch],
+    `${readAt} ${key}`,
   );
   const height = (tops.at(-1) ?? 0) + dims.pitch;
   const { axis } = dims;
   const hasAxis = !useIsAhead('mark:bars') && rows.length > 0;
-  const bars = dims.size !== 'narrow' && hasAxis;
+  const showsBars = dims.size !== 'narrow' && hasAxis;
   const { from, to } = axis.range;
-  const handle: HandlePlacement<number> | null = reading && {
+  const handle: HandlePlacement<number> | null = shownRead && {
     control: {
       // Extend the range to include the current read, because a client's read may lie outside the axis.
-      values: range(Math.min(from, position), Math.max(to, position) + 1),
-      value: position,
+      values: range(Math.min(from, readAt), Math.max(to, readAt) + 1),
+      value: readAt,
       label: (value) => t('Read at {at}', { at: value }),
-      move: (requested) => choose({ ...reading, at: clamp(from, requested, to) }),
+      move: (requested) => setRead({ ...shownRead, at: clamp(from, requested, to) }),
     },
     spot: (value) => ({ x: clampedX(axis, value), y: dims.head - 46 }),
   };
@@ -145,19 +145,19 @@ export function RowsOnDiskView(props: PictureProps) {
       event.key === 'ArrowUp'
         ? model.rows.findLast((each) => each.key < key)
         : model.rows.find((each) => each.key > key);
-    if (row !== undefined) choose({ key: row.key, at: position });
+    if (row !== undefined) setRead({ key: row.key, at: readAt });
   };
   // End the read's timestamp line at the last row, or it would seem to point at the safe point's label.
   const lineEnd = (tops.at(-1) ?? 0) + dims.rowHeight / 2;
-  const description = landing ? paragraph([landing.sentence, landing.atLock]) : undefined;
+  const description = seekResult ? paragraph([seekResult.sentence, seekResult.atLock]) : undefined;
   useHeadline({
     what: t('Each version of a key is a row on disk.'),
     then: description ?? t('Only transactions write versions. A raw key has just one value.'),
   });
-  const isRejected = landing?.outcome === 'rejected';
-  const collectTo = Math.min(position, newest);
+  const isRejected = seekResult?.outcome === 'rejected';
+  const collectTo = Math.min(readAt, newest);
   // Untranslated: this is a console line.
-  const collect = [`gc to ${collectTo}`];
+  const gcLines = [`gc to ${collectTo}`];
   if (rows.length === 0 && props.tools) return <Empty />;
   return (
     <RowsFrame dims={dims} gap={model.gap}>
@@ -167,7 +167,7 @@ export function RowsOnDiskView(props: PictureProps) {
             <Heading left={dims.left} title={t('Rows on disk')}>
               {t('by key, then newest first')}
             </Heading>
-            {bars && (
+            {showsBars && (
               <Heading left={axis.left} title={t('Which reads see each row')}>
                 {dims.head > 110 && t('by timestamp')}
               </Heading>
@@ -179,7 +179,7 @@ export function RowsOnDiskView(props: PictureProps) {
           </>
         )}
         {hasAxis && (
-          <Ruler axis={axis} marked={[position, safePoint]} onRead={handle?.control.move} />
+          <Ruler axis={axis} marked={[readAt, safePoint]} onRead={handle?.control.move} />
         )}
         {hasAxis && handle !== null && (
           <Handle
@@ -199,8 +199,8 @@ export function RowsOnDiskView(props: PictureProps) {
         name={t('Versions, by key and newest first')}
         style={{ height }}
       >
-        {bars && <SafePointArea axis={axis} safePoint={safePoint} />}
-        {bars && handle !== null && <ReadLine {...handle} axis={axis} height={lineEnd} />}
+        {showsBars && <SafePointArea axis={axis} safePoint={safePoint} />}
+        {showsBars && handle !== null && <ReadLine {...handle} axis={axis} height={lineEnd} />}
         <ul aria-label={t('Versions')}>
           {rows.map(
             (row, i) =>
@@ -209,40 +209,40 @@ export function RowsOnDiskView(props: PictureProps) {
                   key={row.id}
                   row={row}
                   dims={dims}
-                  bars={bars}
+                  bars={showsBars}
                   safePoint={safePoint}
                   top={tops[i] ?? 0}
                   startsKey={i > 0 && rows[i - 1]?.key !== row.key}
-                  readAt={row.id === landing?.row ? position : null}
-                  lineAt={reading?.at ?? null}
-                  onPick={reading === null ? undefined : () => choose(readingOf(row, reading))}
+                  readAt={row.id === seekResult?.row ? readAt : null}
+                  lineAt={shownRead?.at ?? null}
+                  onPick={shownRead === null ? undefined : () => setRead(readingOf(row, shownRead))}
                 />
               ),
           )}
         </ul>
-        {bars && (isRejected || landing?.outcome === 'locked') && (
-          <div className="keys-line" style={{ top }} aria-hidden="true">
+        {showsBars && (isRejected || seekResult?.outcome === 'locked') && (
+          <div className="keys-line" style={{ top: seekTop }} aria-hidden="true">
             <ReadLabel
               axis={axis}
-              at={position}
+              at={readAt}
               text={isRejected ? t('rejected') : t('locked')}
               tone={isRejected ? 'fault' : 'lock'}
             />
           </div>
         )}
-        {landing !== null && (
-          <SeekMarks rows={rows} tops={tops} place={place} landing={landing} dims={dims} />
+        {seekResult !== null && (
+          <SeekMarks rows={rows} tops={tops} place={place} landing={seekResult} dims={dims} />
         )}
       </ScrollingList>
       <div className="keys-foot">
-        <SafePointLabel axis={bars ? axis : null} safePoint={safePoint} />
-        {props.tools && reading !== null && collectTo > (safePoint ?? 0) && (
-          <RunButton lines={collect}>
+        <SafePointLabel axis={showsBars ? axis : null} safePoint={safePoint} />
+        {props.tools && shownRead !== null && collectTo > (safePoint ?? 0) && (
+          <RunButton lines={gcLines}>
             {t('Collect garbage up to {collectTo}', { collectTo })}
           </RunButton>
         )}
       </div>
-      <PictureVerdict verdict={landing?.sentence ?? versionsVerdict(model)} />
+      <PictureVerdict verdict={seekResult?.sentence ?? versionsVerdict(model)} />
     </RowsFrame>
   );
 }
@@ -291,15 +291,15 @@ function VersionItem(props: ItemProps): ReactNode {
   const { axis } = dims;
   const mark = row.removed ? 'removed' : readAt === null ? row.kind : 'found';
   const state = versionState(row, readAt !== null);
-  const stays = stayWords(row, safePoint);
+  const stayReason = stayWords(row, safePoint);
   const bar = bars && hasBar(row);
   const hasLabel = readAt !== null && row.kind === 'value';
   const end = barEnd(axis, row.to);
   // Keep the note clear of the value's label, the safe point's line and the read line.
   const free = Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
-  const line = lineAt === null ? -Infinity : axis.x(lineAt);
-  const noteFrom = line < free + SHORT_NOTE ? Math.max(free, line + 12) : free;
-  const noteEnd = line > noteFrom ? line : axis.right + dims.margin;
+  const readLineX = lineAt === null ? -Infinity : axis.x(lineAt);
+  const noteFrom = readLineX < free + SHORT_NOTE ? Math.max(free, readLineX + 12) : free;
+  const noteEnd = readLineX > noteFrom ? readLineX : axis.right + dims.margin;
   const noteWidth = bar ? noteEnd - noteFrom : 0;
   return (
     <li className="keys-line" style={{ top }} onClick={onPick}>
@@ -327,11 +327,11 @@ function VersionItem(props: ItemProps): ReactNode {
           {hasLabel && <ReadLabel axis={axis} at={readAt} text={row.value} tone="commit" />}
         </div>
       )}
-      {(stays !== null || row.removed) && (
+      {(stayReason !== null || row.removed) && (
         <p className="keys-stays" style={bar ? { left: Math.min(noteFrom, axis.right - 64) } : {}}>
           {row.removed ? t('removed') : <strong>{t('Must stay')}</strong>}{' '}
           <small className={noteWidth < 160 || dims.rowHeight < 32 ? 'unseen' : undefined}>
-            {stays}
+            {stayReason}
           </small>
         </p>
       )}

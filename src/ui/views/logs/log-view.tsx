@@ -38,13 +38,13 @@ export function LogView({ size, without }: Props): ReactNode {
   const count = clamp(1, Math.floor((size.width - card - 16) / cell), last - first + 1);
   const newest = last - count + 1;
   const [scrolledTo, setScrolledTo] = useState(Infinity);
-  const from = clamp(first, scrolledTo, newest);
-  const older = from - first;
+  const windowStart = clamp(first, scrolledTo, newest);
+  const older = windowStart - first;
   const showFrom = (index: number): void => setScrolledTo(index >= newest ? Infinity : index);
   const scroll = useScrollByEntries(cell, older, (before) => showFrom(first + before));
   const rows = useStageModel(
-    (world, _now, region) => logRows(world, region, from, count),
-    [from, count],
+    (world, _now, region) => logRows(world, region, windowStart, count),
+    [windowStart, count],
   ).filter(({ store }) => shown.includes(store));
   const selected = useViewer(({ selection }) =>
     selection?.type === 'entry' ? selection.index : null,
@@ -62,7 +62,7 @@ export function LogView({ size, without }: Props): ReactNode {
     // Focus the container, because a focused cell may scroll out of the window.
     scroll.ref.current?.focus();
     choose(index);
-    showFrom(clamp(index - count + 1, from, index));
+    showFrom(clamp(index - count + 1, windowStart, index));
   };
   return (
     <div

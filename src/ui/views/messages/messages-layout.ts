@@ -32,7 +32,6 @@ export interface MessagesLayout {
   readonly top: number;
   readonly height: number;
   readonly laneY: ReadonlyMap<NodeId, number>;
-  /** The messages and marks to draw. */
   readonly placedItems: readonly PlacedItem[];
 }
 
@@ -66,14 +65,14 @@ export function layOutMessages(
     const from = laneY.get(item.from)!;
     const to = laneY.get(item.to)!;
     const ended = item.end !== null && item.end.at <= span.to ? item.end : null;
-    const last = ended?.lost === true ? to - Math.sign(to - from) * SHORT_OF_LANE : to;
+    const endY = ended?.lost === true ? to - Math.sign(to - from) * SHORT_OF_LANE : to;
     // A message that is held back has no arrival time, so draw it halfway to its receiver.
     const due = item.end?.at ?? item.due ?? 2 * span.to - item.at;
     const yAt = (at: number): number =>
-      from + (last - from) * Math.min(1, Math.max(0, (at - item.at) / Math.max(1, due - item.at)));
+      from + (endY - from) * Math.min(1, Math.max(0, (at - item.at) / Math.max(1, due - item.at)));
     const end = ended === null ? 'open' : ended.lost ? 'lost' : 'arrived';
     const x2 = xAt(axis, ended?.at ?? span.to);
-    const y2 = ended === null ? yAt(span.to) : last;
+    const y2 = ended === null ? yAt(span.to) : endY;
     const n = ended === null ? item.n : recordOf(item);
     return { item, n, x1: x, y1: yAt(span.from), x2, y2, end };
   });

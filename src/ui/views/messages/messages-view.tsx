@@ -65,16 +65,16 @@ export function MessagesView({
   const heartbeats = useMessagesView((state) => state.heartbeats);
   const capacity = Math.max(12, Math.round((width - 150) / ITEM_WIDTH));
   useEffect(() => setMessagesOptions(live, { capacity }), [live, capacity]);
-  const n = useViewer(({ selection }) => selectedRecord(selection));
-  useEffect(() => reveal(live, n, capacity), [live, n, capacity]);
+  const selectedNumber = useViewer(({ selection }) => selectedRecord(selection));
+  useEffect(() => reveal(live, selectedNumber, capacity), [live, selectedNumber, capacity]);
 
   const shown = visibleMessages(live);
   const { span } = shown;
-  const selected = useViewer(({ selection }) => selection?.via?.text);
-  useHeadline(headlineOf(selected, instantOf(live, n)));
+  const selectedText = useViewer(({ selection }) => selection?.via?.text);
+  useHeadline(headlineOf(selectedText, instantOf(live, selectedNumber)));
   const isNarrow = width < 560;
   const zoom = (factor: number): void => {
-    const middle = instantOf(live, n) ?? (span.from + span.to) / 2;
+    const middle = instantOf(live, selectedNumber) ?? (span.from + span.to) / 2;
     const half = Math.max(1000, ((span.to - span.from) * factor) / 2);
     setRange(live, { from: middle - half, to: middle + half });
   };
@@ -193,7 +193,7 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   );
   const selection = useViewer((viewer) => viewer.selection) ?? whySubject;
   const n = selectedRecord(selection);
-  const past = useMemo(() => (n === null ? null : pastOf(session.kept(), n)), [session, n]);
+  const causalPast = useMemo(() => (n === null ? null : pastOf(session.kept(), n)), [session, n]);
   const reasons = useMemo(
     () => (selection === null || n === null ? [] : answerAbout(live, selection).chain),
     [live, selection, n],
@@ -213,7 +213,7 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
     null;
   const isSolid = (figure: PlacedItem): boolean => {
     const { item } = figure;
-    if (past === null || figure === selected || isItemInPast(past, item)) return true;
+    if (causalPast === null || figure === selected || isItemInPast(causalPast, item)) return true;
     return item.type === 'mark' && reasons.some((step) => step.n === item.command);
   };
   const choose = (figure: PlacedItem | null): void => {

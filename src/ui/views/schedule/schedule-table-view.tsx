@@ -145,19 +145,20 @@ export function ScheduleTableView(props: Props): ReactNode {
   );
 }
 
+/** Builds the table's rows, headers and footer. Its columns are keyed by client, and each client runs one transaction. */
 function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TableParts {
   const { schedule, table = NO_ROWS, roles, onFold, onWhy, onEdit, canAdd, turns } = props;
   const [adding, setAdding] = useState<Adding | null>(null);
   useFocusAfter(adding);
-  const { txns, next } = numbersFor(schedule);
+  const { txns, next: nextTxn } = numbersFor(schedule);
   const txnAt = (client: string): number => txns[ALL_CLIENTS.indexOf(client)] ?? 0;
   const clients = ALL_CLIENTS.slice(0, txns.length).toSorted((a, b) => txnAt(a) - txnAt(b));
   const ids = stepIds(schedule);
   const shown = asShown(schedule, table);
   const adder: Adder | undefined =
     canAdd && onEdit ? { schedule, adding, setAdding, onEdit } : undefined;
-  const addsTxn = adder && next !== undefined && (
-    <AddButton adder={adder} txn={next} label={`+ ${nameOfTxn(next)}`} />
+  const addTxnButton = adder && nextTxn !== undefined && (
+    <AddButton adder={adder} txn={nextTxn} label={`+ ${nameOfTxn(nextTxn)}`} />
   );
   // If the table shows a fault, add the client and store names to the headers, because the fault's rows refer to them.
   const namesNodes = hasFault(table);
@@ -232,7 +233,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
                   <AddButton adder={adder} txn={txnAt(client)} label={t('+ Step')} />
                 </div>
               ),
-            adders: addsTxn,
+            adders: addTxnButton,
             list: adding ? (
               <AddPrompt adder={adder} />
             ) : (
@@ -247,7 +248,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
                       label={t('+ Step for {name}', { name: nameOfTxn(txn) })}
                     />
                   ))}
-                {addsTxn}
+                {addTxnButton}
               </div>
             ),
           },

@@ -77,7 +77,7 @@ interface PictureProps {
 }
 
 function TurnsPicture({ spec, plan }: PictureProps): ReactNode {
-  const { given, shown, choice, undo, restart } = useTurns(plan);
+  const { given: turnsTaken, shown, choice, undo, restart } = useTurns(plan);
   const { outcome = null, order = null, schedule = plan.schedule } = shown?.answer ?? {};
   useEffect(() => {
     if (outcome === 'wrong' && order !== null) noteWrongOrder(spec.text, order);
@@ -94,7 +94,7 @@ function TurnsPicture({ spec, plan }: PictureProps): ReactNode {
       look={isPrimary ? 'primary small' : 'small'}
       icon={icon}
       hint={phone ? label : undefined}
-      disabled={given === ''}
+      disabled={turnsTaken === ''}
       onClick={onClick}
     >
       {phone ? undefined : label}
@@ -135,7 +135,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   const modes = MODES.filter((each) => each === mode || compare.includes(each));
   const hasCrashes = show === 'crash' || show === 'crashes';
   const run = useScheduleRun(plan, hasCrashes || undefined, show !== 'run', modes);
-  const { shown, orders, crashes } = run;
+  const { shown: shownRun, orders, crashes } = run;
   const [tried, setTried] = useState<readonly ScheduleCrash[]>([]);
   const pick = (crash: ScheduleCrash | undefined): void => {
     if (crash !== undefined) setTried([...tried, crash]);
@@ -143,23 +143,23 @@ function RunsPicture(props: PictureProps): ReactNode {
   };
   const wasTried = ({ point, victim }: ScheduleCrash): boolean =>
     tried.some((crash) => crash.point === point && crash.victim === victim);
-  const { what, then } = wordsOf(shown);
+  const { what, then } = wordsOf(shownRun);
   const isSecret = useScene(isQuestionOpen);
   const error = hasCrashes ? crashes.error : orders.error;
   // The lesson's text already explains the step's original run, so the caption leaves out its explanation.
-  const isOriginalRun = !shown?.error && !shown?.request.crash && show !== 'orders';
-  const outcome = shown?.answer?.outcome;
-  const commits =
+  const isOriginalRun = !shownRun?.error && !shownRun?.request.crash && show !== 'orders';
+  const outcome = shownRun?.answer?.outcome;
+  const commitsNormally =
     (outcome === 'right' || outcome === 'waited') &&
     plan.schedule.steps.some(({ txn, does }) => txn === crashes.txn && does === 'commit');
   return (
     <>
       <TableWithRoles
-        schedule={(shown?.request.plan ?? plan).schedule}
-        table={shown?.answer?.table}
+        schedule={(shownRun?.request.plan ?? plan).schedule}
+        table={shownRun?.answer?.table}
         onFold={run.onFold}
       />
-      {hasCrashes && commits ? (
+      {hasCrashes && commitsNormally ? (
         <Caption what={t('Without a crash, it commits as usual.')} />
       ) : (
         <Caption
@@ -210,7 +210,6 @@ interface CaptionProps {
   readonly what: string;
   readonly then?: string | null;
   readonly isWrong?: boolean;
-  /** Buttons shown beside the text. */
   readonly children?: ReactNode;
 }
 

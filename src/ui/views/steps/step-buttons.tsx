@@ -31,15 +31,15 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
   );
   const box = useRef<HTMLDivElement>(null);
   const hasFocus = useRef(false);
-  const prompted = useRef(draft);
+  const previousDraft = useRef(draft);
   // Each press replaces the controls, so move the focus to the new ones.
   useEffect(() => {
     const active = document.activeElement;
     const isLost =
       [null, document.body, box.current].some((each) => each === active) ||
       active?.matches(':disabled');
-    const isNewPrompt = draft !== null && draft !== prompted.current;
-    prompted.current = draft;
+    const isNewPrompt = draft !== null && draft !== previousDraft.current;
+    previousDraft.current = draft;
     if (!isNewPrompt && !(hasFocus.current && isLost)) return;
     // On a phone, focus a button instead of the input, because the keyboard would cover the table and the suggested value
     // is usually fine.
@@ -160,6 +160,7 @@ function Commit({ column: { client, isOpen, mode } }: { readonly column: StepCol
   );
 }
 
+/** The controls of a client that is not ready. A `held` client is paused in mid-commit. */
 function Waiting({ column }: { readonly column: StepColumn }): ReactNode {
   const { client, state, reason, help } = column;
   const live = useLive();

@@ -124,6 +124,7 @@ export function stepLinesOf(table: StepsTable, layout: StepsLayout): StepLine[] 
   ]);
 }
 
+/** Connects a row and a key. A `read`, an `ask` (status check) or a `met` lock points at the row, the rest at the key. */
 function lineOf(
   { rows, stacks }: StepsTable,
   layout: StepsLayout,
@@ -148,24 +149,24 @@ function lineOf(
   const y = anchor.y + (isLocking ? 10 : 0);
   const tip = { x: anchor.x, y, direction: -direction };
   const x = edge + direction * 16;
-  const read = versions.findIndex((version) => version.commitTs === commitTs);
-  // Find how far down the version that was read stays visible: until the next version or a lock covers it.
-  const end = Math.min(versions[read + 1]?.from ?? Infinity, index + 1);
-  const top = versions[read]?.from ?? Infinity;
-  const seenTo = locks.reduceRight(
+  const versionIndex = versions.findIndex((version) => version.commitTs === commitTs);
+  // Find the row at which the next version or a lock covers the version that was read. `from` and `to` are row indexes.
+  const nextVersionRow = Math.min(versions[versionIndex + 1]?.from ?? Infinity, index + 1);
+  const top = versions[versionIndex]?.from ?? Infinity;
+  const coveredAtRow = locks.reduceRight(
     (limit, { from, to }) =>
       top < from && from < Math.min(limit, index) && (to ?? Infinity) >= Math.min(limit - 1, index)
         ? from
         : limit,
-    end,
+    nextVersionRow,
   );
-  if (read < 0 || seenTo > index)
+  if (versionIndex < 0 || coveredAtRow > index)
     return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
   // Start the arrow at the version's last visible point, and run it down beside the later versions.
-  const from = Math.max(layout.top(seenTo) - 14, layout.top(top) + 27);
-  const beside = edge - (direction * KEY_GAP) / 2;
-  const path = `M${x} ${from}H${beside + direction * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - direction * 12} ${y}H${tip.x}`;
-  return [{ type, path, dot: { x, y: from }, tip }];
+  const startY = Math.max(layout.top(coveredAtRow) - 14, layout.top(top) + 27);
+  const besideX = edge - (direction * KEY_GAP) / 2;
+  const path = `M${x} ${startY}H${besideX + direction * 10}Q${besideX} ${startY} ${besideX} ${startY + 12}V${y - 12}Q${besideX} ${y} ${besideX - direction * 12} ${y}H${tip.x}`;
+  return [{ type, path, dot: { x, y: startY }, tip }];
 }
 
 function bracketOf(layout: StepsLayout, { id, bracket = [] }: StepsRow, index: number): StepLine[] {

@@ -49,8 +49,8 @@ export function cardSpace(plan: PicturePlan, store?: NodeId): CardSpace {
     ? 50
     : clamp(54, width / (plan.detail === 'plain' ? 3.4 : 2.4), 84);
   // A short tile shows its name and value side by side, so it has to be wider.
-  const tile = tileArea.height < LOW_TILE || plan.hasLongKeys ? 88 : usualTileWidth;
-  const perLine = Math.max(1, Math.floor((tileArea.width + TILE_GAP) / tile));
+  const tileWidth = tileArea.height < LOW_TILE || plan.hasLongKeys ? 88 : usualTileWidth;
+  const perLine = Math.max(1, Math.floor((tileArea.width + TILE_GAP) / tileWidth));
   const lines = tileArea.height >= 96 && plan.detail !== 'plain' ? 2 : 1;
   const labeledCells =
     plan.detail === 'logs' ? 3 : clamp(2, Math.floor((tileArea.width - 26) / NAMED_CELL), 4);
@@ -71,9 +71,9 @@ function logHeight(plan: PicturePlan, width: number, free: number): number {
   const { detail, topic, hasLargeTiles } = plan;
   if (detail === 'plain' || topic !== undefined || width < (detail === 'logs' ? 140 : 186))
     return 0;
-  const tiles = { usual: hasLargeTiles ? 80 : 56, numbers: 44, logs: 24 }[detail];
+  const minTilesHeight = { usual: hasLargeTiles ? 80 : 56, numbers: 44, logs: 24 }[detail];
   const heights = detail === 'usual' ? [NAMED_LOG] : [NUMBERED_LOG, NAMED_LOG];
-  return heights.find((height) => height + tiles <= free) ?? 0;
+  return heights.find((height) => height + minTilesHeight <= free) ?? 0;
 }
 
 export interface Layout {
@@ -111,28 +111,28 @@ export function layoutCards(plan: PicturePlan, { rows, cards }: OpenRows): Layou
       ? [{ row: card.startKey, tiles: parts.flatMap((it) => it.tiles) }]
       : parts;
     for (const { row, tiles } of runs) {
-      const across = Math.min(width - 2 * padding, tiles.length * maxTileWidth);
+      const tilesWidth = Math.min(width - 2 * padding, tiles.length * maxTileWidth);
       const area = {
-        x: x + (width - across) / 2,
+        x: x + (width - tilesWidth) / 2,
         y: plan.cardTop(store, row) + head,
-        width: across,
+        width: tilesWidth,
         height: (isOneRun ? box.height : height) - head - padding - log,
       };
-      const size = rows[0]?.size;
-      const small = size ? smallTiles(area, tiles, perLine, size.limit) : [];
+      const regionSize = rows[0]?.size;
+      const small = regionSize ? smallTiles(area, tiles, perLine, regionSize.limit) : [];
       // Squeeze in one extra tile rather than wrap, so that a split can divide the card with a single straight cut.
       const isSnug =
         tiles.length === perLine + 1 &&
         area.width >= (plan.detail === 'plain' ? 36 : 60) * tiles.length &&
         !plan.hasLongKeys &&
         perLine > 1;
-      const usual = isSnug ? tiles.length : perLine;
-      const place = grid(
+      const usualPerLine = isSnug ? tiles.length : perLine;
+      const tileBoxAt = grid(
         area,
         tiles.length,
-        plan.topic === 'locks' ? largePerLine(area, tiles.length) : usual,
+        plan.topic === 'locks' ? largePerLine(area, tiles.length) : usualPerLine,
       );
-      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), small[i] ?? place(i)));
+      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), small[i] ?? tileBoxAt(i)));
     }
   }
   return { plan, cards, boxes, led };

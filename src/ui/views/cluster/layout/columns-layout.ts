@@ -38,14 +38,14 @@ const NARROWEST_MINOR = 92;
 const MANY = 12;
 
 /** The column widths. The space saved on minor stores goes to the others. */
-export function widthsOf(overview: Overview, even: number): number[] {
+export function widthsOf(overview: Overview, evenWidth: number): number[] {
   const { groups, minor = [] } = overview;
   // When showing an external program, the cards are short, so they must be wide enough for two keys side by side.
   const least = isAboutRequests(overview) ? 160 : NARROWEST_MINOR;
   const stores = groups.flatMap((group) => group.stores);
   const major = stores.length - minor.length;
-  const narrow = major === 0 ? even : Math.min(even, Math.max(least, even * MINOR));
-  const wide = even + ((even - narrow) * minor.length) / major;
+  const narrow = major === 0 ? evenWidth : Math.min(evenWidth, Math.max(least, evenWidth * MINOR));
+  const wide = evenWidth + ((evenWidth - narrow) * minor.length) / major;
   return stores.map((store) => (minor.includes(store) ? narrow : wide));
 }
 
@@ -103,7 +103,7 @@ export const nameHeightOf = ({ gutter }: ColumnWidths): number =>
 export const spaceCaptionsHeight = (rows: readonly RangeRow[]): number =>
   new Set(rows.flatMap(({ space }) => space ?? [])).size * CAPTION;
 
-/** The measurements that do not depend on which rows are open. */
+/** The measurements that do not depend on which rows are open. `free` is the height left for all the rows. */
 function frameOf(overview: Overview, size: LayoutSpace) {
   const { groupedBy, faults, rows } = overview;
   const narrow = isNarrow(size.width);
@@ -116,8 +116,8 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   const isAlone = overview.topic === 'locks' && actors.boxes.length === 0;
   const usualLane = isAlone ? 0 : isTight ? LABEL_HEIGHT : size.height < 560 ? 32 : 46;
   const lane = isAboutRequests(overview) ? clamp(32, size.height - 248, 60) : usualLane;
-  const arcs = overview.hasDelaysOnArcs && !narrow ? 56 : 26;
-  const arcSpace = faults.length > 0 && !isAlone && size.height >= 400 ? arcs : 0;
+  const arcHeight = overview.hasDelaysOnArcs && !narrow ? 56 : 26;
+  const arcSpace = faults.length > 0 && !isAlone && size.height >= 400 ? arcHeight : 0;
   const top = actors.bottom + lane + arcSpace + caption;
   const storeHead = isTight && column >= 110 ? 32 : narrow || column < 150 ? 48 : 40;
   return {
@@ -146,9 +146,9 @@ export function rowsThatFit(overview: Overview, size: LayoutSpace): number {
   // Always keep two rows open, because a split or transfer involves two. Lock lessons need three, for async commit.
   const minOpen = overview.topic === 'locks' ? 3 : 2;
   if (count <= minOpen || count * (lowest + THREAD + nameHeight) <= free) return count;
-  const row = (count > MANY ? CARD.usual : lowest) + THREAD + nameHeight;
+  const openRowHeight = (count > MANY ? CARD.usual : lowest) + THREAD + nameHeight;
   let open = 1;
-  while ((open + 1) * row + stripesHeight(count - open - 1, free) <= free) open++;
+  while ((open + 1) * openRowHeight + stripesHeight(count - open - 1, free) <= free) open++;
   return open;
 }
 
@@ -190,16 +190,16 @@ export function planColumns(
   const { column, columns, free, nameHeight } = frame;
   const widths = overview.minor ? columns.map((it) => it.width) : [];
   const closed = rows.length - open.length;
-  const share = (free - stripesHeight(closed, free)) / Math.max(1, open.length) - nameHeight;
+  const perRow = (free - stripesHeight(closed, free)) / Math.max(1, open.length) - nameHeight;
   const highest = column < 110 || closed > MANY ? 100 : open.length > 2 ? 120 : CARD.highest;
-  const forTopic = cardHeights(overview.topic, rows.length);
-  const most = forTopic?.highest ?? Math.min(overview.minor ? share : share * 0.76, highest);
-  const card = Math.floor(clamp(frame.lowest, share - (closed > 0 ? THREAD : frame.thread), most));
-  const gap = closed > MANY ? THREAD : clamp(frame.thread, share - card, 56);
-  const pitch = nameHeight + card + gap;
-  const spare = Math.max(stripesHeight(closed, free), free - open.length * pitch);
-  const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
-  const heightOf = (row: Bytes): number => (open.includes(row) ? pitch : stripe);
+  const topicHeights = cardHeights(overview.topic, rows.length);
+  const most = topicHeights?.highest ?? Math.min(overview.minor ? perRow : perRow * 0.76, highest);
+  const card = Math.floor(clamp(frame.lowest, perRow - (closed > 0 ? THREAD : frame.thread), most));
+  const gap = closed > MANY ? THREAD : clamp(frame.thread, perRow - card, 56);
+  const openRowHeight = nameHeight + card + gap;
+  const collapsedHeight = Math.max(stripesHeight(closed, free), free - open.length * openRowHeight);
+  const stripeHeight = Math.min(STRIPE.thickest, collapsedHeight / Math.max(1, closed));
+  const heightOf = (row: Bytes): number => (open.includes(row) ? openRowHeight : stripeHeight);
   const inset = column < 150 ? 3 : 8;
   return {
     ...planTable({ ...overview, rows }, size, frame, heightOf),

@@ -108,15 +108,15 @@ function counterpart(card: CardModel, layout: Layout, other: Layout): Box {
 function shareOf(card: CardModel, parent: CardModel, layout: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(parent));
   const keys = parent.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
-  const lines = new Set(tileIds(parent).map((id) => boxIn(other.boxes, id).y));
-  const isVertical = parent.parts.length > 1 || lines.size > 1;
+  const tileLineYs = new Set(tileIds(parent).map((id) => boxIn(other.boxes, id).y));
+  const isVertical = parent.parts.length > 1 || tileLineYs.size > 1;
   const halves = relativesOf(parent, layout).map(({ startKey }) => startKey);
   const bounds =
     parent.parts.length > 1 ? parent.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
-  const before = (bound: string): number =>
+  const fractionBefore = (bound: string): number =>
     bounds.filter((it) => it < bound).length / bounds.length;
-  const from = before(card.startKey);
-  const share = (card.endKey === '' ? 1 : before(card.endKey)) - from;
+  const from = fractionBefore(card.startKey);
+  const share = (card.endKey === '' ? 1 : fractionBefore(card.endKey)) - from;
   return isVertical
     ? { ...box, y: box.y + from * box.height, height: share * box.height }
     : { ...box, x: box.x + from * box.width, width: share * box.width };

@@ -67,14 +67,14 @@ export function pictureLinesOf(
   const labeled = lines.map((line): PictureLine => {
     if (line.words === undefined) return line;
     const width = labelWidth(line.words, line.mark === 'message');
-    const at = (part: number): Box => routes.labelAt(pointOn(line.lane, part), width);
-    const free = routes
+    const labelBoxAt = (part: number): Box => routes.labelAt(pointOn(line.lane, part), width);
+    const freeFractions = routes
       .clearParts(line.lane, width)
-      .filter((part) => !taken.some((box) => overlaps(box, at(part))));
-    const best = least(free, (part) => Math.abs(part - 0.5));
+      .filter((part) => !taken.some((box) => overlaps(box, labelBoxAt(part))));
+    const best = least(freeFractions, (part) => Math.abs(part - 0.5));
     if (best === undefined) return line;
-    taken.push(at(best));
-    return { ...line, label: at(best) };
+    taken.push(labelBoxAt(best));
+    return { ...line, label: labelBoxAt(best) };
   });
   return [...threads(drawn), ...labeled.toReversed()];
 }
@@ -131,10 +131,10 @@ function linkLines({ overview, layout: { plan }, routes }: DrawnCluster): Pictur
   const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
   const healthy = cross(linked, linked).flatMap(([a, b]) => {
     const isDrawn = faults.some((it) => connects(it, a.node, b.node));
-    const isApart = groups.some(
+    const areInDifferentGroups = groups.some(
       ({ stores }) => stores.includes(a.node) !== stores.includes(b.node),
     );
-    if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn || isApart) return [];
+    if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn || areInDifferentGroups) return [];
     const isDashed = a.status === 'down' || b.status === 'down';
     const isBetweenFollowers =
       leaders.length > 0 && !leaders.includes(a.node) && !leaders.includes(b.node);

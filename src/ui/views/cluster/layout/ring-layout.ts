@@ -37,11 +37,12 @@ export function planRing(overview: Overview, size: LayoutSpace): PicturePlan | n
   const narrow = isNarrow(size.width);
   const across = Math.min(1100, size.width - 2 * marginOf(size.width));
   const left = (size.width - across) / 2;
-  const apart = across * (detail === 'plain' ? 0.3 : 0.2);
-  const between = narrow ? 32 : isPartitioned ? clamp(120, across * 0.29, 300) : apart;
+  const usualXGap = across * (detail === 'plain' ? 0.3 : 0.2);
+  const xGap = narrow ? 32 : isPartitioned ? clamp(120, across * 0.29, 300) : usualXGap;
   const widest =
     detail !== 'plain' && overview.topic !== 'stores' ? 440 : stores.length > 4 ? 260 : 340;
-  const width = Math.min(widest, stores.length === 1 ? across : (across - between) / 2);
+  const width = Math.min(widest, stores.length === 1 ? across : (across - xGap) / 2);
+  // The `answers` topic is about the responses that clients get. “Actors” are the clients and PD, above the stores.
   const hasAnswers = overview.topic === 'answers';
   const area = {
     x: left,
@@ -49,70 +50,70 @@ export function planRing(overview: Overview, size: LayoutSpace): PicturePlan | n
     width: across,
     height: size.height,
   };
-  const bySide =
+  const actorsOnSides =
     overview.groupedBy === 'side'
       ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
       : null;
   // Put a single client directly above the top store, so that the reader sees the client's response first.
   const isAbove = hasAnswers && overview.clients.length === 1 && !overview.pd;
-  const line = isAbove && !narrow ? { ...area, x: left + (across - width) / 2, width } : area;
-  const actors = bySide ?? planActors(overview, line);
-  const hasCompany = bySide === null && overview.groups[0]?.company !== undefined;
-  const caption = isPartitioned ? CAPTION * (hasCompany ? 2 : 1) : 0;
+  const actorRow = isAbove && !narrow ? { ...area, x: left + (across - width) / 2, width } : area;
+  const actors = actorsOnSides ?? planActors(overview, actorRow);
+  const captionNamesActors = actorsOnSides === null && overview.groups[0]?.company !== undefined;
+  const caption = isPartitioned ? CAPTION * (captionNamesActors ? 2 : 1) : 0;
   const places = isPartitioned ? stacked(sides) : clockwise(stores.length);
   const levels = 1 + (max(places, ([, level]) => level) ?? 0);
   // If a client's link has a fault, leave room for the fault's label.
   const hasFault = overview.clients.some(({ node }) =>
     overview.faults.some(({ from, to }) => from === node || to === node),
   );
-  const lane =
+  const messageLaneHeight =
     actors.boxes.length === 0
       ? 16
       : clamp(size.height < 480 && !hasFault ? 16 : 34, size.height / levels - 280, 64);
   const footer = RING_FOOTER + (isPartitioned ? CAPTION : 0);
-  const free = size.height - actors.bottom - lane - caption - footer;
+  const free = size.height - actors.bottom - messageLaneHeight - caption - footer;
   const minGap = isPartitioned ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
-  const fitting = (free - (levels - 1) * minGap) / levels;
+  const fittingHeight = (free - (levels - 1) * minGap) / levels;
   // If the cards would be too short, fall back to columns. A phone scrolls instead, because its action bar changes the
   // available height on every tap, which would keep switching the layout.
-  if (fitting < MIN_CARD_HEIGHT && !narrow) return null;
-  const height = Math.floor(
+  if (fittingHeight < MIN_CARD_HEIGHT && !narrow) return null;
+  const storeHeight = Math.floor(
     clamp(
       detail === 'logs' ? MIN_CARD_HEIGHT + 4 : MIN_CARD_HEIGHT,
-      fitting,
+      fittingHeight,
       detail === 'plain' ? 0.3 * width + 46 : 180,
     ),
   );
-  const spare = Math.max(0, free - levels * height);
+  const spare = Math.max(0, free - levels * storeHeight);
   const gap = clamp(minGap, spare / Math.max(1, levels - 1), isPartitioned ? 16 : across * 0.3);
   // Center the ring if there are no clients or PD above it. Move a single store down to make room for its link's label.
-  const share = actors.boxes.length === 0 ? 1 / 2 : stores.length === 1 ? 1 / 3 : 0;
-  const offset = Math.max(0, spare - (levels - 1) * gap) * share;
-  const top = actors.bottom + lane + caption + offset;
+  const spareShareAbove = actors.boxes.length === 0 ? 1 / 2 : stores.length === 1 ? 1 / 3 : 0;
+  const offset = Math.max(0, spare - (levels - 1) * gap) * spareShareAbove;
+  const top = actors.bottom + messageLaneHeight + caption + offset;
   const boxes = new Map(actors.boxes);
   stores.forEach((store, i) => {
-    const [part, level] = places[i] ?? [0, 0];
-    const x = left + part * (across - width);
-    boxes.set(store, { x, y: top + level * (height + gap), width, height });
+    const [xFraction, level] = places[i] ?? [0, 0];
+    const x = left + xFraction * (across - width);
+    boxes.set(store, { x, y: top + level * (storeHeight + gap), width, height: storeHeight });
   });
   return {
     shape: 'ring',
     ...(overview.topic === 'stores' && { topic: overview.topic }),
     detail,
     width: size.width,
-    height: Math.max(size.height, Math.floor(top + levels * (height + gap) - gap + footer)),
+    height: Math.max(size.height, Math.floor(top + levels * (storeHeight + gap) - gap + footer)),
     boxes,
     stores,
-    laneY: actors.bottom + lane / 2,
+    laneY: actors.bottom + messageLaneHeight / 2,
     storeHead: 0,
     caption,
     gutter: 0,
-    card: { width: width - 2 * RIM, height: height - 2 * RIM, inset: RIM },
+    card: { width: width - 2 * RIM, height: storeHeight - 2 * RIM, inset: RIM },
     cardTop: (store) => boxIn(boxes, store).y + RIM,
     ...(isPartitioned && {
       tear: {
         width: overview.groups.length > 1 ? across - 2 * width : 0,
-        partsActors: bySide !== null,
+        partsActors: actorsOnSides !== null,
       },
     }),
   };

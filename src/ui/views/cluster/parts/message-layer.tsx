@@ -33,7 +33,7 @@ const NOTHING = { key: '', flights: [] as readonly Flight[] };
 const isTick = (flight: Flight): boolean =>
   isRoutine(flight) && flight.heldAt === null && flight.moved === null;
 
-/** Ranks messages by how informative they are, so that the most informative lose their labels last. */
+/** Ranks messages so that the most informative lose their labels last. A `doomed` message is one that will be lost. */
 function rankOf(flight: Flight): number {
   if (isTick(flight)) return 4;
   if (flight.doomed !== null) return 3;
@@ -58,7 +58,7 @@ export function MessageLayer(props: Props): ReactNode {
   );
   const canSelect = useDetached() === null && !visibility.playing;
   const isInScene = useInScene();
-  const open = rows.map(({ region }) => region);
+  const openRegions = rows.map(({ region }) => region);
   // Lessons hide CheckLeader and routine reports to PD, which have no line to follow and would look like specks.
   const isHidden = (flight: Flight): boolean =>
     isInScene && (flight.kind.startsWith('pd') || isBackground(flight.message)) && isTick(flight);
@@ -66,7 +66,7 @@ export function MessageLayer(props: Props): ReactNode {
   const { flights } = useVisible(NOTHING, (now) => {
     const all = (visibility.messages ? source.world.flights : []).filter(
       (flight) =>
-        (flight.region === null || open.includes(flight.region)) &&
+        (flight.region === null || openRegions.includes(flight.region)) &&
         !isHidden(flight) &&
         (visibility.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
@@ -179,9 +179,9 @@ function positionsAt(
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
   const laneLabels = new Map<Lane, string | null>();
   const positions = messages.flatMap(({ flight, lane, words, clear }) => {
-    const done = progressOf(flight, now);
-    if (done === null) return [];
-    const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, done);
+    const progress = progressOf(flight, now);
+    if (progress === null) return [];
+    const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, progress);
     const point = pointOn(lane, part);
     const box = routes.labelAt(point, labelWidth(words ?? '', true));
     const hasWords =

@@ -76,10 +76,10 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color already identifies a follower or candidate, so a note can replace the role.
   const noteOnly = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
-  const head = fitting([...wordings, ...noteOnly, role], size - 1, headWidth - timerWidth);
-  const fontSize = textWidth(head, size, true) <= headWidth ? size : size - 1;
-  const free = headWidth - textWidth(head, size, true);
-  const hasMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
+  const headerText = fitting([...wordings, ...noteOnly, role], size - 1, headWidth - timerWidth);
+  const fontSize = textWidth(headerText, size, true) <= headWidth ? size : size - 1;
+  const free = headWidth - textWidth(headerText, size, true);
+  const fitsLogMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
   const hasGap = card.gap !== null && space.log >= NUMBERED_LOG && box.width >= 220;
   return (
     <StoreCard
@@ -89,9 +89,9 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
       data-thin={box.height < 40 || box.width < 40 || undefined}
     >
       <div className="replica-head" style={{ height: space.head, marginInlineStart: indent }}>
-        <span className="ellipsis">{head}</span>
+        <span className="ellipsis">{headerText}</span>
         {props.hasTimer && <Timer card={card} showsAlways={props.hasNumbers} room={free - 8} />}
-        {space.log === 0 && hasMarks && log.length > 0 && (
+        {space.log === 0 && fitsLogMarks && log.length > 0 && (
           <ReplicaLog store={store} cells={log} height={0} />
         )}
       </div>

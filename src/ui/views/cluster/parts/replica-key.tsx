@@ -54,32 +54,34 @@ function progressWords({ state, outcome, isCalm }: TileModel): string[] {
   return [outcome === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
 }
 
+// Draws the key's name with a tag, its value, and a status line. `tile.role` (the key's role in its transaction) and
+// `tile.news` (the transaction's effect on it so far) are lists of wordings, of which the first that fits is used.
 function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const { key, owner } = tile;
-  const isWeak = tile.emphasis === 'weak';
+  const isFaded = tile.emphasis === 'weak';
   const isLow = box.height < LOW_TILE;
   const inner = box.width - 8;
-  const nameSize = !isWeak && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
+  const nameSize = !isFaded && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
   const letters = Math.floor((isLow ? inner * 0.6 : inner) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const widthBesideName = inner - codeWidth(name, nameSize) - 6;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= inner);
-  const showsOwner = namesOwner && !isWeak && owner !== null && news !== tile.news[0];
+  const showsOwner = namesOwner && !isFaded && owner !== null && news !== tile.news[0];
   const tags = showsOwner ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
   // If there is no room for the status line, show the lock's expiry in preference to its role.
   const expiry = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
   const tagWidth = box.width < 170 ? widthBesideName : widthBesideName - 30;
   const tagSize = box.width < 130 ? 12 : 14;
-  const tag = [...expiry, ...tags, ...(news && isWeak ? [] : progressWords(tile))].find(
+  const tag = [...expiry, ...tags, ...(news && isFaded ? [] : progressWords(tile))].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagWidth,
   );
   const { before, main, after: pending } = valuesOf(tile);
-  const width = isLow ? widthBesideName : inner;
+  const valueWidth = isLow ? widthBesideName : inner;
   // To avoid truncation on a narrow tile, show a dash for a missing value and omit the arrow before the pending one.
-  const fits = (text: string): boolean => textWidth(text, 12, true) <= width;
-  const now = tile.state === 'absent' && !fits(main) ? '–' : main;
+  const fits = (text: string): boolean => textWidth(text, 12, true) <= valueWidth;
+  const mainText = tile.state === 'absent' && !fits(main) ? '–' : main;
   const after =
     main === '' && tile.state !== 'undone' && !fits(pending)
       ? nextWords(tile.next ?? null)
@@ -88,25 +90,25 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   // The extra text (such as the pending value) uses a smaller font than the current value, but at least 12 px.
   const sizeFor = (small: string): number =>
     Math.min(
-      width / (textWidth(now, 1, true) + 0.75 * textWidth(small, 1, true)),
-      (width - textWidth(small, 12, true)) / (textWidth(now, 1, true) || 0.1),
+      valueWidth / (textWidth(mainText, 1, true) + 0.75 * textWidth(small, 1, true)),
+      (valueWidth - textWidth(small, 12, true)) / (textWidth(mainText, 1, true) || 0.1),
     );
   const hasOwnLine = box.height >= (news ? 96 : 56);
-  const hasNext = extra !== '' && (sizeFor(extra) >= (hasOwnLine ? 16 : 12) || now === '');
+  const isInline = extra !== '' && (sizeFor(extra) >= (hasOwnLine ? 16 : 12) || mainText === '');
   const proportional = Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3);
-  const largest = isLow || tile.instead !== null ? 16 : clamp(17, proportional, isWeak ? 20 : 42);
+  const largest = isLow || tile.instead !== null ? 16 : clamp(17, proportional, isFaded ? 20 : 42);
   return (
     <span className="tile-face">
       <span className="tile-name" style={{ fontSize: nameSize }}>
         <code>{name}</code>
         {tag && <small style={{ fontSize: tagSize }}>{tag}</small>}
       </span>
-      <b style={{ fontSize: Math.floor(clamp(12, sizeFor(hasNext ? extra : ''), largest)) }}>
-        {hasNext && before && <small>{before}</small>}
-        {now}
-        {hasNext && after && <small>{after}</small>}
+      <b style={{ fontSize: Math.floor(clamp(12, sizeFor(isInline ? extra : ''), largest)) }}>
+        {isInline && before && <small>{before}</small>}
+        {mainText}
+        {isInline && after && <small>{after}</small>}
       </b>
-      {!hasNext && after !== '' && hasOwnLine && (
+      {!isInline && after !== '' && hasOwnLine && (
         <b>
           <small>{after}</small>
         </b>
@@ -123,11 +125,11 @@ export function ReplicaKey(rawProps: Props): ReactNode {
     ? { ...rawProps, tile: { ...rawProps.tile, isNextRead: false, news: [t('still locked')] } }
     : rawProps;
   const { tile, box, isSelected, isAfterSplit, isSmall } = props;
-  const { key, space, state, next, lock, owner, print } = tile;
+  const { key, space, state, next, lock, owner, print: caption } = tile;
   const pending = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
-  const isRecord = print?.kind === 'commit' || print?.kind === 'rollback';
-  const isLarge = print
+  const isRecord = caption?.kind === 'commit' || caption?.kind === 'rollback';
+  const isLarge = caption
     ? box.height >= (box.width < 140 ? 46 : 50)
     : tile.emphasis === 'strong' && box.width >= 170 && box.height >= 64 && tile.instead === null;
   const isOpen = lock && tile.outcome !== null;
@@ -155,11 +157,11 @@ export function ReplicaKey(rawProps: Props): ReactNode {
         data-names={namesOf(
           `key:${key}`,
           tile.decides && 'mark:primary',
-          (lock !== undefined || print?.kind === 'none') && `lock:${key}`,
+          (lock !== undefined || caption?.kind === 'none') && `lock:${key}`,
           lock !== undefined && `txn:${owner}`,
           isRecord && 'mark:records',
         )}
-        data-record={isRecord ? print.kind : undefined}
+        data-record={isRecord ? caption.kind : undefined}
         data-result={tile.outcome ?? undefined}
         data-calm={tile.isCalm}
         data-quiet={tile.emphasis === 'weak' || undefined}

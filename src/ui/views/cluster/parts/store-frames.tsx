@@ -67,7 +67,7 @@ export function useStoreHeaders(
   costs: Readonly<Record<NodeId, Remark>>,
 ): PlacedStoreHeader[] {
   const { plan, boxes } = layout;
-  const shown = useShownStep((it) => it.step);
+  const whyStep = useShownStep((it) => it.step);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const isUneven =
     overview.rows.length > 1 && overview.scope === 'cluster' && plan.stores.length > 3;
@@ -86,7 +86,7 @@ export function useStoreHeaders(
       total,
       t('has {replicas}', { replicas }),
     ];
-    const count: Remark = {
+    const countRemark: Remark = {
       kind: 'count',
       words: fitting(wordings, 13, store.width - 60),
       tone: 'plain',
@@ -94,12 +94,12 @@ export function useStoreHeaders(
     // In a challenge, hide the “lying disk” fault, because finding it may be the task.
     const isSecret = isChallenge && storeRemark?.kind === 'lying';
     // A store's own fault is more informative than a note that losing it would cost nothing.
-    const cost =
+    const costRemark =
       storeRemark !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
     const workRemark = work?.find(({ words }) => textWidth(words, 13) <= store.width - 12);
-    const fallback = work || !isCounted ? workRemark : count;
-    const remark = cost ?? (isSecret ? null : storeRemark) ?? fallback ?? null;
-    const step = shown?.node === node && !shown.exchange ? shown.number : null;
+    const fallback = work || !isCounted ? workRemark : countRemark;
+    const remark = costRemark ?? (isSecret ? null : storeRemark) ?? fallback ?? null;
+    const step = whyStep?.node === node && !whyStep.exchange ? whyStep.number : null;
     if (plan.shape === 'columns')
       return { node, remark, step, box: { ...store, height: plan.storeHead } };
     const remarkWidth =

@@ -157,7 +157,7 @@ function paint(
     '--fault',
   ];
   const paths = new Map(order.map((color) => [color, new Path2D()]));
-  const add = (color: string, x: number, width: number, row: Box): void => {
+  const addStripe = (color: string, x: number, width: number, row: Box): void => {
     const labelHeight = gutter === 0 && row.height >= MIN_NAMED_HEIGHT ? AXIS_LINE : 0;
     const height = row.height - labelHeight;
     const thickness = clamp(order.indexOf(color) > 2 ? 2 : 0.5, height * 0.72, 24);
@@ -174,19 +174,19 @@ function paint(
     for (const { row, index, box } of closed) {
       const status = overview.stripes[store]?.[index];
       const remark = remarks[row.region];
-      const flag = REMARK_COLORS[remark?.tone ?? 'plain'];
-      if (flag && store === stores[0]) add(flag, x - card.inset - 7, 5, box);
+      const remarkColor = REMARK_COLORS[remark?.tone ?? 'plain'];
+      if (remarkColor && store === stores[0]) addStripe(remarkColor, x - card.inset - 7, 5, box);
       if (!status) continue;
       const amount = overview.amounts?.[store]?.[index];
       const fill = amount?.kind === 'empty' && status === 'follower' ? '--line' : FILLS[status];
-      add(fill, x, width, box);
-      const ink = fill.startsWith('--line') ? '--ink' : '--inv-text';
+      addStripe(fill, x, width, box);
+      const textColor = fill.startsWith('--line') ? '--ink' : '--inv-text';
       if (amount && gutter > 0 && box.height >= 20)
-        texts.push([ink, amount.words, x + width / 2, box.y + box.height / 2]);
-      else if (amount?.share) add('--commit', x, 0.8 * width * amount.share, box);
-      if (locked.has(row.region)) add('--lock', x + width - 16, 16, box);
+        texts.push([textColor, amount.words, x + width / 2, box.y + box.height / 2]);
+      else if (amount?.share) addStripe('--commit', x, 0.8 * width * amount.share, box);
+      if (locked.has(row.region)) addStripe('--lock', x + width - 16, 16, box);
       if (remark?.kind === 'hot' && status === 'leader' && !amount)
-        add('--fault', x, width / 3, box);
+        addStripe('--fault', x, width / 3, box);
     }
   }
   const style = getComputedStyle(context.canvas);

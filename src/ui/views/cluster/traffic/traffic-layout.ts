@@ -65,15 +65,15 @@ function planActors(overview: Overview, size: LayoutSpace): ActorsPlan {
   const width = size.width - 2 * x;
   const others = othersOf(overview, size);
   const pitch = Math.min(380, (width + 4 - (size.hasCorner ? CORNER : 0)) / others.length);
-  const line = narrow ? TOUCH_TARGET : 26;
+  const lineHeight = narrow ? TOUCH_TARGET : 26;
   let left = x + width + 4;
   const boxes = others.toReversed().map((node): [string, Box] => {
     const isIdle = overview.clients.some((it) => it.node === node && it.steps.length === 0);
     const nodeWidth = isIdle ? Math.min(120, pitch) : pitch;
     left -= nodeWidth;
-    return [node, { x: left, y: 6, width: nodeWidth - 4, height: line }];
+    return [node, { x: left, y: 6, width: nodeWidth - 4, height: lineHeight }];
   });
-  const y = others.length > 0 || size.hasCorner ? line + 11 : 4;
+  const y = others.length > 0 || size.hasCorner ? lineHeight + 11 : 4;
   const sender = overview.traffic?.sender;
   if (!sender) return { boxes, bottom: y };
   let height = 46;
@@ -95,13 +95,13 @@ function frameOf(overview: Overview, size: LayoutSpace) {
   const actors = planActors(overview, size);
   const hasCosts = Boolean(traffic?.cost);
   // The space for messages above the queues. In a very short picture (a lesson on a phone), only a queue's count fits.
-  const lane = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
+  const messageLaneHeight = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
   const storeHead = hasCosts ? 62 : 48;
   const footer = 6 + (hasCosts ? NOTE : 4);
-  const above = actors.bottom + lane + spread.caption;
+  const above = actors.bottom + messageLaneHeight + spread.caption;
   const free = size.height - above - storeHead - footer - spaceCaptionsHeight(rows);
   const nameHeight = nameHeightOf(spread);
-  const minQueue = narrow && lane >= PILL_LANE ? 32 : 24;
+  const minQueue = narrow && messageLaneHeight >= PILL_LANE ? 32 : 24;
   const queue = hasCosts ? clamp(minQueue, free - rows.length * (ROW.usual + nameHeight), PILE) : 0;
   return {
     ...spread,
@@ -110,7 +110,7 @@ function frameOf(overview: Overview, size: LayoutSpace) {
     queue,
     storeHead,
     footer,
-    laneY: actors.bottom + lane / 2,
+    laneY: actors.bottom + messageLaneHeight / 2,
     nameHeight,
     free: free - queue,
   };
@@ -134,12 +134,12 @@ export function planTraffic(
   const { column, free, nameHeight, queue, caption } = frame;
   const closed = rows.length - open.length;
   const share = closed > 0 ? ROW.usual : Math.floor(free / Math.max(1, open.length)) - nameHeight;
-  const row = clamp(ROW.lowest, share, ROW.highest);
-  const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
-  const spare = Math.max(Math.min(40, 5 * closed), free - open.length * (row + nameHeight));
-  const stripe = Math.min(TOUCH_TARGET, spare / Math.max(1, closed));
+  const rowHeight = clamp(ROW.lowest, share, ROW.highest);
+  const gap = rowHeight >= ROW.withLane ? PILL_LANE : clamp(2, rowHeight - 28, 6);
+  const spare = Math.max(Math.min(40, 5 * closed), free - open.length * (rowHeight + nameHeight));
+  const stripeHeight = Math.min(TOUCH_TARGET, spare / Math.max(1, closed));
   const table = planTable({ ...overview, rows }, size, frame, (startKey) =>
-    open.includes(startKey) ? row + nameHeight : stripe,
+    open.includes(startKey) ? rowHeight + nameHeight : stripeHeight,
   );
   const { boxes, stores, height } = table;
   for (const store of stores)
@@ -157,7 +157,7 @@ export function planTraffic(
     detail: 'usual',
     // The arcs between stores pass above the queues.
     caption: caption + queue,
-    card: { width: column - 2 * inset, height: row - gap, inset },
+    card: { width: column - 2 * inset, height: rowHeight - gap, inset },
   };
 }
 

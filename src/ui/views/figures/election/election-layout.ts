@@ -91,6 +91,7 @@ function electionHandlesOf({ facts, handles }: ElectionProps): ElectionHandle[] 
   });
 }
 
+/** Finds the timers whose remaining time is drawn. `mark:first` highlights the timer that began the newest round. */
 function deadlinesOf(props: ElectionProps, grips: readonly ElectionHandle[]): Deadline[] {
   const { facts, isSecret, isMarked } = props;
   if (grips.length > 0)
@@ -98,17 +99,17 @@ function deadlinesOf(props: ElectionProps, grips: readonly ElectionHandle[]): De
       wait === null || wait.end === 'ran-out' ? [] : [{ store, from: wait.to, at: wait.deadline }],
     );
   return facts.stores.flatMap(({ store, spans, deadline }): Deadline[] => {
-    const last = spans.at(-1);
+    const lastSpan = spans.at(-1);
     const waits = spans.filter((span) => span.kind === 'wait');
     if (facts.to < facts.now) return [];
-    if (last?.kind === 'follows' && facts.show.includes('heartbeats') && deadline !== null)
-      return [{ store, from: last.to, at: deadline }];
-    const isFirst = waits.some((wait) => facts.expiredTimers.includes(wait));
-    const isBehind = isMarked('mark:first') && !isFirst && !isSecret;
+    if (lastSpan?.kind === 'follows' && facts.show.includes('heartbeats') && deadline !== null)
+      return [{ store, from: lastSpan.to, at: deadline }];
+    const hasExpired = waits.some((wait) => facts.expiredTimers.includes(wait));
+    const showsLostRace = isMarked('mark:first') && !hasExpired && !isSecret;
     const wait =
-      (isBehind ? waits.find((each) => isOvertaken(each, facts)) : undefined) ??
+      (showsLostRace ? waits.find((each) => isOvertaken(each, facts)) : undefined) ??
       waits.find(({ end }) => end === 'running');
-    const isShown = isBehind || showsDeadlines(facts, isSecret);
+    const isShown = showsLostRace || showsDeadlines(facts, isSecret);
     return wait !== undefined && isShown
       ? [{ store, from: wait.to, at: wait.deadline, length: wait.length }]
       : [];
@@ -154,7 +155,7 @@ export function nameCardOf(elector: ElectionStore, { facts }: ElectionProps): Na
 }
 
 /** Interpolates each height between its minimum and maximum to fit the available space. */
-function heightsOf(props: ElectionProps, slots: number, extra: number) {
+function heightsOf(props: ElectionProps, ballotRows: number, extraRowsHeight: number) {
   const { facts, space, narrow } = props;
   const count = Math.max(1, facts.stores.length);
   // With handles, always reserve space for ballots, so that the lanes stay put if a drag removes the only round.
@@ -170,8 +171,8 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
     const funnel = between(4, 26);
     const stacks =
       between(narrow ? 62 : 76, 120) +
-      slots * between(narrow ? 19 : 25, facts.roundsWithBallots.length > 1 ? 46 : 66);
-    const lanes = count * (lane + gap) + (client && client + gap) + extra;
+      ballotRows * between(narrow ? 19 : 25, facts.roundsWithBallots.length > 1 ? 46 : 66);
+    const lanes = count * (lane + gap) + (client && client + gap) + extraRowsHeight;
     const total = head + lanes + AXIS + (hasStacks ? funnel + stacks : 0);
     return { lane, gap, head, client, funnel, stacks, total };
   };
@@ -187,7 +188,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const grips = electionHandlesOf(props);
   const deadlines = deadlinesOf(props, grips);
   const returns = grips.filter(({ control }) => control.place === 'heal').map(({ store }) => store);
-  const slots = Math.max(
+  const ballotRows = Math.max(
     grips.length > 0 ? facts.stores.length + (narrow ? Math.min(1, returns.length) : 0) : 0,
     ...facts.roundsWithBallots.map((round) => {
       const { above, below } = rowsOf(facts, round, props.isSecret);
@@ -199,10 +200,10 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     if (returns.includes(store)) return returnRow(narrow);
     return facts.cuts.some((cut) => cut.store === store) ? minFontSize(narrow) + 2 : 0;
   };
-  const heights = heightsOf(props, slots, sum(facts.stores, rowBelow));
-  const { lane, gap, title, total } = heights;
-  const spare = Math.max(0, space.height - 2 - title - total);
-  const lanesTop = title + heights.head + spare * 0.35;
+  const heights = heightsOf(props, ballotRows, sum(facts.stores, rowBelow));
+  const { lane: laneHeight, gap, title: titleHeight, total } = heights;
+  const spare = Math.max(0, space.height - 2 - titleHeight - total);
+  const lanesTop = titleHeight + heights.head + spare * 0.35;
   const termWidth = facts.show.includes('store-terms') ? (narrow ? 54 : 96) : 0;
   const lanes = facts.stores.map((elector): FigureLane => {
     const nameCard = nameCardOf(elector, props);
@@ -210,8 +211,8 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       key: elector.store,
       nameCard,
       isMarked: nameCard.refs.some(isMarked),
-      height: lane,
-      barHeight: Math.max(narrow ? 20 : 26, lane * 0.56),
+      height: laneHeight,
+      barHeight: Math.max(narrow ? 20 : 26, laneHeight * 0.56),
       gap: gap + rowBelow(elector),
       bars: storeBars(elector, props),
     };
@@ -224,7 +225,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       nameCard: { name: nodeName(node), status: null, look: 'follower', refs },
       isMarked: refs.some(isMarked),
       height: heights.client,
-      barHeight: Math.max(narrow ? 20 : 26, lane * 0.5),
+      barHeight: Math.max(narrow ? 20 : 26, laneHeight * 0.5),
       gap,
       sides: ['right'],
       bars: clientBars(props),
@@ -244,8 +245,8 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const middleOf = (store: NodeId): number => placed.lanes.find(({ key }) => key === store)?.y ?? 0;
   const stacksTop = placed.bottom + AXIS + heights.funnel;
   return {
-    height: Math.max(space.height, Math.ceil(title + total)),
-    titleY: title === 0 ? null : title / 2 - 2 + spare * 0.35,
+    height: Math.max(space.height, Math.ceil(titleHeight + total)),
+    titleY: titleHeight === 0 ? null : titleHeight / 2 - 2 + spare * 0.35,
     lanes: {
       ...placed,
       lanes: placed.lanes.map((each) => ({
@@ -256,7 +257,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     termWidth,
     zero: zeroOf(props),
     grips: grips.map((grip) => {
-      const below = grip.control.place === 'heal' ? (lane + returnRow(narrow)) / 2 + 4 : 0;
+      const below = grip.control.place === 'heal' ? (laneHeight + returnRow(narrow)) / 2 + 4 : 0;
       const y = middleOf(grip.store) + below;
       const store = nodeName(grip.store);
       const name =
@@ -267,7 +268,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     }),
     cuts: facts.cuts.map(({ store, from, to }) => {
       const width = Math.max(4, x(to ?? facts.to) - x(from));
-      return { x: x(from), y: middleOf(store) - lane / 2 - 2, width, height: lane + 4 };
+      return { x: x(from), y: middleOf(store) - laneHeight / 2 - 2, width, height: laneHeight + 4 };
     }),
     deadlines,
     stacks: { x: 4, y: stacksTop, width: space.width - 8, height: heights.stacks },

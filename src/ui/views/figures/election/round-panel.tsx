@@ -57,12 +57,12 @@ interface StackProps extends PanelProps {
 
 function Stack(props: StackProps): ReactNode {
   const { facts, narrow, isMarked, round, candidacy, foot, list, slot, line } = props;
-  const small = minFontSize(narrow);
+  const minSize = minFontSize(narrow);
   const needed = line > 0 ? (round.needed ?? 0) : 0;
   const votes = ballotsOf(facts, round, candidacy);
   const granted = votes.filter(isGranted);
   const height = Math.min(0.84 * slot, foot.width / 2);
-  const largest = Math.max(small, Math.min(24, height / 2));
+  const largest = Math.max(minSize, Math.min(24, height / 2));
   const stackedBox = (k: number): Box => ({
     ...foot,
     height,
@@ -73,11 +73,11 @@ function Stack(props: StackProps): ReactNode {
     const mark = round === facts.roundsWithBallots.at(-1) || state === 'refused' ? name : null;
     const textSpace = box.width - height - largest / 2;
     const wordings = ballotWords(vote, round);
-    const { size } = fitted(wordings, [small, largest], textSpace);
+    const { size } = fitted(wordings, [minSize, largest], textSpace);
     return (
       <Markable key={vote.voter} refs={mark === null ? [] : [mark]}>
         <Ballot {...box} state={state} size={size} isMarked={mark !== null && isMarked(mark)}>
-          {fitting(wordings, small, textSpace)}
+          {fitting(wordings, minSize, textSpace)}
         </Ballot>
       </Markable>
     );
@@ -88,7 +88,7 @@ function Stack(props: StackProps): ReactNode {
     <>
       {granted.map((vote, k) => ballot(vote, stackedBox(k)))}
       {range(granted.length, needed).map((k) => (
-        <Ballot key={k} {...stackedBox(k)} width={height} state="missing" size={small} />
+        <Ballot key={k} {...stackedBox(k)} width={height} state="missing" size={minSize} />
       ))}
       <Line from={foot} to={{ ...foot, x: foot.x + foot.width }} kind="strong" />
       <Label
@@ -123,38 +123,38 @@ function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): Reac
 
 function Panel(props: PanelProps): ReactNode {
   const { facts, narrow, isSecret, isMarked, round, box } = props;
-  const small = minFontSize(narrow);
-  const term = `term:${round.term}`;
+  const minSize = minFontSize(narrow);
+  const termRef = `term:${round.term}`;
   const [pad, gap] = narrow ? [6, 4] : [22, 22];
   const width = box.width - 2 * pad;
-  const head = Math.max(small + 10, Math.min(58, box.height * 0.24));
-  const foot = Math.max(small + 8, Math.min(34, box.height * 0.14));
+  const head = Math.max(minSize + 10, Math.min(58, box.height * 0.24));
+  const foot = Math.max(minSize + 8, Math.min(34, box.height * 0.14));
   const hasLine = round.needed !== null && showsMajority(facts, round, isSecret);
-  const line = hasLine
-    ? Math.max(small + 4, Math.min(isMarked('mark:majority') ? 26 : 20, box.height / 11))
+  const lineHeight = hasLine
+    ? Math.max(minSize + 4, Math.min(isMarked('mark:majority') ? 26 : 20, box.height / 11))
     : 0;
-  const { above, below } = rowsOf(facts, round, isSecret);
-  const isBeside = hasListBeside(props, round) && below > 0;
-  const rows = isBeside ? Math.max(above, below) : above + below;
-  const free = box.height - head - foot - line - pad / 3;
-  const slot = Math.min(
+  const { above: rowsAbove, below: rowsBelow } = rowsOf(facts, round, isSecret);
+  const isBeside = hasListBeside(props, round) && rowsBelow > 0;
+  const rows = isBeside ? Math.max(rowsAbove, rowsBelow) : rowsAbove + rowsBelow;
+  const free = box.height - head - foot - lineHeight - pad / 3;
+  const pitch = Math.min(
     narrow || facts.roundsWithBallots.length > 1 ? 46 : 70,
     free / Math.max(1, rows),
   );
   const baseline =
-    box.y + head + line + (free - rows * slot) / 2 + (isBeside ? rows : above) * slot;
+    box.y + head + lineHeight + (free - rows * pitch) / 2 + (isBeside ? rows : rowsAbove) * pitch;
   const candidacies = round.candidacies.toSorted((a, b) => a.store.localeCompare(b.store));
   const column = (width + gap) / (candidacies.length + Number(isBeside)) - gap;
   const titles = roundTitles(round, facts);
   const wordings = titles.map((parts) => parts.map(({ text }) => text).join(''));
-  const title = fitted(wordings, [small, Math.min(head - 8, isMarked(term) ? 28 : 24)], width);
+  const title = fitted(wordings, [minSize, Math.min(head - 8, isMarked(termRef) ? 28 : 24)], width);
   const isNewest = round === facts.roundsWithBallots.at(-1);
   const x = box.x + pad;
-  const lineY = baseline - slot * (round.needed ?? 0) - line - 2;
-  const lineBox = { x, y: lineY, width: isBeside ? column : width, height: line };
+  const lineY = baseline - pitch * (round.needed ?? 0) - lineHeight - 2;
+  const lineBox = { x, y: lineY, width: isBeside ? column : width, height: lineHeight };
   return (
     <>
-      <Markable refs={[term]}>
+      <Markable refs={[termRef]}>
         <text
           className="figure-label election-result"
           x={x}
@@ -164,7 +164,7 @@ function Panel(props: PanelProps): ReactNode {
           {titles.at(wordings.indexOf(title.text))?.map(({ text, tone }, i) => (
             <tspan
               key={i}
-              data-violet={(tone === 'strong' ? isNewest : isMarked(term)) || undefined}
+              data-violet={(tone === 'strong' ? isNewest : isMarked(termRef)) || undefined}
             >
               {text}
             </tspan>
@@ -174,7 +174,7 @@ function Panel(props: PanelProps): ReactNode {
       {candidacies.map((candidacy, i) => {
         const base = { x: x + i * (column + gap), y: baseline, width: column, height: foot };
         const list = isBeside
-          ? { ...base, x: x + column + gap, y: baseline - below * slot }
+          ? { ...base, x: x + column + gap, y: baseline - rowsBelow * pitch }
           : { ...base, y: baseline + foot };
         return (
           <Stack
@@ -182,8 +182,8 @@ function Panel(props: PanelProps): ReactNode {
             {...props}
             candidacy={candidacy}
             list={list}
-            slot={slot}
-            line={line}
+            slot={pitch}
+            line={lineHeight}
             foot={base}
           />
         );
@@ -211,7 +211,7 @@ export function Rounds(props: Props): ReactNode {
     const start = area.x + (facts.roundsWithBallots.length - 1 - age) * (share + gap);
     const x = Math.max(start, Math.min((left + right - width) / 2, start + share - width));
     const box = { ...area, x, width };
-    const neck = Math.min(lanes.bottom + 26, box.y);
+    const funnelTop = Math.min(lanes.bottom + 26, box.y);
     const caption = roundCaption(round, facts);
     const half = textWidth(caption, small, true) / 2;
     const middle = Math.min((left + right) / 2, space.width - half);
@@ -221,7 +221,7 @@ export function Rounds(props: Props): ReactNode {
       <g key={age}>
         <g className="election-round" data-newest={age === 0 || undefined}>
           <path
-            d={`M${left} ${lanes.top - 3}H${right}V${neck}L${x + width - 10} ${box.y + 0.5}H${x + 10}L${left} ${neck}Z`}
+            d={`M${left} ${lanes.top - 3}H${right}V${funnelTop}L${x + width - 10} ${box.y + 0.5}H${x + 10}L${left} ${funnelTop}Z`}
           />
           <rect {...box} rx={10} />
         </g>

@@ -88,11 +88,11 @@ function verticalLayout({ space, narrow, rows, hasClient, hasRead, hasFoot }: Lo
   const isCompact = narrow || space.height < (hasRead ? 420 : 300) + 44 * rows;
   const title = isCompact ? 0 : 40;
   const [tab, heading] = isCompact ? [20, narrow ? 26 : 32] : [28, 36];
-  const tag = !hasFoot ? 0 : isCompact ? (narrow ? 18 : 22) : 27;
+  const majorityLabelHeight = !hasFoot ? 0 : isCompact ? (narrow ? 18 : 22) : 27;
   const foot = !hasFoot ? 0 : narrow ? 28 : 54;
   const [low, high] = hasRead ? [116, 150] : hasClient ? [50, 70] : [0, 0];
   const client = isCompact ? low : high;
-  const fixed = title + tab + heading + tag + foot + client + (hasClient ? 8 : 4);
+  const fixed = title + tab + heading + majorityLabelHeight + foot + client + (hasClient ? 8 : 4);
   const pitch = Math.max(
     36,
     Math.min(narrow ? 80 : 136, (space.height - fixed) / Math.max(1, rows)),
@@ -100,7 +100,7 @@ function verticalLayout({ space, narrow, rows, hasClient, hasRead, hasFoot }: Lo
   const height = Math.max(space.height, Math.floor(fixed + pitch * rows));
   const y = (height - fixed - pitch * rows) / 2;
   const rowGap = narrow || pitch < 64 ? 8 : 14;
-  const top = y + title + tab + heading + tag;
+  const top = y + title + tab + heading + majorityLabelHeight;
   const bottom = top + pitch * rows;
   return {
     height,

@@ -39,6 +39,7 @@ export interface MergeLayout {
   readonly height: number;
 }
 
+/** Sizes in pixels. `strip` holds the handles above the client lanes, and `head` is the text above a Region's keys. */
 const MEASURES = {
   wide: { title: 44, strip: 48, lane: 44, gap: 50, pad: 8, head: 84, name: 84, axis: 66 },
   low: { title: 34, strip: 44, lane: 36, gap: 40, pad: 5, head: 60, name: 84, axis: 66 },
@@ -57,13 +58,13 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const instants = handles.flatMap((each) => each.values.map((value) => instantOf(each, value)));
   const last = Math.max(from + 1, to, ...instants);
   const isBusy = facts.isUnderWay || facts.operations.length > 0;
-  const before = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
+  const newestStartFraction = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
   // A stage that has just begun has no width yet, so its label needs room after it.
-  const isOpen = facts.operations.some(
+  const hasOpenStage = facts.operations.some(
     (operation) => operation.to === null && operation.stages.length > 0,
   );
-  const share = isOpen ? 0.8 : narrow ? 0.95 : 0.97;
-  return from + Math.max((last - from) / share, (newest - from) / before);
+  const lastFraction = hasOpenStage ? 0.8 : narrow ? 0.95 : 0.97;
+  return from + Math.max((last - from) / lastFraction, (newest - from) / newestStartFraction);
 }
 
 /** Returns the names by which a lesson can highlight a box. The leader's store is included only if the figure shows leaders. */

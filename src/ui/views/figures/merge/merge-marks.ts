@@ -121,6 +121,7 @@ function keyTiles(
   );
 }
 
+/** Returns an arrow per request attempt. `facts.breach` is one that the source Region accepted after it had frozen. */
 function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: MergeBand | null) {
   const { facts, narrow, isSecret, isMarked } = props;
   const { clients, area } = layout;

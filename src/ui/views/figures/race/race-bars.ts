@@ -52,6 +52,7 @@ export interface LockArrow extends LaneInterval {
   readonly hue: Hue;
 }
 
+/** Among the stages, `meet` is a read that ran into a lock, and `ask` is its status check on that lock's primary. */
 export function lockArrowsOf(ref: string, round: DrawnRound, isMarked: IsMarked): LockArrow[] {
   const stages = round.attempts.flatMap((each) =>
     `client:${each.client}` === ref ? each.stages : [],
@@ -59,8 +60,8 @@ export function lockArrowsOf(ref: string, round: DrawnRound, isMarked: IsMarked)
   return stages.flatMap((stage): LockArrow[] => {
     const { does, trouble, keys } = stage;
     const isSent = does === 'commit' && stage.to === null && trouble === null;
-    const isAsking = does === 'ask' && (stage.to === null || isMarked('mark:ask'));
-    if (!isSent && !isAsking && does !== 'wait' && trouble !== 'deadlock') return [];
+    const isCheckingLock = does === 'ask' && (stage.to === null || isMarked('mark:ask'));
+    if (!isSent && !isCheckingLock && does !== 'wait' && trouble !== 'deadlock') return [];
     const span = spanOf(stage, round);
     const hue = isSent ? 'commit' : trouble === null ? 'lock' : 'fault';
     for (const lane of round.keys.filter(({ key }) => keys.includes(key))) {
@@ -277,12 +278,12 @@ export function captionsOf(
   }
   const lost = losses.at(-1);
   if (lost !== undefined) {
-    const run = losses.slice(losses.findLastIndex(({ what }) => what !== lost.what) + 1);
+    const sameKindLosses = losses.slice(losses.findLastIndex(({ what }) => what !== lost.what) + 1);
     const label = t(
       '{isAnswer, select, true {{count, plural, one {answer lost} other {answers lost}}} other {{count, plural, one {request lost} other {requests lost}}}}',
-      { isAnswer: lost.what === 'answer', count: run.length },
+      { isAnswer: lost.what === 'answer', count: sameKindLosses.length },
     );
-    const from = run[0]?.at ?? lost.at;
+    const from = sameKindLosses[0]?.at ?? lost.at;
     unframed.push({ from, to: lost.at, hue: 'fault', labels: [label], ref: 'mark:lost' });
   }
   for (const [i, { from, stages }] of attempts.entries()) {

@@ -45,7 +45,6 @@ export interface TakeoverMarks {
 
 export interface StampChart {
   readonly plot: Box;
-  /** The ticks on the value axis. */
   readonly ticks: readonly { readonly ms: number; readonly y: number }[];
   readonly dots: readonly StampDot[];
   /** The line that joins the dots in order. It is omitted if the step line for PD's saved bounds is shown. */

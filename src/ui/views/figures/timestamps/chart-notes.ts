@@ -67,7 +67,7 @@ function takeoverNotes(
   const member = nameOf(facts, takeover.member);
   const clock = commas(takeover.clockMs);
   const isJump = hasJumped(takeover);
-  const isBehind = takeover.startMs <= takeover.found.ms;
+  const startsBelowBound = takeover.startMs <= takeover.found.ms;
   const wasIssued = oracle.stamps.some(({ at, ms }) => at < takeover.at && ms >= takeover.clockMs);
   const reading = t('Its clock says {clock}.', { clock });
   const warning = wasIssued
@@ -80,22 +80,22 @@ function takeoverNotes(
   ];
   const headline = isJump
     ? [t('{member} jumps above it', { member }), t('{member} jumps', { member })]
-    : isBehind
+    : startsBelowBound
       ? [t('{member} starts below it', { member })]
       : [t('{member} needs no jump', { member })];
   const refs = ['mark:jump'];
-  const near = [0, -10, -20, -30].map((lift) => ring.y + lift);
+  const nearbyYs = [0, -10, -20, -30].map((lift) => ring.y + lift);
   return [
     {
       texts: isJump ? [warning, reading] : [reading],
       sizes: [minFontSize(props.narrow) + (props.narrow ? 0 : 1)],
-      hue: isJump || isBehind ? 'fault' : 'ink',
-      spots: either(leftOf(x, ...near), beside(around(ring, 10), 'below-right')),
+      hue: isJump || startsBelowBound ? 'fault' : 'ink',
+      spots: either(leftOf(x, ...nearbyYs), beside(around(ring, 10), 'below-right')),
     },
     {
       texts: headline,
       isMarked: refs.some(props.isMarked),
-      hue: isBehind ? 'fault' : 'commit',
+      hue: startsBelowBound ? 'fault' : 'commit',
       refs,
       spots: leftOf(x, ...(isJump ? heights.slice(0, 7) : [ring.y - 40]), ...heights.slice(7)),
     },
@@ -140,19 +140,19 @@ function staircaseNote(
 }
 
 export function chartNotes(props: StampChartProps, chart: StampChart): Note[] {
-  const { plot, dots, level, start, fall, grip } = chart;
-  const fallNotes = (fall === null ? [] : [fall]).map((line): NoteRequest => ({
+  const { plot, dots, level: boundLine, start: takeover, fall: backwardArrow, grip } = chart;
+  const fallNotes = (backwardArrow === null ? [] : [backwardArrow]).map((line): NoteRequest => ({
     texts: [t('back in time')],
     hue: 'fault',
     spots: beside(around(along(line, 0.5), 2), 'right', 'left'),
   }));
   const requests = [
-    ...(level === null ? [] : [boundNote(props, level)]),
-    ...(start === null ? [] : takeoverNotes(props, start, plot)),
+    ...(boundLine === null ? [] : [boundNote(props, boundLine)]),
+    ...(takeover === null ? [] : takeoverNotes(props, takeover, plot)),
     ...fallNotes,
     ...dots
       // During a leader change, label only the timestamps just before and after it.
-      .filter(({ refs }) => start === null || refs.length > 0)
+      .filter(({ refs }) => takeover === null || refs.length > 0)
       .slice(-LABELED)
       .toReversed()
       .map((dot) => valueNote(props, dot)),
@@ -160,8 +160,8 @@ export function chartNotes(props: StampChartProps, chart: StampChart): Note[] {
   ];
   const taken = [
     ...dots.map(dotBox),
-    ...(start ? [around(start.ring, 9)] : []),
-    ...(start?.jump ? [{ ...around(start.jump.to, 9), y: start.jump.to.y }] : []),
+    ...(takeover ? [around(takeover.ring, 9)] : []),
+    ...(takeover?.jump ? [{ ...around(takeover.jump.to, 9), y: takeover.jump.to.y }] : []),
     ...(grip ? [grip.box] : []),
   ];
   const area = { ...plot, x: plot.x + 6, width: plot.width - 6 };
