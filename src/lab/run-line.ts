@@ -77,8 +77,8 @@ async function runWithNotes(
   { background, warning }: ReturnType<typeof readLine> & { ok: true },
   allowance?: Allowance,
 ): Promise<RunAnswer> {
-  const source = action.type === 'command' && action.note;
-  const note = typeof source === 'function' ? await source(lab.world) : source;
+  const noteSource = action.type === 'command' && action.note;
+  const note = typeof noteSource === 'function' ? await noteSource(lab.world) : noteSource;
   const answer = await runAction(lab, action, allowance);
   if (!answer.ok || (answer.kind !== 'command' && answer.kind !== 'text')) return answer;
   const warned = { ...answer, ...(warning && { warning }) };
@@ -191,14 +191,14 @@ async function beginStep(
   return lab.beginStep(answerOf, stopsBefore ? moveClock : undefined);
 }
 
-/** Issues the commands that undo the latest fault, one after another. */
+/** Undoes the latest fault by issuing its reverse commands (`back`), except the first `done`, which already ran. */
 async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
-  const step = newestUndo(lab.world);
-  if (step === null) return lineRefused(nothingToUndo(), lab.now());
-  const line = printCommand(step.command);
-  if (step.why !== null)
-    return lab.refuse('cannot-undo', irreversibleWords(step.why, line, lab.world));
-  const remaining = step.back.slice(step.done);
+  const undoStep = newestUndo(lab.world);
+  if (undoStep === null) return lineRefused(nothingToUndo(), lab.now());
+  const line = printCommand(undoStep.command);
+  if (undoStep.why !== null)
+    return lab.refuse('cannot-undo', irreversibleWords(undoStep.why, line, lab.world));
+  const remaining = undoStep.back.slice(undoStep.done);
   const refused = refuseIfForbidden(lab, allowance, remaining);
   if (refused !== null) return refused;
   for (const command of remaining) {

@@ -62,17 +62,17 @@ export function readScript(
   const warnings: string[] = [];
   let declared: number | null = null;
   let isInOrder = false;
-  const all = text.split(/\r\n?|\n/);
+  const textLines = text.split(/\r\n?|\n/);
   // A trailing newline does not start another line.
-  if (all.at(-1) === '') all.pop();
-  if (all.length > LINES_MAX)
+  if (textLines.at(-1) === '') textLines.pop();
+  if (textLines.length > LINES_MAX)
     return refuse(
       t('The script has {count} lines, and Loom reads at most {most}.', {
-        count: all.length,
+        count: textLines.length,
         most: LINES_MAX,
       }),
     );
-  for (const [i, line] of all.entries()) {
+  for (const [i, line] of textLines.entries()) {
     const number = i + 1;
     if (line.trim() === '' || line.trim().startsWith('#')) continue;
     const words = wordsOf(line);
@@ -98,9 +98,9 @@ export function readScript(
       );
       warnings.push(inLine(number, warning));
     }
-    const problem = lines.length === 0 && !isOldCommand ? applyHeaderLine(head, words) : IS_COMMAND;
-    if (problem === null) continue;
-    if (problem !== IS_COMMAND) return refuse(inLine(number, problem));
+    const result = lines.length === 0 && !isOldCommand ? applyHeaderLine(head, words) : IS_COMMAND;
+    if (result === null) continue;
+    if (result !== IS_COMMAND) return refuse(inLine(number, result));
     lines.push({ number, text: line });
   }
   const { seed, ...cluster } = head;

@@ -104,7 +104,7 @@ function isAsleep(world: World, { id }: MappedRegion): boolean {
   return running.length > 0 && running.every(({ sleep }) => sleep.asleep);
 }
 
-/** Whether the message carries out a command that was issued at `since` and has not reached any Raft log yet. */
+/** Whether the message works on a command from `since` that is in no Raft log yet, and is neither lost nor held. */
 function carriesCommand({ kind, message, sentAt, doomed, heldAt }: Flight, since: Micros): boolean {
   if (doomed !== null || heldAt !== null) return false;
   const bringsPeerId = message.type === 'pd-response' && message.answer.type === 'alloc-id';

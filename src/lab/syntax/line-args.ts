@@ -26,7 +26,6 @@ export interface ConsoleNames {
   /** The PD member that the name `pd` refers to. Defaults to the first. */
   readonly pd?: NodeId;
   readonly regions: readonly number[];
-  /** Lists the nodes of each zone. */
   zones?(): ReadonlyMap<string, readonly NodeId[]>;
   /** Evaluates an expression in braces that is used as a name: `kill {leader('r1')}`. */
   value?(expression: string): NameMeant;
@@ -510,7 +509,6 @@ const NEVER = /(?!)/;
 const isLeader = ({ type, text }: Token, kinds: readonly NodeKind[]): boolean =>
   type === 'word' && text.toLowerCase() === 'leader' && kinds.includes('store');
 
-/** The store that leads a Region at this moment. */
 function leaderNow(region: number, token: Token, names: ConsoleNames): string {
   const value = names.value?.(`leader('r${region}')`);
   if (value !== undefined && 'text' in value) return value.text;

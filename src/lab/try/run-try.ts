@@ -93,9 +93,10 @@ async function runAction(
   if (dryRun?.ok === false)
     return lab.refuse(dryRun.kind, paragraph([dryRun.reason, t('Nothing has changed.')]));
   const answer = await new ActionRun(lab, allowance).run(offer);
+  // A relative write such as `+10` may have run only the read that it needs. If so, plan it again to do the write.
   if (!offer.isReadFirst || !answer.ok) return answer;
-  const write = offerOf(lab.world, tryRequest);
-  if (write.ok && !write.isReadFirst) return runAction(lab, tryRequest, allowance);
+  const retryOffer = offerOf(lab.world, tryRequest);
+  if (retryOffer.ok && !retryOffer.isReadFirst) return runAction(lab, tryRequest, allowance);
   if (tryRequest.type === 'step' && !isIdle(lab.world, tryRequest.client))
     return lab.refuse(
       'cannot-try',
@@ -104,7 +105,7 @@ async function runAction(
       ),
     );
   const reason = t('The write had to read the key first, and went no further.');
-  return lab.refuse('cannot-try', paragraph([reason, write.ok ? null : write.reason]));
+  return lab.refuse('cannot-try', paragraph([reason, retryOffer.ok ? null : retryOffer.reason]));
 }
 
 class ActionRefused extends Error {
@@ -194,22 +195,22 @@ class ActionRun {
   async #awaitStaleReady({ keys, read }: StaleReadRequest): Promise<void> {
     const { world, conductor } = this.#lab;
     const hasSetUp = this.#issued.length > 0;
-    const recent = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
+    const newKeys = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
     const firstTs = Math.max(
       0,
-      ...recent.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
+      ...newKeys.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),
     );
     // After setup, require a fresh safe-ts, because an old one may be left over from when resolved-ts was last enabled.
-    const needed = hasSetUp ? world.pd.timestamp : firstTs;
+    const minSafeTs = hasSetUp ? world.pd.timestamp : firstTs;
     const age = ageOf(world, firstTs, conductor.now);
-    const rounds = 3 * microsOf(world.settings['resolved-ts.advance-ts-interval']);
-    const limit = conductor.now + Math.min(STALE_READY_WITHIN, hasSetUp ? rounds : rounds - age);
+    const maxWait = 3 * microsOf(world.settings['resolved-ts.advance-ts-interval']);
+    const endAt = conductor.now + Math.min(STALE_READY_WITHIN, hasSetUp ? maxWait : maxWait - age);
     const remainingWait = microsOf(read.agoMs) + ESTIMATE_LAG - age;
     if (firstTs > 0 && !read.isBound && remainingWait > 0 && remainingWait <= STALE_READY_WITHIN)
       await this.#advance(remainingWait);
     const isSafe = (key: Bytes): boolean =>
-      replicasOf(world, regionOfKey(world, key) ?? 0).every(({ safeTs }) => safeTs > needed);
-    await this.#waitFor(() => conductor.now >= limit || recent.every(isSafe));
+      replicasOf(world, regionOfKey(world, key) ?? 0).every(({ safeTs }) => safeTs > minSafeTs);
+    await this.#waitFor(() => conductor.now >= endAt || newKeys.every(isSafe));
   }
 
   /** Reads the sample values to convert. If a transactional key with the same name already exists, it keeps its value. */

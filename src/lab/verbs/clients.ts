@@ -132,7 +132,6 @@ export const DATA_VERBS: readonly Verb[] = [
   },
 ];
 
-/** Parses a transaction's mode keywords. */
 const modeOf = (args: Args, verb: 'begin' | 'move'): Omit<TxnMode, 'at'> => ({
   ...(args.has('pessimistic') && { pessimistic: true }),
   ...(verb === 'begin' && args.has('read-committed') && { pessimistic: true, readCommitted: true }),

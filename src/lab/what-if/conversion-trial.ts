@@ -111,6 +111,7 @@ export class ConversionTrial {
     );
   }
 
+  /** Finds transactional writes begun before a key's raw copy was deleted, and raw writes that were not copied. */
   strays(): StrayWrite[] {
     const operations = [...this.#operations.values()];
     return this.#samples.flatMap((key) => {
@@ -118,11 +119,11 @@ export class ConversionTrial {
       const deletion = writes.find(
         (each) => this.#isSetup(each) && each.request.type === 'batch-delete',
       );
-      const read = deletion && this.#setupOf(deletion.index)[0];
+      const conversionRead = deletion && this.#setupOf(deletion.index)[0];
       const isStray = (write: Operation): boolean =>
         spaceOf(write.request) === 'txn'
           ? write.started < (deletion?.started ?? Infinity)
-          : read !== undefined && this.#isMissedBy(read, write, key);
+          : conversionRead !== undefined && this.#isMissedBy(conversionRead, write, key);
       return writes
         .filter((write) => !this.#isSetup(write) && isStray(write))
         .map(({ index, request }) => ({ index, key, space: spaceOf(request) }));

@@ -107,7 +107,7 @@ class ConversionRepairer implements Repairs {
   readonly #conversions: Set<number>;
   /** The mismatch that caused the moved write to be switched between raw and transactional, if any. */
   #switched: StrayWrite | null = null;
-  #copies = 0;
+  #recomputeCount = 0;
 
   constructor(recording: Recording, variation: Variation) {
     const { commands } = recording;
@@ -138,13 +138,13 @@ class ConversionRepairer implements Repairs {
     const missedEarlierWrite = strays.some(
       (stray) => stray.space === 'raw' && !replaceable.includes(stray),
     );
-    for (const first of this.#conversions) {
-      const hasChanged = this.#updateCopiedValues(first, trial.valuesFor(first));
-      if (hasChanged && ++this.#copies <= COPIES_MAX) return true;
-      if (!hasChanged && trial.isConversionComplete(first) && !missedEarlierWrite) continue;
-      this.#conversions.delete(first);
-      for (const index of this.#indexesInAction(first)) this.replaced.set(index, []);
-      this.leftOut.set(this.#actionIndex(first), null);
+    for (const start of this.#conversions) {
+      const hasChanged = this.#updateCopiedValues(start, trial.valuesFor(start));
+      if (hasChanged && ++this.#recomputeCount <= COPIES_MAX) return true;
+      if (!hasChanged && trial.isConversionComplete(start) && !missedEarlierWrite) continue;
+      this.#conversions.delete(start);
+      for (const index of this.#indexesInAction(start)) this.replaced.set(index, []);
+      this.leftOut.set(this.#actionIndex(start), null);
       return true;
     }
     return this.#repairWrites(replaceable);
@@ -153,14 +153,14 @@ class ConversionRepairer implements Repairs {
   #repairWrites(strays: readonly StrayWrite[]): boolean {
     const seen = new Set<number>();
     for (const stray of strays) {
-      const action = this.#actionIndex(stray.index);
-      if (seen.has(action)) continue;
-      seen.add(action);
-      for (const index of userCommandIndexes(this.#recording.commands, action))
+      const actionIndex = this.#actionIndex(stray.index);
+      if (seen.has(actionIndex)) continue;
+      seen.add(actionIndex);
+      for (const index of userCommandIndexes(this.#recording.commands, actionIndex))
         this.replaced.set(index, []);
-      const isMoved = action === this.#variation.moved;
-      if (!isMoved) this.leftOut.set(action, stray);
-      else if (!this.#switchSpace(stray)) this.leftOut.set(action, this.#switched ?? stray);
+      const isMoved = actionIndex === this.#variation.moved;
+      if (!isMoved) this.leftOut.set(actionIndex, stray);
+      else if (!this.#switchSpace(stray)) this.leftOut.set(actionIndex, this.#switched ?? stray);
     }
     return strays.length > 0;
   }
@@ -183,32 +183,32 @@ class ConversionRepairer implements Repairs {
   }
 
   /** Rewrites a key conversion to write `values`. Returns false if no change was needed. */
-  #updateCopiedValues(first: number, values: readonly (readonly [Bytes, Bytes])[]): boolean {
-    const action = this.#indexesInAction(first);
-    const find = (type: ClientRequest['type'], role: Mark['role']): number[] =>
-      action.filter((index) => requestIn(this.#commandAt(index), role)?.type === type);
-    const [deletion] = find('batch-delete', 'convert');
+  #updateCopiedValues(start: number, values: readonly (readonly [Bytes, Bytes])[]): boolean {
+    const actionIndexes = this.#indexesInAction(start);
+    const indexesOf = (type: ClientRequest['type'], role: Mark['role']): number[] =>
+      actionIndexes.filter((index) => requestIn(this.#commandAt(index), role)?.type === type);
+    const [deletion] = indexesOf('batch-delete', 'convert');
     const puts = values.map(([key, value]): ClientRequest => ({ type: 'txn-put', key, value }));
-    const written = action
+    const currentPuts = actionIndexes
       .flatMap((index) => this.replaced.get(index) ?? this.#commandAt(index))
       .map((timed) => requestIn(timed, 'convert'))
       .filter((request) => request?.type === 'txn-put');
-    if (deletion === undefined || equalPlain(written, puts)) return false;
-    const [begin] = find('begin', 'setup');
-    const place = begin ?? deletion;
-    const step = (request: ClientRequest): TimedCommand =>
-      this.#request(place, request, {
+    if (deletion === undefined || equalPlain(currentPuts, puts)) return false;
+    const [begin] = indexesOf('begin', 'setup');
+    const insertAt = begin ?? deletion;
+    const toCommand = (request: ClientRequest): TimedCommand =>
+      this.#request(insertAt, request, {
         continues: true,
         role: 'key' in request ? 'convert' : 'setup',
       });
-    for (const index of find('txn-put', 'convert')) this.replaced.set(index, []);
+    for (const index of indexesOf('txn-put', 'convert')) this.replaced.set(index, []);
     // Add a whole transaction if the original conversion had nothing to copy, and therefore never began one.
     const transaction: ClientRequest[] = [{ type: 'begin', name: SETUP_TXN }, ...puts, COMMIT];
     this.replaced.set(
-      place,
+      insertAt,
       begin === undefined
-        ? [...transaction.map(step), this.#commandAt(deletion)]
-        : [this.#commandAt(begin), ...puts.map(step)],
+        ? [...transaction.map(toCommand), this.#commandAt(deletion)]
+        : [this.#commandAt(begin), ...puts.map(toCommand)],
     );
     return true;
   }
@@ -260,6 +260,5 @@ function singleWrites(request: ClientRequest): Parameters<typeof writeInTransact
     : [];
 }
 
-/** Converts a request to its raw equivalent, if there is one. */
 const asRaw = (request: ClientRequest): ClientRequest[] =>
   [toRawRequest(request)].filter((raw) => raw !== request);

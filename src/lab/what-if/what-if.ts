@@ -35,6 +35,7 @@ import { isSetup } from '../../sim/mark.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 import { printCommand } from '../commands/print-command.ts';
 
+/** `yours` is the original run, and `other` is the run with the change. */
 export type WhatIfSide = 'yours' | 'other';
 
 export interface WhatIfOptions {

@@ -102,7 +102,7 @@ export function headlineLinks(world: World, narration: Narration): HeadlineLinks
     claim.type === 'event' && claim.event === 'discarded' ? claim.at : [],
   );
   const name = figureOf(world, narration);
-  // If two transfers competed, explain the one that had to wait or retry.
+  // If two transfers competed (a `met` claim), explain the one that had to wait or retry.
   const loser = txnOf(world, claims.find((claim) => claim.type === 'met')?.startTs ?? -1);
   const op = loser?.move ? loser.lastOp : claims.find((claim) => claim.type === 'op')?.op;
   const clientOp = operation(world, op ?? -1);

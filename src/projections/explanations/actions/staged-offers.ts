@@ -107,8 +107,8 @@ export function abandonOffer(world: World): ActionOffer {
 const CLEANUP_TIME: Micros = 1_000_000;
 
 /**
- * Plans a read that runs into a dead client's lock, preferably on a secondary key, whose lock points to the primary.
- * Pessimistic locks are skipped, because they never block reads.
+ * Plans a read that runs into a dead client's lock, preferably on a secondary key, whose lock points to the primary. It
+ * skips pessimistic locks, which never block reads, and locks that another reader just resolved (listed in `txn.met`).
  */
 export function readerOffer(world: World): ActionOffer {
   for (const txn of world.transactions.list.toReversed()) {

@@ -47,15 +47,15 @@ export interface StepColumn {
 }
 
 export function columnOf(world: World, client: NodeId): StepColumn {
-  const units = unitsOf(world).filter(({ isSetup, name }) => !isSetup && name !== '');
-  const open = openWork(world, units, client);
-  const newest = open ?? units.findLast((unit) => unit.client === client);
+  const workUnits = unitsOf(world).filter(({ isSetup, name }) => !isSetup && name !== '');
+  const open = openWork(world, workUnits, client);
+  const newest = open ?? workUnits.findLast((unit) => unit.client === client);
   return {
     client,
     name: newest?.name ?? null,
     mode: newest?.mode ?? 'optimistic',
     isOpen: open !== undefined,
-    mustRollBack: refusedKey(openUnit(units, client)) !== undefined,
+    mustRollBack: refusedKey(openUnit(workUnits, client)) !== undefined,
     isRunning: world.nodes[client]?.status === 'up',
     reason: null,
     help: null,
@@ -104,6 +104,7 @@ function stateOf(world: World, client: NodeId): Pick<StepColumn, 'state'> & Part
   const txn = world.transactions.list.findLast(
     (each) => each.client === client && each.endedAt === null,
   );
+  // If the pending requests name no keys, as with a commit, use the keys of the transaction's last lock request.
   const named = world.clients[client]?.open.flatMap(({ request }) => keysNamed(request)) ?? [];
   const keys = named.length > 0 ? named : (txn?.asked.at(-1)?.keys ?? ['']);
   const obstacle = writeObstacle(world, client, 'txn', keys);

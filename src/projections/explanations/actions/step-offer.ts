@@ -1,4 +1,5 @@
-// Checks whether the user can run a transaction step by hand now, and plans the setup that it needs.
+// Checks whether the user can run a transaction step by hand now, and plans the setup that it needs. A `WorkUnit` is a
+// transaction with all of its attempts, or a read outside a transaction.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -35,6 +36,7 @@ export function stepOffer(world: World, request: StepRequest): ActionOffer {
   const unit = openUnit(units, client);
   const obstacle = clientObstacle(world, client) ?? stepObstacle(world, request, unit);
   if (obstacle !== null) return unavailable(obstacle);
+  // A step with `by` is a relative write, such as `+10`. If the transaction has not seen the key yet, read it first.
   if (!('by' in step)) return planOf(world, { ...request, step }, units, request.formula);
   const { key, by } = step;
   const expression = by < 0 ? `${by}` : `+${by}`;
@@ -115,13 +117,13 @@ function planOf(
   const plan = { hint: t('{client} takes a step.', { client }), clients: [client], commands };
   const offer = withSetup(world, plan, { create });
   if (!offer.ok) return offer;
-  const isFirst = units.every(
+  const isFirstManualStep = units.every(
     ({ status, attempts }) => status !== 'open' && attempts[0]?.mark === null,
   );
   return {
     ...offer,
     step: { does: step.does, mode, group: name, ...(expression && { expression }) },
-    border: isFirst ? missingBorder(world, create) : undefined,
+    border: isFirstManualStep ? missingBorder(world, create) : undefined,
   };
 }
 

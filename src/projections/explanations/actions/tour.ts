@@ -82,10 +82,10 @@ export function tourOf(world: World, isSettled: boolean): Tour {
     : operatorOn(world.pd, mapRegions(world)[0]?.id ?? 0)?.plan.kinds.includes('split');
   if (isSplitting) return { act: 'split', step: watchStep(world, t('Splitting…')) };
   // Repair the cluster first, because the last act kills a store and needs the others to be up.
-  const first = repairStep(world) ?? electionStep(world);
+  const recoveryStep = repairStep(world) ?? electionStep(world);
   return hasManyRegions(world)
-    ? { act: 'split', step: first ?? moveStep(world) }
-    : { act: 'copy', step: first ?? splitStep(world) };
+    ? { act: 'split', step: recoveryStep ?? moveStep(world) }
+    : { act: 'copy', step: recoveryStep ?? splitStep(world) };
 }
 
 const isTransfer = ({ reads, buffer }: TrackedTxn): boolean =>

@@ -41,7 +41,6 @@ interface RegionProblems {
   }[];
 }
 
-/** Groups the Regions by problem. */
 export const problemsOf = untilChange((world): RegionProblems => {
   const problems: RegionProblems = { stopped: [], forced: [], vacant: [] };
   for (const { id } of mapRegions(world)) {
@@ -97,7 +96,7 @@ export const missingStores = untilChange((world): NodeId[] => {
   return missingVoters(world, [...short.stopped, ...short.noSpare, ...short.reduced]);
 });
 
-/** Whether the safety guarantees hold: no safety rule is off, no disk lies about syncing, and no recovery lost data. */
+/** Whether no safety rule is off, no student's rule has deviated, no disk fakes syncs, and no recovery lost data. */
 export const isSound = (world: World): boolean =>
   world.broken.length === 0 &&
   !world.hasStrayed &&

@@ -26,7 +26,7 @@ const ORDINARY: ReadonlySet<NarrationKind> = new Set([
   'finished',
 ]);
 
-/** Finds the earliest conflict between these transactions on different clients. */
+/** Finds the first clash between clients: a past (`waited`) or current (`waits`) lock wait, or a write conflict. */
 function firstConflict(
   attempts: readonly TrackedTxn[],
 ): { key: Bytes; loser: TrackedTxn; holder: TrackedTxn } | undefined {
@@ -48,6 +48,7 @@ function firstConflict(
     .toSorted((a, b) => a.since - b.since)[0];
 }
 
+/** Narrates `clientOp` together with the latest request of another client, if both are transfers that overlap. */
 export function conflictStory(
   world: World,
   clientOp: Operation,

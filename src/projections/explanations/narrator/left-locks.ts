@@ -38,27 +38,28 @@ export function leftLockStory(world: World, at: Micros, clientOp: Operation): St
     return null;
   if (endedAt === null ? isLeaderless(world, clientOp.region) : outcome?.status !== 'ok')
     return null;
-  const txn = world.transactions.list.findLast(
+  // `met` lists the requests that ran into a transaction's locks, and `heldAt` is set if its commit is paused.
+  const owner = world.transactions.list.findLast(
     (each) => each.met.some((met) => met.op === op) && (each.heldAt || hasLeftLocks(world, each)),
   );
-  const encounters = txn?.met.filter((met) => met.op === op) ?? [];
+  const encounters = owner?.met.filter((met) => met.op === op) ?? [];
   const encounter = encounters.findLast(({ status }) => status !== null) ?? encounters[0];
-  if (txn === undefined || encounter === undefined) return null;
+  if (owner === undefined || encounter === undefined) return null;
   const { status } = encounter;
   // If the request ended while the lock was last seen alive, another client removed it, so there is nothing to add.
   if (endedAt !== null && status === 'alive') return null;
   const name = requesterName(world, clientOp);
-  const words = encounterWords(world, name, txn, encounter);
+  const words = encounterWords(world, name, owner, encounter);
   const { what, then } = fitHeadline(words.what, t('{txn} met a lock.', { txn: name }), words.then);
   // With a safety rule off, the reader may not have checked the primary, so describe the keys' actual state.
   const narration = isSound(world)
     ? narrating(status === null ? 'lock-met' : 'lock-settled', 'watch', [
-        { type: 'asked', op, holder: txn.startTs, status },
+        { type: 'asked', op, holder: owner.startTs, status },
         ...itemClaims(
           newestItem(world.history, 'lock-settled', (item) => item.at === encounter.at),
         ),
       ])(what, then)
-    : txnStory(world, at, txn).narration;
+    : txnStory(world, at, owner).narration;
   if (outcome === null || endedAt === null)
     return ongoing({ ...narration, pace: status === 'alive' ? 'wait' : 'watch' });
   const answer = resultWords(world, clientOp);
@@ -67,20 +68,20 @@ export function leftLockStory(world: World, at: Micros, clientOp: Operation): St
       ? t('{txn} is committed.', { txn: name })
       : endedSentence(name, { ...clientOp, outcome });
   // If the read returned an old value, explain that rather than how the primary was checked.
-  const isOld = answer !== null && (status === 'pushed' || reading?.keys[0]?.newer);
+  const readOldValue = answer !== null && (status === 'pushed' || reading?.keys[0]?.newer);
   const version =
     status === 'committed' || !isRead
       ? null
       : reading?.keys.find(({ key }) => key === encounter.key)?.version;
-  const origin = version
+  const versionSentence = version
     ? t('{key}’s version is from {ts}.', {
         key: shown(encounter.key),
         ts: tsWord(world, version.commitTs),
       })
     : null;
-  const sentences = isOld
+  const sentences = readOldValue
     ? [answer.what, answer.then]
-    : [narration.then, answer?.what ?? resultSentence, origin];
+    : [narration.then, answer?.what ?? resultSentence, versionSentence];
   return {
     narration: withClaims(
       { ...narration, then: paragraph(sentences), pace: 'rest' },

@@ -23,6 +23,7 @@ import { endedSentence } from '../../topics/clients/outcome-words.ts';
 
 type Entry = NonNullable<UserCommand['entry']>;
 
+/** Returns the log entries that leaders proposed for a request's calls, oldest first. */
 const entriesOf = ({ earlier = [], entry }: UserCommand): Entry[] => [earlier, entry ?? []].flat();
 
 const hasLost = (issued: UserCommand, lost: StrandedWrites): boolean =>
@@ -56,11 +57,11 @@ export function withLostWrite(world: World, issued: UserCommand, story: Story): 
   const clientOp = operation(world, issued.op ?? -1);
   if (clientOp === null || clientOp.abandoned) return story;
   const { client, outcome } = clientOp;
-  const waiting = outcome === null ? narrateStranded(world, issued) : null;
-  if (waiting !== null) return ongoing(waiting);
-  const item = newestItem(world.history, 'discarded', (each) => hasLost(issued, each));
+  const strandedNarration = outcome === null ? narrateStranded(world, issued) : null;
+  if (strandedNarration !== null) return ongoing(strandedNarration);
+  const discardItem = newestItem(world.history, 'discarded', (each) => hasLost(issued, each));
   const lost =
-    item ??
+    discardItem ??
     entriesOf(issued)
       .flatMap(({ region }) => replicasOf(world, region))
       .filter(({ store }) => world.nodes[store]?.status === 'up')
@@ -68,14 +69,15 @@ export function withLostWrite(world: World, issued: UserCommand, story: Story): 
       .find((each) => hasLost(issued, each));
   if (lost === undefined) return story;
   const retry = retryOf(issued, lost);
-  const claims: Claim[] = item ? itemClaims(item) : [{ ...lost, type: 'stranded' }];
+  const claims: Claim[] = discardItem ? itemClaims(discardItem) : [{ ...lost, type: 'stranded' }];
   if (retry) claims.push({ type: 'retried', client, region: lost.region, term: lost.term });
   const store = nodeName(lost.store);
-  const firstTry = item
+  const firstTry = discardItem
     ? t('{store} discarded the first try, which it could not commit.', { store })
     : t('{store} still has the first try in its log, but can’t commit it.', { store });
   if (outcome === null && retry === undefined) {
-    if (item) return ongoing({ ...narrateItem(world, item), kind: 'discarded', pace: 'watch' });
+    if (discardItem)
+      return ongoing({ ...narrateItem(world, discardItem), kind: 'discarded', pace: 'watch' });
     const what = t('Another store leads now. {client} has no answer yet.', { client });
     return ongoing(narrating('stranded', 'wait', claims)(what, firstTry));
   }

@@ -46,15 +46,15 @@ export function narrate(
   const alarm = invariant
     ? narrateViolation(invariant)
     : (narrateStopped(world) ?? narrateForced(world) ?? narrateDataLoss(world));
-  const last = world.deeds.list.at(-1);
-  if (alarm !== null) return withAnswer(world, alarm, last);
+  const lastCommand = world.deeds.list.at(-1);
+  if (alarm !== null) return withAnswer(world, alarm, lastCommand);
   const story =
     workStory(world, at) ??
-    (last &&
-      (interruptedStory(world, at, last) ??
-        joinStory(world, at, last) ??
-        discardedSince(world, last.at) ??
-        faultStory(world, last)));
+    (lastCommand &&
+      (interruptedStory(world, at, lastCommand) ??
+        joinStory(world, at, lastCommand) ??
+        discardedSince(world, lastCommand.at) ??
+        faultStory(world, lastCommand)));
   return (
     narrateTie(world) ??
     (story ? (changeAfter(world, at, story) ?? story.narration) : fallbackNarration(world, at))
@@ -79,13 +79,13 @@ function withAnswer(world: World, alarm: Narration, last: UserCommand | undefine
 export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;
   const last = list.at(-1);
-  const action = list.findLast((issued) => !isFault(issued))?.action;
+  const lastAction = list.findLast((issued) => !isFault(issued))?.action;
   const isWork = (issued: UserCommand): boolean =>
     ['request', 'continue-commit'].includes(issued.command.type) || isSplit(issued);
-  const work = list.findLast((issued) => issued.action === action && isWork(issued));
+  const work = list.findLast((issued) => issued.action === lastAction && isWork(issued));
   if (last === undefined || work === undefined) return null;
   const story = isSplit(work) ? splitStory(world, at, work) : requestStory(world, at, work);
-  return story !== null && (last.action === action || last.at < story.until) ? story : null;
+  return story !== null && (last.action === lastAction || last.at < story.until) ? story : null;
 }
 
 const changesRegions = ({ type }: ActivityItem): boolean =>
@@ -116,12 +116,13 @@ function fallbackNarration(world: World, at: Micros): Narration {
   const loadNarration = narrateLoad(world);
   // Under a workload, PD makes many short moves, so follow one step by step only if the user asked for it.
   const isFollowed = loadNarration === null || last?.command.type === 'pd';
-  const busy =
+  const progressNarration =
     (isFollowed ? moveStep(world, last?.at ?? 0) : null) ??
     (loadNarration === null
       ? (narrateMoves(operatorsOf(world)) ?? narrateElections(world, last))
       : null);
-  if (busy !== null) return busy;
+  if (progressNarration !== null) return progressNarration;
+  // Report the newest notable item of the activity list (`history`). A `single` item is one ungrouped event.
   const item = world.history.findLast((each) => {
     if (each.type === 'single' && each.single.type === 'setup') return false;
     // Skip rejected votes and prewrites, which are intermediate steps rather than outcomes.

@@ -111,11 +111,12 @@ export function orphansOf(world: World, { keys, since, txn }: TxnInProgress): Or
   return keys.flatMap((key) => {
     const region = regionOfKey(world, key) ?? 0;
     const row = txn?.keys.find((each) => each.key === key);
-    const end = row?.endedAt ?? Infinity;
+    const keyDoneAt = row?.endedAt ?? Infinity;
     const spans = termSpans(world, region).filter(
-      ({ leaderFrom }) => (leaderFrom ?? Infinity) < end,
+      ({ leaderFrom }) => (leaderFrom ?? Infinity) < keyDoneAt,
     );
-    const next = end === Infinity && isLeaderless(world, region) ? undefined : spans.pop();
+    // Pop the successor's term, unless the key is still waiting for a leader. The old leader's term is then last.
+    const next = keyDoneAt === Infinity && isLeaderless(world, region) ? undefined : spans.pop();
     const { leader: old = null, leaderTo = null } = spans.at(-1) ?? {};
     const successor = next?.leader ? { store: next.leader, at: next.leaderFrom ?? 0 } : null;
     if (old === null || (successor !== null && successor.at <= since)) return [];
@@ -148,12 +149,13 @@ export function leaderLost(world: World, work: TxnInProgress): Narration | null 
   const orphans = orphansOf(world, work).filter(
     ({ key }) => !isDecided || lockedKeys(txn).includes(key),
   );
-  const steps =
+  const progressTimes =
     txn === null
       ? []
       : [txn.committedAt, txn.asked.at(-1)?.at, ...txn.keys.map(({ lockedAt }) => lockedAt)];
-  const steppedAt = Math.max(0, ...steps.map((at) => at ?? 0));
-  if (orphans.every(({ successor }) => successor !== null && successor.at < steppedAt)) return null;
+  const progressAt = Math.max(0, ...progressTimes.map((at) => at ?? 0));
+  if (orphans.every(({ successor }) => successor !== null && successor.at < progressAt))
+    return null;
   const claims = orphans.flatMap((each) => each.claims);
   const keys = keysWord(orphans.map(({ key }) => key));
   const count = orphans.length;

@@ -87,10 +87,10 @@ function withUnblocked(
   const { narration } = story;
   if (holder === null || narration.pace !== 'rest') return story;
   const diedAt = narration.kind === 'abandoned' ? (world.nodes[holder.client]?.since ?? 0) : 0;
-  const freed = unblockedWords(world, holder, Math.max(issued.at, diedAt));
-  if (freed === null) return story;
+  const unblocked = unblockedWords(world, holder, Math.max(issued.at, diedAt));
+  if (unblocked === null) return story;
   // After an ordinary commit, describe the step that it unblocked instead of explaining the commit.
-  const then = paragraph([narration.kind === 'finished' ? null : narration.then, freed]);
+  const then = paragraph([narration.kind === 'finished' ? null : narration.then, unblocked]);
   return { ...story, narration: { ...narration, then } };
 }
 
@@ -144,6 +144,7 @@ function storyInTransaction(world: World, at: Micros, clientOp: Operation): Stor
   if (isRead && txn.waits === null) return null;
   const isConflict =
     (txn.conflict !== null && request.type === 'commit') || txnState(txn) === 'deadlocked';
+  // Return null for a missing lock, a cause hidden from the client (`setback`), or any failure but a conflict.
   const lacksLock = clientOp.isUnlocked || clientOp.isLockLost;
   if (lacksLock || clientOp.setback || (outcome?.status === 'failed' && !isConflict)) return null;
   return txnStory(world, at, txn);
@@ -213,15 +214,16 @@ function narratePending(
   const hasMessages = world.flights.some(
     ({ from, to, message }) => (from === client || to === client) && !isBackground(message),
   );
-  const silent = hasMessages ? null : clientOp.to;
+  // If none of the client's messages is in flight, the store that it last called (`to`) has not answered.
+  const awaitedStore = hasMessages ? null : clientOp.to;
   if (
-    silent !== null &&
-    silent !== leader?.store &&
+    awaitedStore !== null &&
+    awaitedStore !== leader?.store &&
     waiting === null &&
-    (entry !== undefined || missingStores(world).includes(silent))
+    (entry !== undefined || missingStores(world).includes(awaitedStore))
   )
     return narrating('blocked', 'wait')(
-      t('{client} still waits for {store}.', { client, store: nodeName(silent) }),
+      t('{client} still waits for {store}.', { client, store: nodeName(awaitedStore) }),
       t(
         'Another store leads now. Without an answer, {client} can’t tell whether its write happened.',
         { client },

@@ -37,24 +37,24 @@ export function narrateTraffic(
   const usual = narrate(world, at, broken);
   if (ALARMS.includes(usual.kind)) return usual;
   const traffic = trafficLoad(world);
-  const last = world.deeds.list.at(-1);
-  if (traffic === null) return narrateStoppedTraffic(world, last) ?? usual;
+  const lastCommand = world.deeds.list.at(-1);
+  if (traffic === null) return narrateStoppedTraffic(world, lastCommand) ?? usual;
   const { client } = traffic;
   if (isPaused(world, client)) {
     const narrateAs = narrating('traffic', 'rest', outClaims(world, [client]));
     const what = missingVoterSentence(world, [client]);
     return narrateAs(what, t('It sends no traffic until you resume it.'));
   }
-  const work = last && !isSplit(last) ? workStory(world, at) : null;
+  const story = lastCommand && !isSplit(lastCommand) ? workStory(world, at) : null;
   const isOver =
-    work?.narration.pace === 'rest' && at >= idleSince(world, work.until) + HEADLINE_TIME;
-  if (work !== null && !isOver) return work.narration;
-  const verdict = currentVerdict(world);
+    story?.narration.pace === 'rest' && at >= idleSince(world, story.until) + HEADLINE_TIME;
+  if (story !== null && !isOver) return story.narration;
+  const diagnosis = currentVerdict(world);
   return (
     narrateElection(world) ??
-    recentEvent(world, at, last, usual) ??
-    (verdict && narrateDiagnosis(world, verdict, traffic.load)) ??
-    beforeDiagnosis(world, traffic, last)
+    recentEvent(world, at, lastCommand, usual) ??
+    (diagnosis && narrateDiagnosis(world, diagnosis, traffic.load)) ??
+    beforeDiagnosis(world, traffic, lastCommand)
   );
 }
 
@@ -148,8 +148,8 @@ function afterFault(world: World, issued: UserCommand): Narration | null {
     );
   const narration = faultStory(world, issued)?.narration;
   // Do not announce a recovery while clients still send requests to the old leader.
-  const limit = world.verdict?.held.limit;
-  const isStuck = limit?.type === 'outage' && limit.silent.length > 0;
+  const bottleneck = world.verdict?.held.limit;
+  const isStuck = bottleneck?.type === 'outage' && bottleneck.silent.length > 0;
   return narration?.pace === 'rest' && !isStuck ? narration : null;
 }
 

@@ -61,7 +61,8 @@ const OUTCOME = { kind: 'outcome', own: [], op: null } as const;
 /** Returns the story's rows, newest first. */
 export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   const { broken = [], perspectiveAt = () => AS_USER, claims = [] } = options;
-  const steps: ActionCommand[] = world.deeds.list.filter(
+  // Requests come from the user's command list (`deeds`), and all other commands from the activity list (`history`).
+  const userCommands: ActionCommand[] = world.deeds.list.filter(
     ({ command }) => command.type === 'request',
   );
   const rows = broken
@@ -76,7 +77,7 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
       (claim) => claim.type === 'event' && claim.event === event.type && claim.at === at,
     );
     if (event.type === 'command' && isUserIssuable(event.given.command))
-      steps.push({ at, record, action, command: event.given.command, op: null, item });
+      userCommands.push({ at, record, action, command: event.given.command, op: null, item });
     else if (item.type === 'traffic') {
       // A throughput change has no journal record, so give “Why?” that second's slowest request to explain instead.
       const op =
@@ -88,13 +89,13 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
       rows.push({ ...OUTCOME, kind, at, record, text: itemText(item, perspectiveAt(at)) });
     }
   }
-  steps.sort((a, b) => a.record - b.record);
-  for (const action of new Set(steps.map((step) => step.action))) {
-    const commands = mainCommandsOf(steps.filter((step) => step.action === action));
+  userCommands.sort((a, b) => a.record - b.record);
+  for (const action of new Set(userCommands.map((step) => step.action))) {
+    const commands = mainCommandsOf(userCommands.filter((step) => step.action === action));
     rows.push(...actionRow(world, commands, perspectiveAt));
   }
   rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
-  const isHidden = reloadNoiseFilter(world, steps[0]?.record ?? Infinity);
+  const isHidden = reloadNoiseFilter(world, userCommands[0]?.record ?? Infinity);
   return withJoinedSetup(rows.filter((row) => !isHidden(row)));
 }
 
@@ -123,20 +124,20 @@ function withJoinedSetup(rows: readonly StoryRow[]): StoryRow[] {
 
 function actionRow(
   world: World,
-  steps: readonly ActionCommand[],
+  commands: readonly ActionCommand[],
   perspectiveAt: PerspectiveAt,
 ): StoryRow[] {
-  const [first] = steps;
+  const [first] = commands;
   if (first === undefined) return [];
   const { at, record, op } = first;
   const perspective = perspectiveAt(at, first.command);
-  const own = perspective.actor === 'you' ? steps.map(({ command }) => command) : [];
+  const own = perspective.actor === 'you' ? commands.map(({ command }) => command) : [];
   const step = stepAround(world, op);
   const clientOp =
     step || first.command.type === 'continue-commit' ? operationOfCommand(world, first) : null;
   const text =
     clientOp === null
-      ? actionText(steps, perspective)
+      ? actionText(commands, perspective)
       : t('{actor} had {txn} {operation}.', {
           actor: actorSubject(perspective.actor),
           txn: requesterName(world, clientOp),
@@ -148,16 +149,16 @@ function actionRow(
 /** A row shows at most this many sentences, and a count of the rest. */
 const MAX_SENTENCES = 2;
 
-function actionText(steps: readonly ActionCommand[], perspective: Perspective): string {
+function actionText(commands: readonly ActionCommand[], perspective: Perspective): string {
   const actor = actorSubject(perspective.actor);
-  const requests = steps.flatMap(({ command }) =>
+  const requests = commands.flatMap(({ command }) =>
     command.type === 'request' ? [command.request] : [],
   );
-  const count = steps.filter(({ command }) => command.type === 'campaign').length;
+  const campaignCount = commands.filter(({ command }) => command.type === 'campaign').length;
   const addsStore = ({ command }: ActionCommand) =>
     command.type === 'join' && command.node.startsWith('s');
-  if (steps.length > 1 && steps.every(addsStore))
-    return t('{actor} added {number} stores.', { actor, number: counted(steps.length) });
+  if (commands.length > 1 && commands.every(addsStore))
+    return t('{actor} added {number} stores.', { actor, number: counted(commands.length) });
   const sentenceOf = ({ command, item }: ActionCommand): string => {
     // Name the client for these requests, because their wording refers to that client's own transaction.
     if (
@@ -172,11 +173,11 @@ function actionText(steps: readonly ActionCommand[], perspective: Perspective): 
       });
     }
     if (item === undefined) return requestsText(actor, requests);
-    return command.type === 'campaign' && count > 1
-      ? t('{actor} started {count} elections at once.', { actor, count })
+    return command.type === 'campaign' && campaignCount > 1
+      ? t('{actor} started {count} elections at once.', { actor, count: campaignCount })
       : itemText(item, perspective);
   };
-  const sentences = [...new Set(steps.map(sentenceOf))];
+  const sentences = [...new Set(commands.map(sentenceOf))];
   const more = sentences.length - MAX_SENTENCES;
   return paragraph([
     ...sentences.slice(0, MAX_SENTENCES),

@@ -62,24 +62,25 @@ export interface WhyTopic extends Partial<Omit<Explanation, 'brief'>> {
 export function explainTopic(query: Query, topic: WhyTopic): Explanation {
   const { question, answer, grounds, roots = [answer], causes = answer.because() } = topic;
   const blame = blameAmong(query, causes, topic.region ?? null);
-  const history = historyOf(topic, blame);
-  const [root = null, ...later] = history;
+  const causeSteps = historyOf(topic, blame);
+  const [root = null, ...later] = causeSteps;
+  // The summary shows the root cause, the first symptom, and as many turning points (`turns`) as fit.
   const turns = [
     ...tieSteps(causes),
     ...(blame?.others.slice(0, 1).map(stepOf) ?? []),
     ...later.toReversed(),
   ];
   const effect = topic.effect ?? blame?.reason.effect ?? effectAlong(query, causes);
-  const found = ruleBehind(query, topic, effect, history) ?? {
+  const summary = ruleBehind(query, topic, effect, causeSteps) ?? {
     reason: reasonFor(query, topic, blame),
     ...chosenSteps({ root, symptom: later[0] ?? null, turns, end: null }),
   };
   const claims = [...(topic.claims ?? [])];
-  const rootCause = found.reason.root;
+  const rootCause = summary.reason.root;
   const to = topic.until ?? query.world.at;
   if (rootCause.kind === 'command')
     claims.push({ type: 'caused', command: rootCause.n, from: rootCause.at, to });
-  return { brief: { question, trace: null, remarks: [], ...found }, roots, grounds, claims };
+  return { brief: { question, trace: null, remarks: [], ...summary }, roots, grounds, claims };
 }
 
 function reasonFor(query: Query, topic: WhyTopic, blame: Blame | null): SummaryReason {
@@ -123,24 +124,25 @@ function ruleBehind(
   query: Query,
   { question, answer: { record }, concerns, since }: WhyTopic,
   effect: string | null,
-  history: readonly SummaryStep[],
+  causeSteps: readonly SummaryStep[],
 ): Omit<WhySummary, 'trace' | 'remarks'> | null {
   const harm = concerns === undefined ? null : judgedHarm(query, concerns);
   const violationCulprit = harm && culpritFor(query, harm);
-  const stuck = since === undefined ? null : { from: since, to: query.world.at };
-  const blocking = stuck && deviationIn(query, stuck, ({ event }) => !event.said);
-  const atRecord =
+  const stuckSpan = since === undefined ? null : { from: since, to: query.world.at };
+  // A deviation is an answer of a student's rule that differs from TiKV's. `said` is that rule's yes or no.
+  const blockingCulprit = stuckSpan && deviationIn(query, stuckSpan, ({ event }) => !event.said);
+  const recordCulprit =
     record &&
     (deviationIn(query, instantAt(record.at), ({ id }) => id.node === record.id.node) ??
       (isOverturned(record) ? switchedOff(query, record.at) : null));
-  const culprit = violationCulprit ?? blocking ?? atRecord;
+  const culprit = violationCulprit ?? blockingCulprit ?? recordCulprit;
   if (culprit === null) return null;
   // Use `effect` for the last step, because the answer's sentence would quote TiKV's rule, which was overridden.
-  const recordEffect = !blocking && record && effect ? { record, effect } : null;
+  const recordEffect = !blockingCulprit && record && effect ? { record, effect } : null;
   const result = violationCulprit ? harm : recordEffect;
   const end = result && harmStep(result);
   const [root = null, ...deviations] = culprit.steps;
-  const turns = [...deviations, ...history.toReversed()].filter(({ n }) => n > (root?.n ?? -1));
+  const turns = [...deviations, ...causeSteps.toReversed()].filter(({ n }) => n > (root?.n ?? -1));
   return {
     question: violationCulprit ? t('What went wrong here?') : question,
     reason: { ...reasonOf(culprit.root, result?.effect ?? effect), more: culprit.more },

@@ -114,8 +114,8 @@ export function noMajority(
 ): Cause[] {
   const { store } = member;
   const peers = regionAt(query, member, span.to)?.peers ?? [];
-  const order = forceOrder(query, member, span.to);
-  if (order !== null) return noSurvivors(query, member, order, span);
+  const forceLeaderOrder = forceOrder(query, member, span.to);
+  if (forceLeaderOrder !== null) return noSurvivors(query, member, forceLeaderOrder, span);
   const delaysFrom = (from: Micros): DelayedVoter[] =>
     peers.map((peer) => voterDelays(query, member, peer, { whole: span, ...span, from, need }));
   const delayed = delaysFrom(span.from);
@@ -125,10 +125,10 @@ export function noMajority(
   const blockers = awaited.length > 0 ? awaited : blockingVoters(delayed, () => true);
   // If a single fault was enough to block the majority from the start of the wait past its midpoint, blame only it.
   const late = blockers.length === 0 ? [] : delaysFrom(Math.floor((span.from + span.to) / 2));
-  const isEnough = ({ record }: Cause): boolean =>
+  const blocksAlone = ({ record }: Cause): boolean =>
     record.at <= span.from && blockingVoters(late, (each) => each.record === record).length > 0;
   const all = blockers.flatMap((each) => each.causes);
-  const causes = all.some(isEnough) ? all.filter(isEnough) : all;
+  const causes = all.some(blocksAlone) ? all.filter(blocksAlone) : all;
   const record = latest(causes.map((each) => each.record));
   if (record === null) return [];
   const blamed = blockers.filter((each) => each.causes.some((one) => causes.includes(one)));

@@ -143,20 +143,20 @@ export function fullQueue(query: Query, refused: JournalRecord): Cause[] {
 /** Explains why a request was in a store's queue during `wait`. The cause that took the most time comes first. */
 export function whyQueued(query: Query, queued: QueuedRecord, wait: Interval): Cause[] {
   const store = queued.id.node;
-  const backlog = requestsAhead(query, queued, queued.event.length - 1);
+  const backlogCauses = requestsAhead(query, queued, queued.event.length - 1);
   const isOnStore = having({}, store);
   const served = during(query, 'cpu/served', wait, isOnStore);
   // A request that is still being served has no `cpu/served` record yet. So an unfinished wait is measured only up to
   // the last request that the store finished.
-  const turn = turnAfter(query, queued);
-  const isWhole = turn !== null && serviceStartOf(query, queued) === wait.to;
+  const queueExit = turnAfter(query, queued);
+  const isWhole = queueExit !== null && serviceStartOf(query, queued) === wait.to;
   const { from } = wait;
   const to = isWhole ? wait.to : (served.at(-1)?.at ?? from);
   // If the store's clock was off during the wait, its recorded CPU times are unreliable, so do not split the wait into
   // serving and replicating.
-  const clockError = clockErrorOf(query, turn ?? served.at(-1));
-  if (clockError !== 0 && 4 * clockError < lengthOf(wait)) return backlog;
-  if (clockError !== 0) return [...slowClock(query, queued, wait), ...backlog];
+  const clockError = clockErrorOf(query, queueExit ?? served.at(-1));
+  if (clockError !== 0 && 4 * clockError < lengthOf(wait)) return backlogCauses;
+  if (clockError !== 0) return [...slowClock(query, queued, wait), ...backlogCauses];
   // A processor is never idle while requests are queued. Any time that it did not spend serving requests was therefore
   // spent copying log entries from other stores.
   const time = served.reduce(
@@ -164,17 +164,17 @@ export function whyQueued(query: Query, queued: QueuedRecord, wait: Interval): C
     to - from,
   );
   const frontAt = Math.min(to, frontOf(query, queued)?.at ?? to);
-  const copied = last(query, 'cpu/copied', frontAt, isOnStore);
-  if (time < 1000 || copied === null || copied.at + BACKLOG_MAX <= from) return backlog;
+  const lastCopy = last(query, 'cpu/copied', frontAt, isOnStore);
+  if (time < 1000 || lastCopy === null || lastCopy.at + BACKLOG_MAX <= from) return backlogCauses;
   const sentence = t(
     '{store} spent {isWhole, select, true {} other {at least }}{time} of the wait copying other stores’ writes.',
     { store: nodeName(store), isWhole, time: duration(time) },
   );
   const copying = withClaims(
-    cause(['crowd', 'copying', from], queued, sentence, () => writersOf(query, copied)),
+    cause(['crowd', 'copying', from], queued, sentence, () => writersOf(query, lastCopy)),
     { type: 'copied', store, from, to, time },
   );
-  return 2 * time > lengthOf(wait) ? [copying, ...backlog] : [...backlog, copying];
+  return 2 * time > lengthOf(wait) ? [copying, ...backlogCauses] : [...backlogCauses, copying];
 }
 
 /** Explains why a request was still queued when its store dropped it for missing its deadline. */

@@ -105,7 +105,10 @@ export function lostRoute(query: Query, calls: readonly TraceSpan[]): Cause[] {
   return [withClaims(cause('fact', dropped, sentence), wasClaim(facts.was))];
 }
 
-/** Words the reason for a rejection. `hidden` is the store's real reason, if the error does not reveal it. */
+/**
+ * Words the reason for a rejection. `hidden` is the store's real reason, if the error does not reveal it: for example,
+ * `lagging` (its Region info was older than the client's) or `unready` (it led, but could not accept another entry).
+ */
 function reasonWords(query: Query, refused: RefusalRecord, hidden: RefusalFacts['hidden']): string {
   const { error } = refused.event;
   if (hidden === 'lagging') return t('it had not caught up with a change of the Region');

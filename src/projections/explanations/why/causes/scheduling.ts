@@ -219,17 +219,17 @@ function whyUneven(
   at: Micros,
 ): Cause[] {
   const reports = during(query, 'pd/store-measured', { from: 0, to: at }, having({ store }));
-  const shares = reports.map(({ event: { stats } }) =>
+  const counts = reports.map(({ event: { stats } }) =>
     type === 'leaders' ? stats.leaderCount : stats.regionCount,
   );
-  const drop = reports[shares.findLastIndex((share, i) => share < (shares[i - 1] ?? 0))];
+  const lastDrop = reports[counts.findLastIndex((count, i) => count < (counts[i - 1] ?? 0))];
   const split = last(query, 'raftstore/region-split', at, ({ event }) =>
     event.regions.some(({ id }) => id === region),
   );
-  const joined = drop === undefined ? joinOf(query, at, store) : null;
-  if (joined !== null && (!shares.at(-1) || joined.n > (split?.n ?? -1)))
+  const joined = lastDrop === undefined ? joinOf(query, at, store) : null;
+  if (joined !== null && (!counts.at(-1) || joined.n > (split?.n ?? -1)))
     return commandCause(joined);
-  return split !== null && split.n > (drop?.n ?? -1)
+  return split !== null && split.n > (lastDrop?.n ?? -1)
     ? whyOrdered(query, split.event.region, split)
     : [];
 }
@@ -243,8 +243,8 @@ function whyAskedToSplit(query: Query, region: RegionId, proposed: JournalRecord
   const answer = withId(query, 'network/sent', proposed, proposed.cause);
   const call = answer && withId(query, 'network/sent', answer, answer.cause);
   const limit = call?.id.node === node ? call : proposed;
-  const wanted = last(query, 'raftstore/split-asked', limit, isOf({ store: node, region }));
-  return wanted === null ? [] : whySplitRequested(query, wanted);
+  const splitRequest = last(query, 'raftstore/split-asked', limit, isOf({ store: node, region }));
+  return splitRequest === null ? [] : whySplitRequested(query, splitRequest);
 }
 
 export function whySplitRequested(

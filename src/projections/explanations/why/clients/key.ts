@@ -116,15 +116,15 @@ function valueTopic(query: Query, keyHistory: KeyHistory): WhyTopic {
   const { space, key, stored } = keyHistory;
   const write = surviving(keyHistory.writes).at(-1);
   const isKnown = write !== undefined || hasCompleteHistory(query, space, key);
-  // For both `logged` and `value`, null means that the key has no value, and undefined means that it is unknown.
-  const logged = write === undefined ? (isKnown ? null : undefined) : write.value;
-  const destroyed = logged === null ? null : destroyedOrigin(query, keyHistory, write);
-  const isUndone = write !== undefined && isEntryLost(query.world, write.applied.event);
-  const value = stored !== null ? stored.value : destroyed || isUndone ? undefined : logged;
-  const isLogged = value !== undefined && value === logged && !isUndone;
-  const recorded =
+  // For both `journalValue` and `value`, null means that the key has no value, and undefined means that it is unknown.
+  const journalValue = write === undefined ? (isKnown ? null : undefined) : write.value;
+  const destroyed = journalValue === null ? null : destroyedOrigin(query, keyHistory, write);
+  const isLost = write !== undefined && isEntryLost(query.world, write.applied.event);
+  const value = stored !== null ? stored.value : destroyed || isLost ? undefined : journalValue;
+  const matchesJournal = value !== undefined && value === journalValue && !isLost;
+  const journalOrigin =
     write === undefined ? unwritten(query, keyHistory) : loggedOrigin(query, keyHistory, write);
-  const origin = isLogged ? recorded : (destroyed ?? unknownOrigin(query, key, write));
+  const origin = matchesJournal ? journalOrigin : (destroyed ?? unknownOrigin(query, key, write));
   const lost = lostCauses(query, keyHistory);
   // If an unsafe recovery lost the key's only write, do not also say that no write has taken effect.
   const showsOrigin = lost.length === 0 || write !== undefined;
@@ -587,8 +587,8 @@ function callBehind(query: Query, applied: Applied) {
   const { client, request } = proposed.event;
   const message = callSent(query, client, request, proposed)?.event.message;
   if (message === undefined || !('request' in message)) return null;
-  const outside = request - outsideCall(0);
-  const op = outside >= 0 ? outside : operationOfCall(query, client, request, proposed);
+  const outsideOp = request - outsideCall(0);
+  const op = outsideOp >= 0 ? outsideOp : operationOfCall(query, client, request, proposed);
   return op === null ? null : { client, op, does: message.request.type };
 }
 

@@ -73,9 +73,9 @@ function lateHeartbeats(
   span: Interval,
 ): Cause[] {
   const spans = heartbeatSpans(query, { client, startTs }, span);
-  const kinds = groupByTime(delaysIn(query, op, { client, spans }), awaitedKey);
-  const minTime = Math.max(MIN_DELAY, timeOf(kinds[0] ?? []) / 2);
-  return kinds
+  const delayGroups = groupByTime(delaysIn(query, op, { client, spans }), awaitedKey);
+  const minTime = Math.max(MIN_DELAY, timeOf(delayGroups[0] ?? []) / 2);
+  return delayGroups
     .filter((delays) => timeOf(delays) >= minTime)
     .map((delays) => {
       const [delay] = delays;
@@ -97,6 +97,7 @@ function obstacleWords({ cost, facts, client: id, node }: Delay): string {
     });
   if (cost === 'leader')
     return t('no leader was there to take the heartbeats that renew {client}’s lock', { client });
+  // The cost `room` means that the store rejected the request, because its queue was full (`crowded`) or too long.
   if (cost === 'room' && facts.hidden === 'crowded')
     return t('{store}’s full queue refused the heartbeats that renew {client}’s lock', {
       store,

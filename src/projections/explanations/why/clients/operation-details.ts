@@ -28,15 +28,15 @@ import { isHop } from '../waits/path-segments.ts';
 
 export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
   const { op, client, ended, trace } = traced;
-  const found = operation(query.world, op);
+  const opState = operation(query.world, op);
   const sentence =
     ended === null
-      ? openWords(query, traced, found)
-      : endedSentence(found ?? { ...ended.event, client, unseen: [] });
+      ? openWords(query, traced, opState)
+      : endedSentence(opState ?? { ...ended.event, client, unseen: [] });
   const time = ended === null ? 0 : lengthOf(trace);
-  const took = answer(null, t('The operation took {time}.', { time: duration(time) }));
+  const durationAnswer = answer(null, t('The operation took {time}.', { time: duration(time) }));
   const root = answer(ended, sentence, () => operationCauses(query, traced));
-  const { fallback } = found ?? {};
+  const { fallback } = opState ?? {};
   const servers = fallback === undefined ? [] : [fallback.store, ...(fallback.others ?? [])];
   const claims = servers.map((store): WhyClaim => ({ type: 'served', op, store, way: null }));
   // The sentence may mention a rejection that is not on the operation's critical path. Add a claim about the rejecting
@@ -49,7 +49,7 @@ export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
     ...obstaclesTo(query, traced),
     ...awaitedElection(query, traced),
     ...howServed(query, traced),
-    ...(time === 0 ? [] : [took]),
+    ...(time === 0 ? [] : [durationAnswer]),
   ];
 }
 
@@ -78,9 +78,9 @@ const spanLabel = ({ label, where }: TraceSpan): string =>
   where === '' ? label : t('{label} ({where})', { label, where });
 
 /** Describes an operation that has not ended: what it requested, and what it is waiting for. */
-function openWords({ world }: Query, traced: TracedOp, found: Operation | null): string {
+function openWords({ world }: Query, traced: TracedOp, opState: Operation | null): string {
   const { op, started, death, trace, calls } = traced;
-  const backoff = found?.waiting ?? null;
+  const backoff = opState?.waiting ?? null;
   const steps = [...calls.slice(-1).filter(({ isOpen }) => isOpen), ...leavesOf(trace).slice(-1)];
   const client = nodeName(traced.client);
   const asking = t('Operation {op}: {client} asked to {request}', {
@@ -100,7 +100,7 @@ function openWords({ world }: Query, traced: TracedOp, found: Operation | null):
         ? asking
         : t('{asking}. It is now at: {step}', { asking, step: series(steps.map(spanLabel)) });
   return asSentence(
-    withHiddenCause(statement, found && blockingCauseOf(world, found, backoff?.error ?? null)),
+    withHiddenCause(statement, opState && blockingCauseOf(world, opState, backoff?.error ?? null)),
   );
 }
 

@@ -81,7 +81,7 @@ export function whyClient(query: Query, id: NodeId): Explanation {
   });
 }
 
-/** A candidate explanation for an operation. If `end` is not set, the operation's outcome is used as the last step. */
+/** A candidate explanation, with its turning points (`turns`). Its last step, `end`, defaults to the outcome. */
 interface OpFinding extends Partial<StepCandidates> {
   readonly reason: SummaryReason;
   readonly question?: string;
@@ -105,8 +105,8 @@ export function whyTracedOp(query: Query, traced: TracedOp, isAboutTime = false)
     explainMissedSafeTs(query, traced) ??
     explainDelay(query, traced) ??
     explainDetour(query, traced);
-  const shifted = withShift(query, traced, finding);
-  const usual = explanationOf(query, traced, shifted ?? explainUndelayed(query, traced));
+  const findingWithSkew = withShift(query, traced, finding);
+  const usual = explanationOf(query, traced, findingWithSkew ?? explainUndelayed(query, traced));
   return harm === null && !isAboutTime ? withValue(query, traced, usual) : usual;
 }
 
@@ -337,6 +337,7 @@ function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
   const isOk = ended?.event.outcome.status === 'ok';
   if (costliest === null || (isOk && 10 * timeOf(delays) < lengthOf(trace))) return null;
   const { delay, suspects, blame, fault, time } = costliest;
+  // `gap` is a period in which the Region had no working leader. `deviation` is a student's rule wrongly saying no.
   const { gap } = delay;
   const span = { from: gap?.from ?? trace.from, to: trace.to };
   const effect = gap === null ? delayEffect(query, delay, seconds(time)) : gapEffect(query, gap);
@@ -362,9 +363,9 @@ function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
     const { from, to, kind } = gap;
     claims.push({ type: 'leaderless', region: gap.region, from, to, isWorking: kind !== 'vacant' });
   }
-  const direct = fault ? [] : delay.cause.because();
+  const directCauses = fault ? [] : delay.cause.because();
   const backlogs = ofKind(
-    [...direct, ...ofKind(direct, 'refused').flatMap((each) => each.because())],
+    [...directCauses, ...ofKind(directCauses, 'refused').flatMap((each) => each.because())],
     'crowd',
   );
   claims.push(...backlogs.flatMap((each) => each.claims ?? []));
