@@ -13,7 +13,7 @@ import { isAboutTransactions } from './scenarios.ts';
 import type { RuleReproductionStep } from './verdict.ts';
 import { RuleWitness, type RuleHarm } from './witness.ts';
 
-/** Describes what the cluster failed to do when it got stuck. */
+/** Describes what a stuck cluster failed to do. `replica` is a lagging replica, and `talk` is endless messaging. */
 export type RuleStall =
   | { readonly what: 'leader' | 'write' | 'read' | 'transaction' }
   | { readonly what: 'replica' | 'talk'; readonly store: string };
@@ -82,7 +82,7 @@ export async function playScenario(
   }
   run.recordHarms();
   const { harms = [], ...snapshot } = run.harmed ?? run.snapshot();
-  const isToBlame = harms.length === 0 && witness.hasStrayed;
+  const mayBlameRuleForStall = harms.length === 0 && witness.hasStrayed;
   const { brokeOff } = run;
   return {
     title: scenario.title,
@@ -90,7 +90,7 @@ export async function playScenario(
     ...snapshot,
     witness,
     harms,
-    stall: isToBlame ? stall : null,
+    stall: mayBlameRuleForStall ? stall : null,
     brokeOff,
   };
 }
@@ -115,9 +115,9 @@ class ScenarioRun {
 
   recordHarms(): void {
     const known = this.harmed?.harms ?? [];
-    const answers =
+    const notLinearizable =
       known.find(({ name }) => name === 'history') ?? this.#witness.linearizabilityViolation();
-    const harms = [this.#witness.harm, answers].filter((harm) => harm !== null);
+    const harms = [this.#witness.harm, notLinearizable].filter((harm) => harm !== null);
     if (harms.length > known.length) this.harmed = { ...this.snapshot(), harms };
   }
 
@@ -148,7 +148,7 @@ class ScenarioRun {
     const { world } = lab;
     const stores = storesOf(world);
     const down = stores.filter((id) => world.nodes[id]?.status === 'down');
-    const before = lab.conductor.commands.length;
+    const commandsBefore = lab.conductor.commands.length;
     for (const { id, status } of Object.values(world.nodes))
       if (status === 'paused') await lab.give({ type: 'resume', node: id });
     if (Object.values(world.links).some(({ cut }) => cut)) await lab.run('heal');
@@ -156,7 +156,7 @@ class ScenarioRun {
     await lab.run('release all');
     if (down.length * 2 >= stores.length)
       for (const node of down) await lab.give({ type: 'restart', node });
-    if (lab.conductor.commands.length > before) this.#caption(t('Every link works again.'));
+    if (lab.conductor.commands.length > commandsBefore) this.#caption(t('Every link works again.'));
     const hasLeader = () => leaderOf(world, 1) !== null;
     if (!(await this.#waitUntil(hasLeader))) return this.#stall({ what: 'leader' });
     const stall = isTransactional ? await this.#transact() : await this.#writeAndRead();

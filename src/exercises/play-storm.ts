@@ -62,6 +62,7 @@ export async function playStorm(
     kind.watch?.(records);
   });
   storm.recordsMax = RECORDS_MAX;
+  // Use this hook to hand the storm's violations to the witness, so that it need not check the invariants again.
   storm.knownCause = (violation) => {
     violations.push(violation);
     return null;
@@ -72,7 +73,7 @@ export async function playStorm(
   return { witness, failed: harm && { recording: storm.conductor.recording(), harm } };
 }
 
-const sameHarm =
+const detectorFor =
   (exercise: Exercise, name: string): HarmDetector =>
   () => {
     const witness = new RuleWitness(exercise);
@@ -98,7 +99,7 @@ export async function shrinkStorm(
   failed: NonNullable<RuleStormResult['failed']>,
   onRun: () => Promise<void>,
 ): Promise<ScenarioResult> {
-  const target = sameHarm(exercise, failed.harm.name);
+  const target = detectorFor(exercise, failed.harm.name);
   const { reproduction } = await tryRecording(failed.recording, target);
   const shrunk =
     reproduction &&

@@ -16,7 +16,7 @@ import { isAboutTransactions } from './scenarios.ts';
 import { keyRows, logRows, type ReproRow } from './reproduction-rows.ts';
 import type { WrongDecision, RuleReproduction, RuleReproductionStep } from './verdict.ts';
 
-type Refusal = Pick<WrongDecision, 'node' | 'facts' | 'said'>;
+type VoteAnswer = Pick<WrongDecision, 'node' | 'facts' | 'said'>;
 
 export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly ReproRow[];
@@ -26,7 +26,7 @@ export interface StepPicture extends RuleReproductionStep {
    * If the decision denied a candidate a vote, and the candidate's own last answer also denied one, this is that
    * answer. It shows that the two stores block each other.
    */
-  readonly refusal: Refusal | null;
+  readonly refusal: VoteAnswer | null;
   /** The index of the log entry that the decision was about, for rules whose inputs give only its term. */
   readonly judged: number | null;
 }
@@ -85,16 +85,17 @@ export async function reproductionPictures(
   reproduction: RuleReproduction,
 ): Promise<StepPicture[]> {
   const { steps, decisions, recording } = reproduction;
+  // A step's `records` is the journal's length when it ends, so a decision in record `seq` ends the step at `seq + 1`.
   const world = newWorld();
   const worlds: World[] = [];
-  const extras = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
-  const answers = new Map<string, Refusal>();
+  const decisionsByRecordCount = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
+  const answers = new Map<string, VoteAnswer>();
   let region: RegionId | null = null;
-  const entryIndexes = new Map<number, number | null>();
+  const entryIndexByRecordCount = new Map<number, number | null>();
   const findEntriesBefore = (at: Micros): void => {
     for (const each of decisions)
-      if (each.at < at && !entryIndexes.has(each.seq + 1))
-        entryIndexes.set(each.seq + 1, decidedEntry(world, region ?? 1, each));
+      if (each.at < at && !entryIndexByRecordCount.has(each.seq + 1))
+        entryIndexByRecordCount.set(each.seq + 1, decidedEntry(world, region ?? 1, each));
   };
   await replay(recording, {
     hosts: memoryHosts(),
@@ -105,7 +106,7 @@ export async function reproductionPictures(
         findEntriesBefore(record.at);
         foldRecord(world, record);
         // Find out which Region the rule was evaluated in from the first Raft event after its decision.
-        if (extras.size > 0 && event.type.startsWith('raft/') && 'region' in event)
+        if (decisionsByRecordCount.size > 0 && event.type.startsWith('raft/') && 'region' in event)
           region ??= Number(event.region);
         if (event.type !== 'node/rule-asked') continue;
         const { node } = record.id;
@@ -117,7 +118,7 @@ export async function reproductionPictures(
         const sendersAnswer = decision.from === node ? undefined : answers.get(decision.from ?? '');
         const isMutual =
           exercise.rule === 'vote' && !decision.said && sendersAnswer?.said === false;
-        extras.set(n + 1, {
+        decisionsByRecordCount.set(n + 1, {
           decision: { ...decision, facts, filledIn: filledIn(text, facts) },
           refusal: isMutual ? sendersAnswer : null,
         });
@@ -134,11 +135,11 @@ export async function reproductionPictures(
   return steps.map((step, i) => ({
     ...step,
     rows: (rows[i] ?? []).map((row) =>
-      withVote(row, worlds[i], extras.get(step.records)?.decision),
+      withVote(row, worlds[i], decisionsByRecordCount.get(step.records)?.decision),
     ),
     decision: null,
     refusal: null,
-    judged: step.kind === 'decision' ? (entryIndexes.get(step.records) ?? null) : null,
-    ...(step.kind === 'decision' && extras.get(step.records)),
+    judged: step.kind === 'decision' ? (entryIndexByRecordCount.get(step.records) ?? null) : null,
+    ...(step.kind === 'decision' && decisionsByRecordCount.get(step.records)),
   }));
 }

@@ -43,7 +43,6 @@ const PROCEDURAL_INVARIANTS: ReadonlySet<string> = new Set([
 ]);
 
 export class RuleWitness {
-  /** The wrong answers that the student's rule has given. */
   readonly wrongDecisions: WrongDecision[] = [];
   /** The first invariant violation or panic after the student's rule gave an answer that was wrong or differed from TiKV's. */
   harm: RuleHarm | null = null;
@@ -54,7 +53,6 @@ export class RuleWitness {
    * because a faulty exercise's own solution can differ from TiKV too.
    */
   firstDisagreement: RuleAnswer | null = null;
-  /** How many times the student's rule has been evaluated. */
   evaluationCount = 0;
   records = 0;
   readonly #monitor = new InvariantMonitor();
@@ -70,6 +68,7 @@ export class RuleWitness {
     this.#possible = compileExerciseRule(exercise, exercise.possible);
   }
 
+  /** Whether the student's rule has given an answer that was wrong or differed from TiKV's. */
   get hasStrayed(): boolean {
     return this.wrongDecisions.length > 0 || this.firstDisagreement !== null;
   }

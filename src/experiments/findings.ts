@@ -49,17 +49,17 @@ export function findingsOf(
   const { guess = null, series = 0, measure = 0 } = view;
   const summaries = summarize(experiment, runs, measure);
   const curves = shownCurves(experiment, summaries, series);
-  const shown = experiment.measures[measure] ?? experiment.measures[0];
-  const described = describe(experiment, shown, curves, summaries);
+  const shownMeasure = experiment.measures[measure] ?? experiment.measures[0];
+  const description = describe(experiment, shownMeasure, curves, summaries);
   const caveats = [...lateWords(experiment, runs, measure), ...emptyWords(summaries)];
   // Leave out the guess, the theories and the author's remarks, which apply only to the first measure.
   if (measure > 0)
-    return { ...described, paragraphs: [...described.paragraphs, ...caveats], note: null };
+    return { ...description, paragraphs: [...description.paragraphs, ...caveats], note: null };
   const vocabulary = resultVocabulary(experiment, runs, series);
   const firstTrue = (remarks: readonly ExperimentRemark[]): RemarkText | null =>
     remarks.map((remark) => renderRemark(experiment, remark, vocabulary)).find((text) => text.ok) ??
     null;
-  const { title, paragraphs } = firstTrue(experiment.conclusions) ?? described;
+  const { title, paragraphs } = firstTrue(experiment.conclusions) ?? description;
   return {
     title,
     paragraphs: [...paragraphs, ...guessWords(experiment, curves, guess), ...caveats],
@@ -70,10 +70,10 @@ export function findingsOf(
 function shownCurves(
   experiment: Experiment,
   summaries: readonly PointSummary[],
-  chosen: number,
+  selectedSeries: number,
 ): Curve[] {
   const shown =
-    experiment.series?.apart === false ? [...experiment.series.values.keys()] : [chosen];
+    experiment.series?.apart === false ? [...experiment.series.values.keys()] : [selectedSeries];
   return shown.flatMap((series) => {
     const points = curveOf(experiment, summaries, series);
     return points.length === 0 ? [] : [{ series, points, shape: shapeOf(experiment, points) }];
@@ -93,9 +93,9 @@ function describe(
       ? range
       : rich('{series}: {range}', { series: labeledWords(series, curve.series), range });
   });
-  const shown = curves.flatMap(({ points }) => points.map(({ point }) => point));
+  const shownPoints = curves.flatMap(({ points }) => points.map(({ point }) => point));
   if (curves.every(isFlat)) {
-    const late = lateHeadline(experiment, summaries, shown);
+    const late = lateHeadline(experiment, summaries, shownPoints);
     if (late !== null) return { title: late, paragraphs };
     const contrast = contrastWords(experiment, curves);
     if (contrast !== null) {

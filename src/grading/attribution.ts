@@ -39,7 +39,7 @@ export class Attribution {
   readonly #roster: Roster;
   readonly #decisions: Decisions;
   /** For each entry, the student on the roster that it appears to be from, if any. */
-  readonly #claimed = new Map<GradeEntry, string | null>();
+  readonly #apparentStudent = new Map<GradeEntry, string | null>();
   /** For each student, the distinct senders that claim to be that student: accounts, or submissions without an account. */
   readonly #rivals = new Map<string, Set<string>>();
   /** The number of entries from each sender, by `senderKey`. */
@@ -49,39 +49,40 @@ export class Attribution {
     this.#roster = roster;
     this.#decisions = decisions;
     for (const entry of entries) {
-      const sender = senderKey(entry);
+      const keyOfSender = senderKey(entry);
       // Prefer the email address, because a form's ID may be just a response number.
-      const source =
+      const identity =
         entry.owner?.email.toLowerCase() || accountOf(entry.owner) || entry.fingerprint;
-      this.#claimed.set(entry, roster.senderOf(entry));
-      this.#sentBy.set(sender, (this.#sentBy.get(sender) ?? 0) + 1);
-      if (source !== '') this.#rivalsOf(entry).add(source);
+      this.#apparentStudent.set(entry, roster.senderOf(entry));
+      this.#sentBy.set(keyOfSender, (this.#sentBy.get(keyOfSender) ?? 0) + 1);
+      if (identity !== '') this.#rivalsOf(entry).add(identity);
     }
   }
 
   /** Returns the name of the student that an entry belongs to, or the details that the teacher needs to decide. */
   of(entry: GradeEntry): string | UnknownSender {
-    const claimed = this.#claimed.get(entry) ?? null;
+    const apparent = this.#apparentStudent.get(entry) ?? null;
     const student =
-      this.#applyDecision(entry, handInKey(entry)) ?? (this.#isContested(entry) ? null : claimed);
+      this.#applyDecision(entry, handInKey(entry)) ?? (this.#isContested(entry) ? null : apparent);
     if (student !== null) return student;
     const { names } = this.#roster;
     const name = givenName(entry) || entry.owner?.id || nameOfLocation(entry);
     const matches = names.fitting(name);
-    const isShared = claimed !== null || matches.length > 1;
-    const sender = senderKey(entry);
+    const isAmbiguous = apparent !== null || matches.length > 1;
+    const keyOfSender = senderKey(entry);
     const hasAccount = accountOf(entry.owner) !== '';
-    if (isShared) {
-      const key = hasAccount ? sender : handInKey(entry);
+    if (isAmbiguous) {
+      const key = hasAccount ? keyOfSender : handInKey(entry);
       const unknown = { key, name, suggestion: null, namesakes: matches, isStray: false };
       return this.#applyDecision(entry, key) ?? unknown;
     }
     // Earlier releases stored decisions without the sender's email address.
     const decided =
-      this.#applyDecision(entry, sender) ??
+      this.#applyDecision(entry, keyOfSender) ??
       this.#applyDecision(entry, senderKey(entry, entry.owner?.id));
     if (decided !== null) return decided;
-    const key = hasAccount || this.#sentBy.get(sender) === 1 ? sender : handInKey(entry);
+    // Without an account, several entries under one name may be from different people, so each needs its own decision.
+    const key = hasAccount || this.#sentBy.get(keyOfSender) === 1 ? keyOfSender : handInKey(entry);
     const suggestion = names.suggest(name) ?? only(names.closest(entry.by));
     const isStray = entry.problem !== null && givenName(entry) === '' && !hasAccount;
     return { key, name, suggestion, namesakes: [], isStray };
@@ -116,7 +117,7 @@ export class Attribution {
    */
   #rivalsOf(entry: GradeEntry): Set<string> {
     const kind = accountOf(entry.owner) === '' ? 'name' : entry.owner?.saidBy;
-    const key = `${kind} ${this.#claimed.get(entry)}`;
+    const key = `${kind} ${this.#apparentStudent.get(entry)}`;
     const rivals = this.#rivals.get(key) ?? new Set<string>();
     this.#rivals.set(key, rivals);
     return rivals;

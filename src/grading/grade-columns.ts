@@ -23,6 +23,10 @@ export interface GradeColumn {
    * column takes words instead of points.
    */
   readonly kind: 'own' | 'scale' | 'empty' | 'filled' | 'new';
+  /**
+   * What the heading refers to. For an assignment called `Lab 3`, that may be its `title`, a `longerTitle` (Lab 3
+   * retake), an `otherNumber` (Lab 4), any `grade` (Score), `someGrade` (Exam score), a `comment` or a `total`.
+   */
   readonly subject: HeadingSubject;
   /** Whether the table itself says that the column is for grades. */
   readonly isForGrades: boolean;
@@ -47,19 +51,19 @@ export type UnfitReason = 'person' | 'total' | 'text' | 'worksheet';
 /** Returns the rows for this assignment if the table has one row per student and assignment, and otherwise all rows. */
 function assignmentRows({ students, meanings }: RosterTable, title: string): SheetRow[] {
   const all = students.flatMap(({ rows = [] }) => rows);
-  const titles = meanings.flatMap((meaning, at) => {
+  const titleColumns = meanings.flatMap((meaning, at) => {
     const differ = (rows: readonly SheetRow[] = []): boolean =>
       new Set(filledCells(rows, at)).size > 1;
     return meaning === 'assignment' && students.some(({ rows }) => differ(rows)) ? [at] : [];
   });
   const isTitle = (cell = ''): boolean => readGradeHeading(cell, title).subject === 'title';
-  return titles.length === 0
+  return titleColumns.length === 0
     ? all
-    : all.filter(({ cells }) => titles.some((at) => isTitle(cells[at])));
+    : all.filter(({ cells }) => titleColumns.some((at) => isTitle(cells[at])));
 }
 
 /** Finds the columns that give the maximum grade or grading scale, as in a Moodle grading worksheet. */
-const limitColumns = ({ meanings }: RosterTable): number[] =>
+const maximumOrScaleColumns = ({ meanings }: RosterTable): number[] =>
   meanings.flatMap((meaning, at) => (meaning === 'maximum' || meaning === 'scale' ? [at] : []));
 
 /**
@@ -68,7 +72,7 @@ const limitColumns = ({ meanings }: RosterTable): number[] =>
  */
 function maximumInCells(table: RosterTable, heading: string, rows: readonly SheetRow[]): string {
   const paired = table.headings.flatMap((other, at) => (isMaximumOf(other, heading) ? [at] : []));
-  const stated = (paired.length > 0 ? paired : limitColumns(table))
+  const stated = (paired.length > 0 ? paired : maximumOrScaleColumns(table))
     .flatMap((at) => filledCells(rows, at))
     .filter((cell) => numberIn(cell) > 0);
   const [first = ''] = stated.toSorted();
@@ -84,7 +88,7 @@ function isWorksheetGrade(table: RosterTable, heading: string, subject: HeadingS
     table.meanings[at] === 'scale'
       ? /^not[ae]$/i.test(heading)
       : hasPhrase(table.headings[at] ?? '', heading);
-  return limitColumns(table).some((at) => subject === 'grade' || isNamedBy(at));
+  return maximumOrScaleColumns(table).some((at) => subject === 'grade' || isNamedBy(at));
 }
 
 function columnAt(
@@ -96,13 +100,13 @@ function columnAt(
   const { headings, meanings, names, pointsRow } = table;
   const heading = headings[at] ?? '';
   if (names.includes(at) || IDENTIFYING.some((each) => each === meanings[at])) return 'person';
-  if (limitColumns(table).includes(at)) return 'worksheet';
+  if (maximumOrScaleColumns(table).includes(at)) return 'worksheet';
   const { subject, isActivity, ...parsed } = readGradeHeading(heading, title);
-  const stated = pointsRow?.cells[at] || parsed.maximum;
+  const statedMaximum = pointsRow?.cells[at] || parsed.maximum;
   // A non-numeric maximum, such as `(read only)` or `up to 100`, indicates a computed column.
-  if (stated !== '' && Number.isNaN(numberIn(stated))) return 'total';
-  const maximum = stated || maximumInCells(table, heading, rows);
-  const isForGrades = stated !== '' || subject === 'grade' || isActivity;
+  if (statedMaximum !== '' && Number.isNaN(numberIn(statedMaximum))) return 'total';
+  const maximum = statedMaximum || maximumInCells(table, heading, rows);
+  const isForGrades = statedMaximum !== '' || subject === 'grade' || isActivity;
   const column = { at, heading, maximum, subject, isForGrades, rows };
   if (subject === 'title') return { ...column, kind: 'own' };
   if (isWorksheetGrade(table, heading, subject))
@@ -127,7 +131,7 @@ const isOnlyChoice = (table: RosterTable, column: GradeColumn | UnfitReason): bo
   typeof column !== 'string' &&
   isAssignmentColumn(column) &&
   column.subject === 'grade' &&
-  limitColumns(table).some((at) => !isInPoints(table.headings[at] ?? ''));
+  maximumOrScaleColumns(table).some((at) => !isInPoints(table.headings[at] ?? ''));
 
 /** Returns each column's description, or the reason it cannot hold grades. */
 export function classifyColumns(table: RosterTable, title: string): (GradeColumn | UnfitReason)[] {
@@ -170,14 +174,14 @@ export function candidateColumns(
   if (columns.some(isAssignmentColumn)) return columns.filter(isAssignmentColumn);
   const added = columns.filter(({ kind }) => kind === 'new');
   const existing = columns.filter(({ kind, subject }) => kind !== 'new' && subject !== 'comment');
-  if (limitColumns(table).length > 0) return [...existing, ...added];
+  if (maximumOrScaleColumns(table).length > 0) return [...existing, ...added];
   const plausible = existing.filter(mayBeIntended);
   const [sole, rival] = existing.filter((each) => each.isForGrades || plausible.includes(each));
   // Pick an empty column only if it is the sole candidate, because it could belong to an assignment that is not due yet.
-  const isAlone =
+  const hasNoRival =
     rival === undefined &&
     (sole?.subject === 'grade' || existing.every(({ kind }) => kind === 'empty'));
-  if (!isAlone || sole?.kind !== 'empty' || !sole.isForGrades) return [...plausible, ...added];
+  if (!hasNoRival || sole?.kind !== 'empty' || !sole.isForGrades) return [...plausible, ...added];
   return sole.subject === 'otherNumber' ? [sole, ...added] : [sole];
 }
 

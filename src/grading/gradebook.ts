@@ -75,7 +75,6 @@ export interface Gradebook {
   readonly rows: readonly GradeRow[];
   /** Hand-ins that the teacher still has to assign to a student. */
   readonly waiting: readonly GradeRow[];
-  /** Everything that the teacher should review. */
   readonly reviewItems: readonly ReviewItem[];
   /** At least one result per submission, in order of arrival. */
   readonly outcomes: readonly SubmissionResult[];
@@ -128,18 +127,19 @@ export function sectionsOf(book: Gradebook): Gradebook[] {
 }
 
 export function gradebookOf(
-  chosen: Assignment,
+  currentAssignment: Assignment,
   received: readonly GradeEntry[],
-  listed: readonly Student[],
+  rosterRows: readonly Student[],
   decisions: Decisions = new Map(),
 ): Gradebook {
-  const summaries = listed.filter((row) => isSummary(row) && !hasHandedIn(row, received));
-  const people = listed.filter((row) => !summaries.includes(row));
+  // Drop roster rows that look like a spreadsheet's summary, such as `Total`, unless someone of that name handed in work.
+  const summaryRows = rosterRows.filter((row) => isSummary(row) && !hasHandedIn(row, received));
+  const people = rosterRows.filter((row) => !summaryRows.includes(row));
   const entries = resolveForwarders(received, people);
   const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
   const attribution = new Attribution(entries, roster, decisions);
   const revisions = revisionsIn(entries);
-  const [assignment = chosen] = revisions;
+  const [assignment = currentAssignment] = revisions;
   const newRow = (name: string, unknown: GradeRow['unknown']): GradeRow => ({
     name,
     assignment,
@@ -164,7 +164,7 @@ export function gradebookOf(
   const grader = new RowGrader(revisions, { roster, attribution, isGiven: people.length > 0 }, all);
   for (const row of all) grader.fill(row);
   for (const row of rows.values()) noteWaiting(row, waiting.values());
-  for (const { name } of summaries) grader.flagSummary(name);
+  for (const { name } of summaryRows) grader.flagSummary(name);
   return {
     assignment,
     revisions,
@@ -265,9 +265,9 @@ class RowGrader {
   readonly #rows: readonly GradeRow[];
   readonly #rowNamed: ReadonlyMap<string, GradeRow>;
   readonly #items: ReviewItem[] = [];
-  readonly #raised = new Set<string>();
+  readonly #noteKeys = new Set<string>();
   readonly #runs = new Map<string, Map<GradeRow, GradeCell>>();
-  #seeds: Map<string, string> | null = null;
+  #studentsBySeed: Map<string, string> | null = null;
 
   constructor(revisions: readonly Assignment[], students: ClassInfo, rows: readonly GradeRow[]) {
     this.#revisions = revisions;
@@ -288,23 +288,23 @@ class RowGrader {
 
   fill(row: GradeRow): void {
     const hasWork = hasWorkIn(row);
-    const attempts = revisionsIn(row.entries).map((assignment) => ({
+    const byRevision = revisionsIn(row.entries).map((assignment) => ({
       assignment,
       cells: emptyCells(assignment),
     }));
     for (const entry of row.entries) {
       const authorship = this.#authorship(row, entry);
       const { cells } =
-        attempts.find(({ assignment }) => assignment === entry.gradedBy) ?? attempts[0] ?? row;
-      const found = cells.flatMap((cell) => {
+        byRevision.find(({ assignment }) => assignment === entry.gradedBy) ?? byRevision[0] ?? row;
+      const diagnosed = cells.flatMap((cell) => {
         const diagnosis = diagnose(entry, cell.task, authorship);
         return diagnosis === null ? [] : [{ cell, diagnosis }];
       });
-      this.outcomes.set(entry, outcomesOf(entry, row, found));
-      if (entry.problem === null) this.#recordWork(row, entry, found, authorship);
-      else this.#recordProblem(row, { ...entry, problem: entry.problem }, found, hasWork);
+      this.outcomes.set(entry, outcomesOf(entry, row, diagnosed));
+      if (entry.problem === null) this.#recordWork(row, entry, diagnosed, authorship);
+      else this.#recordProblem(row, { ...entry, problem: entry.problem }, diagnosed, hasWork);
     }
-    this.#keepBest(row, attempts);
+    this.#keepBest(row, byRevision);
     for (const entry of row.entries) this.#noteForwarder(row, entry);
     if (row.unknown === null) return this.#flagSeveral(row);
     const note = waitingNote(row, row.unknown);
@@ -332,8 +332,8 @@ class RowGrader {
    * Keeps the student's best-scoring assignment revision, or the newer one on a tie. Work is never combined across
    * revisions, because their tasks and points differ.
    */
-  #keepBest(row: GradeRow, attempts: readonly Pick<GradeRow, 'assignment' | 'cells'>[]): void {
-    const ranked = attempts.toSorted((a, b) => scoreIn(b) - scoreIn(a));
+  #keepBest(row: GradeRow, byRevision: readonly Pick<GradeRow, 'assignment' | 'cells'>[]): void {
+    const ranked = byRevision.toSorted((a, b) => scoreIn(b) - scoreIn(a));
     const [best = row] = ranked;
     row.assignment = best.assignment;
     row.cells = best.cells;
@@ -342,7 +342,7 @@ class RowGrader {
       revision: revisionNumber(each.assignment),
       score: scoreIn(each),
     }));
-    this.#raise(row, { kind: 'revisions', student: row.name, scores });
+    this.#addNote(row, { kind: 'revisions', student: row.name, scores });
   }
 
   /** Flags differing submissions under one name. Without a roster, they could be resubmissions or come from two students. */
@@ -357,14 +357,14 @@ class RowGrader {
       const onTask = row.entries.filter(({ marks }) => keyOf(task) in marks);
       return new Set(onTask.map(({ fingerprint }) => fingerprint)).size > 1;
     };
-    if (row.cells.some(differs)) this.#raise(row, { kind: 'several', student: row.name });
+    if (row.cells.some(differs)) this.#addNote(row, { kind: 'several', student: row.name });
   }
 
   #authorship(row: GradeRow, entry: GradeEntry): Authorship {
     return {
       author: row.unknown === null ? this.#otherSigner(row, entry) : null,
       ownerOfSeed: (task, seed) =>
-        (this.#seeds ??= this.#allSeeds()).get(`${task.id} ${seed}`) ?? null,
+        (this.#studentsBySeed ??= this.#allSeeds()).get(`${task.id} ${seed}`) ?? null,
     };
   }
 
@@ -376,17 +376,17 @@ class RowGrader {
     if (signer !== undefined) return signer;
     // Without a roster, Loom knows only the students who submitted work, so assume that a different full name is a
     // classmate's.
-    const isVouched = owner?.saidBy === 'platform' || owner?.saidBy === 'table';
+    const isSenderVerified = owner?.saidBy === 'platform' || owner?.saidBy === 'table';
     const isOther = isFullName(name) && isFullName(by) && !resembles(name, by);
-    return !this.#class.isGiven && isVouched && isOther ? by : null;
+    return !this.#class.isGiven && isSenderVerified && isOther ? by : null;
   }
 
   /** Adds a note to the row unless it is a duplicate, and queues it for review if its kind needs one. */
-  #raise(row: GradeRow, note: ReviewNote, cells: readonly GradeCell[] = []): void {
+  #addNote(row: GradeRow, note: ReviewNote, cells: readonly GradeCell[] = []): void {
     const kind = REVIEW_KINDS[note.kind];
     const identity = `${row.name} ${row.unknown?.key} ${identityOf(note)}`;
-    if (this.#raised.has(identity)) return;
-    this.#raised.add(identity);
+    if (this.#noteKeys.has(identity)) return;
+    this.#noteKeys.add(identity);
     row.concerns.push(note);
     // Do not queue a review if the sender is unknown, because the teacher has to identify the student first.
     if (kind !== null && row.unknown === null)
@@ -398,10 +398,10 @@ class RowGrader {
     const senders = this.#class.roster.studentsLike(forwarder);
     if (senders.includes(row.name)) return;
     const sender = forwarder.name || forwarder.email;
-    this.#raise(row, { kind: 'forwarded', location: { path, place }, sender });
+    this.#addNote(row, { kind: 'forwarded', location: { path, place }, sender });
     const student = senders.length === 1 ? this.#rowNamed.get(senders[0] ?? '') : undefined;
     if (student !== undefined)
-      this.#raise(student, { kind: 'mailed', student: student.name, author: row.name });
+      this.#addNote(student, { kind: 'mailed', student: student.name, author: row.name });
   }
 
   #recordProblem(
@@ -413,11 +413,11 @@ class RowGrader {
     const { problem, meantFor, path, place } = entry;
     // If the student also submitted real work, an extra screenshot, empty text or assignment copy needs only a note.
     if (hasWork && ['picture', 'nothing', 'assignment'].includes(problem.kind))
-      return this.#raise(row, { kind: 'aside', location: { path, place }, problem });
+      return this.#addNote(row, { kind: 'aside', location: { path, place }, problem });
     const cells = hasWork && meantFor === null ? [] : cellsOf(found);
     for (const cell of cells) keepIfBetter(cell, problem, entry);
     if (row.unknown?.isStray !== true)
-      this.#raise(row, { kind: 'problem', student: row.name, problem }, cells);
+      this.#addNote(row, { kind: 'problem', student: row.name, problem }, cells);
   }
 
   #recordWork(
@@ -435,27 +435,27 @@ class RowGrader {
       this.#runs.set(key, (this.#runs.get(key) ?? new Map<GradeRow, GradeCell>()).set(row, cell));
     }
     if (author !== null)
-      return this.#raise(row, { kind: 'copied', student, author, signature }, cellsOf(found));
+      return this.#addNote(row, { kind: 'copied', student, author, signature }, cellsOf(found));
     // Compare the name on the work only with a real name, because it may look nothing like a user name or email address.
     const isComparable = owner !== null && (this.#class.isGiven || student.includes(' '));
     const isKnown = row.unknown !== null || this.#class.roster.names.find(signature).length > 0;
     if (!isKnown && signature !== '' && isComparable)
-      this.#raise(row, { kind: 'other-name', student, signature });
-    return this.#raiseParts(row, found);
+      this.#addNote(row, { kind: 'other-name', student, signature });
+    return this.#flagTasks(row, found);
   }
 
-  #raiseParts(row: GradeRow, found: readonly Diagnosed[]): void {
-    for (const state of ['copied', 'edited', 'unreadable'] as const) {
-      const parts = found.filter(({ diagnosis }) => gradeStatusOf(diagnosis) === state);
-      const diagnosis = parts[0]?.diagnosis;
+  #flagTasks(row: GradeRow, found: readonly Diagnosed[]): void {
+    for (const status of ['copied', 'edited', 'unreadable'] as const) {
+      const affected = found.filter(({ diagnosis }) => gradeStatusOf(diagnosis) === status);
+      const diagnosis = affected[0]?.diagnosis;
       if (diagnosis === undefined) continue;
-      const cells = cellsOf(parts);
+      const cells = cellsOf(affected);
       const where = { student: row.name, tasks: cells.map(({ task }) => task) };
       if (diagnosis.kind === 'other-seed') {
         const other = this.#otherWork(diagnosis, found);
-        this.#raise(row, { ...where, ...other, kind: 'other-seed', run: diagnosis }, cells);
-      } else if (state === 'edited') this.#raise(row, { ...where, kind: 'edited' }, cells);
-      else this.#raise(row, { ...where, kind: 'unreadable-part', diagnosis }, cells);
+        this.#addNote(row, { ...where, ...other, kind: 'other-seed', run: diagnosis }, cells);
+      } else if (status === 'edited') this.#addNote(row, { ...where, kind: 'edited' }, cells);
+      else this.#addNote(row, { ...where, kind: 'unreadable-part', diagnosis }, cells);
     }
   }
 

@@ -88,7 +88,6 @@ function readFile(text: string): SubmissionRead<{ readonly handIn: HandIn }> {
 const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 100;
 
-/** Collapses a name to one line and truncates it. */
 const trimName = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
 
 /** Reads a file that Loom saved, or the first link in any other text. */

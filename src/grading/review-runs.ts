@@ -44,24 +44,24 @@ export const solvedTime = ({ solvedAt }: ChallengeAttempt): Micros | null =>
   solvedAt === null ? null : Math.round(solvedAt * 1000);
 
 /**
- * Chooses the replays, in task order. Each challenge gets one. Any remaining slots, up to `most`, go to the class's most
+ * Chooses the replays, in task order. Each challenge gets one. Any slots left under `maxReplays` go to the class's most
  * common mistake, and then to each challenge's second and third most common approaches.
  */
 export function replaysOf(
   rows: readonly GradeRow[],
   tasks: readonly Task[],
-  most: number,
+  maxReplays: number,
 ): ReviewedRun[] {
   const all = tasks
     .filter((task) => task.kind === 'challenge')
     .flatMap((task) => candidatesOf(task, runsOn(rows, task)));
   const ranked = all.toSorted((a, b) => a.number - b.number || b.people - a.people);
-  const first = ranked.filter(({ kind, number }) => kind !== 'failure' && number === 1);
-  const further = [
+  const onePerChallenge = ranked.filter(({ kind, number }) => kind !== 'failure' && number === 1);
+  const extras = [
     ...ranked.filter(({ kind }) => kind === 'failure').slice(0, 1),
     ...ranked.filter(({ number }) => number > 1),
-  ].slice(0, Math.max(0, most - first.length));
-  return all.filter((replay) => first.includes(replay) || further.includes(replay));
+  ].slice(0, Math.max(0, maxReplays - onePerChallenge.length));
+  return all.filter((replay) => onePerChallenge.includes(replay) || extras.includes(replay));
 }
 
 function candidatesOf(task: ChallengeTask, runs: readonly StudentRun[]): ReviewedRun[] {

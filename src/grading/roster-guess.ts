@@ -12,7 +12,7 @@ export interface NameColumns {
   readonly isGuess: boolean;
 }
 
-const WORDS = /^\p{L}[^\d:/@#]{0,79}$/u;
+const LOOKS_LIKE_WORDS = /^\p{L}[^\d:/@#]{0,79}$/u;
 const DATE = /^\d+[/.-]\d+[/.-]\d/;
 
 /**
@@ -24,7 +24,7 @@ export function guessHeader(rows: readonly SheetRow[]): SheetRow | null {
   const isData = (cell = ''): boolean => EMAIL.test(cell) || /^[a-z]?\d+$/i.test(cell);
   if (first === undefined || first.cells.some((cell) => isData(cell))) return null;
   const isHeading = (cell: string, column: number): boolean =>
-    WORDS.test(cell) &&
+    LOOKS_LIKE_WORDS.test(cell) &&
     rest.filter(({ cells }) => isData(cells[column]) || DATE.test(cells[column] ?? '')).length >
       rest.length / 2;
   return first.cells.some(isHeading) ? first : null;
@@ -41,7 +41,7 @@ function shareOf(
 }
 
 const hasWords = (table: PeopleTable, column: number): boolean =>
-  shareOf(table, column, (cell) => WORDS.test(cell)) >= 0.5 &&
+  shareOf(table, column, (cell) => LOOKS_LIKE_WORDS.test(cell)) >= 0.5 &&
   !areYesOrNo(filledCells(table.body, column));
 
 function appearsInEmail(cell: string, { cells }: SheetRow): boolean {
@@ -76,33 +76,33 @@ function partsBeside(
 ): number[] {
   const { body, meanings } = table;
   const parts: number[] = [];
-  const particles: number[] = [];
-  for (let at = main + step; !meanings[at] && particles.length < 3; at += step) {
+  const sparseColumns: number[] = [];
+  for (let at = main + step; !meanings[at] && sparseColumns.length < 3; at += step) {
     // A mostly empty column may hold middle names or particles such as "van". Include it only between two name columns.
-    if (body.filter(({ cells }) => cells[at]).length <= body.length / 2) particles.push(at);
+    if (body.filter(({ cells }) => cells[at]).length <= body.length / 2) sparseColumns.push(at);
     else if (!hasWords(table, at) || !fits(at)) break;
     else if (parts.length > 0 && shareOf(table, at, isFullName) >= 0.5) break;
-    else parts.push(...particles.splice(0).filter((each) => hasWords(table, each)), at);
+    else parts.push(...sparseColumns.splice(0).filter((each) => hasWords(table, each)), at);
   }
   return parts;
 }
 
-/** Finds the columns with other parts of the name in column `main`, by position if headings and emails give no clue. */
-function otherParts(table: PeopleTable, main: number, unknown: readonly number[]): number[] {
-  const others = unknown.filter((column) => column !== main).toSorted((a, b) => a - b);
+/** Finds the columns with the rest of the name in column `main`: by headings, emails or variety, or else by position. */
+function otherParts(table: PeopleTable, main: number, unrecognized: readonly number[]): number[] {
+  const others = unrecognized.filter((column) => column !== main).toSorted((a, b) => a - b);
   const full = others.filter((at) => filledCells(table.body, at).length > table.body.length / 2);
-  const evident = full.filter(
+  const withClue = full.filter(
     (at) =>
       headingHint(table, at) >= Math.min(0, headingHint(table, main)) &&
       (headingHint(table, at) > 0 || shareOf(table, at, appearsInEmail) > 0.5),
   );
   const varied = full.filter((at) => variety(table, at) > 0.5 && headingHint(table, at) >= 0);
-  const parts = evident.length > 0 || varied.length > 1 ? evident : varied;
+  const parts = withClue.length > 0 || varied.length > 1 ? withClue : varied;
   const isParticle = (at: number): boolean =>
     shareOf(table, at, (cell) => /^[a-z]{2,3}(?: [a-z]{2,3})?$/.test(cell)) === 1;
   if (table.header !== null && parts.length > 0)
     return others.filter((at) => parts.includes(at) || isParticle(at));
-  const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
+  const neighbor = unrecognized.find((column) => Math.abs(column - main) === 1);
   // A column with few distinct values is probably a team or role. Accept it only next to the name, where it may hold
   // common surnames.
   const fits = (column: number): boolean => variety(table, column) > 0.5 || column === neighbor;
@@ -115,35 +115,36 @@ function otherParts(table: PeopleTable, main: number, unknown: readonly number[]
  */
 export function nameColumnsOf(table: PeopleTable, width: number): NameColumns {
   const { header, meanings } = table;
-  const headed = headedNames(table).filter(
+  const byHeading = headedNames(table).filter(
     (column) => shareOf(table, column, (cell) => /\p{L}/u.test(cell)) > 0,
   );
-  const spare = Array.from({ length: width }, (_, column) => column)
-    .filter((column) => !headed.includes(column))
+  const textColumns = Array.from({ length: width }, (_, column) => column)
+    .filter((column) => !byHeading.includes(column))
     .filter((column) => hasWords(table, column));
-  const unknown = spare
+  const unrecognized = textColumns
     .filter((column) => !meanings[column])
     .toSorted((a, b) => nameScore(table, b) - nameScore(table, a));
-  const main = headed[0] ?? unknown[0];
+  const main = byHeading[0] ?? unrecognized[0];
   if (main === undefined)
     return { names: headedNames(table), isGuess: !meanings.includes('email') };
-  const kinds = headed.map((column) => meanings[column]);
-  const halves = kinds.filter((kind) => kind !== 'middle' && kind !== 'secondLast');
+  const kinds = byHeading.map((column) => meanings[column]);
+  const mainRoles = kinds.filter((kind) => kind !== 'middle' && kind !== 'secondLast');
   const isOneWord = shareOf(table, main, isFullName) < 0.5;
+  // The role `name` is a heading such as `Full name`, and `person` is one such as `Student`.
   const isWholeName = kinds.length === 1 && (kinds[0] === 'name' || kinds[0] === 'person');
   const mayBePart = (column: number): boolean => {
     const meaning = meanings[column];
     if (!meaning) return headingHint(table, column) > 0;
-    const isBeside = table.body.some(({ cells }) => cells[column] && cells[main]);
-    return isBeside && ['middle', 'secondLast', ...kinds].includes(meaning);
+    const sharesRowWithName = table.body.some(({ cells }) => cells[column] && cells[main]);
+    return sharesRowWithName && ['middle', 'secondLast', ...kinds].includes(meaning);
   };
-  if (halves.length > 1) return { names: headed, isGuess: spare.some(mayBePart) };
+  if (mainRoles.length > 1) return { names: byHeading, isGuess: textColumns.some(mayBePart) };
   // A column that is just called Name may hold only surnames, even if they have several words.
   const mayBeHalf = isOneWord || !isWholeName || /^(?:name|naam)$/i.test(header?.cells[main] ?? '');
-  const isGuess = spare.some(mayBePart) || (unknown.length > 0 && mayBeHalf);
-  const names = headed.length > 0 ? headed : [main];
+  const isGuess = textColumns.some(mayBePart) || (unrecognized.length > 0 && mayBeHalf);
+  const names = byHeading.length > 0 ? byHeading : [main];
   if (isWholeName || !isOneWord) return { names, isGuess };
-  const parts = otherParts(table, main, unknown);
+  const parts = otherParts(table, main, unrecognized);
   if (kinds[0] === 'first') return { names: [...names, ...parts], isGuess };
   if (kinds.includes('last')) return { names: [...parts, ...names], isGuess };
   return { names: [...names, ...parts].toSorted((a, b) => a - b), isGuess };

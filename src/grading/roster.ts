@@ -124,10 +124,10 @@ export function rosterTable(text: string, layout: RosterLayout = {}): RosterTabl
 /** Reads any roster as a table, even one that looks like a list. */
 export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout): RosterTable {
   const rows = readTable(cleaned(text));
-  const known = headerOf(rows);
-  const found = known ?? guessHeader(rows) ?? (hasHeader ? (rows[0] ?? null) : null);
-  const table = peopleTableOf(rows, hasHeader === false ? null : found);
-  const isHeaderGuess = hasHeader === undefined && known === null;
+  const recognizedHeader = headerOf(rows);
+  const headerRow = recognizedHeader ?? guessHeader(rows) ?? (hasHeader ? (rows[0] ?? null) : null);
+  const table = peopleTableOf(rows, hasHeader === false ? null : headerRow);
+  const isHeaderGuess = hasHeader === undefined && recognizedHeader === null;
   const header = table.header?.cells ?? [];
   const width = [header, ...table.body.map(({ cells }) => cells)].reduce(
     (widest, cells) => Math.max(widest, cells.findLastIndex((cell) => cell !== '') + 1),
@@ -152,11 +152,11 @@ export function asTable(text: string, { nameColumns, hasHeader }: RosterLayout):
       columns: headings.map((heading, i) => [heading, cells[i] ?? '']),
     };
   });
-  const named = new Set(students.map(({ name }) => name));
-  const others = people.filter((row) => !counted.has(row) && !named.has(row.person.name));
-  const titles = rows.filter(({ number }) => number < (table.header?.number ?? 0));
+  const studentNames = new Set(students.map(({ name }) => name));
+  const others = people.filter((row) => !counted.has(row) && !studentNames.has(row.person.name));
+  const titleRows = rows.filter(({ number }) => number < (table.header?.number ?? 0));
   const leftOut = [
-    ...titles.map(firstText),
+    ...titleRows.map(firstText),
     ...others.map((row) => row.person.name || firstText(row)),
   ];
   const pointsRow = others.find(({ cells }) => cells.some(isPointsLabel)) ?? null;
@@ -322,29 +322,30 @@ export class Roster {
     return student === undefined ? this.names.closest(name) : [student];
   }
 
-  /** Returns the student who sent the entry, or null if that is uncertain. */
+  /** Returns who sent the entry, or null if unsure. `owner` is the reported sender, and `by` is the name in the work. */
   senderOf({ owner, by, path, place, forwarder }: GradeEntry): string | null {
-    const signed = only(this.names.closest(by));
+    const signer = only(this.names.closest(by));
     if (owner === null) {
-      if (forwarder !== undefined) return signed;
+      if (forwarder !== undefined) return signer;
       // Ignore the file name if the file holds several submissions, because it then does not identify this sender.
-      if (place.length > 0) return signed;
+      if (place.length > 0) return signer;
       if (by === '') return only(this.names.find(stemOf(path)));
-      const isFile = signed !== null && /\.\w+$/.test(path);
-      return (isFile ? this.names.inFileName(stemOf(path), by) : null) ?? signed;
+      const isFile = signer !== null && /\.\w+$/.test(path);
+      return (isFile ? this.names.inFileName(stemOf(path), by) : null) ?? signer;
     }
-    const named = this.names.closest(owner.name);
+    const namesakes = this.names.closest(owner.name);
     const byId = this.#byId.get(owner.id) ?? null;
     // Do not trust a numeric ID from a folder name on its own, because Moodle renumbers folders for each assignment.
     const isIdSure = owner.saidBy === 'table' || !/^\d+$/.test(owner.id);
-    const known = this.withAccount(owner) ?? only(named) ?? (isIdSure ? byId : null);
+    const known = this.withAccount(owner) ?? only(namesakes) ?? (isIdSure ? byId : null);
     if (known !== null) return known;
     // If several students have the sender's name, an ID or email address in the submission's name field may identify one.
-    if (named.length > 0) return named.find((each) => each === only(this.names.find(by))) ?? null;
+    if (namesakes.length > 0)
+      return namesakes.find((each) => each === only(this.names.find(by))) ?? null;
     // Use the name in the submission only if it matches the sender's, so that an outsider who submits a student's link is
     // not merged into that student's row.
     const isNameless = owner.name === '' || owner.name === owner.id;
-    return isNameless || this.names.suggest(owner.name) === signed ? signed : null;
+    return isNameless || this.names.suggest(owner.name) === signer ? signer : null;
   }
 }
 

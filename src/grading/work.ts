@@ -150,7 +150,6 @@ const Schema = v.object({
   tasks: v.record(shortText, v.unknown()),
 });
 
-/** Collapses a name to one line and truncates it. */
 export const tidyName = (name: string): string =>
   name
     .trim()

@@ -59,12 +59,12 @@ export function axesOf(plotted: PlotData, size: ChartSize, { isBare = false } = 
   const labels = [...resultLabels(plotted), guessLabel(plotted)];
   const hasLegend = !fitBeside(labels, { width, height: height - FOOTER_MAX });
   const { above, below } = isBare ? { above: [], below: [] } : stripsInUse(plotted);
-  const names = [
+  const rowNames = [
     ...valueAxis(span, 0, height).ticks.map((tick) => measureWords(measure, tick)),
     ...[...above, ...below].map((kind) => STRIP_NAMES[kind]()),
   ];
   const left =
-    GAP + Math.min(TICK_WIDTH_MAX, 4 + (max(names, (name) => textWidth(name, textSize)) ?? 0));
+    GAP + Math.min(TICK_WIDTH_MAX, 4 + (max(rowNames, (name) => textWidth(name, textSize)) ?? 0));
   const right = hasLegend ? width : width - LABELS_WIDTH;
   const columns = chartColumnsOf(experiment.x, left, right);
   const columnNames = columnLabels(experiment.x, columns, { width, textSize });
@@ -121,7 +121,7 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
     { kind: 'rect', x: left, y: top, width: right - left, height, radius: 4, fill: 'panel' },
     nameMark(axes, STRIP_NAMES[kind](), top + height / 2),
   ]);
-  const names = axes.columnLabels.map(({ text, x, row }): ChartMark => {
+  const columnLabelMarks = axes.columnLabels.map(({ text, x, row }): ChartMark => {
     const y = base + (row + 1) * LINE_HEIGHT;
     return { kind: 'text', x, y, text, size: textSize, fill: 'muted', anchor: 'middle' };
   });
@@ -134,7 +134,7 @@ export function axisMarks({ experiment, measure }: PlotData, axes: Axes): ChartM
     ...axes.columns.map(({ x }) =>
       lineMark({ x, y: base }, { x, y: base + 6 }, { stroke: 'line2' }),
     ),
-    ...names,
+    ...columnLabelMarks,
     textMark(title, { x: (left + right) / 2, y: axes.height - GAP }, titleStyle),
   ];
 }

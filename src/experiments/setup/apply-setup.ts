@@ -25,6 +25,7 @@ export type SetupResult =
   /** `field` is the top-level field of the experiment file that has the problem, such as `script`. */
   | { readonly ok: false; readonly field: string; readonly reason: string };
 
+/** A knob is a variable (kind `name`), a cluster size or a setting. The form gives it one value, or several to vary it. */
 interface Choice {
   readonly knob: Knob;
   readonly values: readonly VariedValue[];
@@ -53,8 +54,8 @@ function refusalAt([field = '', step, part = '']: FieldPath, problem: string): S
 
 function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
   const seeds = Number(setup.seeds.replaceAll(',', ''));
-  const before = setupOf(original);
-  if (isSame({ ...setup, seeds }, { ...before, seeds })) return { ...original.file, seeds };
+  const originalSetup = setupOf(original);
+  if (isSame({ ...setup, seeds }, { ...originalSetup, seeds })) return { ...original.file, seeds };
   const knobs = knobsOf(original);
   const varied = choicesOf(knobs, setup.varied, 'vary');
   const fixed = choicesOf(knobs, fixedRowsOf(original, knobs, setup), 'cluster');
@@ -65,7 +66,7 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
     seeds,
     varied: each.varied.map(({ knob }) => knob),
   });
-  const theory = isSame(withoutValues(setup), withoutValues(before))
+  const theory = isSame(withoutValues(setup), withoutValues(originalSetup))
     ? original.file['theory']
     : undefined;
   return {
@@ -213,12 +214,12 @@ function measureOf(original: Experiment, { measure }: Setup): object {
   const { name, value } = measure;
   const known = original.measures.find((each) => each.value === value);
   const texts = { label: measure.label.trim() || value.slice(0, 80), unit: measure.unit.trim() };
-  const given = Object.fromEntries(
+  const textFields = Object.fromEntries(
     Object.entries(texts)
       .filter(([, words]) => words !== '')
       .map(([field, words]) => [field, asWritten(original, words)]),
   );
   // Keep the original's display options but not its axis range, which the new results may not fit.
   const display = known && { summary: known.summary, scale: known.scale, percent: known.percent };
-  return { [name]: { value, ...given, ...display } };
+  return { [name]: { value, ...textFields, ...display } };
 }

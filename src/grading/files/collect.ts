@@ -225,11 +225,11 @@ function* fromTable(at: ReadContext, rows: readonly SheetRow[]): Generator<Submi
   for (const { number, cells, person } of people) {
     const isNamed = person.name !== '' || person.email !== '' || person.id !== '';
     const owner: Submitter | null = isNamed ? { ...person, saidBy: 'table' } : null;
-    const row = { ...enterPart(at, 'row', number), owner: at.owner ?? owner };
+    const rowContext = { ...enterPart(at, 'row', number), owner: at.owner ?? owner };
     const files = cells.filter((cell) => isJson(cell) && !hasLink(cell));
     const links = cells.flatMap((cell) => findLinks(isMarkup(cell) ? textOfMarkup(cell) : cell));
-    for (const text of files) yield submission(row, { kind: 'file', text });
-    if (files.length === 0 || links.length > 0) yield* fromLinks(row, links, 'row', false);
+    for (const text of files) yield submission(rowContext, { kind: 'file', text });
+    if (files.length === 0 || links.length > 0) yield* fromLinks(rowContext, links, 'row', false);
   }
 }
 

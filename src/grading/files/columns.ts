@@ -1,4 +1,7 @@
 // Finds the header row in a roster or similar table, and uses it to extract each row's name, email address and ID.
+// A column's role, or meaning, says what it holds. `first`, `middle`, `last` and `secondLast` are parts of a name, and
+// `name` is a full name. `person` is an ambiguous heading, such as `Student`, whose column may or may not hold names.
+// These six are the `NAMING` roles. `other` is a known heading that identifies nobody, and null is an unknown heading.
 
 import { areYesOrNo, EAST_ASIAN, EMAIL, filledColumns, isFullName, mostly } from './cells.ts';
 import {
@@ -28,7 +31,7 @@ export interface PersonRow extends SheetRow {
   readonly ids: readonly string[];
 }
 
-const NAME = /^\p{L}[^:/@#]{0,79}$/u;
+const LOOKS_LIKE_NAME = /^\p{L}[^:/@#]{0,79}$/u;
 
 /** The column roles that identify a person. */
 export const IDENTIFYING: readonly ColumnRole[] = [...NAMING, 'email', 'id'];
@@ -55,22 +58,24 @@ function seemsHeader(cells: readonly string[], rows: readonly SheetRow[]): boole
 function headerScore({ cells, number }: SheetRow, rows: readonly SheetRow[]): number {
   if (cells.some((cell) => EMAIL.test(cell))) return 0;
   const meanings = cells.map(meaningOf);
-  const [only, ...more] = [...IDENTIFYING, 'other' as const].filter((one) =>
-    meanings.includes(one),
+  const [firstRole, ...otherRoles] = [...IDENTIFYING, 'other' as const].filter((role) =>
+    meanings.includes(role),
   );
-  if (only === undefined) return seemsHeader(cells, rows) ? 0.5 : 0;
+  if (firstRole === undefined) return seemsHeader(cells, rows) ? 0.5 : 0;
   // Favor a row with a name heading, because a meeting report may start with a table that has only ID and email headings.
-  if (more.length > 0) return more.length + (NAMING.includes(only) ? 1.5 : 1);
-  const at = meanings.indexOf(only);
+  if (otherRoles.length > 0) return otherRoles.length + (NAMING.includes(firstRole) ? 1.5 : 1);
+  const at = meanings.indexOf(firstRole);
   const heading = cells[at] ?? '';
   // A word that recurs in other rows of its column is a value, such as the role `Student`, rather than a heading.
-  const isRole = rows.some((row) => row.cells[at] === heading && row.cells.join() !== cells.join());
-  const bare = withoutNotes(heading);
+  const isValue = rows.some(
+    (row) => row.cells[at] === heading && row.cells.join() !== cells.join(),
+  );
+  const bareHeading = withoutNotes(heading);
   // These headings can also be people's names, so they count only in the first row and without a note.
-  const isName =
-    (number !== rows[0]?.number || bare !== heading) &&
-    /^(?:ad|adi|nimi|ten|given|last|guest)$/i.test(bare);
-  return Number(!isRole && !isName);
+  const mayBePersonsName =
+    (number !== rows[0]?.number || bareHeading !== heading) &&
+    /^(?:ad|adi|nimi|ten|given|last|guest)$/i.test(bareHeading);
+  return Number(!isValue && !mayBePersonsName);
 }
 
 /** Finds the header: the row with the most recognized headings above the first row with a link. Null if there is none. */
@@ -101,19 +106,20 @@ export function peopleTableOf(rows: readonly SheetRow[], header = headerOf(rows)
  * `User name` may hold full names.
  */
 function meaningsOf(headings: readonly string[], body: readonly SheetRow[]): (ColumnRole | null)[] {
-  const columns = filledColumns(body);
+  const byColumn = filledColumns(body);
   const headingRoles = headings.map(meaningOf);
-  const hasFullNames = (at: number): boolean => mostly(columns[at] ?? [], isFullName);
-  const hasNames = (at: number, heading = headings[at] ?? ''): boolean =>
+  const hasFullNames = (at: number): boolean => mostly(byColumn[at] ?? [], isFullName);
+  const isNameColumn = (at: number, heading = headings[at] ?? ''): boolean =>
     mentionsName(heading) && !isAboutOthers(heading) && hasFullNames(at);
-  const isNamedElsewhere = headingRoles.some((meaning, at) => meaning === null && hasNames(at));
+  const hasOtherNames = headingRoles.some((meaning, at) => meaning === null && isNameColumn(at));
   const meanings = headingRoles.map((meaning, at) => {
     if (meaning !== 'person' && meaning !== 'name') return meaning;
-    const isLabel = meaning === 'person' && isNamedElsewhere && !hasFullNames(at);
-    return isLabel || areYesOrNo(columns[at] ?? []) ? 'other' : meaning;
+    const holdsNoNames = meaning === 'person' && hasOtherNames && !hasFullNames(at);
+    return holdsNoNames || areYesOrNo(byColumn[at] ?? []) ? 'other' : meaning;
   });
+  // If no column holds names, accept an ID column, such as `User name`, whose cells turn out to be full names.
   if (NAMING.some((meaning) => meanings.includes(meaning))) return meanings;
-  return meanings.map((meaning, at) => (meaning === 'id' && hasNames(at) ? 'person' : meaning));
+  return meanings.map((meaning, at) => (meaning === 'id' && isNameColumn(at) ? 'person' : meaning));
 }
 
 /** Scores a column, to choose among columns with the same meaning. */
@@ -123,7 +129,7 @@ function columnScore(
   cells: readonly string[],
 ): number {
   if (meaning === null) return new Set(cells).size;
-  if (meaning === 'person') return new Set(cells.filter((cell) => NAME.test(cell))).size;
+  if (meaning === 'person') return new Set(cells.filter((cell) => LOOKS_LIKE_NAME.test(cell))).size;
   // Rank an email or ID column low if every row has the same value, which must be the host's or the meeting's.
   if (meaning === 'email' || meaning === 'id') return Number(new Set(cells).size > 1);
   // Rank display names lower, because people make them up.
@@ -158,14 +164,14 @@ function encloses({ body }: PeopleTable, whole: number, part: number): boolean {
 
 /** Returns the columns that make up a person's name according to their headings, starting with the first name. */
 export function headedNames(table: PeopleTable): number[] {
-  const [first, middle, last, secondLast, named, person] = NAMING.map(
+  const [first, middle, last, secondLast, fullName, ambiguous] = NAMING.map(
     (meaning) => columnsOf(table, meaning)[0],
   );
-  const half = first ?? last;
-  const name = named ?? person;
+  const firstOrLast = first ?? last;
+  const name = fullName ?? ambiguous;
   if (name !== undefined && (first === undefined || last === undefined)) {
     // If there is also a first or last name column, a column called Name holds either the full name or the missing part.
-    if (half === undefined || encloses(table, name, half)) return [name];
+    if (firstOrLast === undefined || encloses(table, name, firstOrLast)) return [name];
   }
   return [first ?? name, middle, last ?? name, secondLast].filter((column) => column !== undefined);
 }
@@ -183,39 +189,49 @@ function aliasesOf(name: string, heading: string): string[] {
 /** Identifies the person in each row. Without usable headings or columns, it takes the first cell that looks like a name. */
 export function peopleOf(
   table: PeopleTable,
-  names: readonly number[] = headedNames(table),
+  nameColumns: readonly number[] = headedNames(table),
 ): PersonRow[] {
   const { header, meanings, body } = table;
   const roles = ['name', 'email', 'id', null] as const;
-  const [fullNames, emails = [], ids = [], unknown = []] = roles.map((role) =>
-    columnsOf(table, role),
+  const [fullNameColumns, emailColumns = [], idColumns = [], unknownColumns = []] = roles.map(
+    (role) => columnsOf(table, role),
   );
   const headings = header?.cells ?? [];
   const byColumn = filledColumns(body);
-  const addresses = [...new Set([...emails, ...ids, ...unknown, ...byColumn.keys()])]
+  // Look for addresses in every column, most likely first. Skip one such as `Host email` if there is an email column.
+  const addressColumns = [
+    ...new Set([...emailColumns, ...idColumns, ...unknownColumns, ...byColumn.keys()]),
+  ]
     .filter((at) => byColumn[at]?.some((cell) => EMAIL.test(cell)))
-    .filter((at) => emails.length === 0 || !isAboutOthers(headings[at] ?? ''));
+    .filter((at) => emailColumns.length === 0 || !isAboutOthers(headings[at] ?? ''));
   const hasHeadings = IDENTIFYING.some((meaning) => meanings.includes(meaning));
-  const hasAnswers = hasHeadings ? [] : byColumn.map(areYesOrNo);
-  const parts = names.map((column) => meanings[column]);
-  const isFamilyLast = parts[0] === 'first' || parts.at(-1) === 'last';
-  const main = names.filter((_, i) =>
-    parts[i] ? parts[i] !== 'middle' && parts[i] !== 'secondLast' : !parts.includes('name'),
+  const isYesNoColumn = hasHeadings ? [] : byColumn.map(areYesOrNo);
+  const partRoles = nameColumns.map((column) => meanings[column]);
+  const endsWithFamilyName = partRoles[0] === 'first' || partRoles.at(-1) === 'last';
+  // These columns form an alias without the middle name and second surname. A column without a role is part of it
+  // only if no column has the full name.
+  const aliasParts = nameColumns.filter((_, i) =>
+    partRoles[i]
+      ? partRoles[i] !== 'middle' && partRoles[i] !== 'secondLast'
+      : !partRoles.includes('name'),
   );
   return body.map((row) => {
-    const filled = (columns: readonly number[] = []): string[] =>
+    const cellsIn = (columns: readonly number[] = []): string[] =>
       columns.flatMap((column) => row.cells[column] || []);
-    const nameCells = filled(names);
-    const isReversed = isFamilyLast && EAST_ASIAN.test(nameCells.join(''));
-    const joined = isReversed ? nameCells.toReversed().join('') : nameCells.join(' ');
+    const nameCells = cellsIn(nameColumns);
+    // East Asian names are written with the family name first, and without a space.
+    const putsFamilyNameFirst = endsWithFamilyName && EAST_ASIAN.test(nameCells.join(''));
+    const joinedName = putsFamilyNameFirst ? nameCells.toReversed().join('') : nameCells.join(' ');
     const name =
-      hasHeadings || /\p{L}/u.test(joined)
-        ? joined || filled(fullNames)[0]
-        : row.cells.find((cell, at) => !hasAnswers[at] && NAME.test(cell));
-    const email = filled(addresses).find((cell) => EMAIL.test(cell)) ?? '';
-    const person = { name: tidy(name ?? ''), email, id: filled(ids)[0] ?? '' };
-    const forms = aliasesOf(person.name, headings[names[0] ?? -1] ?? '');
-    const aliases = [hasHeadings ? filled(main).join(' ') : '', ...forms].map(tidy).filter(Boolean);
-    return { ...row, person, aliases, ids: filled(ids) };
+      hasHeadings || /\p{L}/u.test(joinedName)
+        ? joinedName || cellsIn(fullNameColumns)[0]
+        : row.cells.find((cell, at) => !isYesNoColumn[at] && LOOKS_LIKE_NAME.test(cell));
+    const email = cellsIn(addressColumns).find((cell) => EMAIL.test(cell)) ?? '';
+    const person = { name: tidy(name ?? ''), email, id: cellsIn(idColumns)[0] ?? '' };
+    const forms = aliasesOf(person.name, headings[nameColumns[0] ?? -1] ?? '');
+    const aliases = [hasHeadings ? cellsIn(aliasParts).join(' ') : '', ...forms]
+      .map(tidy)
+      .filter(Boolean);
+    return { ...row, person, aliases, ids: cellsIn(idColumns) };
   });
 }

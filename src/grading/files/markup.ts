@@ -55,7 +55,6 @@ function repeatedCell(cell: string): string[] {
   return Array.from({ length: Math.min(Number(times), REPEATS_MAX) }, () => text);
 }
 
-/** The rows of the tables in a web page or an office document. */
 export const rowsOfMarkup = (markup: string): SheetRow[] =>
   (markup.match(ROW) ?? [])
     .map((row, i) => ({
@@ -117,7 +116,7 @@ export function workbookSheets(files: readonly ArchiveFile[]): SheetRow[][] {
   if (archivedText(files, 'mimetype')?.endsWith('.spreadsheet') === true)
     return (archivedText(files, 'content.xml') ?? '').split('</table:table>').map(rowsOfMarkup);
   // Drop the pronunciation guide (`rPh`) that Excel stores after a Japanese name but does not display.
-  const shared = (archivedText(files, 'xl/sharedStrings.xml') ?? '')
+  const sharedStrings = (archivedText(files, 'xl/sharedStrings.xml') ?? '')
     .split('</si>')
     .map((string) => innerText(string.split('<rPh')[0] ?? ''));
   const sheets = files.filter(({ path }) => /^xl\/worksheets\/[^/]+\.xml$/.test(path));
@@ -127,13 +126,13 @@ export function workbookSheets(files: readonly ArchiveFile[]): SheetRow[][] {
       .slice(1)
       .map((row, i) => ({
         number: Number(/^[^>]*\br="(\d+)"/.exec(row)?.[1] ?? i + 1),
-        cells: cellsOf(row.split('</row>')[0] ?? '', shared),
+        cells: cellsOf(row.split('</row>')[0] ?? '', sharedStrings),
       }))
       .filter(({ cells }) => cells.some((cell) => cell !== '')),
   );
 }
 
-function cellsOf(row: string, shared: readonly string[]): string[] {
+function cellsOf(row: string, sharedStrings: readonly string[]): string[] {
   const cells: string[] = [];
   for (const cell of row.split(/(?=<c[\s>])/).slice(1)) {
     const [, high = '', low = ''] = /^<c[^>]*\br="([A-Z]?)([A-Z])\d/.exec(cell) ?? [];
@@ -141,7 +140,7 @@ function cellsOf(row: string, shared: readonly string[]): string[] {
     const letter = (char: string) => (char === '' ? 0 : char.charCodeAt(0) - 64);
     while (cells.length < letter(high) * 26 + letter(low) - 1) cells.push('');
     const value = innerText(cell.replace(/<f[\s>][^<]*<\/f>/, ''));
-    cells.push(/^<c[^>]*\bt="s"/.test(cell) ? (shared[Number(value)] ?? '') : value);
+    cells.push(/^<c[^>]*\bt="s"/.test(cell) ? (sharedStrings[Number(value)] ?? '') : value);
   }
   return cells;
 }

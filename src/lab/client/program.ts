@@ -51,7 +51,7 @@ export class Program {
   /** The number of `hold` calls in progress. Virtual time is frozen while it is nonzero. */
   #holds = 0;
   /** Incremented by each `#resume` call, so that only the most recently scheduled idle check takes effect. */
-  #changes = 0;
+  #resumeCount = 0;
   /** Whether a call is being started, so that later ones must wait in `#queue`. */
   #isBusy = false;
   #isAdvancing = false;
@@ -139,10 +139,10 @@ export class Program {
 
   /** Lets the program handle its results, and then starts its next call or advances time. */
   #resume(): void {
-    const changes = ++this.#changes;
+    const resumeCount = ++this.#resumeCount;
     if (this.#isBusy || (this.#queue.length === 0 && !this.hasOpenCalls)) return;
     void this.#host.quiet().then(() => {
-      if (changes !== this.#changes) return;
+      if (resumeCount !== this.#resumeCount) return;
       while (!this.#isBusy && this.#queue.length > 0) this.#queue.shift()?.();
       if (!this.#isBusy && this.#holds === 0 && this.#needsTime()) void this.#advanceTime();
     });
@@ -175,6 +175,7 @@ export class Program {
         const open = this.#openCalls.get(id);
         if (open !== undefined && type === 'again') this.#start(id, open.call);
         else this.#close([id])[0]?.resolve(answer);
+        // After an explicit wait, pending client calls advance time only once the program awaits them.
         if (['condition', 'duration', 'step'].includes(type)) this.#clientCalls.park();
       }
     } catch (error) {

@@ -35,7 +35,7 @@ const chunksOf = <T>(items: readonly T[]): T[][] =>
 function writeResult(
   response: RequestResult,
   type: 'put' | 'delete',
-  keys: number,
+  keyCount: number,
 ): [Answer<void>, number] {
   const why =
     response.ok && response.outcome?.status === 'undetermined' ? response.outcome.why : null;
@@ -45,7 +45,7 @@ function writeResult(
     return [answerOf({ ...response, outcome, message }, type, () => undefined), why.done];
   }
   const answer = answerOf(response, type, () => undefined);
-  return [answer, answer.ok ? keys : 0];
+  return [answer, answer.ok ? keyCount : 0];
 }
 
 /**
@@ -55,7 +55,7 @@ function writeResult(
 function batchWriteAnswer(
   responses: readonly [RequestResult, number][],
   type: 'put' | 'delete',
-  keys: number,
+  keyCount: number,
 ): Answer<void> {
   const parts = responses.map(([response, count]) => writeResult(response, type, count));
   const errors = parts.flatMap(([answer]) => (answer.ok ? [] : [answer.error]));
@@ -63,7 +63,7 @@ function batchWriteAnswer(
   const error = uncertain ?? errors[0];
   if (error === undefined) return { ok: true, value: undefined };
   const written = parts.reduce((sum, [, count]) => sum + count, 0);
-  const part = written === 0 ? '' : ` ${written} of the batch’s ${keys} writes succeeded.`;
+  const part = written === 0 ? '' : ` ${written} of the batch’s ${keyCount} writes succeeded.`;
   return { ok: false, error: { ...error, message: `${error.message}${part}` } };
 }
 

@@ -65,7 +65,6 @@ export class Transaction {
     return answerOf(response, 'get', ({ value }) => textOfValue(value));
   }
 
-  /** Returns the key-value pairs for the keys that exist. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
     const response = await this.#send({ type: 'read', keys: keys.map(bytesOf), at: null });
     return answerOf(response, 'read', ({ pairs }) => pairsOf(pairs));

@@ -152,8 +152,8 @@ export class JournalTail {
         last: viewOf(ofType.kept.at(-1)),
       };
     const scan = predicate.closed ? this.#scanOf(predicate, type) : newScan();
-    const from = Math.max(0, ofType.kept.length - (ofType.total - scan.seen));
-    for (const record of ofType.kept.slice(from)) {
+    const firstUnscanned = Math.max(0, ofType.kept.length - (ofType.total - scan.seen));
+    for (const record of ofType.kept.slice(firstUnscanned)) {
       const view = viewOf(record);
       if (!isTrue(predicate.closed ? predicate.testAlone(view) : predicate.test(view))) continue;
       scan.count += 1;
@@ -164,7 +164,7 @@ export class JournalTail {
     return { count: scan.count, first: viewOf(scan.first), last: viewOf(scan.last) };
   }
 
-  /** Returns the cached scan for a predicate that depends only on the event, so that each event is tested only once. */
+  /** Returns the cached scan for a `closed` predicate, which depends only on the event, so that each is tested once. */
   #scanOf(predicate: PredicateArg, type: string): Scan {
     const scans = this.#scans.get(predicate.site) ?? new Map<string, Scan>();
     this.#scans.set(predicate.site, scans);

@@ -1,5 +1,6 @@
 // Finds references to nonexistent fields and events in a condition. They evaluate to null, so a typo would silently flip
 // the result. The check is static, so it also covers untaken branches and predicates over empty lists.
+// A `Shape` lists a value's fields: `0` has none, null may have any, `[shape]` is a list, and an object is a record.
 
 import { assertNever } from '../../base/assert.ts';
 import { closestWord } from '../../base/closest-word.ts';

@@ -80,17 +80,17 @@ const readInAnyWidth = (line: string, names: ConsoleNames): LineRead =>
 function asFirstEdition(line: string, names: ConsoleNames, newest: LineRead): LineRead {
   const old = readAsTyped(line, names, { isFirstEdition: true });
   if (!old.ok) return newest;
-  const oldLine = commandLine(old.action);
-  const first =
-    oldLine === null
+  const oldCommand = commandLine(old.action);
+  const oldMeaning =
+    oldCommand === null
       ? t('Edition 1 accepts this line.')
-      : t('Edition 1 reads this line as `{line}`.', { line: oldLine });
-  const newLine = newest.ok ? commandLine(newest.action) : null;
-  if (newest.ok && newLine === oldLine) return newest;
-  const later = newest.ok
-    ? t('Later editions read `{line}`.', { line: String(newLine) })
+      : t('Edition 1 reads this line as `{line}`.', { line: oldCommand });
+  const newCommand = newest.ok ? commandLine(newest.action) : null;
+  if (newest.ok && newCommand === oldCommand) return newest;
+  const newMeaning = newest.ok
+    ? t('Later editions read `{line}`.', { line: String(newCommand) })
     : t('Later editions refuse it: {reason}', { reason: newest.reason });
-  return { ...old, warning: paragraph([first, later]) };
+  return { ...old, warning: paragraph([oldMeaning, newMeaning]) };
 }
 
 const commandLine = (action: LineAction): string | null =>

@@ -295,13 +295,13 @@ export class LabCore {
     if (refusal !== null) return lineRefused(refusal, this.now());
     // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.
     const overLimit = this.edition === FIRST_EDITION ? this.#limitProblem(command) : null;
-    const { refused } = this.world.pd;
-    const before = this.journal.total;
+    const { refused: earlierPdRefusal } = this.world.pd;
+    const recordsBefore = this.journal.total;
     const issued = await this.conductor.give(command, { mark });
     const at = this.now();
     const { pd } = this.world;
     // Report a rejection by PD. The command stays in the recording, because PD did receive it.
-    if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
+    if (command.type === 'pd' && pd.refused !== null && pd.refused !== earlierPdRefusal)
       return this.#pdRefused(pd.refused.reason);
     if (!issued.ok) {
       const reason = inLanguage(() => refusalWords(issued.refusal));
@@ -309,7 +309,7 @@ export class LabCore {
     }
     // Find the command's record by type, because an automatic `upgrade` command may have been recorded before it.
     const commandRecord = this.journal
-      .since(before)
+      .since(recordsBefore)
       .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
     const record = must(commandRecord, 'the record of a command').n;
     const line = printCommand(command);
@@ -351,7 +351,6 @@ export class LabCore {
     return limitProblem(command, Object.keys(this.world.regions).length);
   }
 
-  /** Advances virtual time by this much. */
   pass(micros: Micros): Promise<void> {
     return this.waits.finish<void>(() => ({ type: 'duration', micros, answer: () => undefined }));
   }
@@ -375,7 +374,6 @@ export class LabCore {
     };
   }
 
-  /** Evaluates an expression against the current state. */
   evaluate(expression: string): Evaluation {
     return this.#parts().evaluateText(expression, this.#vocabulary);
   }
@@ -395,7 +393,6 @@ export class LabCore {
     return readGoal(expression, { vocabulary: this.#vocabulary, now: this.conductor.now, within });
   }
 
-  /** Advances time until the expression is true. */
   until(expression: string, options: UntilOptions = {}): Promise<UntilAnswer> {
     return this.waits.finish(() => this.beginUntil(expression, options.within));
   }
@@ -430,10 +427,10 @@ export class LabCore {
 
   /** Returns the progress and cancellation hooks for a replay that starts now. */
   watcher() {
-    const cancelled = this.#cancelCount;
+    const cancelsAtStart = this.#cancelCount;
     return {
       onProgress: this.#options.onLinking,
-      isCanceled: () => this.#cancelCount !== cancelled,
+      isCanceled: () => this.#cancelCount !== cancelsAtStart,
     };
   }
 

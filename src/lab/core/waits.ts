@@ -62,7 +62,6 @@ export class Waits {
    * so a batch can finish a few simulation inputs late. Programs' journal hashes depend on this exact behavior.
    */
   #lastParts: readonly Pending[] = [];
-  /** The number of waits that have ended so far. */
   #endedCount = 0;
   #isInSlice = false;
 
@@ -109,8 +108,8 @@ export class Waits {
 
   /** Advances time until at least one wait has ended. */
   async move(): Promise<void> {
-    const ended = this.#endedCount;
-    const isWaiting = (): boolean => this.#endedCount === ended && !this.isEmpty;
+    const endedBefore = this.#endedCount;
+    const isWaiting = (): boolean => this.#endedCount === endedBefore && !this.isEmpty;
     const mayMove = (): boolean => {
       this.#startDurations();
       this.sweep();
@@ -134,6 +133,7 @@ export class Waits {
     for (const pending of this.#pending) {
       const { wait } = pending;
       const mayEnd = wait.type !== 'part' || this.#lastParts.includes(pending);
+      // A wait that is over ends normally, even if it was also canceled. Any other wait ends only if it was canceled.
       if (mayEnd && this.#isOver(pending) && !this.#repeat(pending)) pending.isCanceled = false;
       else if (!pending.isCanceled) continue;
       else if ('goal' in wait) wait.goal.end('canceled', t('You stopped waiting.'));
@@ -178,12 +178,12 @@ export class Waits {
     const part = this.#nextPart(all);
     const watched = all.filter((pending) => pending.wait.type !== 'part' || pending === part);
     const goals = watched.flatMap(({ wait }) => ('goal' in wait ? [wait.goal] : []));
-    const step = all.find(({ wait }) => wait.type === 'step');
+    const stepWait = all.find(({ wait }) => wait.type === 'step');
     this.#isInSlice = true;
     try {
-      if (step?.wait.type === 'step' && (conductor.nextAt() ?? 0) <= limit) {
-        await step.wait.take();
-        step.isTaken = true;
+      if (stepWait?.wait.type === 'step' && (conductor.nextAt() ?? 0) <= limit) {
+        await stepWait.wait.take();
+        stepWait.isTaken = true;
       } else
         await (goals.length === 0 ? conductor.advance(limit) : this.#runUntilGoal(goals, limit));
     } finally {
@@ -209,16 +209,16 @@ export class Waits {
   async #runUntilGoal(goals: readonly Goal[], limit: Micros): Promise<void> {
     const { conductor } = this.#lab;
     const { size } = this.#pending;
-    let left = SLICE_INPUTS;
-    let seen = -1;
-    const isUnchanged = (): boolean => seen === conductor.records && !this.wasClockRead;
-    const isSettled = (): boolean => {
+    let inputsLeft = SLICE_INPUTS;
+    let checkedRecords = -1;
+    const isUnchanged = (): boolean => checkedRecords === conductor.records && !this.wasClockRead;
+    const isGoalDone = (): boolean => {
       if (isUnchanged()) return false;
-      seen = conductor.records;
+      checkedRecords = conductor.records;
       this.wasClockRead = false;
       return goals.some((goal) => goal.check());
     };
-    const stop = (): boolean => isSettled() || --left === 0 || this.#pending.size !== size;
+    const stop = (): boolean => isGoalDone() || --inputsLeft === 0 || this.#pending.size !== size;
     await conductor.advance(limit, stop, 'input', isUnchanged);
   }
 }

@@ -29,7 +29,6 @@ const BINARY_NAMES: Readonly<Record<BinaryKind, () => string>> = {
 
 export const binaryName = (kind: BinaryKind): string => BINARY_NAMES[kind]();
 
-/** Tells the user which encoding was guessed. */
 export const guessNote = (guess: string): string =>
   t(
     'This file is not valid UTF-8, so it was read as {encoding}. If a letter looks wrong, save it as UTF-8.',

@@ -159,7 +159,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         'too-many-histories',
       );
     const host = this.#host;
-    const commands = sharedCommands(host.conductor().recording(), conductor.recording());
+    const sharedCount = sharedCommands(host.conductor().recording(), conductor.recording());
     const number = nextNumber(all);
     let key = `branch-${host.generations().next}-${number}`;
     // Make the key unique. It can collide if a tab closed during a switch and that history's number was later reused.
@@ -172,7 +172,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       commands: 0,
       until: 0,
       ...fields,
-      ...(commands !== null && { parent: { key: live.key, commands } }),
+      ...(sharedCount !== null && { parent: { key: live.key, commands: sharedCount } }),
     };
     return { ok: true, left: live, entered };
   }
@@ -180,11 +180,11 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
   #enter(draft: D, choose: ChooseRows): Promise<Read<Switched>> {
     const store = async (storage: HistoryStorage): Promise<Read<Switched>> => {
       const rows = await storeNumbers(storage);
-      const chosen = choose(liveRow(this.#host, rows), rows);
-      if (!chosen.ok) return chosen;
-      const left = await this.#storeLive(storage, chosen.left);
+      const switchRows = choose(liveRow(this.#host, rows), rows);
+      if (!switchRows.ok) return switchRows;
+      const left = await this.#storeLive(storage, switchRows.left);
       const { conductor, dropped } = draft;
-      const row = { ...chosen.entered, generation: this.#host.generations().next };
+      const row = { ...switchRows.entered, generation: this.#host.generations().next };
       const history = await putRecording(storage, row, conductor.recording(), conductor.hash());
       const entered = { ...history, live: true };
       return { ok: true, history: entered, left: { ...left, live: false }, dropped };
@@ -248,22 +248,22 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         : at === which.at && equalPlain(command, which.command),
     );
     if (index < 0) return nothingToUndo();
-    const { from: without, to } = actionAround(recording.commands, index);
-    const { at } = must(recording.commands[without], 'the command to undo');
-    const main = mainCommandsOf(recording.commands.slice(without, to));
-    const commands = main.map(({ command }) => command);
-    const step = stepInCommands(commands, main[0]?.mark?.step);
-    const drafted = await this.#host.draft({ recording, without });
+    const { from: firstUndone, to } = actionAround(recording.commands, index);
+    const { at } = must(recording.commands[firstUndone], 'the command to undo');
+    const mainCommands = mainCommandsOf(recording.commands.slice(firstUndone, to));
+    const commands = mainCommands.map(({ command }) => command);
+    const step = stepInCommands(commands, mainCommands[0]?.mark?.step);
+    const drafted = await this.#host.draft({ recording, without: firstUndone });
     if (!drafted.ok) return drafted;
     const done = await this.#enter(drafted.draft, (live, rows) => {
       const { number, name, from, line, ...rest } = live;
       const undone = clipped(commands.map((each) => printCommand(each)).join('; '), LINE_MAX);
-      const identity = {
+      const inheritedFields = {
         ...nameField(name ?? ''),
         ...(from !== undefined && { from }),
         ...(line !== undefined && line !== undone && { line }),
       };
-      const child = this.#withChild(live, rows, drafted.draft, identity);
+      const child = this.#withChild(live, rows, drafted.draft, inheritedFields);
       if (!child.ok) return child;
       const left = { ...rest, number: child.entered.number, from: at, line: undone, undone };
       return { ok: true, left, entered: { ...child.entered, number } };

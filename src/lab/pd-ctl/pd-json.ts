@@ -10,7 +10,6 @@ import { CONSOLE_NOTATION, type PdNotation } from './pd-notation.ts';
 import type { FlowKind } from '../../tikv/pd/hot-cache.ts';
 import { hotRegions, replicaLoad, storeFlow } from './pd-select.ts';
 
-/** Prints JSON with pd-ctl's indentation. */
 export const print = (value: unknown): string => JSON.stringify(value, null, 2);
 
 /** Formats a key in uppercase hexadecimal, as pd-ctl does. */

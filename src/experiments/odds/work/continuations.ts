@@ -69,16 +69,16 @@ let cached: { key: string; first: Checkpoint; last: Checkpoint; records: number 
 async function checkpointAt(question: OddsQuestion, moment: DrawPoint): Promise<Checkpoint> {
   const { recording, hash, outcome } = question;
   const key = [hash, recording.edition, outcomeName(outcome)].join();
-  const hit = cached?.key === key ? cached : null;
-  if (hit?.records === moment.records) return hit.last;
+  const cacheHit = cached?.key === key ? cached : null;
+  if (cacheHit?.records === moment.records) return cacheHit.last;
   const start = {
     saved: null,
     images: recording.base ?? [],
     commands: [],
     watch: newWatcher(outcome, recording),
   };
-  const first = hit?.first ?? (await advanceCheckpoint(recording, start, question.first));
-  const from = hit !== null && hit.records < moment.records ? hit.last : first;
+  const first = cacheHit?.first ?? (await advanceCheckpoint(recording, start, question.first));
+  const from = cacheHit !== null && cacheHit.records < moment.records ? cacheHit.last : first;
   const last = await advanceCheckpoint(recording, from, moment);
   cached = { key, first, last, records: moment.records };
   return last;
@@ -108,7 +108,7 @@ async function runCommands<Timed extends TimedCommand>(
     onGiving,
   }: { isDone?: () => boolean; onGiving?: (timed: Timed) => void } = {},
 ): Promise<boolean> {
-  const reach = async (place: HistoryPosition): Promise<boolean> => {
+  const advanceTo = async (place: HistoryPosition): Promise<boolean> => {
     if (isDone() || (await conductor.advance(place.at - 1, isDone, 'window'))) return false;
     await conductor.advanceBefore(keyAt(place));
     conductor.moveTo(place.at);
@@ -118,42 +118,43 @@ async function runCommands<Timed extends TimedCommand>(
   for (const timed of commands) {
     // Skip recorded reseeds, which would give all reruns the same random numbers again.
     if (timed.command.type === 'reseed') continue;
-    if (timed.at > end.at || !(await reach(timed))) break;
+    if (timed.at > end.at || !(await advanceTo(timed))) break;
     onGiving?.(timed);
     const result = await conductor.give(withoutKeptInputs(timed.command), { mark: timed.mark });
     hasSkipped ||= !result.ok;
   }
-  await reach(end);
+  await advanceTo(end);
   return hasSkipped;
 }
 
 /**
  * Adapts the remaining commands that convert the sample keys, because a rerun may have different keys by then. Returns
- * null if the recorded commands work as is, or if no conversion begins before `until`.
+ * null if the recorded commands work as is, or if no conversion begins before `until`. `moment.commands` and
+ * `moment.records` count the commands and journal records before the moment at which the rerun starts.
  */
 async function adaptCommands(
   { question: { recording, horizon }, moment, run }: Continuation,
   until: Micros,
 ): Promise<{ readonly later: TimedCommand[]; readonly hasSkipped: boolean } | null> {
   const { commands, end } = recording;
-  const startOf = (index: number): number => actionAround(commands, index).from;
-  const isReplaceable = (index: number): boolean => startOf(index) >= moment.commands;
+  const actionStartOf = (index: number): number => actionAround(commands, index).from;
+  const isReplaceable = (index: number): boolean => actionStartOf(index) >= moment.commands;
   const next = commands.findIndex(({ mark }, i) => mark?.role === 'convert' && isReplaceable(i));
-  if ((commands[startOf(next)]?.at ?? Infinity) > until) return null;
+  if ((commands[actionStartOf(next)]?.at ?? Infinity) > until) return null;
   const seed = FIRST_SEED + run;
   const past = { ...recording, commands: commands.slice(0, moment.commands), end: moment };
   const { replaced, leftOut } = await fitConversion(recording, {
     isReplaceable,
     // Replay from the beginning instead of the checkpoint, because a trial run must also observe the earlier writes.
-    async run(tried, options) {
+    async run(replacements, options) {
       const hasStarted = moment.records > 0;
       const source = hasStarted ? past : { ...past, seed, end: null };
       const { conductor } = await rebase(source, null, options);
       if (hasStarted) await conductor.give({ type: 'reseed', seed });
-      const later = commandsWith(recording, tried).slice(moment.commands);
+      const later = commandsWith(recording, replacements).slice(moment.commands);
       // Allow extra time after the recording's end, so that a slower key conversion does not count as failed.
-      const last = { at: (end ?? horizon).at + EXTRA_TIME, after: null };
-      await runCommands(conductor, later, last, {
+      const extendedEnd = { at: (end ?? horizon).at + EXTRA_TIME, after: null };
+      await runCommands(conductor, later, extendedEnd, {
         onGiving: ({ index }) => options.onGiving?.(index),
       });
     },
@@ -195,9 +196,9 @@ export async function continueRuns(batch: OddsBatch): Promise<ContinuationResult
   const continued: ContinuationResult[] = [];
   for (const run of runs) {
     // Try the recorded commands first. Adapting them is slow, and most outcomes are decided before it is needed.
-    const plain = await play(run, recording.commands.slice(moment.commands));
-    const adapted = await adaptCommands({ question, moment, run }, plain.until);
-    const { holds, hasSkipped } = adapted === null ? plain : await play(run, adapted.later);
+    const asRecorded = await play(run, recording.commands.slice(moment.commands));
+    const adapted = await adaptCommands({ question, moment, run }, asRecorded.until);
+    const { holds, hasSkipped } = adapted === null ? asRecorded : await play(run, adapted.later);
     continued.push({ holds, hasSkipped: hasSkipped || adapted?.hasSkipped === true });
   }
   return continued;
