@@ -153,8 +153,8 @@ export class Referee {
    */
   dueAt(): number | null {
     const { goals, failed, endsAt } = this.#attempt;
-    const open = this.#goals.filter((_, i) => goals[i] === null);
-    if (failed !== null || open.length === 0) return null;
+    const unmetGoals = this.#goals.filter((_, i) => goals[i] === null);
+    if (failed !== null || unmetGoals.length === 0) return null;
     const holdAt = (ms: number, conditions: readonly Expression[]): boolean[] => {
       const { names, functions } = this.#vocabulary;
       const later = { functions, names: { ...names, now: () => ms } };
@@ -162,10 +162,10 @@ export class Referee {
     };
     let early = Math.floor(this.#world.at / 1000);
     let late = Math.min(early + LONGEST_COUNTDOWN, Math.floor(endsAt ?? Infinity));
-    if (holdAt(late, open).includes(false)) return null;
+    if (holdAt(late, unmetGoals).includes(false)) return null;
     while (late - early > 1) {
       const middle = Math.floor((early + late) / 2);
-      if (holdAt(middle, open).includes(false)) early = middle;
+      if (holdAt(middle, unmetGoals).includes(false)) early = middle;
       else late = middle;
     }
     return holdAt(late, this.#never).includes(true) ? null : late;
@@ -207,7 +207,7 @@ export class Referee {
    * the goals' conditions read (`world` and `vocabulary`).
    */
   take(record: JournalRecord): void {
-    const found = this.#monitor.observe([record]);
+    const violations = this.#monitor.observe([record]);
     const { at, event } = record;
     if (this.#commandsLeft > 0) {
       if (event.type === 'command/given') this.#commandsLeft -= 1;
@@ -216,23 +216,23 @@ export class Referee {
     if (this.#attempt.failed !== null || this.#attempt.solvedAt !== null) return;
     // Loom issues `upgrade` automatically, so it does not count as one of the student's actions.
     if (event.type === 'command/given' && event.command.type !== 'upgrade')
-      this.#count(event.command);
-    if (found.length > 0) {
+      this.#countCommand(event.command);
+    if (violations.length > 0) {
       const broken = this.#monitor.verdicts().filter(({ holds }) => !holds);
       this.#change({ broken: broken.map(({ name }) => name) });
     }
     this.#judge(at);
-    this.#winningRecord ??= this.#momentAt(record);
+    this.#winningRecord ??= this.#winningRecordAt(record);
   }
 
-  #momentAt(record: JournalRecord): number | null {
+  #winningRecordAt(record: JournalRecord): number | null {
     if (this.#instantStart?.at !== record.at || record.event.type === 'command/given')
       this.#instantStart = record;
     if (this.#momentEnd !== null && this.#holds(this.#momentEnd)) return this.#instantStart.n - 1;
     return this.#attempt.solvedAt === null ? null : record.n;
   }
 
-  #count(command: Command): void {
+  #countCommand(command: Command): void {
     const violation = allowanceViolation(this.allowance, command);
     if (violation !== null) return this.#change({ failed: violation });
     if (command.type === 'mutate') return this.#change({ rule: command.on ? command.rule : null });
@@ -248,10 +248,11 @@ export class Referee {
       this.#change({ endsAt: (at + limit) / 1000 });
     if (at / 1000 > (this.#attempt.endsAt ?? Infinity))
       return this.#change({ failed: { kind: 'time-over' } });
-    const met = this.#attempt.goals.map((was, i) => {
+    // A goal keeps the time at which it was first met, but an `end` goal is reset to null if it stops holding.
+    const met = this.#attempt.goals.map((metAt, i) => {
       const goal = this.#goals[i];
-      if (goal === undefined || (was !== null && goals[i]?.end !== true)) return was;
-      return this.#holds(goal) ? (was ?? at / 1000) : null;
+      if (goal === undefined || (metAt !== null && goals[i]?.end !== true)) return metAt;
+      return this.#holds(goal) ? (metAt ?? at / 1000) : null;
     });
     if (met.some((each, i) => each !== this.#attempt.goals[i])) this.#change({ goals: met });
     const needsQuiet = goals.some(({ end }) => end === true);

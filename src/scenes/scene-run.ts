@@ -27,7 +27,6 @@ import {
   type StepProblem,
 } from './step-parts.ts';
 
-/** A step that succeeded. */
 export interface StepDone {
   readonly ok: true;
   readonly id: string;
@@ -123,9 +122,9 @@ export class SceneRun {
   /** Plays the next step. Call it only after `begin`, and only while steps remain. */
   async next(): Promise<SceneStepResult> {
     const step = must(this.scene.script[this.#next], 'a step');
-    const answer = await this.#play(step, step.ask);
-    if (answer.ok) this.#next += 1;
-    return answer;
+    const result = await this.#play(step, step.ask);
+    if (result.ok) this.#next += 1;
+    return result;
   }
 
   /**
@@ -139,17 +138,17 @@ export class SceneRun {
     const ask = this.scene.script[this.#next]?.ask ?? null;
     for (const [i, step] of script.entries()) {
       const isLast = i === script.length - 1;
-      const answer = await this.#play(step, isLast ? ask : null);
-      onStep(answer);
-      if (!answer.ok || isLast) return answer;
+      const result = await this.#play(step, isLast ? ask : null);
+      onStep(result);
+      if (!result.ok || isLast) return result;
     }
     // Untranslated: this reports a bug in Loom.
     throw new Error('a world without steps');
   }
 
   async #play(step: SceneStep, ask: SceneQuestion | null): Promise<SceneStepResult> {
-    const issued = (await this.#setUp(step.id, step.setup)) ?? (await this.#runLines(step));
-    if (!Array.isArray(issued)) return issued;
+    const linesOrFailure = (await this.#setUp(step.id, step.setup)) ?? (await this.#runLines(step));
+    if (!Array.isArray(linesOrFailure)) return linesOrFailure;
     const problem =
       (await waitFor(this.#lab, step.until, step.within)) ??
       (await bindValues(this.#lab, step.bind, this.#bound)) ??
@@ -161,7 +160,7 @@ export class SceneRun {
       ok: true,
       id: step.id,
       at: await this.#lab.now(),
-      lines: issued,
+      lines: linesOrFailure,
       bound: { ...this.#bound },
       highlight: step.highlight.map((ref) => plainText(ref, this.#bound)),
       answer,
@@ -178,9 +177,9 @@ export class SceneRun {
     const fail = (reason: string) =>
       this.#failed(id, { place: 'ask.answer', values: [], text, reason });
     if (!found.ok) return fail(found.reason);
-    const named = typeof found.value === 'object' ? null : String(found.value);
+    const optionId = typeof found.value === 'object' ? null : String(found.value);
     const ids = options.map((option) => option.id);
-    if (named !== null && ids.includes(named)) return named;
+    if (optionId !== null && ids.includes(optionId)) return optionId;
     const value = JSON.stringify(found.value);
     return fail(t('This is {value}, and the options are {ids}.', { value, ids: series(ids) }));
   }

@@ -23,7 +23,7 @@ type Problem = FieldProblem | null;
 export function figureProblem(scene: Scene): Problem {
   return firstOf(scene.script, (step, i) => {
     const path = ['script', i];
-    const inWorlds = (): Problem =>
+    const alternativeRunsProblem = (): Problem =>
       firstOf(step.ask?.options ?? [], ({ world }, j) =>
         firstOf(world?.script ?? [], (inner, k) => {
           const pictured = inner.picture === undefined && inner.show === undefined ? step : inner;
@@ -38,13 +38,12 @@ export function figureProblem(scene: Scene): Problem {
       scheduleMissing(scene, step, path) ??
       partsProblem(scene, step, path) ??
       marksProblem(pictureOf(scene, step), step, path) ??
-      inWorlds() ??
+      alternativeRunsProblem() ??
       (step.try === undefined ? null : tryProblem(scene, i, step.try))
     );
   });
 }
 
-/** Returns the first problem that `check` finds in the list, or null. */
 export function firstOf<T>(list: readonly T[], check: (each: T, i: number) => Problem): Problem {
   for (const [i, each] of list.entries()) {
     const problem = check(each, i);
@@ -143,10 +142,10 @@ function tryProblem(scene: Scene, index: number, { from, handles }: StepTry): Pr
         'Nobody would see this try, because a question or the challenge opens with this step. Move it to another step.',
       ),
     };
-  const earlier = script.slice(0, index + 1).map(({ id }) => id);
+  const stepIdsSoFar = script.slice(0, index + 1).map(({ id }) => id);
   const noStep = t('There is no such step up to here.');
   return (
-    (from === undefined ? null : notAmong(from, earlier, [...path, 'from'], noStep)) ??
+    (from === undefined ? null : notAmong(from, stepIdsSoFar, [...path, 'from'], noStep)) ??
     firstOf(handles, (handle, i) => {
       const place = [...path, 'handles', i];
       const where = handle.on?.split(':')[0];
@@ -161,16 +160,16 @@ function tryProblem(scene: Scene, index: number, { from, handles }: StepTry): Pr
 
 function handleProblem(
   { name, values, start, label }: TryHandle,
-  before: readonly TryHandle[],
-  replays: boolean,
+  earlierHandles: readonly TryHandle[],
+  rewinds: boolean,
   path: FieldPath,
 ): Problem {
   const at = (field: string, message: string): Problem => ({ path: [...path, field], message });
   const count = values.length;
-  if (before.some((other) => other.name === name))
+  if (earlierHandles.some((other) => other.name === name))
     return at('name', t('Another handle already has the name {name}.', { name }));
   if (new Set(values).size < count) return at('values', t('A value is listed twice.'));
-  if (start === undefined ? replays : !values.includes(start))
+  if (start === undefined ? rewinds : !values.includes(start))
     return at('start', t('Set `start` to the one of `values` that the lesson itself plays.'));
   if (hasLabelList(label) && label.length !== count)
     return at('label', t('Write one label for each of the {count} values.', { count }));

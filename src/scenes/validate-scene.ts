@@ -45,11 +45,11 @@ const hasAccounts = (picture: Picture | null = null): boolean =>
   resolveView(picture).pins === 'given';
 
 function pictureProblem({ picture, script, cluster: { accounts } }: Scene): Problem {
-  const step = script.findIndex((each) => hasAccounts(each.picture));
-  const hasBank = hasAccounts(picture) || step >= 0;
+  const bankStepIndex = script.findIndex((each) => hasAccounts(each.picture));
+  const hasBank = hasAccounts(picture) || bankStepIndex >= 0;
   if (!hasBank || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
   return at(
-    hasAccounts(picture) ? ['picture'] : ['script', step, 'picture'],
+    hasAccounts(picture) ? ['picture'] : ['script', bankStepIndex, 'picture'],
     t(
       'The bank shows 1 to {most} accounts, and this cluster has {count}. Write them in the cluster: accounts: [ann, bob].',
       { most: ACCOUNTS_SHOWN, count: accounts.length },
@@ -118,8 +118,9 @@ function scriptProblem(scene: Scene): Problem {
   return stepsProblem(scene.script, ['script'], check) ?? challengeProblem(scene, check);
 }
 
+/** Validates steps in order. `check` collects their variables, so it is copied at each step that a `try` rewinds to. */
 function stepsProblem(steps: readonly SceneStep[], path: FieldPath, check: ScriptChecker): Problem {
-  const forks = new Set(steps.map((step) => step.try?.from));
+  const rewindTargets = new Set(steps.map((step) => step.try?.from));
   const before = new Map<string, ScriptChecker>();
   for (const [i, step] of steps.entries()) {
     if (before.has(step.id))
@@ -127,7 +128,7 @@ function stepsProblem(steps: readonly SceneStep[], path: FieldPath, check: Scrip
         [...path, i, 'id'],
         t('An earlier step already has the id {id}. Give this one another id.', { id: step.id }),
       );
-    before.set(step.id, forks.has(step.id) ? check.copy() : check);
+    before.set(step.id, rewindTargets.has(step.id) ? check.copy() : check);
     const problem =
       stepProblem(step, [...path, i], check) ??
       (step.ask &&
@@ -145,13 +146,13 @@ function stepProblem(step: SceneStep, path: FieldPath, check: ScriptChecker): Pr
     field: string,
     errorOf: (text: string) => string | null,
   ) => firstOf(list, (text, i) => at([...path, field, i], errorOf(text)));
-  const before =
+  const earlyProblem =
     (step.ask === null ? null : askProblem(step.ask, [...path, 'ask'], check)) ??
     actionProblem(step, [...path, 'action'], check) ??
     checkEach(step.setup ?? [], 'setup', (line) => check.line(line, true, true)) ??
     checkEach(step.do, 'do', (line) => check.line(line, false, true)) ??
     (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
-  if (before !== null) return before;
+  if (earlyProblem !== null) return earlyProblem;
   for (const [name, expression] of Object.entries(step.bind)) {
     // The bindings are already sorted by their dependencies, so a name that is still unbound indicates a cycle.
     const unbound = namesRead(expression, step.bind).find((other) => !check.has(other));

@@ -30,7 +30,7 @@ export interface YamlLineProblem {
 export function readYaml<T>(
   saved: string,
   what: string,
-  read: (data: unknown) => Read<T> & { readonly path?: FieldPath },
+  validate: (data: unknown) => Read<T> & { readonly path?: FieldPath },
   maxAliasCount = 0,
 ): YamlRead<T> {
   const tooDeep = refuse(
@@ -45,7 +45,7 @@ export function readYaml<T>(
     const [error] = document.errors;
     if (/call stack/i.test(error?.message ?? '')) return tooDeep;
     if (error !== undefined) return refuseSyntax(error, text, lines, what);
-    const found = read(document.toJS({ maxAliasCount }));
+    const found = validate(document.toJS({ maxAliasCount }));
     const lineAt = (offset: number) => lines.linePos(offset).line;
     const cuts = cutsIn(document, text);
     if (found.ok)
@@ -79,33 +79,33 @@ export function readRepaired<T>(
   saved: string,
   readDocument: (text: string) => YamlRead<T>,
 ): YamlRead<T> {
-  let read = readDocument(saved);
+  let result = readDocument(saved);
   let text = saved;
   const spaced = withPlainSpaces(saved);
-  if (!read.ok && spaced !== saved) read = readDocument((text = spaced));
-  if (!read.ok && CURLY.test(text) && !/["']/.test(text)) {
+  if (!result.ok && spaced !== saved) result = readDocument((text = spaced));
+  if (!result.ok && CURLY.test(text) && !/["']/.test(text)) {
     const retried = readDocument(straightened(text));
     if (retried.ok) return retried;
   }
-  for (let round = 0; !read.ok && read.mistake !== undefined; round++) {
+  for (let round = 0; !result.ok && result.mistake !== undefined; round++) {
     const lines = text.split('\n');
-    const { line } = read.mistake;
+    const { line } = result.mistake;
     const typed = lines[line - 1] ?? '';
     const straight = straightened(typed);
-    const column = typed.search(/(?<=[:,[{-]\s*)[‘‚“„]/) + 1;
+    const openingQuoteColumn = typed.search(/(?<=[:,[{-]\s*)[‘‚“„]/) + 1;
     if (straight === typed) break;
     // Do not guess after a syntax error outside a command or condition, since curly quotes in prose may be intentional.
     const isUnclear =
-      read.isSyntax === true && !/^\W*(?:do|until|expect|answer|when)\b/.test(typed);
-    if (column > 0 && (isUnclear || round >= REPAIRS_MAX))
-      return refuseAt({ line, col: column }, curlyQuotesWords());
+      result.isSyntax === true && !/^\W*(?:do|until|expect|answer|when)\b/.test(typed);
+    if (openingQuoteColumn > 0 && (isUnclear || round >= REPAIRS_MAX))
+      return refuseAt({ line, col: openingQuoteColumn }, curlyQuotesWords());
     if (isUnclear || round >= REPAIRS_MAX) break;
     text = lines.with(line - 1, straight).join('\n');
     const again = readDocument(text);
     if (!again.ok && again.mistake?.line === line) break;
-    read = again;
+    result = again;
   }
-  return read;
+  return result;
 }
 
 /** Common mistakes, each with the parser's error code, a pattern for the parser's message, and the advice to show. */

@@ -40,7 +40,7 @@ type TimedStep = ScheduleStep & { readonly n: number };
 
 const stepsOf = ({ attempts }: WorkUnit): TxnStep[] => attempts.flatMap(({ steps }) => steps);
 
-/** Returns the transactions that can go into a schedule, leaving out setup, standalone reads and historical reads. */
+/** Returns the transactions (`WorkUnit`s) that fit a schedule, leaving out setup, standalone reads and historical reads. */
 const candidatesOf = (world: World): WorkUnit[] =>
   unitsOf(world).filter(
     (unit) => !unit.isSetup && newestOverlap([unit]).length > 0 && stepsOf(unit).length > 0,
@@ -49,9 +49,9 @@ const candidatesOf = (world: World): WorkUnit[] =>
 /** Returns the latest overlapping transactions, or else the last two. A retried bank transfer counts only once. */
 function newestOf(all: readonly WorkUnit[]): WorkUnit[] {
   const ops = all.map((unit) => stepsOf(unit)[0]?.op);
-  const firsts = all.filter((_, i) => ops.indexOf(ops[i]) === i);
-  const overlap = newestOverlap(firsts);
-  return overlap.length > 1 ? overlap : firsts.slice(-2);
+  const firstTries = all.filter((_, i) => ops.indexOf(ops[i]) === i);
+  const overlap = newestOverlap(firstTries);
+  return overlap.length > 1 ? overlap : firstTries.slice(-2);
 }
 
 const diedInCommit = ({ attempts }: WorkUnit): boolean =>
@@ -77,8 +77,8 @@ export function scheduleFromTable(
   const steps = units
     .flatMap((unit, i) => programOf(world, unit, i + 1, units))
     .toSorted((a, b) => a.n - b.n);
-  const found = units.flatMap(stepsOf).flatMap(({ values }) => values ?? []);
-  const keys = [...new Set([...keysOf({ start: [], steps }), ...found.map(([key]) => key)])];
+  const valuesRead = units.flatMap(stepsOf).flatMap(({ values }) => values ?? []);
+  const keys = [...new Set([...keysOf({ start: [], steps }), ...valuesRead.map(([key]) => key)])];
   const firstTs = Math.min(...units.map(({ attempts }) => attempts[0]?.startTs ?? Infinity));
   const start = keys.toSorted().flatMap((key): [Bytes, Bytes][] => {
     const value = valueAt(world, key, firstTs);
@@ -92,27 +92,28 @@ export function scheduleFromTable(
         { transactions: TRANSACTIONS_MAX, keys: KEYS_MAX, steps: STEPS_MAX, characters: PIECE_MAX },
       ),
     );
-  const invented = startValues({ start, steps }).flatMap(([key, value]) =>
+  const defaultedKeys = startValues({ start, steps }).flatMap(([key, value]) =>
     value !== null && start.every(([each]) => each !== key) ? shown(key) : [],
   );
-  const numbers = units.map(({ name }, i) =>
+  const renamingTexts = units.map(({ name }, i) =>
     t('{name} is now {number}', { name, number: nameOfTxn(i + 1) }),
   );
   const note = paragraph([
-    t('In this schedule, {renamings}.', { renamings: listed(numbers) }),
+    t('In this schedule, {renamings}.', { renamings: listed(renamingTexts) }),
     units.some((unit) => unit.mode !== mode)
       ? t('Their modes differed, so all take the last one’s: {mode}.', { mode })
       : null,
-    invented.length > 0
+    defaultedKeys.length > 0
       ? t('{keys} had no value, and {count, plural, one {starts} other {start}} at 0 here.', {
-          keys: listed(invented),
-          count: invented.length,
+          keys: listed(defaultedKeys),
+          count: defaultedKeys.length,
         })
       : null,
   ]);
   return { ok: true, text, mode, note, died: units.findLastIndex(diedInCommit) + 1 || null };
 }
 
+/** Converts one transaction into schedule steps. `txn` is its number in the schedule. */
 function programOf(
   world: World,
   unit: WorkUnit,

@@ -34,16 +34,17 @@ const NAME = /^[\p{L}_][\p{L}\p{N}_]*$/u;
 
 class PieceReader {
   readonly #plain: string;
+  /** `#plain` with quoted characters replaced by underscores. Patterns match this text, so they skip quoted strings. */
   readonly #masked: string;
   readonly #pieces: SchedulePieces = { start: [], steps: [] };
   #at = 0;
   /** The transaction named by the last label such as `T1:`. */
-  #owner: number | null = null;
+  #labeledTxn: number | null = null;
   /** Where each transaction's label, such as `T1:`, first appears. */
   readonly #owners = new Map<number, SourceSpan>();
   /** Whether the steps so far are an interleaved schedule, as opposed to separate listings of each transaction. */
   #isSchedule = false;
-  #hasName = false;
+  #hasScheduleName = false;
   readonly #header: RegExpExecArray | null;
   /** The values computed but not yet written, keyed by transaction and variable name. */
   readonly #variables = new Map<string, string>();
@@ -73,7 +74,7 @@ class PieceReader {
     return found;
   }
 
-  #since(from: number): SourceSpan {
+  #spanSince(from: number): SourceSpan {
     return { from, to: this.#at };
   }
 
@@ -90,10 +91,10 @@ class PieceReader {
     const from = this.#at;
     const owner = this.#take(spelled.OWNER);
     if (owner !== null) {
-      this.#owner = Number(owner[1] ?? owner.at(-1));
+      this.#labeledTxn = Number(owner[1] ?? owner.at(-1));
       // A lowercase `t1` labels a point in time, not a transaction.
-      if (owner[0].startsWith('T') && !this.#owners.has(this.#owner))
-        this.#owners.set(this.#owner, this.#since(from));
+      if (owner[0].startsWith('T') && !this.#owners.has(this.#labeledTxn))
+        this.#owners.set(this.#labeledTxn, this.#spanSince(from));
       return;
     }
     // Try each parser from the same position, because one that fails may already have consumed some input.
@@ -116,7 +117,7 @@ class PieceReader {
     if (!this.#take(spelled.LABEL)) return false;
     if (this.#isSchedule)
       throw new BadSchedule(
-        this.#since(from),
+        this.#spanSince(from),
         t(
           'A second schedule seems to begin here. Keep only one, and write its steps as in r1(x) w2(x) c1 c2.',
         ),
@@ -124,8 +125,8 @@ class PieceReader {
     // Discard the steps so far, because textbook exercises list each transaction separately before giving the schedule.
     this.#pieces.steps.length = 0;
     for (const known of [this.#owners, this.#variables, this.#unused]) known.clear();
-    this.#owner = null;
-    this.#hasName = spelled.SCHEDULE_NAME.test(this.#textAt(this.#since(from)));
+    this.#labeledTxn = null;
+    this.#hasScheduleName = spelled.SCHEDULE_NAME.test(this.#textAt(this.#spanSince(from)));
     return true;
   }
 
@@ -135,30 +136,30 @@ class PieceReader {
     if (found === null) return false;
     const [, name = '', colon] = found;
     const valueFrom = this.#at;
-    const last = this.#pieces.steps.at(-1)?.step.txn ?? null;
-    const txn = last === null ? null : (this.#ownerAt(from) ?? (colon ? last : null));
+    const lastTxn = this.#pieces.steps.at(-1)?.step.txn ?? null;
+    const txn = lastTxn === null ? null : (this.#txnAt(from) ?? (colon ? lastTxn : null));
     if (txn !== null) {
       this.#take(spelled.COMPUTATION);
-      this.#variables.set(`${txn} ${name}`, this.#expression(txn, this.#since(valueFrom)));
-      this.#unused.set(`${txn} ${name}`, this.#since(from));
+      this.#variables.set(`${txn} ${name}`, this.#expression(txn, this.#spanSince(valueFrom)));
+      this.#unused.set(`${txn} ${name}`, this.#spanSince(from));
       return true;
     }
     const hasValue = this.#take(spelled.START_VALUE) !== null;
     if (!hasValue || /[+*/]|-\d/.test(this.#masked.slice(this.#at, this.#at + 2)))
       throw new BadSchedule(
-        this.#since(from),
+        this.#spanSince(from),
         t('A start value is a number or a text, as in x=100. Compute in a write: w1(x=x-30).'),
       );
     const key = this.#bytesAt({ from, to: from + name.length });
-    const place = this.#since(valueFrom);
+    const place = this.#spanSince(valueFrom);
     const value = valueOfLiteral(this.#textAt(place)) ?? this.#bytesAt(place);
-    this.#pieces.start.push({ ...this.#since(from), key, value });
+    this.#pieces.start.push({ ...this.#spanSince(from), key, value });
     return true;
   }
 
   /** Returns the transaction that the step at `at` belongs to, based on its table column or else the last `T1:` label. */
-  #ownerAt(at: number): number | null {
-    if (this.#header === null || at < this.#header.index) return this.#owner;
+  #txnAt(at: number): number | null {
+    if (this.#header === null || at < this.#header.index) return this.#labeledTxn;
     const [header] = this.#header;
     const line = this.#lineBefore(at);
     const columnOf = (before: string): number =>
@@ -233,33 +234,34 @@ class PieceReader {
     }
   }
 
+  /** Parses a step such as `r1(x)`, `read(T1, x)` or `commit T1`. Returns false if there is none at this position. */
   #step(): boolean {
     const from = this.#at;
     const [, verb = '', number] = this.#take(spelled.STEP_HEAD) ?? [];
     const does = spelled.VERBS[verb.toLowerCase()];
     if (does === undefined) return false;
-    const known = number ?? this.#ownerAt(from);
+    const known = number ?? this.#txnAt(from);
     const isBare = does === null || does === 'begin' || does === 'commit' || does === 'rollback';
     const keyFrom = this.#at;
     const hasBrackets = !isBare && this.#take(spelled.OPENING) !== null;
     if (!isBare && !hasBrackets && (verb.length < 4 || !this.#take(spelled.BARE_KEY))) return false;
     // If the step's transaction is already known, the 1 in `w(1, 10)` is a key rather than a transaction number.
-    const mayName = known === null || this.#masked[this.#at] === 'T';
-    const named = isBare
+    const mayNameTxn = known === null || this.#masked[this.#at] === 'T';
+    const txnMatch = isBare
       ? (this.#take(spelled.OWNER_IN_BRACKETS) ??
         (known === null && this.#take(spelled.OWNER_AFTER)))
-      : hasBrackets && mayName && number === undefined && this.#take(spelled.OWNER_BEFORE_KEY);
-    const inside = hasBrackets ? this.#toClosingBracket(from) : this.#since(keyFrom);
-    const place = this.#since(from);
-    const owner = (named ? named[1] : undefined) ?? known;
-    if (owner === null)
+      : hasBrackets && mayNameTxn && number === undefined && this.#take(spelled.OWNER_BEFORE_KEY);
+    const inside = hasBrackets ? this.#toClosingBracket(from) : this.#spanSince(keyFrom);
+    const place = this.#spanSince(from);
+    const txnNumber = (txnMatch ? txnMatch[1] : undefined) ?? known;
+    if (txnNumber === null)
       throw new BadSchedule(
         place,
         t('This step names no transaction. Add its number, as in r1(x) or c1.'),
       );
     if (does === 'unlock') this.#pieces.hasUnlocks = true;
     if (does === 'unlock' || does === null) return true;
-    const txn = Number(owner);
+    const txn = Number(txnNumber);
     // In textbooks, `S1(A)` means a shared lock rather than a scan.
     const isShared = verb === 'S' && NAME.test(this.#textAt(inside));
     const step = isBare
@@ -267,8 +269,8 @@ class PieceReader {
       : this.#keyedStep({ txn, does: isShared ? 'lock' : does }, inside, place);
     const { steps } = this.#pieces;
     this.#isSchedule ||=
-      this.#owner === null ||
-      this.#hasName ||
+      this.#labeledTxn === null ||
+      this.#hasScheduleName ||
       (steps.at(-1)?.step.txn !== txn && steps.some((each) => each.step.txn === txn));
     steps.push({ ...place, step });
     return true;
@@ -285,7 +287,7 @@ class PieceReader {
       return { from, to: from + index };
     }
     throw new BadSchedule(
-      this.#since(stepFrom),
+      this.#spanSince(stepFrom),
       t('This step’s closing bracket is missing. Write it as in r1(x).'),
     );
   }

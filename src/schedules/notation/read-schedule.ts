@@ -63,7 +63,7 @@ export function readSchedule(text: string, { isPrinted = false }: ReadOptions = 
     const pieces = readPieces(pasted);
     checkLimits(pieces, isPrinted);
     const schedule = scheduleOf(pieces);
-    checkPrograms(pieces, keysOf(schedule), pasted.plain);
+    checkTransactions(pieces, keysOf(schedule), pasted.plain);
     return { ok: true, schedule, written: pieces.steps.length, hasUnlocks: pieces.hasUnlocks };
   } catch (thrown) {
     if (!(thrown instanceof BadSchedule)) throw thrown;
@@ -146,7 +146,7 @@ function checkLength(bytes: Bytes, place: SourceSpan): void {
     );
 }
 
-function checkPrograms({ steps }: SchedulePieces, keys: readonly Bytes[], plain: string): void {
+function checkTransactions({ steps }: SchedulePieces, keys: readonly Bytes[], plain: string): void {
   for (const [index, { step, ...place }] of steps.entries()) {
     const earlier = steps
       .slice(0, index)
@@ -172,18 +172,18 @@ function checkPrograms({ steps }: SchedulePieces, keys: readonly Bytes[], plain:
       if (expression === undefined || valueOfLiteral(expression) !== null) continue;
       // Locate the expression for error messages. It may lie outside this step if it came from a variable.
       const at = plain.slice(0, place.to).lastIndexOf(expression);
-      const within = (from: number, to: number): SourceSpan =>
+      const spanInExpression = (from: number, to: number): SourceSpan =>
         at < place.from ? place : { from: at + from, to: at + to };
       const [unread] = unknownNames(expression, (key) => read.has(key));
       if (unread !== undefined)
         throw new BadSchedule(
-          within(unread.at, unread.at + unread.name.length),
+          spanInExpression(unread.at, unread.at + unread.name.length),
           unreadWords(name, unread.name),
         );
       const parsed = parseOver(expression, read);
       if (!parsed.ok)
         throw new BadSchedule(
-          within(0, expression.length),
+          spanInExpression(0, expression.length),
           paragraph([
             mistakeWords(parsed.problem.mistake),
             t('Write it as in w1(x=x+10) or w1(x=0 if y==1).'),

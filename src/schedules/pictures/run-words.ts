@@ -77,7 +77,7 @@ function wrongWords(
   const [what, why] = verdictWords(verdict);
   const anomaly = verdict.type === 'wrong' ? verdict.anomaly : null;
   const locksWrites = plan.mode === 'pessimistic' || plan.mode === 'read-committed';
-  const computed = plan.schedule.steps.find(
+  const computedWrite = plan.schedule.steps.find(
     (step, index): step is ChangeStep =>
       anomaly?.kind === 'lost-update' &&
       nameOfTxn(step.txn) === anomaly.names[0] &&
@@ -86,26 +86,26 @@ function wrongWords(
       step.key === anomaly.keys[0] &&
       isComputed(step),
   );
-  const reason =
-    tellsRemedy && locksWrites && computed
+  const remedy =
+    tellsRemedy && locksWrites && computedWrite
       ? t(
           'The program computed from a plain read, which locks nothing. SQL’s {statement} locks as it reads, and is safe.',
-          { statement: sqlOf(computed) },
+          { statement: sqlOf(computedWrite) },
         )
       : null;
   const involved = steps.filter(({ n }) => anomaly?.steps.includes(n));
   // Point the “Why?” button at the read that missed the write, since a successful write needs no explanation.
   const explained = involved.findLast(isReading) ?? involved.at(-1);
   const stale = involved.find((step) => isStaleAfterWait(player.lab.world, step, steps));
-  const snapshot =
+  const snapshotNote =
     stale &&
     t('{name} waited for a lock, but then read from its snapshot, which is older than that wait.', {
       name: stale.name,
     });
-  return { what, then: paragraph([snapshot ?? null, why, reason]), op: explained?.op ?? null };
+  return { what, then: paragraph([snapshotNote ?? null, why, remedy]), op: explained?.op ?? null };
 }
 
-/** Whether the transaction waited for another transaction's lock, but this later read still missed a newer version. */
+/** Whether the transaction waited for another's lock (a `met` part), but this later read still missed a newer version. */
 const isStaleAfterWait = (world: World, read: NamedStep, steps: readonly NamedStep[]): boolean =>
   read.ops.some((op) => operation(world, op)?.reading?.keys.some(({ newer }) => newer)) &&
   steps.some(
@@ -115,9 +115,9 @@ const isStaleAfterWait = (world: World, read: NamedStep, steps: readonly NamedSt
 
 function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[]): RunWords {
   const { world } = player.lab;
-  const [serial] = verdictWords(verdict);
-  const failed = steps.find(({ failure }) => failure !== null);
-  if (failed === undefined) {
+  const [verdictSentence] = verdictWords(verdict);
+  const failedStep = steps.find(({ failure }) => failure !== null);
+  if (failedStep === undefined) {
     const index = player.results.findIndex((result) => result?.hasFailed);
     const name = nameOfTxn(player.plan.schedule.steps[index]?.txn ?? 0);
     const expression = expressionWords(player.results[index]?.expression ?? '');
@@ -125,13 +125,13 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
       what: t('{name} cannot compute its write, and rolls back.', { name }),
       then: paragraph([
         t('{expression} has no value that a key can hold.', { expression }),
-        serial,
+        verdictSentence,
       ]),
       op: null,
     };
   }
-  const { name, op } = failed;
-  const cycle = failed.parts.findLast((part) => part.type === 'deadlock')?.circle;
+  const { name, op } = failedStep;
+  const cycle = failedStep.parts.findLast((part) => part.type === 'deadlock')?.circle;
   if (cycle !== undefined) {
     const waits = cycle.map(({ txn, waitForTxn, key }) =>
       t('{name} needs {holder}’s lock on {key}', {
@@ -146,7 +146,7 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
     });
     return {
       what: t('Deadlock: {name} has to give way.', { name }),
-      then: paragraph([why, serial]),
+      then: paragraph([why, verdictSentence]),
       op,
     };
   }
@@ -155,7 +155,7 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
   if (conflict === null)
     return {
       what: t('{name} fails.', { name }),
-      then: paragraph([answerWords(name, failedOp), serial]),
+      then: paragraph([answerWords(name, failedOp), verdictSentence]),
       op,
     };
   const onKey = steps.filter((step) => step.name === name && step.keys.includes(conflict.key));
@@ -171,7 +171,7 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
       conflictReason(world, conflict),
       wouldErase
         ? t('Writing {value} would have erased {other}’s change.', { value: shown(value), other })
-        : serial,
+        : verdictSentence,
     ]),
     op,
     rule: WRITE_CONFLICT,

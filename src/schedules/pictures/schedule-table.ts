@@ -79,6 +79,7 @@ export function scheduleTable(
   const defaultValues = defaultWriteValues(schedule);
   const extraRows = schedule.steps.flatMap((step, index): StepsRow | [] => {
     const result = results[index];
+    // The step needs no extra row if its operations are in the journal, or if it never ran and the run ends early.
     if (result === undefined ? options.endsEarly : result.ops.length > 0) return [];
     return newRow({
       id: ids[index] ?? '',
@@ -101,14 +102,14 @@ export function scheduleTable(
       type === 'kill' ? AS_USER : { ...AS_USER, actor: 'experiment' },
     extraRows,
   });
-  const firstRows = results.map((result, index) =>
+  const firstRowOfStep = results.map((result, index) =>
     table.rows.findIndex(({ id, op }) => id === ids[index] || result?.ops.includes(op ?? -1)),
   );
   const stepAt = table.rows.map((_, rowIndex) =>
-    firstRows.includes(rowIndex) ? firstRows.indexOf(rowIndex) : null,
+    firstRowOfStep.includes(rowIndex) ? firstRowOfStep.indexOf(rowIndex) : null,
   );
   // Add the “delayed” remark only to each transaction's first delayed step, to avoid repeating it.
-  const firstLate = txnsOf(schedule).map((txn) =>
+  const firstDelayedSteps = txnsOf(schedule).map((txn) =>
     schedule.steps.findIndex((step, index) => step.txn === txn && results[index]?.isLate),
   );
   const txnClients = txnsOf(schedule).map((txn) => clientOfTxn(schedule, txn));
@@ -118,7 +119,7 @@ export function scheduleTable(
     rows: table.rows.map((row, rowIndex) => {
       // Omit the isolation mode from start rows, because it is the same for every transaction.
       if (row.type === 'start') return { ...row, note: undefined };
-      return row.why === undefined && firstLate.includes(stepAt[rowIndex] ?? NaN)
+      return row.why === undefined && firstDelayedSteps.includes(stepAt[rowIndex] ?? NaN)
         ? { ...row, why: t('delayed by its wait above') }
         : row;
     }),

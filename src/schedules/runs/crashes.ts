@@ -140,12 +140,12 @@ export async function playCrash(
   const { lab } = player;
   const { world } = lab;
   const client = clientOfTxn(plan.schedule, txn);
-  const ending = endingOf(plan.schedule, txn);
-  await playUpTo(player, point.type === 'gap' ? point.index : ending);
+  const endingIndex = endingOf(plan.schedule, txn);
+  await playUpTo(player, point.type === 'gap' ? point.index : endingIndex);
   if (point.type === 'commit')
     for await (const step of pausedSteps(player, txn)) if (step === point.step) break;
-  const node = victim.type === 'leader' ? leaderOfKey(world, victim.key) : pdLeader(world);
-  const killed = victim.type === 'client' ? client : must(node, 'a node to kill');
+  const leader = victim.type === 'leader' ? leaderOfKey(world, victim.key) : pdLeader(world);
+  const killed = victim.type === 'client' ? client : must(leader, 'a node to kill');
   await player.give({ type: 'kill', node: killed });
   if (killed === client) await waitForLockExpiry(player);
   else if (point.type === 'gap') await player.playNext({ within: DOWN_FOR });
@@ -159,22 +159,22 @@ export async function playCrash(
   await settleInTurn(lab);
   if (killed !== client) {
     player.takeAnswers();
-    if (await playUpTo(player, ending)) await player.playNext();
+    if (await playUpTo(player, endingIndex)) await player.playNext();
   }
-  const answer = answerOf(player, ending);
+  const answer = answerOf(player, endingIndex);
   const read = await readEveryKey(player, reader);
-  const versions = txnHistoryOf(world).keys;
+  const historyByKey = txnHistoryOf(world).keys;
   const writes = writesOf(player, txn);
   // A committed transaction's leftover lock counts as applied, because readers use its value without removing the lock.
-  const applied = writes.filter(
+  const appliedCount = writes.filter(
     ([attempt, key]) =>
-      versions.get(key)?.versions.some(({ startTs }) => startTs === attempt.startTs) ||
+      historyByKey.get(key)?.versions.some(({ startTs }) => startTs === attempt.startTs) ||
       (versionsOfKey(world, key)?.lock?.startTs === attempt.startTs &&
         commitTsOf(world, attempt) !== null),
   ).length;
-  const expected = point.type === 'gap' ? point.writes : writes.length;
-  const share = applied < expected ? 'half' : 'all';
-  const left = applied === 0 ? 'nothing' : share;
+  const expectedCount = point.type === 'gap' ? point.writes : writes.length;
+  const share = appliedCount < expectedCount ? 'half' : 'all';
+  const left = appliedCount === 0 ? 'nothing' : share;
   const stillLocked = writes.flatMap(([{ startTs }, key]) =>
     versionsOfKey(world, key)?.lock?.startTs === startTs ? key : [],
   );

@@ -51,7 +51,7 @@ import {
   type RunPlan,
 } from './prepared-cluster.ts';
 
-/** The result of one step. */
+/** What happened when a step was played. */
 export interface StepOutcome {
   /** The length of the journal when the step was started. */
   readonly n: number;
@@ -68,6 +68,7 @@ export interface StepOutcome {
   values?: readonly ReadPair[];
 }
 
+/** One transaction's progress. It is `failing` from the time a step fails until it has been rolled back. */
 interface Program extends StepOwner {
   readonly txn: number;
   /** The values that the transaction has read so far. */
@@ -178,17 +179,17 @@ export class SchedulePlayer {
       (other, place) => place > index && other !== undefined && other.skipped !== 'failure',
     );
     const result: StepOutcome = { n: this.lab.world.records, ops: [], isLate };
-    const { plain, ...decided } = isChange(step)
+    const { plain, ...decision } = isChange(step)
       ? decideChange(step, program.read, this.#defaultValues.get(index))
       : { plain: plainStep(step, stepwise) };
-    this.results[index] = { ...result, ...decided };
+    this.results[index] = { ...result, ...decision };
     program.open = index;
     if (plain !== null) return this.run(program, plain, this.results[index], within);
     // Begin the transaction even though this step sends no request, because it may be the transaction's first step.
     if (program.mode !== 'none')
       for (const command of beginCommands(this.lab.world, program)) await this.give(command);
     await settleInTurn(this.lab, within);
-    this.results[index] = { ...result, ...decided, n: this.lab.world.records };
+    this.results[index] = { ...result, ...decision, n: this.lab.world.records };
   }
 
   /** Issues a step's requests and adds their operations to `ops`. */

@@ -165,14 +165,14 @@ class LostMajority {
     return Object.values(this.#storm.world.regions).map(({ region }) => region);
   }
 
-  #region(): Region {
+  #targetRegion(): Region {
     const regions = this.#regions();
     const bound = boundOf(this.#space, this.#key);
     return regions.find((region) => regionHolds(region, bound)) ?? pick(this.#rng, regions);
   }
 
   #leader(): NodeId | null {
-    return leaderOf(this.#storm.world, this.#region().id)?.store ?? null;
+    return leaderOf(this.#storm.world, this.#targetRegion().id)?.store ?? null;
   }
 
   #misplaced(): StormViolation[] {
@@ -183,15 +183,18 @@ class LostMajority {
     return Object.keys(this.#storm.world.pd.operators).length === 0;
   }
 
-  /** Runs the clients until time is up or `isDue` returns true. With `isExact`, `isDue` is checked after every input. */
-  async #runClients(micros: Micros, isDue = () => false, isExact = false): Promise<void> {
+  /** Runs the clients until time is up or `isDue` returns true. `stopsAtOnce` checks `isDue` after every input. */
+  async #runClients(micros: Micros, isDue = () => false, stopsAtOnce = false): Promise<void> {
     const storm = this.#storm;
     const { conductor } = storm;
     const end = conductor.now + micros;
     while (conductor.now < end && !isDue() && !storm.isCutOff) {
       await this.#clients.work(storm);
       await this.#startNextChange();
-      await conductor.advance(Math.min(end, conductor.now + ROUND), isExact ? isDue : undefined);
+      await conductor.advance(
+        Math.min(end, conductor.now + ROUND),
+        stopsAtOnce ? isDue : undefined,
+      );
     }
   }
 
@@ -232,10 +235,10 @@ class LostMajority {
       });
     }
     const splits = between(rng, moment === 'merge' || moment === 'commit' ? 1 : 0, 2);
-    if (splits > 0) await askAndWait(this.#split(splits));
+    if (splits > 0) await askAndWait(this.#splitCommand(splits));
     for (const region of this.#regions()) {
       const store = pick(rng, region.peers).storeId;
-      if (stores > replicas && chance(rng, 300_000)) await askAndWait(this.#move(region));
+      if (stores > replicas && chance(rng, 300_000)) await askAndWait(this.#moveCommand(region));
       else if (chance(rng, 400_000))
         await askAndWait({ type: 'transfer-leader', region: region.id, store });
     }
@@ -243,14 +246,14 @@ class LostMajority {
     await this.#runClients(between(rng, 300_000, 900_000));
   }
 
-  #split(count: number): PdCommand {
+  #splitCommand(count: number): PdCommand {
     const keys = Array.from({ length: count }, () => pick(this.#rng, KEYS.slice(1)));
     const sorted = [...new Set(keys)].toSorted();
     const space = this.#space;
     return { type: 'split-region', region: null, policy: 'usekey', keys: sorted, space };
   }
 
-  #move(region: Region): PdCommand {
+  #moveCommand(region: Region): PdCommand {
     const rng = this.#rng;
     const { id, peers } = region;
     const free = servingStores(this.#storm.world).filter((store) => !peerOn(region, store));
@@ -261,11 +264,11 @@ class LostMajority {
     return { type: 'transfer-peer', region: id, from, to: pick(rng, free) };
   }
 
-  #change(moment: LossMoment): PdCommand {
-    const region = this.#region();
+  #changeCommand(moment: LossMoment): PdCommand {
+    const region = this.#targetRegion();
     const neighbors = this.#regions().filter((other) => areAdjacent(region, other));
-    if (moment === 'move') return this.#move(region);
-    if (moment !== 'merge' || neighbors.length === 0) return this.#split(1);
+    if (moment === 'move') return this.#moveCommand(region);
+    if (moment !== 'merge' || neighbors.length === 0) return this.#splitCommand(1);
     const { id: other } = pick(this.#rng, neighbors);
     return chance(this.#rng, 500_000)
       ? { type: 'merge-region', region: region.id, target: other }
@@ -280,12 +283,12 @@ class LostMajority {
     this.#changedAt = now;
     const other = pick<LossMoment>(this.#rng, ['merge', 'move', 'split']);
     const moment = isFirst || chance(this.#rng, 500_000) ? this.#plan.moment : other;
-    await this.#storm.askPd(this.#change(moment));
+    await this.#storm.askPd(this.#changeCommand(moment));
   }
 
   // ---- the loss ------------------------------------------------------------------------------------------------
 
-  /** Destroys a majority, and returns those stores. */
+  /** Destroys a majority, and returns those stores. `FEATURES` in plan.ts explains the optional complications. */
   async strike(): Promise<StoreId[]> {
     const { moment } = this.#plan;
     const rng = this.#rng;
@@ -307,9 +310,9 @@ class LostMajority {
     this.#clients.holdsCommits = chance(rng, 300_000);
     this.#changesLeft = 0;
     const restarts = this.#has('applied-ahead') ? await this.#applyAhead() : [];
-    const isExact = this.#has('change-in-tail') && (await this.#leaveChangeInTail());
-    const failed = this.#doomed();
-    if (this.#has('late-messages') && !isExact) await this.#delayMessages(failed);
+    const mustFailNow = this.#has('change-in-tail') && (await this.#leaveChangeInTail());
+    const failed = this.#chooseDoomed();
+    if (this.#has('late-messages') && !mustFailNow) await this.#delayMessages(failed);
     for (const id of failed) await this.#give({ type: 'destroy', node: storeNode(id) });
     await this.#give(...restarts);
     await this.#runClients(between(rng, 0, 200_000));
@@ -322,7 +325,7 @@ class LostMajority {
     this.#changesLeft = 0;
     for (let left = between(rng, 2, 4); left > 0; left--) {
       const moment = pick<LossMoment>(rng, ['move', 'move', 'move', 'split', 'merge']);
-      await this.#storm.askPd(this.#change(moment));
+      await this.#storm.askPd(this.#changeCommand(moment));
       await this.#runClients(150_000);
       await this.#runClients(2_000_000, () => this.#isPdIdle());
     }
@@ -345,8 +348,8 @@ class LostMajority {
   /** Picks as survivor a follower that has stored a membership change but not applied it. Returns false if there is none. */
   async #leaveChangeInTail(): Promise<boolean> {
     const { world } = this.#storm;
-    const { id } = this.#region();
-    const holders = (): StoreId[] =>
+    const { id } = this.#targetRegion();
+    const storesWithChange = (): StoreId[] =>
       servingStores(world).filter((store) => {
         const replica = world.replicas[storeNode(store)]?.[id];
         const last = replica?.log.entries.at(-1);
@@ -354,11 +357,11 @@ class LostMajority {
         const isChange = last.content.type === 'admin' && last.content.command === 'change-peer';
         return isChange && last.index > replica.commit;
       });
-    await this.#storm.askPd(this.#move(this.#region()));
+    await this.#storm.askPd(this.#moveCommand(this.#targetRegion()));
     await this.#runClients(pick(this.#rng, [0, between(this.#rng, 1, 1_200_000)]));
-    await this.#runClients(1_000_000, () => holders().length > 0, true);
-    if (holders().length === 0) return false;
-    this.#survivors = [...this.#survivors, pick(this.#rng, holders())];
+    await this.#runClients(1_000_000, () => storesWithChange().length > 0, true);
+    if (storesWithChange().length === 0) return false;
+    this.#survivors = [...this.#survivors, pick(this.#rng, storesWithChange())];
     return true;
   }
 
@@ -379,16 +382,16 @@ class LostMajority {
     return playStagedLoss(staged, {
       storm: this.#storm,
       rng: this.#rng,
-      region: () => this.#region(),
+      region: () => this.#targetRegion(),
       runClients: (micros, isDue, isExact) => this.#runClients(micros, isDue, isExact),
-      split: () => this.#split(1),
+      split: () => this.#splitCommand(1),
     });
   }
 
   /** Chooses the survivors: a minority of the Region's voters, and often its learners. */
   #chooseSurvivors(): void {
     const rng = this.#rng;
-    const { peers } = this.#region();
+    const { peers } = this.#targetRegion();
     const leader = this.#leader();
     const voters = peers.filter(({ role }) => role !== 'Learner').map(({ storeId }) => storeId);
     const leading = voters.filter((id) => storeNode(id) === leader);
@@ -470,9 +473,9 @@ class LostMajority {
   }
 
   /** Chooses the stores to destroy: a majority of the Region and some others. Occasionally no store is spared. */
-  #doomed(): StoreId[] {
+  #chooseDoomed(): StoreId[] {
     const rng = this.#rng;
-    const region = this.#region();
+    const region = this.#targetRegion();
     const spared = chance(rng, 50_000) ? [] : this.#survivors;
     const others = servingStores(this.#storm.world).filter((id) => !spared.includes(id));
     const doomed = others.filter((id) => chance(rng, peerOn(region, id) ? 850_000 : 250_000));
@@ -560,12 +563,12 @@ class LostMajority {
     if (typeof finalState === 'string') return [...stuck, finalState];
     const evidence = { ledger, snapshot: forecast, finalState };
     onEvidence?.(evidence);
-    const wrong = forecastProblems(evidence);
-    const left = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
+    const forecastErrors = forecastProblems(evidence);
+    const leftovers = [...leftoversOnDisks(storm), ...projectionProblems(world, finalState)];
     // Split once more, because only a new split could reuse a Region version that the lost stores had already used.
-    await storm.askPd(this.#split(1));
+    await storm.askPd(this.#splitCommand(1));
     await this.#runClients(500_000);
     const unserved = await unservedKeys(storm, KEYS, txnKeys);
-    return [...wrong, ...stuck, ...left, ...unserved];
+    return [...forecastErrors, ...stuck, ...leftovers, ...unserved];
   }
 }

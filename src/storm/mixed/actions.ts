@@ -59,6 +59,7 @@ const NOTHING: FaultSteps = [[]];
 const REGIONS_MAX = 6;
 const STORES_MAX = 7;
 
+/** Each action returns `[begin, end?, lasts?]`: the commands that start the fault, those that end it, and its duration. */
 export const FAULT_ACTIONS: Readonly<Record<MixAction, (context: FaultContext) => FaultSteps>> = {
   'store-crashes': (context) => (canStopStore(context) ? crash(context.store) : NOTHING),
   'pd-crashes': (context) => crash(somePd(context)),

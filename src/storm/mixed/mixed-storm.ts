@@ -233,6 +233,7 @@ export class SwarmStorm implements StormKind {
     await storm.giveAll(this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ?? []);
     await storm.giveAll(this.#pdRejoins?.due(conductor.now, world) ?? []);
     if (!(await this.#forceRetry(storm, reached))) await this.#strikeIfDue(storm, reached);
+    // Schedule a restart for each node that is down, unless the end of its fault is already scheduled (`isStruck`).
     for (const { id: node, status } of Object.values(world.nodes))
       if (status === 'down' && !faults.isStruck(node) && !this.#lost.includes(node))
         faults.endAt(this.#drawEnd(storm), node, { type: 'restart', node });
@@ -252,10 +253,11 @@ export class SwarmStorm implements StormKind {
     const faults = this.#faults;
     // Inject faults if a targeted protocol step has occurred, or if the next injection is overdue by `pace`.
     if (reached !== null || conductor.now >= this.#nextFaultAt + this.#mix.pace)
-      await this.#strike(storm, this.#contextAt(world, reached));
+      await this.#injectFaults(storm, this.#contextAt(world, reached));
     const due = this.#followUps.filter(({ at }) => conductor.now >= at - FOLLOW_UP_LEAD);
     this.#followUps = this.#followUps.filter((followUp) => !due.includes(followUp));
-    for (const { context, actions } of due) await this.#strike(storm, context, actions);
+    for (const { context, actions } of due) await this.#injectFaults(storm, context, actions);
+    // Choose the protocol steps at which the next `faults.advance` will stop.
     const { frequent, rare } = STEPS[this.#mix.focus];
     faults.wanted = [
       ...(conductor.now >= this.#nextFaultAt ? [pick(rng, frequent)] : []),
@@ -283,7 +285,7 @@ export class SwarmStorm implements StormKind {
     } else if (reached?.id.node === retry.context.client) {
       this.#retry = null;
       this.#noEndBefore = conductor.now + between(this.#rng, 1, 5) * 1_000_000;
-      await this.#strike(storm, retry.context, actionsOf(this.#mix).filter(stopsClient));
+      await this.#injectFaults(storm, retry.context, actionsOf(this.#mix).filter(stopsClient));
     } else if (conductor.now >= retry.until) this.#retry = null;
     this.#faults.wanted =
       this.#retry === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
@@ -305,7 +307,7 @@ export class SwarmStorm implements StormKind {
   }
 
   /** Applies one to three random actions at once, all to the same target. */
-  async #strike(
+  async #injectFaults(
     storm: Storm,
     context: FaultContext,
     actions: readonly MixAction[] = actionsOf(this.#mix),
@@ -315,13 +317,13 @@ export class SwarmStorm implements StormKind {
     this.#lastFaultAt = conductor.now;
     this.#nextFaultAt = conductor.now + between(rng, 0, this.#mix.pace);
     for (let left = actions.length === 0 ? 0 : between(rng, 1, 3); left > 0; left--) {
-      const [begin, end = [], lasts] = FAULT_ACTIONS[pick(rng, actions)](context);
+      const [begin, end = [], duration] = FAULT_ACTIONS[pick(rng, actions)](context);
       for (const command of begin)
         if ((await conductor.give(command)).ok && command.type === 'kill-at')
           this.#bank?.trapped.add(command.node);
-      const at = lasts === undefined ? this.#drawEnd(storm) : conductor.now + lasts;
+      const at = duration === undefined ? this.#drawEnd(storm) : conductor.now + duration;
       for (const command of end) this.#faults.endAt(at, null, command);
-      if (lasts !== undefined) {
+      if (duration !== undefined) {
         // This fault has a fixed duration. Other faults could cut it short, so postpone the next ones until it ends.
         this.#followUps.push({ at, context, actions: actions.filter(isCut) });
         this.#nextFaultAt = this.#lastFaultAt = at;

@@ -53,13 +53,13 @@ export async function makeProgressPossible(storm: Storm, lasting: LastingFaults)
     await storm.settle('', () => hasSteadyPd(world));
   }
   await conductor.advance(conductor.now + (lost.length > 0 ? SETTLING : 500_000));
-  const recovers = disaster?.hasStruck === true;
+  const needsUnsafeRecovery = disaster?.hasStruck === true;
   for (const node of lost) {
-    const type = !recovers && isNeeded(world, node) ? 'restart' : 'destroy';
+    const type = !needsUnsafeRecovery && isNeeded(world, node) ? 'restart' : 'destroy';
     await conductor.give({ type, node });
   }
   await addStores(storm, 1);
-  const stuck = recovers ? await disaster.recover(storm) : null;
+  const stuck = needsUnsafeRecovery ? await disaster.recover(storm) : null;
   if (stuck !== null) storm.breaches.push(stuck);
   if (full !== null) {
     await requireProgress(storm, () => uncommitted(world, full));
@@ -85,7 +85,6 @@ export async function requireProgress(
   if (late !== null) storm.breaches.push(...stuck().map((text) => text + late));
 }
 
-/** Adds stores until `count` are serving. */
 async function addStores({ conductor, world }: Storm, count: number): Promise<void> {
   const missing = count - servingStores(world).length;
   for (let i = 0; i < missing; i++) await conductor.give(joining(world));
@@ -95,14 +94,14 @@ async function addStores({ conductor, world }: Storm, count: number): Promise<vo
 /** Removes the schedulers that grant or evict a store's leaders, if they could leave a Region with no eligible leader. */
 async function removeLeaderSchedulers(storm: Storm): Promise<void> {
   const { pd } = storm.world;
-  const binding = pd.schedulers.filter(({ name }) => {
+  const leaderSchedulers = pd.schedulers.filter(({ name }) => {
     const known = schedulerNamed(name);
     return known !== null && isForStores(known);
   });
-  const bound = new Set(binding.flatMap(({ stores }) => stores));
+  const affectedStores = new Set(leaderSchedulers.flatMap(({ stores }) => stores));
   const voters = Math.min(pd.maxReplicas ?? 0, servingStores(storm.world).length);
-  if (pd.rules.length === 0 && bound.size < voters) return;
-  for (const { name } of binding)
+  if (pd.rules.length === 0 && affectedStores.size < voters) return;
+  for (const { name } of leaderSchedulers)
     await storm.askPd({ type: 'remove-scheduler', name, store: null });
 }
 

@@ -37,11 +37,10 @@ export class MajorityLoss {
   readonly #ledger = new RecoveryLedger();
   #dueAt: Micros;
   /** When the storm last began or ended a fault. */
-  #faultAt: Micros = 0;
-  /** The attempt in progress. */
-  #open: Attempt | null = null;
+  #lastFaultAt: Micros = 0;
+  #currentAttempt: Attempt | null = null;
   /** The final recovery attempt, which no fault disturbed. */
-  #final: Attempt | null = null;
+  #finalAttempt: Attempt | null = null;
   /** Whether the majority has been lost yet. */
   hasStruck = false;
 
@@ -60,7 +59,7 @@ export class MajorityLoss {
   note(record: JournalRecord): void {
     const { event, at } = record;
     this.#ledger.note(record);
-    if (event.type === 'command/given' && isFault(event.command)) this.#faultAt = at;
+    if (event.type === 'command/given' && isFault(event.command)) this.#lastFaultAt = at;
   }
 
   async act(storm: Storm): Promise<void> {
@@ -71,7 +70,7 @@ export class MajorityLoss {
     if (this.#waitsForFaults || isRecovering(world.recovery)) return;
     const stuck = await this.#conclude(storm);
     if (stuck !== null) storm.breaches.push(stuck);
-    if (this.#final === null) this.#open = await this.#attempt(storm);
+    if (this.#finalAttempt === null) this.#currentAttempt = await this.#attempt(storm);
   }
 
   async #strike({ conductor, world }: Storm): Promise<void> {
@@ -82,22 +81,22 @@ export class MajorityLoss {
       .map(({ storeId }) => storeNode(storeId));
     // Spare the replicas that are furthest behind, so that the recovery loses as much as possible.
     const applied = (node: NodeId) => world.replicas[node]?.[region.id]?.applied ?? 0;
-    const spared = chance(this.#rng, 100_000) ? 0 : Math.floor(voters.length / 2);
-    const doomed = voters.toSorted((a, b) => applied(a) - applied(b)).slice(spared);
+    const sparedCount = chance(this.#rng, 100_000) ? 0 : Math.floor(voters.length / 2);
+    const doomed = voters.toSorted((a, b) => applied(a) - applied(b)).slice(sparedCount);
     this.#lost.push(...doomed.filter((node) => !this.#lost.includes(node)));
     for (const node of doomed) await conductor.give({ type: 'kill', node });
     if (storesOf(world).every((node) => this.#lost.includes(node)))
       await conductor.give(joining(world));
   }
 
-  #failed({ nodes, pd }: World): StoreId[] {
+  #failedStoreIds({ nodes, pd }: World): StoreId[] {
     // Leave out stores that PD does not know, because even one unknown store makes it reject the whole command.
     return this.#lost.map((node) => nodes[node]?.number ?? 0).filter((id) => id in pd.stores);
   }
 
   async #attempt(storm: Storm): Promise<Attempt> {
     const { conductor, world } = storm;
-    const stores = this.#failed(world);
+    const stores = this.#failedStoreIds(world);
     const since = conductor.now;
     const forecast = this.hasRecovered ? null : takeForecast(storm, stores);
     await storm.askPd({ type: 'remove-failed-stores', stores, timeout: 15_000_000 });
@@ -118,27 +117,27 @@ export class MajorityLoss {
   /** Checks a finished recovery attempt. If PD accepted it and no fault disturbed it, it is final and must have succeeded. */
   async #conclude(storm: Storm): Promise<StormViolation | null> {
     const { world } = storm;
-    const attempt = this.#open;
-    this.#open = null;
+    const attempt = this.#currentAttempt;
+    this.#currentAttempt = null;
     if (attempt === null || (world.recovery.run?.stages[0]?.at ?? -1) < attempt.since) return null;
-    if (this.#faultAt > attempt.since - AFTERMATH || this.#hasFault(world)) return null;
-    this.#final = attempt;
+    if (this.#lastFaultAt > attempt.since - AFTERMATH || this.#hasFault(world)) return null;
+    this.#finalAttempt = attempt;
     return recoveryProblem(storm, attempt.since);
   }
 
   /** Makes one recovery attempt after the faults have ended. Returns what is stuck, or null. */
   async recover(storm: Storm): Promise<StormViolation | null> {
     const { world } = storm;
-    if (this.#final !== null) return null;
+    if (this.#finalAttempt !== null) return null;
     const isDisconnected = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
     // Wait a moment, because a newly started PD assumes that every store is connected.
     await storm.conductor.advance(storm.conductor.now + 500_000);
     await storm.settle(
       '',
-      () => !isRecovering(world.recovery) && this.#failed(world).every(isDisconnected),
+      () => !isRecovering(world.recovery) && this.#failedStoreIds(world).every(isDisconnected),
     );
-    this.#final = await this.#attempt(storm);
-    return recoveryProblem(storm, this.#final.since);
+    this.#finalAttempt = await this.#attempt(storm);
+    return recoveryProblem(storm, this.#finalAttempt.since);
   }
 
   /** Audits the disks once the cluster has settled. `hasTorn` means that a committed transaction is wholly or partly missing. */
@@ -147,7 +146,7 @@ export class MajorityLoss {
     const ledger = this.#ledger;
     const finalState = await resolvedFinalState(storm, []);
     if (typeof finalState === 'string') return { hasTorn: false, breaches: [finalState] };
-    const snapshot = this.#final?.forecast ?? null;
+    const snapshot = this.#finalAttempt?.forecast ?? null;
     const txns = [...ledger.txns.values()];
     return {
       hasTorn: this.hasRecovered && txns.some((txn) => isDamaged(txn, ledger, finalState)),

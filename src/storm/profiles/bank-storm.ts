@@ -113,9 +113,9 @@ export class BankStorm implements StormKind {
     if (workload.clients.length === 0) await workload.open(storm);
     await workload.work(storm);
     await this.#heldCommits.continueDue(storm, false);
-    const reached = await faults.advance(conductor, conductor.now + between(rng, 1, 40_000));
-    if (reached !== null) await this.#strike(storm, reached.id.node);
-    // Pick a new target step often, because some steps do not occur for a long time.
+    const reachedStep = await faults.advance(conductor, conductor.now + between(rng, 1, 40_000));
+    if (reachedStep !== null) await this.#strike(storm, reachedStep.id.node);
+    // Pick a new step for `faults.advance` to stop at. Do so often, because some steps do not occur for a long time.
     if (chance(rng, 60_000))
       faults.wanted = [pick(rng, this.#plan.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
     if (below(rng, 100) < profileConfigOf(this.#plan.profile).faults)
@@ -140,10 +140,10 @@ export class BankStorm implements StormKind {
    * Kills or pauses either the node that reached the target step, or a random store or PD. A client or its RPCs may be
    * paused for longer than the lock TTL. At least half of the stores stay up.
    */
-  async #strike({ conductor, world }: Storm, reached: NodeId): Promise<void> {
+  async #strike({ conductor, world }: Storm, nodeAtStep: NodeId): Promise<void> {
     const rng = this.#rng;
     const stores = storesOf(world);
-    const node = chance(rng, 700_000) ? reached : pick(rng, [PD_NODE, ...stores]);
+    const node = chance(rng, 700_000) ? nodeAtStep : pick(rng, [PD_NODE, ...stores]);
     const unavailable = stores.filter((id) => world.nodes[id]?.status !== 'up');
     if (stores.includes(node) && (unavailable.length + 1) * 2 > stores.length) return;
     const [begin, end = []] = pick(rng, this.#faultOptions(node, stores));

@@ -102,10 +102,10 @@ export class BankWorkload {
       storm,
       ({ key, isPessimistic }) => accounts.includes(key) && !isPessimistic,
     );
-    const locking = { type: 'begin', name: null, pessimistic: true } as const;
-    const all = { type: 'lock', keys: accounts, wait: null } as const;
-    const locked = await storm.ask('c1', [locking, all]);
-    const total = totalProblem(accounts, await storm.ask('c1', [ROLLBACK, BEGIN, SCAN]));
+    const beginPessimistic = { type: 'begin', name: null, pessimistic: true } as const;
+    const lockAll = { type: 'lock', keys: accounts, wait: null } as const;
+    const locked = await storm.ask('c1', [beginPessimistic, lockAll]);
+    const wrongTotal = totalProblem(accounts, await storm.ask('c1', [ROLLBACK, BEGIN, SCAN]));
     await storm.ask('c1', [ROLLBACK]);
     const afterWriter = await remainingLocks(storm, ({ key }) => accounts.includes(key));
     const locks = [
@@ -116,7 +116,7 @@ export class BankWorkload {
     if (this.#skipsBalanceChecks) return locks;
     return [
       ...this.wrong,
-      ...(total === null ? [] : [total]),
+      ...(wrongTotal === null ? [] : [wrongTotal]),
       ...locks,
       ...this.#historicalTotalProblems(),
       ...[...this.#acknowledged]

@@ -97,22 +97,22 @@ function writerStorm(
   const rng = newRng(plan.seed, 'splits storm');
   const faultRate = between(rng, 80_000, 250_000);
   const load = { kind: 'append', rate: between(rng, 15, 30), duration: null } as const;
-  let values = 0;
+  let round = 0;
   return {
     cluster: clusterOf({ ...plan, stores: 5, clients: 3 }, settings),
     isOver: (storm) => isPast(plan, storm),
     async act(storm) {
       const { conductor, world } = storm;
-      if (values === 0) {
+      if (round === 0) {
         await conductor.advance(2_000_000);
         if (appends) await conductor.give({ type: 'load', client: APPENDER, load });
       }
       await conductor.advance(conductor.now + between(rng, 1, 200_000));
-      values += 1;
+      round += 1;
       const isFree = (id: NodeId) => openOperations(world).every(({ client }) => client !== id);
       const ask = (client: NodeId, request: ClientRequest) =>
         conductor.give({ type: 'request', client, request });
-      if (isFree(WRITER)) await ask(WRITER, write(rng, values));
+      if (isFree(WRITER)) await ask(WRITER, write(rng, round));
       const from = pick(rng, ['key', 'log', keyOf(rng)]);
       if (chance(rng, 200_000) && isFree(READER))
         await ask(READER, { type: 'scan', from, to: '', limit: 30 });
@@ -200,7 +200,7 @@ function generic(plan: StormPlan): StormKind {
   const { seed } = plan;
   const isOn = (bit: number) => ((seed >> bit) & 1) === 1;
   const enabled = SWITCHES.filter((_, bit) => isOn(bit)).flat();
-  const nemesis = [newNemesis(seed, 'splits'), newNemesis(seed, 'regions')];
+  const nemeses = [newNemesis(seed, 'splits'), newNemesis(seed, 'regions')];
   const rng = newRng(seed, 'generic storm');
   const settings = {
     ...QUIET_PD,
@@ -216,7 +216,7 @@ function generic(plan: StormPlan): StormKind {
     if (enabled.includes('kill') && chance(rng, 30_000))
       return storesOf(world).map((node) => ({ type: 'kill', node }));
     for (;;) {
-      const command = fault(pick(rng, nemesis), world);
+      const command = fault(pick(rng, nemeses), world);
       const targetsClient = 'node' in command && command.node?.startsWith('c');
       const kind = command.type === 'admin' ? command.request.type : command.type;
       if (enabled.includes(kind) && !targetsClient) return [command];

@@ -105,7 +105,6 @@ function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: Re
   return { read: { type: 'replica', store: pick(rng, storeStates(world)).number } };
 }
 
-/** Draws a fault, choosing its kind by the profile's weights. */
 export function fault(nemesis: Nemesis, world: World): Command {
   const { rng, profile } = nemesis;
   const weights = Object.entries(profileConfigOf(profile).kinds) as [StormFaultKind, number][];
@@ -330,15 +329,15 @@ export function admin(
   const stores = storeStates(world);
   const pickStore = () => pick(rng, stores).number;
   const node = leaderOf(world, region)?.store ?? pick(rng, stores).id;
-  const ask = (request: AdminRequest): Command => ({ type: 'admin', node, region, request });
+  const askLeader = (request: AdminRequest): Command => ({ type: 'admin', node, region, request });
   const members = world.regions[region]?.region.peers ?? [];
   const joint = members.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
-  if (joint && chance(rng, 600_000)) return ask({ type: 'change-peer', changes: [] });
+  if (joint && chance(rng, 600_000)) return askLeader({ type: 'change-peer', changes: [] });
   const voters = members.filter(({ role }) => role === 'Voter').length;
   const store = pickStore();
   if (isSplitting(profile) && chance(rng, 200_000)) {
     const bounds = [boundOf(isBank(profile) ? 'txn' : 'raw', pick(rng, keys))];
-    return ask(
+    return askLeader(
       chance(rng, 300_000)
         ? { type: 'split', policy: 'scan', keys: [] }
         : { type: 'split', policy: 'usekey', keys: bounds },
@@ -346,17 +345,17 @@ export function admin(
   }
   switch (below(rng, 8)) {
     case 0:
-      return ask({ type: 'compact-log', index: null });
+      return askLeader({ type: 'compact-log', index: null });
     case 1:
     case 2:
-      return ask({ type: 'transfer-leader', to: store });
+      return askLeader({ type: 'transfer-leader', to: store });
     case 3: {
       const snapshot = { type: 'request-snapshot' } as const;
       return { type: 'admin', node: pick(rng, stores).id, region, request: snapshot };
     }
     case 4: {
       const other = pickStore();
-      return ask({
+      return askLeader({
         type: 'change-peer',
         changes: [
           { do: 'join', store },
@@ -367,7 +366,7 @@ export function admin(
     default: {
       const role = members.find(({ storeId }) => storeId === store)?.role;
       const change = { do: pick(rng, changesFor(role, voters)), store };
-      return ask({ type: 'change-peer', changes: [change] });
+      return askLeader({ type: 'change-peer', changes: [change] });
     }
   }
 }

@@ -210,7 +210,6 @@ export type StormProfile = keyof typeof PROFILE_CONFIGS;
 
 export const profileConfigOf = (profile: StormProfile): ProfileConfig => PROFILE_CONFIGS[profile];
 
-/** The profiles in which transactions move money. */
 export const BANK_PROFILES = ['bank', 'late', 'garbage', 'held'] as const;
 
 export const isBank = (profile: StormProfile): boolean =>

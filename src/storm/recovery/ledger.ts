@@ -65,13 +65,13 @@ export class RecoveryLedger {
   readonly restoredRanges: RestoredRange[] = [];
   /** The records that garbage collection has removed from some store, as `key commitTs`. */
   readonly collected = new Set<string>();
-  /** Entries with raw writes. `writes` is emptied when the first replica applies them. */
+  /** Entries with raw writes, keyed by `region index digest`. `writes` is emptied when the first replica applies them. */
   readonly #entries = new Map<string, { writes: readonly RawWrite[]; readonly logged: number }>();
   /** The entry that each replica has at each log index, keyed by `store region index`. */
-  readonly #inLogs = new Map<string, string>();
-  readonly #started = new Map<number, number>();
+  readonly #entryIdsInLogs = new Map<string, string>();
+  readonly #opStarts = new Map<number, number>();
   /** For each store and key, the transaction that locked it most recently. */
-  readonly #holders = new Map<string, LedgerTxn>();
+  readonly #lockHolders = new Map<string, LedgerTxn>();
 
   note({ event, id, n }: JournalRecord): void {
     switch (event.type) {
@@ -85,15 +85,15 @@ export class RecoveryLedger {
         // Salvaging an outdated replica applies the rest of its log directly, so count those writes as applied.
         const { from, applied, tail, described: region } = event;
         for (let index = applied + 1; index <= applied + tail.length; index++)
-          this.#apply(this.#inLogs.get(`${id.node} ${from.id} ${index}`) ?? '', n, region);
+          this.#apply(this.#entryIdsInLogs.get(`${id.node} ${from.id} ${index}`) ?? '', n, region);
         return void this.restoredRanges.push({ region, from: id.node });
       }
       case 'client/op-started':
-        return void this.#started.set(event.op, n);
+        return void this.#opStarts.set(event.op, n);
       case 'client/op-ended': {
         const { op, request, outcome } = event;
         this.endings.push(n);
-        const started = this.#started.get(op) ?? 0;
+        const started = this.#opStarts.get(op) ?? 0;
         for (const [key, value] of writesConfirmed(request, outcome))
           this.confirmed.push({ op, key, value, started, ended: n });
         return;
@@ -115,15 +115,15 @@ export class RecoveryLedger {
   #log(store: NodeId, region: number, entries: readonly DescribedEntry[], logged: number): void {
     for (const { index, digest, content } of entries) {
       const writes = writesLogged(content);
-      const name = `${region} ${index} ${digest}`;
-      this.#inLogs.set(`${store} ${region} ${index}`, name);
-      if (writes.length > 0 && !this.#entries.has(name))
-        this.#entries.set(name, { writes, logged });
+      const entryId = `${region} ${index} ${digest}`;
+      this.#entryIdsInLogs.set(`${store} ${region} ${index}`, entryId);
+      if (writes.length > 0 && !this.#entries.has(entryId))
+        this.#entries.set(entryId, { writes, logged });
     }
   }
 
-  #apply(name: string, applied: number, within?: Region): void {
-    const entry = this.#entries.get(name);
+  #apply(entryId: string, applied: number, within?: Region): void {
+    const entry = this.#entries.get(entryId);
     if (entry === undefined) return;
     const isInRange = ([key]: RawWrite) => !within || regionHolds(within, boundOf('raw', key));
     for (const [key, value] of entry.writes.filter(isInRange)) {
@@ -163,7 +163,7 @@ export class RecoveryLedger {
         for (const trace of tracesIn(event)) this.#noteTrace(trace, id.node, n);
         return;
       case 'mvcc/lock-removed': {
-        const { unlocked } = this.#holders.get(`${id.node} ${event.key}`) ?? {};
+        const { unlocked } = this.#lockHolders.get(`${id.node} ${event.key}`) ?? {};
         if (unlocked?.has(event.key) === false) unlocked.set(event.key, n);
         return;
       }
@@ -179,7 +179,7 @@ export class RecoveryLedger {
   #noteTrace(trace: MvccTrace, store: NodeId, applied: number): void {
     const txn = this.txns.get(trace.startTs);
     if (txn === undefined) return;
-    if (trace.commitTs === 0) this.#holders.set(`${store} ${trace.key}`, txn);
+    if (trace.commitTs === 0) this.#lockHolders.set(`${store} ${trace.key}`, txn);
     const isSame = ({ key, kind, forUpdateTs }: MvccTrace): boolean =>
       key === trace.key && kind === trace.kind && forUpdateTs === trace.forUpdateTs;
     if (!txn.traces.some(isSame)) txn.traces.push({ ...trace, applied });

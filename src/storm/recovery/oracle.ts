@@ -107,25 +107,29 @@ function rawKeysOf({ ledger, snapshot, finalState }: RecoveryEvidence): Set<Byte
 
 const json = (values: readonly (Bytes | null)[]): string => JSON.stringify(values);
 
+/**
+ * Compares a raw key's final value with the forecast, which lists the writes that are undone (`lost` if confirmed, else
+ * `unconfirmed`), the value that the key `reverts` to, and the writes `appearing` from a survivor's log.
+ */
 function rawProblem({ ledger, snapshot, finalState }: RecoveryEvidence, key: Bytes): string | null {
   const { forecast, recordCount } = snapshot;
   const valuesIn = (writes: readonly RawWrite[]) =>
     writes.filter(([each]) => each === key).map(([, value]) => value);
   const all = ledger.applied.get(key) ?? [];
   const before = all.filter(({ applied }) => applied < recordCount);
-  const after = all.filter(({ applied }) => applied >= recordCount);
+  const appliedAfter = all.filter(({ applied }) => applied >= recordCount);
   const finalValue = finalState.raw.get(key) ?? null;
   const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
   // Ignore in-flight writes in Regions that kept their majority, because the recovery did not affect them.
   const isAffected = [...ledger.restoredRanges, ...forecast.regions].some(({ region }) =>
     regionHolds(region, boundOf('raw', key)),
   );
-  const appeared = after
+  const appeared = appliedAfter
     .filter(({ logged }) => logged < recordCount && isAffected)
     .map(({ value }) => value);
   if (json(appeared) !== json(appearing))
     return `${key} got ${json(appeared)} from a survivor's log, and the forecast named ${json(appearing)}`;
-  const newest = after.at(-1);
+  const newest = appliedAfter.at(-1);
   // If the key was written after the forecast, check only that write, because it hides which earlier writes survived.
   if (newest !== undefined)
     return finalValue === newest.value
@@ -176,7 +180,7 @@ function rawProblem({ ledger, snapshot, finalState }: RecoveryEvidence, key: Byt
 
 // ---- transactions --------------------------------------------------------------------------------------------
 
-/** The keys on which a transaction has taken effect, and those on which it has not. */
+/** The keys on which a transaction has taken effect, and those on which it has not. A trace is a lock or a write record. */
 function effectOf(
   { startTs, written, traces }: LedgerTxn,
   { collected }: RecoveryLedger,
@@ -300,8 +304,8 @@ function lockProblem(
       lock,
     );
   };
-  const kept = predicted?.lostLocks.find(isKept);
-  if (kept !== undefined) return `lost no lock on ${kept}`;
+  const wronglyLostKey = predicted?.lostLocks.find(isKept);
+  if (wronglyLostKey !== undefined) return `lost no lock on ${wronglyLostKey}`;
   if (txn.ended < recordCount || txn.prewriting < recordCount) return null;
   const unpredicted = locks.find(
     (lock) =>

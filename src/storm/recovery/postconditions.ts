@@ -106,8 +106,8 @@ export async function resolvedFinalState(
   for (let keys = txnKeys; ;) {
     // Always add a dummy key, because a single-key read skips a primary's lock without resolving it.
     const request = { type: 'read', keys: [...keys, 'nothing'], at: null } as const;
-    const read = keys.length === 0 ? null : await unserved(storm, request);
-    if (read !== null) return read;
+    const readProblem = keys.length === 0 ? null : await unserved(storm, request);
+    if (readProblem !== null) return readProblem;
     await conductor.advance(conductor.now + FLUSH_TIME);
     const tiling = () => tilingProblem(ledRegions(world).map(({ region }) => region));
     if ((await storm.settle('', () => tiling() === null)) !== null)
@@ -156,13 +156,13 @@ export function placementProblems(
   voters: number,
   learners: number,
 ): StormViolation[] {
-  const led = ledRegions(world).map(({ region }) => region);
-  const gap = tilingProblem(led);
+  const regionsWithLeader = ledRegions(world).map(({ region }) => region);
+  const gap = tilingProblem(regionsWithLeader);
   if (gap !== null) return [`progress:leaders: among the Regions that have a leader, ${gap}`];
   const stores = servingStores(world);
   const wantedVoters = Math.min(voters, stores.length);
   const wantedLearners = Math.min(learners, stores.length - wantedVoters);
-  const misplaced = led.flatMap(({ id, peers }) => {
+  const misplaced = regionsWithLeader.flatMap(({ id, peers }) => {
     const countOf = (wanted: string) => peers.filter(({ role }) => role === wanted).length;
     const hasData = peers.every(({ storeId, id: peer }) => {
       const replica = world.replicas[storeNode(storeId)]?.[id];
@@ -177,7 +177,7 @@ export function placementProblems(
     Object.values(world.replicas[storeNode(store)] ?? {}).map((replica) => ({ ...replica, store })),
   );
   const leftovers = replicas
-    .filter(({ store, region, peer }) => !isMember(led, store, region, peer))
+    .filter(({ store, region, peer }) => !isMember(regionsWithLeader, store, region, peer))
     .map(
       ({ store, region, initialized }) =>
         `recovery:leftover: S${store} still has ${initialized ? 'a' : 'an empty'} replica of Region ${region}`,

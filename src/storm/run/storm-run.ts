@@ -256,7 +256,10 @@ export class Storm {
       if (load !== null) await conductor.give({ type: 'load-stop', client });
   }
 
-  /** Advances time until the condition holds. Returns null, or a violation if that takes longer than `RECOVERY_LIMIT`. */
+  /**
+   * Advances time until the condition holds, and returns null. On a timeout, it returns `message` followed by the reason.
+   * Callers pass an empty `message` to get only that suffix.
+   */
   async settle(
     message: string,
     condition: () => boolean,
@@ -362,10 +365,10 @@ function isRegionCaughtUp(world: World, region: RegionId): boolean {
 /** Checks that the Regions cover the key space exactly once. Describes the first gap or overlap, or returns null. */
 export function tilingProblem(regions: readonly Region[]): StormViolation | null {
   const sorted = regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
-  let at: string | null = '';
+  let nextStartKey: string | null = '';
   for (const { id, startKey, endKey } of sorted) {
-    if (at !== startKey) return `Region ${id} begins where no other one ends`;
-    at = endKey === '' ? null : endKey;
+    if (nextStartKey !== startKey) return `Region ${id} begins where no other one ends`;
+    nextStartKey = endKey === '' ? null : endKey;
   }
-  return at === null ? null : 'nobody owns the end of the key space';
+  return nextStartKey === null ? null : 'nobody owns the end of the key space';
 }

@@ -77,13 +77,13 @@ export function groupsOf(command: Command): string[] {
 export function simplerCommands(command: Command): Command[] {
   if (command.type === 'link') {
     const shares = ['lossPerMillion', 'duplicatePerMillion', 'reorderPerMillion'] as const;
-    const round = Math.round(command.latency / 100_000) * 100_000;
+    const roundedLatency = Math.round(command.latency / 100_000) * 100_000;
     return [
       ...shares.filter((share) => command[share] > 0).map((share) => ({ ...command, [share]: 0 })),
       ...shares
         .filter((share) => command[share] % 1_000_000 > 0)
         .map((share) => ({ ...command, [share]: 1_000_000 })),
-      ...(round === command.latency ? [] : [{ ...command, latency: round }]),
+      ...(roundedLatency === command.latency ? [] : [{ ...command, latency: roundedLatency }]),
     ];
   }
   if (command.type === 'partition') {
@@ -119,8 +119,7 @@ function withoutNode(command: Command, node: NodeId): Command {
   return { ...command, groups: command.groups.map((group) => group.filter((id) => id !== node)) };
 }
 
-/** Reassigns one client's command to another client. */
-function reassigned(command: Command, from: NodeId, to: NodeId): Command {
+function reassignedToClient(command: Command, from: NodeId, to: NodeId): Command {
   if ('client' in command && command.client === from) return { ...command, client: to };
   if ('node' in command && command.node === from) return { ...command, node: to };
   return withoutNode(command, from);
@@ -148,7 +147,7 @@ export function smallerClusters(recording: Recording): Recording[] {
     for (let successor = 1; successor < clients; successor++)
       found.push(
         variant({ ...cluster, clients: clients - 1 }, (command) =>
-          reassigned(command, `c${clients}`, `c${successor}`),
+          reassignedToClient(command, `c${clients}`, `c${successor}`),
         ),
       );
   }

@@ -75,17 +75,17 @@ export const violationDetector =
 /** Detects raw reads and writes whose results are not linearizable. */
 export const notLinearizable: HarmDetector = ({ base }) => {
   const operationHistory = new OperationHistory();
-  let ended = 0;
-  let due = 1;
+  let endedOperations = 0;
+  let nextCheckAtCount = 1;
   return {
     take(records) {
       operationHistory.observe(records);
-      for (const { event } of records) if (event.type === 'client/op-ended') ended += 1;
+      for (const { event } of records) if (event.type === 'client/op-ended') endedOperations += 1;
     },
     check(_conductor, isEnd) {
-      if (ended < due && !isEnd) return null;
+      if (endedOperations < nextCheckAtCount && !isEnd) return null;
       // Each check reads the whole operation history, so check less often as the history grows.
-      due = ended + 1 + Math.floor(ended / 8);
+      nextCheckAtCount = endedOperations + 1 + Math.floor(endedOperations / 8);
       const fromEmpty = base === undefined;
       const order = checkLinearizable(operationHistory.entries(), { fromEmpty });
       if (order.verdict !== 'violated') return null;
@@ -106,12 +106,12 @@ export const conditions =
       const found = lab.evaluate(text);
       return found.ok && isTrue(found.value);
     };
-    let due = 0;
+    let nextCheckAt = 0;
     return {
       take: (records) => lab.take(records),
       check(conductor, isEnd) {
-        if (conductor.now < due && !isEnd) return null;
-        due = conductor.now + CONDITION_EVERY;
+        if (conductor.now < nextCheckAt && !isEnd) return null;
+        nextCheckAt = conductor.now + CONDITION_EVERY;
         lab.attach(conductor);
         // Untranslated: only the command line uses conditions as the failure to preserve.
         return expressions.every(holds)

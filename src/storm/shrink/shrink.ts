@@ -76,8 +76,7 @@ class Shrinker {
   #isStopped = false;
   /** Whether a disabled rule causes the failure. If so, every shrunken version must also pass with that rule enabled. */
   #blamesRule = false;
-  /** The number of records in the best reproduction's run. */
-  #cost = Infinity;
+  #bestRecordCount = Infinity;
 
   constructor(
     reproduction: Reproduction,
@@ -126,7 +125,7 @@ class Shrinker {
 
   async #play(recording: Recording) {
     // An edit can set off a flood of messages, so runs much longer than the best one are cut off.
-    const trial = await tryRecording(recording, this.#target, 2 * this.#cost + 50_000);
+    const trial = await tryRecording(recording, this.#target, 2 * this.#bestRecordCount + 50_000);
     this.#done.runs += 1;
     this.#done.records += trial.records;
     if ((await this.#onProgress?.(this.#best, { ...this.#done })) === 'stop')
@@ -147,7 +146,7 @@ class Shrinker {
     if (reproduction === null) return false;
     if (this.#blamesRule && !(await this.#needsRuleOff(reproduction.recording))) return false;
     this.#best = reproduction;
-    this.#cost = records;
+    this.#bestRecordCount = records;
     return true;
   }
 
@@ -211,9 +210,9 @@ class Shrinker {
       const gone = below(rng, this.#size);
       const moved = Math.min(this.#size - 2, between(rng, Math.max(0, gone - 2), gone + 2));
       const by = between(rng, 0, 2 * NUDGE) - NUDGE;
-      const last = chance(rng, 500_000) ? moved : Infinity;
+      const lastMoved = chance(rng, 500_000) ? moved : Infinity;
       const rest = without(this.#current, (_, index) => index === gone);
-      const shaken = retimed(rest, (at, i) => (i >= moved && i <= last ? at + by : at));
+      const shaken = retimed(rest, (at, i) => (i >= moved && i <= lastMoved ? at + by : at));
       if (await this.#try(shaken)) left = PERTURBATIONS;
     }
   }

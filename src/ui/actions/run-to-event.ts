@@ -53,7 +53,7 @@ function kindWords(kinds: readonly EventCategory[]): string {
 const isSelected = (kinds: readonly EventCategory[], kind: EventCategory | null): boolean =>
   kind !== null && kinds.includes(kind);
 
-/** Goes to the next notable event. If it is already recorded, jumps to it; otherwise runs until it happens. */
+/** Goes to the next notable event. In the past (`looking`), it jumps to a recorded one if it can, instead of running. */
 export async function runToNext({ session, source }: Live): Promise<void> {
   const { kinds, running } = useRunUntil.getState();
   if (running !== null) return;
@@ -78,11 +78,11 @@ export async function runToNext({ session, source }: Live): Promise<void> {
 export function lookAtPrevious({ session, source }: Live): void {
   const { kinds } = useRunUntil.getState();
   const records = session.kept();
-  const shown = source.looking?.records ?? source.live.records;
-  const before = shown - 1 - (records[0]?.n ?? 0);
+  const shownRecordCount = source.looking?.records ?? source.live.records;
+  const shownIndex = shownRecordCount - 1 - (records[0]?.n ?? 0);
   // Skip events at the current instant, because they are already on screen.
   const found = records
-    .slice(0, Math.max(0, before))
+    .slice(0, Math.max(0, shownIndex))
     .findLast(({ at, event }) => at < source.shownAt() && isSelected(kinds, categoryOf(event)));
   if (found !== undefined) return source.lookBack.toRecord(found.n);
   showStatus('', t('There is no {kind} before this moment.', { kind: kindWords(kinds) }), true);

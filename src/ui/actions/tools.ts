@@ -36,10 +36,10 @@ export async function runLine(
   { keepsSelection = false, showsAnswer = false }: LineOptions = {},
 ): Promise<{ readonly consoleResult: ConsoleResult; readonly answer: RunAnswer }> {
   const closeSelection = selectionCloser();
-  const complete = logLine(session, line);
+  const completeLogEntry = logLine(session, line);
   const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
   const consoleResult = consoleResultOf(line, answer);
-  complete(answer, consoleResult.answer);
+  completeLogEntry(answer, consoleResult.answer);
   if (answer.ok && answer.kind === 'command' && !keepsSelection) closeSelection(answer.command);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) illustrate(answer.look);
   setViewer({ consoleResult });
@@ -51,15 +51,15 @@ export async function runLine(
 /** The maximum length of a console answer that is shown as a notice. Longer ones appear only in the command palette. */
 const NOTICE_LENGTH_MAX = 200;
 
-function needsNotice(answer: RunAnswer, said: ConsoleResult): boolean {
+function needsNotice(answer: RunAnswer, consoleResult: ConsoleResult): boolean {
   if (!answer.ok) return true;
   // The command has opened a figure whose caption already gives the answer, so a notice would be redundant.
   if (answer.kind === 'text' && answer.look?.type === 'figure' && isOnBench(routeNow()))
     return false;
   return (
     (answer.kind === 'text' || answer.kind === 'link') &&
-    lengthInLetters(said.answer) <= NOTICE_LENGTH_MAX &&
-    !said.answer.includes('\n')
+    lengthInLetters(consoleResult.answer) <= NOTICE_LENGTH_MAX &&
+    !consoleResult.answer.includes('\n')
   );
 }
 
@@ -70,7 +70,7 @@ async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer
   return hideSecretRule(line, answer, scene.live.source.world);
 }
 
-/** Opens the view that illustrates a console answer. */
+/** Opens the view that illustrates a console answer, as described by the answer's `look` field. */
 function illustrate(result: QueryResult): void {
   if (result.type === 'versions' && isOnBench(routeNow()))
     lookAtRows({ type: 'key', key: result.key });

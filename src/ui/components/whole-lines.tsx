@@ -21,14 +21,14 @@ const TALLEST_COVERED = 72;
 const MORE_HEIGHT = 16;
 
 /** The rectangles of the lines and unbreakable elements in `parent` that cross the height `y`. */
-function crossed(parent: Node, y: number): DOMRect[] {
+function rectsCrossing(parent: Node, y: number): DOMRect[] {
   const crosses = ({ top, bottom }: DOMRect): boolean => top < y - 1 && bottom > y + 1;
   return [...parent.childNodes].flatMap((child) => {
     if (child instanceof Element) {
       const box = child.getBoundingClientRect();
       if (child.matches(UNBREAKABLE)) return crosses(box) ? [box] : [];
       // An element with `display: contents` has no box of its own.
-      return crosses(box) || box.height === 0 ? crossed(child, y) : [];
+      return crosses(box) || box.height === 0 ? rectsCrossing(child, y) : [];
     }
     const range = document.createRange();
     range.selectNodeContents(child);
@@ -37,11 +37,11 @@ function crossed(parent: Node, y: number): DOMRect[] {
 }
 
 /** Moves `y` toward the middle of the box until it cuts through no line. It loops because clearing one line can cut another. */
-function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): number {
+function nearestClearY(box: HTMLElement, y: number, edge: 'top' | 'bottom'): number {
   const inward = edge === 'top' ? Math.min : Math.max;
   let clear = y;
   for (;;) {
-    const next = inward(clear, ...crossed(box, clear).map((line) => line[edge]));
+    const next = inward(clear, ...rectsCrossing(box, clear).map((line) => line[edge]));
     if (next === clear || Math.abs(next - y) > TALLEST_COVERED) return clear;
     clear = next;
   }
@@ -58,18 +58,18 @@ function markCovered(box: HTMLElement, isCovered: (rect: DOMRect) => boolean): v
 function turnPage(frame: HTMLElement, box: HTMLElement, event: MouseEvent): void {
   if (!frame.hasAttribute('data-more')) return;
   if (event.target instanceof Element && event.target.closest(CONTROLS)) return;
-  const shown = box.clientHeight - parseFloat(frame.style.getPropertyValue('--cut-below'));
+  const visibleHeight = box.clientHeight - parseFloat(frame.style.getPropertyValue('--cut-below'));
   const y = event.clientY - box.getBoundingClientRect().top;
-  if (y < shown || y > box.clientHeight) return;
+  if (y < visibleHeight || y > box.clientHeight) return;
   event.stopPropagation();
-  box.scrollBy({ top: shown - MORE_HEIGHT });
+  box.scrollBy({ top: visibleHeight - MORE_HEIGHT });
 }
 
 function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
   const { top, bottom } = box.getBoundingClientRect();
   const hasMore = box.scrollHeight - box.scrollTop - box.clientHeight > 1;
-  const above = box.scrollTop > 0 ? clearHeight(box, top, 'bottom') - top : 0;
-  const below = hasMore ? bottom - clearHeight(box, bottom - MORE_HEIGHT, 'top') : 0;
+  const above = box.scrollTop > 0 ? nearestClearY(box, top, 'bottom') - top : 0;
+  const below = hasMore ? bottom - nearestClearY(box, bottom - MORE_HEIGHT, 'top') : 0;
   const isCovered = (rect: DOMRect): boolean =>
     (rect.bottom > top && rect.bottom <= top + above + 1) ||
     (rect.top < bottom && rect.top >= bottom - below - 1);

@@ -124,12 +124,12 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
     rest.onKeyDown?.(event);
     if (event.defaultPrevented) return;
     // Reverse the vertical keys if the values run from top to bottom, so that Down moves the handle down.
-    const up = spot(values.at(-1) as Value).y > (home ?? spot(values[0] as Value)).y ? -1 : 1;
+    const upStep = spot(values.at(-1) as Value).y > (home ?? spot(values[0] as Value)).y ? -1 : 1;
     const step = {
-      ArrowUp: up,
-      ArrowDown: -up,
-      PageUp: up * pageStep,
-      PageDown: -up * pageStep,
+      ArrowUp: upStep,
+      ArrowDown: -upStep,
+      PageUp: upStep * pageStep,
+      PageDown: -upStep * pageStep,
       ...(isSlider && { ArrowRight: 1, ArrowLeft: -1, End: Infinity, Home: -Infinity }),
     }[event.key];
     const isPress = event.key === 'Enter' || event.key === ' ';

@@ -28,7 +28,7 @@ let start: SceneAnchor = {};
 /** Whether the parent page has identified itself as a slide deck. Until then, Loom handles the keys itself. */
 let hasDeck = false;
 /** Whether to show the lesson's first or last step, as the deck requested. It is kept until the lesson has loaded. */
-let entry: 'first' | 'last' | null = null;
+let requestedEnd: 'first' | 'last' | null = null;
 /** Whether a press has already started playback on a slide that shows a run instead of a lesson. */
 let hasPlayed = false;
 /** A key press that the deck forwarded before it received `ready`. It is handled once the deck has identified itself. */
@@ -80,7 +80,7 @@ function onMessage({ source, data }: MessageEvent<{ readonly loom?: unknown } | 
   if (message === 'first' || message === 'last') {
     hasDeck = true;
     hasPlayed = false;
-    entry = message;
+    requestedEnd = message;
     syncWithDeck();
     if (earlyPress !== null) onPress(earlyPress);
     earlyPress = null;
@@ -100,36 +100,37 @@ function isLoading(): boolean {
 function syncWithDeck(): void {
   const screen = steppedScreen();
   // Jump to the requested first or last step even while loading, so that the audience does not glimpse the ending.
-  if (screen !== null && entry !== null) {
-    screen.enter(entry);
-    entry = null;
+  if (screen !== null && requestedEnd !== null) {
+    screen.enter(requestedEnd);
+    requestedEnd = null;
   }
   if (isLoading()) return;
   postToDeck('taken');
   const state = useScene.getState();
   const { scene, phase } = state;
-  if (entry === null || scene === null) return;
+  if (requestedEnd === null || scene === null) return;
   if (phase === 'running') return nextStep();
-  const isThere = isAtEnd(state, entry === 'first' ? 'prev' : 'next', start);
-  const place = entry === 'first' ? start : { step: scene.script.length };
-  entry = null;
+  const isThere = isAtEnd(state, requestedEnd === 'first' ? 'prev' : 'next', start);
+  const place = requestedEnd === 'first' ? start : { step: scene.script.length };
+  requestedEnd = null;
   if (!isThere) playScene(scene, place).catch(reportFailure);
 }
 
+/** Replies `taken` if Loom handled the press, and otherwise returns the press to the deck, which changes the slide. */
 function onPress(direction: DeckDirection): void {
   if (!content || ('session' in content && hasFailed(content))) postToDeck(direction);
   else if (!isLoading()) postToDeck(handlePress(content, direction) ? 'taken' : direction);
 }
 
 /** Returns whether Loom handled the press. */
-function handlePress(live: Live | SteppedScreen, direction: DeckDirection): boolean {
+function handlePress(shownContent: Live | SteppedScreen, direction: DeckDirection): boolean {
   const state = useScene.getState();
   const { scene } = state;
   if (usePresentation.getState().black) toggleBlack();
-  else if ('take' in live) return live.take(direction);
-  else if (scene === null) return handleInRun(live, direction);
+  else if ('take' in shownContent) return shownContent.take(direction);
+  else if (scene === null) return handleInRun(shownContent, direction);
   else if (isAtEnd(state, direction, start)) return false;
-  else step(live, direction);
+  else step(shownContent, direction);
   return true;
 }
 

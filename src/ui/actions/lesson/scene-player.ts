@@ -1,5 +1,6 @@
 // Plays a scene (a lesson or challenge) step by step, and goes back by replaying it from the start. Only one operation
-// runs at a time, and asking for the next step meanwhile fast-forwards the current one.
+// runs at a time, and asking for the next step meanwhile fast-forwards the current one. The `phase` is `coming` while
+// replaying toward a step, `running` while a step plays, and `standing` between steps.
 
 import { must } from '../../../base/assert.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
@@ -61,13 +62,13 @@ export function openHandIn(scene: Scene, handIn: HandIn): void {
 
 /** Plays the scene on the current screen, up to one of its steps or questions. */
 export async function playScene(scene: Scene, place: SceneAnchor): Promise<void> {
-  const steps = stepsAt(scene, place);
-  const note = place.say === undefined ? null : { text: place.say, until: steps };
+  const stepCount = stepsAt(scene, place);
+  const note = place.say === undefined ? null : { text: place.say, until: stepCount };
   const state = {
     ...NO_SCENE,
     scene,
     note,
-    questionShownAt: place.question === undefined ? null : steps,
+    questionShownAt: place.question === undefined ? null : stepCount,
   };
   const { live, phase } = useScene.getState();
   // The editor replays one lesson repeatedly, so an idle thread is reused instead of starting a new one.
@@ -75,7 +76,7 @@ export async function playScene(scene: Scene, place: SceneAnchor): Promise<void>
   if (idle !== null) setScene({ ...state, live });
   const thread = idle ?? (await startThread((thread) => ({ ...state, live: liveOf(thread) })));
   if (thread === null) return;
-  thread.step = steps;
+  thread.step = stepCount;
   await enqueue(thread, async () => {
     thread.referee?.stop();
     const code = scene.challenge && (await import('../../state/lesson/watch-challenge.ts'));
@@ -83,7 +84,7 @@ export async function playScene(scene: Scene, place: SceneAnchor): Promise<void>
     if (thread === shownThread()) showReferee(thread.referee);
     // Show the question immediately, even if the previous step answered another question.
     thread.steppedBack = place.question !== undefined;
-    await playTo(thread, scene, steps);
+    await playTo(thread, scene, stepCount);
   });
 }
 
@@ -172,8 +173,8 @@ function markTouched(thread: Thread): void {
 }
 
 /** Plays the given number of steps from the start of the scene, as fast as possible. */
-async function playTo(thread: Thread, scene: Scene, steps: number): Promise<void> {
-  if (steps !== threadState(thread).steps.length) update(thread, { predicted: false });
+async function playTo(thread: Thread, scene: Scene, stepCount: number): Promise<void> {
+  if (stepCount !== threadState(thread).steps.length) update(thread, { predicted: false });
   update(thread, {
     scene,
     phase: 'coming',
@@ -185,14 +186,14 @@ async function playTo(thread: Thread, scene: Scene, steps: number): Promise<void
   setViewer({ consoleResult: null });
   // Freeze the picture until the cluster has reached the target step.
   setDrawn(thread, false);
-  const { run, done, failure } = await replayScene(thread, scene, steps);
+  const { run, done, failure } = await replayScene(thread, scene, stepCount);
   thread.run = run;
   await settleAt(thread, done, failure);
   setDrawn(thread, true);
 }
 
 /** Replays the given number of steps on the thread's cluster, without changing the page's scene state. */
-export async function replayScene(thread: Thread, scene: Scene, steps: number) {
+export async function replayScene(thread: Thread, scene: Scene, stepCount: number) {
   thread.source.lookBack.backToNow();
   const begun = await thread.worker.begin(scene);
   if (!begun.ok) throw new Error(begun.reason);
@@ -201,10 +202,10 @@ export async function replayScene(thread: Thread, scene: Scene, steps: number) {
   const run = new Run(scene, thread.worker.lab);
   const done: StepDone[] = [];
   let failure = await run.begin();
-  while (failure === null && run.done < steps) {
-    const answer = await run.next();
-    if (answer.ok) done.push(answer);
-    else failure = answer;
+  while (failure === null && run.done < stepCount) {
+    const result = await run.next();
+    if (result.ok) done.push(result);
+    else failure = result;
   }
   return { run, done, failure };
 }
@@ -239,6 +240,10 @@ export function takeAction(): void {
   if (actionAwaited(useScene.getState()) !== null) advance('you');
 }
 
+/**
+ * Handles “Next”. It first replays to undo the user's commands (`touched`), an alternative run (`world`) or a “Try it”
+ * experiment (`tried`). `predicted` means that the question is answered, but the step's action is still to come.
+ */
 function advance(actor: Actor): void {
   const { scene, handIn, phase, steps, touched, hasJustEnded, asking, world } = useScene.getState();
   const thread = shownThread();
@@ -279,12 +284,12 @@ export function playWorld(option: string): void {
     await playTo(thread, scene, last);
     update(thread, { steps, asking: false, world: { option, step: null }, phase: 'running' });
     thread.worker.pace = 'shown';
-    const shown = await runOf(thread).other(world);
+    const result = await runOf(thread).other(world);
     thread.clockAfterStep = await thread.worker.standing();
     update(thread, {
-      phase: shown.ok ? 'standing' : 'failed',
-      world: { option, step: shown.ok ? shown : null },
-      failure: shown.ok ? null : shown,
+      phase: result.ok ? 'standing' : 'failed',
+      world: { option, step: result.ok ? result : null },
+      failure: result.ok ? null : result,
     });
   });
 }
@@ -310,11 +315,11 @@ function play(thread: Thread, actor: Actor): void {
     thread.source.lookBack.backToNow();
     thread.worker.pace = 'shown';
     const { steps } = threadState(thread);
-    const answer = await runOf(thread).next();
+    const result = await runOf(thread).next();
     // A key press just as the step ends was meant for this step, not the next one.
     update(thread, { hasJustEnded: wallClock.now() - began > LONG_MS });
     postpone(PAUSE_MS, () => update(thread, { hasJustEnded: false }));
-    await settleAt(thread, answer.ok ? [...steps, answer] : steps, answer.ok ? null : answer);
+    await settleAt(thread, result.ok ? [...steps, result] : steps, result.ok ? null : result);
     // The step pauses time when it ends, but a user who acted in the meantime is still watching the effect.
     if (threadState(thread).touched) thread.worker.session.play();
   });

@@ -147,11 +147,11 @@ function close(thread: Thread): void {
 
 /** Closes a paused worker if there are too many. Submissions and unmodified lessons go first, since they lose nothing. */
 function evictThread(): void {
-  const paused = [...threads.values()];
+  const pausedThreads = [...threads.values()];
   const holdsWork = ({ paused: { touched, handIn }, referee }: Thread): boolean =>
     handIn === null && (touched || referee?.hasActions() === true);
-  const spare = paused.find((thread) => !holdsWork(thread)) ?? paused[0];
-  if (paused.length > PAUSED_MAX && spare !== undefined) close(spare);
+  const toEvict = pausedThreads.find((thread) => !holdsWork(thread)) ?? pausedThreads[0];
+  if (pausedThreads.length > PAUSED_MAX && toEvict !== undefined) close(toEvict);
 }
 
 /**

@@ -100,8 +100,8 @@ function showView(live: Live, name: DemoView, keys: readonly Bytes[]): string | 
   else setMode({ present: false });
   if (pins !== 'in-use') pin(keys);
   // Let the page pick the view if this demo view pins keys, or uses plain cards and has no `topic`.
-  const chosen = pins !== undefined || (isPlain && topic === undefined) ? null : view;
-  setViewer({ view: chosen, demoView: name });
+  const forcedView = pins !== undefined || (isPlain && topic === undefined) ? null : view;
+  setViewer({ view: forcedView, demoView: name });
   stopFollowing = pins === 'in-use' ? followTransactions(live) : null;
   return null;
 }
@@ -111,18 +111,18 @@ const pin = (keys: readonly Bytes[]): void => setViewer({ pinned: [...new Set(ke
 /** Pins the keys that transactions write or lock, until the script moves on to something else. */
 function followTransactions({ session, source }: Live): () => void {
   const alreadyPinned = useViewer.getState().pinned;
-  let shown: readonly Bytes[] = [];
+  let pinnedKeys: readonly Bytes[] = [];
   return session.onRecords({
     reset: () => undefined,
     records(batch) {
       // `source` subscribed to records before this listener did, so its state already includes this batch.
       const used = keysInUse(source.live);
-      const before = shown;
-      if (used.length === 0 && shown.length > 0 && batch.some(isUnrelated)) shown = [];
-      if (used.some((key) => !shown.includes(key)))
-        shown = [...new Set([...used, ...shown])].slice(0, PINS_MAX);
+      const before = pinnedKeys;
+      if (used.length === 0 && pinnedKeys.length > 0 && batch.some(isUnrelated)) pinnedKeys = [];
+      if (used.some((key) => !pinnedKeys.includes(key)))
+        pinnedKeys = [...new Set([...used, ...pinnedKeys])].slice(0, PINS_MAX);
       // Keep any keys that the page pinned itself, such as the bank's.
-      if (alreadyPinned.length === 0 && shown.join() !== before.join()) pin(shown);
+      if (alreadyPinned.length === 0 && pinnedKeys.join() !== before.join()) pin(pinnedKeys);
     },
   });
 }

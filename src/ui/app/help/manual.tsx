@@ -213,7 +213,6 @@ const linkToCorrecting = (words: ReactNode): ReactNode => (
   </a>
 );
 
-/** Says what works offline and which version of Loom this is. */
 function Footer() {
   const works = useOffline((offline) => offline.works);
   return (

@@ -50,7 +50,7 @@ function useOutcome(entry: CommandLogEntry): string | null {
   return outcome;
 }
 
-/** Collects the command's consequences while the entry is on screen. The entry keeps them after its journal is gone. */
+/** Collects the command's consequences into `entry.caused` while it is on screen, so that they outlive the journal. */
 function useConsequences(entry: CommandLogEntry): void {
   const { session, source } = useLive();
   const { id, history, caused } = entry;
@@ -138,11 +138,11 @@ function AnswerBody({ entry, onFill }: Props): ReactNode {
 function CommandEffects({ entry, answer }: { entry: CommandLogEntry; answer: Issued }): ReactNode {
   const summary = useSummary(entry);
   const { commandLine = null, lines = NO_LINES } = entry.caused ?? {};
-  const hasOwnLine = answer.op === null && commandLine !== null;
-  const narrated = useLinesForScene(hasOwnLine ? [commandLine, ...lines] : lines);
+  const describesCommand = answer.op === null && commandLine !== null;
+  const narrated = useLinesForScene(describesCommand ? [commandLine, ...lines] : lines);
   return (
     <>
-      {!hasOwnLine && <p className="palette-result">{summary}</p>}
+      {!describesCommand && <p className="palette-result">{summary}</p>}
       {narrated.map((line) => (
         <p key={lineKey(line)} className="palette-result">
           <time>{clock(line.at)}</time> {lineText(line)}

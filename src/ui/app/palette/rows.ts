@@ -169,10 +169,10 @@ function matchesFor(query: PaletteQuery): Matches {
   const hasVerb = world !== null && verbIn(text.slice(0, cursor).replace(/\S*$/, '')) !== null;
   const actions = likeliestFirst(query);
   const read = world && readLine(text, namesOf(world));
-  const typed = read && lineRow(text, read, actions);
+  const typedRow = read && lineRow(text, read, actions);
   const ban = world && whyForbidden(world, { line: text });
-  const line = typed && ban !== null ? { ...typed, note: ban } : typed;
-  const reference = isPlainlyLine(text, world) ? null : library;
+  const line = typedRow && ban !== null ? { ...typedRow, note: ban } : typedRow;
+  const libraryToSearch = isPlainlyLine(text, world) ? null : library;
   return {
     line,
     read,
@@ -180,8 +180,8 @@ function matchesFor(query: PaletteQuery): Matches {
       ({ action }) => action.id !== line?.action?.id,
     ),
     words: hasVerb && !isSearch ? completionRows(text, cursor, world) : [],
-    lessons: reference?.searchLessons(text) ?? [],
-    sections: reference?.searchManual?.(text) ?? [],
+    lessons: libraryToSearch?.searchLessons(text) ?? [],
+    sections: libraryToSearch?.searchManual?.(text) ?? [],
   };
 }
 
@@ -209,6 +209,7 @@ function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null 
   if (read?.ok === true && read.action.type !== 'nothing') return line;
   const verb = verbIn(text);
   if (read?.ok === false && verb !== null) {
+    // The line has a known verb but does not parse. An empty error range means that something is still missing.
     if (verb.words.length === 0) return action && completesVerb(action, verb) ? action : line;
     if (read.from === read.to || (words.length > 0 && !text.endsWith(' '))) return line;
     if (looksLikeLine(text)) return lessons[0]?.fit === 'name' ? (lesson ?? line) : line;
@@ -266,14 +267,14 @@ export function listingFor(query: PaletteQuery): Listing {
   const corrections = text.includes('{') ? [] : correctionRows(query, read);
   const doRows = hasLine ? [line, ...corrections, ...actionRows] : actionRows;
   const doSection = section('do', t('Do'), doRows, isSearch ? 2 : 5);
-  const lessons = (areCases: boolean): PaletteRow[] =>
+  const lessonRows = (areCases: boolean): PaletteRow[] =>
     matches.lessons.flatMap(({ item }) =>
       (item.kind === 'schedule') === areCases ? lessonRow(item) : [],
     );
   // Give the “Classic cases” their own section, or lessons that match the same term would push them out of sight.
   const learn = [
-    section('learn', t('Learn'), lessons(false), isSearch ? 6 : 2),
-    section('cases', t('Classic cases'), lessons(true), isSearch ? 6 : 2),
+    section('learn', t('Learn'), lessonRows(false), isSearch ? 6 : 2),
+    section('cases', t('Classic cases'), lessonRows(true), isSearch ? 6 : 2),
   ];
   const manual = matches.sections.map(({ item }) => manualRow(item));
   const lookUp = section('look-up', t('Look up'), manual, 2);

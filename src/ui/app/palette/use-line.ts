@@ -75,6 +75,7 @@ function takeAction({ live, isSearch }: PaletteContext, action: Action, keepOpen
   // Do nothing for an unavailable action, because its row already explains why.
   if (action.unavailable !== undefined) return;
   const run = (): void => action.run(live);
+  // The search field is not on the workbench, so pass a cluster action on as `chosen`, for `runPending` to run there.
   if (isSearch && [courseAction(), ...pageActions()].every(({ id }) => id !== action.id))
     return usePalette.setState({ opened: { text: '', chosen: { run } } });
   if (!keepOpen) closePalette();
