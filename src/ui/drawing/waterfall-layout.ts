@@ -113,18 +113,18 @@ export function placeMarks(
   domain: Domain,
   width: number,
 ): PlacedMark[] {
-  const place = scaleOf(domain);
-  const ends: number[] = Array.from({ length: LANES_MAX }, () => -Infinity);
+  const scale = scaleOf(domain);
+  const laneEnds: number[] = Array.from({ length: LANES_MAX }, () => -Infinity);
   return marks
     .filter(({ at }) => at >= domain[0] && at <= domain[1])
     .toSorted((a, b) => a.at - b.at)
     .map((mark) => {
-      const length = textWidth(mark.label, 12, true);
-      const offset = { before: -length - SIDE_GAP, after: SIDE_GAP, centered: -length / 2 };
-      const ideal = place(mark.at) * width + offset[mark.side ?? 'centered'];
-      const left = Math.max(0, Math.min(ideal, width - length));
-      const lane = ends.findIndex((end) => end + LABEL_GAP <= left);
-      if (lane >= 0) ends[lane] = left + length;
+      const labelWidth = textWidth(mark.label, 12, true);
+      const offset = { before: -labelWidth - SIDE_GAP, after: SIDE_GAP, centered: -labelWidth / 2 };
+      const ideal = scale(mark.at) * width + offset[mark.side ?? 'centered'];
+      const left = Math.max(0, Math.min(ideal, width - labelWidth));
+      const lane = laneEnds.findIndex((end) => end + LABEL_GAP <= left);
+      if (lane >= 0) laneEnds[lane] = left + labelWidth;
       return { ...mark, left, lane: lane < 0 ? null : lane };
     });
 }

@@ -105,19 +105,19 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
   const tabStop = withId(focused) ?? withId(selected) ?? rows[0];
   const scale = scaleOf(domain);
   const ticks = ticksOf(domain, zero, width);
-  const placed = placeMarks(marks, domain, width);
-  const lanes = Math.max(0, ...placed.map(({ lane }) => (lane ?? 0) + 1));
+  const placedMarks = placeMarks(marks, domain, width);
+  const lanes = Math.max(0, ...placedMarks.map(({ lane }) => (lane ?? 0) + 1));
   useLayoutEffect(() => {
     if (selected === null) return;
     tree.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [selected]);
 
-  const fold = ({ id }: WaterfallRow<S>, isUnfolded: boolean): void =>
+  const setOpen = ({ id }: WaterfallRow<S>, isUnfolded: boolean): void =>
     setToggled({ ...toggled, [id]: isUnfolded });
   /** Choosing a row expands it, and choosing it again collapses it. */
   const choose = (row: WaterfallRow<S>): void => {
     const isAgain = row.id === selected || props.onSelect === undefined;
-    if (row.isUnfolded !== undefined) fold(row, !(isAgain && row.isUnfolded));
+    if (row.isUnfolded !== undefined) setOpen(row, !(isAgain && row.isUnfolded));
     props.onSelect?.(row.span, row.id);
   };
   const onKey = (event: KeyboardEvent, row: WaterfallRow<S>, i: number): void => {
@@ -128,9 +128,9 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
       Home: () => focus(0),
       End: () => focus(rows.length - 1),
       ArrowRight: () =>
-        row.isUnfolded === false ? fold(row, true) : row.isUnfolded && focus(i + 1),
+        row.isUnfolded === false ? setOpen(row, true) : row.isUnfolded && focus(i + 1),
       ArrowLeft: () =>
-        row.isUnfolded ? fold(row, false) : focus(rows.findIndex(({ id }) => id === row.parent)),
+        row.isUnfolded ? setOpen(row, false) : focus(rows.findIndex(({ id }) => id === row.parent)),
       Enter: () => choose(row),
       ' ': () => choose(row),
     }[event.key];
@@ -150,7 +150,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
               {time}
             </span>
           ))}
-          {placed.map(({ at, label: words, tone, left, lane }, i) => (
+          {placedMarks.map(({ at, label: words, tone, left, lane }, i) => (
             <b
               key={i}
               className={lane === null ? 'unseen' : undefined}
@@ -184,7 +184,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
               onKeyDown={(event) => onKey(event, row, i)}
               onClick={({ target }) =>
                 row.isUnfolded !== undefined && (target as Element).closest('.waterfall-arrow')
-                  ? fold(row, !row.isUnfolded)
+                  ? setOpen(row, !row.isUnfolded)
                   : choose(row)
               }
             >
@@ -208,7 +208,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
               <i key={at} style={{ left: percent(scale(at)) }} />
             ))}
             {props.Playhead && <props.Playhead domain={domain} />}
-            {placed.map(({ at, tone }, i) => (
+            {placedMarks.map(({ at, tone }, i) => (
               <i key={`mark${i}`} data-tone={tone} style={{ left: percent(scale(at)) }} />
             ))}
           </div>

@@ -40,7 +40,7 @@ export function parseRoute(address: string): Route {
   return { ...screen, ...layersOf(query, screen) };
 }
 
-/** The route for a URL whose fragment encodes content such as a scene, or else null. It overrides the query's screen. */
+/** Parses a link whose fragment holds content (`#s=` a scene, `#m=` a run, and so on). It overrides the query. */
 function linkedScreen(search: string, link: string): Route | null {
   const query = new URLSearchParams(search);
   const handIn = pairsOf(search).filter((pair) => HAND_IN_PARAMETERS.has(nameOf(pair)));
@@ -149,14 +149,14 @@ function placeOf(query: URLSearchParams): SceneAnchor {
 
 function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
   const kind = routeKindOf(screen);
-  const number = (name: string, form: RegExp): number | undefined => {
-    const digits = form.exec(query.get(name) ?? '')?.[1];
+  const number = (name: string, pattern: RegExp): number | undefined => {
+    const digits = pattern.exec(query.get(name) ?? '')?.[1];
     return digits === undefined ? undefined : Number(digits);
   };
   const isOn = (name: string): true | undefined => (query.get(name) ?? '0') !== '0' || undefined;
   const op = number('trace', /^op-(\d{1,15})$/);
-  const name = /^txn-(.{1,80})$/.exec(query.get('trace') ?? '')?.[1];
-  const txn = name === undefined ? undefined : ({ type: 'transaction', name } as const);
+  const txnName = /^txn-(.{1,80})$/.exec(query.get('trace') ?? '')?.[1];
+  const txn = txnName === undefined ? undefined : ({ type: 'transaction', name: txnName } as const);
   const trace = op === undefined ? txn : ({ type: 'operation', op } as const);
   const [, rule, at] = /^([\w/:-]{1,80})@(\d{1,15})$/.exec(query.get('what-if') ?? '') ?? [];
   const whatIf = rule === undefined ? number('what-if', /^(\d{1,15})$/) : { rule, at: Number(at) };

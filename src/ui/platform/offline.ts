@@ -62,11 +62,11 @@ async function cacheFiles(isCached: Promise<boolean>): Promise<void> {
   }
   try {
     // Stop if the server now has another build, because importing its files would start a second Loom in this page.
-    const parts = await ownFiles();
-    if (parts === null) return;
-    if (!isSecureContext) await download(parts.filter(isPageScript));
+    const files = await ownFiles();
+    if (files === null) return;
+    if (!isSecureContext) await download(files.filter(isPageScript));
     await delay;
-    await loadRest(parts);
+    await loadRest(files);
     useOffline.setState({ works: 'until-reload' });
   } catch {
     // The network was lost before everything loaded. The next page load tries again.

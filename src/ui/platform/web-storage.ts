@@ -44,7 +44,6 @@ export function writeText(area: StorageArea, key: string, text: string): boolean
   }
 }
 
-/** Returns undefined if the text is not JSON. */
 export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -81,7 +80,6 @@ export function canStore(): boolean {
   return isWritten;
 }
 
-/** A localStorage key and its value. */
 export interface LocalItem {
   readonly key: string;
   readonly text: string;

@@ -101,9 +101,9 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
       )}
       {groups.map((group, i) => {
         const { id, heading, place } = group[0]?.action ?? {};
-        const isTitled =
+        const showsHeading =
           place !== 'page' && !group.some(isMoreMenu) && (title === undefined || groups.length > 1);
-        const label = isTitled ? heading : undefined;
+        const label = showsHeading ? heading : undefined;
         // A heading is enough of a separator, except between two lists of check marks.
         const hasSeparator =
           i > 0 &&

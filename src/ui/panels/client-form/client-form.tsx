@@ -68,12 +68,13 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   const update = (change: Partial<FormValues>): void =>
     useFormValues.setState({ cluster, draft, filled: { ...filled, ...change } });
   const { verb, words, path } = filled;
+  // Other controls can ask the form to take the focus (`isWanted`), switch verbs, or prefill a key and value (`pair`).
   const { isWanted, verb: wantedVerb, pair } = useFormRequest();
   useEffect(() => {
     if (wantedVerb === undefined) return;
     useFormRequest.setState({ verb: undefined });
-    const given = pair && { key: fieldText(pair.key), value: fieldText(pair.value) };
-    update({ verb: wantedVerb, words: { ...words, ...given } });
+    const prefilled = pair && { key: fieldText(pair.key), value: fieldText(pair.value) };
+    update({ verb: wantedVerb, words: { ...words, ...prefilled } });
   });
   useEffect(() => {
     if (!isWanted) return undefined;
@@ -110,13 +111,13 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   };
   const choose = (chosen: FormVerb): void => {
     // Switch to an existing key for a stale read, because the default key has no old versions yet.
-    const isNew = isStaleRead(chosen) && words['key'] === DEFAULTS.key;
-    update({ verb: chosen, words: isNew ? { ...words, key: DEFAULTS.payer } : words });
+    const needsExistingKey = isStaleRead(chosen) && words['key'] === DEFAULTS.key;
+    update({ verb: chosen, words: needsExistingKey ? { ...words, key: DEFAULTS.payer } : words });
   };
   const stores = useStores();
   const clients = useModel(clientsOf);
-  const all = allowedOps();
-  if (all.length === 0) return null;
+  const offeredOps = allowedOps();
+  if (offeredOps.length === 0) return null;
   return (
     <form
       ref={form}
@@ -127,10 +128,10 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       <Choice
         label={t('Operation')}
         value={verb}
-        options={all.map((each) => [each.verb, each.verb, each.means])}
+        options={offeredOps.map((each) => [each.verb, each.verb, each.means])}
         onChoose={choose}
       />
-      {all
+      {offeredOps
         .find((each) => each.verb === verb)
         ?.fields.map(({ name, label, example = ' ' }) => (
           <label key={name} className="field client-field">

@@ -40,7 +40,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
   const regions = useLiveModel(regionsOf);
   const lines = useLinesForScene(useAllLines());
   const shown = useMemo(() => filtered(lines, filter), [lines, filter]);
-  const names = columns.map((node) => (
+  const nodeButtons = columns.map((node) => (
     <button
       key={node}
       type="button"
@@ -67,12 +67,12 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
       <LogFilters filter={filter} onFilter={setFilter} regions={regions} shown={shown.length} />
       {phone ? (
         <div className="log-nodes" role="group" aria-label={t('Which node')}>
-          {names}
+          {nodeButtons}
         </div>
       ) : (
         <div className="log-columns" style={{ gridTemplateColumns: templateOf(columns) }}>
           <span>{t('time')}</span>
-          <span className="log-names">{names}</span>
+          <span className="log-names">{nodeButtons}</span>
           <span className="log-words ellipsis">{t('what happens')}</span>
         </div>
       )}
@@ -88,12 +88,12 @@ interface RowsProps {
   readonly columns: readonly NodeId[];
 }
 
-/** Tracks the visible rows, the active row, and its causes and effects. */
-function useRows(lines: readonly ListLine[], row: number) {
+/** Tracks the visible rows and the active one. `trace(line)` puts that line's cause and effects in `highlight`. */
+function useRows(lines: readonly ListLine[], minRowHeight: number) {
   const { source } = useLive();
   const past = usePastView();
   const [active, setActive] = useState<string | null>(null);
-  const view = useRowWindow<HTMLDivElement>(lines.length, { row, anchor: 'newest' });
+  const view = useRowWindow<HTMLDivElement>(lines.length, { row: minRowHeight, anchor: 'newest' });
   const { highlight, trace } = useLinks(source);
   const { from, to } = view;
   const rows = lines.slice(from, to).map((line, i) => {
@@ -146,7 +146,7 @@ function Rows({ lines, columns }: RowsProps) {
     key === null || key === undefined ? -1 : lines.findLastIndex((line) => lineKey(line) === key);
   const index = indexOf(active);
 
-  const show = (at: number) => {
+  const activateRow = (at: number) => {
     const line = lines[at];
     if (line === undefined) return;
     setActive(lineKey(line));
@@ -165,9 +165,9 @@ function Rows({ lines, columns }: RowsProps) {
     const page = Math.max(1, Math.floor(height / rowHeight) - 1);
     const line = lines[index];
     const to = targetIndex(event.key, index < 0 ? lines.length : index, page, lines.length);
-    if (to !== null) show(to);
-    else if (event.key === 'ArrowLeft') show(indexOf(highlight.cause));
-    else if (event.key === 'ArrowRight') show(indexOf([...highlight.effects][0]));
+    if (to !== null) activateRow(to);
+    else if (event.key === 'ArrowLeft') activateRow(indexOf(highlight.cause));
+    else if (event.key === 'ArrowRight') activateRow(indexOf([...highlight.effects][0]));
     else if (event.key === 'Enter' && line !== undefined) go(line);
     else return;
     event.preventDefault();

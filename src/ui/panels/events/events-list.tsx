@@ -133,26 +133,26 @@ interface RowsProps {
 
 function Rows({ lines, chosen, onChoose }: RowsProps) {
   const { violations, playing } = useSessionState();
-  const witnesses = useMemo(
+  const witnessRecords = useMemo(
     () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
     [violations],
   );
   const [limit, setLimit] = useState(INITIAL_LINES);
-  const listed = Math.min(limit, lines.length);
-  const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listed, WINDOW);
+  const listedCount = Math.min(limit, lines.length);
+  const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listedCount, WINDOW);
   // While time runs, rows below the visible area would needlessly render twelve times a second. Replace them with empty
   // space of the same height.
-  const drawn = playing && top === 0 ? to : listed;
-  const shown = lines.slice(-drawn).toReversed();
+  const drawnCount = playing && top === 0 ? to : listedCount;
+  const shown = lines.slice(-drawnCount).toReversed();
   const [slots] = useState(() => new Slots());
   const keys = shown.map(lineKey);
-  const rows = slots.keysFor(keys);
+  const recycledKeys = slots.keysFor(keys);
   const many = useManyRegions();
   return (
     <WholeLines
       ref={box}
       className="job-body event-rows"
-      style={{ '--left-out': (listed - drawn) * WINDOW.row } as CSSProperties}
+      style={{ '--left-out': (listedCount - drawnCount) * WINDOW.row } as CSSProperties}
       onScroll={({ currentTarget: list }) => {
         const below = list.scrollHeight - list.scrollTop - list.clientHeight;
         onScroll();
@@ -163,12 +163,12 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
       <ol aria-label={t('Newest first')}>
         {shown.map((line, i) => (
           <EventRow
-            key={rows[i]}
+            key={recycledKeys[i]}
             line={line}
             many={many}
             onChoose={onChoose}
             chosen={keys[i] === chosen}
-            witness={witnesses.some((n) => line.n <= n && n <= line.lastN)}
+            witness={witnessRecords.some((n) => line.n <= n && n <= line.lastN)}
           />
         ))}
       </ol>

@@ -37,7 +37,7 @@ export const LinkSquares = memo(function LinkSquares() {
     selection?.type === 'link' &&
     ((selection.from === from && selection.to === to) ||
       (selection.both === true && selection.from === to && selection.to === from));
-  const chosen = rows.flat().find(isSelected) ?? tabStop;
+  const describedSquare = rows.flat().find(isSelected) ?? tabStop;
   const editLink = ({ from, to }: LinkSquare, anchor: Element): void =>
     openAt(live, { what: 'link', target: { type: 'link', from, to, both: false } }, anchor);
   const move = (event: KeyboardEvent) => {
@@ -79,7 +79,7 @@ export const LinkSquares = memo(function LinkSquares() {
                 square={square}
                 place={`${i}-${j}`}
                 isTabStop={square === tabStop}
-                isChosen={square === chosen}
+                isChosen={square === describedSquare}
                 isSelected={isSelected(square)}
                 drag={drag}
                 onFocus={() => setPlace([i, j])}
@@ -88,13 +88,13 @@ export const LinkSquares = memo(function LinkSquares() {
           </div>
         ))}
       </div>
-      {chosen !== undefined && chosen.state !== 'self' && (
+      {describedSquare !== undefined && describedSquare.state !== 'self' && (
         <p className="link-words">
-          <span>{squareWords(chosen, false)}</span>
+          <span>{squareWords(describedSquare, false)}</span>
           <Button
             look="small"
             aria-haspopup="dialog"
-            onClick={({ currentTarget }) => editLink(chosen, currentTarget)}
+            onClick={({ currentTarget }) => editLink(describedSquare, currentTarget)}
           >
             {t('Change…')}
           </Button>
@@ -144,8 +144,8 @@ function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
   const crossed = useRef(new Map<string, LinkSquare>());
   const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
   const cross = ({ target }: { target: EventTarget | null }): void => {
-    const way = target instanceof Element && target.closest('[data-way]')?.getAttribute('data-way');
-    const square = squares.find((each) => directionId(each) === way);
+    const id = target instanceof Element && target.closest('[data-way]')?.getAttribute('data-way');
+    const square = squares.find((each) => directionId(each) === id);
     if (square !== undefined) crossed.current.set(directionId(square), square);
     if (wasDrag()) setMarked(new Set(crossed.current.keys()));
   };
@@ -158,8 +158,8 @@ function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
     },
     onMove: cross,
     onRelease() {
-      const open = [...crossed.current.values()].filter(({ state }) => state !== 'cut');
-      const cuts = open.map(({ from, to }) => ({ type: 'cut', from, to }) as const);
+      const uncut = [...crossed.current.values()].filter(({ state }) => state !== 'cut');
+      const cuts = uncut.map(({ from, to }) => ({ type: 'cut', from, to }) as const);
       if (wasDrag()) issueAll(live, cuts);
     },
     onEnd: () => setMarked(new Set()),

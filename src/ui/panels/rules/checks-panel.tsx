@@ -137,11 +137,11 @@ function Violation({ objection }: { readonly objection: ProvenViolation }) {
   );
 }
 
-const brokenOf = (world: World): readonly string[] => world.broken;
+const disabledRulesOf = (world: World): readonly string[] => world.broken;
 
 function SwitchedOff() {
   const live = useLive();
-  const off = useModel(brokenOf);
+  const off = useModel(disabledRulesOf);
   const isSecret = useScene(isCaseOpen);
   if (off.length === 0) return null;
   return (
@@ -263,9 +263,9 @@ const setBreaking = (isBreaking: boolean): void => useRuleTools.setState({ isBre
 /** The menu that switches a protocol rule off on every node, so that the user can see why the rule exists. */
 function BreakMenu() {
   const session = useSession();
-  const off = useModel(brokenOf);
+  const off = useModel(disabledRulesOf);
   // Hide the check marks in an unsolved incident case study, because they would reveal which rule is disabled.
-  const broken = useScene(isCaseOpen) ? [] : off;
+  const ticked = useScene(isCaseOpen) ? [] : off;
   const open = useRuleTools(({ isBreaking }) => isBreaking);
   const offered = mutations().filter(([rule]) => adviceLimit()?.rules.includes(rule) ?? true);
   if (offered.length === 0) return null;
@@ -285,12 +285,12 @@ function BreakMenu() {
         <DropdownMenu.CheckboxItem
           key={rule}
           className="menu-item break-item"
-          checked={broken.includes(rule)}
-          onSelect={() => void act(session, { type: 'mutate', rule, on: !broken.includes(rule) })}
+          checked={ticked.includes(rule)}
+          onSelect={() => void act(session, { type: 'mutate', rule, on: !ticked.includes(rule) })}
         >
           <span className="break-name">{brokenName(rule)}</span>
           <span>{words}</span>
-          {broken.includes(rule) && <span className="menu-aside">{t('off')}</span>}
+          {ticked.includes(rule) && <span className="menu-aside">{t('off')}</span>}
         </DropdownMenu.CheckboxItem>
       ))}
     </Menu>

@@ -35,6 +35,7 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
     const code = must(RULE_CODE[decision.rule], `the code of ${decision.rule}`);
     return ruleModel(queryAt(live, live.source.live, live.source.liveAt()), code, decision);
   }, [live, decision]);
+  // `change` says how the rule was altered, if it was. `ran` is the expression that ran, and `usual` the normal one.
   const { change, ran, usual, note, finding, meanings, peers, declared } = model;
   const words = statesRule ? model.reason : model.words;
   const heading = useRef<HTMLHeadingElement>(null);

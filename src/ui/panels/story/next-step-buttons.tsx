@@ -46,7 +46,7 @@ export function useSuggestion(): Action | undefined {
   return useActions(listSuggestion)[0];
 }
 
-const leaveFigure = (live: Live): void =>
+const closeDiagram = (live: Live): void =>
   setViewer({ view: openedByClusterTab(live), region: null });
 
 interface Props {
@@ -68,13 +68,14 @@ function Links({ isFigure }: Props): ReactNode {
     (world, now) => headlineLinks(world, narration(world, now, broken)),
     [broken, narratorVersion],
   );
-  const isSteps = useView() === 'steps';
+  const isTransactionsTab = useView() === 'steps';
   const hasJumpedBack = useRef(false);
-  // One button both opens and closes the diagram, so that it keeps the focus.
+  // One button both opens and closes the diagram (`figure`), so that it keeps the focus. If opening it jumped to a
+  // past time (`figure.at`), closing it returns to the present.
   const toggle = (): void => {
     if (hasJumpedBack.current && isFigure) live.source.lookBack.backToNow();
     hasJumpedBack.current = !isFigure && figure !== null && figure.at !== null;
-    if (isFigure || figure === null) return leaveFigure(live);
+    if (isFigure || figure === null) return closeDiagram(live);
     setViewer({ view: figure.name, ...(region !== null && { region }) });
     if (figure.at !== null) live.source.lookBack.to(figure.at);
   };
@@ -85,12 +86,12 @@ function Links({ isFigure }: Props): ReactNode {
           {t('Why?')}
         </Button>
       )}
-      {isSteps && why?.type === 'operation' && (
+      {isTransactionsTab && why?.type === 'operation' && (
         <Loading isSmall>
           <RuleLink about={why} />
         </Loading>
       )}
-      {!isSteps && (isFigure || figure !== null) && (
+      {!isTransactionsTab && (isFigure || figure !== null) && (
         <Button look="text" onClick={toggle}>
           {isFigure ? t('Back to the cluster') : figure?.label}
         </Button>
@@ -127,7 +128,7 @@ function SuggestionButton({ isFigure }: Props): ReactNode {
       onClick={({ detail }) => {
         if (detail > 1) return;
         // Close the diagram first, because it illustrates the previous headline and may not show this action.
-        if (isFigure) leaveFigure(live);
+        if (isFigure) closeDiagram(live);
         void step.run(live);
       }}
     >

@@ -34,6 +34,7 @@ function useStory(claims = NO_CLAIMS): StoryRow[] {
   );
 }
 
+/** Only the rows for the user's actions have any `own` commands. */
 const newestUserRow = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 

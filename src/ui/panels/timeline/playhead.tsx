@@ -63,10 +63,10 @@ const overlapsAny = (discs: readonly Extent[], x: number, radius: number): boole
 
 export function NowMark({ x, layout, rows, discs }: Markers & { readonly x: number }) {
   const label = useRef<SVGTextElement>(null);
-  useFrameAndLayout((shown) => {
-    const taken = [...discs, extentAround(layout.x(shown), 9)];
-    const after = Math.max(...taken.map(({ to }) => to)) + 13;
-    const labelX = overlapsAny(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
+  useFrameAndLayout((playheadAt) => {
+    const taken = [...discs, extentAround(layout.x(playheadAt), 9)];
+    const firstFreeX = Math.max(...taken.map(({ to }) => to)) + 13;
+    const labelX = overlapsAny(taken, x, 13) ? Math.min(firstFreeX, layout.right + 2) : x;
     setChanged(label.current, 'x', labelX.toFixed(0));
     setChanged(label.current, 'visibility', overlapsAny(taken, labelX, 12) ? 'hidden' : 'visible');
   });

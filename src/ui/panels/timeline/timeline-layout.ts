@@ -55,18 +55,19 @@ export function layoutTimeline(
 ): TimelineLayout {
   const { from, to, squeezedFrom } = window;
   const right = width - rightMargin;
-  const bend = left + (right - left) * UNSQUEEZED;
+  // A window may compress time from `squeezedFrom` on, so that an earlier interval and the present both fit.
+  const squeezeX = left + (right - left) * UNSQUEEZED;
   const scale =
     squeezedFrom === undefined
       ? scaleLinear([from, to], [left, right])
-      : scaleLinear([from, squeezedFrom, to], [left, bend, right]);
+      : scaleLinear([from, squeezedFrom, to], [left, squeezeX, right]);
   const tickCount = Math.max(3, (right - left) / PIXELS_PER_TICK);
   const regular = niceTicks(from, squeezedFrom ?? to, tickCount);
   const squeezed =
     squeezedFrom === undefined
       ? []
       : niceTicks(squeezedFrom, to, 2)
-          .filter((tick) => scale(tick) > bend + TICK_WIDTH)
+          .filter((tick) => scale(tick) > squeezeX + TICK_WIDTH)
           .slice(-1);
   const ticks = [...regular, ...squeezed]
     .filter((tick) => tick % (SECOND / 10) === 0)
@@ -124,12 +125,12 @@ export function placeTexts(
 ) {
   const taken = [...obstacles, ...requests.map(({ x }) => extentAround(x, GAP - 2))];
   const placer = new Placer(boxOver(bounds), taken.map(boxOver));
-  const leading = (leads ? requests.toReversed() : []).flatMap(
+  const placedOnRight = (leads ? requests.toReversed() : []).flatMap(
     ({ key, x, width }) =>
       placer.place([{ key, width, height: 1 }], beside(boxOver(extentAround(x, 0)), 'right')) ?? [],
   );
   return requests.toReversed().flatMap(({ key, x, width }) => {
-    const placed = leading.find((each) => each.key === key);
+    const placed = placedOnRight.find((each) => each.key === key);
     if (placed !== undefined) return placed;
     // Widen the anchor to include any obstacle on top of the mark, so that the label is placed beside both.
     const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);

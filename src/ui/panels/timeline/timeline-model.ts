@@ -68,7 +68,7 @@ export function timelineModel(world: World, layout: TimelineLayout, scope: Timel
   };
 }
 
-/** Lists the splits and merges, which are drawn with the same tick. */
+/** Lists the splits and merges, which share a tick. A split `made` a new Region. A merge has no `border` key. */
 function splitsAndMerges({ timeline }: World, only: RegionId | null) {
   const splits = timeline.splits
     .filter(({ region, made }) => only === null || region === only || made === only)
@@ -134,23 +134,25 @@ export function markAt(model: TimelineModel, layout: TimelineLayout, at: Micros)
 
 /** A band for each successive leader, and for each leaderless period in between. */
 function leaderBandsOf(world: World, region: RegionId, showsTerms: boolean): LeaderBand[] {
-  const led = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
+  const ledTerms = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
   const bands: LeaderBand[] = [];
   // Start at the split that created the Region, so that the time before it does not count as leaderless.
   const createdAt = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
   let end: Micros = createdAt;
-  led.forEach(({ term, leader, leaderFrom, leaderTo }, i) => {
+  ledTerms.forEach(({ term, leader, leaderFrom, leaderTo }, i) => {
     const from = Math.max(leaderFrom ?? 0, end);
     if (from > end) bands.push(leaderlessBand(end, from, i === 0));
-    const next = led[i + 1]?.leaderFrom ?? null;
+    const next = ledTerms[i + 1]?.leaderFrom ?? null;
     const to = leaderTo ?? next;
+    // The band ends when its leader stops leading or the next one is elected, whichever is first. Null means ongoing.
     const until = to === null ? null : Math.max(from, next === null ? to : Math.min(to, next));
     const store = nodeName(leader ?? '');
     const texts = showsTerms ? [t('{store}, term {term}', { store, term }), store] : [store];
     bands.push({ key: `term:${term}`, from, to: until, kind: 'led', texts });
     end = until ?? Number.POSITIVE_INFINITY;
   });
-  if (end !== Number.POSITIVE_INFINITY) bands.push(leaderlessBand(end, null, led.length === 0));
+  if (end !== Number.POSITIVE_INFINITY)
+    bands.push(leaderlessBand(end, null, ledTerms.length === 0));
   return bands;
 }
 

@@ -88,6 +88,7 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
     // Ignore presses on the row labels and values at the left, which are not part of the time axis.
     else if (xOf(event) >= layout.left - EDGE) scrub(event);
   };
+  // While the user drags near an edge, scroll the window, which a drag freezes so that it stops following the present.
   useFrame(() => {
     const x = dragX.current;
     if (x === null) return;
@@ -145,7 +146,7 @@ function Handle({ layout }: { layout: TimelineLayout }) {
   const { lookBack } = source;
   const ref = useRef<HTMLDivElement>(null);
   const past = usePastView();
-  const live = useLiveModel(liveTenths);
+  const liveSeconds = useLiveModel(liveTenths);
   useFrameAndLayout((now) => {
     const left = px(layout.x(now));
     // Skip the write if nothing changed, because reading a style is cheaper than having the browser parse it again.
@@ -156,7 +157,7 @@ function Handle({ layout }: { layout: TimelineLayout }) {
     event.preventDefault();
     event.stopPropagation();
   };
-  const shown = past === null ? live : tenths(past.at);
+  const shown = past === null ? liveSeconds : tenths(past.at);
   const ago = past === null ? 0 : source.liveAt() - past.at;
   return (
     <div
@@ -166,11 +167,11 @@ function Handle({ layout }: { layout: TimelineLayout }) {
       tabIndex={0}
       aria-label={t('Playhead')}
       aria-valuemin={tenths(lookBack.begins())}
-      aria-valuemax={live}
+      aria-valuemax={liveSeconds}
       aria-valuenow={shown}
       aria-valuetext={
         past === null
-          ? t('{time} seconds, now', { time: live })
+          ? t('{time} seconds, now', { time: liveSeconds })
           : t('{time} seconds, {ago} ago', { time: shortClock(past.at), ago: duration(ago) })
       }
       onKeyDown={onKeyDown}

@@ -45,18 +45,19 @@ const MARGINS = {
 
 export const TimelineView = memo(function TimelineView(props: TimelineViewProps) {
   const { width, height, phone } = props;
-  const keys = usePinned();
-  const chosen = useViewer(({ selection }) =>
-    selection?.type === 'transaction' && keys.length === 0 ? selection.startTs : null,
+  const pins = usePinned();
+  const selectedTs = useViewer(({ selection }) =>
+    selection?.type === 'transaction' && pins.length === 0 ? selection.startTs : null,
   );
-  const txns = useLiveModel((world, now) => timelineTxns(world, now, chosen), [chosen]);
-  const showsWrites = keys.length === 0 && txns === null;
+  const txns = useLiveModel((world, now) => timelineTxns(world, now, selectedTs), [selectedTs]);
+  // The rows show the pinned keys (bank accounts) if there are any, or else `txns`, or else the leaders and writes.
+  const showsWrites = pins.length === 0 && txns === null;
   const margins = phone ? MARGINS.phone : MARGINS.desktop;
   const left = showsWrites ? margins.left : margins.leftOfNames;
   const rightMargin = margins.right;
   const watchedSpan = useScene(({ watched }) => watched?.span ?? Infinity);
   const usualSpan = txns?.span ?? Math.min(watchedSpan, defaultSpan(width - left - rightMargin));
-  const window = useTimelineWindow(keys.length === 0 ? usualSpan : PINNED_SPAN, showsWrites, phone);
+  const window = useTimelineWindow(pins.length === 0 ? usualSpan : PINNED_SPAN, showsWrites, phone);
   const layout = useMemo(
     () => layoutTimeline(window, { width, left, rightMargin }),
     [window, width, left, rightMargin],
@@ -71,17 +72,17 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
   );
   const frame = { layout, rows };
   const markers = useMarkers(frame, phone);
-  const explained = markers.marks?.op ?? null;
+  const explainedOp = markers.marks?.op ?? null;
   const writes = useLiveModel(
-    (world, now) => (showsWrites ? writesModel(world, now, layout, explained) : null),
-    [showsWrites, layout, explained],
+    (world, now) => (showsWrites ? writesModel(world, now, layout, explainedOp) : null),
+    [showsWrites, layout, explainedOp],
   );
-  const pinned = useLiveModel(
-    (world, now) => (keys.length === 0 ? null : pinnedTimeline(world, keys, window, now)),
-    [keys, window],
+  const pinnedRows = useLiveModel(
+    (world, now) => (pins.length === 0 ? null : pinnedTimeline(world, pins, window, now)),
+    [pins, window],
   );
-  const commit = txns?.txns.find(({ startTs }) => startTs === chosen);
-  const more = pinned?.words ?? commitWords(commit);
+  const selectedTxn = txns?.txns.find(({ startTs }) => startTs === selectedTs);
+  const extraLabels = pinnedRows?.words ?? commitWords(selectedTxn);
   const part = { model, ...frame };
   return (
     <>
@@ -92,9 +93,9 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
         aria-label={timelineDescription(model)}
       >
         <Patterns prefix="timeline" />
-        {pinned !== null && (
+        {pinnedRows !== null && (
           <PinnedBands
-            timeline={pinned}
+            timeline={pinnedRows}
             layout={layout}
             top={rows.band}
             height={rows.foot - rows.band}
@@ -108,16 +109,16 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
         {markers.now !== null && <NowMark x={markers.now} {...markers} />}
       </svg>
       <TimelineScrub model={model} layout={layout} />
-      <Labels {...part} more={more} obstacles={markers.obstacles} size={phone ? 12 : 13} />
+      <Labels {...part} more={extraLabels} obstacles={markers.obstacles} size={phone ? 12 : 13} />
       {writes !== null && (
-        <WritesRow model={writes} explained={explained} phone={phone} {...frame} />
+        <WritesRow model={writes} explained={explainedOp} phone={phone} {...frame} />
       )}
       {txns !== null && <TxnRows txns={txns.txns} {...frame} />}
       <svg className="timeline-above" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-        {commit !== undefined && commit.committedAt !== null && (
+        {selectedTxn !== undefined && selectedTxn.committedAt !== null && (
           <path
             className="commit-line"
-            d={`M${layout.x(commit.committedAt)} ${rows.marks}V${rows.foot}`}
+            d={`M${layout.x(selectedTxn.committedAt)} ${rows.marks}V${rows.foot}`}
           />
         )}
         <Playhead {...markers} />

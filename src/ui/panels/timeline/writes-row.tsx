@@ -47,7 +47,7 @@ export function WritesRow(props: RowProps) {
   const row = boxOver({ from: layout.left, to: layout.right });
   const barBoxes = bars.map((bar) => boxOf(bar, layout));
   const placer = new Placer(row, barBoxes);
-  const place = problemBar && placeQuestion(problemBar, placer, row, props);
+  const questionBox = problemBar && placeQuestion(problemBar, placer, row, props);
   return (
     <>
       <div
@@ -70,7 +70,7 @@ export function WritesRow(props: RowProps) {
             layout={layout}
             isCurrent={bar === current}
             isExplained={bar.op === explained}
-            isCovered={place !== undefined && overlaps(place, boxOf(bar, layout))}
+            isCovered={questionBox !== undefined && overlaps(questionBox, boxOf(bar, layout))}
           />
         ))}
       </div>
@@ -83,7 +83,7 @@ export function WritesRow(props: RowProps) {
           {words}
         </span>
       ))}
-      {problemBar && place && <Question bar={problemBar} place={place} {...props} />}
+      {problemBar && questionBox && <Question bar={problemBar} place={questionBox} {...props} />}
     </>
   );
 }
@@ -132,12 +132,12 @@ function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
   const line = useRef<HTMLElement>(null);
   const time = useRef<HTMLElement>(null);
   const from = layout.x(bar.startedAt);
-  const drawn = useRef<readonly unknown[]>([]);
+  const lastInputs = useRef<readonly unknown[]>([]);
   useFrameAndLayout(() => {
     const end = bar.endedAt ?? live.source.liveAt();
-    const state = [end, layout, bar, isCovered];
-    if (state.every((each, i) => each === drawn.current[i])) return;
-    drawn.current = state;
+    const inputs = [end, layout, bar, isCovered];
+    if (inputs.every((each, i) => each === lastInputs.current[i])) return;
+    lastInputs.current = inputs;
     const width = Math.max(2, layout.x(end) - from);
     const took = `${shortClock(Math.max(0, end - bar.startedAt))}\u00a0s`;
     const [lineText, timeText] = wordsIn(bar.lanes > 2 || isCovered ? 0 : width, bar.line, took);

@@ -148,7 +148,7 @@ function Steps({ brief }: { readonly brief: WhySummary }) {
   );
 }
 
-/** Offers to replay the run without the command that was the root cause, if there is one. */
+/** Offers to replay the run without the command (`given`) that was the root cause, if there is one. */
 function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: WhySummary }) {
   const session = useSession();
   const scene = useScene();

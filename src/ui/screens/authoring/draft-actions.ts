@@ -65,7 +65,7 @@ export function playToCursor(view: EditorView): void {
 
 /** Adds a question to the step at `index` as a single undoable edit, and shows it in the preview. */
 export function addQuestion(view: EditorView, index: number, suggestion: QuestionSuggestion): void {
-  const earlier = draftStatusOf(view).scene?.script.slice(0, index) ?? [];
+  const earlierSteps = draftStatusOf(view).scene?.script.slice(0, index) ?? [];
   const changes = addSuggestion(view.state.doc.toString(), index, suggestion);
   if (changes === null)
     return notify(
@@ -73,14 +73,15 @@ export function addQuestion(view: EditorView, index: number, suggestion: Questio
         'Loom could not add the question to this text. Replace any curly quotes with straight ones, or shorten the lesson.',
       ),
     );
-  const reworded = (suggestion.earlier ?? []).flatMap(({ wording }) => Object.keys(wording));
-  const { from } = changes[reworded.length] ?? { from: 0 };
+  // `changes` first rewords earlier steps that could give the answer away. The cursor goes to the edit after those.
+  const rewordedFields = (suggestion.earlier ?? []).flatMap(({ wording }) => Object.keys(wording));
+  const { from } = changes[rewordedFields.length] ?? { from: 0 };
   view.dispatch({
     changes,
     annotations: isolateHistory.of('full'),
     ...centered(view.state.changes(changes).mapPos(from, 1)),
   });
-  previewDraft(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
+  previewDraft(view, { question: earlierSteps.filter(({ ask }) => ask !== null).length + 1 });
 }
 
 /** Presents the draft in its own browser history entry, so that a reload keeps the position. */
@@ -89,15 +90,15 @@ export function present(view: EditorView): void {
   if (scene === null || phase === 'fails') return askToFix(view);
   // The editor's notices are not meant for the audience.
   closeNotice(TOPIC);
-  const editor = useNavigation.getState();
+  const editorNavigation = useNavigation.getState();
   // Drop the lesson's challenge, which presentation mode cannot show.
   openScene({ ...storeScene(scene), challenge: null });
   startPresenting();
-  const presentation = useNavigation.getState().visit;
+  const presentationVisit = useNavigation.getState().visit;
   const stop = useNavigation.subscribe(({ route, visit }) => {
-    if (visit === presentation && route.present === true) return;
+    if (visit === presentationVisit && route.present === true) return;
     stop();
-    if (visit === presentation) revisit(editor);
+    if (visit === presentationVisit) revisit(editorNavigation);
   });
 }
 

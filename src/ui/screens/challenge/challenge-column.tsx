@@ -38,7 +38,6 @@ export function ChallengeColumn({ scene, challenge }: Props) {
   const solved = attempt !== null && attempt.solvedAt !== null;
   const failed = attempt?.failed ?? null;
   const session = useSession();
-  // Start the simulation automatically when an attempt begins.
   const steps = useScene((state) => state.steps);
   useEffect(() => {
     if (!started.has(steps) && !solved) session.play();

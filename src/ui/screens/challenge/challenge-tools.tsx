@@ -45,17 +45,17 @@ function requestsOf(world: World, _now: Micros, region: RegionId): readonly Clie
     ({ startedAt }) => perspectiveAt(useScene.getState(), startedAt).actor === 'you',
   );
   const stored = recentWrites(world, region, SUGGESTED_KEYS.length);
-  const last = puts.at(-1) ?? stored.at(-1);
+  const lastWrite = puts.at(-1) ?? stored.at(-1);
   const known = new Set([...stored, ...puts].map(({ key }) => key));
-  const next = SUGGESTED_KEYS.find((name) => !known.has(name)) ?? 'ann';
+  const unusedKey = SUGGESTED_KEYS.find((name) => !known.has(name)) ?? 'ann';
   return clients.map((client) => {
     // With two clients, both use the same key so that they conflict.
     const alone = clients.length === 1;
-    const key = alone ? next : (last?.key ?? 'ann');
-    const value = alone ? '30' : `${Number(last?.value ?? 0) + 100}`;
+    const key = alone ? unusedKey : (lastWrite?.key ?? 'ann');
+    const value = alone ? '30' : `${Number(lastWrite?.value ?? 0) + 100}`;
     const write = { type: 'put', key, value } as const;
     const read = alone ? (firstUserPut?.key ?? null) : key;
-    return { client, alone, write, read, last: last?.key };
+    return { client, alone, write, read, last: lastWrite?.key };
   });
 }
 
@@ -285,9 +285,9 @@ export function Budget({ most }: { most: number | null }) {
 
 /** Shows the safety checks' verdict. It turns green only for a win, because a safe cluster may be far from the goal. */
 export function RefereeChip() {
-  const first = useAttempt((state) => state.attempt?.broken[0]);
+  const broken = useAttempt((state) => state.attempt?.broken[0]);
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
-  const isSafe = first === undefined && !failed;
+  const isSafe = broken === undefined && !failed;
   // Report writes lost in an unsafe recovery separately. They were acknowledged, but the safety checks allow the loss.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
   const safeWords = hasLost
@@ -301,7 +301,7 @@ export function RefereeChip() {
   const verdict = failed ? t('this attempt failed') : status;
   const isNeutral = isSafe && (hasLost || !isSolved);
   const { source } = useLive();
-  const found = useSessionState().violations.find(({ violation }) => violation.name === first);
+  const found = useSessionState().violations.find(({ violation }) => violation.name === broken);
   return (
     <p
       className="referee"
@@ -311,7 +311,7 @@ export function RefereeChip() {
     >
       {!isNeutral && <Icon name={isSafe ? 'check' : 'close'} />}
       {t('Referee: {verdict}', {
-        verdict: first === undefined ? verdict : violationHeading(first),
+        verdict: broken === undefined ? verdict : violationHeading(broken),
       })}
       {found !== undefined && (
         <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>

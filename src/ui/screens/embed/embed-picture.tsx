@@ -39,7 +39,7 @@ export function EmbedPicture(): ReactNode {
   const hasMany = useManyRegions();
   const chosenView = useView();
   const isPast = useIsPast();
-  // The list of calls is too large for an embed, so show the cluster instead.
+  // The list of calls is too large for an embed, so show the whole cluster (`weave`) or its one Region (`ring`).
   const view = chosenView === 'calls' ? (hasMany ? 'weave' : 'ring') : chosenView;
   const scale = useFittingScale(ref, size, `${view} ${step}`);
   const maxWidth = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;

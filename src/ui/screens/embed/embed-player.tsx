@@ -42,6 +42,7 @@ function showFraction(live: Live, parts: readonly ReplayPart[], fraction: number
 /** The slider's latest position, in steps. It may change while the lesson is still seeking to an earlier one. */
 let seekTarget = 0;
 
+/** Seeks within the current step if the lesson is between steps (`standing`). Otherwise, loads the step first. */
 function seek(live: Live, position: number): void {
   seekTarget = position;
   const { steps, phase } = useScene.getState();
@@ -51,14 +52,15 @@ function seek(live: Live, position: number): void {
   else backTo(step, () => useScene.getState().failure === null && seek(live, seekTarget));
 }
 
+/** Toggles the replay if the past is shown. In the present, it pauses, resumes, or advances or restarts the lesson. */
 function playOrPause(live: Live): void {
   const { session, source } = live;
   const state = useScene.getState();
-  const from = source.lookBack.targetAt;
+  const pastAt = source.lookBack.targetAt;
   if (source.looking?.replaying) return source.lookBack.toggleReplay();
-  if (from !== null) {
+  if (pastAt !== null) {
     const segment = segmentOf(live);
-    return source.lookBack.replay({ from, to: segment.to, parts: [segment] });
+    return source.lookBack.replay({ from: pastAt, to: segment.to, parts: [segment] });
   }
   if (session.state().playing) return session.stop();
   if (isOffScript(state) || state.phase === 'running') return session.play();

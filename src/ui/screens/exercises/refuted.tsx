@@ -54,8 +54,8 @@ export function Refuted(props: Refutation & { attempt: ExerciseAttempt }) {
   const { exercise } = attempt;
   const { story: reproduction } = verdict;
   const live = useLive();
-  const deciding = steps.findLastIndex(({ decision }) => decision !== null);
-  const stop = deciding < 0 ? steps.length - 1 : deciding;
+  const decisionStep = steps.findLastIndex(({ decision }) => decision !== null);
+  const stop = decisionStep < 0 ? steps.length - 1 : decisionStep;
   const { at, playing, show, toggle } = usePlayer(stop);
   useEffect(() => listenToSpace(toggle));
   const head = useRef<HTMLHeadingElement>(null);
@@ -67,16 +67,16 @@ export function Refuted(props: Refutation & { attempt: ExerciseAttempt }) {
   }, [playing]);
   const step = steps[at];
   const decision = step?.decision ?? undefined;
-  const shown = [decision, step?.refusal].flatMap((each) => each ?? []);
-  const answerSentence = ({ node, said }: (typeof shown)[number]): ReactNode => {
+  const evaluations = [decision, step?.refusal].flatMap((each) => each ?? []);
+  const answerSentence = ({ node, said }: (typeof evaluations)[number]): ReactNode => {
     const answer = <YesOrNo answer={said} />;
-    return shown.length > 1
+    return evaluations.length > 1
       ? sentence('On {store} it said {answer}.', { store: nodeName(node), answer })
       : sentence('Your rule said {answer}.', { answer });
   };
   const exchange = (
     <Exchange picture={exercise.picture} answer={decision?.said ?? null}>
-      {shown.map((each) => (
+      {evaluations.map((each) => (
         <RuleEvaluation
           key={each.node}
           rule={rule}
@@ -179,7 +179,7 @@ interface RowsProps {
 function Rows({ exercise, step: { rows, text, judged }, decision, children }: RowsProps) {
   const sender = rows.find(({ id }) => id === decision?.from && id !== decision.node);
   const hasDecider = rows.some(({ id }) => id === decision?.node);
-  const factsOf = (row: ReproRow): string[] => {
+  const factNamesOf = (row: ReproRow): string[] => {
     const names = exercise.facts.map(({ name }) => name);
     const isSenderFact = (name: string): boolean =>
       sender !== undefined && SENDER_FACTS.includes(name);
@@ -202,7 +202,7 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
           <ReproductionRow
             row={row}
             facts={facts}
-            names={factsOf(row)}
+            names={factNamesOf(row)}
             judged={row.id === decision?.node ? judged : null}
             small={row !== sender && row.id !== decision?.node && (hasDecider || rows.length > 3)}
             hasDecider={hasDecider}

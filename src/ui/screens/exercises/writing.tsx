@@ -133,14 +133,14 @@ function Editor({ attempt, viewRef }: { attempt: ExerciseAttempt; viewRef: View 
   }, [exercise, viewRef]);
   const mistake =
     compiled.ok || work.text.trim() === '' ? '' : mistakeWords(compiled.problem.mistake);
-  const [settled, setSettled] = useState(mistake);
-  useEffect(() => postpone(TYPING_PAUSE_MS, () => setSettled(mistake)), [mistake]);
+  const [settledMistake, setSettledMistake] = useState(mistake);
+  useEffect(() => postpone(TYPING_PAUSE_MS, () => setSettledMistake(mistake)), [mistake]);
   return (
     <div>
       <h2 id={PROMPT_ID}>{exercise.prompt}</h2>
       <div className="rule-editor" ref={container} data-wrong={mistake !== '' || undefined} />
       <p id={MISTAKE_ID} className="rule-mistake" aria-live="polite">
-        <Ticked>{mistake === settled ? mistake : ''}</Ticked>
+        <Ticked>{mistake === settledMistake ? mistake : ''}</Ticked>
       </p>
     </div>
   );

@@ -110,13 +110,14 @@ export function GuessChart(props: Props): ReactNode {
       : t('about {value}', { value: measureWords(measure, guessed) });
   };
 
-  // Sets each column to the height at which the drag crossed it, so that the guess follows the drawn curve.
+  // Sets each column to the height at which the drag crossed it, so that the guess follows the drawn curve. The nearest
+  // column also follows the pointer, unless the drag has already crossed it and moved away.
   const draw = (pointer: ChartPoint, stroke: Stroke): void => {
     const { last, crossed } = stroke;
     const yAt = scaleLinear([last.x, pointer.x], [last.y, pointer.y]);
-    const passed = columns.filter(({ x }) => (x - last.x) * (x - pointer.x) <= 0);
-    const changes = new Map(passed.map(({ index, x }) => [index, guessAt(axes, yAt(x))]));
-    for (const { index } of passed) crossed.add(index);
+    const justCrossed = columns.filter(({ x }) => (x - last.x) * (x - pointer.x) <= 0);
+    const changes = new Map(justCrossed.map(({ index, x }) => [index, guessAt(axes, yAt(x))]));
+    for (const { index } of justCrossed) crossed.add(index);
     const nearest = least(columns, ({ x }) => Math.abs(x - pointer.x));
     if (
       nearest !== undefined &&

@@ -70,7 +70,6 @@ stored.use.subscribe((contents) => useAssignments.setState(listOf(contents)));
 export const assignmentNamed = (id: string): Assignment | undefined =>
   useAssignments.getState().all.find((each) => each.id === id);
 
-/** Finds the stored assignment with the same id and revision. */
 export const storedRevision = (assignment: Assignment): Assignment | undefined =>
   stored.use.getState().entries.find(({ name }) => name === storageNameOf(assignment))?.value;
 

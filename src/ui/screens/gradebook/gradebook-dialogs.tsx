@@ -42,6 +42,7 @@ function titleOf(book: Gradebook, opened: GradeDialog): string {
   if (opened.kind === 'platform') return t('Save for my platform');
   if (opened.kind === 'class')
     return t('How the class answered “{task}”', { task: taskTitle(opened.task) });
+  // `unknown` is set if the sender's name is not on the roster, or matches several students.
   const { name, unknown } = opened.row;
   const student = unknown === null ? book.roster.labelOf(name) : name;
   return opened.kind === 'row' ? student : `${student} · ${taskTitle(opened.cell.task)}`;

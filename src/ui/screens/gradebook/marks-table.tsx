@@ -59,6 +59,7 @@ interface MarkProps {
 }
 
 function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
+  // `best` is the student's best submission for the task, and `same` lists other students with an identical run.
   const { best, same, reviewItem, task } = cell;
   const state = isFlagged(cell) ? 'flagged' : cellStatus(cell);
   const isPending = useBusy() && best === null;
@@ -164,8 +165,8 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
     .map(([kind, title]) => ({ title: title(), items: tasks.filter((task) => task.kind === kind) }))
     .filter(({ items }) => items.length > 0);
   const ordered = groups.flatMap(({ items }) => items);
-  const order = ordered.map((task) => tasks.indexOf(task));
-  const cellsOf = (row: GradeRow) => order.flatMap((i) => row.cells[i] ?? []);
+  const taskIndexes = ordered.map((task) => tasks.indexOf(task));
+  const cellsOf = (row: GradeRow) => taskIndexes.flatMap((i) => row.cells[i] ?? []);
   const rows = book.rows.slice(0, rowLimit);
   const more = book.rows.length > rowLimit && (
     <Button onClick={() => setRowLimit(rowLimit + ROWS_AT_ONCE)}>{t('Show more students')}</Button>
@@ -257,7 +258,6 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
 
 type RowProps = Pick<MarkProps, 'book' | 'row'> & { readonly cells: readonly GradeCell[] };
 
-/** Lists a student's results, with one task on each line. */
 export const CellList = ({ book, row, cells }: RowProps): ReactNode =>
   cells.map((cell) => (
     <p key={keyOf(cell.task)}>
@@ -296,16 +296,16 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
         <th scope="row">{t('Solved')}</th>
         {ordered.map((task) => {
           const at = tasks.indexOf(task);
-          const { length } = book.rows
+          const { length: solvedCount } = book.rows
             .flatMap(({ cells }) => cells[at] ?? [])
             .filter((cell) => cellStatus(cell) === 'solved');
           return (
             <td key={keyOf(task)} data-gap={startsGroup(task)}>
               {sentence('{count} of {all}', {
-                count: <strong>{length}</strong>,
+                count: <strong>{solvedCount}</strong>,
                 all: book.rows.length,
               })}
-              <ShareBar part={length} of={book.rows.length} />
+              <ShareBar part={solvedCount} of={book.rows.length} />
             </td>
           );
         })}

@@ -52,11 +52,10 @@ export function RosterForm() {
   const guess = guessWords(text, table);
   const rows = table?.students ?? readRoster(text);
   const people = rows.filter((row) => !isSummary(row));
-  const questions = rows
+  const summaryRowNotes = rows
     .filter(isSummary)
     .map(({ name }) => rowNoteWords({ kind: 'summary', name }, String));
   const change = (next: string): void => {
-    // Reset the chosen columns if the headings have changed.
     if (headingsOf(next) !== headingsOf(text)) setChosen({});
     setText(next);
   };
@@ -96,7 +95,7 @@ export function RosterForm() {
           table?.isGuess === false ? columnWords(table) : null,
           table && leftOutWords(table),
           repeatWords(rows),
-          ...questions,
+          ...summaryRowNotes,
           people.length === 0
             ? t('Without a roster, the class is everybody who hands in.')
             : t('{count, plural, one {# student} other {# students}}:', { count: people.length }),

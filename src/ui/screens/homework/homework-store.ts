@@ -84,11 +84,11 @@ let lms: Lms | null = null;
 /** Sheets that the browser refused to store, by storage key. They are kept in memory until this tab closes. */
 const unstored = new Map<string, ScoreSheet>();
 
-const sheetKey = (assignment: Assignment, by: string): string =>
-  `sheet.${storageNameOf(assignment)}.${nameKey(by)}`;
+const sheetKey = (assignment: Assignment, student: string): string =>
+  `sheet.${storageNameOf(assignment)}.${nameKey(student)}`;
 
-function savedSheet(assignment: Assignment, by: string): ScoreSheet | null {
-  const key = sheetKey(assignment, by);
+function savedSheet(assignment: Assignment, student: string): ScoreSheet | null {
+  const key = sheetKey(assignment, student);
   const sheet = unstored.get(key) ?? readSheet(readLocal('localStorage', key));
   return sheet && fittedSheet(assignment, sheet);
 }
@@ -97,9 +97,9 @@ function savedSheet(assignment: Assignment, by: string): ScoreSheet | null {
  * Returns the student's most recent worksheet in this browser. One from an older revision still matters, because it holds
  * runs that are too large for the LMS to store.
  */
-function latestSheet(assignment: Assignment, by: string): ScoreSheet | null {
+function latestSheet(assignment: Assignment, student: string): ScoreSheet | null {
   for (let revision = revisionNumber(assignment); revision > 0; revision--) {
-    const sheet = savedSheet({ ...assignment, revision }, by);
+    const sheet = savedSheet({ ...assignment, revision }, student);
     if (sheet !== null) return sheet;
   }
   return null;
@@ -134,7 +134,6 @@ export const namesWithWork = (assignment: Assignment): string[] =>
     .map(({ by }) => by)
     .toSorted();
 
-/** Decodes an assignment and opens it. */
 export function loadHomework(body: string): Done {
   if (useHomework.getState().body === body && body !== '') return { ok: true };
   const read = readAssignmentBody(body, LIBRARY);
@@ -143,10 +142,10 @@ export function loadHomework(body: string): Done {
   useHomework.setState({ assignment, body, sheet: null });
   noteAssignment(assignment, body);
   if (isPackaged()) connectToLms(assignment);
-  const before = assignments.use
+  const lastJoined = assignments.use
     .getState()
     .entries.find(({ name }) => name === storageNameOf(assignment));
-  if (lms === null) signInAs(before?.value.by ?? '');
+  if (lms === null) signInAs(lastJoined?.value.by ?? '');
   return { ok: true };
 }
 

@@ -140,7 +140,7 @@ function questionsIn(scene: Scene): Promise<readonly PlayedQuestion[]> {
   return questions;
 }
 
-/** The answers on the worksheet, if some of them have not earned credit yet. */
+/** The saved answers, if some have not earned credit yet. `standings` holds each task's `[reached, total]` progress. */
 function uncreditedAnswers(task: LessonTask) {
   const { assignment, sheet } = useHomework.getState();
   const work = sheet?.work.tasks[keyOf(task)];
@@ -158,9 +158,10 @@ function gradeAnswers(task: LessonTask): void {
   const grade = (questions: readonly PlayedQuestion[]): void => {
     const latest = uncreditedAnswers(task);
     if (latest === null) return;
-    const key = earlierKeyOf(latest.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
-    const credited = creditedAnswers(latest.assignment, task, key, latest.work.answers);
-    if (credited > latest.reached) saveWork(task, latest.work, [credited, key.length]);
+    const answerKey =
+      earlierKeyOf(latest.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
+    const credited = creditedAnswers(latest.assignment, task, answerKey, latest.work.answers);
+    if (credited > latest.reached) saveWork(task, latest.work, [credited, answerKey.length]);
   };
   // If the worker fails, clear the cache so that the next answer or visit retries. Answers already revealed on screen
   // still count.
@@ -188,27 +189,28 @@ function watchRule(task: RuleTask, name: string): () => void {
 
 /** Saves a lesson's answers as they are given. Only first answers count, because the lesson then reveals the right one. */
 function watchLesson(assignment: Assignment, task: LessonTask): () => void {
-  const keys = answerKeysFor(task, LIBRARY);
+  const answerKeys = answerKeysFor(task, LIBRARY);
   return useScene.subscribe(({ scene, steps, answers: given }, before) => {
     if (scene !== task.scene || (steps === before.steps && given === before.answers)) return;
     const { sheet } = useHomework.getState();
     const stored = sheet?.work.tasks[keyOf(task)];
     const saved = stored?.kind === 'lesson' ? stored : null;
-    const work = withAnswers(saved, given, scene, keys);
+    const work = withAnswers(saved, given, scene, answerKeys);
     const { answers } = work;
     const { length: answered } = Object.keys(answers);
     if (answered === 0) return;
-    const earlier = earlierKeyOf(work, scene, keys);
-    if (earlier !== null)
+    // Work that was begun on an older revision of the lesson is graded by that revision's answer key.
+    const olderAnswerKey = earlierKeyOf(work, scene, answerKeys);
+    if (olderAnswerKey !== null)
       return saveWork(task, work, [
-        creditedAnswers(assignment, task, earlier, answers),
-        earlier.length,
+        creditedAnswers(assignment, task, olderAnswerKey, answers),
+        olderAnswerKey.length,
       ]);
     const credited = creditedAnswers(assignment, task, questionsSoFar(task, steps), answers);
     // Progress from an earlier revision may include questions that were removed, so `gradeAnswers` recounts it.
-    const hasChangedRevision = saved !== null && earlierKeyOf(saved, scene, keys) !== null;
-    const [known = 0] = hasChangedRevision ? [] : (sheet?.standings[keyOf(task)] ?? []);
-    const reached = Math.max(task.answers === 'hidden' ? answered : credited, known);
+    const hasChangedRevision = saved !== null && earlierKeyOf(saved, scene, answerKeys) !== null;
+    const [savedProgress = 0] = hasChangedRevision ? [] : (sheet?.standings[keyOf(task)] ?? []);
+    const reached = Math.max(task.answers === 'hidden' ? answered : credited, savedProgress);
     saveWork(task, work, [reached, questionCount(scene)]);
     gradeAnswers(task);
   });

@@ -99,13 +99,13 @@ function ClusterScreen() {
   const { phone, narrow, low, lowPanel } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const challenge = useOpenChallenge();
-  const hasWorld = useScene((state) => state.world !== null);
+  const isAlternativeRun = useScene((state) => state.world !== null);
   const picture = useScene(pictureShown);
   const isTight = (sharesColumn: boolean): boolean =>
     phone ? isTall(picture) || timeline : narrow || low || sharesColumn || (lowPanel && timeline);
   return (
     <Frame isTight={isTight}>
-      {challenge === null && hasWorld && (
+      {challenge === null && isAlternativeRun && (
         <Loading withScreen isSmall>
           <BrokenChip />
         </Loading>
@@ -142,13 +142,13 @@ function Frame({ isTight, children }: FrameProps) {
   const { phone, low, lowPanel, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const isRule = useIsRuleShown();
-  const events = useViewer((viewer) => viewer.panelOpen) || isRule;
-  const sharesColumn = events && !threeColumns;
+  const hasSidePanel = useViewer((viewer) => viewer.panelOpen) || isRule;
+  const sharesColumn = hasSidePanel && !threeColumns;
   return (
     <div
       className={`learn ${phone ? 'learn-phone' : ''} ${isPlain ? 'learn-plain' : ''}`}
       data-timeline={timeline || undefined}
-      data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
+      data-events={hasSidePanel ? (sharesColumn ? 'left' : 'right') : undefined}
       data-rule={isRule || undefined}
       data-tight={isTight(sharesColumn) || undefined}
       data-low={low || undefined}
@@ -167,7 +167,7 @@ function Frame({ isTight, children }: FrameProps) {
         {children}
       </main>
       {isRule && RULE_PANEL}
-      {events && (
+      {hasSidePanel && (
         <Loading withScreen area={phone ? 'words' : 'events'}>
           <SidePanel />
         </Loading>
@@ -287,9 +287,9 @@ function PlainBar() {
 function PanelButtons() {
   const isInScene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
-  const events = useViewer((viewer) => viewer.panelOpen);
+  const isPanelOpen = useViewer((viewer) => viewer.panelOpen);
   // A transaction schedule runs on separate clusters, so these panels would have nothing to show.
-  if (useScene(pictureShown) === 'schedule' && !timeline && !events) return null;
+  if (useScene(pictureShown) === 'schedule' && !timeline && !isPanelOpen) return null;
   return (
     <div className="learn-parts">
       {isInScene && (
@@ -308,8 +308,8 @@ function PanelButtons() {
       <Button
         look="plain"
         icon="list"
-        aria-pressed={events}
-        onClick={() => setViewer({ panelOpen: !events, selection: null })}
+        aria-pressed={isPanelOpen}
+        onClick={() => setViewer({ panelOpen: !isPanelOpen, selection: null })}
       >
         {t('Events')}
       </Button>

@@ -86,6 +86,7 @@ const Heading = ({ text }: { readonly text: string }): ReactNode => (
 );
 
 function StepText(state: SceneState) {
+  // `steps` are the completed steps. `touched` means that the user has acted outside the script.
   const { scene, steps, phase, asking, failure, touched, world } = state;
   const step = steps.at(-1);
   const next = scene?.script[steps.length];
@@ -96,14 +97,14 @@ function StepText(state: SceneState) {
   if (phase === 'coming' && step === undefined)
     return <p className="lesson-say">{t('The lesson’s cluster is starting.')}</p>;
   if (next?.ask && (asking || phase === 'running')) return <Question step={next} ask={next.ask} />;
-  const source = scene.script[steps.length - 1];
-  if (step !== undefined && source?.ask && step.answer !== null)
-    return <Answer state={state} ask={source.ask} />;
+  const scriptStep = scene.script[steps.length - 1];
+  if (step !== undefined && scriptStep?.ask && step.answer !== null)
+    return <Answer state={state} ask={scriptStep.ask} />;
   return (
     <>
       {step?.texts.title && <Heading text={stepWords(scene, step).title ?? ''} />}
       <p className="lesson-say">
-        <MarkedText text={source?.say ?? ''} bound={step?.bound ?? {}} />
+        <MarkedText text={scriptStep?.say ?? ''} bound={step?.bound ?? {}} />
         <NamedRule />
       </p>
       <TryIt />
@@ -210,7 +211,7 @@ function Answer({ state, ask }: { readonly state: SceneState; readonly ask: Scen
   const needsRightPrefix = isRight && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''));
   const reply = (isRight ? null : picked?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
   const chosenOption = chosenAlternative(state);
-  const other = chosenOption ?? ask.options.find(({ world }) => world !== null);
+  const offer = chosenOption ?? ask.options.find(({ world }) => world !== null);
   return (
     <>
       <p className="lesson-asked">{render(ask.question)}</p>
@@ -230,7 +231,7 @@ function Answer({ state, ask }: { readonly state: SceneState; readonly ask: Scen
       </p>
       <TryIt />
       {ask.rule !== null && <Principle text={render(ask.rule)} link={ruleLinkOf(ask)} />}
-      {other !== undefined && <RerunButton option={other} primary={chosenOption !== undefined} />}
+      {offer !== undefined && <RerunButton option={offer} primary={chosenOption !== undefined} />}
     </>
   );
 }

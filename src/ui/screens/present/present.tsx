@@ -115,34 +115,34 @@ const applyToolsToSelection = (live: Live): (() => void) =>
 
 function ProjectedView({ size }: { size: Size }) {
   const pinned = usePinned();
-  const scene = useScene();
+  const state = useScene();
   const { chosen } = usePresentation();
   const view = useView();
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const narration = { head: what, lines: then === null ? [] : [then] };
   // Replace the step's text once the user drags something in the picture, because it describes only the original run.
-  const override = useStepCaption() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
+  const override = useStepCaption() ?? (state.moves.length > 0 ? tryWords(state) : null);
   const stepText =
-    override === null ? slideTextOf(scene, chosen, narration) : { head: null, lines: [override] };
-  const text: SlideText = scene.headline === null ? stepText : { head: scene.headline, lines: [] };
+    override === null ? slideTextOf(state, chosen, narration) : { head: null, lines: [override] };
+  const text: SlideText = state.headline === null ? stepText : { head: state.headline, lines: [] };
   const closing = useEndedClosing();
-  if (closing !== null && !isDemo && scene.headline === null)
+  if (closing !== null && !isDemo && state.headline === null)
     return (
       <Loading>
         <BothDesigns closing={closing} />
       </Loading>
     );
   const unit = unitOf(size);
-  const usesCurrentView = scene.scene === null || isDemo || isFigure(view);
-  const name = usesCurrentView ? view : resolveView(pictureShown(scene)).view;
-  if (replacesCluster(name)) {
-    const layout = familyOf(name) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
+  const usesCurrentView = state.scene === null || isDemo || isFigure(view);
+  const viewName = usesCurrentView ? view : resolveView(pictureShown(state)).view;
+  if (replacesCluster(viewName)) {
+    const layout = familyOf(viewName) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
     return (
       <>
         <Caption text={text} unit={unit} box={layout.words} />
         <div className="stage-part" style={{ left: layout.left }}>
-          <View name={name} {...layout.picture} phone={false} isPresented />
+          <View name={viewName} {...layout.picture} phone={false} isPresented />
         </div>
       </>
     );

@@ -115,7 +115,6 @@ const toggled = <Item,>(items: readonly Item[], item: Item): Item[] =>
 interface CheckProps {
   readonly words: string;
   readonly isOn: boolean;
-  /** Whether the box is always checked and disabled. */
   readonly isRequired?: boolean;
   readonly onToggle: () => void;
 }

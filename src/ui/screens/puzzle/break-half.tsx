@@ -56,11 +56,12 @@ export function BreakHalf(props: HalfProps): ReactNode {
   const { puzzle, answer, onAnswer, attempt, change } = props;
   const plan = useMemo(() => planOfPuzzle(puzzle), [puzzle]);
   const turns = useTurns(plan, attempt.given);
+  // `given` is the order chosen so far. `shown` holds the latest picture (`answer`) and the `request` behind it.
   const { given, shown } = turns;
   useTurnKeys(turns);
   useEffect(() => change({ given }), [change, given]);
-  const picture = shown?.answer ?? null;
-  const order = picture?.order ?? null;
+  const turnPicture = shown?.answer ?? null;
+  const order = turnPicture?.order ?? null;
   const judge = useCallback(
     (fullOrder: string) => breaksPuzzle(puzzle, fullOrder, { threads: experimentThreads() }),
     [puzzle],
@@ -71,9 +72,9 @@ export function BreakHalf(props: HalfProps): ReactNode {
   useEffect(() => void (isBroken === true && save()), [isBroken]);
   const error = shown?.error ?? judged?.error;
   const words =
-    shown === null || picture === null || error
+    shown === null || turnPicture === null || error
       ? wordsWithoutRun(error)
-      : headlineOf(picture, shown.request.given, isBroken);
+      : headlineOf(turnPicture, shown.request.given, isBroken);
   return (
     <main className="schedule-main puzzle-main" aria-busy={shown?.request.given !== given}>
       <div className="schedule-words">
@@ -98,10 +99,10 @@ export function BreakHalf(props: HalfProps): ReactNode {
             </Button>
           )}
           {isBroken !== true && <Hints {...props} />}
-          {picture !== null && order !== null && (
+          {turnPicture !== null && order !== null && (
             <RunLinks
-              ask={{ plan: { ...plan, schedule: picture.schedule } }}
-              op={picture.words.op}
+              ask={{ plan: { ...plan, schedule: turnPicture.schedule } }}
+              op={turnPicture.words.op}
             />
           )}
         </div>
@@ -126,8 +127,8 @@ export function BreakHalf(props: HalfProps): ReactNode {
         </div>
       </div>
       <ScheduleTableView
-        schedule={picture?.schedule ?? plan.schedule}
-        table={picture?.table}
+        schedule={turnPicture?.schedule ?? plan.schedule}
+        table={turnPicture?.table}
         roles={rolesOf(puzzle)}
         turns={turns.choice}
       />

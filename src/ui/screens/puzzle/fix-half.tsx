@@ -65,7 +65,6 @@ function headlineOf(
   };
 }
 
-/** Edits the fix, with undo. */
 function useEdits({ attempt: { fix }, change }: HalfProps): {
   readonly edit: (next: PuzzleFix) => void;
   readonly undo: (() => void) | undefined;
@@ -103,28 +102,29 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   const { plan, isFixed } = test;
   const { edit, undo } = useEdits(props);
   const [picked, setPicked] = useState<{ readonly fix: PuzzleFix; readonly order: string }>();
-  const open = (order: string): void => setPicked({ fix, order });
+  const pickOrder = (order: string): void => setPicked({ fix, order });
+  // Show the order that the user picked for this fix, or else the first one found to violate a goal (`beatenBy`).
   const order = picked?.fix === fix ? picked.order : (test.beatenBy ?? breakingOrder);
-  const ask = useMemo(
+  const pictureRequest = useMemo(
     (): RunPictureArgs => ({ plan: { ...plan, schedule: inOrder(plan.schedule, order) } }),
     [plan, order],
   );
-  const shown = useNewest(ask, draw);
-  const picture = shown?.answer ?? undefined;
-  const isDrawn = shown?.request === ask;
+  const latestDrawing = useNewest(pictureRequest, draw);
+  const picture = latestDrawing?.answer ?? undefined;
+  const isDrawn = latestDrawing?.request === pictureRequest;
   const save = useEffectEvent(
     () => JSON.stringify(fix) !== JSON.stringify(answer.fix) && onAnswer({ ...answer, fix }),
   );
   useEffect(() => void (isFixed && save()), [isFixed]);
-  const words = shown?.error
-    ? wordsWithoutRun(shown.error)
+  const words = latestDrawing?.error
+    ? wordsWithoutRun(latestDrawing.error)
     : headlineOf(puzzle, test, order, isDrawn ? picture?.words : undefined);
   return (
     <main className="schedule-main puzzle-main" data-half="fix" aria-busy={!isDrawn}>
       <div className="schedule-words">
         <div className="puzzle-brief">
           {!isFixed && <p className="schedule-story">{puzzleText(puzzle, puzzle.story)}</p>}
-          <GoalList test={test} order={order} onOpen={open} />
+          <GoalList test={test} order={order} onOpen={pickOrder} />
         </div>
         <PuzzleHeadline words={words} isSolved={isFixed} />
         <div className="schedule-next">
@@ -139,7 +139,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
             </Button>
           )}
           {!isFixed && <Hints {...props} />}
-          {isDrawn && picture && <RunLinks ask={ask} op={picture.words.op} />}
+          {isDrawn && picture && <RunLinks ask={pictureRequest} op={picture.words.op} />}
         </div>
       </div>
       <div className="schedule-head">
@@ -171,11 +171,11 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
         <ProgramEditor puzzle={puzzle} fix={fix} schedule={plan.schedule} onChange={edit} />
       )}
       <ScheduleTableView
-        schedule={(shown?.request ?? ask).plan.schedule}
+        schedule={(latestDrawing?.request ?? pictureRequest).plan.schedule}
         table={picture?.table}
         roles={rolesOf(puzzle)}
       />
-      <OrderGrid test={test} ask={ask} onOpen={open} />
+      <OrderGrid test={test} ask={pictureRequest} onOpen={pickOrder} />
     </main>
   );
 }

@@ -128,6 +128,7 @@ function survivorTags(
     const recovered = forecast.regions.find(
       ({ survivor, region }) => survivor === store && regionsOverlap(region, card),
     );
+    // `atRiskOn` names a store that may still delete the Region's keys, so survival is certain only if it is null.
     if (recovered?.atRiskOn === null)
       tags[idOf.card(card)] = { look: 'note', words: isRecovered ? t('recovered') : t('survives') };
     if (!forecast.failed.map(storeNode).includes(store)) continue;

@@ -56,26 +56,26 @@ interface Props {
 export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode {
   const open = useOpenSchedule(route);
   const run = useScheduleRun(open.plan, route.crashes, !embed || route.step === LAST_STEP);
-  const drawn = useNewest(hasSteps(open.plan) ? open.plan : null, drawFrames);
-  const frames = drawn?.answer ?? [];
-  const verdictAt = frames.length - 1;
+  const framesResult = useNewest(hasSteps(open.plan) ? open.plan : null, drawFrames);
+  const frames = framesResult?.answer ?? [];
+  const verdictStep = frames.length - 1;
   const [first] = useState(embed?.first ?? route.step ?? 0);
-  useSlideSteps(frames.length, hasSteps(open.plan) && drawn === null, first);
+  useSlideSteps(frames.length, hasSteps(open.plan) && framesResult === null, first);
   const step = route.step ?? 0;
   const hasSquares = step === LAST_STEP && frames.length > 0;
-  const isOver = step >= verdictAt;
-  // Once the run is over, the picture also reflects folded rows and the selected crash.
+  const isOver = step >= verdictStep;
+  // Once the run is over, use `run`'s picture if it is of the same plan, since it reflects folded rows and the crash.
   const picture =
-    (isOver && run.shown?.request.plan === drawn?.request && run.shown?.answer) ||
-    frames[Math.min(step, verdictAt)];
+    (isOver && run.shown?.request.plan === framesResult?.request && run.shown?.answer) ||
+    frames[Math.min(step, verdictStep)];
   // A running demo can replace the headline with its own caption.
   const caption = useScene(({ headline }) => headline);
-  const words = picture?.words ?? placeholderWords(open, drawn);
+  const words = picture?.words ?? placeholderWords(open, framesResult);
   const [ref, size] = useSize<HTMLDivElement>();
-  const follows = embed !== undefined && frames.length > 0;
+  const scrollsWithSteps = embed !== undefined && frames.length > 0;
   useEffect(
-    () => (follows && ref.current ? followNewest(ref.current, step) : undefined),
-    [follows, step, ref],
+    () => (scrollsWithSteps && ref.current ? followNewest(ref.current, step) : undefined),
+    [scrollsWithSteps, step, ref],
   );
   const { phone } = useScreenKind();
   const fit =
@@ -98,7 +98,7 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
             />
             {picture && !isOver && (
               <p className="schedule-story">
-                {t('Step {step} of {steps}', { step, steps: verdictAt - 1 })}
+                {t('Step {step} of {steps}', { step, steps: verdictStep - 1 })}
               </p>
             )}
           </div>
@@ -107,7 +107,7 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
             <ModeButtons mode={open.plan.mode} />
           </div>
           <ScheduleTableView
-            schedule={(drawn?.request ?? open.plan).schedule}
+            schedule={(framesResult?.request ?? open.plan).schedule}
             table={picture?.table}
             roles={open.example?.roles()}
             {...(embed ? { isWide: embed.isWide } : { fits: frames.map(({ table }) => table) })}

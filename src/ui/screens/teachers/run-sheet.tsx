@@ -33,7 +33,6 @@ import { PlanCard } from './plan-card.tsx';
 export function RunSheet(): ReactNode {
   const planId = useRoute((route) => route.screen === 'teachers' && route.plan);
   const plan = PLANS.find(({ id }) => id === planId);
-  // If the URL matches no plan, show the list of plans.
   if (plan === undefined) return <ForTeachers />;
   return (
     <SplitPage

@@ -133,28 +133,28 @@ interface DrawingProps extends Pick<Props, 'result' | 'until' | 'shown'> {
 const Drawing = memo(function Drawing({ result, layout, from, until, shown, phone }: DrawingProps) {
   const { fork, end, firstDifference } = result;
   const x = layout.x(fork);
-  const stem = Math.max(layout.left, x - 44);
+  const stemX = Math.max(layout.left, x - 44);
   const segments = useMemo(
     () => ({ yours: bandSegmentsOf(result.yours, end), other: bandSegmentsOf(result.other, end) }),
     [result, end],
   );
   const words = t('First difference: {firstDifference}', { firstDifference });
   const pillWidth = Math.min(layout.right, textWidth(words, 14, true) + 32);
-  const middle = (stem + x) / 2;
-  const shared = TOPS.shared + BAND_HEIGHT / 2;
+  const middle = (stemX + x) / 2;
+  const sharedY = TOPS.shared + BAND_HEIGHT / 2;
   const half = BAND_HEIGHT / 2;
   return (
     <>
       <Patterns prefix="what-if" />
       {SIDES.map((side) => {
         const y = TOPS[side] + half;
-        const curve = (offset: number) => `${middle} ${shared + offset} ${middle} ${y + offset}`;
-        const back = `${middle} ${y + half} ${middle} ${shared + half}`;
+        const curve = (offset: number) => `${middle} ${sharedY + offset} ${middle} ${y + offset}`;
+        const back = `${middle} ${y + half} ${middle} ${sharedY + half}`;
         return (
           <g key={side} data-side={side}>
             <path
               className="what-if-led"
-              d={`M${stem} ${shared - half}C${curve(-half)} ${x} ${y - half}v${BAND_HEIGHT}C${back} ${stem} ${shared + half}Z`}
+              d={`M${stemX} ${sharedY - half}C${curve(-half)} ${x} ${y - half}v${BAND_HEIGHT}C${back} ${stemX} ${sharedY + half}Z`}
             />
             <Bands
               segments={segments[side]}
@@ -186,7 +186,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
         segments={segments.yours.filter((each) => each.from < fork && each.to > from)}
         layout={layout}
         left={layout.left}
-        right={stem}
+        right={stemX}
         y={TOPS.shared}
       />
       <g className="what-if-fork">
@@ -240,8 +240,8 @@ function Operations({ operations, layout, y }: OperationsProps) {
     const needed = textWidth(words, 13);
     // The last operation's label may go on top of its line, or before it if it is the only operation.
     const before = all.length === 1 && from - needed - 10 > layout.left ? from - needed - 10 : null;
-    const inside = next === undefined && to - from > needed + 30 ? to - needed - 14 : before;
-    const x = gap > needed ? to + 12 : inside;
+    const fallbackX = next === undefined && to - from > needed + 30 ? to - needed - 14 : before;
+    const x = gap > needed ? to + 12 : fallbackX;
     return (
       <g key={operation.id} className="what-if-operation" data-ending={operationStatus(operation)}>
         <path d={`M${from} ${y - 5}v10m0 -5H${to}`} />

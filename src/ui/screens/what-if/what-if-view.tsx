@@ -122,12 +122,13 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
     () => compared && { ...compared, ...changeInScene(scene, recording, compared.change) },
     [scene, recording, compared],
   );
+  // `fork` is the time at which the original run (`yours`) and the changed run (`other`) diverge.
   const { fork, end } = result ?? { fork: forkOf(recording, change), end: recording.end?.at ?? 0 };
   const zoomedEnd = Math.max(fork, result?.change.type === 'move' ? result.change.at : 0) + ZOOMED;
   const until = isZoomed ? Math.min(end, zoomedEnd) : end;
   const { at, playing, go } = usePlayhead(fork, until);
   const { question, noun } = changeInScene(scene, recording, change);
-  const back = isOwnRun(scene) ? t('Back to your run') : t('Back to the lesson’s run');
+  const backLabel = isOwnRun(scene) ? t('Back to your run') : t('Back to the lesson’s run');
   const isInitialChange = change.type === 'remove' && change.index + 1 === subject;
   const title = isInitialChange ? (customTitle ?? question) : question;
   useEffect(
@@ -166,7 +167,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
           {playing ? t('Pause') : t('Play both from {noun}', { noun })}
         </BigButton>
         <BigButton onClick={close}>
-          {result === null && failure === null ? t('Cancel') : back}
+          {result === null && failure === null ? t('Cancel') : backLabel}
         </BigButton>
         {result !== null && <Details result={result} />}
       </div>
