@@ -66,7 +66,7 @@ export async function makeFilm(args: string[]): Promise<void> {
     throw usageError(`--at must be an address such as http://localhost:4173/, not ${at}.`);
   if (theme !== 'light' && theme !== 'dark')
     throw usageError(`--theme must be light or dark, not ${theme}.`);
-  const fills = options.size !== undefined;
+  const fillsWindow = options.size !== undefined;
   const size = options.size === undefined ? STAGE_SIZE : readSize(options.size);
   const script = await scriptNamed(name);
   const stem = basename(name).replace(/(\.film)?\.(m?[jt]s|ya?ml|json)$/i, '');
@@ -78,37 +78,37 @@ export async function makeFilm(args: string[]): Promise<void> {
   try {
     served = at === undefined ? await serveFolder(await orExit(builtPage)) : null;
     const page = await browser.newPage({
-      ...(fills ? windowFor(size) : { viewport: size }),
+      ...(fillsWindow ? windowFor(size) : { viewport: size }),
       colorScheme: theme,
       serviceWorkers: 'block',
     });
-    const take = options['dry-run'] ? new Stopwatch() : new Camera(size, progress);
+    const recorder = options['dry-run'] ? new Stopwatch() : new Camera(size, progress);
     const demo = new Demo(page, served?.address ?? at ?? '', pace, {
-      take,
-      fills,
+      take: recorder,
+      fills: fillsWindow,
       folder: dirname(name),
     });
     await play(script, demo, name);
-    if (take instanceof Stopwatch) return say(timetable(demo, take.now()));
-    const { look } = await take.end();
+    if (recorder instanceof Stopwatch) return say(timetable(demo, recorder.now()));
+    const { look } = await recorder.end();
     const { chapters, captions, subtitles } = demo;
     const footage = {
       chapters,
       captions: subtitles,
-      pictures: take.pictures,
-      length: take.now(),
+      pictures: recorder.pictures,
+      length: recorder.now(),
       isExact: look.exact,
     };
     const output: FilmOutput = {
       to,
       size,
       format: options.gif ? 'gif' : 'mp4',
-      cropsBand: options.gif === true && look.captions && captions.length === 0 && !fills,
+      cropsBand: options.gif === true && look.captions && captions.length === 0 && !fillsWindow,
       keepsPictures: !options['no-pictures'],
     };
     progress.clear();
     console.error(
-      `Encoding ${(footage.length / 1000).toFixed(1)} s of film, from ${take.pictures.length} frames.`,
+      `Encoding ${(footage.length / 1000).toFixed(1)} s of film, from ${recorder.pictures.length} frames.`,
     );
     say(await orExit(() => saveFilm(footage, output), `Cannot write ${to}`));
   } finally {

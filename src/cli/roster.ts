@@ -107,11 +107,11 @@ function chosenColumn(table: RosterTable, title: string, into: string): GradeCol
   const offered = gradeColumns(table, title);
   const all = [...columnsOf(table), ...offered.filter(({ kind }) => kind === 'new')];
   const { at, heading } = columnNamed('--into', into, all, offered);
-  const column =
+  const columnOrReason =
     offered.find((each) => each.at === at) ?? classifyColumns(table, title)[at] ?? 'text';
-  if (typeof column !== 'string') return column;
+  if (typeof columnOrReason !== 'string') return columnOrReason;
   throw usageError(
-    `--into: “${heading}” ${UNFIT[column]}, so it cannot take the grades. ${choices(offered)}`,
+    `--into: “${heading}” ${UNFIT[columnOrReason]}, so it cannot take the grades. ${choices(offered)}`,
   );
 }
 
@@ -139,15 +139,15 @@ export function prepareReturn(
       : ' Give it with --out-of, as in --out-of 10.';
   if (problem !== null) throw usageError(`--return: ${problem}${advice}`);
   return (book) => {
-    const returned = exportGrades(book, table, column, {
+    const exported = exportGrades(book, table, column, {
       maximum,
       replaces: flags.replace === true,
     });
-    const notes = [...returned.notes];
+    const notes = [...exported.notes];
     if (column.kind === 'new' && columns.length > 1)
       notes.push('To choose a column, add --into with its heading.');
-    if (returned.differs && !flags.replace)
+    if (exported.differs && !flags.replace)
       notes.push('To replace the grades that differ, add --replace.');
-    return { ...returned, notes };
+    return { ...exported, notes };
   };
 }

@@ -198,13 +198,13 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
   lab.attach(await Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords }));
   warn(script.warnings);
   const changed = { ...script, seed, cluster };
-  const ran: RanLine[] = [];
+  const finishedLines: RanLine[] = [];
   for await (const each of runLines(lab, changed, ({ number }) => (line = number))) {
-    ran.push(each);
+    finishedLines.push(each);
     const { number, text, at, answer, warnings } = each;
     if (!answer.ok) {
-      const place = answer.from === null ? '' : underlined(text, answer.from, answer.to ?? 0);
-      const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`;
+      const excerpt = answer.from === null ? '' : underlined(text, answer.from, answer.to ?? 0);
+      const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${excerpt}`;
       throw new ExitError(1, [reason, ...(await stopRemedies(lab, changed, each))].join('\n'));
     }
     warn(warnings);
@@ -223,7 +223,7 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
     } else say(`${time}  ${answer.kind === 'text' ? answer.text : text.trim()}`);
     for (const effect of printer.news(lab)) say(effect);
   }
-  warn(await orderAdvice(lab, changed, ran));
+  warn(await orderAdvice(lab, changed, finishedLines));
 }
 
 /** Replays a recording, and returns notices about any differences from the original run. */
@@ -396,8 +396,8 @@ export async function runFile(args: readonly string[]): Promise<void> {
   }
   ensureWritable(plan.demo, plan.lesson);
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
-  const onLinking = async (place: LinkProgress | null) => {
-    if (place !== null) showReplayed(place.done, place.of);
+  const onLinking = async (linking: LinkProgress | null) => {
+    if (linking !== null) showReplayed(linking.done, linking.of);
   };
   const lab = labFor(source, { onLinking });
   const openExports = () => new Exports(plan, openForWriting);

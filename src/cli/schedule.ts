@@ -84,8 +84,8 @@ export async function scheduleCommand(args: string[]): Promise<void> {
   const name = positionals.join(' ');
   const read = planOf(name, given);
   const jobs = jobCount(given.jobs);
-  const report = given.orders ? everyOrder : given.crashes ? everyCrash : oneOrder;
-  const { data, blocks, broken } = await report(read, given, jobs);
+  const buildReport = given.orders ? everyOrder : given.crashes ? everyCrash : oneOrder;
+  const { data, blocks, broken } = await buildReport(read, given, jobs);
   if (given.json) say(safeJson(data));
   else say(withPlainSpaces(reportText(name, read, blocks, given)));
   if (broken.length > 0)
@@ -114,8 +114,8 @@ function errorExcerpt(text: string, from: number, to: number): string {
   const before = lines.at(-1) ?? '';
   const [rest = ''] = text.slice(from).split(/[\r\n]/, 1);
   const visible = (part: string): string => escapeControls(part.replaceAll('\t', ' '));
-  const cut = cutsAround(before, Math.max(0, before.length - WIDTH)).after;
-  const lead = visible(`${cut > 0 ? '…' : ''}${before.slice(cut)}`);
+  const leadStart = cutsAround(before, Math.max(0, before.length - WIDTH)).after;
+  const lead = visible(`${leadStart > 0 ? '…' : ''}${before.slice(leadStart)}`);
   const shown = clipped(rest, WIDTH);
   const carets = '^'.repeat(Math.max(1, lengthInLetters(visible(shown.slice(0, to - from)))));
   const heading = `${lines.length}, column ${Array.from(before).length + 1}:`;
@@ -165,8 +165,8 @@ async function oneOrder({ plan }: ReadPlan, { save }: ScheduleFlags): Promise<Re
 
 async function everyOrder({ plan }: ReadPlan, given: ScheduleFlags, jobs: number): Promise<Report> {
   const list = listOrders(plan.schedule);
-  const isChosen = given.mode !== undefined;
-  const modes = isChosen || list.total > ALL_MODES_MAX ? [plan.mode] : MODES;
+  const hasMode = given.mode !== undefined;
+  const modes = hasMode || list.total > ALL_MODES_MAX ? [plan.mode] : MODES;
   const progress = new TerminalProgress();
   const rows: OrderResults[] = [];
   await withThreads(list.total * modes.length < THREADED_MIN ? 1 : jobs, async (threads) => {
@@ -186,11 +186,11 @@ async function everyOrder({ plan }: ReadPlan, given: ScheduleFlags, jobs: number
   const blocks = [
     `${ordersTitle(list)}\n${columns(grid)}`,
     OUTCOMES.map((outcome) => `${MARKS[outcome]} ${OUTCOME_WORDS[outcome]()}`).join('   '),
-    isChosen || modes.length > 1
+    hasMode || modes.length > 1
       ? ''
       : `With more than ${ALL_MODES_MAX} orders, only one mode runs. For another, add --mode and one of: ${MODES.filter((mode) => mode !== plan.mode).join(', ')}.`,
   ];
-  return { data: isChosen ? rows[0] : rows, blocks, broken: rows.flatMap(({ broken }) => broken) };
+  return { data: hasMode ? rows[0] : rows, blocks, broken: rows.flatMap(({ broken }) => broken) };
 }
 
 async function everyCrash({ plan, txn }: ReadPlan): Promise<Report> {

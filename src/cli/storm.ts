@@ -180,9 +180,9 @@ export async function runStorms(args: string[]): Promise<number> {
       say(reproductionText(reproduction).replace(/^/gm, '    '));
     } else if (shrinks) say(NOT_SHRUNK);
   }
-  const wall = ((performance.now() - began) / 1000).toFixed(1);
+  const wallSeconds = ((performance.now() - began) / 1000).toFixed(1);
   const { time, ...counts } = totals;
-  say(`${seeds} storms, ${failed} broken; ${Math.round(time / 1e6)} virtual s in ${wall} s`);
+  say(`${seeds} storms, ${failed} broken; ${Math.round(time / 1e6)} virtual s in ${wallSeconds} s`);
   for (const [name, count] of Object.entries(counts)) say(`${`${count}`.padStart(12)} ${name}`);
   return failed === 0 ? 0 : 1;
 }

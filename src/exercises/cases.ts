@@ -27,6 +27,7 @@ export function rightAnswers(exercise: Exercise): (facts: Facts) => boolean | nu
     return (facts) => evaluateRule(right, facts);
   }
   return (facts) => {
+    // `answers` has one character per case: `y`, `n`, or `-` if the case cannot occur.
     const outcome = outcomes.answers[caseIndexOf(exercise.facts, facts) ?? -1] ?? '-';
     return outcome === '-' ? null : outcome === 'y';
   };
@@ -163,8 +164,8 @@ export interface CaseComparison {
 }
 
 export function compareOnCases(exercise: Exercise, rule: FlatRule): CaseComparison {
-  const right = rightAnswers(exercise);
-  const differs = (facts: Facts): boolean => right(facts) === !evaluateRule(rule, facts);
+  const rightAnswer = rightAnswers(exercise);
+  const differs = (facts: Facts): boolean => rightAnswer(facts) === !evaluateRule(rule, facts);
   const { all, cells } = sortedCases(exercise);
   const groups = hasKinds(exercise)
     ? cells.flat().filter((cases) => cases.length > 0)

@@ -86,12 +86,12 @@ interface RunningNode extends NodeHost {
 
 export function browserHosts(options: HostsOptions): BrowserHosts {
   const running = new Map<NodeId, RunningNode>();
-  const created = new Set<string>();
+  const createdDisks = new Set<string>();
   /** Workers that have started but have no node yet. */
   const prepared: NodeThread[] = [];
   let isStopped = false;
-  const nameOf = (node: NodeId, life: number) =>
-    diskName(options.cluster, options.generation, node, life);
+  const diskNameOf = (node: NodeId, diskGeneration: number) =>
+    diskName(options.cluster, options.generation, node, diskGeneration);
   const hosts: BrowserHosts = {
     log: null,
     async prepare(count) {
@@ -103,11 +103,11 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
         else if (thread !== null) prepared.push(thread);
     },
     async start(boot, saved) {
-      const name = nameOf(boot.node, boot.generation);
-      const place = { name, era: options.era(boot.node), exists: created.has(name), options };
+      const name = diskNameOf(boot.node, boot.generation);
+      const place = { name, era: options.era(boot.node), exists: createdDisks.has(name), options };
       try {
-        const host = await start(boot, place, saved);
-        created.add(name);
+        const host = await startNode(boot, place, saved);
+        createdDisks.add(name);
         running.set(boot.node, host);
         await options.watch.add(name);
         return {
@@ -125,10 +125,10 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
         throw new HostDied(boot.node, reason, null);
       }
     },
-    async wipe(node, life) {
-      created.delete(nameOf(node, life));
-      options.watch.remove(nameOf(node, life));
-      await deleteDatabase(nameOf(node, life));
+    async wipe(node, diskGeneration) {
+      createdDisks.delete(diskNameOf(node, diskGeneration));
+      options.watch.remove(diskNameOf(node, diskGeneration));
+      await deleteDatabase(diskNameOf(node, diskGeneration));
     },
     workers: () =>
       [...running].filter(([, host]) => host.terminate !== undefined).map(([node]) => node),
@@ -144,7 +144,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
       running.clear();
     },
   };
-  const start = async (
+  const startNode = async (
     boot: Boot,
     place: NodeStartOptions,
     saved?: Plain,
@@ -259,7 +259,7 @@ class WorkerHost implements RunningNode {
   readonly #thread: NodeThread;
   readonly #caller: Caller<NodeCalls>;
   /** Resolves once the worker has ended and this thread has acquired the node's lock. */
-  #ended: Promise<Release> | null = null;
+  #lockAfterExit: Promise<Release> | null = null;
   #stopping = false;
   #deathReason: string | null = null;
 
@@ -285,8 +285,8 @@ class WorkerHost implements RunningNode {
     // Detect the worker's death by queuing for its lock. Skip this if the lock is not visible from this thread, either
     // because Web Locks are unavailable or because the worker uses a different set (worker-locks.ts).
     if (!(await this.#place.options.locks.held()).has(this.#place.name)) return;
-    this.#ended = this.#place.options.locks.hold(this.#place.name);
-    void this.#ended.then(() => this.#die('Its thread ended without an error message.'));
+    this.#lockAfterExit = this.#place.options.locks.hold(this.#place.name);
+    void this.#lockAfterExit.then(() => this.#die('Its thread ended without an error message.'));
   }
 
   async run(request: RunRequest): Promise<RunResult> {
@@ -326,8 +326,8 @@ class WorkerHost implements RunningNode {
   /** Terminates the worker and waits until its disk is released. */
   async #end(): Promise<void> {
     this.#thread.terminate();
-    if (this.#ended === null) return;
-    const release = await reportIfSlow(this.#place.name, this.#ended);
+    if (this.#lockAfterExit === null) return;
+    const release = await reportIfSlow(this.#place.name, this.#lockAfterExit);
     release();
   }
 }

@@ -50,7 +50,7 @@ export class PageSession implements Session {
   #clockState: ClockState = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
   #notices: readonly Notice[] = [];
   #state: SessionState = { ...this.#engine, ...this.#clockState };
-  /** A speed that overrides the user's choice, or null if there is none. */
+  /** A speed that overrides the user's choice, such as the narrator's, or null if there is none. */
   #tempo: number | null = null;
   #visible = true;
   #drawn = true;
@@ -146,6 +146,7 @@ export class PageSession implements Session {
           ? this.#journal.reset(event.begin)
           : this.#journal.rewind(event.begin, event.shared);
       case 'records': {
+        // A batch with `words` is still packed for transfer between threads.
         const batch = 'words' in event.batch ? unpackRecords(event.batch) : event.batch;
         this.#drawn = this.#drawn && batch.length === 0 && !this.#isInLongCall;
         this.#isInLongCall = event.rushes === true;

@@ -95,8 +95,8 @@ export function newSceneSession(
     /** Pauses the simulation and returns the current time and command count. */
     async standing(): Promise<SceneClock> {
       await session.stand();
-      const given = await call.evaluate("count('command/given')");
-      return { at: await call.now(), commands: given.ok ? Number(given.value) : 0 };
+      const commandCount = await call.evaluate("count('command/given')");
+      return { at: await call.now(), commands: commandCount.ok ? Number(commandCount.value) : 0 };
     },
   };
   return scene;

@@ -76,9 +76,9 @@ export async function openStored(
         // Abort the upgrade, so that opening a missing database does not create it.
         transaction.abort();
       },
-      blocking(_version, wanted, { target }) {
+      blocking(_version, newVersion, { target }) {
         const close = (): void => (target as IDBDatabase).close();
-        if (wanted === null) close();
+        if (newVersion === null) close();
         else setTimeout(close, CLOSE_DELAY_MS);
       },
     });

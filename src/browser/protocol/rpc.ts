@@ -56,15 +56,15 @@ export function serve<Table>(
   let queue: Promise<unknown> | null = null;
   const enqueue = (needed: Promise<void> | null): Promise<unknown> => {
     // Each call starts in its own task, as if its message had just arrived.
-    const turn = Promise.all([queue, needed && settledOrStalled(needed)]).then(nextTask);
+    const ready = Promise.all([queue, needed && settledOrStalled(needed)]).then(nextTask);
     const dequeue = (): void => {
-      if (queue === turn) queue = null;
+      if (queue === ready) queue = null;
     };
-    void turn.then(dequeue);
-    queue = turn;
-    return turn.then(() => needed);
+    void ready.then(dequeue);
+    queue = ready;
+    return ready.then(() => needed);
   };
-  const answer = async ({ call, id, args }: Request) => {
+  const respond = async ({ call, id, args }: Request) => {
     try {
       const needed = prepare(call, args);
       if (needed !== null || queue !== null) await enqueue(needed);
@@ -76,7 +76,7 @@ export function serve<Table>(
   };
   port.addEventListener('message', (event) => {
     const request = event.data as Partial<Request>;
-    if (request.call !== undefined) void answer(request as Request);
+    if (request.call !== undefined) void respond(request as Request);
   });
   port.start?.();
 }
@@ -117,13 +117,13 @@ export function connect<Table>(first: Port): Caller<Table> {
   let lastId = 0;
   let isAbandoned = false;
   const onMessage = (event: MessageEvent) => {
-    const answer = event.data as Answer;
-    if (answer.answer === undefined) return;
-    const waiter = waiting.get(answer.answer);
-    waiting.delete(answer.answer);
+    const response = event.data as Answer;
+    if (response.answer === undefined) return;
+    const waiter = waiting.get(response.answer);
+    waiting.delete(response.answer);
     waiter?.endWork?.();
-    if ('error' in answer) waiter?.reject(receivedError(answer.error));
-    else waiter?.resolve(answer.value);
+    if ('error' in response) waiter?.reject(receivedError(response.error));
+    else waiter?.resolve(response.value);
   };
   const attach = (next: Port): void => {
     port = next;
@@ -142,9 +142,9 @@ export function connect<Table>(first: Port): Caller<Table> {
       else port.postMessage(request);
     });
   const endAllWork = (): void => waiting.forEach(({ endWork }) => endWork?.());
-  const end = (answers: Readonly<Record<string, unknown>>, error: Error): void => {
+  const settlePending = (fallbacks: Readonly<Record<string, unknown>>, error: Error): void => {
     for (const { call, resolve, reject } of waiting.values())
-      if (call in answers) resolve(answers[call]);
+      if (call in fallbacks) resolve(fallbacks[call]);
       else reject(error);
     endAllWork();
     waiting.clear();
@@ -163,12 +163,12 @@ export function connect<Table>(first: Port): Caller<Table> {
     },
     fail(error) {
       failure = error;
-      end({}, error);
+      settlePending({}, error);
     },
     disconnect(answers, error) {
       port = null;
       queued = [];
-      end(answers, error);
+      settlePending(answers, error);
     },
     connect: attach,
   };

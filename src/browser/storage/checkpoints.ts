@@ -139,8 +139,8 @@ export class Checkpoints {
 
   async #images(conductor: Conductor): Promise<Checkpoint['disks']> {
     const { id, generation } = this.#cluster.entry;
-    const images = conductor.generations().map(async ([node, life]) => {
-      const image = await this.#options.imageOf(diskName(id, generation, node, life));
+    const images = conductor.generations().map(async ([node, diskGeneration]) => {
+      const image = await this.#options.imageOf(diskName(id, generation, node, diskGeneration));
       return image === null ? [] : [[node, image] as const];
     });
     return (await Promise.all(images)).flat();
@@ -212,6 +212,6 @@ function bestOf(keys: readonly CheckpointKey[], at: Micros): CheckpointKey | nul
   const older = usable.at(-2);
   if (newest === undefined) return null;
   const [newestAt, newestRecords] = newest;
-  const isNear = older !== undefined && newestRecords - older[1] < FEW_RECORDS;
-  return isNear && at - newestAt < RECENT ? older : newest;
+  const isOlderCheap = older !== undefined && newestRecords - older[1] < FEW_RECORDS;
+  return isOlderCheap && at - newestAt < RECENT ? older : newest;
 }

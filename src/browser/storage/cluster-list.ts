@@ -294,16 +294,16 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   // Ignore empty databases, which are left behind if the browser clears its storage while a cluster is opening.
   if (heads.size === 0 && (await isEmptyUnder(`loom/${id}/`))) return null;
   const recording = heads.get(generation)?.recording;
-  const count = (kind: RegExp) =>
+  const countDisks = (kind: RegExp) =>
     disks.filter((disk) => disk.generation === generation && kind.test(disk.node)).length;
   const { stores, clients, settings } = recording?.cluster ?? {
-    stores: Math.max(1, count(/^s[1-7]$/)),
-    clients: Math.max(1, count(/^c\d/)),
+    stores: Math.max(1, countDisks(/^s[1-7]$/)),
+    clients: Math.max(1, countDisks(/^c\d/)),
     settings: {},
   };
   // Find the generation that undoing “start over” would return to. If the recording has a `base`, this generation came
   // from recovering the disks, not from starting over, so there is nothing to undo.
-  const before =
+  const undoGeneration =
     recording?.base === undefined ? generations[generations.indexOf(generation) + 1] : null;
   return {
     id,
@@ -315,7 +315,7 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
     settings,
     generation,
     last: Math.max(...generations, ...heads.keys()),
-    aside: before ?? null,
+    aside: undoGeneration ?? null,
   };
 }
 

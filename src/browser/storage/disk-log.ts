@@ -72,10 +72,10 @@ export class DiskLog {
   #pending: Writes = new Map();
   /** The writes that are in the log but not yet on the disks, and the last group among them. */
   #logged: Writes = new Map();
-  #last: { readonly n: number; readonly clock: StoredClock } | null = null;
+  #lastGroup: { readonly n: number; readonly clock: StoredClock } | null = null;
   /** The log transaction in progress, and the one queued behind it. */
-  #writing: Promise<void> | null = null;
-  #next: Promise<void> | null = null;
+  #currentWrite: Promise<void> | null = null;
+  #queuedWrite: Promise<void> | null = null;
   #draining: Promise<void> | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #hasGivenUp = false;
@@ -160,25 +160,25 @@ export class DiskLog {
    * time, so the log has no gaps. Rejects with LogRefused.
    */
   settle(): Promise<void> | null {
-    if (this.#pending.size === 0) return this.#writing;
-    this.#next ??= this.#writeNext();
-    return this.#next;
+    if (this.#pending.size === 0) return this.#currentWrite;
+    this.#queuedWrite ??= this.#writeNext();
+    return this.#queuedWrite;
   }
 
   /** Resolves once the log transaction in progress has committed. Null if there is none. */
   get writing(): Promise<void> | null {
-    return this.#writing;
+    return this.#currentWrite;
   }
 
   #writeNext(): Promise<void> {
-    const next = (this.#writing ?? Promise.resolve())
+    const next = (this.#currentWrite ?? Promise.resolve())
       .then(() => {
-        this.#writing = next;
-        this.#next = null;
+        this.#currentWrite = next;
+        this.#queuedWrite = null;
         return this.#write();
       })
       .then(() => {
-        if (this.#writing === next) this.#writing = null;
+        if (this.#currentWrite === next) this.#currentWrite = null;
         this.#scheduleDrain();
       });
     // Avoid an unhandled rejection. Callers that await `next` still get the error.
@@ -189,15 +189,15 @@ export class DiskLog {
   async #write(): Promise<void> {
     const writes = [...this.#pending].map(([disk, each]) => [disk, each.ops()] as const);
     this.#pending = new Map();
-    const n = (this.#last?.n ?? 0) + 1;
+    const n = (this.#lastGroup?.n ?? 0) + 1;
     const clock = this.#options.position();
     const put = (rows: IDBObjectStore): void => {
       // Clear the log on the first write, because entries from an earlier run are already on the disks.
       if (n === 1) rows.clear();
       rows.put({ clock, writes } satisfies Group, n);
     };
-    await this.#retry(() => this.#change(put));
-    this.#last = { n, clock };
+    await this.#retry(() => this.#updateLog(put));
+    this.#lastGroup = { n, clock };
     for (const [disk, ops] of writes) addTo(this.#logged, disk, ops);
   }
 
@@ -214,7 +214,7 @@ export class DiskLog {
     if (disk?.isLost === true) this.#options.watch.report({ kind: 'lost', where: name });
   }
 
-  async #change(work: (rows: IDBObjectStore) => void): Promise<void> {
+  async #updateLog(work: (rows: IDBObjectStore) => void): Promise<void> {
     const opening = (this.#database ??= this.#open());
     try {
       const transaction = (await opening).transaction(GROUPS, 'readwrite', relaxed);
@@ -232,12 +232,12 @@ export class DiskLog {
   #scheduleDrain(): void {
     // Ignore errors from a background flush. They surface when the cluster is closed.
     const drain = (): void => void this.drain().catch(() => undefined);
-    const wait = (periods: number): void => {
-      const last = this.#last;
+    const wait = (periodsLeft: number): void => {
+      const groupAtStart = this.#lastGroup;
       this.#timer ??= setTimeout(() => {
         this.#timer = null;
-        if (this.#last === last || periods === 1) drain();
-        else wait(periods - 1);
+        if (this.#lastGroup === groupAtStart || periodsLeft === 1) drain();
+        else wait(periodsLeft - 1);
       }, PERIOD_MS);
     };
     const size = [...this.#logged.values()].reduce((sum, each) => sum + each.size, 0);
@@ -248,8 +248,8 @@ export class DiskLog {
   /** Resolves once the disks hold everything that is in the log. */
   async drain(): Promise<void> {
     while (this.#draining !== null) await this.#draining;
-    if (this.#logged.size === 0 || this.#last === null) return;
-    this.#draining = this.#drain(this.#last).finally(() => {
+    if (this.#logged.size === 0 || this.#lastGroup === null) return;
+    this.#draining = this.#drain(this.#lastGroup).finally(() => {
       this.#draining = null;
     });
     await this.#draining;
@@ -260,7 +260,8 @@ export class DiskLog {
     this.#logged = new Map();
     await Promise.all(writes.map(([disk, ops]) => this.#retry(() => this.#writeTo(disk, ops))));
     await this.#retry(() =>
-      this.#change((rows) => {
+      this.#updateLog((rows) => {
+        // Replace the groups that are now on the disks with an empty one, so that the log still records the clock.
         rows.delete(IDBKeyRange.upperBound(n));
         rows.put({ clock, writes: [] } satisfies Group, n);
       }),

@@ -65,9 +65,9 @@ export function withRecoveredPd(disks: readonly FoundDisk[]): FoundDisk[] {
   const members = disks.filter(({ node }) => isPdNode(node));
   const lostCount = lostDisksOf(members).length;
   const survivors = members.filter(({ state }) => state !== 'destroyed').length - lostCount;
-  const isLost = lostCount > 0 && survivors * 2 <= members.length;
+  const hasLostMajority = lostCount > 0 && survivors * 2 <= members.length;
   return disks.map((disk) =>
-    isPdNode(disk.node) && isLost && stores.length > 0
+    isPdNode(disk.node) && hasLostMajority && stores.length > 0
       ? { ...disk, state: 'whole', image: recoveredPd(stores) }
       : disk,
   );
@@ -87,9 +87,9 @@ function regionsOn(images: DiskImages): Region[] {
   const newest = new Map<number, Region>();
   const keepIfNewer = (region: Region): void => {
     if (!Array.isArray((region as Partial<Region> | null)?.peers)) return;
-    const known = newest.get(region.id)?.epoch ?? { confVer: 0, version: 0 };
+    const latest = newest.get(region.id)?.epoch ?? { confVer: 0, version: 0 };
     const { confVer, version } = region.epoch;
-    if (confVer >= known.confVer && version >= known.version) newest.set(region.id, region);
+    if (confVer >= latest.confVer && version >= latest.version) newest.set(region.id, region);
   };
   for (const [, image] of images) {
     for (const { region } of regionStatesOn(image)) keepIfNewer(region);
@@ -114,11 +114,12 @@ export async function repairDisks(
   const matches = ({ node, image }: FoundDisk) =>
     isSameImage(image ?? {}, expected.get(node) ?? {});
   const mismatched = found.filter((disk) => disk.state !== 'destroyed' && !matches(disk));
-  const [conflict, ...others] = mismatched.filter(({ state }) => state === 'whole');
-  const agrees = found.some(
+  // A disk whose state is `whole` is intact, so a mismatch cannot be blamed on loss or damage.
+  const [conflict, ...otherConflicts] = mismatched.filter(({ state }) => state === 'whole');
+  const someStoreAgrees = found.some(
     (disk) => isStore(disk.node) && disk.state === 'whole' && matches(disk),
   );
-  if (conflict !== undefined && (!isFullReplay || others.length > 0 || !agrees))
+  if (conflict !== undefined && (!isFullReplay || otherConflicts.length > 0 || !someStoreAgrees))
     throw new DisksDiffer(`The disk of ${conflict.node} does not match its history.`);
   for (const { node, name, state } of mismatched) {
     if (state === 'lost') await deleteDatabase(name);

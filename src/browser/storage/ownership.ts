@@ -40,11 +40,11 @@ export async function acquireOwnership(
   name: string,
   options: OwnershipOptions,
 ): Promise<(() => void) | null> {
-  const rows = await openDatabase(OWNERS, 1, {
+  const database = await openDatabase(OWNERS, 1, {
     upgrade: (fresh) => void fresh.createObjectStore('rows'),
-    blocking: (): void => rows.close(),
+    blocking: (): void => database.close(),
   });
-  const ownership = new Ownership(rows, name);
+  const ownership = new Ownership(database, name);
   try {
     if (await ownership.take(options.signal)) return ownership.keep(options.onLost);
   } catch (error) {
@@ -68,16 +68,16 @@ class Ownership {
   }
 
   async take(signal: AbortSignal): Promise<boolean> {
-    const before = await this.#read();
-    const isFree = (row: Row | undefined): boolean => row === undefined || isSame(row, before);
-    if (before !== undefined) {
-      await Promise.race([deleteDB(tokenName(before)), aborted(signal)]);
+    const lastOwner = await this.#read();
+    const isFree = (row: Row | undefined): boolean => row === undefined || isSame(row, lastOwner);
+    if (lastOwner !== undefined) {
+      await Promise.race([deleteDB(tokenName(lastOwner)), aborted(signal)]);
       if (signal.aborted || !isFree(await this.#read())) return false;
     }
     this.#tokens.push(openToken(this.#row), openToken(nextRow(this.#row)));
     await Promise.all(this.#tokens);
     if (!(await this.#replace(isFree, this.#row))) return false;
-    if (before !== undefined) deleteToken(nextRow(before));
+    if (lastOwner !== undefined) deleteToken(nextRow(lastOwner));
     return true;
   }
 
@@ -122,10 +122,10 @@ class Ownership {
   }
 
   /** Compare-and-swap: if two tabs expect the same row, only one replaces it. */
-  async #replace(expected: (row: Row | undefined) => boolean, next: Row | undefined) {
+  async #replace(isExpected: (row: Row | undefined) => boolean, next: Row | undefined) {
     const { store, done } = this.#rows.transaction('rows', 'readwrite');
     const swap = async (): Promise<boolean> => {
-      if (!expected((await store.get(this.#name)) as Row | undefined)) return false;
+      if (!isExpected((await store.get(this.#name)) as Row | undefined)) return false;
       await (next === undefined ? store.delete(this.#name) : store.put(next, this.#name));
       return true;
     };

@@ -49,17 +49,17 @@ type LiveReaders = Pick<Readers, 'lab' | 'savepoints'>;
 /** Restores the readers and disks from the last savepoint before `instant`. The returned `start` resumes from there. */
 function restore(cluster: ReplayContext, live: LiveReaders, recording: Recording, instant: Micros) {
   const readers = cluster.newReaders(live.savepoints.before(instant));
-  const point = readers.savepoints.newest;
-  const hosts = memoryHosts({ images: point?.disks ?? recording.base ?? [] });
-  if (point !== null) {
-    readers.load(point.followers as ReadersState);
+  const savepoint = readers.savepoints.newest;
+  const hosts = memoryHosts({ images: savepoint?.disks ?? recording.base ?? [] });
+  if (savepoint !== null) {
+    readers.load(savepoint.followers as ReadersState);
     readers.lab.journal.recall(live.lab.journal);
   } else if (recording.base !== undefined) readers.lab.begin(recording.base);
   const start = (hooks: Pick<ConductorOptions, 'onRecords' | 'betweenWindows'>) => {
     const options = { ...planOf(recording), hosts, ...hooks };
-    if (point === null) return Conductor.start(options);
-    const commands = recording.commands.slice(0, point.commands);
-    return Conductor.load(options, clonePlain(point.conductor), commands);
+    if (savepoint === null) return Conductor.start(options);
+    const commands = recording.commands.slice(0, savepoint.commands);
+    return Conductor.load(options, clonePlain(savepoint.conductor), commands);
   };
   return { readers, hosts, start };
 }
@@ -73,8 +73,8 @@ const MAX_REPLAY = 300_000;
 export async function prepare(cluster: ReplayContext, live: LiveReaders, cut: Cut): Promise<void> {
   const recording = live.lab.conductor.recording();
   const { records, now } = live.lab.conductor;
-  const from = live.savepoints.before(cut.at).newest?.records ?? 0;
-  const span = (cut.records ?? records) - from;
+  const savepointRecords = live.savepoints.before(cut.at).newest?.records ?? 0;
+  const span = (cut.records ?? records) - savepointRecords;
   if (cut.at > now || span < MIN_REPLAY || (cut.records !== null && span > MAX_REPLAY)) return;
   const { readers, hosts, start } = restore(cluster, live, recording, cut.at);
   const { savepoints } = readers;
@@ -102,6 +102,7 @@ export async function replayInBackground(
   const { readers, hosts, start } = restore(cluster, live, recording, divergesAt ?? 0);
   const { lab } = readers;
   const newSegment = (): RecordSegment => ({ begin: keepWorld(lab.world), records: [] });
+  // Collect records only from where the histories diverge (at once, if they share nothing). The page has the rest.
   let segments = divergesAt === null ? [newSegment()] : [];
   let onRecords: ClusterEnv['onRecords'] = (records) => {
     readers.take(records);
@@ -126,9 +127,9 @@ export async function replayInBackground(
   const shared = divergesAt === null ? 0 : conductor.records;
   const dropped = await runTo(conductor, destination, progress);
   lab.attach(conductor);
-  const handOver: BackgroundReplay['handOver'] = (next) => {
+  const handOver: BackgroundReplay['handOver'] = (nextListener) => {
     const unseen = segments;
-    onRecords = next;
+    onRecords = nextListener;
     segments = [];
     const begin = unseen[0]?.begin ?? lab.world;
     return { begin, records: unseen.flatMap(({ records }) => records) };

@@ -128,11 +128,11 @@ export class ClusterHistories extends Histories<ReplayedDraft> {
     });
     if (!drafted.ok) return refused(drafted);
     const { lab, conductor } = drafted.draft;
-    const before = conductor.commands.length;
-    const fenceRefusal = this.#mover.fenceProblem(conductor.now, before);
+    const commandsBefore = conductor.commands.length;
+    const fenceRefusal = this.#mover.fenceProblem(conductor.now, commandsBefore);
     conductor.goLive(this.#cluster.edition);
     const answer = await advisingWithin(act.allowance, () => answerOf(lab, act));
-    const issued = conductor.commands.slice(before).at(-1)?.command;
+    const issued = conductor.commands.slice(commandsBefore).at(-1)?.command;
     if (answer !== null && (!answer.ok || issued === undefined)) return { answer, switched: null };
     if (fenceRefusal !== null) return refused(fenceRefusal);
     const facts = { from: cut.at, ...(issued && { line: shortLine(issued) }) };
@@ -210,19 +210,20 @@ class HistoryMover {
     );
   }
 
+  /** Replays to `destination` in memory (step 1). Nothing else changes until the draft's `enter` is called. */
   async draft(destination: Destination): Promise<Read<{ readonly draft: ReplayedDraft }>> {
     const cluster = this.#cluster;
     const old = must(cluster.running, 'a running cluster');
     const divergesAt = divergenceTime(old.lab.conductor.recording(), destination) ?? 0;
     try {
-      const whose = destination.isTrial ? 'trial' : 'opened';
+      const replayKind = destination.isTrial ? 'trial' : 'opened';
       const progress = cluster.progress(destination.isTrial ? TRIAL_QUIET_MS : QUIET_MS);
       const replay = await replayInBackground(cluster, old, destination, (done, total) =>
-        progress(done, total, whose),
+        progress(done, total, replayKind),
       );
       const { conductor, dropped, readers } = replay;
-      const kept = destination.without ?? conductor.commands.length;
-      const fenceRefusal = this.fenceProblem(divergesAt, kept);
+      const commandsKept = destination.without ?? conductor.commands.length;
+      const fenceRefusal = this.fenceProblem(divergesAt, commandsKept);
       const enter: HistoryDraft['enter'] = async (store) =>
         fenceRefusal ?? this.#enter(old, replay, store);
       return { ok: true, draft: { conductor, dropped, lab: readers.lab, enter } };
@@ -235,6 +236,7 @@ class HistoryMover {
     }
   }
 
+  /** Steps 2 and 3: stores both histories and shows the new one. `lab.serve` holds other calls back meanwhile. */
   #enter<T>(
     old: ActiveCluster,
     replay: BackgroundReplay,
@@ -253,7 +255,7 @@ class HistoryMover {
       const running = cluster.enter(replay, inMemory(replay.conductor));
       this.entering = nextGeneration(this.#storage.entry());
       this.settling = running.lab
-        .serve(() => this.#settle(old, running, replay))
+        .serve(() => this.#storeNewHistory(old, running, replay))
         .finally(() => (this.entering = null));
       // The caller of `settled` reports any failure.
       this.settling.catch(() => undefined);
@@ -261,7 +263,8 @@ class HistoryMover {
     });
   }
 
-  async #settle(
+  /** Step 4: writes the new history's disks. It gives up if the page has moved on to another cluster. */
+  async #storeNewHistory(
     old: ActiveCluster,
     running: ActiveCluster,
     replay: BackgroundReplay,

@@ -239,10 +239,10 @@ export class ClusterSwitcher {
       this.#switchToMemory(reasonOf(error));
     }
     if (this.#interruptions.has('lost')) return;
-    const place = this.#list === null ? 'memory' : 'stored';
+    const keptIn = this.#list === null ? 'memory' : 'stored';
     cluster.set({ isBehindOnStoring: false });
     cluster.dismissAll('storage-lost', 'recording-not-stored');
-    cluster.notice({ kind: 'storage-lost', cluster: running === null ? 'none' : place });
+    cluster.notice({ kind: 'storage-lost', cluster: running === null ? 'none' : keptIn });
     await this.#showDeleted();
     if (running !== null || cluster.state.phase.name === 'elsewhere') return;
     await this.#close();
@@ -366,6 +366,7 @@ export class ClusterSwitcher {
           },
           flip: () => this.#commitGeneration(databases, next),
         };
+        // If a tab closed in the middle of a change of history, finish that change. Otherwise, reopen as usual.
         const historyStore = this.#storeOf(entry.id);
         const move = { historyStore, from: databases, generation: next.generation };
         if (!(await finishMove(this.#cluster, move, freshStart)))
@@ -504,19 +505,19 @@ export class ClusterSwitcher {
   }
 
   /** Opens a stored cluster in place of the current one. A damaged one stays selected, so the page can say what is wrong. */
-  async #openInstead(entry: ClusterEntry, prepare?: () => Promise<void>): Promise<Done> {
+  async #openInstead(entry: ClusterEntry, beforeSwitch?: () => Promise<void>): Promise<Done> {
     const before = this.#entry;
     const recording = this.#cluster.running?.lab.conductor.recording();
     try {
-      await prepare?.();
+      await beforeSwitch?.();
       await this.#close();
       await this.#open(entry);
     } catch (error) {
       if (!(await this.#isLost())) throw error;
     }
     // Check for lost storage even after a success, because `#open` may have read databases that were just cleared.
-    const goesBack = recording !== undefined || this.#cluster.running === null;
-    return goesBack && (await this.#isLost()) ? this.#revertAfterLoss(before, recording) : DONE;
+    const canRevert = recording !== undefined || this.#cluster.running === null;
+    return canRevert && (await this.#isLost()) ? this.#revertAfterLoss(before, recording) : DONE;
   }
 
   async #isLost(): Promise<boolean> {
@@ -651,7 +652,7 @@ export class ClusterSwitcher {
   async startOver(filled?: true): Promise<Done> {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
-    const next = { ...nextGeneration(entry), aside: entry.generation };
+    const restarted = { ...nextGeneration(entry), aside: entry.generation };
     // Without storage, Undo has no databases to reopen the old run from, so add that run to the saved histories instead.
     await this.histories.saveCurrent(this.#list === null);
     if (this.#list === null) {
@@ -661,17 +662,17 @@ export class ClusterSwitcher {
     }
     const begin = () =>
       this.#withLock(entry, async (databases) => {
-        await cancelMove(this.#storeOf(entry.id), next.generation);
+        await cancelMove(this.#storeOf(entry.id), restarted.generation);
         await retireGenerations(databases.session, entry);
-        const empty = { ...databases, entry: next };
+        const empty = { ...databases, entry: restarted };
         const plan = freshPlan(entry, this.#cluster.edition);
         await this.#cluster.run((environment) =>
           finishStartup(startNew(empty, plan, environment, openingOf(entry, filled)), () =>
-            this.#commitGeneration(databases, next),
+            this.#commitGeneration(databases, restarted),
           ),
         );
       });
-    return this.#replaceWith(begin, () => clearGeneration(next));
+    return this.#replaceWith(begin, () => clearGeneration(restarted));
   }
 
   async undoStartOver(): Promise<Done> {
@@ -679,9 +680,9 @@ export class ClusterSwitcher {
     if (entry === null || entry.aside === null) return nothingToUndo();
     const { phase } = this.#cluster.state;
     if (isLockedOut(phase)) return lockRefusal(entry, phase.name === 'elsewhere');
-    const back = { ...entry, generation: entry.aside, aside: entry.generation };
+    const previousRun = { ...entry, generation: entry.aside, aside: entry.generation };
     await this.histories.saveCurrent();
-    return this.#openInstead(back, () => this.#saveEntry(back));
+    return this.#openInstead(previousRun, () => this.#saveEntry(previousRun));
   }
 
   /** Opens a recording as a new cluster, either at its end, or at its beginning so that the user can watch it play. */

@@ -329,10 +329,10 @@ class ConductorService {
   async #moveForProgram(): Promise<ProgramProgress> {
     await this.#lastTask;
     if (this.#program.hasResults) return this.#program.takeResults();
-    const lost = noCluster()['program.move'];
+    const lostWaitRefusal = noCluster()['program.move'];
     // The script expects a pending wait. If there is none, it must have been lost when the previous thread crashed.
-    if (this.#cluster.running?.lab.waits.isEmpty !== false) return lost;
-    return this.#withLab(({ lab }) => this.#program.move(lab), lost);
+    if (this.#cluster.running?.lab.waits.isEmpty !== false) return lostWaitRefusal;
+    return this.#withLab(({ lab }) => this.#program.move(lab), lostWaitRefusal);
   }
 
   /** The running cluster, if it is waiting for the browser's storage. */
@@ -371,7 +371,7 @@ class ConductorService {
 
   #serialize<T>(work: () => Promise<T>): Promise<T> {
     const switcher = this.#switcher;
-    const turn = this.#lastTask.then(async () => {
+    const task = this.#lastTask.then(async () => {
       try {
         await switcher.recover();
         return await work();
@@ -382,8 +382,8 @@ class ConductorService {
         throw this.#fail(error);
       }
     });
-    this.#lastTask = turn.catch(() => undefined);
-    return turn;
+    this.#lastTask = task.catch(() => undefined);
+    return task;
   }
 
   async #showHistories(): Promise<void> {
@@ -397,7 +397,7 @@ class ConductorService {
    * disks to be written, but the next call does.
    */
   #withHistories<T>(work: (histories: ClusterHistories) => Promise<T>, fallback: T): Promise<T> {
-    const turn = this.#serialize(async () => {
+    const task = this.#serialize(async () => {
       const histories = this.#switcher.histories.loaded;
       this.#activeCalls += 1;
       try {
@@ -414,7 +414,7 @@ class ConductorService {
       await this.#showHistories();
       await this.#switcher.histories.loaded?.settled();
     }).catch(() => undefined);
-    return turn;
+    return task;
   }
 
   /** Queues work that opens another cluster, and abandons any replay in progress. */
@@ -452,7 +452,7 @@ class ConductorService {
     }
   }
 
-  /** Lets animation frames advance time until the expression is true. */
+  /** Lets animation frames advance time until the expression is true. `running.shown` holds the pending condition. */
   async #reach(
     expression: string,
     { within }: { readonly within?: number | string } = {},
@@ -466,9 +466,9 @@ class ConductorService {
       return { met: false, kind: 'bad-expression', at: lab.now(), why: goal };
     goLive(running);
     running.shown?.end();
-    const shown = new WatchedCondition(lab, goal);
-    running.shown = shown.settle() ? null : shown;
-    return shown.answer;
+    const condition = new WatchedCondition(lab, goal);
+    running.shown = condition.settle() ? null : condition;
+    return condition.answer;
   }
 
   /** Fast-forwards to the condition that `reach` is waiting for. */
@@ -487,6 +487,7 @@ class ConductorService {
     running.live.noteClock(false);
   }
 
+  /** Advances time for one animation frame, unless a call is already doing so. `ended` tells the page to pause. */
   async #pump(step: FrameStep | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
     const { running } = this.#cluster;
     if (running === null || this.#activeCalls > 0 || running.lab.waits.ownsTime) return NOT_ENDED;
@@ -565,13 +566,13 @@ class ConductorService {
     const problem = clusterProblem(requested.first);
     const request =
       problem === null ? requested : { ...requested, first: { ...requested.first, settings: {} } };
-    const read =
+    const link =
       request.link === null ? null : (await this.#cluster.loadDeferred()).readLink(request.link);
-    const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
+    const opened = await this.#switcher.begin(request, link?.ok === true ? link.moment : null);
     if (request.feed !== undefined) await this.#joinPlayground(request.feed, request);
     if (problem !== null) this.#cluster.notice({ kind: 'link-refused', reason: problem });
-    if (read === null) return { linked: false };
-    const result = read.ok ? done : read;
+    if (link === null) return { linked: false };
+    const result = link.ok ? opened : link;
     if (!result.ok) this.#cluster.notice({ kind: 'link-refused', reason: result.reason });
     return { linked: result.ok };
   }

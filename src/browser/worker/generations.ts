@@ -154,8 +154,8 @@ async function archiveGeneration(databases: StoredCluster): Promise<void> {
     );
   }
   const prefixes = prefixesOf(databases.entry);
-  const isRetired = (await databasesUnder(...prefixes)).length === 0;
-  if (isRetired && !(await databases.session.has(generation))) return;
+  const hasNoDatabases = (await databasesUnder(...prefixes)).length === 0;
+  if (hasNoDatabases && !(await databases.session.has(generation))) return;
   const dump = await dumpUnder(databases.session.name, ...prefixes);
   return saveHistory(historyStore, unreadableHistory(key, read.reason), dump);
 }

@@ -95,15 +95,15 @@ type ClusterParts = ReturnType<typeof clusterParts>;
 export function clusterParts(
   databases: StoredCluster,
   environment: ClusterEnv,
-  stored: readonly TimedCommand[],
+  storedCommands: readonly TimedCommand[],
   /** The record count at the checkpoint that the cluster starts from. */
-  records = 0,
+  checkpointRecords = 0,
 ) {
   const { entry, session } = databases;
   const { wallMs } = environment;
-  const commands = [...stored];
-  let opening = true;
-  let isReplaying = stored.length > 0;
+  const commands = [...storedCommands];
+  let isOpening = true;
+  let isReplaying = storedCommands.length > 0;
   const interruptions = new Set<Interruption['kind']>();
   const isLost = (): boolean => interruptions.has('lost');
   const interrupt = (kind: Interruption['kind']): void => {
@@ -121,7 +121,7 @@ export function clusterParts(
     locks: environment.locks,
     spawn: environment.spawn,
     era: (node) => diskEpochOf(node, commands),
-    opening: () => opening,
+    opening: () => isOpening,
     onDeath: environment.onDeath,
   });
   let running: Conductor | null = null;
@@ -136,7 +136,7 @@ export function clusterParts(
   const mayPart = environment.spawn !== null;
   const placement = new HostPlacement({ hosts, log, mayGather, mayPart, isHeavy, wallMs });
   const checkpoints = new Checkpoints(databases, environment.followers, {
-    last: records,
+    last: checkpointRecords,
     every: environment.checkpointEvery,
     wallMs,
     engine: environment.engine,
@@ -147,7 +147,7 @@ export function clusterParts(
   const writeAhead = new WriteAhead({
     session,
     generation: entry.generation,
-    stored: stored.length,
+    stored: storedCommands.length,
     onRefused: (reason) => (isLost() ? undefined : environment.onNotStored(reason)),
     onBehind: (isBehind) => environment.onBehind(isBehind || isLost()),
     settle,
@@ -158,8 +158,9 @@ export function clusterParts(
       commands[index] = timed;
       if (!isReplaying) await writeAhead.command(timed, index);
     },
+    // Runs between time slices. The simulation waits for the first of these steps that returns a promise.
     betweenWindows: (conductor: Conductor) => {
-      if (opening) return null;
+      if (isOpening) return null;
       if (isLost()) return environment.waitForPage();
       if (interruptions.has('upgrade')) throw new LogRefused();
       return (
@@ -170,8 +171,8 @@ export function clusterParts(
     },
   };
   /** Ends the replay. Commands so far are already stored, and later ones are new. */
-  const endReplay = (done: readonly TimedCommand[]): void => {
-    commands.length = done.length;
+  const endReplay = (replayed: readonly TimedCommand[]): void => {
+    commands.length = replayed.length;
     isReplaying = false;
   };
   /** Caches disk images that were just written or verified, so that they need not be read again. */
@@ -186,7 +187,7 @@ export function clusterParts(
     }
   };
   const start = async (conductor: Conductor): Promise<LiveCluster> => {
-    opening = false;
+    isOpening = false;
     running = conductor;
     log.known.clear();
     for (const [node, life] of conductor.generations())
@@ -313,22 +314,22 @@ export async function startFromRecording(
   onRun: (rebased: RebaseResult) => void = () => undefined,
 ): Promise<LiveCluster> {
   const { base } = recording;
-  const memory = memoryHosts({ images: base ?? [] });
+  const replayHosts = memoryHosts({ images: base ?? [] });
   if (base !== undefined) environment.onBase(base);
   const { onRecords } = environment;
   const total = recording.end?.at ?? 0;
   const onProgress = ({ at }: { at: Micros }): Promise<void> =>
     environment.onProgress(Math.min(at, total), total, 'opened');
   const rebased = await rebase(recording, null, {
-    hosts: memory,
+    hosts: replayHosts,
     onRecords,
     onProgress,
-    betweenWindows: savepointHook(memory, environment),
+    betweenWindows: savepointHook(replayHosts, environment),
   });
   onRun(rebased);
   const { conductor } = rebased;
   if (databases === null) return inMemory(conductor);
-  return storeAndResume(databases, { conductor, hosts: memory }, environment);
+  return storeAndResume(databases, { conductor, hosts: replayHosts }, environment);
 }
 
 interface Replayed {

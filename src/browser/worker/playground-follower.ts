@@ -51,7 +51,7 @@ const INITIAL_STATE: PlaygroundConnection = {
   rolledOver: null,
 };
 
-type Answered = Extract<FromPlayground, { type: 'answer' }>;
+type Reply = Extract<FromPlayground, { type: 'answer' }>;
 
 export class PlaygroundFollower implements Upstream {
   readonly #options: FollowerOptions;
@@ -60,13 +60,14 @@ export class PlaygroundFollower implements Upstream {
   #socket: FeedSocket | null = null;
   /** The local cluster that mirrors the playground. */
   #copy: ActiveCluster | null = null;
+  /** Messages to replay. A `stretch` is a batch of commands, and a `history` starts a new recording. */
   #queue: (FeedSegment | FeedBatch)[] = [];
   #playback: Playback | null = null;
   /** The journal's length when the user began to view the past, or null otherwise. */
   #heldAt: number | null = null;
   /** The id of the last request sent to the playground. `#answers` is keyed by these ids. */
   #lastRequestId = 0;
-  readonly #answers = new Map<number, (answered: Answered | null) => void>();
+  readonly #answers = new Map<number, (answered: Reply | null) => void>();
   /** Callbacks waiting for the next message. */
   readonly #waiting: (() => void)[] = [];
   #lastReplay: Promise<unknown> = Promise.resolve();
@@ -141,20 +142,19 @@ export class PlaygroundFollower implements Upstream {
         'value-too-large',
         t('A page can send a playground at most 1 MiB at once. Use a smaller value.'),
       );
-    const answered = await new Promise<Answered | null>((resolve) => {
+    const reply = await new Promise<Reply | null>((resolve) => {
       if (this.#socket === null) return resolve(null);
       this.#answers.set(message.id, resolve);
       this.#send(message);
     });
-    if (answered === null)
+    if (reply === null)
       return refused(
         'disconnected',
         t('The connection to the playground ended before it answered.'),
       );
-    const isBehind = (): boolean => copy !== null && copy.lab.conductor.records < answered.records;
-    while (answered.answer.ok && this.follows && this.#copy === copy && isBehind())
-      await this.more();
-    return answered.answer;
+    const isBehind = (): boolean => copy !== null && copy.lab.conductor.records < reply.records;
+    while (reply.answer.ok && this.follows && this.#copy === copy && isBehind()) await this.more();
+    return reply.answer;
   }
 
   /** Serializes replay work, which both animation frames and pending commands can trigger. */
@@ -166,9 +166,9 @@ export class PlaygroundFollower implements Upstream {
 
   async #replay(heldAt: number | null): Promise<void> {
     const { cluster, inTurn } = this.#options;
-    const until = performance.now() + BUDGET_MS;
+    const deadline = performance.now() + BUDGET_MS;
     await cluster.outbox.waitForPage();
-    while (this.follows && performance.now() < until) {
+    while (this.follows && performance.now() < deadline) {
       const next = this.#queue[0];
       const copy = this.#copy;
       if (next === undefined && this.#socket === null) this.leave('ended');
@@ -176,7 +176,7 @@ export class PlaygroundFollower implements Upstream {
       const { conductor } = copy.lab;
       if (heldAt !== null && (next.type === 'history' || conductor.records > heldAt + HELD_RECORDS))
         return;
-      if (next.type === 'stretch') await this.#replayStretch(copy, next);
+      if (next.type === 'stretch') await this.#replayBatch(copy, next);
       else {
         this.#queue.shift();
         const rolledOver = {
@@ -188,15 +188,15 @@ export class PlaygroundFollower implements Upstream {
     }
   }
 
-  async #replayStretch(copy: ActiveCluster, stretch: FeedBatch): Promise<void> {
+  async #replayBatch(copy: ActiveCluster, batch: FeedBatch): Promise<void> {
     const { cluster } = this.#options;
     const { lab, underWay, judging } = copy;
     const { conductor } = lab;
     if (this.#playback === null) {
       // Request the next part now, so that it arrives while this one is being replayed.
       this.#send({ type: 'next' });
-      this.#playback = new Playback(conductor, stretch, (check) => {
-        const isSame = check.hash === (stretch.hash ?? check.hash);
+      this.#playback = new Playback(conductor, batch, (check) => {
+        const isSame = check.hash === (batch.hash ?? check.hash);
         if (!isSame || !check.fits || check.dropped.length > 0) this.leave('differs');
         return Promise.resolve();
       });
@@ -211,7 +211,7 @@ export class PlaygroundFollower implements Upstream {
       this.#queue.shift();
       this.#playback = null;
     }
-    const newest = this.#queue.findLast((each) => each.type === 'stretch') ?? stretch;
+    const newest = this.#queue.findLast((each) => each.type === 'stretch') ?? batch;
     const behind = Math.max(0, newest.end.at + newest.ahead - conductor.now);
     this.#set({ behind: Math.floor(behind / 1_000_000) });
   }

@@ -61,9 +61,9 @@ export function isUnchangedSinceParked(
   { stored, disks }: Omit<ReloadState, 'checkpoint'>,
   left: ParkedPosition,
 ): boolean {
-  const found = cutPoint(stored.clock, disks);
+  const storedCut = cutPoint(stored.clock, disks);
   const { at, until } = cutPoint(left.stand, []);
-  const hasMoved = found.at > at || compareKeys(found.until, until) > 0;
+  const hasMoved = storedCut.at > at || compareKeys(storedCut.until, until) > 0;
   return !hasMoved && lostDisksOf(disks).length === 0 && equalPlain(stored.commands, left.commands);
 }
 
@@ -73,7 +73,7 @@ export interface ReloadState {
   readonly disks: readonly FoundDisk[];
   /** If null, the recording is replayed from the beginning. */
   readonly checkpoint: Checkpoint | null;
-  /** If set, the replay ends at this position, and the nodes keep their in-memory state from the replay. */
+  /** Where the page left the cluster. If set, the replay ends there, and the nodes keep their in-memory state. */
   readonly left?: ParkedPosition;
 }
 
@@ -87,11 +87,13 @@ export async function restartCluster(
   environment: ClusterEnv,
 ): Promise<LiveCluster> {
   const parts = clusterParts(databases, environment, stored.commands, checkpoint?.records);
+  // Replay the inputs before `until`. `kept` lists the nodes whose disks got one commit further, and how far.
   const { until, at, kept } = cutPoint(left?.stand ?? stored.clock, disks);
   const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
   const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
   if (checkpoint === null && recording.base !== undefined) environment.onBase(recording.base);
   return startOrStop(parts, async () => {
+    // During the replay, savepoints (in-memory snapshots) replace the stored cluster's usual work between time slices.
     let takeSavepoint: ReturnType<typeof savepointHook> | null = null;
     const betweenWindows = (conductor: Conductor) =>
       (takeSavepoint ?? parts.options.betweenWindows)(conductor);
@@ -110,7 +112,7 @@ export async function restartCluster(
     parts.endReplay(conductor.recording().commands);
     const destroyed = lostDisksOf(disks).length > 0 ? expendableStores(disks, memory.images()) : [];
     for (const node of destroyed) await conductor.give({ type: 'destroy', node });
-    const swap = async (): Promise<Hosts> => {
+    const moveToStoredDisks = async (): Promise<Hosts> => {
       const images = memory.images();
       const restored = await repairDisks(disks, images, checkpoint === null && left === undefined);
       parts.cacheDisks(disksByName(databases, conductor, images));
@@ -119,10 +121,10 @@ export async function restartCluster(
     };
     if (left !== undefined) {
       assert(conductor.hash() === left.hash, 'a replay gives the same journal');
-      const onDisks = { ...recording, ...parts.options, hosts: await swap() };
-      return Conductor.load(onDisks, await conductor.save(), conductor.commands);
+      const storedOptions = { ...recording, ...parts.options, hosts: await moveToStoredDisks() };
+      return Conductor.load(storedOptions, await conductor.save(), conductor.commands);
     }
-    const result = await conductor.give({ type: 'power-cut', kept }, { swap });
+    const result = await conductor.give({ type: 'power-cut', kept }, { swap: moveToStoredDisks });
     assert(result.ok, 'a power cut is never refused');
     return conductor;
   });

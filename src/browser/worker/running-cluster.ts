@@ -77,7 +77,7 @@ export class RunningCluster {
   #state = STARTING;
   #lastNoticeId = 0;
   /** Set when the user cancels a replay, to the error that ends it. */
-  #rerunEnds: RerunEnded | null = null;
+  #replayCancellation: RerunEnded | null = null;
   /** Resolves when an abandoned cluster's nodes have released their disks. */
   #ending: Promise<void> | undefined;
   readonly #options: EngineOptions;
@@ -99,7 +99,7 @@ export class RunningCluster {
 
   /** Cancels the replay in progress, if there is one. */
   endRerun(instead: RerunEnded['instead']): void {
-    if (this.#state.phase.name === 'rerunning') this.#rerunEnds = new RerunEnded(instead);
+    if (this.#state.phase.name === 'rerunning') this.#replayCancellation = new RerunEnded(instead);
   }
 
   /** Shows a notice, unless one of the same kind about the same node was already shown. */
@@ -140,24 +140,25 @@ export class RunningCluster {
   }
 
   /** Starts a cluster with a fresh journal by calling `start`, and makes it the open one. Errors from `start` propagate. */
-  async run(start: StartCluster, follow?: StartPlayback): Promise<void> {
+  async run(start: StartCluster, startPlayback?: StartPlayback): Promise<void> {
     await this.loadDeferred();
-    return this.runAtOnce(start, follow);
+    return this.runAtOnce(start, startPlayback);
   }
 
   /** Like `run`, but does not wait for the invariant checkers to load. Used for the first screen's cluster. */
-  async runAtOnce(start: StartCluster, follow?: StartPlayback): Promise<void> {
+  async runAtOnce(start: StartCluster, startPlayback?: StartPlayback): Promise<void> {
     const readers = this.newReaders(new Savepoints());
     this.outbox.reset();
     this.#showHistory(readers);
     const live = await start(this.environmentOf(readers));
     readers.lab.attach(live.conductor);
-    this.#activate(readers, live, follow?.(live) ?? null);
+    this.#activate(readers, live, startPlayback?.(live) ?? null);
   }
 
   /** Switches to a history that was replayed in the background. The caller must stop the previous one. */
   enter({ readers, shared, handOver }: BackgroundReplay, live: LiveCluster): ActiveCluster {
     this.running?.lab.cancel();
+    // `shown` is the wait condition that frames are advancing time toward.
     this.running?.shown?.end();
     this.running = null;
     const { begin, records } = handOver(this.environmentOf(readers).onRecords);
@@ -207,8 +208,8 @@ export class RunningCluster {
       if (linking !== null) return reportThrottled(() => this.set({ linking }));
       return this.set({ linking });
     };
-    const parts = () => must(this.deferred, 'the code for conditions');
-    const lab = new LabCore({ loom, build, onLinking, paced: true }, parts);
+    const deferredModule = () => must(this.deferred, 'the code for conditions');
+    const lab = new LabCore({ loom, build, onLinking, paced: true }, deferredModule);
     lab.histories = this.historyLines;
     const judging = new Judging(() => this.deferred && new this.deferred.InvariantMonitor());
     return new Readers(lab, savepoints, judging);
@@ -222,9 +223,9 @@ export class RunningCluster {
       await reportThrottled(() =>
         this.set({ phase: { name: 'rerunning', whose, done, of: total } }),
       );
-      const ended = this.#rerunEnds;
-      this.#rerunEnds = null;
-      if (ended !== null) throw ended;
+      const cancellation = this.#replayCancellation;
+      this.#replayCancellation = null;
+      if (cancellation !== null) throw cancellation;
     };
   }
 
@@ -370,27 +371,27 @@ export class RunningCluster {
       disksOf(databases, stored, this.#options.locks),
     ]);
     const found = { stored, disks: onDisks, checkpoint };
-    const ended = read.ok
+    const resumeFailure = read.ok
       ? await this.#resumeHistory(databases, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
-    if (ended === null) return;
-    // Update the old history's clock to the end of its log, because that history is about to be archived.
+    if (resumeFailure === null) return;
+    // The history cannot be resumed and is about to be archived, so update its clock to the end of its log.
     if (read.ok) await databases.session.clock(databases.entry.generation, stored.clock);
     const disks = withRecoveredPd(found.disks);
-    const lost = lostDisksOf(disks);
+    const stillLost = lostDisksOf(disks);
     const data = availableData(disks);
-    const missing = lostDisksOf(found.disks);
-    if (data !== 'all' && read.ok && (await this.#fromHistory(stored, nextGeneration)))
-      return this.notice({ kind: 'disks-restored', nodes: missing });
+    const lostBeforePdRecovery = lostDisksOf(found.disks);
+    if (data !== 'all' && read.ok && (await this.#replayInFull(stored, nextGeneration)))
+      return this.notice({ kind: 'disks-restored', nodes: lostBeforePdRecovery });
     await this.#startGeneration(nextGeneration, (next, environment) =>
       data === 'none'
         ? startNew(next, freshPlan(entry, this.edition), environment)
         : startFromDisks(next, { stored, disks }, environment),
     );
-    const restored = missing.filter((node) => !lost.includes(node));
+    const restored = lostBeforePdRecovery.filter((node) => !stillLost.includes(node));
     if (restored.length > 0) this.notice({ kind: 'disks-restored', nodes: restored });
-    if (lost.length > 0) this.notice({ kind: 'disks-lost', nodes: lost, data });
-    if (data === 'all') this.notice({ kind: 'history-begins-anew', ...ended });
+    if (stillLost.length > 0) this.notice({ kind: 'disks-lost', nodes: stillLost, data });
+    if (data === 'all') this.notice({ kind: 'history-begins-anew', ...resumeFailure });
   }
 
   async #startGeneration(
@@ -402,16 +403,16 @@ export class RunningCluster {
   }
 
   /** Tries to recover data that the disks alone cannot provide, by replaying the whole history. */
-  async #fromHistory(stored: StoredSession, nextGeneration: NextGeneration): Promise<boolean> {
+  async #replayInFull(stored: StoredSession, nextGeneration: NextGeneration): Promise<boolean> {
     const { divergenceOf } = await this.loadDeferred();
     const recording = recordingOf(stored);
-    const mustFit = (rebased: RebaseResult): void => {
+    const rejectDivergence = (rebased: RebaseResult): void => {
       if (divergenceOf(rebased, null) !== null)
         throw new ReplayRefused({ kind: 'history-differs' });
     };
     try {
       await this.#startGeneration(nextGeneration, (next, environment) =>
-        startFromRecording(next, recording, environment, mustFit),
+        startFromRecording(next, recording, environment, rejectDivergence),
       );
       return true;
     } catch (error) {
@@ -431,9 +432,9 @@ export class RunningCluster {
     let reason = '';
     // If replaying from the checkpoint does not match the disks, fall back to replaying the whole history.
     const attempts: Partial<ReloadState>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
-    const left = this.left.get(databases.entry.id);
-    if (left?.generation === databases.entry.generation && isUnchangedSinceParked(found, left))
-      attempts.unshift({ checkpoint, left });
+    const parked = this.left.get(databases.entry.id);
+    if (parked?.generation === databases.entry.generation && isUnchangedSinceParked(found, parked))
+      attempts.unshift({ checkpoint, left: parked });
     for (const attempt of attempts)
       try {
         await this.run((environment) =>

@@ -21,7 +21,7 @@ export type GrpcStream = ServerDuplexStream<Buffer, Buffer>;
 
 interface BatchHandlers {
   /** Handles one command. If it fails and its response type has no error field, reports the error and rejects. */
-  readonly answer: (called: RpcMethod, bytes: Uint8Array, call: ServerCall) => Promise<Buffer>;
+  readonly answer: (method: RpcMethod, bytes: Uint8Array, call: ServerCall) => Promise<Buffer>;
   readonly report: (error: unknown) => void;
 }
 

@@ -65,7 +65,7 @@ export class GrpcServer {
     this.#options = options;
     const isStore = parseNodeId(options.node)?.kind === 'store';
     for (const [service, methods] of Object.entries(isStore ? STORE_SERVICES : PD_SERVICES))
-      for (const [rpc, called] of Object.entries(methods)) this.#serveMethod(service, rpc, called);
+      for (const [rpc, method] of Object.entries(methods)) this.#serveMethod(service, rpc, method);
     // Wait for the first request before rejecting an unknown stream, because every Go client opens an idle stream to PD's
     // resource manager.
     this.#register(UNKNOWN_METHOD, 'bidi', (stream: GrpcStream) =>
@@ -77,15 +77,15 @@ export class GrpcServer {
       );
   }
 
-  #serveMethod(service: string, rpc: string, called: RpcMethod): void {
-    const serveStream = (stream: GrpcStream) => this.#serveInOrder(stream, rpc, called);
+  #serveMethod(service: string, rpc: string, method: RpcMethod): void {
+    const serveStream = (stream: GrpcStream) => this.#serveInOrder(stream, rpc, method);
     const serveUnary = (unary: ServerUnaryCall<Buffer, Buffer>, done: sendUnaryData<Buffer>) =>
-      this.#answer(called, unary.request, this.#callOf(unary, rpc)).then(
+      this.#answer(method, unary.request, this.#callOf(unary, rpc)).then(
         (bytes) => done(null, bytes),
         (error: unknown) => done(grpcStatusOf(error)),
       );
     const path = `/${service}/${rpc}`;
-    if (called.isStream) this.#register(path, 'bidi', serveStream);
+    if (method.isStream) this.#register(path, 'bidi', serveStream);
     else this.#register(path, 'unary', serveUnary);
   }
 
@@ -105,12 +105,12 @@ export class GrpcServer {
 
   /** Handles one request and encodes its response. Rejects if an error cannot be expressed in the response. */
   async #answer(
-    called: RpcMethod,
+    method: RpcMethod,
     bytes: Uint8Array,
     call: ServerCall,
     isBatched = false,
   ): Promise<Buffer> {
-    const { response } = called;
+    const { response } = method;
     const inFlight = hasRegionError(response) ? this.#options.inFlight : this.#othersInFlight;
     inFlight.requests += 1;
     inFlight.bytes += bytes.length;
@@ -119,7 +119,7 @@ export class GrpcServer {
       if (inFlight.requests > IN_FLIGHT_MAX || inFlight.bytes > IN_FLIGHT_BYTES_MAX)
         throw new RegionRefusal({ message: BUSY, serverIsBusy: { reason: BUSY } }, BUSY);
       if (bytes.length > READ_AT_ONCE_BYTES) await this.#largeRequests.wait();
-      return call.codec.encode(response, await handle(called, bytes, call));
+      return call.codec.encode(response, await handle(method, bytes, call));
     } catch (error) {
       this.#report(call.rpc, error);
       const answer = answerFor(error, { response, requestBytes: bytes.length, isBatched });
@@ -132,12 +132,12 @@ export class GrpcServer {
   }
 
   /** Serves a PD stream one request at a time, because clients match responses to requests by order. */
-  #serveInOrder(stream: GrpcStream, rpc: string, called: RpcMethod): void {
+  #serveInOrder(stream: GrpcStream, rpc: string, method: RpcMethod): void {
     const call = this.#callOf(stream, rpc);
     let last = Promise.resolve();
     stream.on('data', (bytes: Buffer) => {
       stream.pause();
-      last = this.#answer(called, bytes, call).then(
+      last = this.#answer(method, bytes, call).then(
         (answer) => void stream.write(answer, () => stream.resume()),
         (error: unknown) => fail(stream, error),
       );
@@ -147,7 +147,7 @@ export class GrpcServer {
 
   #serveBatches(stream: GrpcStream): void {
     new BatchStream(stream, this.#callOf(stream, 'BatchCommands'), {
-      answer: (called, bytes, call) => this.#answer(called, bytes, call, true),
+      answer: (method, bytes, call) => this.#answer(method, bytes, call, true),
       report: (error) => this.#report('BatchCommands', error),
     }).serve();
   }

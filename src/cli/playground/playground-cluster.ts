@@ -105,7 +105,7 @@ export class PlaygroundCluster {
   /** The virtual time at which the current catch-up round ends, or null between rounds. */
   #roundEnd: Micros | null = null;
   #isLagging = false;
-  readonly #outdated = new OutdatedRoutes();
+  readonly #staleRoutes = new OutdatedRoutes();
   readonly #largeCommit = new LargeCommit();
   #hasAskedTimestamps = false;
   #reserve: TimestampReserve | null = null;
@@ -124,7 +124,7 @@ export class PlaygroundCluster {
     options: PlaygroundClusterOptions,
   ): Promise<PlaygroundCluster> {
     const live = new PlaygroundCluster(options);
-    live.#segment = await startSegment(plan, live.#take);
+    live.#segment = await startSegment(plan, live.#handleRecords);
     await getReady(live.#segment);
     live.#clock = new WallClock((Date.now() - (plan.cluster.program?.origin ?? 0)) * 1000);
     return live;
@@ -202,24 +202,25 @@ export class PlaygroundCluster {
     return isOpen(PROGRAM, node) && isOpen(node, PROGRAM);
   }
 
-  readonly #take = (records: readonly JournalRecord[]): void => {
+  readonly #handleRecords = (records: readonly JournalRecord[]): void => {
     for (const { event } of records) {
       if (event.type === 'client/outside-sent' && this.#issuing !== null)
         this.#inFlight.set(event.op, this.#issuing);
-      else if (event.type === 'client/outside-answered') this.#end(event.op, event.answer);
-      else if (event.type === 'client/outside-unanswered') this.#end(event.op, event.why);
+      else if (event.type === 'client/outside-answered') this.#respond(event.op, event.answer);
+      else if (event.type === 'client/outside-unanswered') this.#respond(event.op, event.why);
       else if (event.type === 'node/killed' && event.node === PROGRAM)
-        for (const op of this.#inFlight.keys()) this.#end(op, 'timed-out');
+        for (const op of this.#inFlight.keys()) this.#respond(op, 'timed-out');
     }
     this.#options.onRecords(records);
   };
 
-  #end(op: number, outcome: Outcome): void {
+  #respond(op: number, outcome: Outcome): void {
     const pending = this.#inFlight.get(op);
     if (pending === undefined) return;
     this.#inFlight.delete(op);
     pending.end(outcome);
-    if (typeof outcome === 'string' || !this.#outdated.note(pending.request, outcome)) return;
+    // If the store reports a stale route, fail the queued large requests on that route without sending them.
+    if (typeof outcome === 'string' || !this.#staleRoutes.note(pending.request, outcome)) return;
     const route = routeOf(pending.request);
     for (const other of this.#queue.takeLarge(({ request }) => routeOf(request) === route))
       other.end(outcome);
@@ -234,7 +235,7 @@ export class PlaygroundCluster {
   #knownAnswer(pending: PendingRequest): OutsideAnswer | null {
     const { request } = pending;
     if (!isLarge(pending)) return this.#reserve?.answer(request) ?? null;
-    return this.isReachable(request.to) ? this.#outdated.answer(request) : null;
+    return this.isReachable(request.to) ? this.#staleRoutes.answer(request) : null;
   }
 
   async #issue(requests: readonly PendingRequest[]): Promise<void> {
@@ -266,7 +267,7 @@ export class PlaygroundCluster {
     if (this.#state === 'closed') return;
     this.#state = 'ticking';
     const isBehind = await this.inTurn(async (lab) => {
-      const behind = !this.#isPaused && (await lab.serve(() => this.#takeTurn()));
+      const behind = !this.#isPaused && (await lab.serve(() => this.#runSlice()));
       await this.#options.onTick();
       return behind;
     });
@@ -285,7 +286,7 @@ export class PlaygroundCluster {
   }
 
   /** Runs one slice of the simulation. Returns true if the cluster is still behind the wall clock. */
-  async #takeTurn(): Promise<boolean> {
+  async #runSlice(): Promise<boolean> {
     const due = this.#clock.due(this.now);
     this.#reportLag(due - this.now);
     const isTooLate = due - this.now > 1000 * LAG_MS_MAX;
@@ -293,11 +294,12 @@ export class PlaygroundCluster {
       await this.#rollOver(isTooLate ? due : 0);
       return true;
     }
+    // Requests to PD enter even in mid-round, so that timestamps are not delayed. Store requests wait for its end.
     if (this.#roundEnd !== null) await this.#issue(this.#queue.takeForPd());
     this.#roundEnd ??= Math.min(due, this.now + ROUND_MAX);
-    const hasEnded = await advanceOneTurn(this.lab.conductor, this.#roundEnd);
+    const hasRoundEnded = await advanceOneTurn(this.lab.conductor, this.#roundEnd);
     await this.#issue(this.#queue.takeForPd());
-    if (!hasEnded) return true;
+    if (!hasRoundEnded) return true;
     this.#roundEnd = null;
     const nextEnd = Math.min(this.#clock.read(), this.now + ROUND_MAX);
     await this.#issue(this.#queue.takeForStores(this.now, nextEnd));
@@ -317,8 +319,8 @@ export class PlaygroundCluster {
     if (this.#size.characters >= SEGMENT_CHARACTERS_MAX) return true;
     const { conductor, world } = this.lab;
     const stored = Math.max(0, ...Object.values(world.pd.stats).map((each) => each.usedBytes));
-    const size = this.#options.segmentSize ?? Math.max(SEGMENT_BYTES_MAX, stored / 2);
-    const share = Math.max(this.#size.bytes / size, conductor.records / SEGMENT_RECORDS_MAX);
+    const limit = this.#options.segmentSize ?? Math.max(SEGMENT_BYTES_MAX, stored / 2);
+    const share = Math.max(this.#size.bytes / limit, conductor.records / SEGMENT_RECORDS_MAX);
     return share >= (this.#largeCommit.isUnderWay(this.now) ? SEGMENT_STRETCH_MAX : 1);
   }
 
@@ -332,7 +334,7 @@ export class PlaygroundCluster {
     this.#inFlight.clear();
     await this.#options.onSegmentEnd(this.lab);
     const handover = { begins: Math.max(this.now, notBefore), firstReserved: this.#reserve?.first };
-    this.#segment = await nextSegment(this.#segment, this.#take, handover);
+    this.#segment = await nextSegment(this.#segment, this.#handleRecords, handover);
     this.#reserve = null;
     this.#roundEnd = null;
     this.#size = NO_SIZE;

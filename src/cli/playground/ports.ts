@@ -46,7 +46,7 @@ export class Ports {
   readonly #services: PlaygroundServices;
   readonly #ports: Port[] = [];
   readonly #inFlight = { requests: 0, bytes: 0 };
-  #seen: NodeStatuses | null = null;
+  #lastStatuses: NodeStatuses | null = null;
 
   constructor(options: PortsOptions, services: Omit<PlaygroundServices, 'portOf'>) {
     this.#options = options;
@@ -68,9 +68,9 @@ export class Ports {
    * @throws the socket's error if the first PD's port cannot be opened at the start.
    */
   async follow(statuses: NodeStatuses): Promise<void> {
-    if (statuses === this.#seen) return;
-    const isStart = this.#seen === null;
-    this.#seen = statuses;
+    if (statuses === this.#lastStatuses) return;
+    const isStart = this.#lastStatuses === null;
+    this.#lastStatuses = statuses;
     if (isStart) await this.#listen(this.#portFor(PD_NODE, 'main'));
     for (const [node, status] of statuses) {
       if (parseNodeId(node)?.kind === 'client') continue;

@@ -60,9 +60,9 @@ export async function startSegment(
 }
 
 function pdKnowsLeader(world: World, region: RegionId): boolean {
-  const known = world.pd.regions[region];
+  const pdRegion = world.pd.regions[region];
   const term = leaderOf(world, region)?.term;
-  return pdLeader(world) !== null && known !== undefined && known.term === term;
+  return pdLeader(world) !== null && pdRegion !== undefined && pdRegion.term === term;
 }
 
 /** Runs a new cluster at full speed until PD knows every store and every leader. False if that never happens. */
@@ -159,16 +159,16 @@ async function restoreLeaders(
   const votesFrom =
     (world.cluster.begins ?? 0) + settings['raftstore.raft-election-timeout-ticks'] * tick;
   const end = conductor.now + REELECTIONS;
-  let waiting = leaders.filter(([, node]) => conductor.nodes.get(node) === 'up');
-  const isBack = ([region]: [RegionId, NodeId]): boolean => pdKnowsLeader(world, region);
+  let unrestored = leaders.filter(([, node]) => conductor.nodes.get(node) === 'up');
+  const hasLeader = ([region]: [RegionId, NodeId]): boolean => pdKnowsLeader(world, region);
   // Retry with backoff, because a store cannot take part in an election until it has registered with PD.
-  for (let pause = 5000; waiting.length > 0 && conductor.now < end; pause *= 2) {
-    const until = Math.min(end, Math.max(votesFrom, conductor.now + pause));
-    const areBack = (): boolean => waiting.every(isBack);
+  for (let backoff = 5000; unrestored.length > 0 && conductor.now < end; backoff *= 2) {
+    const until = Math.min(end, Math.max(votesFrom, conductor.now + backoff));
+    const allHaveLeaders = (): boolean => unrestored.every(hasLeader);
     do await nextTurn();
-    while (!(await advanceOneTurn(conductor, until, areBack)));
-    waiting = waiting.filter((each) => !isBack(each));
-    for (const [region, node] of waiting)
+    while (!(await advanceOneTurn(conductor, until, allHaveLeaders)));
+    unrestored = unrestored.filter((each) => !hasLeader(each));
+    for (const [region, node] of unrestored)
       if (leaderOf(world, region) === null)
         await conductor.give({ type: 'campaign', node, region });
   }

@@ -47,13 +47,13 @@ export const marked = (peer: Peer, mark: number): Peer => ({ ...peer, id: peer.i
 export const isUnencoded = (key: Bytes): boolean => key !== '' && decodeBytes(key) === null;
 
 export class SpaceGuesses {
-  readonly #isUsed = { raw: false, txn: false };
+  readonly #hasSeenClient = { raw: false, txn: false };
   /** The latest lookup of each ambiguous key (one that could be raw or transactional), oldest first. */
   readonly #lookups = new Map<Bytes, Lookup>();
 
   noteTimestamp(connection: Connection): void {
     connection.space = 'txn';
-    this.#isUsed.txn = true;
+    this.#hasSeenClient.txn = true;
   }
 
   forKey(connection: Connection, key: Bytes): KeySpaceGuess {
@@ -62,10 +62,11 @@ export class SpaceGuesses {
       return { space: 'raw', isTrusted: true };
     }
     const corrected = this.#correctionFor(connection, key);
+    // An encoded key could come from either kind of client, but the empty key suggests a raw one.
     if (key === '' || corrected === 'raw') connection.space ??= 'raw';
     const space = corrected ?? this.#likelySpace(connection);
-    const usual = key === '' ? 'raw' : 'txn';
-    const isTrusted = space === usual && !this.#isUsed[OTHER[space]];
+    const defaultSpace = key === '' ? 'raw' : 'txn';
+    const isTrusted = space === defaultSpace && !this.#hasSeenClient[OTHER[space]];
     const lookup = { space, isTrusted, connection, isCorrected: corrected !== null };
     this.#remember(key, lookup);
     return lookup;
@@ -75,7 +76,7 @@ export class SpaceGuesses {
   forRegion(connection: Connection, region: Region): KeySpaceGuess {
     const likely = this.#likelySpace(connection);
     const space = connection.space ?? (reachesInto(likely, region) ? likely : OTHER[likely]);
-    return { space, isTrusted: !this.#isUsed[OTHER[space]] };
+    return { space, isTrusted: !this.#hasSeenClient[OTHER[space]] };
   }
 
   /**
@@ -84,7 +85,7 @@ export class SpaceGuesses {
    */
   check(routed: RoutedRequest, region: Region | undefined): boolean {
     const { space } = routed;
-    this.#isUsed[space] = true;
+    this.#hasSeenClient[space] = true;
     if (!this.#isMisrouted(routed, region)) return true;
     for (const each of routed.keys().slice(0, LOOKUPS_KEPT)) {
       const key = space === 'raw' ? each : encodeBytes(each);
@@ -100,7 +101,7 @@ export class SpaceGuesses {
     if (mark !== 0) return mark !== MARKS[space];
     if (region === undefined) return false;
     if (!reachesInto(space, region)) return true;
-    if (space === 'txn' || !this.#isUsed.txn || !hasTwoViews(region)) return false;
+    if (space === 'txn' || !this.#hasSeenClient.txn || !hasTwoViews(region)) return false;
     // Until a raw client appears, PD assumes encoded keys are transactional, so a raw key looked up then was misrouted.
     return keys().some((key) => key !== '' && this.#lookups.get(key)?.isTrusted === true);
   }
@@ -110,7 +111,7 @@ export class SpaceGuesses {
    * client cannot decode plain bounds, whereas a raw client just gets a Region error and asks again.
    */
   #likelySpace(connection: Connection): KeySpace {
-    return connection.space ?? (this.#isUsed.txn ? 'txn' : 'raw');
+    return connection.space ?? (this.#hasSeenClient.txn ? 'txn' : 'raw');
   }
 
   /**

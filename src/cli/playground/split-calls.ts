@@ -44,6 +44,7 @@ async function waitUntil({ live, caller }: ServerCall, isMet: () => boolean): Pr
   return true;
 }
 
+/** The called store's replicas, by Region id. A replica's `described` is its Region's range, epoch and peers. */
 const replicasOn = ({ live, node }: ServerCall) => live.lab.world.replicas[node] ?? {};
 
 const regionOn = (call: ServerCall, matches: (region: Region) => boolean): Region | undefined =>
@@ -71,12 +72,12 @@ async function splitAt(call: ServerCall, bounds: readonly Bytes[]): Promise<bool
     const isLeader = () => replicasOn(call)[currentRegion()]?.role === 'leader';
     if (!(await waitUntil(call, isLeader))) return false;
     const request = { type: 'split', policy: 'usekey', keys } as const;
-    const region = currentRegion();
-    const version = () => replicasOn(call)[region]?.described?.epoch.version;
-    const before = version();
-    const result = await issue(call, { type: 'admin', node: call.node, region, request });
+    const regionId = currentRegion();
+    const version = () => replicasOn(call)[regionId]?.described?.epoch.version;
+    const versionBefore = version();
+    const result = await issue(call, { type: 'admin', node: call.node, region: regionId, request });
     if (!result.ok) throw new RequestRefusal(result.reason);
-    if (!(await waitUntil(call, () => version() !== before))) return false;
+    if (!(await waitUntil(call, () => version() !== versionBefore))) return false;
   }
   return true;
 }
@@ -175,8 +176,8 @@ async function splitRegions(
   const regionsId = await splitSpace(call, space, keys);
   if (!isRaw && regionsId.length > 0) {
     const other = OTHER[space];
-    const done = keys.toSorted().slice(-regionsId.length);
-    await call.encodedSplits.splitOrDefer(other, done, (deferred) =>
+    const splitKeysDone = keys.toSorted().slice(-regionsId.length);
+    await call.encodedSplits.splitOrDefer(other, splitKeysDone, (deferred) =>
       splitOtherSpace(call, other, deferred),
     );
   }

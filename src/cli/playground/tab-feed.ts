@@ -36,7 +36,7 @@ export class TabFeed {
   #sent = 0;
   #total = 0;
   #lastPosition = '';
-  #status = '';
+  #lastStatusJson = '';
   #wantsBatch = false;
   #pendingRequests = 0;
   #requestQueue: Promise<void> = Promise.resolve();
@@ -50,8 +50,8 @@ export class TabFeed {
     socket.on('error', () => undefined);
   }
 
-  /** Sends the next batch if the tab has requested one. With `last`, sends it even without a request. */
-  async feed(last = false): Promise<void> {
+  /** Sends the next batch if the tab has requested one. With `isFinal`, sends it even without a request. */
+  async feed(isFinal = false): Promise<void> {
     if (this.#socket.bufferedAmount > UNSENT_MAX) return;
     if (this.#pendingRequests === 0) this.#socket.resume();
     this.#sendStatus();
@@ -60,12 +60,13 @@ export class TabFeed {
       const { conductor } = lab;
       const isSameSegment = this.#segment?.deref() === conductor;
       if (isSameSegment) this.#total = conductor.commands.length;
-      if (!this.#wantsBatch && !(last && isSameSegment)) return;
+      if (!this.#wantsBatch && !(isFinal && isSameSegment)) return;
       if (!isSameSegment) this.#beginSegment(conductor);
       const position = `${conductor.records} ${conductor.now}`;
       if (position === this.#lastPosition) return;
       const chunk = chunkOf(conductor, this.#sent);
       this.#sent += chunk.commands.length;
+      // A chunk without a hash is partial, so forget the position to make sure that the rest is sent.
       this.#lastPosition = chunk.hash === null ? '' : position;
       this.#wantsBatch = false;
       this.#send(chunk);
@@ -75,8 +76,8 @@ export class TabFeed {
   #sendStatus(): void {
     const { pd, programs, paused } = this.#playground.status();
     const status = { pd, programs, paused };
-    if (JSON.stringify(status) === this.#status) return;
-    this.#status = JSON.stringify(status);
+    if (JSON.stringify(status) === this.#lastStatusJson) return;
+    this.#lastStatusJson = JSON.stringify(status);
     this.#send({ type: 'status', status, mayCommand: this.#mayCommand });
   }
 
