@@ -192,7 +192,7 @@ export function readPuzzleText(saved: string): YamlRead<{ readonly puzzle: Puzzl
 /** Converts a puzzle back to the plain data of its file. This is the inverse of `readPuzzle`. */
 export function puzzleData(puzzle: Puzzle): Readonly<Record<string, unknown>> {
   const { id, title, story, roles, harm, avoid, allowed, afterword } = puzzle;
-  const halves = Object.entries(puzzle.hints).filter(([, texts]) => texts.length > 0);
+  const hintLists = Object.entries(puzzle.hints).filter(([, texts]) => texts.length > 0);
   return {
     format: PUZZLE_FORMAT,
     id,
@@ -206,7 +206,7 @@ export function puzzleData(puzzle: Puzzle): Readonly<Record<string, unknown>> {
     ...(harm !== null && { harm }),
     ...(avoid.length > 0 && { avoid: avoid.map(printHazard) }),
     allow: { modes: allowed.modes, locks: allowed.locks, moves: allowed.moves },
-    ...(halves.length > 0 && { hints: Object.fromEntries(halves) }),
+    ...(hintLists.length > 0 && { hints: Object.fromEntries(hintLists) }),
     ...(afterword !== null && { afterword }),
   };
 }

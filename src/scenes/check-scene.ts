@@ -137,18 +137,18 @@ async function checkVariants(scene: Scene): Promise<SceneFinding[]> {
       if (option.world === null) continue;
       const path = ['script', i, 'ask', 'options', j, 'world'];
       const { run } = await playScene(scene, { steps: i });
-      const shown = await run.other(option.world);
+      const result = await run.other(option.world);
       const world = t('the world where {name} (step {step})', {
         name: sceneText(scene, option.world.name),
         step: id,
       });
-      if (!shown.ok) {
-        const says = t('{world}: {failure}', { world, failure: failureWords(shown) });
+      if (!result.ok) {
+        const says = t('{world}: {failure}', { world, failure: failureWords(result) });
         findings.push({ ok: false, path, says });
-      } else if (shown.answer !== option.id) {
+      } else if (result.answer !== option.id) {
         const says = t(
           '{world}: the right answer there is {found}, not {option}. Change the world, or make `answer` an expression that asks the cluster',
-          { world, found: String(shown.answer), option: option.id },
+          { world, found: String(result.answer), option: option.id },
         );
         findings.push({ ok: false, path, says });
       } else findings.push({ ok: true, says: t('{world} shows it', { world }) });

@@ -21,21 +21,21 @@ interface TryContext {
 
 export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
   const findings: SceneFinding[] = [];
-  for (const [i, { id: step, try: tried }] of scene.script.entries()) {
-    if (tried === undefined) continue;
-    const context = { step, tried, player: await startTry(scene, i) };
+  for (const [i, { id: step, try: exercise }] of scene.script.entries()) {
+    if (exercise === undefined) continue;
+    const context = { step, tried: exercise, player: await startTry(scene, i) };
     const path = ['script', i, 'try'];
     const nodes = new Set<string>();
-    for (const [j, handle] of tried.handles.entries()) {
+    for (const [j, handle] of exercise.handles.entries()) {
       const finding = await checkHandle(context, handle, nodes);
       findings.push({ ...finding, path: [...path, 'handles', j] });
     }
-    for (const [j, handle] of tried.handles.entries()) {
-      const says = handleAdvice(handle, tried, pictureOf(scene, scene.script[i]), nodes);
+    for (const [j, handle] of exercise.handles.entries()) {
+      const says = handleAdvice(handle, exercise, pictureOf(scene, scene.script[i]), nodes);
       if (says !== null)
         findings.push({ ok: true, isAdvice: true, says, path: [...path, 'handles', j] });
     }
-    if (tried.goal !== undefined)
+    if (exercise.goal !== undefined)
       findings.push({ ...(await checkGoal(context)), path: [...path, 'goal'] });
   }
   return findings;
@@ -47,7 +47,7 @@ export async function checkTries(scene: Scene): Promise<SceneFinding[]> {
  * only after it is killed. The nodes that exist after each first move are added to `nodes`.
  */
 async function checkHandle(
-  { step, tried, player }: TryContext,
+  { step, tried: exercise, player }: TryContext,
   { name, values }: TryHandle,
   nodes: Set<string>,
 ): Promise<SceneFinding> {
@@ -61,7 +61,7 @@ async function checkHandle(
   const refusals: string[] = [];
   for (const value of refused) {
     const move = { name, value };
-    const moves = first === undefined ? [move] : withMove(tried, [{ name, value: first }], move);
+    const moves = first === undefined ? [move] : withMove(exercise, [{ name, value: first }], move);
     const reason = (await player.play(moves)).tried.refused;
     if (reason !== null)
       refusals.push(t('`{line}` is refused: {reason}', { line: String(value), reason }));
@@ -94,8 +94,8 @@ const statusKeyOf = ({ nodes }: World): string =>
  * sequence, so with many controls it reaches a depth of only about two moves. The second goes deeper, because it
  * extends a sequence only if it led to a new combination of node statuses.
  */
-async function checkGoal({ step, tried, player }: TryContext): Promise<SceneFinding> {
-  const choices = tried.handles.flatMap(({ name, values }) =>
+async function checkGoal({ step, tried: exercise, player }: TryContext): Promise<SceneFinding> {
+  const choices = exercise.handles.flatMap(({ name, values }) =>
     values.map((value) => ({ name, value })),
   );
   const played = new Set<string>();
@@ -112,7 +112,7 @@ async function checkGoal({ step, tried, player }: TryContext): Promise<SceneFind
     if (meetsGoal) return goalMet(step, moves);
     if (refused !== null) continue;
     const statusKey = statusKeyOf(run.world);
-    const longer = choices.map((move) => withMove(tried, moves, move));
+    const longer = choices.map((move) => withMove(exercise, moves, move));
     broad.push(...longer);
     if (!statusKeys.has(statusKey)) deep.push(...longer);
     statusKeys.add(statusKey);
@@ -143,7 +143,7 @@ function goalMet(step: string, moves: readonly HandleMove[]): SceneFinding {
  */
 function handleAdvice(
   handle: TryHandle,
-  tried: StepTry,
+  exercise: StepTry,
   picture: Picture | null,
   nodes: ReadonlySet<string>,
 ): string | null {
@@ -158,7 +158,7 @@ function handleAdvice(
     });
 
   const placeholder = `{{${name}}}`;
-  const uses = [...handle.do, ...tried.do].flatMap((line) => usesIn(line, placeholder));
+  const uses = [...handle.do, ...exercise.do].flatMap((line) => usesIn(line, placeholder));
   const figure = figureOf(picture);
   const unit = figure === null ? undefined : FIGURES[figure].handleUnits?.[place];
   const hasWords = values.some((value) => Number.isNaN(Number(value)));

@@ -87,7 +87,7 @@ interface WrittenField {
   readonly text: string;
 }
 
-/** Whether the problem with a field may be only a consequence of replacing or removing the field `lost`. */
+/** Whether a problem with a field (at `to`) may just result from replacing or removing the field `lost` (at `from`). */
 function dependsOn({ path, text }: WrittenField, lost: WrittenField): boolean {
   const from = lost.path.join('.');
   const to = path.join('.');
@@ -100,12 +100,14 @@ function dependsOn({ path, text }: WrittenField, lost: WrittenField): boolean {
     (/(?:solution|wrong|options)\.\d+$/.test(to) &&
       path.length === lost.path.length &&
       isWithin(path, lost.path.slice(0, -1))) ||
+    // The next cases are fields that refer to the lost one: to its picture, step, rule, option, question or commands.
     (from.endsWith('picture') && (/show|\.try$|\.on$/.test(to) || text.includes('mark:'))) ||
     (/^script\.\d+(?:\.id)?$/.test(from) && /\.(?:from|step)$/.test(to)) ||
     (isInStep && from.endsWith('.ask.rule') && to.endsWith('.decidedBy')) ||
     (isInStep && /\.options\.\d+(?:\.id)?$/.test(from) && to.endsWith('.answer')) ||
     (isInStep && from.endsWith('.ask') && to.endsWith('.try')) ||
     (isInStep && from.endsWith('.do') && to.endsWith('.action')) ||
+    // The field uses a `$variable` that the lost field may have defined, or a store that it may have added with `join`.
     (mayBind && (text.match(/(?<=\$)\w+/g) ?? []).some(mentions)) ||
     [...lost.text.matchAll(/(\w+) (s\d+)/g)].some(
       ([, verb = '', store = '']) => closestWord(verb, ['join']) !== null && text.includes(store),
@@ -148,13 +150,13 @@ export class DraftFields {
 
   report(problem: FieldProblem): void {
     const { path, message } = problem;
-    if (this.#lost.some((lost) => dependsOn(this.#written(path), lost))) return;
+    if (this.#lost.some((lost) => dependsOn(this.#fieldAt(path), lost))) return;
     // A list or map may start on the line below its field's name, so report the problem at the name.
     const key = this.#mapAt(path.slice(0, -1))?.items.find(
       (pair) => nameOf(pair) === path.at(-1),
     )?.key;
-    const isAbove = isScalar(key) && isCollection(this.#document.getIn(path));
-    const offset = (isAbove ? key.range?.[0] : offsetOf(this.#document, path)) ?? 0;
+    const holdsCollection = isScalar(key) && isCollection(this.#document.getIn(path));
+    const offset = (holdsCollection ? key.range?.[0] : offsetOf(this.#document, path)) ?? 0;
     const data: unknown = this.#document.toJS({
       reviver: (_, value) =>
         typeof value === 'string' && value.startsWith(PLACEHOLDER_PREFIX) ? null : value,
@@ -172,12 +174,12 @@ export class DraftFields {
    * differently because `read` replaced or removed a faulty field. Questions with such a field are left out.
    */
   intactSteps({ script }: Scene): Scene['script'] {
-    const ends = this.#lost.map(({ path: [top, step, field] }) => {
+    const firstAffectedSteps = this.#lost.map(({ path: [top, step, field] }) => {
       const name = String(top === 'script' ? field : top);
       if (DISPLAY_ONLY.test(name) || adviceFor(name) !== null) return Infinity;
       return top === 'script' ? Number(step) : 0;
     });
-    return script.slice(0, Math.min(...ends)).map((step, i) => {
+    return script.slice(0, Math.min(...firstAffectedSteps)).map((step, i) => {
       const hasLost = this.#lost.some(({ path }) => isWithin(path, ['script', i, 'ask']));
       return hasLost ? { ...step, ask: null } : step;
     });
@@ -195,7 +197,7 @@ export class DraftFields {
     return isCollection(this.#document.getIn(outer)) ? path : this.#pathToFix(outer);
   }
 
-  #written(path: FieldPath): WrittenField {
+  #fieldAt(path: FieldPath): WrittenField {
     return { path, text: JSON.stringify([path.at(-1), this.#document.getIn(path)]) };
   }
 
@@ -246,20 +248,20 @@ export class DraftFields {
     const corrected = (typed: string) =>
       closestWord(COMMON_GUESSES.get(typed) ?? typed, knownAt(here));
     const outer = here.slice(0, typeof here.at(-1) === 'number' ? -2 : -1);
-    const misplaced = [outer, ...knownAt(here).map((field) => [...here, field])].some((other) => {
+    const wasMoved = [outer, ...knownAt(here).map((field) => [...here, field])].some((other) => {
       const [from, to] = isMissing ? [other, here] : [here, other];
       const beside = this.#mapAt(to)?.items.map(nameOf)[0] ?? '';
       const says = t('is in the wrong place. Put it beside `{field}`.', { field: beside });
       return this.#move([...from, name], [...to, name], says);
     });
-    if (misplaced) return true;
+    if (wasMoved) return true;
     if (!isMissing) {
       const meant = corrected(name) ?? '';
       return this.#move(path, [...here, meant], unknownField(meant));
     }
     // The missing field may have been written under a wrong name. If there are several candidates, pick the longest,
     // which is the most likely to hold a text or a list.
-    const size = (typed: string): number => this.#written([...here, typed]).text.length;
+    const size = (typed: string): number => this.#fieldAt([...here, typed]).text.length;
     const [typed = ''] = unknownNames
       .filter((each) => (corrected(each) ?? name) === name)
       .toSorted((a, b) => size(b) - size(a));
@@ -296,7 +298,7 @@ export class DraftFields {
     // placeholder. Removing a list item would change the indexes of later items.
     if (this.#lost.some((lost) => isWithin(path, lost.path)) || (isItem && value === undefined))
       return this.#replace(outer);
-    this.#lost.push(this.#written(path));
+    this.#lost.push(this.#fieldAt(path));
     if (value === undefined) this.#document.deleteIn(path);
     else this.#document.setIn(path, this.#document.createNode(value));
     return true;

@@ -45,7 +45,7 @@ const shiftedBlock = (offset: number): Repair => ({
     paragraph([shifted(offset).says?.() ?? null, t('Do the same in the lines that belong to it.')]),
 });
 
-const closed = ([opens = '', sign = '']: string): Repair => ({
+const closingRepair = ([opens = '', sign = '']: string): Repair => ({
   fix: (line) => (line.includes(` ${opens}`) && !line.endsWith(sign) ? line + sign : line),
   says: () => t('Add the closing `{sign}` to this line.', { sign }),
 });
@@ -64,7 +64,7 @@ const REPAIRS: readonly Repair[] = [
     fix: (line) => line.replace(/^( *)(?: {2}|-)(?=id: )/, '$1- '),
     says: () => t('Begin each item of a list with a hyphen and a space.'),
   },
-  ...['[]', '{}', '""', "''"].map(closed),
+  ...['[]', '{}', '""', "''"].map(closingRepair),
   {
     fix: (line) => (/: (?:\[[^\]]*]\(|\{\{)/.test(line) ? quoted(line) : line),
     says: () => t("Text that starts with '{' or [ must be in quotes."),
@@ -105,8 +105,8 @@ function bestRepair(lines: readonly string[], error: YamlLineProblem) {
       const reach = errorLineOf(repaired);
       if (reach <= furthest) continue;
       // Reject a repair that only moves the error to the next line, unless that line just needs quotes.
-      const isNext = says !== undefined && reach <= Math.max(line, error.line) + 1;
-      if (isNext && errorLineOf(withRepair(repaired, reach, { fix: quoted })) <= reach + 1)
+      const isStalled = says !== undefined && reach <= Math.max(line, error.line) + 1;
+      if (isStalled && errorLineOf(withRepair(repaired, reach, { fix: quoted })) <= reach + 1)
         continue;
       furthest = reach;
       best = { repaired, mistake: says ? { line, message: says() } : error };

@@ -225,8 +225,6 @@ export interface Operation {
   readonly abandoned: boolean;
 }
 
-/** The number of recent calls kept per operation. */
 export const CALLS_KEPT = 8;
 
-/** The number of ended operations kept per client. */
 export const ENDED_KEPT = 200;

@@ -237,7 +237,6 @@ export interface TxnConflict {
   readonly commitTs: PlainTs | null;
 }
 
-/** The number of recent transactions to keep. */
 export const TRANSACTIONS_KEPT = 200;
 export const READS_KEPT = 64;
 /** The number of lock requests and the number of waits to keep per transaction. */
@@ -250,7 +249,6 @@ export interface IssuedTimestamp {
   readonly n: number;
 }
 
-/** The number of recent timestamps to keep. */
 export const TIMESTAMPS_KEPT = 2048;
 
 /** The rows that UnsafeDestroyRange has removed from a store, kept while a power loss could still restore them. */

@@ -15,7 +15,6 @@ import type { StoreLimit } from '../../tikv/pd/store-limit.ts';
 import type { StateRole } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 
-/** The number of ended operators to keep for display. */
 export const ENDED_OPERATORS_KEPT = 100;
 
 /** PD's view of the cluster, which may lag behind the real state. */

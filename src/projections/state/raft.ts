@@ -8,7 +8,6 @@ import type { ResolvedTsEvent } from '../../tikv/resolved-ts/event.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** A replica's role after each of these events. */
 export const ROLE_AFTER = {
   'raft/became-leader': 'leader',
   'raft/became-follower': 'follower',

@@ -144,7 +144,6 @@ export interface UndoStep {
   readonly why: Irreversible | null;
 }
 
-/** The number of marks kept in each list. */
 const MARKS_KEPT = 2000;
 
 /** Adds a mark, dropping the oldest if there are too many. */

@@ -61,7 +61,7 @@ export async function demoFromRun(
 
 /** Drafts a demo that opens with a query string or a shared link. Returns null if it cannot reproduce the run. */
 async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Draft | null> {
-  const start = startOfLines(run.recording);
+  const start = unscriptablePrefix(run.recording);
   if (opening === 'query' && !fitsQuery(start)) return null;
   const divergentLines = new Set<string>();
   for (;;) {
@@ -73,14 +73,14 @@ async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Dr
         lab.conductor,
         opensWithSamples(run.recording.commands) ? 'samples' : 'empty',
       );
-    const known = divergentLines.size;
+    const divergentBefore = divergentLines.size;
     if (await draft.follow()) return draft;
-    if (divergentLines.size === known) return null;
+    if (divergentLines.size === divergentBefore) return null;
   }
 }
 
 /** Returns the run up to its last reload, crash or upgrade. No console command can reproduce those. */
-function startOfLines(recording: Recording): Recording {
+function unscriptablePrefix(recording: Recording): Recording {
   const { commands } = recording;
   const last = commands.findLastIndex(({ command }) => isAutomatic(command));
   return { ...recording, commands: commands.slice(0, last + 1), end: null };
@@ -127,7 +127,7 @@ class Draft {
       const next = commands[index];
       if (next === undefined) break;
       await this.#goTo(next);
-      const tryLine = this.#requestAt(index);
+      const tryLine = this.#tryLineAt(index);
       if (tryLine === undefined) await this.#issue(next);
       else await this.#runLine(tryLine);
       if (conductor.commands.length > index && this.#isOnCourse(index)) continue;
@@ -187,7 +187,7 @@ class Draft {
    * Finds the `try` console command that probably issued the action at `index`. Replaying the action's commands one by
    * one would reveal its hidden setup.
    */
-  #requestAt(index: number): string | undefined {
+  #tryLineAt(index: number): string | undefined {
     const { commands } = this.#run.recording;
     const group = commands.slice(index, this.#ends.get(index) ?? index);
     if (group.every(({ mark }) => mark === undefined)) return undefined;

@@ -65,7 +65,7 @@ export class Reenactment {
   readonly #segments: readonly RunSegment[];
   readonly #isAboutSteps: boolean;
   readonly #onProgress: OnProgress | undefined;
-  #records = 0;
+  #simulatedRecords = 0;
   #round = 0;
 
   /** `isAboutSteps` means that the lesson shows the table of transaction steps rather than the stores. */
@@ -88,7 +88,7 @@ export class Reenactment {
       distance: 0,
     };
     let best = await this.#playRest([empty]);
-    while (distanceOf(best.end) > CLOSE_ENOUGH && this.#hasTime) {
+    while (distanceOf(best.end) > CLOSE_ENOUGH && this.#hasBudget) {
       if (++this.#round === SEARCH_ROUNDS) break;
       const lastMatch = best.drafts.findLastIndex((draft) => draft.distance <= CLOSE_ENOUGH);
       const kept = best.drafts.slice(0, Math.max(1, lastMatch + 1 - this.#round));
@@ -104,8 +104,8 @@ export class Reenactment {
     return { ...end, script: [...end.script, closing], hash, pending: [], asides: [] };
   }
 
-  get #hasTime(): boolean {
-    return this.#records < RECORDS_MAX;
+  get #hasBudget(): boolean {
+    return this.#simulatedRecords < RECORDS_MAX;
   }
 
   /** Whether to hide Region and leader changes. Transaction lessons show them only if the author caused them. */
@@ -134,20 +134,20 @@ export class Reenactment {
 
   async #bestTry(draft: LessonDraft, segment: RunSegment): Promise<Read<LessonDraft>> {
     const { world } = draft.rehearsal.lab;
-    const copy = await draft.rehearsal.freeze();
+    const makeCopy = await draft.rehearsal.freeze();
     const tried = new Set<string>();
     let best: Read<LessonDraft> = refuse('');
     for (const adjustment of adjustments(world, segment.outcome, draft.skipped, this.#round)) {
       if (tried.has(adjustment.join())) continue;
       tried.add(adjustment.join());
-      const attempt: Attempt = { copy, adjustment, toBeat: distanceOf(best) };
+      const attempt: Attempt = { copy: makeCopy, adjustment, toBeat: distanceOf(best) };
       const next: Read<LessonDraft> | null = await this.#try(draft, segment, attempt);
       if (next !== null && (tried.size === 1 || distanceOf(next) < distanceOf(best))) best = next;
       const mismatch = distanceOf(best);
       const needsFew = mismatch <= Math.max(CLOSE_ENOUGH, draft.distance) || hasLoad(world);
       const isExhausted = tried.size >= (needsFew ? TRIES.few : TRIES.most);
       const isDone = mismatch <= (hasLoad(world) ? CLOSE_ENOUGH : 0);
-      if (isDone || isExhausted || (best.ok && !this.#hasTime)) break;
+      if (isDone || isExhausted || (best.ok && !this.#hasBudget)) break;
     }
     return best;
   }
@@ -159,27 +159,27 @@ export class Reenactment {
   async #try(
     draft: LessonDraft,
     segment: RunSegment,
-    { copy, adjustment, toBeat }: Attempt,
+    { copy: makeCopy, adjustment, toBeat }: Attempt,
   ): Promise<Read<LessonDraft> | null> {
     const isOpening = draft.script.length === 0;
-    const probe = await copy();
+    const probe = await makeCopy();
     const lines = await act(probe, segment, adjustment, isOpening);
     if (!lines.ok) return lines;
     const segmentsLeft = this.#segments.length - this.#segments.indexOf(segment);
     // Do not pause midway through a transaction statement, because the table shows it as a single row.
     const isOneStep = isOpening || (this.#isAboutSteps && isStatement(segment));
-    const turns = isOneStep
+    const maxExtraStops = isOneStep
       ? 0
       : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - segmentsLeft - 1);
-    const found = await findStops(probe, segment, turns);
-    this.#records += probe.lab.world.records - draft.rehearsal.lab.world.records;
+    const found = await findStops(probe, segment, maxExtraStops);
+    this.#simulatedRecords += probe.lab.world.records - draft.rehearsal.lab.world.records;
     if (found.distance >= toBeat) return null;
-    const dryRun = await copy();
+    const dryRun = await makeCopy();
     const { lab } = dryRun;
     await act(dryRun, segment, adjustment, isOpening);
     const began = lab.conductor.now;
     const steps: StepSource[] = [];
-    const laterStep = segment.isByHand ? pauseStep : outcomeStep;
+    const buildLaterStep = segment.isByHand ? pauseStep : outcomeStep;
     let reportedAt = draft.rehearsal.lab.conductor.now;
     // Never hide a bank transfer's intermediate steps. The author caused them, even if the fingerprint is the same.
     const mayHide =
@@ -209,7 +209,7 @@ export class Reenactment {
           ...openingStep(dryRun, outcomes, this.#isAboutSteps, this.#segments[1]),
           ...wait,
         });
-      else if (steps.length > 0) steps.push({ ...laterStep(dryRun, outcomes), ...wait });
+      else if (steps.length > 0) steps.push({ ...buildLaterStep(dryRun, outcomes), ...wait });
       else {
         const setup = [...draft.pending, ...lines.setup];
         steps.push({
@@ -267,15 +267,15 @@ async function act(
     }
     return null;
   };
-  const { unseen, commands, lasted } = segment;
-  const end = commands[0]?.at ?? (unseen.at(-1)?.at ?? 0) + lasted;
+  const { unseen: automatic, commands, lasted } = segment;
+  const end = commands[0]?.at ?? (automatic.at(-1)?.at ?? 0) + lasted;
   const linesOf = isOpening && isTimedOpening(segment) ? timedLines : setupLines;
-  const first = [...adjustment, ...linesOf(unseen, end), ...messageWaits(segment)];
-  const refused = await runAll(first, true);
+  const leadingLines = [...adjustment, ...linesOf(automatic, end), ...messageWaits(segment)];
+  const refused = await runAll(leadingLines, true);
   if (refused !== null) return refused;
   const lines = actionLines(segment, lab.world);
   const failure = (await runAll(lines.setup, true)) ?? (await runAll(lines.do, false));
-  return failure ?? { ok: true, setup: [...first, ...lines.setup], do: lines.do };
+  return failure ?? { ok: true, setup: [...leadingLines, ...lines.setup], do: lines.do };
 }
 
 /** Transfers any leaders that are still on the wrong stores, if that brings the lesson closer to the run. */

@@ -23,11 +23,11 @@ const LONGEST_PAUSE: Micros = 5 * SECOND;
 
 /** Converts Loom's automatic commands to console lines, adding a wait after each one if time passed after it. */
 export function setupLines(commands: readonly TimedCommand[], end: Micros): string[] {
-  const typed = commands.filter(({ command }) => isUserIssuable(command));
+  const issuable = commands.filter(({ command }) => isUserIssuable(command));
   // Replace the commands that make sample keys transactional with `try prepare`. No other console line marks keys as
   // converted.
-  const converts = typed.some(({ mark }) => mark?.role === 'convert');
-  const rest = typed.filter(({ mark }) => mark?.role !== 'convert');
+  const converts = issuable.some(({ mark }) => mark?.role === 'convert');
+  const rest = issuable.filter(({ mark }) => mark?.role !== 'convert');
   const lines = rest.flatMap(({ at, command, mark }, i) => {
     const next = rest[i + 1];
     const pause = (next?.at ?? end) - at;
@@ -103,11 +103,11 @@ export function actionLines(
   const needsTry =
     tryRequest?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);
   if (tryRequest !== undefined && needsTry) return { setup: [], do: [printTry(tryRequest)] };
-  const found = commands.findIndex((each) => !isUnseen(each));
-  const first = found < 0 ? commands.length : found;
+  const visibleIndex = commands.findIndex((each) => !isUnseen(each));
+  const setupCount = visibleIndex < 0 ? commands.length : visibleIndex;
   return {
-    setup: setupLines(commands.slice(0, first), commands[first]?.at ?? Infinity),
-    do: commands.slice(first).flatMap(({ command }) => linesOf(command, world)),
+    setup: setupLines(commands.slice(0, setupCount), commands[setupCount]?.at ?? Infinity),
+    do: commands.slice(setupCount).flatMap(({ command }) => linesOf(command, world)),
   };
 }
 
@@ -135,14 +135,14 @@ function withIdsOf(world: World, command: Command, run: World): Command {
   const timestampFor = (timestamp: number): number =>
     timestampAt(world.transactions, Math.floor(tsPosition(run.transactions, timestamp) ?? -1)) ??
     timestamp;
-  const changes = {
+  const mappers = {
     region: regionFor,
     target: regionFor,
     at: timestampFor,
     safePoint: timestampFor,
   };
   const renumbered = <Fields extends object>(fields: Fields): Fields => {
-    const changed = Object.entries(changes).flatMap(([name, change]) => {
+    const changed = Object.entries(mappers).flatMap(([name, change]) => {
       const value: unknown = Reflect.get(fields, name);
       return typeof value === 'number' ? [[name, change(value)]] : [];
     });

@@ -44,6 +44,7 @@ const FINISHES_WITHIN: Micros = 10 * SECOND;
 
 export const isReload = ({ command }: TimedCommand): boolean => command.type === 'power-cut';
 
+/** A range of command indexes. Loom's automatic commands come first, and the action itself starts at `actsAt`. */
 type Span = Pick<RunAction, 'from' | 'to'> & { readonly actsAt: number };
 
 /** Splits the commands into one range per action. A crash or a mid-run page reload counts as an action too. */
@@ -58,8 +59,8 @@ function spansOf(commands: readonly TimedCommand[]): Span[] {
     else if (last?.to === from && timed.command.type === 'load')
       spans.splice(-1, 1, { ...last, to });
   }
-  const opened = spans[0]?.from ?? commands.length;
-  return [{ from: 0, actsAt: opened, to: opened }, ...spans];
+  const openingEnd = spans[0]?.from ?? commands.length;
+  return [{ from: 0, actsAt: openingEnd, to: openingEnd }, ...spans];
 }
 
 export async function runSegmentsOf(recording: Recording): Promise<RunSegment[]> {
@@ -118,9 +119,9 @@ function isReadFor(read: RunSegment, { request, before, unseen }: RunSegment): b
   if (step?.does !== 'read' || step.keys[0] !== request.step.key) return false;
   const { key } = request.step;
   const answers = step.parts.flatMap((part) => (part.type === 'asked' ? part.status : []));
-  const isTaken = heldLocks(read.before).some((lock) => lock.key === key && !lock.isExpired);
+  const wasLocked = heldLocks(read.before).some((lock) => lock.key === key && !lock.isExpired);
   const hasWaited =
-    answers.includes('alive') || (step.isLocking && isTaken && !answers.includes('committed'));
+    answers.includes('alive') || (step.isLocking && wasLocked && !answers.includes('committed'));
   return Number(step.expression) === request.step.by && !hasWaited;
 }
 

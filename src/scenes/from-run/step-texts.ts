@@ -142,7 +142,7 @@ function textsOf(
 ): Pick<StepSource, 'title' | 'say' | 'bind'> {
   const narration = [reason, ...sideNotes.filter((aside) => !reason?.includes(aside))];
   const fullText = paragraph([...narration, ...verdict]);
-  const then =
+  const body =
     fullText.length <= SAY_MAX ? fullText : paragraph([...narration, ...verdict.slice(0, 1)]);
   const bind: Record<string, string> = {};
   const literal = (text: string): string =>
@@ -153,7 +153,7 @@ function textsOf(
     });
   const say = (text: string): string => literal(clipped(text, SAY_MAX));
   const title = literal(what);
-  return then && title.length <= LONGEST_TITLE
-    ? { title, say: say(then), bind }
-    : { say: say(paragraph([what, then])), bind };
+  return body && title.length <= LONGEST_TITLE
+    ? { title, say: say(body), bind }
+    : { say: say(paragraph([what, body])), bind };
 }

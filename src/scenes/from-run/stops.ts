@@ -92,31 +92,31 @@ export async function findStops(
 }
 
 function stopsAmong(moments: readonly Moment[], turns: number): Stops {
-  const least = moments.reduce((best, each) => Math.min(best, each.distance), Infinity);
-  const closest = moments.filter((each) => each.distance === least);
+  const leastDistance = moments.reduce((best, each) => Math.min(best, each.distance), Infinity);
+  const closest = moments.filter((each) => each.distance === leastDistance);
   const first = must(closest[0], 'a moment');
   const end = closest.find(({ isNew, time }) => isNew && time <= first.time + SECOND) ?? first;
   const stops: LessonStop[] = [];
-  const kinds = new Set([...BACKGROUND, end.narration.kind]);
-  let from = 0;
+  const coveredKinds = new Set([...BACKGROUND, end.narration.kind]);
+  let lastStopIndex = 0;
   for (const [i, moment] of moments.slice(0, moments.indexOf(end) + 1).entries()) {
     const { kind, pace } = moment.narration;
-    const isTurn = (TURNING_POINTS.has(kind) || pace === 'rest') && !kinds.has(kind);
-    if (moment !== end && !(isTurn && stops.length < turns)) continue;
-    const metEarlier = moments.slice(from, i).map(({ met }) => met);
+    const isTurningPoint = (TURNING_POINTS.has(kind) || pace === 'rest') && !coveredKinds.has(kind);
+    if (moment !== end && !(isTurningPoint && stops.length < turns)) continue;
+    const metEarlier = moments.slice(lastStopIndex, i).map(({ met }) => met);
     const condition = firstMet(moment.met, metEarlier);
     if (moment !== end && i > 0 && condition === null) continue;
-    const previous = must(moments[from], 'a moment');
+    const previous = must(moments[lastStopIndex], 'a moment');
     const time = moment.time - previous.time;
     stops.push({
       until: i === 0 ? null : (condition ?? roundDuration(time, Math.ceil)),
       within: roundDuration((Math.floor(time / USUAL_WITHIN) + 1) * USUAL_WITHIN),
       isHousekeeping: differInHousekeepingOnly(previous.situation, moment.situation),
     });
-    kinds.add(kind);
-    from = i;
+    coveredKinds.add(kind);
+    lastStopIndex = i;
   }
-  return { stops, distance: least };
+  return { stops, distance: leastDistance };
 }
 
 /** Waits for the transactions to settle, as the Transactions tab does. `try step` already does this itself. */
@@ -134,6 +134,7 @@ async function settle(
   return { until: settles ? 'settled()' : roundDuration(SLACK), within };
 }
 
+/** Runs the cluster until it matches the run's outcome or time is up. Returns the moments at which a step could end. */
 async function watch(
   dryRun: LessonDryRun,
   { outcome, lasted, settledAfter }: RunSegment,
@@ -142,10 +143,10 @@ async function watch(
   const began = conductor.now;
   const isLoaded = hasLoad(world);
   const earliest = isLoaded ? Math.min(lasted, LOAD_SHOWN.least) : 0;
-  let latest = settledAfter + SLACK;
+  let deadline = settledAfter + SLACK;
   const moments: Moment[] = [];
   let met: ReadonlySet<string> = new Set();
-  let changes = -1;
+  let seenChanges = -1;
   const record = (isNew: boolean): void => {
     const time = conductor.now - began;
     const narration = dryRun.narration();
@@ -153,19 +154,19 @@ async function watch(
     const mismatch = time < earliest ? Infinity : distance(fingerprint, outcome);
     moments.push({ time, narration, met, isNew, situation: fingerprint, distance: mismatch });
     // Once the state matches, spend up to a second looking for a wait condition, which reads better than a delay.
-    if (mismatch === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
+    if (mismatch === 0) deadline = Math.min(deadline, isNew || isLoaded ? time : time + SECOND);
   };
-  const isOver = (): boolean => conductor.now - began >= latest;
+  const isOver = (): boolean => conductor.now - began >= deadline;
   const poll = (): boolean => {
-    if (changes === world.changes) return false;
-    changes = world.changes;
-    const now = conditionsMet(world);
-    const isNew = now.some((condition) => !met.has(condition));
-    if (isNew || now.length !== met.size) met = new Set(now);
+    if (seenChanges === world.changes) return false;
+    seenChanges = world.changes;
+    const conditions = conditionsMet(world);
+    const isNew = conditions.some((condition) => !met.has(condition));
+    if (isNew || conditions.length !== met.size) met = new Set(conditions);
     if (isNew) record(true);
     return isOver();
   };
-  if (world.traffic.lastLoad !== null && isLoaded) latest = Math.min(latest, LOAD_SHOWN.most);
+  if (world.traffic.lastLoad !== null && isLoaded) deadline = Math.min(deadline, LOAD_SHOWN.most);
   poll();
   if (isLoaded) {
     for (let time = LOAD_POLL_INTERVAL; !isOver(); time += LOAD_POLL_INTERVAL) {

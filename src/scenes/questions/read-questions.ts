@@ -90,22 +90,22 @@ function questionAbout(
   const { unit, step } = statement;
   const { readOp, key, reason, principle, isSurprising } = result;
   const txn = unit.name;
-  const name = shown(key);
+  const keyName = shown(key);
   const hasWaited = step.n < facts.before.records;
-  const found = valueExpression(readOp, key);
-  const values = plausibleValues(facts, statement, key, found);
+  const actualExpression = valueExpression(readOp, key);
+  const values = plausibleValues(facts, statement, key, actualExpression);
   const choices = values.map(({ value, flaw }, i): QuestionChoice => {
     if (value === null)
       return {
         id: 'none',
         text: t('It finds none'),
-        verdict: t('{client} found no value for {key}.', { client: txn, key: name }),
+        verdict: t('{client} found no value for {key}.', { client: txn, key: keyName }),
       };
     const text = shown(value);
     return {
       id: `value-${i + 1}`,
       text: t('It reads {value}', { value: text }),
-      verdict: t('{client} read {key} = {value}.', { client: txn, key: name, value: text }),
+      verdict: t('{client} read {key} = {value}.', { client: txn, key: keyName, value: text }),
       ...(flaw && { flaw }),
     };
   });
@@ -117,23 +117,23 @@ function questionAbout(
   };
   // Offer “It is refused” only if the reader already holds a lock, since otherwise it cannot cause a deadlock.
   const mayDeadlock = step.isLocking && !hasWaited && hasLockedBefore(statement);
-  const tests = values.flatMap(({ value }, i) =>
-    value === null ? [] : `${found} == ${literal(textOf(value))} ? 'value-${i + 1}'`,
+  const valueBranches = values.flatMap(({ value }, i) =>
+    value === null ? [] : `${actualExpression} == ${literal(textOf(value))} ? 'value-${i + 1}'`,
   );
   return {
     question: paragraph([
       unit.n >= facts.before.records ? beginningWords(unit) : null,
       hasWaited
-        ? t('What does {txn} read for {key}?', { txn, key: name })
-        : readWords(step, txn, name),
+        ? t('What does {txn} read for {key}?', { txn, key: keyName })
+        : readWords(step, txn, keyName),
     ]),
     choices: [...choices, waits, ...(mayDeadlock ? [refused] : [])],
     // Untranslated: this is an expression.
     answer: [
       `!op(${readOp.op}).ended ? 'waits'`,
       `!op(${readOp.op}).ok ? 'refused'`,
-      ...tests,
-      `${found} ?? 'none'`,
+      ...valueBranches,
+      `${actualExpression} ?? 'none'`,
     ].join(' : '),
     interest: isSurprising ? PRIORITY.isolation : PRIORITY.change,
     explanation: { reason, principle, unit },

@@ -63,9 +63,9 @@ export async function suggestQuestions(
   const found = new Map<number, QuestionSuggestion[]>();
   const collect = (facts: StepFacts): void => {
     if (facts.step.ask !== null) return;
-    const isRandom = facts.before.hasLoad || facts.after.hasLoad;
+    const hasLoad = facts.before.hasLoad || facts.after.hasLoad;
     const all = [
-      isRandom ? [] : [...readQuestions(facts), ...commitQuestions(facts)],
+      hasLoad ? [] : [...readQuestions(facts), ...commitQuestions(facts)],
       [...clusterQuestions(facts), ...dataQuestions(facts)],
     ].flatMap((group) => group.toSorted((a, b) => rankOf(b) - rankOf(a)));
     // Drop questions with identical wording, because students could not tell which request is meant.
@@ -131,14 +131,14 @@ function explained(
     const why = clipped(literalText(isSound ? fullText : right.verdict), LONGEST_SAY - 1);
     return { id, text: literalText(text), ...(id !== right.id && why !== '' && { why }) };
   });
-  const rule = isSound && principle !== null && { ...principle, rule: principle.rule() };
+  const takeaway = isSound && principle !== null && { ...principle, rule: principle.rule() };
   const earlier = neutralWordings(scene.script.slice(0, index), remarks, world, unit);
   return {
     ...plain,
     fields: {
       ...plain.fields,
       // Rotate the options, because most commits succeed and the answer would otherwise always be first.
-      ask: { ...ask, options: rotated(options, index % options.length), ...rule },
+      ask: { ...ask, options: rotated(options, index % options.length), ...takeaway },
       ...explainedWording(step, remarks[index] ?? null),
     },
     earlier,

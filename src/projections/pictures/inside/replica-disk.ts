@@ -93,19 +93,19 @@ export function replicaDisk(disk: InspectedDisk, query: ReplicaQuery): ReplicaDi
   const { durable, written } = disk;
   const { region, around = '' } = query;
   const state = stateIn(written, 'region_state', region);
-  const described = state === null || state.state === 'Tombstone' ? null : state.region;
+  const storedRegion = state === null || state.state === 'Tombstone' ? null : state.region;
   const applyState = stateIn(written, 'apply_state', region);
   const entries = logOf(disk, region);
   const listed = entries.slice(-ENTRIES_MAX);
   const applied = listed.filter(({ entry }) => entry.index <= (applyState?.appliedIndex ?? 0));
   const writers = writersOf(
     applied.map(({ entry }) => entry),
-    described?.epoch.version ?? 0,
+    storedRegion?.epoch.version ?? 0,
   );
   const unapplied = listed.slice(applied.length).flatMap(loggedRows);
   let unsyncedRows = 0;
   const family = (cf: Cf): DiskFamily => {
-    const all = described === null ? [] : rowsOf(disk, cf, described);
+    const all = storedRegion === null ? [] : rowsOf(disk, cf, storedRegion);
     unsyncedRows += all.filter(({ durability }) => durability !== 'synced').length;
     const center = countWhile(all, ({ key }) => key < around);
     const from = Math.max(0, Math.min(center - ROWS_MAX / 2, all.length - ROWS_MAX));
@@ -124,7 +124,7 @@ export function replicaDisk(disk: InspectedDisk, query: ReplicaQuery): ReplicaDi
     stateIn(image, 'raft_state', region)?.hardState ?? null;
   return {
     ...query,
-    described,
+    described: storedRegion,
     hardState: { written: hardStateIn(written), durable: hardStateIn(durable) },
     applyState,
     log: listed.map(({ entry, durability }) => {

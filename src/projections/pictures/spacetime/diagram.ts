@@ -93,7 +93,7 @@ export class Diagram {
   readonly #showsHeartbeats: boolean;
   readonly #arrows = new Map<string, DiagramArrow>();
   readonly #routine = new RoutineFilter();
-  #command: JournalRecord | null = null;
+  #lastCommand: JournalRecord | null = null;
 
   constructor(filter: RecordFilter, showsHeartbeats = false) {
     this.#filter = filter;
@@ -138,12 +138,12 @@ export class Diagram {
     const { event, n, at } = record;
     const isInFocus = this.#filter(record);
     if (event.type === 'network/sent') return isInFocus ? this.#send(record, event) : undefined;
-    if ('sent' in event) return this.#follow(record, event);
+    if ('sent' in event) return this.#updateArrow(record, event);
     if (event.type === 'command/given') {
       if (event.command.type === 'request') return;
       const { text: label, kind } = earlierMark(world, at, event.command);
       const shape = kind === 'fault' ? 'fault' : 'repair';
-      this.#command = record;
+      this.#lastCommand = record;
       this.items.push({ type: 'mark', n, at, label, region: null, lane: null, shape, command: n });
       return;
     }
@@ -170,7 +170,7 @@ export class Diagram {
 
   /** Removes the mark of the command that caused a node event, such as a kill, because the event has its own mark. */
   #replaceCommand({ cause }: JournalRecord): number | null {
-    const issued = this.#command;
+    const issued = this.#lastCommand;
     if (issued === null || cause === null || !sameId(issued.id, cause)) return null;
     const index = countWhile(this.items, ({ n }) => n < issued.n);
     if (this.items[index]?.n === issued.n) this.items.splice(index, 1);
@@ -211,7 +211,7 @@ export class Diagram {
   }
 
   /** Updates a message's arrow when the message is held, rescheduled, delivered or lost. */
-  #follow({ n, at }: JournalRecord, event: Extract<LoomEvent, { sent: unknown }>): void {
+  #updateArrow({ n, at }: JournalRecord, event: Extract<LoomEvent, { sent: unknown }>): void {
     const arrow = this.#arrows.get(idText(event.sent));
     if (arrow === undefined || event.type === 'network/duplicated') return;
     if (event.type === 'network/held') arrow.due = null;

@@ -60,13 +60,13 @@ class OperationTracker {
   readonly #calls = new Set<string>();
   readonly #entries = new Map<RegionId, number[]>();
   /** The highest index that a node has stored, acknowledged or committed in a Region. */
-  readonly #reached = new Map<string, number>();
+  readonly #highestIndexes = new Map<string, number>();
   /** For each client, the operations that have chosen a store and not yet sent their call. */
   readonly #routed = new Map<NodeId, number[]>();
   /** Each client's open transactional operations, which it runs one at a time. */
   readonly #queues = new Map<NodeId, Set<number>>();
   /** For each client, the operation that an unrouted call sent at time `at` belongs to. */
-  readonly #newest = new Map<NodeId, { op: number; at: number }>();
+  readonly #currentOps = new Map<NodeId, { op: number; at: number }>();
   /** The latest record of a store's CPU serving a tracked call. The rest of that simulation step is tracked too. */
   #cpuRecord: JournalRecord | null = null;
 
@@ -107,15 +107,15 @@ class OperationTracker {
     this.#queues.set(id.node, queue);
     if (event.type === 'client/op-started' && !isRaw(event.request)) {
       queue.add(op);
-      this.#join(id.node, op, event.request);
+      this.#addToTransaction(id.node, op, event.request);
     }
     if (event.type === 'client/op-ended') queue.delete(op);
     if (event.type === 'client/txn-ended' && event.startTs === this.#startTs)
       this.#txnClient = null;
     // No event marks the start of a queued operation, so when one operation ends, assume that the next one starts.
     const isOver = event.type === 'client/op-ended' || 'startTs' in event;
-    const [next = op] = isOver ? queue : [];
-    this.#newest.set(id.node, { op: next, at });
+    const [currentOp = op] = isOver ? queue : [];
+    this.#currentOps.set(id.node, { op: currentOp, at });
     if (event.type === 'client/routed')
       this.#routed.set(id.node, [...(this.#routed.get(id.node) ?? []), op]);
     if (!this.#ops.has(op)) return false;
@@ -126,7 +126,7 @@ class OperationTracker {
   }
 
   /** Adds an operation to the tracked transaction if its client issues it between `begin` and `commit` or `rollback`. */
-  #join(client: NodeId, op: number, { type }: ClientRequest): void {
+  #addToTransaction(client: NodeId, op: number, { type }: ClientRequest): void {
     if (this.#startTs === null) return;
     if (type === 'begin' && this.#ops.has(op)) this.#txnClient = client;
     if (client !== this.#txnClient) return;
@@ -150,10 +150,11 @@ class OperationTracker {
       return this.#isCausedByTracked(record) && traitsOf(message).kind.startsWith('read-index');
     }
     if (!('id' in message) || isBackground(message)) return false;
+    // A reply is tracked if its call was. A client's call does not name its operation, so that is inferred below.
     if (!from.startsWith('c')) return this.#calls.has(`${to} ${message.id}`);
-    const newest = this.#newest.get(from);
+    const current = this.#currentOps.get(from);
     const routed = message.type === 'pd-request' ? undefined : this.#routed.get(from)?.shift();
-    const op = routed ?? (newest?.at === record.at ? newest.op : undefined);
+    const op = routed ?? (current?.at === record.at ? current.op : undefined);
     const isTracked = op === undefined ? this.#isCausedByTracked(record) : this.#ops.has(op);
     if (isTracked) this.#calls.add(`${from} ${message.id}`);
     return isTracked;
@@ -174,8 +175,8 @@ class OperationTracker {
     const tracked = this.#entries.get(region);
     if (tracked === undefined) return false;
     const key = `${what} ${region}`;
-    const before = this.#reached.get(key) ?? 0;
-    this.#reached.set(key, Math.max(before, index));
+    const before = this.#highestIndexes.get(key) ?? 0;
+    this.#highestIndexes.set(key, Math.max(before, index));
     return tracked.some((entry) => before < entry && entry <= index);
   }
 }

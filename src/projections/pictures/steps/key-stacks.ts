@@ -48,7 +48,7 @@ export interface KeyStack {
 
 const NO_VERSION: HistoryVersion = { n: -1, startTs: 0, commitTs: 0, value: null };
 
-/** Returns the row that made a change, or else the first row after it. */
+/** Returns the index of the row that made the change in journal record `n`, or else of the first row after it. */
 function rowAt(rows: readonly StepsRow[], n: number): number {
   const exactRow = rows.findIndex(({ changes }) => changes.includes(n));
   const next = exactRow >= 0 ? exactRow : rows.findIndex((row) => row.n > n);
@@ -62,24 +62,25 @@ export function stackKeys(
   histories: ReadonlyMap<Bytes, KeyHistory>,
   steps: readonly StepsRow[],
 ): { readonly rows: StepsRow[]; readonly stacks: KeyStack[] } {
-  const gaps: StepsRow[][] = Array.from({ length: steps.length + 1 }, () => []);
-  const placed = [...histories].map(([key, { versions, locks }]) => {
-    const all = [NO_VERSION, ...versions].map((version) => {
+  // `spacersBefore[i]` holds the spacer rows above `steps[i]`. A version's `place` is such an index.
+  const spacersBefore: StepsRow[][] = Array.from({ length: steps.length + 1 }, () => []);
+  const placedKeys = [...histories].map(([key, { versions, locks }]) => {
+    const allVersions = [NO_VERSION, ...versions].map((version) => {
       const place = rowAt(steps, version.n);
       return { ...version, place, isNew: steps[place]?.changes.includes(version.n) === true };
     });
-    const read = steps.flatMap(({ links }) => links.filter((link) => link.key === key));
+    const readLinks = steps.flatMap(({ links }) => links.filter((link) => link.key === key));
     // Of consecutive versions that no table row wrote, keep only the last one and any that were read.
-    const kept = all.filter(({ place, isNew, commitTs }, i) => {
-      const next = all[i + 1];
-      const isRead = read.some((link) => link.commitTs === commitTs);
+    const kept = allVersions.filter(({ place, isNew, commitTs }, i) => {
+      const next = allVersions[i + 1];
+      const isRead = readLinks.some((link) => link.commitTs === commitTs);
       return isNew || next?.place !== place || next.isNew || isRead;
     });
     const rowOf = ({ place, isNew }: (typeof kept)[number], i: number): StepsRow | undefined => {
-      const gap = gaps[place];
-      if (isNew || gap === undefined) return steps[place];
+      const spacers = spacersBefore[place];
+      if (isNew || spacers === undefined) return steps[place];
       const depth = i - kept.findIndex((each) => each.place === place);
-      return (gap[depth] ??= newRow({
+      return (spacers[depth] ??= newRow({
         id: `gap/${place}/${depth}`,
         type: 'gap',
         n: (steps[place]?.n ?? Number.MAX_SAFE_INTEGER) - 0.5,
@@ -88,8 +89,8 @@ export function stackKeys(
     const withRows = kept.map((version, i) => ({ ...version, row: rowOf(version, i) }));
     return { key, locks, versions: withRows };
   });
-  const rows = gaps.flatMap((gap, place) => [...gap, ...steps.slice(place, place + 1)]);
-  const stacks = placed.map(({ key, versions, locks }) => ({
+  const rows = spacersBefore.flatMap((gap, place) => [...gap, ...steps.slice(place, place + 1)]);
+  const stacks = placedKeys.map(({ key, versions, locks }) => ({
     key,
     leader: leaderOfKey(world, key),
     versions: versions.map(({ commitTs, value, isNew, row }) => ({

@@ -52,6 +52,7 @@ const KEYS_SHOWN = 4;
 /** The maximum number of steps to show per transaction. Older steps are left out. */
 const STEPS_SHOWN = 60;
 
+/** Builds the table. A `WorkUnit` is a transaction as the user sees it, and `isSetup` marks one that prepares data. */
 export function stepsTable(world: World, now: Micros, options: StepsTableOptions = {}): StepsTable {
   const { only, older = 0, keysShown = KEYS_SHOWN } = options;
   const all = unitsOf(world);
@@ -69,9 +70,9 @@ export function stepsTable(world: World, now: Micros, options: StepsTableOptions
   const logged = txnHistoryOf(world).keys;
   const histories = new Map(keys.map((key) => [key, fullHistory(world, key, logged.get(key))]));
   const verdict = options.verdict === undefined ? verdictOf(world, all) : options.verdict;
-  const marked = verdict?.type === 'wrong' ? verdict.anomaly.steps : [];
+  const anomalySteps = verdict?.type === 'wrong' ? verdict.anomaly.steps : [];
   const rows = rowsOf(world, units, histories, options).map((row) =>
-    marked.includes(row.step ?? -1) && !row.isPart ? { ...row, isMarked: true } : row,
+    anomalySteps.includes(row.step ?? -1) && !row.isPart ? { ...row, isMarked: true } : row,
   );
   return {
     clients: [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].toSorted(),
@@ -128,17 +129,17 @@ function rowsOf(
     ...incidentRows(world, units, [...histories.keys()], options.perspectiveAt),
     ...(options.extraRows ?? []),
   ];
-  const everything = inOrder([...others, ...steps.flatMap(({ unfolded }) => unfolded)]);
-  const newest = Math.max(...steps.map(({ step }) => step.n));
+  const allUnfolded = inOrder([...others, ...steps.flatMap(({ unfolded }) => unfolded)]);
+  const newestStepN = Math.max(...steps.map(({ step }) => step.n));
   const chosen = steps.flatMap(({ step, folded, unfolded, isSimple }): readonly StepsRow[] => {
-    const first = everything.findIndex((row) => row.step === step.n);
-    const together = everything.slice(first, first + unfolded.length);
+    const first = allUnfolded.findIndex((row) => row.step === step.n);
+    const together = allUnfolded.slice(first, first + unfolded.length);
     // Expand the step if something else happened in the middle of it, because a single row cannot show that.
     if (folded === null || together.some((row) => row.step !== step.n)) return unfolded;
     if (isSimple) return [folded];
     const isOpen =
       options.folds?.[step.n] ??
-      (options.only !== undefined || (step.n === newest && isWorthUnfolding(world, step)));
+      (options.only !== undefined || (step.n === newestStepN && isWorthUnfolding(world, step)));
     return isOpen
       ? together.map((row, i) => (i === 0 ? { ...row, fold: 'open' } : row))
       : [{ ...folded, fold: 'closed' }];

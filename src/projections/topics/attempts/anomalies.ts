@@ -28,7 +28,7 @@ export interface Anomaly {
   readonly wasMissing: boolean;
 }
 
-/** A dependency: the transaction of the first access must precede that of the second. */
+/** A dependency: the transaction (`unit`) of the first access must precede that of the second. */
 type Edge = readonly [KeyAccess, KeyAccess];
 
 function anomaly(kind: Anomaly['kind'], edges: readonly (readonly KeyAccess[])[]): Anomaly {
@@ -43,7 +43,7 @@ function anomaly(kind: Anomaly['kind'], edges: readonly (readonly KeyAccess[])[]
 }
 
 export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
-  // Only a transaction's last write to a key becomes a version.
+  // Only a transaction's last write to a key becomes a version. `ts` is null if an access never left the write buffer.
   const writes = accesses
     .filter(({ type, ts }) => type === 'write' && ts !== null)
     .filter(
@@ -75,11 +75,11 @@ export function anomalyOf(accesses: readonly KeyAccess[]): Anomaly {
   const cycles = shortestCycles([...overwrites, ...readsFrom]).map((edges) =>
     anomaly(kindOf(edges, accesses), edges),
   );
-  const named = RANKING.flatMap((kind) => cycles.filter((cycle) => cycle.kind === kind))[0];
+  const clearestCycle = RANKING.flatMap((kind) => cycles.filter((cycle) => cycle.kind === kind))[0];
   const leftover = writes.findLast(
     (write) => !isCommitted(write) && write === writes.findLast(({ key }) => key === write.key),
   );
-  return named ?? (leftover ? anomaly('not-undone', [[leftover]]) : anomaly('circle', []));
+  return clearestCycle ?? (leftover ? anomaly('not-undone', [[leftover]]) : anomaly('circle', []));
 }
 
 const isCommitted = ({ unit }: KeyAccess): boolean => unit.status === 'committed';
@@ -125,7 +125,7 @@ function shortestCycles(edges: readonly Edge[]): Edge[][] {
 /** Checks whether a scan missed a key that the other transaction inserted. */
 const isMissed = ([read]: Edge): boolean => read.step.does === 'scan' && read.value === null;
 
-/** Classifies a cycle. `out` leads from the first transaction to the second, and `back` returns to the first. */
+/** Names a two-edge cycle. In `out`, a transaction reads a key that another changes. `back` returns to the reader. */
 function kindOf(
   [out, back, third]: readonly Edge[],
   accesses: readonly KeyAccess[],
@@ -133,23 +133,23 @@ function kindOf(
   if (out === undefined || back === undefined || third || out[0].type !== 'read') return 'circle';
   const [read, change] = out;
   const [otherAccess, ownAccess] = back;
-  const onKey = accesses.filter(({ unit, key }) => unit === read.unit && key === read.key);
-  const writesKey = onKey.some(({ type }) => type === 'write');
+  const readerAccesses = accesses.filter(({ unit, key }) => unit === read.unit && key === read.key);
+  const writesKey = readerAccesses.some(({ type }) => type === 'write');
   if (otherAccess.type === 'read') {
-    const isShared = accesses.some(
+    const bothWriteKey = accesses.some(
       ({ type, unit, key }) =>
         type === 'write' && unit === otherAccess.unit && key === ownAccess.key,
     );
-    if (writesKey || isShared) return 'circle';
+    if (writesKey || bothWriteKey) return 'circle';
     return isMissed(out) || isMissed(back) ? 'insert-skew' : 'write-skew';
   }
   if (ownAccess.type === 'write') {
     if (otherAccess !== change || ownAccess.step.n < read.step.n) return 'circle';
-    const hasSeen = onKey.some(
+    const hasReadChange = readerAccesses.some(
       ({ type, step, ts }) =>
         type === 'read' && step.n < ownAccess.step.n && Number(ts) >= Number(change.ts),
     );
-    return hasSeen ? 'changed-before-write' : 'lost-update';
+    return hasReadChange ? 'changed-before-write' : 'lost-update';
   }
   if (ownAccess === read) return 'dirty-read';
   if (ownAccess.key !== read.key) return 'read-skew';

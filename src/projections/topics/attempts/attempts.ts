@@ -36,9 +36,9 @@ interface Session {
   queue: QueuedOp[];
   /** Sessions for reads outside a transaction, by operation. They are separate because they do not block the queue. */
   readonly aside: Map<number, Session>;
-  /** The `marked` event that describes the operation about to start. */
+  /** The `marked` event, which says which of the user's steps the next operation belongs to. */
   marked: LoggedOf<'marked'> | null;
-  /** The first operation of the client's latest step. */
+  /** The number of the first operation of the client's latest step. One button press can issue several operations. */
   press: QueuedOp['press'];
   /** The client's latest attempt, which may have ended. */
   last: TxnAttempt | null;
@@ -128,17 +128,17 @@ function applyEntry(txnHistory: TxnHistory, session: Session, entry: TxnLogEntry
   }
 }
 
-const openAttempt = ({ last }: Session): TxnAttempt | null => (last?.end === null ? last : null);
+const currentAttempt = ({ last }: Session): TxnAttempt | null => (last?.end === null ? last : null);
 
 function finish(attempt: TxnAttempt, { n, at }: TxnLogPosition, end: TxnAttempt['end']): void {
   closeStage(attempt, at);
   Object.assign(attempt, { to: at, endN: n, end });
 }
 
-/** Starts the first operation in the queue. */
+/** Starts the first operation in the queue, after moving any standalone reads at its head into their own sessions. */
 function startNext(session: Session, position: TxnLogPosition): void {
   const isStandalone = ({ request }: QueuedOp): boolean =>
-    request.type === 'read' && (request.at !== null || openAttempt(session) === null);
+    request.type === 'read' && (request.at !== null || currentAttempt(session) === null);
   for (let [first] = session.queue; first && isStandalone(first); [first] = session.queue) {
     const queue = session.queue.splice(0, 1);
     const readSession: Session = { ...session, queue, aside: new Map(), last: null };
@@ -155,7 +155,7 @@ function start(session: Session, position: TxnLogPosition): void {
   if (queued === undefined) return;
   const { request, mark } = queued;
   const begins = request.type === 'begin' || request.type === 'move';
-  let attempt = openAttempt(session);
+  let attempt = currentAttempt(session);
   // Skip requests that the client rejects: a statement without an open transaction, or a `begin` inside one.
   if (attempt === null ? !begins && request.type !== 'read' : begins) return;
   if (attempt === null) {
@@ -176,10 +176,10 @@ function start(session: Session, position: TxnLogPosition): void {
 }
 
 function applyClientEvent(session: Session, position: TxnLogPosition, event: ClientEvent): void {
-  const aside = 'op' in event ? session.aside.get(event.op) : undefined;
-  if (aside !== undefined) return applyClientEvent(aside, position, event);
-  const attempt = openAttempt(session);
-  const [first] = session.queue;
+  const readSession = 'op' in event ? session.aside.get(event.op) : undefined;
+  if (readSession !== undefined) return applyClientEvent(readSession, position, event);
+  const attempt = currentAttempt(session);
+  const [running] = session.queue;
   if (event.type === 'client/op-started') {
     const { marked, queue } = session;
     const mark = marked?.op === event.op ? marked.step : undefined;
@@ -189,19 +189,19 @@ function applyClientEvent(session: Session, position: TxnLogPosition, event: Cli
     else if (attempt !== null) describeStep(attempt, queued);
   } else if (event.type === 'client/op-ended') {
     session.queue = session.queue.filter(({ op }) => op !== event.op);
-    if (first?.op !== event.op) return;
+    if (running?.op !== event.op) return;
     if (session.last !== null) answerStep(session.last, position.n, event);
     if (attempt !== null) endOperation(attempt, position, event);
     startNext(session, position);
-  } else if ('op' in event && event.op === first?.op) {
-    const { request } = first;
+  } else if ('op' in event && event.op === running?.op) {
+    const { request } = running;
     if (attempt === null) {
       if (event.type === 'client/backed-off' && event.kind === 'txnRestart')
         start(session, position);
       return;
     }
     if (request.type === 'move') {
-      if (event.type === 'client/txn-buffered') readForMove(attempt, request, event);
+      if (event.type === 'client/txn-buffered') inferTransferRead(attempt, request, event);
       implyStep(attempt, position, event);
     }
     followStage(attempt, position.at, event);
@@ -240,7 +240,7 @@ function advance(attempt: TxnAttempt, position: TxnLogPosition, event: ClientEve
 }
 
 /** Infers the balance that a bank transfer read from the one that it writes, because transfers report no reads. */
-function readForMove(
+function inferTransferRead(
   attempt: TxnAttempt,
   { from, amount }: MoveRequest,
   { key, value }: LoggedOf<'client/txn-buffered'>,

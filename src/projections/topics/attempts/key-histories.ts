@@ -60,6 +60,7 @@ export function followKey(
   } else if (activeLock) endLock(activeLock, owner, attempts, { ...part, type: 'unlocked' });
 }
 
+/** Ends a lock, and adds that `part` to the step that removed it: the owner's, or that of a client that resolved it. */
 function endLock(
   lock: HistoryLock | undefined,
   owner: TxnAttempt | undefined,
@@ -76,12 +77,12 @@ function endLock(
       does === 'rollback' ||
       forUpdate?.keys.includes(part.key),
   );
-  const endsQuietly =
+  const mayBeOwnRelease =
     part.type === 'committed' || ownerStep?.does === 'rollback' || owner?.end !== 'died';
   const isReleasedByOwner =
     owner?.origin === 'program' ||
     owner?.finishing.includes(part.key) ||
-    (!lock?.isPrewritten && endsQuietly);
+    (!lock?.isPrewritten && mayBeOwnRelease);
   const fallback = lock?.isPrewritten ? undefined : ownerStep;
   const step = isReleasedByOwner ? ownerStep : (resolverOf(attempts, part.lockTs) ?? fallback);
   step?.parts.push(part);
@@ -91,7 +92,7 @@ function endLock(
  * Returns the latest step that is checking this transaction's status or has learned its outcome. There is none when
  * garbage collection resolves the locks.
  */
-function resolverOf(attempts: readonly TxnAttempt[], holder: number): TxnStep | undefined {
+function resolverOf(attempts: readonly TxnAttempt[], lockTs: number): TxnStep | undefined {
   const isResolving = (step: TxnStep, part: StepPart): boolean =>
     part.type === 'asked'
       ? part.status !== 'alive' && part.status !== 'pushed'
@@ -99,7 +100,7 @@ function resolverOf(attempts: readonly TxnAttempt[], holder: number): TxnStep | 
   const encounters = attempts
     .flatMap(({ steps }) => steps)
     .flatMap((step) => step.parts.map((part) => ({ step, part })))
-    .filter(({ step, part }) => part.lockTs === holder && isResolving(step, part));
+    .filter(({ step, part }) => part.lockTs === lockTs && isResolving(step, part));
   return encounters.toSorted((a, b) => a.part.n - b.part.n).at(-1)?.step;
 }
 

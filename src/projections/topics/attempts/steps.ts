@@ -52,6 +52,7 @@ export function startStep(attempt: TxnAttempt, position: TxnLogPosition, queued:
   if (does === undefined) return;
   if (mark?.group === attempt.name) attempt.mark = mark;
   const last = attempt.steps.at(-1);
+  // `follows` marks a later request of the same step, and `press` identifies a step by its first operation.
   if (mark?.follows && last?.press === press) {
     last.ops.push(op);
     last.endN = null;

@@ -124,17 +124,17 @@ function accountOf(
   if (versions === null)
     return { ...base, stored: null, read: null, state: 'free', txn: null, other: null };
   const { lock } = versions;
-  const newest = Number.MAX_SAFE_INTEGER;
-  const stored = valueAt(versions, newest, 'passed');
+  const latestTs = Number.MAX_SAFE_INTEGER;
+  const stored = valueAt(versions, latestTs, 'passed');
   if (lock !== null)
     return {
       ...base,
       stored,
-      read: settledRead(world, versions, newest).value,
-      isMisread: missesCommit(world, versions, newest),
+      read: settledRead(world, versions, latestTs).value,
+      isMisread: missesCommit(world, versions, latestTs),
       state: now >= expiryOf(world, lock) ? 'expired' : 'locked',
       txn: txnOf(world, lock.startTs),
-      other: lock.lockType === 'Pessimistic' ? null : valueAt(versions, newest, 'committed'),
+      other: lock.lockType === 'Pessimistic' ? null : valueAt(versions, latestTs, 'committed'),
       expiresAt: expiryOf(world, lock),
     };
   return { ...base, stored, read: stored, ...lastChange(versions, transfers) };
@@ -159,6 +159,7 @@ function lastChange(
   return { state: 'undone', txn: undone, other };
 }
 
+/** Reads the key at `ts`. A `passed` lock is ignored, and a `committed` lock supplies the value. */
 function valueAt(versions: KeyVersions, ts: number, resolved: LockResolution | null): Bytes | null {
   const { result } = readAt(versions, ts, { resolved });
   return result.type === 'found' ? result.value : null;

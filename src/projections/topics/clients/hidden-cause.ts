@@ -170,17 +170,17 @@ function firstLostLock(
 /** Returns the newest entry that passes the test, if a recovery reverted it at this encoded key. */
 function lastIfLost(
   { recovery }: World,
-  bound: Bytes,
+  encodedKey: Bytes,
   test: (entry: AppliedEntry) => boolean,
 ): LostEntry | null {
-  for (const { at, keys, entries } of recovery.losses.toReversed()) {
-    const lost = regionHolds(keys, bound) ? entries.findLast(test) : undefined;
+  for (const { at, keys: revertedRange, entries } of recovery.losses.toReversed()) {
+    const lost = regionHolds(revertedRange, encodedKey) ? entries.findLast(test) : undefined;
     if (lost === undefined) continue;
     const isRedone = recovery.applied.some((entry) => entry.at >= at && test(entry));
-    // Claim a loss only if all entries since then are still tracked, because a dropped entry may have redone the change.
-    const isKnown =
+    // `recovery.applied` keeps only recent entries. Claim no loss if a dropped one may have redone the change.
+    const isFullyTracked =
       Object.keys(recovery.dropped).length === 0 || (recovery.applied[0]?.at ?? 0) <= at;
-    return isRedone || !isKnown ? null : { region: lost.region.id, index: lost.index, at };
+    return isRedone || !isFullyTracked ? null : { region: lost.region.id, index: lost.index, at };
   }
   return null;
 }

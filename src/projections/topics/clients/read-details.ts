@@ -23,18 +23,18 @@ export function readDetailsOf(
   const answers = answersOf(world, operation.request, result);
   if (answers === null) return null;
   const txn = txnOf(world, operation.txnTs ?? -1);
-  const moment = timestampOf(world, operation, txn);
+  const readTime = timestampOf(world, operation, txn);
   const keys: KeyReadDetails[] = [];
   for (const [key, value] of answers) {
     const read: KeyReadDetails | null = txn?.buffer.some(([each]) => each === key)
       ? { key, value, source: 'own', version: null, newer: null, pending: null }
-      : keyDetails(world, operation, moment.ts, [key, value]);
+      : keyDetails(world, operation, readTime.ts, [key, value]);
     if (read === null) return null;
     // For a scan, skip keys that have been absent for a long time, because the request did not ask for them by name.
     if (result.type !== 'scan' || value !== null || relevanceOf(read) > 0) keys.push(read);
   }
   keys.sort((a, b) => relevanceOf(b) - relevanceOf(a));
-  return { ...moment, keys: keys.slice(0, KEYS_EXPLAINED) };
+  return { ...readTime, keys: keys.slice(0, KEYS_EXPLAINED) };
 }
 
 /** Ranks how much a key's read needs explaining. Zero means that it simply returned the newest version. */
@@ -79,6 +79,7 @@ function timestampOf(
   return { basis: isFresh ? 'fresh' : 'start', ts };
 }
 
+/** Finds the version that a read returned, and any newer or uncommitted write. Returns null if none matches. */
 function keyDetails(
   world: World,
   { op, txnTs, startedAt }: Operation,
@@ -94,8 +95,9 @@ function keyDetails(
   const latest = isOvertaken ? previous : newest;
   const version = ts === null ? latest : (all.find(({ commitTs }) => commitTs <= ts) ?? null);
   if ((version?.value ?? null) !== value) return null;
+  // `met` lists the operations that ran into the writer's locks, and what each learned from its primary.
   const hasCheckedPrimary = txnOf(world, version?.startTs ?? -1)?.met.some(
-    (met) => met.op === op && met.key === key && met.status === 'committed',
+    (encounter) => encounter.op === op && encounter.key === key && encounter.status === 'committed',
   );
   const lock = inLock === null && rows?.lock?.startTs !== txnTs ? rows?.lock : null;
   const pending = world.transactions.list.findLast(

@@ -74,13 +74,13 @@ const maps = new WeakMap<
 
 /** Returns the Regions sorted by start key. */
 export function mapRegions(world: StableWorld): readonly MappedRegion[] {
-  const described = Object.values(world.regions).map(({ region }) => region);
+  const metadata = Object.values(world.regions).map(({ region }) => region);
   const cached = maps.get(world);
-  const sameLength = cached?.described.length === described.length;
-  if (sameLength && described.every((region, i) => region === cached.described[i]))
+  const sameLength = cached?.described.length === metadata.length;
+  if (sameLength && metadata.every((region, i) => region === cached.described[i]))
     return cached.map;
-  const map = described.toSorted(byStartKey).map(mapped);
-  maps.set(world, { described, map });
+  const map = metadata.toSorted(byStartKey).map(mapped);
+  maps.set(world, { described: metadata, map });
   return map;
 }
 

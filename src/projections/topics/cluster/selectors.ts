@@ -71,7 +71,6 @@ export function leaderOf(world: StableWorld, region: RegionId): Replica | null {
   return newest;
 }
 
-/** Returns the highest term of any replica. */
 export const newestTerm = (world: World, region: RegionId): number =>
   Math.max(0, ...replicasOf(world, region).map((replica) => replica.term));
 
@@ -102,13 +101,11 @@ export function canDecide(
   return isQuorum(membersIn(world, region), (peer) => matching.includes(peer));
 }
 
-/** The replicas of a Region that vote. */
 export function votingReplicas(world: World, region: RegionId): Replica[] {
   const voters = votersIn(membersIn(world, region));
   return replicasOf(world, region).filter(({ peer }) => voters.includes(peer));
 }
 
-/** Returns the highest commit index of any replica. */
 export const commitOf = (world: World, region: RegionId): number =>
   Math.max(0, ...replicasOf(world, region).map((replica) => replica.commit));
 

@@ -101,7 +101,6 @@ function nodeFaults({ id: node, status, incarnation, diskFault, clock }: NodeSta
   return found;
 }
 
-/** Lists the clients that are set to be killed during their next commit. */
 const traps = (world: World): ActiveFault[] =>
   Object.values(world.clients)
     .filter(({ trap }) => trap !== null)

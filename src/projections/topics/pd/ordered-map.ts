@@ -67,15 +67,15 @@ function readMap(world: World): OrderedMap {
     const owner = regionAt(regions, boundOf('txn', entry.key));
     if (owner !== null) entries.get(owner)?.push(entry);
   }
-  const used = new Set([
+  const usedSpaces = new Set([
     ...regions.map(({ region }) => keyOfBound(region.startKey)?.space),
     ...[...entries.values()].flatMap((each) => [each[0]?.space, each.at(-1)?.space]),
   ]);
-  const spaces = (['raw', 'txn'] as const).filter((space) => used.has(space));
+  const spaces = (['raw', 'txn'] as const).filter((space) => usedSpaces.has(space));
   const boundWords = (bound: Bytes, text: string | null): string | null => {
-    const at = keyOfBound(bound);
-    if (at === null) return text;
-    return spaces.length > 1 ? withKeySpace(bound, shown(at.key)) : shown(at.key);
+    const userKey = keyOfBound(bound);
+    if (userKey === null) return text;
+    return spaces.length > 1 ? withKeySpace(bound, shown(userKey.key)) : shown(userKey.key);
   };
   return {
     regions: regions.map(({ id, region, from, to, stores }) => ({
@@ -89,6 +89,7 @@ function readMap(world: World): OrderedMap {
     })),
     keys: [...entries.values()].reduce((sum, { length }) => sum + length, 0),
     spaces,
+    // A Region is not `whole` if the run began from disks that already held data.
     gap: Object.values(world.regions).every(({ whole }) => whole)
       ? versionsGap(world)
       : t('Keys written before this history began are not shown.'),

@@ -40,13 +40,13 @@ const CLIENT_TIMEOUT: Micros = 200_000;
 /** The longest that any client waits before retrying. (client-go's highest backoff cap) */
 const RETRY_WITHIN: Micros = 10_000_000;
 
-const NAMES: Readonly<Partial<Record<string, string>>> = {
+const CALL_NAMES: Readonly<Partial<Record<string, string>>> = {
   'raw-cas': 'compare-and-swap',
   'acquire-pessimistic-lock': 'lock',
   prewrite: 'commit',
   'pessimistic-rollback': 'rollback',
 };
-const ON_OTHER_LOCKS = /^(?:check-|resolve-lock|cleanup)/;
+const LOCK_RESOLUTION = /^(?:check-|resolve-lock|cleanup)/;
 const NOT_API_CALLS = /^(?:txn-heart-beat|scan-lock|gc|mvcc-)/;
 
 const NODE_NOTES = {
@@ -89,21 +89,21 @@ export class CallLog {
   version = 0;
   /** The duration at which a call counts as slow. */
   slow: Micros = SLOW;
-  #ids = 0;
+  #lastId = 0;
   /** The simulated client that forwards the program's requests. Null until it has sent one. */
   #relay: NodeId | null = null;
   readonly #open = new Map<number, { readonly request: CallRequest; call: ApiCall | null }>();
-  /** Completed Tso requests, keyed by each timestamp they returned. */
-  readonly #stamps = new Recent<number, CallRequest>();
+  /** Completed Tso (timestamp) requests to PD, keyed by each timestamp they returned. */
+  readonly #tsoRequests = new Recent<number, CallRequest>();
   readonly #begun = new Recent<number, true>();
   /** The latest call for each signature (start timestamp, name, key, value), so that later requests can join that call. */
-  readonly #last = new Recent<string, ApiCall>();
+  readonly #callsBySignature = new Recent<string, ApiCall>();
   /** The call that last ran into a lock, by the lock's timestamp. */
   readonly #blocked = new Recent<number, ApiCall>();
   readonly #leaders = new Map<RegionId, NodeId>();
   readonly #killed = new Set<NodeId>();
   /** PD lookups that returned no live leader. Loom sees only the lookup, never the request to a dead store's closed port. */
-  readonly #deadEnds = new WeakSet<CallRequest>();
+  readonly #failedLookups = new WeakSet<CallRequest>();
   /** The store that the program last contacted for each Region. */
   readonly #contacted = new Map<RegionId, NodeId>();
 
@@ -140,14 +140,14 @@ export class CallLog {
   #onSent(exchange: ProgramRpc): void {
     const { message } = exchange;
     this.version += 1;
-    const placed = message.type === 'pd-request' ? null : this.#assignToCall(exchange, message);
-    const request = placed?.request ?? newRequest(exchange, 'lookup');
-    this.#open.set(exchange.op, { request, call: placed?.call ?? null });
-    if (placed !== null) return;
+    const assigned = message.type === 'pd-request' ? null : this.#assignToCall(exchange, message);
+    const request = assigned?.request ?? newRequest(exchange, 'lookup');
+    this.#open.set(exchange.op, { request, call: assigned?.call ?? null });
+    if (assigned !== null) return;
     if (this.others.push(request) > OTHERS_KEPT) this.others.shift();
   }
 
-  /** Assigns the request to a call. Returns null if it belongs to none. */
+  /** Assigns an RPC (`exchange`) to an API call, and decides its `part` there. Returns null if it belongs to none. */
   #assignToCall(
     exchange: ProgramRpc,
     message: StoreMessage,
@@ -156,11 +156,11 @@ export class CallLog {
     const startTs = requestStartTs(message);
     this.#contacted.set(message.context.regionId, exchange.to);
     if (NOT_API_CALLS.test(type)) return null;
-    const name = NAMES[type] ?? type.replace('raw-', '');
-    const commit = this.#last.get([startTs, 'commit'].join(' '));
+    const name = CALL_NAMES[type] ?? type.replace('raw-', '');
+    const commit = this.#callsBySignature.get([startTs, 'commit'].join(' '));
     let call: ApiCall | undefined;
     let part: CallRequest['part'] = 'call';
-    if (ON_OTHER_LOCKS.test(type)) {
+    if (LOCK_RESOLUTION.test(type)) {
       call = this.#blocked.get(startTs ?? 0);
       part = 'other-lock';
     } else if (name === 'rollback' && commit !== undefined) {
@@ -174,7 +174,7 @@ export class CallLog {
     const repeated = earlier.findLast((other) => isRepeatedBy(other, exchange));
     if (repeated !== undefined) repeated.isRetried = true;
     if (type === 'commit') {
-      this.#claimStamp(call, message.request.commitTs, 'commit-ts');
+      this.#claimTso(call, message.request.commitTs, 'commit-ts');
       // Once the transaction has committed, the program is no longer waiting, so further commit requests are cleanup.
       if (isCommitted(call)) part = 'cleanup';
     }
@@ -186,21 +186,21 @@ export class CallLog {
 
   /** Attaches the PD lookup that led to this request to the call, along with earlier failed lookups for the same keys. */
   #claimLookups(call: ApiCall, next: ProgramRpc): void {
-    let later = this.others.findLast((other) => isLookupFor(other.exchange, next));
-    if (later !== undefined) this.#claim(call, later);
+    let nextLookup = this.others.findLast((other) => isLookupFor(other.exchange, next));
+    if (nextLookup !== undefined) this.#claim(call, nextLookup);
     const keys = requestKeys(next.message);
-    for (const other of this.others.filter((each) => this.#deadEnds.has(each)).toReversed()) {
+    for (const other of this.others.filter((each) => this.#failedLookups.has(each)).toReversed()) {
       const [key] = requestKeys(other.exchange.message);
       const isSameTarget =
         key === undefined
           ? requestRegion(other.exchange) === requestRegion(next)
           : keys.includes(key);
       if (!isSameTarget) continue;
-      if ((later?.exchange ?? next).sentAt - other.exchange.sentAt > RETRY_WITHIN) return;
+      if ((nextLookup?.exchange ?? next).sentAt - other.exchange.sentAt > RETRY_WITHIN) return;
       other.isRetried = true;
-      if (later !== undefined) later.isRetry = true;
+      if (nextLookup !== undefined) nextLookup.isRetry = true;
       this.#claim(call, other);
-      later = other;
+      nextLookup = other;
     }
   }
 
@@ -210,24 +210,24 @@ export class CallLog {
     const value = requestWrites(exchange.message)[0]?.[1]?.slice(0, 64) ?? '';
     const signature =
       spansKeys && startTs !== null ? `${startTs} ${name}` : `${startTs} ${name} ${key} ${value}`;
-    const last = this.#last.get(signature);
+    const last = this.#callsBySignature.get(signature);
     if (last !== undefined && continuesCall(last, exchange)) return last;
     if (startTs !== null) this.#begin(startTs);
     const call = this.#newCall(name, startTs, exchange.sentAt);
-    this.#last.set(signature, call);
+    this.#callsBySignature.set(signature, call);
     return call;
   }
 
   #begin(startTs: number): void {
-    const stamp = this.#stamps.get(startTs);
+    const stamp = this.#tsoRequests.get(startTs);
     if (stamp === undefined || this.#begun.has(startTs)) return;
     this.#begun.set(startTs, true);
-    this.#claimStamp(this.#newCall('begin', startTs, stamp.exchange.sentAt), startTs, 'start-ts');
+    this.#claimTso(this.#newCall('begin', startTs, stamp.exchange.sentAt), startTs, 'start-ts');
   }
 
   /** Adds the Tso request that returned `ts` to the call. Clients batch timestamps, so one Tso can serve several calls. */
-  #claimStamp(call: ApiCall, ts: number, part: CallRequest['part']): void {
-    const stamp = this.#stamps.get(ts);
+  #claimTso(call: ApiCall, ts: number, part: CallRequest['part']): void {
+    const stamp = this.#tsoRequests.get(ts);
     if (stamp === undefined || call.requests.some(({ exchange }) => exchange === stamp.exchange))
       return;
     this.#claim(call, stamp, { ...stamp, part });
@@ -256,7 +256,7 @@ export class CallLog {
   }
 
   #newCall(name: string, startTs: number | null, at: Micros): ApiCall {
-    const id = ++this.#ids;
+    const id = ++this.#lastId;
     const call: ApiCall = { type: 'call', id, name, startTs, at, requests: [], dropped: 0 };
     this.calls += 1;
     this.#insertItem(call);
@@ -283,11 +283,11 @@ export class CallLog {
     if (answer?.type === 'pd-response' && answer.answer.type === 'tso') {
       const { timestamp, count } = answer.answer;
       for (let i = 0; i < Math.min(count, OTHERS_KEPT); i++)
-        this.#stamps.set(timestamp - i, request);
+        this.#tsoRequests.set(timestamp - i, request);
     }
     const leader = leaderNamed(request.exchange);
     if (leader === null || (leader !== undefined && this.#killed.has(leader)))
-      this.#deadEnds.add(request);
+      this.#failedLookups.add(request);
     for (const error of keyErrorsIn(request.exchange))
       if (call !== null && error.kind === 'KeyIsLocked')
         this.#blocked.set(Number(error.lockVersion), call);
@@ -310,7 +310,7 @@ export class CallLog {
   #note(note: Omit<CallNote, 'type' | 'id'>): void {
     if (this.#relay === null) return;
     this.version += 1;
-    this.#insertItem({ type: 'note', id: ++this.#ids, ...note });
+    this.#insertItem({ type: 'note', id: ++this.#lastId, ...note });
   }
 }
 

@@ -75,7 +75,6 @@ export interface RecoveryForecast {
 export const isCertain = ({ regions }: RecoveryForecast): boolean =>
   !regions.some((region) => region.atRiskOn !== null || region.isCatchingUp);
 
-/** All the confirmed writes that will be lost. */
 export const lostWritesOf = ({ regions, lostElsewhere }: RecoveryForecast): LostWrite[] => [
   ...regions.flatMap(({ lost }) => lost),
   ...lostElsewhere,
@@ -95,14 +94,14 @@ export const transactionsHarmedIn = (
 const holds = ({ region }: RecoveredRange, space: KeySpace, key: Bytes): boolean =>
   regionHolds(region, boundOf(space, key));
 
-export function forecastRecovery(world: World, named: readonly StoreId[]): RecoveryForecast {
+export function forecastRecovery(world: World, failedIds: readonly StoreId[]): RecoveryForecast {
   const tombstones = Object.values(world.pd.stores).filter(({ state }) => state === 'Tombstone');
-  const gone = [...named, ...tombstones.map(({ id }) => id)];
+  const gone = [...failedIds, ...tombstones.map(({ id }) => id)];
   const ranges = recoveredRangesOf(world, gone);
   const transactions = forecastTransactions(world, ranges);
   const txnWrites = transactions.flatMap((txn) => confirmedWritesLost(world, txn));
   return {
-    failed: named,
+    failed: failedIds,
     regions: ranges.map((range) => forecastRegion(world, range, txnWrites, gone)),
     torn: transactions
       .filter(({ kept, lost }) => kept.length > 0 && lost.length > 0)
@@ -127,7 +126,7 @@ function forecastRegion(
       .filter(isInside)
       .map(([key, value]) => ({ key, value, by: writerOf(operations, entry, key, value) })),
   );
-  const raw = writes.flatMap(({ key, value, by }): LostWrite[] => {
+  const confirmedRaw = writes.flatMap(({ key, value, by }): LostWrite[] => {
     if (by?.outcome?.status !== 'ok') return [];
     const { client, endedAt, op } = by;
     return [{ space: 'raw', key, value, client, confirmedAt: endedAt ?? 0, op, txn: null }];
@@ -141,6 +140,7 @@ function forecastRegion(
       !world.transactions.list.some(({ startTs }) => startTs === content.startTs)
     );
   };
+  // `before` holds the values that an entry replaced. In reverse order, the oldest lost entry wins for each key.
   const reverts = new Map(entries.toReversed().flatMap(({ before }) => before.filter(isInside)));
   return {
     region,
@@ -149,7 +149,7 @@ function forecastRegion(
     isSalvaged,
     atRiskOn: storeAtRisk(world, range, gone),
     isCatchingUp: entries.length > 0 && isCatchingUp(world, region, gone),
-    lost: [...raw, ...txnWrites.filter(({ key }) => holds(range, 'txn', key))].toSorted(
+    lost: [...confirmedRaw, ...txnWrites.filter(({ key }) => holds(range, 'txn', key))].toSorted(
       (a, b) => a.confirmedAt - b.confirmedAt,
     ),
     unconfirmed: writes

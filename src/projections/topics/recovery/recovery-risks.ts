@@ -54,11 +54,11 @@ function isAtRisk(
  * on their way from a failed store, the survivor may be installing a snapshot, or it may restart having applied more
  * entries than its log on disk has.
  */
-export function isCatchingUp(world: World, keys: Region, failed: readonly StoreId[]): boolean {
+export function isCatchingUp(world: World, range: Region, failed: readonly StoreId[]): boolean {
   const gone = new Set(failed.map(storeNode));
   const survivesWithKeys = (store: NodeId, id: RegionId | null): boolean => {
     const region = id === null ? undefined : world.regions[id]?.region;
-    return !gone.has(store) && region !== undefined && regionsOverlap(region, keys);
+    return !gone.has(store) && region !== undefined && regionsOverlap(region, range);
   };
   const isArriving = world.flights
     .filter(({ kind, from }) => gone.has(from) && (kind === 'append' || kind === 'snapshot'))
@@ -103,24 +103,24 @@ function lateKinds(world: World, { store, region }: Replica, failed: readonly St
 function hasLeaseEnded(
   world: World,
   { store }: Replica,
-  keys: Region,
+  range: Region,
   failed: readonly StoreId[],
 ): boolean {
   const { pd, nodes, settings, broken, at } = world;
-  const leader = nodes[pd.group.last ?? PD_NODE];
-  if (leader === undefined || !isOn(removalLease, broken) || !isOn(keepLastCopy, broken))
+  const pdLeader = nodes[pd.group.last ?? PD_NODE];
+  if (pdLeader === undefined || !isOn(removalLease, broken) || !isOn(keepLastCopy, broken))
     return false;
   const disconnect = microsOf(settings['pd.max-store-disconnect']);
   // A newly started PD shows every store as Disconnected, so trust that state only after one full lease period.
-  const hasWaited = at - Math.max(leader.bootedAt, pd.group.since) >= removalLeaseOf(settings);
+  const hasWaited = at - Math.max(pdLeader.bootedAt, pd.group.since) >= removalLeaseOf(settings);
   const isGivenUp = (id: StoreId): boolean => {
     const state = pd.stores[id]?.state;
     const isLongDead = at - (nodes[storeNode(id)]?.since ?? 0) >= disconnect;
     return state !== 'Up' && (isLongDead || (hasWaited && state !== 'Offline'));
   };
   const silent = failed.filter(isGivenUp);
-  const routes = Object.values(pd.regions).filter(({ region }) => regionsOverlap(region, keys));
-  const isSteady = [leader, nodes[store]].every(
+  const routes = Object.values(pd.regions).filter(({ region }) => regionsOverlap(region, range));
+  const isSteady = [pdLeader, nodes[store]].every(
     (node) => node?.clock.ppm === 0 && node.clock.offset === 0,
   );
   return (

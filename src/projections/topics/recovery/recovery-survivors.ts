@@ -68,19 +68,20 @@ function tailOf(world: World, { region, store, applied, lastIndex }: Survivor): 
   const { entries = [] } = world.replicas[storeNode(store)]?.[region.id]?.log ?? {};
   const unapplied = entries.filter(({ index }) => index > applied && index <= lastIndex);
   const appliedEntries = world.recovery.applied.filter((entry) => entry.region.id === region.id);
-  const forgotten = world.recovery.dropped[region.id]?.index ?? 0;
+  const lastUntrackedIndex = world.recovery.dropped[region.id]?.index ?? 0;
   const pending: EntryContent[] = [];
   const sources: RegionId[] = [];
-  let isRefused = false;
+  let hasEpochChanged = false;
   for (const { index, term, content } of unapplied) {
     const known = appliedEntries.find((entry) => entry.index === index && entry.term === term);
-    const isNew = known === undefined && index > forgotten;
-    if (isNew && isRefused) continue;
+    const isNew = known === undefined && index > lastUntrackedIndex;
+    if (isNew && hasEpochChanged) continue;
     const effect = known?.content ?? content;
     if (isNew) pending.push(effect);
     if (effect.type !== 'admin') continue;
+    // A CommitMerge's `detail` names its source Region, as in `r12`.
     if (effect.command === 'commit-merge') sources.push(Number(effect.detail?.slice(1)));
-    if (isNew && ENDS_EPOCH.includes(effect.command)) isRefused = true;
+    if (isNew && ENDS_EPOCH.includes(effect.command)) hasEpochChanged = true;
   }
   return { terms: unapplied.map(({ term }) => term), pending, sources };
 }
@@ -107,7 +108,8 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
   const newest = newestRegions(reports.survivors);
   const lost = lostRegions(reports);
   const plans = isRecovering(world.recovery) ? world.recovery.run?.stages.at(-1)?.plans : [];
-  const chosen = newest.flatMap((region) => {
+  // For each Region, find the survivor that will lead it (`best`) and the effects of its unapplied entries (`tail`).
+  const leaders = newest.flatMap((region) => {
     // If PD has already chosen the force leader, keep that choice, even if another survivor's log has grown since.
     const forced = plans?.find(({ force }) => force?.includes(region.id))?.store;
     const candidates = reports.survivors.filter(({ store }) => store === (forced ?? store));
@@ -115,39 +117,40 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
     return best === undefined ? [] : [{ region, best, tail: tailOf(world, best) }];
   });
   /**
-   * Builds a range that continues from this survivor's log. `logged` gives the id of the Region whose log covers the
+   * Builds a range that continues from this survivor's log. `logRegion` gives the id of the Region whose log covers the
    * keys, and the last epoch version in which they received surviving writes.
    */
   const rangeFrom = (
-    { best, tail }: (typeof chosen)[number],
+    { best, tail }: (typeof leaders)[number],
     region: Region,
-    logged: Region,
+    logRegion: Region,
   ): RecoveredRange => ({
     region,
     store: storeNode(best.store),
-    log: { region: logged, applied: best.applied, tail: tail.terms },
+    log: { region: logRegion, applied: best.applied, tail: tail.terms },
     pending: tail.pending,
     mergesInto: null,
     isSalvaged: false,
   });
-  const complete = chosen.map((choice): RecoveredRange => {
+  const ledRanges = leaders.map((choice): RecoveredRange => {
     const { region } = choice;
-    const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
+    const target = leaders.find(({ tail }) => tail.sources.includes(region.id));
     if (target === undefined) return rangeFrom(choice, region, region);
     // CommitMerge carries the source's log up to PrepareMerge. After that, the source's keys depend on the target's log.
     const { id } = target.region;
     return { ...rangeFrom(target, region, { ...afterPrepare(region), id }), mergesInto: id };
   });
-  const needed = complete.filter(
+  const damaged = ledRanges.filter(
     (range) => lost.some(({ id }) => id === range.region.id) || isOutrun(world, range, failed),
   );
+  // Of the keys that no up-to-date Region covers, `remnants` still exist on an outdated replica, and `holes` are gone.
   const { remnants, holes } = remnantsOf(reports);
   const salvaged = remnants.flatMap(({ holder, ranges, mayCatchUp }) =>
     ranges.map((range): RecoveredRange => {
       const region = { ...holder.region, ...range };
-      const leading = chosen.find((each) => each.region.id === region.id);
-      if (mayCatchUp && leading !== undefined)
-        return { ...rangeFrom(leading, region, holder.region), holder: storeNode(holder.store) };
+      const leader = leaders.find((each) => each.region.id === region.id);
+      if (mayCatchUp && leader !== undefined)
+        return { ...rangeFrom(leader, region, holder.region), holder: storeNode(holder.store) };
       const choice = { region, best: holder, tail: tailOf(world, holder) };
       return { ...rangeFrom(choice, region, holder.region), isSalvaged: true };
     }),
@@ -157,13 +160,13 @@ export function recoveredRangesOf(world: World, failed: readonly StoreId[]): Rec
     return { region, store: null, log: null, pending: [], mergesInto: null, isSalvaged: false };
   });
   // Any keys not covered above still belong to a chosen survivor, which has yet to apply the split that moves them.
-  const placed = [...complete, ...salvaged, ...empty].map(({ region }) => region);
-  const unsplit = chosen.flatMap((choice) =>
-    partsOutside(choice.best.region, placed).map((part) =>
+  const covered = [...ledRanges, ...salvaged, ...empty].map(({ region }) => region);
+  const unsplit = leaders.flatMap((choice) =>
+    partsOutside(choice.best.region, covered).map((part) =>
       rangeFrom(choice, part, choice.best.region),
     ),
   );
-  return [...needed, ...salvaged, ...unsplit, ...empty].toSorted((a, b) =>
+  return [...damaged, ...salvaged, ...unsplit, ...empty].toSorted((a, b) =>
     a.region.startKey < b.region.startKey ? -1 : 1,
   );
 }

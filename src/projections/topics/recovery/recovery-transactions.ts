@@ -70,7 +70,7 @@ export function forecastTransactions(
   return world.transactions.list.flatMap((txn) => {
     const keys = new Set([
       ...txn.buffer.map(([key]) => key),
-      ...txn.asked.flatMap((asked) => asked.keys),
+      ...txn.asked.flatMap((lockRequest) => lockRequest.keys),
     ]);
     const states = [...keys].toSorted().map((key) => stateOf(world, txn, key, ranges));
     const isTouched = states.some(({ before, after }) => before !== after);
@@ -90,7 +90,7 @@ function stateOf(
     ({ content }) => content.type === 'txn' && content.keys.includes(key),
   );
   const surviving = onKey.filter((entry) => range === undefined || !lacks(range.log, entry));
-  const known = txn.keys.find((each) => each.key === key);
+  const trackedKey = txn.keys.find((each) => each.key === key);
   const stageAfter = (contents: readonly EntryContent[], first: KeyStage): KeyStage =>
     withOverlappedRollbacks(contents, txn, key).reduce((stage, content): KeyStage => {
       if (content.type !== 'txn' || !content.keys.includes(key)) return stage;
@@ -98,25 +98,25 @@ function stateOf(
       const next = STAGE_AFTER[content.does];
       return content.startTs === txn.startTs && rank(next) > rank(stage) ? next : stage;
     }, first);
-  const first = initialStage(world, txn, key);
+  const initial = initialStage(world, txn, key);
   const contents = (some: readonly AppliedEntry[]) => some.map(({ content }) => content);
-  const before = stageAfter(contents(onKey), first);
-  const firstKept = range?.log === null ? 'none' : first;
-  const kept = stageAfter(contents(surviving), firstKept);
-  const after = stageAfter([...contents(surviving), ...(range?.pending ?? [])], firstKept);
+  const before = stageAfter(contents(onKey), initial);
+  const initialOnSurvivor = range?.log === null ? 'none' : initial;
+  const beforePending = stageAfter(contents(surviving), initialOnSurvivor);
+  const after = stageAfter([...contents(surviving), ...(range?.pending ?? [])], initialOnSurvivor);
   // If the client has not heard about a rollback, it still believes that it holds the prewrite lock.
   const isRollbackUnknown =
     txn.endedAt === null &&
     before === 'rolled-back' &&
     answerTo(world, txn, 'prewrite', key) !== 'none';
-  const lock = isRollbackUnknown ? 'prewritten' : before;
-  const wasLocked = lock === 'pessimistic' || lock === 'prewritten';
+  const believedStage = isRollbackUnknown ? 'prewritten' : before;
+  const wasLocked = believedStage === 'pessimistic' || believedStage === 'prewritten';
   return {
     key,
     before,
     after,
-    lacksLock: wasLocked && Math.max(rank(kept), rank(after)) < rank(lock),
-    isCollected: surviving.some(({ at }) => at === known?.collectedAt),
+    lacksLock: wasLocked && Math.max(rank(beforePending), rank(after)) < rank(believedStage),
+    isCollected: surviving.some(({ at }) => at === trackedKey?.collectedAt),
   };
 }
 
@@ -140,9 +140,9 @@ function withOverlappedRollbacks(
 /** Infers the key's state in this transaction just before the oldest applied entry that Loom still tracks. */
 function initialStage({ recovery }: World, txn: TrackedTxn, key: Bytes): KeyStage {
   const since = recovery.applied[0]?.at ?? Infinity;
-  const known = txn.keys.find((each) => each.key === key);
-  if (known === undefined) return 'none';
-  const { lockedAt, endedAt, end } = known;
+  const trackedKey = txn.keys.find((each) => each.key === key);
+  if (trackedKey === undefined) return 'none';
+  const { lockedAt, endedAt, end } = trackedKey;
   if (endedAt !== null && endedAt < since) return end === 'unlocked' ? 'none' : (end ?? 'none');
   if (lockedAt === null || lockedAt >= since) return 'none';
   const prewrittenAt = txn.calls.length === 0 ? Infinity : (txn.asked.at(-1)?.at ?? Infinity);
@@ -157,6 +157,7 @@ function resolutionOf(
   const primary = states.find(({ key }) => key === txn.primary);
   if (primary === undefined || primary.isCollected) return 'rollback';
   if (primary.after !== 'prewritten') return primary.after === 'committed' ? 'commit' : 'rollback';
+  // `asked` lists the transaction's lock requests. The last one is its prewrite.
   const prewritten = txn.asked.at(-1)?.keys ?? [];
   const all = states.filter(({ key }) => prewritten.includes(key));
   const isOrdinary = ({ key, before }: KeyState): boolean =>
@@ -276,6 +277,7 @@ function outcomesIn(
       answerTo(world, txn, 'prewrite', key) === 'none',
   );
   const mayContinue = isInProgress && !isDoomed && !isBarred;
+  // Another client may already know the outcome, from a store or from having `checked` an async commit's secondaries.
   const isKnownCommitted = txn.isSeenCommitted || (txn.checked ?? 'missing') !== 'missing';
   const mayStillCommit = (key: Bytes): boolean =>
     txn.phase === 'committed' && isAlive && !hasAck('commit', key);

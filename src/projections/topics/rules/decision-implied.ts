@@ -16,7 +16,7 @@ import {
   latest,
   withId,
   type Query,
-  type ReplicaRef,
+  replicaOf,
   type RecordOf,
 } from '../journal/search.ts';
 import { inputOf, recordsIn } from '../journal/inputs.ts';
@@ -48,12 +48,13 @@ type ReplicaRecord = JournalRecord & { readonly event: { readonly region: number
 const yes = (rule: string, facts: Facts): ImpliedVerdict => ({ rule, holds: true, facts });
 const no = (rule: string, facts: Facts): ImpliedVerdict => ({ rule, holds: false, facts });
 
+/** The verdict that each event type implies. `last` finds the newest matching record before a given one. */
 const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/became-pre-candidate': electionTimeout,
   // A new candidate records a new random election timeout. Skip that record to find the timeout that expired.
   'raft/became-candidate': (query, record) => {
-    const drawn = timerSetRightBefore(query, record);
-    return drawn && electionTimeout(query, drawn);
+    const newTimer = timerSetRightBefore(query, record);
+    return newTimer && electionTimeout(query, newTimer);
   },
   'raft/became-leader': winningVotes,
   'raft/became-follower': higherTerm,
@@ -110,11 +111,6 @@ export function impliedVerdict(query: Query, record: JournalRecord): ImpliedVerd
   return read?.(query, record) ?? null;
 }
 
-const replicaOf = ({ id, event }: ReplicaRecord): ReplicaRef => ({
-  store: id.node,
-  region: event.region,
-});
-
 /** Whether the replica has been running without a restart from `earlier` up to `record`. */
 const isSinceStart = (query: Query, earlier: JournalRecord, record: ReplicaRecord): boolean =>
   earlier.n > (lastStart(query, replicaOf(record), record)?.n ?? -1);
@@ -158,12 +154,12 @@ function winningVotes(query: Query, won: RecordOf<'raft/became-leader'>): Implie
   const replica = replicaOf(won);
   const isOurs = isOf(replica);
   if (last(query, 'raftstore/leader-forced', won, isOurs)?.at === won.at) return null;
-  const began = last(query, 'raft/became-candidate', won, isOurs);
+  const campaign = last(query, 'raft/became-candidate', won, isOurs);
   const voters = votersAt(query, won);
-  if (began === null || voters === null) return yes('raft/vote-majority', null);
+  if (campaign === null || voters === null) return yes('raft/vote-majority', null);
   const self = voters.find(({ storeId }) => storeNode(storeId) === replica.store)?.id;
-  const answers = during(query, 'raft/vote-received', { from: began.at, to: won.at }, isOurs)
-    .filter(({ n }) => n > began.n && n < won.n)
+  const answers = during(query, 'raft/vote-received', { from: campaign.at, to: won.at }, isOurs)
+    .filter(({ n }) => n > campaign.n && n < won.n)
     .map(({ event }) => event)
     .filter(({ from, granted, verdict }) => from !== self && granted && verdict.holds);
   const votes = [self, ...answers.map(({ from }) => from)].filter((peer) =>
@@ -179,9 +175,9 @@ function winningVotes(query: Query, won: RecordOf<'raft/became-leader'>): Implie
 function tooFewCopies(query: Query, record: ReplicaRecord, index: number): ImpliedVerdict | null {
   const replica = replicaOf(record);
   const isOurs = isOf(replica);
-  const won = lastRole(query, replica, record);
-  if (won?.event.type !== 'raft/became-leader' || index <= won.event.lastIndex) return null;
-  if (won.n < query.records.completeFrom) return null;
+  const elected = lastRole(query, replica, record);
+  if (elected?.event.type !== 'raft/became-leader' || index <= elected.event.lastIndex) return null;
+  if (elected.n < query.records.completeFrom) return null;
   if ((last(query, 'raft/committed', record.at, isOurs)?.event.index ?? 0) >= index) return null;
   const voters = votersAt(query, record);
   if (voters === null) return null;
@@ -191,7 +187,7 @@ function tooFewCopies(query: Query, record: ReplicaRecord, index: number): Impli
   const appended = last(query, 'raft/appended', record, startsByIndex);
   const isOverridden = ({ n }: JournalRecord) =>
     overrideAt(query, leaderCountsPersisted, n) !== null;
-  if ([appended ?? won, record].some(isOverridden)) return null;
+  if ([appended ?? elected, record].some(isOverridden)) return null;
   const hasEntry = ({ id: peer, storeId }: Peer): boolean => {
     const isSoFar = (each: ReplicaRecord): boolean => isOurs(each) && each.n <= record.n;
     const report =
@@ -205,7 +201,7 @@ function tooFewCopies(query: Query, record: ReplicaRecord, index: number): Impli
           );
     return (
       report !== null &&
-      report.n > won.n &&
+      report.n > elected.n &&
       ('index' in report.event ? report.event.index : report.event.matched) >= index
     );
   };

@@ -52,6 +52,7 @@ export function callSpan(query: Query, call: RpcCall, { to, isOpen, error }: Cal
   });
 }
 
+/** Returns the child spans of a call, up to the time `to`: the request in transit, the node's work, and the reply. */
 function partsOfCall(
   query: Query,
   { sent: first, repeats, reply: sentReply }: RpcCall,
@@ -60,14 +61,14 @@ function partsOfCall(
   const reply = sentReply !== null && sentReply.at <= to ? sentReply : null;
   // If the request was sent several times, match the reply to a copy that actually reached the replying node. That may
   // not be the last copy, which could still be in flight.
-  const isAnswered = (each: SendRecord): boolean =>
+  const mayBeAnsweredCopy = (each: SendRecord): boolean =>
     reply === null
       ? each.at <= to
       : each.event.to === reply.event.from &&
         deliveryOf(query, each, reply.at)?.event.type === 'network/delivered';
-  const sent = repeats.findLast(isAnswered) ?? first;
+  const sent = repeats.findLast(mayBeAnsweredCopy) ?? first;
   const { from: client, to: node, message } = sent.event;
-  const unanswered = (since: Timepoint, until: Micros): TraceSpan =>
+  const waitForAnswer = (since: Timepoint, until: Micros): TraceSpan =>
     waitSpan(since, until, {
       wait: isPdNode(node) ? 'pd' : 'answer',
       nodes: [client, node],
@@ -75,13 +76,13 @@ function partsOfCall(
       facts: { ...('context' in message && { region: message.context.regionId }), record: first.n },
     });
   // Count a lost message's transit time as waiting rather than network time, because it achieved nothing.
-  const wasted = (span: TraceSpan, lost: Timepoint): TraceSpan[] => {
-    const wait = unanswered(lost, to);
+  const lostSpans = (span: TraceSpan, lost: Timepoint): TraceSpan[] => {
+    const wait = waitForAnswer(lost, to);
     return [{ ...span, cost: wait.cost, facts: wait.facts }, wait];
   };
   const request = transit(query, sent, to, [t('The request travels'), t('The request is lost')]);
-  const spans = [unanswered(first, sent.at)];
-  if (request.lost !== null) return [...spans, ...wasted(request.span, request.lost)];
+  const spans = [waitForAnswer(first, sent.at)];
+  if (request.lost !== null) return [...spans, ...lostSpans(request.span, request.lost)];
   spans.push(request.span);
   if (request.arrived === null) return spans;
 
@@ -94,13 +95,13 @@ function partsOfCall(
     spans.push(...storeSpans(query, { sent, store: node, region, begun, reply, to: until }));
   } else {
     const hops = reply === null ? [] : pdHops(query, reply, begun.at);
-    spans.push(unanswered(begun, hops[0]?.from ?? until), ...hops);
+    spans.push(waitForAnswer(begun, hops[0]?.from ?? until), ...hops);
   }
-  if (reply === null) return stop === null ? spans : [...spans, unanswered(stop, to)];
+  if (reply === null) return stop === null ? spans : [...spans, waitForAnswer(stop, to)];
 
   const answer = transit(query, reply, to, [t('The answer travels'), t('The answer is lost')]);
-  if (answer.lost !== null) return [...spans, ...wasted(answer.span, answer.lost)];
-  return [...spans, answer.span, ...(answer.arrived ? [unanswered(answer.arrived, to)] : [])];
+  if (answer.lost !== null) return [...spans, ...lostSpans(answer.span, answer.lost)];
+  return [...spans, answer.span, ...(answer.arrived ? [waitForAnswer(answer.arrived, to)] : [])];
 }
 
 function transit(

@@ -86,14 +86,15 @@ export function criticalPathOf(query: Query, lifetime: OpLifetime): CriticalPath
   );
   const storeCalls = calls.filter(({ sent }) => routeOf(query, sent)?.event.op === op);
   const queue = queueOf(query, lifetime);
-  const begun = queue.length === 0 ? started.at : queue.at(-1)?.end?.at;
-  if (begun === undefined) return { queue, legs: [], others: [] };
+  const leftQueueAt = queue.length === 0 ? started.at : queue.at(-1)?.end?.at;
+  if (leftQueueAt === undefined) return { queue, legs: [], others: [] };
 
-  const walk = { query, op, begun, calls, storeCalls };
+  const walk = { query, op, begun: leftQueueAt, calls, storeCalls };
   // A client can be set to die at a given commit step. In that case, the path ends at that step.
   const [trap = null] = during(query, 'client/trap-met', { from: to, to }, having({ op }));
   const final = ended ?? trap;
   const open = final === null ? (heldLeg(walk, null) ?? openLeg(walk, lifetime)) : null;
+  // An input is the group of records that the client wrote while handling one message or timer.
   const input = open?.start ?? (final && inputOf(query, final));
   const legs = [...legsTo(walk, input), ...(open === null ? [] : [open])];
   const others = storeCalls.filter(
@@ -115,29 +116,29 @@ const isTagged = ({ event }: JournalRecord, op: number): boolean =>
  * later requests queue up behind them.
  */
 function queueOf(query: Query, { op, client, started, to }: OpLifetime): CriticalPath['queue'] {
-  const isBusy = (record: JournalRecord): boolean =>
+  const showsImmediateStart = (record: JournalRecord): boolean =>
     record.n > started.n && (record.event.type === 'network/sent' || isTagged(record, op));
-  if (inputOf(query, started).some(isBusy)) return [];
+  if (inputOf(query, started).some(showsImmediateStart)) return [];
   const booted = last(query, 'node/booted', started, having({ node: client }));
   const isStep = ({ n, id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
     id.node === client && n > (booted?.n ?? -1) && isSessionRequest(event.request);
   // The queue is served in order, so the search can start at the last request that ended before this one began.
-  const done = last(query, 'client/op-ended', started, isStep)?.event.op;
-  const first = last(query, 'client/op-started', started, ({ event }) => event.op === done);
+  const lastEndedOp = last(query, 'client/op-ended', started, isStep)?.event.op;
+  const first = last(query, 'client/op-started', started, ({ event }) => event.op === lastEndedOp);
   const since = { from: (first ?? booted)?.at ?? 0, to };
   const ends = during(query, 'client/op-ended', since, isStep);
   const ahead = during(query, 'client/op-started', since, isStep).filter(({ n }) => n < started.n);
   const queue = [];
-  let turn: JournalRecord = started;
+  let previousEnd: JournalRecord = started;
   for (const [i, { event }] of ahead.entries()) {
     const end = ends.find((each) => each.event.op === event.op);
     if (end !== undefined && end.n < started.n) continue;
     const later = new Set(ahead.slice(i).map((each) => each.event.op));
     // A read outside a transaction does not block the queue.
-    if (event.request.type === 'read' && !isInTransaction(query, turn, later)) continue;
+    if (event.request.type === 'read' && !isInTransaction(query, previousEnd, later)) continue;
     queue.push({ op: event.op, end: end ?? null });
     if (end === undefined) break;
-    turn = end;
+    previousEnd = end;
   }
   return queue;
 }
@@ -151,11 +152,11 @@ export const isSessionRequest = (request: ClientRequest): boolean =>
 /** Checks whether the client had an open transaction at this record, ignoring the operations in `later`. */
 function isInTransaction(query: Query, record: JournalRecord, later: ReadonlySet<number>): boolean {
   const { node } = record.id;
-  const edges = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
+  const boundaries = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
     last(query, type, record, ({ id, event }) => id.node === node && !later.has(event.op)),
   );
   const booted = last(query, 'node/booted', record, having({ node }));
-  return latest([...edges, booted])?.event.type === 'client/txn-begun';
+  return latest([...boundaries, booted])?.event.type === 'client/txn-begun';
 }
 
 /** The context for tracing one operation's critical path backward through the journal. */
@@ -220,7 +221,7 @@ function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
   const start = inputOf(query, trigger);
   const backoff = recordsIn(start, 'client/backed-off').find(having({ op }));
   if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
-  const silent = calls.filter(
+  const unanswered = calls.filter(
     (call) =>
       start.some(({ n }) => n === call.sent.n) &&
       (storeCalls.includes(call) || isPdNode(call.sent.event.to)) &&
@@ -229,7 +230,7 @@ function legBefore(walk: Walk, end: InputRecords): PathLeg | null {
         pauseAt(query, trigger.id.node, end[0].at) !== null),
   );
   const node = failureIn(end, op)?.node;
-  const call = silent.find(({ sent }) => sent.event.to === node) ?? silent[0];
+  const call = unanswered.find(({ sent }) => sent.event.to === node) ?? unanswered[0];
   return call === undefined ? { type: 'rest', start, end } : callLeg(walk, call, end);
 }
 
@@ -293,12 +294,12 @@ function openLeg(walk: Walk, { client, to }: OpLifetime): PathLeg | null {
     leg?.type === 'backoff' && leg.backoff.event.kind !== 'txnRestart'
       ? isCleanup(legBefore(walk, leg.start))
       : leg?.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
-  const work = waiting.filter((leg) => !isCleanup(leg));
+  const foreground = waiting.filter((leg) => !isCleanup(leg));
   // Skip the PD calls made for the lock's heartbeat, because the operation does not wait for them. A heartbeat always
   // starts with a sleep, so prefer a call or backoff that does not trace back to one.
-  const isAwake = ({ start }: PathLeg): boolean =>
+  const followsNoSleep = ({ start }: PathLeg): boolean =>
     !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
-  const found = work.find(isAwake) ?? work[0] ?? waiting[0];
+  const found = foreground.find(followsNoSleep) ?? foreground[0] ?? waiting[0];
   if (found !== undefined) return found;
   // If nothing is outstanding, the client must be sleeping. Fall back to its most recent call or backoff.
   const call = opCalls.at(-1);

@@ -39,14 +39,14 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
   const { op, client, started, ended, death, to } = lifetime;
   const path = criticalPathOf(query, lifetime);
   const queued = queueSpans(lifetime, path);
-  const begun = queued.at(-1)?.to ?? started.at;
-  const unexplained = waitSpan({ ...started, at: begun }, path.legs[0]?.start[0].at ?? to, {
+  const leftQueueAt = queued.at(-1)?.to ?? started.at;
+  const unexplained = waitSpan({ ...started, at: leftQueueAt }, path.legs[0]?.start[0].at ?? to, {
     wait: 'unknown',
     nodes: [client],
     name: nodeName(client),
   });
-  const others = new Set(path.others.slice(0, OTHERS_MAX));
-  const rows = path.legs.flatMap((leg) => rowsOf(query, lifetime, leg, others));
+  const offPathCalls = new Set(path.others.slice(0, OTHERS_MAX));
+  const rows = path.legs.flatMap((leg) => rowsOf(query, lifetime, leg, offPathCalls));
   const isOpen = ended === null && death === null;
   const critical = [...queued, unexplained, ...withWaits(query, rows)].filter(
     (span) => span.to > span.from,
@@ -64,7 +64,7 @@ export function traceOf(query: Query, lifetime: OpLifetime): Trace {
     end: ended === null ? unfinished : 'ended',
     spans: [
       ...critical.map((each) => (isOpen && each.to === to ? { ...each, isOpen } : each)),
-      ...[...others].map((call) => otherSpan(query, lifetime, call)),
+      ...[...offPathCalls].map((call) => otherSpan(query, lifetime, call)),
     ].toSorted((a, b) => a.from - b.from),
     marks: marksIn(query, span),
   };
@@ -118,15 +118,15 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
   const end = received?.at ?? pausedFrom;
   const sleep = (since: Timepoint, until: Micros): TraceSpan =>
     waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
-  const tails = [
+  const idleRows = [
     received && sleep(received, pausedFrom),
     pause && pausedSpan(query, client, { at: pausedFrom, n: pause.n }, to),
   ].flatMap((span) => (span && span.from < span.to ? { span } : []));
-  if (leg.type === 'rest') return [{ span: sleep(first, end) }, ...tails];
+  if (leg.type === 'rest') return [{ span: sleep(first, end) }, ...idleRows];
   if (leg.type === 'backoff') {
-    const { kind, error: from } = leg.backoff.event;
+    const { kind, error: cause } = leg.backoff.event;
     const facts = {
-      error: from.type === 'refused' ? from.error : from.type,
+      error: cause.type === 'refused' ? cause.error : cause.type,
       record: leg.backoff.n,
     };
     const label = t('Back off');
@@ -142,7 +142,7 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
     const isLock = ['txnLock', 'txnLockFast', 'txnNotFound'].includes(kind);
     const retryReason = isLock ? 'lock' : 'error';
     const backoff = kind === 'txnRestart' ? 'restart' : retryReason;
-    return [{ span, backoff, isAsking: isLock }, ...tails];
+    return [{ span, backoff, isAsking: isLock }, ...idleRows];
   }
   const rpcSpan = callSpan(query, leg.call, { to: end, isOpen: isOpen && end === to, error });
   const met = recordsIn(leg.end, 'client/lock-met').find(having({ op }));
@@ -151,7 +151,7 @@ function rowsOf(query: Query, lifetime: OpLifetime, leg: PathLeg, others: Set<Rp
   const span = withSiblings(query, lifetime, { ...leg, span: labeled }, others);
   const isAsking = LOCK_WAIT_KINDS.includes(callKind(leg.call.sent.event.message));
   const coming = rpcSpan.isOpen && leg.call.reply !== null ? refusalIn(leg.call.reply) : null;
-  return [{ span, met: lock, isAsking, coming }, ...tails];
+  return [{ span, met: lock, isAsking, coming }, ...idleRows];
 }
 
 /**

@@ -150,6 +150,7 @@ const raftIn = (message: NodeMessage, region: RegionId) =>
     ? message.message
     : null;
 
+/** Returns a proposal's spans: the wait for a majority, the hops that complete it, and the wait to apply it. */
 function replicationSpans(
   query: Query,
   call: CallAtStore,
@@ -160,7 +161,7 @@ function replicationSpans(
   const committed = during(query, 'raft/committed', fullStage, isOf(call)).find(
     ({ event }) => event.index >= index,
   );
-  const [stage, rest] =
+  const [stage, afterCommit] =
     committed === undefined ? [fullStage] : splitStage(query, fullStage, committed);
   const labelOf = (message: NodeMessage, receiver: string): string | null => {
     const raft = raftIn(message, region);
@@ -172,14 +173,14 @@ function replicationSpans(
       : null;
   };
   const hops = hopsOf(query, stage, { kind: 'replicate', facts: { region, index }, labelOf });
-  const awaited = hops.at(-1)?.nodes[0] ?? store;
-  const isAwaited = isOf({ store: awaited, region });
+  const decidingStore = hops.at(-1)?.nodes[0] ?? store;
+  const isAwaited = isOf({ store: decidingStore, region });
   const installs = during(query, 'raftstore/snapshot-installed', stage, isAwaited);
-  const wait = installs.length > 0 && awaited !== store ? 'snapshot' : 'majority';
+  const wait = installs.length > 0 && decidingStore !== store ? 'snapshot' : 'majority';
   return [
     ...waitSpans(query, call, untilFirstHop(hops, stage), wait),
     ...hops,
-    ...(rest === undefined ? [] : waitSpans(query, call, rest, 'apply')),
+    ...(afterCommit === undefined ? [] : waitSpans(query, call, afterCommit, 'apply')),
   ].map((span) => ({ ...span, facts: { ...span.facts, region, index } }));
 }
 

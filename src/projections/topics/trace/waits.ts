@@ -73,6 +73,7 @@ export function withWaits(query: Query, rows: readonly PathRow[]): TraceSpan[] {
   return [...attempts, ...withLocks(query, current)];
 }
 
+/** Maps an error to a wait. A lowercase key is mostly the real cause behind a generic error (`facts.hidden`). */
 const BY_ERROR: Readonly<Partial<Record<string, WaitReason>>> = {
   DiskFull: 'full',
   RecoveryInProgress: 'recovery',
@@ -115,15 +116,16 @@ const isRetry = ({ span, backoff }: PathRow): boolean =>
 const isDoomed = ({ span, coming = null }: PathRow, before: PathRow): boolean =>
   span.isOpen && (span.children.at(-1)?.cost === 'answer' || coming === before.span.facts.error);
 
+/** Merges each run of failed calls and backoffs into one row, and attributes its time to the cause of the failures. */
 function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
-  const keys = new Map<PathRow, string | null>();
+  const groupKeys = new Map<PathRow, string | null>();
   for (const [i, row] of rows.entries()) {
     const before = rows[i - 1];
-    const followsRetry = before !== undefined && keys.get(before) !== null;
+    const followsRetry = before !== undefined && groupKeys.get(before) !== null;
     const continues = followsRetry && (row.span.kind === 'lookup' || isDoomed(row, before));
-    keys.set(row, isRetry(row) || continues ? 'retry' : null);
+    groupKeys.set(row, isRetry(row) || continues ? 'retry' : null);
   }
-  return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
+  return runsOf(rows, (row) => groupKeys.get(row) ?? null).flatMap((run) => {
     // A redirect that the client follows at once costs only a round trip, so it does not count as a wait.
     const hasWaited = run.some(
       ({ span, backoff }) => backoff === 'error' || UNANSWERED.includes(span.facts.error ?? ''),
@@ -172,14 +174,14 @@ function reasonFor(query: Query, call: TraceSpan, previous: RetryReason | null):
   // If the call timed out in a store's queue, that queue is also the reason for the retries.
   const queued = call.facts.error === 'timed-out' ? dominantQueueOf(call) : undefined;
   const facts = queued === undefined ? call.facts : { ...call.facts, queued };
-  const { was } = facts;
+  const { was: replicaState } = facts;
   const sent = query.records.numbered(call.n) as SendRecord | null;
   // The Region whose leader the call needed, or undefined if it needed no leader.
   const region = sent !== null && needsNoLeader(sent) ? undefined : facts.region;
   const error = facts.hidden ?? facts.error ?? '';
   // The child spans of a call that timed out already explain its duration. Only the backoff after it needs a reason.
-  const span = error === 'timed-out' ? instantAt(call.to) : call;
-  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(query, region, span))
+  const period = error === 'timed-out' ? instantAt(call.to) : call;
+  if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(query, region, period))
     return { wait: 'leader', facts };
   const isUnreachableFollower =
     error === 'unreachable' &&
@@ -195,7 +197,7 @@ function reasonFor(query: Query, call: TraceSpan, previous: RetryReason | null):
   if (error === 'NotLeader' && previous !== null && DETOURS.includes(previous.wait))
     return previous;
   // A new leader rejects reads until it has committed an entry. That is a wait for the store, not a routing error.
-  if (error === 'StaleCommand' && isLeading(was?.state)) return { wait: 'store', facts };
+  if (error === 'StaleCommand' && isLeading(replicaState?.state)) return { wait: 'store', facts };
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
 
@@ -240,8 +242,9 @@ function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
   let awaited: SpanFacts | null = null;
   const withLock = rows.map((row): RowWithLock => {
     const { span, met = null, isAsking } = row;
-    const index = lockWaitIndex(span);
-    const encounter = span.children[index]?.facts ?? met;
+    const waitIndex = lockWaitIndex(span);
+    // A row encounters a lock either by waiting for it at the store, or by finding it in the response (`met`).
+    const encounter = span.children[waitIndex]?.facts ?? met;
     const before = awaited;
     if (encounter === null) {
       awaited = isAsking ? before : null;
@@ -253,8 +256,8 @@ function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
     const lock = firstEncounter(before, encounter);
     awaited = met && firstEncounter(lock, met);
     const children = span.children.map((child, i) => {
-      if (i === index) return { ...child, facts: lock };
-      if (index >= 0 && i > index)
+      if (i === waitIndex) return { ...child, facts: lock };
+      if (waitIndex >= 0 && i > waitIndex)
         return awaited === null ? child : attributeTo(child, 'lock', awaited);
       // The lock's owner holds the key's latch while it commits, so a latch wait counts as a lock wait.
       return before === null ? child : attributeTo(child, 'lock', before, 'latch');
@@ -296,9 +299,9 @@ function withBusyStores(
 ): readonly RowWithLock[] {
   if (!leavesOf({ spans: original.map(({ span }) => span) }).some(isBusyWait)) return withLock;
   // Count a read as blocked only if it backed off, because one status check usually gets a reader past a lock.
-  const isStopped = original.some(({ backoff }) => backoff === 'lock');
+  const hasBackedOff = original.some(({ backoff }) => backoff === 'lock');
   const encounters = original.flatMap(({ span, met }) => {
-    if (span.kind === 'read' && !isStopped) return [];
+    if (span.kind === 'read' && !hasBackedOff) return [];
     // Search all leaf spans, because a lock wait that timed out is nested inside a group of retries.
     const facts = leavesOf({ spans: [span] }).find(({ cost }) => cost === 'lock')?.facts ?? met;
     const period = facts?.lock && blockingPeriodOf(world, facts.lock, span.to);

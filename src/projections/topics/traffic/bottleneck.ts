@@ -60,12 +60,12 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   const isMoving = movedAt > overall.at - overall.seconds * SECOND;
   if (keepsUp(overall) && movedAt < overall.at - SECOND) return limitedBy({ type: 'keeps-up' });
   // Measure only since the last replica move or election, because the leaders were different before that.
-  const reading = readingSince(world, Math.max(since, movedAt, ...electedAt));
-  if (reading.seconds < WINDOW_SECONDS.least)
+  const sinceMove = readingSince(world, Math.max(since, movedAt, ...electedAt));
+  if (sinceMove.seconds < WINDOW_SECONDS.least)
     return limitedBy({ type: isMoving ? 'moving' : 'measuring' });
-  if (keepsUp(reading)) return limitedBy({ type: 'keeps-up' }, reading);
-  const limit = limitFromWaits(world, reading);
-  // Report uneven load only after PD has had time to balance the stores.
+  if (keepsUp(sinceMove)) return limitedBy({ type: 'keeps-up' }, sinceMove);
+  const limit = limitFromWaits(world, sinceMove);
+  // Report uneven load only after PD has had time to balance the stores. `holds` is a store's number of replicas.
   if (limit.type === 'uneven') {
     const pause = movedAt > 0 && limit.most.holds > limit.least.holds + 1 ? longestPause(world) : 0;
     if (isMoving || (pause > 0 && overall.at - movedAt < PD_ACTS_WITHIN + pause))
@@ -73,11 +73,11 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
     if (overall.at - since < PD_ACTS_WITHIN) return limitedBy({ type: 'measuring' });
   }
   // Keep measuring if no cause was found and the window is still short, or includes timeouts from before the last change.
-  const timeout = reading.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;
-  const hasOldLosses = reading.at - reading.seconds * SECOND < lastChange(world) + timeout;
+  const timeout = sinceMove.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;
+  const hasOldTimeouts = sinceMove.at - sinceMove.seconds * SECOND < lastChange(world) + timeout;
   const isEarly =
-    limit.type === 'unexplained' && (reading.seconds < WINDOW_SECONDS.most || hasOldLosses);
-  return limitedBy(isEarly ? { type: 'measuring' } : limit, reading);
+    limit.type === 'unexplained' && (sinceMove.seconds < WINDOW_SECONDS.most || hasOldTimeouts);
+  return limitedBy(isEarly ? { type: 'measuring' } : limit, sinceMove);
 }
 
 /** Returns when PD last moved a leader or replica of a busy Region, or the current time if a move is in progress. */

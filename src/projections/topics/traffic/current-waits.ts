@@ -18,10 +18,10 @@ const waitOn = (cost: LoadCost, ...nodes: NodeId[]): LoadWait[] => [{ cost, node
 
 /** Returns what the operation is waiting for, with weights that add up to 1. Several replicas may share one wait. */
 export function currentWaits(world: StableWorld, operation: Operation, now: Micros): LoadWait[] {
-  const { client, to: store, region, progress, waiting } = operation;
+  const { client, to: store, region, progress, waiting: backoff } = operation;
   if (world.nodes[client]?.status === 'paused') return waitOn('paused', client);
-  if (waiting !== null && now < waiting.until) return backoffWaits(world, operation);
-  if (waiting !== null || store === null || region === null || progress === undefined)
+  if (backoff !== null && now < backoff.until) return backoffWaits(world, operation);
+  if (backoff !== null || store === null || region === null || progress === undefined)
     return waitOn('pd', pdNode(world), client);
   if (progress.stage === 'answer') {
     if (progress.arrivesAt === null) return waitOn('answer', store, client);
@@ -40,10 +40,10 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
   if (status !== 'up') return waitOn(status === 'paused' ? 'paused' : 'answer', store);
   if (progress.stage === 'queued') {
     // One of the queued requests is on the CPU, so count that fraction as CPU time and the rest as queuing.
-    const served = 1 / (world.traffic.queues[store]?.length ?? 1);
+    const cpuShare = 1 / (world.traffic.queues[store]?.length ?? 1);
     return [
-      { cost: 'busy', nodes: [store], weight: 1 - served },
-      { cost: 'cpu', nodes: [store], weight: served },
+      { cost: 'busy', nodes: [store], weight: 1 - cpuShare },
+      { cost: 'cpu', nodes: [store], weight: cpuShare },
     ];
   }
   const replica = world.replicas[store]?.[region];
@@ -63,16 +63,16 @@ function refusalWaits({ store, failure }: CallAttempt): LoadWait[] {
 
 /** Attributes a backoff to whatever caused the previous attempt to fail. */
 function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
-  const { client, to, region, waiting, tries = [] } = operation;
+  const { client, to, region, waiting: backoff, tries = [] } = operation;
   const store = to ?? client;
-  if (waiting?.kind === 'pdRPC') return waitOn('pd', pdNode(world), client);
-  if (waiting?.kind === 'tikvDiskFull') return waitOn('full', store);
-  if (waiting?.kind === 'serverBusy') {
+  if (backoff?.kind === 'pdRPC') return waitOn('pd', pdNode(world), client);
+  if (backoff?.kind === 'tikvDiskFull') return waitOn('full', store);
+  if (backoff?.kind === 'serverBusy') {
     const refused = tries.findLast(({ failure }) => failure?.type === 'ServerIsBusy');
     return refused === undefined ? waitOn('store', store) : refusalWaits(refused);
   }
   if (leaderOf(world, region ?? 0) === null) return waitOn('leader');
-  return waiting?.kind === 'tikvRPC' ? waitOn('answer', client, store) : waitOn('route');
+  return backoff?.kind === 'tikvRPC' ? waitOn('answer', client, store) : waitOn('route');
 }
 
 const votersOf = (world: StableWorld, region: RegionId): readonly NodeId[] => {
@@ -80,7 +80,7 @@ const votersOf = (world: StableWorld, region: RegionId): readonly NodeId[] => {
   return known ? mapped(known).voters : [];
 };
 
-/** The stages that a voter goes through to acknowledge an entry, from least to most advanced. */
+/** The stages that a voter goes through to acknowledge an entry, in order. `out` means that it is unreachable. */
 const VOTER_STAGES = ['out', 'snapshot', 'entry', 'disk', 'answer', 'done'] as const;
 type VoterStage = (typeof VOTER_STAGES)[number];
 
@@ -106,17 +106,17 @@ function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWa
   if (leader.role !== 'leader') return waitOn('leader');
   const voters = votersOf(world, region);
   const stages = voters.map((voter) => stageOf(world, leader, voter, index));
-  const deciding = stages
+  const decidingStage = stages
     .toSorted((a, b) => VOTER_STAGES.indexOf(b) - VOTER_STAGES.indexOf(a))
     .at(voters.length >> 1);
-  if (deciding === undefined || deciding === 'out' || deciding === 'done')
+  if (decidingStage === undefined || decidingStage === 'out' || decidingStage === 'done')
     return waitOn('majority', store);
-  const awaited = voters.filter((_, i) => stages[i] === deciding);
+  const awaited = voters.filter((_, i) => stages[i] === decidingStage);
   const weight = 1 / awaited.length;
   return awaited.map((voter) => {
-    if (deciding === 'disk' || deciding === 'snapshot')
-      return { cost: deciding, nodes: [voter], weight };
-    const nodes = deciding === 'entry' ? [store, voter] : [voter, store];
+    if (decidingStage === 'disk' || decidingStage === 'snapshot')
+      return { cost: decidingStage, nodes: [voter], weight };
+    const nodes = decidingStage === 'entry' ? [store, voter] : [voter, store];
     return { cost: 'network', nodes, weight };
   });
 }

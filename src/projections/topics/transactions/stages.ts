@@ -77,7 +77,7 @@ export function txnStages(world: World, txn: TrackedTxn): TxnStage[] {
   const last = operation(world, txn.lastOp);
   const pending = last?.outcome?.status === 'ok' ? undefined : last?.request;
   const written = txn.buffer.map(([key]) => key);
-  // A commit also prewrites the keys that were locked but not written.
+  // A commit also prewrites the keys that were locked but not written. `asked` lists lock requests, the prewrite last.
   const locked = hasBegunCommit(txn) ? (txn.asked.at(-1)?.keys ?? []) : [];
   const isRollingBack =
     txn.phase === 'rolled-back' || (pending?.type === 'rollback' && last?.outcome === null);
@@ -107,28 +107,29 @@ function statementStages(
   maxStages: number,
 ): TxnStage[] {
   const type = pending?.type;
-  const named = pending === undefined ? [] : keysNamed(pending);
+  const pendingKeys = pending === undefined ? [] : keysNamed(pending);
   const isReading = type === 'read' || type === 'txn-get' || type === 'txn-scan';
   const isLocking = txn.pessimistic && (type === 'lock' || type === 'insert');
   const read = distinct(txn.reads.map(({ key }) => key));
   const reads: TxnStage[] =
     isReading || read.length === 0 ? [] : [{ kind: 'read', keys: read, isDone: true }];
-  const open: TxnStage[] =
+  const pendingStages: TxnStage[] =
     isReading || isLocking
-      ? [{ kind: isReading ? 'read' : 'lock', keys: named, isDone: false }]
+      ? [{ kind: isReading ? 'read' : 'lock', keys: pendingKeys, isDone: false }]
       : [];
   const unlisted = new Set(txn.keys.flatMap(({ key, lockedAt }) => (lockedAt === null ? [] : key)));
-  if (isLocking) for (const key of named) unlisted.delete(key);
+  if (isLocking) for (const key of pendingKeys) unlisted.delete(key);
   const requests = txn.pessimistic ? txn.asked.slice(0, hasBegunCommit(txn) ? -1 : undefined) : [];
+  // List each locked key under the first request for it. `delete` returns true only the first time.
   const batches = requests
     .map(({ at, keys }) => ({ at, keys: keys.filter((key) => unlisted.delete(key)) }))
     .filter(({ keys }) => keys.length > 0);
-  const maxBatches = Math.max(1, maxStages - reads.length - open.length);
+  const maxBatches = Math.max(1, maxStages - reads.length - pendingStages.length);
   const merged = batches.splice(0, batches.length - maxBatches + 1);
   if (merged[0]) batches.unshift({ at: merged[0].at, keys: merged.flatMap(({ keys }) => keys) });
   const locks = batches.map(({ keys }): TxnStage => ({ kind: 'lock', keys, isDone: true }));
   const beforeRead = batches.filter(({ at }) => at < (txn.reads.at(-1)?.at ?? 0)).length;
-  return [...locks.toSpliced(beforeRead, 0, ...reads), ...open].slice(-maxStages);
+  return [...locks.toSpliced(beforeRead, 0, ...reads), ...pendingStages].slice(-maxStages);
 }
 
 function rollbackStages({ deadlock, phase }: TrackedTxn): TxnStage[] {
@@ -147,10 +148,10 @@ function commitStages(
   const primary = txn?.primary ?? keys[0] ?? '';
   // Find the keys committed with the primary. Prefer the actual request, as the Region may have split or merged since.
   const primaryRegion = regionOfKey(world, primary);
-  const first =
+  const primaryBatch =
     txn?.calls.findLast((call) => call.keys.includes(primary))?.keys ??
     distinct([primary, ...keys]).filter((key) => regionOfKey(world, key) === primaryRegion);
-  const rest = keys.filter((key) => !first.includes(key));
+  const secondaries = keys.filter((key) => !primaryBatch.includes(key));
   // A key that was only checked for non-existence has no lock to commit, so it is finished once the transaction commits.
   const isCommitted = txn !== null && (txn.committedAt !== null || txn.phase === 'committed');
   const rows = new Map(txn?.keys.map((row) => [row.key, row]));
@@ -168,7 +169,7 @@ function commitStages(
     keys.every((key) => rows.get(key)?.isPrewritten);
   return [
     { kind: 'prewrite', keys, isDone: isPrewritten },
-    { kind: 'commit', keys: rest.length === 0 ? keys : first, ...decision },
-    ...finish(rest),
+    { kind: 'commit', keys: secondaries.length === 0 ? keys : primaryBatch, ...decision },
+    ...finish(secondaries),
   ];
 }
