@@ -7,11 +7,15 @@ import type { ActionPlan } from '../../projections/explanations/actions/offer.ts
 import { operatorOn } from '../../projections/state/pd.ts';
 import { operation, replicasOf } from '../../projections/topics/cluster/selectors.ts';
 import { canServe } from '../../projections/topics/cluster/store-status.ts';
-import { leaderOfKey, regionOfKey } from '../../projections/topics/transactions/key-lookup.ts';
+import {
+  leaderOfKey,
+  pdKnowsLeader,
+  regionOfKey,
+} from '../../projections/topics/transactions/key-lookup.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Mark, StepMark } from '../../sim/mark.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
-import { storeNode, type Micros } from '../../tikv/ids.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import type { LabCore } from '../core/lab-core.ts';
@@ -68,10 +72,6 @@ export async function spreadKeys(
 ): Promise<void> {
   const { world } = lab;
   const border = encodeKey(right);
-  const pdKnowsLeader = (key: Bytes): boolean => {
-    const leader = world.pd.regions[regionOfKey(world, key) ?? 0]?.leader;
-    return storeNode(leader?.storeId ?? 0) === leaderOfKey(world, key);
-  };
   const send = async (request: AdminRequest, isDone: () => boolean): Promise<void> => {
     const node = leaderOfKey(world, right);
     const region = regionOfKey(world, right);
@@ -80,8 +80,8 @@ export async function spreadKeys(
     const isOver = (): boolean =>
       isDone() &&
       Object.values(world.regions).every(({ region }) => !operatorOn(world.pd, region.id)) &&
-      pdKnowsLeader(left) &&
-      pdKnowsLeader(right);
+      pdKnowsLeader(world, left) &&
+      pdKnowsLeader(world, right);
     await settleInTurn(lab, SPREAD_WITHIN, isOver);
   };
   if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;

@@ -2,6 +2,7 @@
 // user. Both are identified by tags (marks) on commands.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 
 export interface SampleKeys {
@@ -28,3 +29,9 @@ export const SETUP_TXN = 'setup';
 
 export const isSetupOp = ({ samples }: { readonly samples: SampleKeys }, op: number): boolean =>
   samples.setupOps.includes(op);
+
+/** Returns a predicate that matches the operations that belong to neither a workload nor the setup. */
+export const isUserOpIn =
+  (world: { readonly samples: SampleKeys }) =>
+  ({ op }: { readonly op: number }): boolean =>
+    !isLoadOp(op) && !isSetupOp(world, op);

@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import type { Narration } from '../../projections/explanations/narrator/narration.ts';
 import type { KeyVersions } from '../../projections/state/mvcc.ts';
-import { isSetupOp } from '../../projections/state/samples.ts';
+import { isUserOpIn } from '../../projections/state/samples.ts';
 import type { World } from '../../projections/state/world.ts';
 import { unitsOf } from '../../projections/topics/attempts/units.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
@@ -12,7 +12,6 @@ import { hasLoad, leaderOf } from '../../projections/topics/cluster/selectors.ts
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
-import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { LessonDryRun } from './dry-run.ts';
 
@@ -104,13 +103,12 @@ const stepsIn = (world: World): unknown => [
 
 /** For each client, returns the number of open user requests and the outcome of the last one. */
 function answersIn(world: World, hadLoad: boolean): unknown {
-  const isByUser = ({ op }: { readonly op: number }): boolean =>
-    !isLoadOp(op) && !isSetupOp(world, op);
+  const isUserOp = isUserOpIn(world);
   return Object.values(world.clients).map(({ open, ended }) => {
     // Ignore outcomes after a workload, because its requests push the user's out of the list of finished requests.
-    const outcome = hadLoad ? null : ended.findLast(isByUser)?.outcome;
+    const outcome = hadLoad ? null : ended.findLast(isUserOp)?.outcome;
     const result = outcome?.status === 'ok' ? outcome.result : {};
-    return [open.filter(isByUser).length, outcome?.status ?? null, valueRead(result)];
+    return [open.filter(isUserOp).length, outcome?.status ?? null, valueRead(result)];
   });
 }
 

@@ -9,7 +9,11 @@ import type { ClusterLab } from '../../lab/lab.ts';
 import { settleInTurn } from '../../lab/core/settle.ts';
 import { SETUP_TXN } from '../../projections/state/samples.ts';
 import type { ReadPair } from '../../projections/state/txn-log.ts';
-import { leaderOfKey, regionOfKey } from '../../projections/topics/transactions/key-lookup.ts';
+import {
+  leaderOfKey,
+  pdKnowsLeader,
+  regionOfKey,
+} from '../../projections/topics/transactions/key-lookup.ts';
 import { ALL_CLIENTS } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -137,13 +141,10 @@ async function sendRequests(
 async function spread(lab: ClusterLab, keys: readonly Bytes[]): Promise<void> {
   const { world } = lab;
   const all = keys.length > 0 ? keys : [''];
-  const pdKnowsLeader = (key: Bytes): boolean => {
-    const known = world.pd.regions[regionOfKey(world, key) ?? 0]?.leader;
-    return storeNode(known?.storeId ?? 0) === leaderOfKey(world, key);
-  };
+  const pdKnowsLeaders = (): boolean => all.every((key) => pdKnowsLeader(world, key));
   const until = async (isDone: () => boolean): Promise<void> =>
     assert(
-      await settleInTurn(lab, undefined, () => isDone() && all.every(pdKnowsLeader)),
+      await settleInTurn(lab, undefined, () => isDone() && pdKnowsLeaders()),
       'a healthy cluster elects its leaders',
     );
   const sendToLeader = (key: Bytes, request: AdminRequest): Promise<void> => {

@@ -18,7 +18,7 @@ import type { ProgramRpc } from '../../state/program.ts';
 import type { ClientState, Operation } from '../../state/clients.ts';
 import { duration, listed, nodeName } from '../../state/format.ts';
 import type { TrackedTxn } from '../../state/mvcc.ts';
-import { isSetupOp, SETUP_TXN } from '../../state/samples.ts';
+import { isUserOpIn, SETUP_TXN } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { txnState } from '../../topics/transactions/transaction.ts';
 import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
@@ -84,7 +84,7 @@ function workOf(
   { node, open, ended, load }: ClientState,
   now: Micros,
 ): ClientWork | null {
-  const isUserOp = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
+  const isUserOp = isUserOpIn(world);
   const userOps = open.filter(isUserOp);
   // A transaction's statements run in order, but raw requests run concurrently.
   const operation =

@@ -45,9 +45,17 @@ export interface ReplicaRef {
   readonly region: RegionId;
 }
 
+type ReplicaRecord = { id: { node: NodeId }; event: { region: RegionId } };
+
+/** Returns the replica that a record is about. */
+export const replicaOf = ({ id, event }: ReplicaRecord): ReplicaRef => ({
+  store: id.node,
+  region: event.region,
+});
+
 export const isOf =
   ({ store, region }: ReplicaRef) =>
-  ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
+  ({ id, event }: ReplicaRecord): boolean =>
     id.node === store && event.region === region;
 
 /** Returns a predicate that matches records whose event has these field values, optionally only on `node`. */

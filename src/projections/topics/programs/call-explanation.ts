@@ -6,6 +6,7 @@ import { composeTs } from '../../../tikv/mvcc/timestamp.ts';
 import {
   decidingRequests,
   callStatusOf,
+  hasFailed,
   hasProblem,
   callDuration,
   type ApiCall,
@@ -126,9 +127,7 @@ function workWords({ name, startTs, requests }: ApiCall, deciding: readonly Prog
 }
 
 function failureWords(world: World, log: CallLog, call: ApiCall): string {
-  const failed = call.requests.filter(
-    ({ exchange, isRetried }) => isRetried || /retry|error/.test(requestStatusOf(exchange)),
-  );
+  const failed = call.requests.filter(hasFailed);
   const status = callStatusOf(call);
   const final = failed.find(
     ({ exchange, part }) => part === 'call' && requestStatusOf(exchange) === 'error',

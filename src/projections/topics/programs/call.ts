@@ -82,11 +82,11 @@ export function callStatusOf(call: ApiCall): RequestStatus {
 export const hasRetries = ({ requests }: ApiCall): boolean =>
   requests.some(({ isRetry }) => isRetry);
 
+export const hasFailed = ({ exchange, isRetried }: CallRequest): boolean =>
+  isRetried || /retry|error/.test(requestStatusOf(exchange));
+
 export const hasProblem = ({ requests }: ApiCall): boolean =>
-  requests.some(
-    ({ exchange, isRetry, isRetried }) =>
-      isRetry || isRetried || /retry|error/.test(requestStatusOf(exchange)),
-  );
+  requests.some((request) => request.isRetry || hasFailed(request));
 
 /** Returns the time until the call's last response, or until `now` if one is pending. Cleanup requests do not count. */
 export function callDuration(call: ApiCall, now: Micros): Micros {

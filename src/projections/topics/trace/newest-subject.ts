@@ -1,8 +1,6 @@
 // Chooses what the Trace view shows when no operation is specified, as in a lesson or a demo.
 
-import { isLoadOp } from '../../../tikv/client/load-runner.ts';
-import type { Operation } from '../../state/clients.ts';
-import { isSetupOp } from '../../state/samples.ts';
+import { isUserOpIn } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { operationOfCommand } from '../clients/step-requests.ts';
 
@@ -14,10 +12,9 @@ export function newestSubject(world: World, highlight: readonly string[]): Subje
   if (txn !== undefined) return { type: 'transaction', name: txn.name };
   const all = Object.values(world.clients);
   const highlighted = all.filter(({ node }) => highlight.includes(`client:${node}`));
-  const isUserOp = ({ op }: Operation): boolean => !isLoadOp(op) && !isSetupOp(world, op);
   const ops = (highlighted.length > 0 ? highlighted : all)
     .flatMap(({ open, ended }) => [...open, ...ended])
-    .filter(isUserOp)
+    .filter(isUserOpIn(world))
     .map(({ op }) => op);
   if (ops.length === 0) return null;
   const newest = Math.max(...ops);

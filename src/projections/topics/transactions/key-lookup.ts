@@ -2,7 +2,7 @@
 // store where they last changed.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { encodeKey } from '../../../tikv/mvcc/key.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { versionsOn, type KeyVersions } from '../../state/mvcc.ts';
@@ -18,6 +18,12 @@ export const regionOfKey = (world: World, key: Bytes): RegionId | null =>
 export function leaderOfKey(world: World, key: Bytes): NodeId | null {
   const region = regionOfKey(world, key);
   return region === null ? null : (leaderOf(world, region)?.store ?? null);
+}
+
+/** Checks whether PD knows which store leads the key's Region. */
+export function pdKnowsLeader(world: World, key: Bytes): boolean {
+  const known = world.pd.regions[regionOfKey(world, key) ?? 0]?.leader;
+  return storeNode(known?.storeId ?? 0) === leaderOfKey(world, key);
 }
 
 /** Returns the store to read a key's versions from, or null if its Region has no leader and no store has the key. */

@@ -17,6 +17,7 @@ import {
   withId,
   type Query,
   type Limit,
+  replicaOf,
   type ReplicaRef,
   type RecordOf,
   type Interval,
@@ -47,11 +48,6 @@ import { impliedDecision, ruleStatus } from '../../../topics/rules/decisions.ts'
 export type ElectionWin = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
 type StepDown = RecordOf<'raft/became-follower'>;
-
-const replicaOf = ({ id, event }: ElectionWin | Campaign | StepDown): ReplicaRef => ({
-  store: id.node,
-  region: event.region,
-});
 
 export const lastElection = (query: Query, region: RegionId, limit: Limit): ElectionWin | null =>
   last(query, 'raft/became-leader', limit, having({ region }));
