@@ -7,14 +7,13 @@ import { leaderOf, openOperations } from '../../projections/topics/cluster/selec
 import type { OperatorState } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../../tikv/ids.ts';
-import { isJoint } from '../../tikv/pd/operator.ts';
 import {
   meetsLabels,
   rulesOf,
   type KeyRange,
   type PlacementRule,
 } from '../../tikv/pd/placement-rules.ts';
-import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { isJoint, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 
 /** How long a PD operator's step may take. Without faults, it takes about a second, even with a snapshot. */
 const STEP_TIMEOUT: Micros = 12_000_000;

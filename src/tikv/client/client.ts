@@ -16,6 +16,7 @@ import {
   type PdCall,
   type PdRequest,
   type PdResponse,
+  type RegionAndLeader,
   type StoreLabel,
 } from '../pd/message.ts';
 import { PdClient, type SavedPdClient } from '../pd/pd-client.ts';
@@ -34,7 +35,7 @@ import type { CommitStep } from './commit-step.ts';
 import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
 import { PdCache, REFRESH_TIMER } from './pd-cache.ts';
-import { RegionCache, type CachedRegion } from './region-cache.ts';
+import { RegionCache } from './region-cache.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
 import { leaveSilentLeader, tryEveryReplica } from './rules.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
@@ -72,7 +73,7 @@ export interface ClientOptions {
 
 interface Saved {
   readonly nextCall: number;
-  readonly cache: readonly CachedRegion[];
+  readonly cache: readonly RegionAndLeader[];
   readonly memory: readonly TxnOutcome[];
   readonly pdCache: ReturnType<PdCache['save']>;
   readonly labels: readonly StoreLabel[];
@@ -331,7 +332,7 @@ export class KvClient {
     return { type: 'located', region, leader, cached: false };
   }
 
-  #insert(cached: CachedRegion): void {
+  #insert(cached: RegionAndLeader): void {
     if (this.#cache.insert(cached)) this.#emit({ type: 'client/region-cached', ...cached });
   }
 

@@ -3,11 +3,11 @@
 // nextForReplicaReadLeader)
 
 import { must } from '../../base/assert.ts';
+import type { RegionAndLeader } from '../pd/message.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { peerById, type Peer, type Region } from '../raftstore/region.ts';
 import type { Backoffer } from './backoffer.ts';
 import type { CallError } from './failure.ts';
-import type { CachedRegion } from './region-cache.ts';
 import { isBehind, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
 import { failed, type Part, type ReadContext } from './wait.ts';
 
@@ -32,7 +32,7 @@ export class LeaderSelector implements Selector {
   #lastPeer: Peer | null = null;
   #first: Peer | null;
 
-  constructor(backoffer: Backoffer, { region, leader }: CachedRegion, options: Options = {}) {
+  constructor(backoffer: Backoffer, { region, leader }: RegionAndLeader, options: Options = {}) {
     this.#backoffer = backoffer;
     this.#region = region;
     this.#how = options.how ?? {};

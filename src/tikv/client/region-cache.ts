@@ -4,24 +4,19 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../ids.ts';
-import { regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
+import type { RegionAndLeader } from '../pd/message.ts';
+import { regionsOverlap, type Peer } from '../raftstore/region.ts';
 import { cacheCoversKey } from './rules.ts';
 
-export interface CachedRegion {
-  readonly region: Region;
-  /** The Region's leader, or null if neither PD nor a store has named one yet. */
-  readonly leader: Peer | null;
-}
-
 export class RegionCache {
-  readonly #regions: Map<RegionId, CachedRegion>;
+  readonly #regions: Map<RegionId, RegionAndLeader>;
 
-  constructor(regions: readonly CachedRegion[] = []) {
+  constructor(regions: readonly RegionAndLeader[] = []) {
     this.#regions = new Map(regions.map((cached) => [cached.region.id, cached]));
   }
 
   /** Returns the cached Region that contains an encoded key, or null if the client has to ask PD. */
-  locate(key: Bytes): CachedRegion | null {
+  locate(key: Bytes): RegionAndLeader | null {
     for (const cached of this.#regions.values()) {
       const { startKey, endKey } = cached.region;
       if (cacheCoversKey.holds({ key, startKey, endKey })) return cached;
@@ -30,12 +25,12 @@ export class RegionCache {
   }
 
   /** Adds a Region and evicts those that overlap it. Returns false and changes nothing if any of them has a newer epoch. */
-  insert(cached: CachedRegion): boolean {
+  insert(cached: RegionAndLeader): boolean {
     const { region } = cached;
     const overlapping = [...this.#regions.values()].filter((other) =>
       regionsOverlap(other.region, region),
     );
-    const isNewer = ({ region: { id, epoch } }: CachedRegion) =>
+    const isNewer = ({ region: { id, epoch } }: RegionAndLeader) =>
       epoch.version > region.epoch.version ||
       (id === region.id && epoch.confVer > region.epoch.confVer);
     if (overlapping.some(isNewer)) return false;
@@ -44,7 +39,7 @@ export class RegionCache {
     return true;
   }
 
-  setLeader(regionId: RegionId, leader: Peer): CachedRegion | null {
+  setLeader(regionId: RegionId, leader: Peer): RegionAndLeader | null {
     const cached = this.#regions.get(regionId);
     if (cached === undefined) return null;
     const next = { region: cached.region, leader };
@@ -63,7 +58,7 @@ export class RegionCache {
     return this.#regions.delete(regionId);
   }
 
-  save(): CachedRegion[] {
+  save(): RegionAndLeader[] {
     return [...this.#regions.values()];
   }
 }

@@ -5,12 +5,11 @@
 import { must } from '../../base/assert.ts';
 import type { RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
-import type { StoreInfo, StoreLabel } from '../pd/message.ts';
+import type { RegionAndLeader, StoreInfo, StoreLabel } from '../pd/message.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { peerById, peerOn, type Peer, type Region } from '../raftstore/region.ts';
 import type { Backoffer } from './backoffer.ts';
 import type { CallError } from './failure.ts';
-import type { CachedRegion } from './region-cache.ts';
 import type { ReadPath, StalePath } from './request.ts';
 import { isBehind, pdError, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
 import { failed, recall, type Part, type ReadContext } from './wait.ts';
@@ -56,7 +55,7 @@ export function* loadLabels({ store }: ReplicaPath): Part<void> {
  */
 export function* rankReplicas(
   { path, silent, backoffer }: ReplicaRead,
-  { region, leader }: CachedRegion,
+  { region, leader }: RegionAndLeader,
 ): Part<Peer[]> {
   const { heard, labels, unreachable } = yield* recall();
   const hasLabels = labels.length > 0;
@@ -123,7 +122,7 @@ export class ReplicaSelector implements Selector {
   #failure: CallError | null = null;
   #isBusy = false;
 
-  constructor(read: ReplicaRead, { region, leader }: CachedRegion, at: Ts) {
+  constructor(read: ReplicaRead, { region, leader }: RegionAndLeader, at: Ts) {
     this.#read = read;
     this.#region = region;
     this.#leader = leader;

@@ -2,9 +2,9 @@
 // replica, on a store that PD believes is alive. Every later attempt requires a leader.
 
 import type { Ts } from '../mvcc/timestamp.ts';
+import type { RegionAndLeader } from '../pd/message.ts';
 import { peerOn, type Peer } from '../raftstore/region.ts';
 import { LeaderSelector } from './leader-selector.ts';
-import type { CachedRegion } from './region-cache.ts';
 import {
   loadLabels,
   sharedLabels,
@@ -17,7 +17,7 @@ import { failed, recall, type Part, type ReadContext } from './wait.ts';
 /** Chooses the one replica to try first. Returns null if the read should go straight to the leader. */
 export function* singleChoice(
   path: ReplicaPath,
-  { region, leader }: CachedRegion,
+  { region, leader }: RegionAndLeader,
 ): Part<Peer | null> {
   if (path.store !== null) return peerOn(region, path.store) ?? null;
   yield* loadLabels(path);
@@ -37,7 +37,7 @@ export function* singleChoice(
 
 export function* singleChoiceSelector(
   { path, backoffer, atLeader }: ReplicaRead,
-  located: CachedRegion,
+  located: RegionAndLeader,
   at: Ts,
   timestamp: () => Part<Ts>,
 ): Part<Selector> {

@@ -13,7 +13,7 @@ import { firstCall } from './call-ids.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
 import type { NodeMessage } from './message.ts';
-import type { Node, NodeInput, NodeOutput } from './node.ts';
+import type { CommonNodeOptions, Node, NodeInput, NodeOutput } from './node.ts';
 
 interface Saved {
   readonly rng: Rng;
@@ -23,16 +23,11 @@ interface Saved {
   readonly relay: SavedRelay;
 }
 
-export interface ClientNodeOptions {
-  readonly id: NodeId;
+export interface ClientNodeOptions extends CommonNodeOptions {
   readonly incarnation: number;
-  readonly settings: Settings;
-  readonly rng: Rng;
   /** The random number generator for the client's workloads. */
   readonly loadRng: Rng;
   readonly labels: readonly StoreLabel[];
-  /** The rules that are switched off. */
-  readonly broken: readonly string[];
 }
 
 export class ClientNode implements Node {

@@ -40,29 +40,18 @@ export function createNode(options: NodeOptions): Node {
   const { kind } = must(parseNodeId(id), `a node called ${id}`);
   assert(Number.isSafeInteger(incarnation) && incarnation >= 0, 'incarnations are counted');
   const rng = streams.open(`${id}#${incarnation}`);
+  const common = { id, settings, rng, broken };
   switch (kind) {
     case 'store':
-      return new StoreNode(
-        { id, incarnation, settings, stores, labels, rng, broken, diskUsage },
-        saved,
-      );
+      return new StoreNode({ ...common, incarnation, stores, labels, diskUsage }, saved);
     case 'pd':
       return settings['pd.members'] > 1
-        ? new PdMemberNode({ id, settings, rng, broken }, saved)
-        : new PdNode({ id, settings, rng, broken }, saved);
-    case 'client':
-      return new ClientNode(
-        {
-          id,
-          incarnation,
-          settings,
-          rng,
-          loadRng: streams.open(`${id}#${incarnation} load`),
-          labels,
-          broken,
-        },
-        saved,
-      );
+        ? new PdMemberNode(common, saved)
+        : new PdNode(common, saved);
+    case 'client': {
+      const loadRng = streams.open(`${id}#${incarnation} load`);
+      return new ClientNode({ ...common, incarnation, loadRng, labels }, saved);
+    }
     default:
       return assertNever(kind);
   }

@@ -3,6 +3,8 @@
 // stream. It never waits, because results arrive as later inputs, and it never mutates what it has returned.
 
 import type { Plain } from '../../base/plain.ts';
+import type { Rng } from '../../base/rng.ts';
+import type { Settings } from '../config.ts';
 import type { DiskImage, DiskQueue } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
 import type { StepOutput } from '../outbox.ts';
@@ -40,6 +42,15 @@ export interface NodeOutput extends StepOutput<NodeMessage, TikvEvent> {
   readonly isLast?: true;
   /** The reason the node cannot continue, if it panicked. `isLast` is then set too. */
   readonly panic?: string;
+}
+
+/** The options that every kind of node takes. */
+export interface CommonNodeOptions {
+  readonly id: NodeId;
+  readonly settings: Settings;
+  readonly rng: Rng;
+  /** The rules that are switched off or replaced when the node starts. */
+  readonly broken: readonly string[];
 }
 
 export interface Node {

@@ -10,8 +10,7 @@ import { Member, type MemberOptions } from '../pd/member.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
 import type { NodeMessage } from './message.ts';
-import type { Node, NodeInput, NodeOutput } from './node.ts';
-import type { PdNodeOptions } from './pd-node.ts';
+import type { CommonNodeOptions, Node, NodeInput, NodeOutput } from './node.ts';
 
 interface Saved {
   readonly rng: Rng;
@@ -29,7 +28,7 @@ export class PdMemberNode implements Node {
   /** Null until the node has booted. */
   #member: Member | null = null;
 
-  constructor({ id, settings, rng, broken }: PdNodeOptions, saved?: Plain) {
+  constructor({ id, settings, rng, broken }: CommonNodeOptions, saved?: Plain) {
     this.id = id;
     this.#broken = { rules: broken };
     const wall = () => this.#wall;

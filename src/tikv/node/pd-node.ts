@@ -3,26 +3,17 @@
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, NodeId } from '../ids.ts';
-import type { Rng } from '../../base/rng.ts';
 import { Outbox } from '../outbox.ts';
 import { PlacementDriver } from '../pd/pd.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
 import type { NodeMessage } from './message.ts';
-import type { Node, NodeInput, NodeOutput } from './node.ts';
+import type { CommonNodeOptions, Node, NodeInput, NodeOutput } from './node.ts';
 
 interface Saved {
   readonly written: number;
   readonly now: Micros;
   readonly pd: ReturnType<PlacementDriver['save']>;
-}
-
-export interface PdNodeOptions {
-  readonly id: NodeId;
-  readonly settings: Settings;
-  readonly rng: Rng;
-  /** The rules that are switched off. */
-  readonly broken: readonly string[];
 }
 
 export class PdNode implements Node {
@@ -32,7 +23,7 @@ export class PdNode implements Node {
   readonly #out = new Outbox<NodeMessage, TikvEvent>();
   readonly #pd: PlacementDriver;
 
-  constructor(options: PdNodeOptions, saved?: Plain) {
+  constructor(options: CommonNodeOptions, saved?: Plain) {
     const { id, settings, rng } = options;
     const state = saved as unknown as Saved | undefined;
     this.id = id;

@@ -7,7 +7,7 @@ import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { must } from '../../base/assert.ts';
 import { maxExecutionDuration } from '../client/timeouts.ts';
-import { microsOf, type Settings } from '../config.ts';
+import { microsOf } from '../config.ts';
 import {
   Processor,
   PROCESSOR_TIMER,
@@ -46,7 +46,7 @@ import { firstCall } from './call-ids.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
 import type { NodeMessage } from './message.ts';
-import type { Node, NodeInput, NodeOutput } from './node.ts';
+import type { CommonNodeOptions, Node, NodeInput, NodeOutput } from './node.ts';
 import { RegionWatch, type SavedWatch } from './region-watch.ts';
 import { SlowScore, type SavedSlowScore } from './slow-score.ts';
 import { recordRead, type Recorders } from './split-controller.ts';
@@ -102,15 +102,10 @@ interface Progress {
   timeouts: readonly (readonly [RegionId, number])[];
 }
 
-export interface StoreNodeOptions {
-  readonly id: NodeId;
+export interface StoreNodeOptions extends CommonNodeOptions {
   readonly incarnation: number;
-  readonly settings: Settings;
   readonly stores: number;
   readonly labels: readonly StoreLabel[];
-  readonly rng: Rng;
-  /** The rules that are switched off or replaced when the store starts. */
-  readonly broken: readonly string[];
   /** How full the disk is when the store starts. */
   readonly diskUsage: DiskFullness;
 }

@@ -3,9 +3,9 @@
 // (PD: pkg/schedule/checker/{checker_controller,joint_state_checker,split_checker}.go)
 
 import type { StoreId } from '../ids.ts';
+import { isJoint } from '../raftstore/region.ts';
 import { isOn } from '../rules/decide.ts';
 import { checkMerge } from './merge-checker.ts';
-import { isJoint } from './operator.ts';
 import type { OperatorStep, PeerAt } from './operator-types.ts';
 import { boundsInside, type KeyRange } from './placement-rules.ts';
 import type { Proposal } from './proposal.ts';

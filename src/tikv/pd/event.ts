@@ -3,9 +3,10 @@
 import type { FixedText, Micros, NodeId, RegionId, StoreId } from '../ids.ts';
 import type { StateRole } from '../raft/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
+import type { SplitIds } from '../raftstore/split.ts';
 import type { Verdict } from '../rules/rule.ts';
 import type { PdCommand } from './command.ts';
-import type { RegionAndLeader, SplitIds, StoreInfo, StoreStats } from './message.ts';
+import type { RegionAndLeader, StoreInfo, StoreStats } from './message.ts';
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from './operator-types.ts';
 import type { Placement } from './placement-rules.ts';
 import type { RecoveryStage, StorePlan } from './recovery-plan.ts';

@@ -5,7 +5,7 @@
 import { microsOf } from '../config.ts';
 import type { RegionId } from '../ids.ts';
 import { areAdjacent, areOnSameStores, spanning } from '../raftstore/merge.ts';
-import { isJoint } from './operator.ts';
+import { isJoint } from '../raftstore/region.ts';
 import type { OperatorStep } from './operator-types.ts';
 import { boundsInside } from './placement-rules.ts';
 import { isProposal, presentPeers, propose, type Proposal } from './proposal.ts';

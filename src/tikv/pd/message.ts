@@ -1,11 +1,12 @@
 // Defines PD's requests and responses. (kvproto: pdpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { FixedText, NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
-import type { ConfChangeType } from '../raft/conf-change.ts';
+import type { FixedText, NodeId, RegionId, StoreId } from '../ids.ts';
 import type { Message as RaftCoreMessage } from '../raft/message.ts';
+import type { PeerChange } from '../raftstore/admin-command.ts';
 import type { RecoveryOrder, StoreReport, Stranded } from '../raftstore/recovery.ts';
 import type { Peer, Region, RegionEpoch } from '../raftstore/region.ts';
+import type { SplitIds } from '../raftstore/split.ts';
 
 export interface StoreInfo {
   readonly id: StoreId;
@@ -73,14 +74,9 @@ export interface PeerStat {
   readonly readQueries: number;
 }
 
-/** The ids for one new Region. The peer ids follow the order of the parent Region's peers. (pdpb.SplitID) */
-export interface SplitIds {
-  readonly regionId: RegionId;
-  readonly peerIds: readonly PeerId[];
-}
-
 export interface RegionAndLeader {
   readonly region: Region;
+  /** The Region's leader, or null if none is known yet. */
   readonly leader: Peer | null;
 }
 
@@ -227,16 +223,10 @@ export interface PdRaftMessage {
   readonly message: RaftCoreMessage;
 }
 
-/** One membership change in an order from PD. An order with several uses a joint configuration. (pdpb.ChangePeer) */
-export interface OrderedChange {
-  readonly type: ConfChangeType;
-  readonly peer: Peer;
-}
-
 /** An order from PD to a Region's leader. (pdpb.RegionHeartbeatResponse) */
 export type RegionOrder =
-  /** An empty list of changes means "leave the joint configuration". */
-  | { readonly type: 'ChangePeerV2'; readonly changes: readonly OrderedChange[] }
+  /** An empty list of changes means "leave the joint configuration", and several changes enter one. */
+  | { readonly type: 'ChangePeerV2'; readonly changes: readonly PeerChange[] }
   /** `peers` lists all acceptable targets. The leader picks the one with the most complete log. */
   | { readonly type: 'TransferLeader'; readonly peer: Peer; readonly peers?: readonly Peer[] }
   | { readonly type: 'Merge'; readonly target: Region }

@@ -3,8 +3,7 @@
 // pkg/schedule/operator/builder.go, create_operator.go)
 
 import type { PeerId, StoreId } from '../ids.ts';
-import type { Peer } from '../raftstore/region.ts';
-import { isJoint } from './operator.ts';
+import { isJoint, type Peer } from '../raftstore/region.ts';
 import type { OperatorKind, OperatorStep, PeerAt } from './operator-types.ts';
 import type { KnownRegion } from './regions.ts';
 

@@ -2,9 +2,10 @@
 // and why it might be unable to continue. (PD: pkg/schedule/operator/step.go, operator.go)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
+import type { PeerChange } from '../raftstore/admin-command.ts';
 import { covers } from '../raftstore/merge.ts';
-import { peerOn, regionHolds, type Peer, type Region } from '../raftstore/region.ts';
-import type { OrderedChange, RegionOrder } from './message.ts';
+import { isJoint, peerOn, regionHolds, type Peer, type Region } from '../raftstore/region.ts';
+import type { RegionOrder } from './message.ts';
 import type { Operator, OperatorStep, PeerAt } from './operator-types.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 
@@ -48,9 +49,6 @@ function peerOfStep(
   const storeId = step.type === 'RemovePeer' ? step.fromStore : step.toStore;
   return peerAt(region, { storeId, peerId: step.peerId });
 }
-
-export const isJoint = (region: Region): boolean =>
-  region.peers.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
 
 /** Returns whether the leader's report on the Region shows that the step is finished. */
 export function stepFinished(step: OperatorStep, operator: Operator, known: KnownRegion): boolean {
@@ -215,11 +213,11 @@ export function orderOf(step: OperatorStep, region: Region): RegionOrder | null 
     }
     case 'ChangePeerV2Enter':
       return change(
-        ...step.promote.map(({ storeId, peerId }): OrderedChange => ({
+        ...step.promote.map(({ storeId, peerId }): PeerChange => ({
           type: 'AddNode',
           peer: newPeer(storeId, peerId, 'Voter'),
         })),
-        ...step.demote.map(({ storeId, peerId }): OrderedChange => ({
+        ...step.demote.map(({ storeId, peerId }): PeerChange => ({
           type: 'AddLearnerNode',
           peer: newPeer(storeId, peerId, 'Learner'),
         })),
@@ -236,7 +234,7 @@ export function orderOf(step: OperatorStep, region: Region): RegionOrder | null 
 }
 
 const newPeer = (storeId: StoreId, id: number, role: Peer['role']): Peer => ({ id, storeId, role });
-const change = (...changes: OrderedChange[]): RegionOrder => ({ type: 'ChangePeerV2', changes });
+const change = (...changes: PeerChange[]): RegionOrder => ({ type: 'ChangePeerV2', changes });
 
 /**
  * The changes that running operators have yet to make to each store's leader count and size. A new replica that PD

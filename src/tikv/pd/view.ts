@@ -4,9 +4,10 @@
 import type { Rng } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
+import { isJoint } from '../raftstore/region.ts';
 import { isOn } from '../rules/decide.ts';
 import type { Bar } from './bar.ts';
-import { Influence, isJoint } from './operator.ts';
+import { Influence } from './operator.ts';
 import type { Operator, OperatorKind } from './operator-types.ts';
 import { isPinned, rulesOf, type Placement, type PlacementRule } from './placement-rules.ts';
 import {

@@ -18,6 +18,7 @@ import { decodePeer, encodePeer } from './region-codec.ts';
 import type { Peer, RegionEpoch } from './region.ts';
 import type { SplitRequest } from './split.ts';
 
+/** One membership change, in a log entry or in an order from PD. (pdpb.ChangePeer) */
 export interface PeerChange {
   readonly type: ConfChangeType;
   readonly peer: Peer;

@@ -136,41 +136,32 @@ function updateStats(
   stats.digest = (stats.digest + fingerprint(keyHash, value) - fingerprint(keyHash, old)) >>> 0;
 }
 
+interface ApplierOptions {
+  readonly sink: Sink<never, RaftstoreEvent>;
+  readonly engines: Engines;
+  readonly regionId: RegionId;
+  readonly storeId: StoreId;
+  readonly observer: ApplyObserver;
+  readonly broken: { readonly rules: readonly string[] };
+  /** Returns the id of this store's uninitialized peer for a Region, or null if there is none. */
+  readonly peerWithoutData: (regionId: RegionId) => PeerId | null;
+  readonly merges: { isReady(command: CommitMerge): boolean };
+}
+
 export class Applier {
-  readonly #sink: Sink<never, RaftstoreEvent>;
+  readonly #options: ApplierOptions;
   readonly #engines: Engines;
   readonly #regionId: RegionId;
-  readonly #storeId: StoreId;
   readonly #stats: DataStats = { keys: 0, versions: 0, bytes: 0, digest: 0 };
-  readonly #observer: ApplyObserver;
-  readonly #broken: { readonly rules: readonly string[] };
-  readonly #peerWithoutData: (regionId: RegionId) => PeerId | null;
-  readonly #merges: { isReady(command: CommitMerge): boolean };
   /** The result of the last ComputeHash. It is kept only in memory. */
   computed: Computed | null = null;
   /** The apply state that `apply` advances entry by entry, and writes at the end of the batch. */
   #state: RaftApplyState = UNINITIALIZED_APPLY_STATE;
 
-  constructor(options: {
-    readonly sink: Sink<never, RaftstoreEvent>;
-    readonly engines: Engines;
-    readonly regionId: RegionId;
-    readonly storeId: StoreId;
-    readonly observer: ApplyObserver;
-    readonly broken: { readonly rules: readonly string[] };
-    /** Returns the id of this store's uninitialized peer for a Region, or null if there is none. */
-    readonly peerWithoutData: (regionId: RegionId) => PeerId | null;
-    readonly merges: { isReady(command: CommitMerge): boolean };
-  }) {
-    const { engines, regionId } = options;
-    this.#merges = options.merges;
-    this.#sink = options.sink;
-    this.#engines = engines;
-    this.#regionId = regionId;
-    this.#storeId = options.storeId;
-    this.#observer = options.observer;
-    this.#broken = options.broken;
-    this.#peerWithoutData = options.peerWithoutData;
+  constructor(options: ApplierOptions) {
+    this.#options = options;
+    this.#engines = options.engines;
+    this.#regionId = options.regionId;
     this.measure();
   }
 
@@ -235,7 +226,7 @@ export class Applier {
       digest: entryDigest(entry),
       state: this.#stats.digest,
     } as const;
-    this.#sink.emit(result.error === null ? applied : { refused: true, ...applied });
+    this.#options.sink.emit(result.error === null ? applied : { refused: true, ...applied });
     return result;
   }
 
@@ -251,14 +242,14 @@ export class Applier {
   #executeWrite({ version }: RegionEpoch, ops: WriteBatch): ApplyResult {
     const region = this.#engines.region(this.#regionId);
     const currentVersion = region.epoch.version;
-    const verdict = decide(epochCurrent, { version, currentVersion }, this.#broken.rules);
+    const verdict = decide(epochCurrent, { version, currentVersion }, this.#options.broken.rules);
     if (!verdict.holds) return epochNotMatch(region);
     // If the write got this far only because the epoch rule is switched off, skip the range check too. That check would
     // reject the write, and the user would never see what the rule prevents.
     const key = wasOverruled(verdict) ? null : firstKeyOutside(region, ops);
     if (key !== null) return { error: { type: 'KeyNotInRegion', key, region } };
     for (let i = 0; i < ops.length; i++) this.#stage(ops[i]!);
-    this.#observer.onApplied(this.#regionId, ops);
+    this.#options.observer.onApplied(this.#regionId, ops);
     return DONE;
   }
 
@@ -287,7 +278,7 @@ export class Applier {
     const { epoch, admin } = commandOf(entry);
     if (admin?.type !== 'commit-merge') return false;
     const isCurrent = sameEpoch(epoch, this.#engines.region(this.#regionId).epoch);
-    return isCurrent && !this.#merges.isReady(admin);
+    return isCurrent && !this.#options.merges.isReady(admin);
   }
 
   /** Runs a step of the consistency check. A replica that has restarted since ComputeHash has no hash to compare. */
@@ -299,7 +290,7 @@ export class Applier {
     } else if (this.computed?.index === command.index) {
       const { index, hash } = this.computed;
       const leaderHash = command.hash;
-      this.#sink.emit({
+      this.#options.sink.emit({
         type: 'raftstore/hash-verified',
         region: region.id,
         index,
@@ -321,7 +312,7 @@ export class Applier {
     if (this.#engines.regionState(this.#regionId)?.state === 'Merging') return DONE;
     this.#state = { ...this.#state, truncatedState: { index, term } };
     const region = this.#regionId;
-    this.#sink.emit({
+    this.#options.sink.emit({
       type: 'raftstore/log-compacted',
       region,
       index,
@@ -339,7 +330,7 @@ export class Applier {
     const regionId = this.#regionId;
     const region = this.#engines.region(regionId);
     const facts = { confVer: epoch.confVer, currentConfVer: region.epoch.confVer };
-    if (!holds(confVerCurrent, facts, this.#broken.rules)) return epochNotMatch(region);
+    if (!holds(confVerCurrent, facts, this.#options.broken.rules)) return epochNotMatch(region);
     if (isCanceled(this.#engines.log(regionId), this.#state.appliedIndex))
       return epochNotMatch(region);
     const changed = regionAfter(region, changes);
@@ -347,7 +338,7 @@ export class Applier {
     const next =
       floor === undefined ? changed : { ...changed, epoch: highestEpoch(changed.epoch, floor) };
     // A peer that applies its own removal writes its tombstone right away, so that a power loss cannot bring it back.
-    const state = peerOn(next, this.#storeId) === undefined ? 'Tombstone' : 'Normal';
+    const state = peerOn(next, this.#options.storeId) === undefined ? 'Tombstone' : 'Normal';
     const write = this.#engines.writeKv(
       {
         regionState: [regionId, { state, region: next }],
@@ -402,8 +393,10 @@ export class Applier {
   #isSkippedBySplit({ id, peers }: Region): boolean {
     if (id === this.#regionId) return false;
     if (this.#engines.regionState(id) !== null) return true;
-    const waiting = this.#peerWithoutData(id);
-    return waiting !== null && waiting !== peers.find((p) => p.storeId === this.#storeId)?.id;
+    const waiting = this.#options.peerWithoutData(id);
+    return (
+      waiting !== null && waiting !== peers.find((p) => p.storeId === this.#options.storeId)?.id
+    );
   }
 }
 

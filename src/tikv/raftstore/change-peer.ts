@@ -12,8 +12,7 @@ import type { Tracker } from '../raft/tracker.ts';
 import { decide } from '../rules/decide.ts';
 import { confChangeOf, type PeerChange, type RequestedChange } from './admin-command.ts';
 import { changeKeepsLog, changeKeepsQuorum } from './admin-rules.ts';
-import { isJoint } from './peer-storage.ts';
-import { peerById, peerOn, type Peer, type PeerRole, type Region } from './region.ts';
+import { isJoint, peerById, peerOn, type Peer, type PeerRole, type Region } from './region.ts';
 
 /** Returns how many new peer ids these changes need. */
 export const newPeers = (region: Region, wanted: readonly RequestedChange[]): number =>

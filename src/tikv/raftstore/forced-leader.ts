@@ -16,7 +16,7 @@ import { commandOf } from './command.ts';
 import { forceNeedsSurvivors, recoverThroughLog } from './forced-leader-rules.ts';
 import { spanning } from './merge.ts';
 import type { PeerOptions } from './peer-context.ts';
-import { confStateOf, isJoint } from './peer-storage.ts';
+import { confStateOf } from './peer-storage.ts';
 import type { PeerFsm } from './peer.ts';
 import { cancelOwnRemoval, countComingVoters, forceFromApplied } from './recovery-rules.ts';
 import {
@@ -26,7 +26,7 @@ import {
   type PeerReport,
   type RecoveryEvent,
 } from './recovery.ts';
-import { peerById, type Peer, type Region } from './region.ts';
+import { isJoint, peerById, type Peer, type Region } from './region.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
 /** A forced leader steps down after this long without a plan from PD. (TiKV: peer-stale-state-check-interval, 5 min) */

@@ -19,15 +19,13 @@ import type { DataStats } from './apply.ts';
 import { changeProblem, changesOf } from './change-peer.ts';
 import { epochNeeds, type CmdEpochChecker } from './cmd-epoch-checker.ts';
 import { encodeCommand } from './command.ts';
-import type { Engines } from './engines.ts';
-import type { DiskUsage } from './disk-usage.ts';
 import type { PeerHeartbeats } from './peer-heartbeats.ts';
-import type { LogPosition, PeerOptions, PeerSink, SplitAsk } from './peer-context.ts';
+import type { LogPosition, PeerOptions, SplitAsk } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import type { Force } from './recovery.ts';
 import { peerOn, sameEpoch, type Peer, type Region, type RegionEpoch } from './region.ts';
 import { checkSplit, halfKey, splitLimits } from './split-check.ts';
-import { validSplitKeys, type NewRegionIds } from './split.ts';
+import { validSplitKeys, type SplitIds } from './split.ts';
 
 /** The parts of a peer that admin commands use. */
 export interface AdministeredPeer {
@@ -72,11 +70,8 @@ type AdminOptions = Pick<PeerOptions, 'disk' | 'sink' | 'settings' | 'engines' |
 
 export class PeerAdmin {
   readonly #peer: AdministeredPeer;
-  readonly #sink: PeerSink;
+  readonly #options: AdminOptions;
   readonly #settings: Settings;
-  readonly #engines: Engines;
-  readonly #splitAsks: SplitAsk[];
-  readonly #disk: DiskUsage;
   /** The number of compaction checks in a row that found too few entries to remove. */
   #skippedTicks: number;
   /** The number of split checks in a row that were postponed because of a snapshot. */
@@ -84,11 +79,8 @@ export class PeerAdmin {
 
   constructor(peer: AdministeredPeer, options: AdminOptions, saved?: Saved) {
     this.#peer = peer;
-    this.#sink = options.sink;
+    this.#options = options;
     this.#settings = options.settings;
-    this.#engines = options.engines;
-    this.#splitAsks = options.splitAsks;
-    this.#disk = options.disk;
     this.#skippedTicks = saved?.skippedTicks ?? 0;
     this.#skippedSplits = saved?.skippedSplits ?? 0;
   }
@@ -178,7 +170,7 @@ export class PeerAdmin {
     // These commands are allowed even on a full disk. A membership change may free space, and the source of a merge
     // stays frozen until the merge is committed or rolled back.
     const isVital = ['change-peer', 'commit-merge', 'rollback-merge'].includes(admin.type);
-    const full = isVital ? null : this.#disk.refuses(peer, 'AllowedOnAlmostFull');
+    const full = isVital ? null : this.#options.disk.refuses(peer, 'AllowedOnAlmostFull');
     if (full !== null)
       return `the disk of ${full.storeIds.map((id) => `S${id}`).join(' and ')} is full`;
     const data = encodeCommand({ epoch: peer.region.epoch, ops: [], admin });
@@ -189,7 +181,7 @@ export class PeerAdmin {
     if (place === null) return 'Raft accepts no proposal now';
     peer.epochChecker.proposed(admin.type, place.index, place.term);
     if (admin.type !== 'compact-log') peer.markUrgent(place.index);
-    this.#sink.emit({
+    this.#options.sink.emit({
       type: 'raftstore/admin-proposed',
       region: peer.regionId,
       ...place,
@@ -232,7 +224,7 @@ export class PeerAdmin {
     const { tracker } = raft;
     const isSilent = (other: Peer) =>
       other.id !== peer.peerId &&
-      peer.heartbeats.silence(other, this.#sink.now) > this.#maxSilence();
+      peer.heartbeats.silence(other, this.#options.sink.now) > this.#maxSilence();
     const problem = changeProblem({ region, leader, changes, tracker, firstIndex, isSilent });
     if (problem !== null) return problem;
     return this.propose({ type: 'change-peer', changes });
@@ -261,7 +253,7 @@ export class PeerAdmin {
       return;
     }
     this.#skippedSplits = 0;
-    const found = checkSplit(this.#engines.kv, region, { limits, size, count });
+    const found = checkSplit(this.#options.engines.kv, region, { limits, size, count });
     if (found !== null) this.#askSplit(found.keys, found.why);
   }
 
@@ -274,7 +266,7 @@ export class PeerAdmin {
   wantSplit({ policy, keys }: SplitOptions): string | null {
     if (policy === 'usekey') return this.#askSplit(keys, 'command');
     const maxSize = this.#settings['coprocessor.region-max-size'];
-    const half = halfKey(this.#engines.kv, this.#peer.region, maxSize);
+    const half = halfKey(this.#options.engines.kv, this.#peer.region, maxSize);
     return half === null ? 'the Region holds no data' : this.#askSplit([half], 'half');
   }
 
@@ -291,10 +283,10 @@ export class PeerAdmin {
     if (!isLeader) return 'it is not the leader of the Region';
     const keys = validSplitKeys(region, wanted);
     if (keys.length === 0) return 'no such key lies inside the Region, in order';
-    if (this.#splitAsks.some((ask) => ask.region.id === regionId)) return null;
-    this.#splitAsks.push({ region, keys });
+    if (this.#options.splitAsks.some((ask) => ask.region.id === regionId)) return null;
+    this.#options.splitAsks.push({ region, keys });
     const { bytes: size, versions: count } = stats;
-    this.#sink.emit({
+    this.#options.sink.emit({
       type: 'raftstore/split-asked',
       region: regionId,
       keys,
@@ -307,7 +299,7 @@ export class PeerAdmin {
   }
 
   /** Proposes the split once PD has allocated the ids, unless the Region has changed in the meantime. */
-  split({ region: requested, keys }: SplitAsk, ids: readonly NewRegionIds[]): string | null {
+  split({ region: requested, keys }: SplitAsk, ids: readonly SplitIds[]): string | null {
     const { region, appliedOwnTerm } = this.#peer;
     if (!appliedOwnTerm) return 'the leader has applied no entry of its own term yet';
     if (!sameEpoch(requested.epoch, region.epoch)) return 'the Region has changed in the meantime';
@@ -363,7 +355,7 @@ export class PeerAdmin {
 
   #refuseTransfer(reason: string): void {
     const { regionId: region } = this.#peer;
-    this.#sink.emit({
+    this.#options.sink.emit({
       type: 'raftstore/admin-refused',
       region,
       command: 'transfer-leader',
@@ -376,7 +368,7 @@ export class PeerAdmin {
     const { leader } = peer;
     if (peer.installing || request.from !== leader?.id) return;
     // A store that is low on space accepts the leadership only if the current leader is low on space too.
-    if (this.#disk.usage !== 'Normal' && this.#disk.of(leader.storeId) === 'Normal')
+    if (this.#options.disk.usage !== 'Normal' && this.#options.disk.of(leader.storeId) === 'Normal')
       return this.#refuseTransfer(
         `its own disk has no room, and the disk of S${leader.storeId} has`,
       );

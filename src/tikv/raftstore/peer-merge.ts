@@ -21,8 +21,7 @@ import type { RaftMessage } from './message.ts';
 import { areAdjacent, areOnSameStores, type CommitMerge, type MergeState } from './merge.ts';
 import type { AdministeredPeer } from './peer-admin.ts';
 import type { PeerOptions } from './peer-context.ts';
-import { isJoint } from './peer-storage.ts';
-import type { Region } from './region.ts';
+import { isJoint, type Region } from './region.ts';
 import { enoughVotersAgree } from './voter-sets.ts';
 
 type Saved = ReturnType<PeerMerge['save']>;

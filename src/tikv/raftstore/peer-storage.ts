@@ -17,7 +17,7 @@ import {
 import type { Engines, RaftApplyState, RaftLocalState, RegionRows } from './engines.ts';
 import { snapshotValid } from './lifecycle-rules.ts';
 import type { MergeState } from './merge.ts';
-import type { PeerRole, Region } from './region.ts';
+import { isJoint, type PeerRole, type Region } from './region.ts';
 
 /**
  * The progress of an outgoing snapshot. When Raft first asks for one, the leader reserves a slot at the receiver and
@@ -207,9 +207,6 @@ export function confStateOf(region: Region): ConfState {
     autoLeave: false,
   };
 }
-
-export const isJoint = (region: Region): boolean =>
-  region.peers.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
 
 /**
  * Brings the raft engine up to date after a power loss interrupted the installation of a snapshot. The kv engine may

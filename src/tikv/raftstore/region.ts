@@ -70,6 +70,10 @@ export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
   return undefined;
 }
 
+/** Returns whether the Region is in a joint configuration. */
+export const isJoint = (region: Region): boolean =>
+  region.peers.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
+
 /** Returns a number that increases whenever the peer's term or epoch changes, so that one comparison detects both. */
 export function changeCountOf({ term, region }: { term: number; region: Region }): number {
   return term + region.epoch.confVer + region.epoch.version;

@@ -14,8 +14,8 @@ export interface SplitRequest {
   readonly newPeerIds: readonly PeerId[];
 }
 
-/** The ids that PD allocates for one new Region. */
-export interface NewRegionIds {
+/** The ids for one new Region. The peer ids follow the order of the parent Region's peers. (pdpb.SplitID) */
+export interface SplitIds {
   readonly regionId: RegionId;
   readonly peerIds: readonly PeerId[];
 }

@@ -8,7 +8,7 @@ import { newPeers } from './change-peer.ts';
 import type { PeerFsm } from './peer.ts';
 import type { PeerSink, SplitAsk } from './peer-context.ts';
 import { epochStale, peerOn, type Region, type RegionEpoch } from './region.ts';
-import type { NewRegionIds } from './split.ts';
+import type { SplitIds } from './split.ts';
 import type { StoreMerges } from './store-merges.ts';
 
 /** An order from PD to a Region's leader. */
@@ -78,7 +78,7 @@ export class StoreAdmin {
   }
 
   /** Continues a split once PD has allocated ids for the new Regions. */
-  split(ask: SplitAsk, ids: readonly NewRegionIds[]): void {
+  split(ask: SplitAsk, ids: readonly SplitIds[]): void {
     const { id } = ask.region;
     const peer = this.#peers.get(id);
     const reason =

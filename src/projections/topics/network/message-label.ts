@@ -5,8 +5,9 @@ import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { storeNode } from '../../../tikv/ids.ts';
 import type { NodeMessage } from '../../../tikv/node/message.ts';
-import type { OrderedChange, PdAnswer, PdCall, PdOrder } from '../../../tikv/pd/message.ts';
+import type { PdAnswer, PdCall, PdOrder } from '../../../tikv/pd/message.ts';
 import type { Message as RaftCoreMessage } from '../../../tikv/raft/message.ts';
+import type { PeerChange } from '../../../tikv/raftstore/admin-command.ts';
 import type { RawRequest, SnapshotChunk } from '../../../tikv/raftstore/message.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
 import { isReadCheck, responseErrorOf, type PeerExtra } from './message-kind.ts';
@@ -239,7 +240,7 @@ function orderLabel({ order }: PdOrder): string {
   return assertNever(order);
 }
 
-function changeLabel({ type, peer }: OrderedChange): string {
+function changeLabel({ type, peer }: PeerChange): string {
   const store = nodeName(storeNode(peer.storeId));
   if (type === 'RemoveNode') return t('{store} out', { store });
   return type === 'AddNode' ? t('{store} as voter', { store }) : t('{store} as learner', { store });

@@ -9,7 +9,7 @@ import * as balance from '../../../../tikv/pd/balance.ts';
 import type { Bar } from '../../../../tikv/pd/bar.ts';
 import { checkRegion } from '../../../../tikv/pd/checkers.ts';
 import { neighborsOf } from '../../../../tikv/pd/merge-checker.ts';
-import { isJoint, mergeStepOf } from '../../../../tikv/pd/operator.ts';
+import { mergeStepOf } from '../../../../tikv/pd/operator.ts';
 import { meetsLabels } from '../../../../tikv/pd/placement-rules.ts';
 import {
   barsToAdding,
@@ -26,7 +26,7 @@ import { limitedMoves } from '../../../../tikv/pd/store-limit.ts';
 import { isMember, isUp } from '../../../../tikv/pd/stores.ts';
 import { stallTimeoutOf } from '../../../../tikv/pd/stuck-step.ts';
 import { ClusterView } from '../../../../tikv/pd/view.ts';
-import { peerOn, type Peer } from '../../../../tikv/raftstore/region.ts';
+import { isJoint, peerOn, type Peer } from '../../../../tikv/raftstore/region.ts';
 import { statements } from '../../../topics/clients/failure-words.ts';
 import { pdNode } from '../../../topics/cluster/pd-group.ts';
 import { leaderOf } from '../../../topics/cluster/selectors.ts';
