@@ -4,19 +4,18 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Rng } from '../../base/rng.ts';
-import { microsOf, type Settings } from '../config.ts';
+import { microsOf } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
 import { checkRegion } from './checkers.ts';
 import { operatorFor, type OperatorCommand } from './handler.ts';
-import { OperatorController, type PdSink } from './operator-controller.ts';
-import type { MergeStep } from './operator.ts';
+import { OperatorController, type ControllerParts } from './operator-controller.ts';
 import type { PdConfig } from './pd-config.ts';
 import type { Proposal } from './proposal.ts';
-import type { KnownRegion, RegionTree } from './regions.ts';
+import type { KnownRegion } from './regions.ts';
 import { Scatterer } from './scatter.ts';
 import { Schedulers, type StoredScheduler } from './schedulers.ts';
-import { isMember, type KnownStore, type StoreList } from './stores.ts';
+import { isMember, type KnownStore } from './stores.ts';
 import { ClusterView } from './view.ts';
 
 const PATROL_TIMER = 'patrol';
@@ -30,20 +29,12 @@ const PUSH_INTERVAL = 250_000;
 const REPORTED_PERCENT = 90;
 const PREPARE_TIME = 8_000_000;
 
-export interface CoordinatorParts {
-  readonly sink: PdSink;
-  readonly settings: Settings;
+export interface CoordinatorParts extends Omit<ControllerParts, 'limits'> {
   readonly rng: Rng;
-  /** The rules that are currently switched off. */
-  readonly broken: { readonly rules: readonly string[] };
-  readonly stores: () => StoreList;
-  readonly regions: () => RegionTree;
   readonly config: () => PdConfig;
   readonly newPeerId: () => PeerId | null;
   /** Returns whether an unsafe recovery is running. */
   readonly isHalted: () => boolean;
-  /** Called for each merge that PD starts. */
-  readonly onMerge: (step: MergeStep) => void;
 }
 
 export type SavedCoordinator = ReturnType<Coordinator['save']>;

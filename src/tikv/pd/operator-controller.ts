@@ -45,6 +45,7 @@ const SMALL_REGION = 160;
 const PRIORITIES = ['low', 'medium', 'high', 'urgent'] as const;
 
 export interface ControllerParts {
+  /** Called for each merge that PD starts. */
   readonly onMerge: (step: MergeStep) => void;
   readonly sink: PdSink;
   readonly settings: Settings;
