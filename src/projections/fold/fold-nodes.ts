@@ -7,7 +7,7 @@ import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.
 import { microsOf, settingsFrom } from '../../tikv/config.ts';
 import type { NodeState, NodeStatus } from '../state/cluster.ts';
 import { doomFlightsTo, receive, saveFlightsTo } from './fold-network.ts';
-import { newLink } from '../state/world.ts';
+import { newLink, linkKey, type World } from '../state/world.ts';
 import { markStores, endCampaign, endLeadership, endWrite } from './fold-timeline.ts';
 import {
   own,
@@ -18,7 +18,6 @@ import {
   type Writable,
 } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
-import { linkKey, type World } from '../state/world.ts';
 
 type Started = EventOfType<'world/started'>;
 type NodeEvent = Exclude<EventOfType<`node/${string}`>, { type: 'node/rule-asked' }>;

@@ -48,11 +48,6 @@ export function cleanUpWaitFor(detector: DeadlockDetector, wait: Wait): void {
   forget(detector, (edge) => isSameWait(edge, wait));
 }
 
-/** Removes all waits of a transaction that has ended. */
-export function cleanUp(detector: DeadlockDetector, txn: Ts): void {
-  forget(detector, ({ waiter }) => waiter === txn);
-}
-
 function forget(detector: DeadlockDetector, matches: (edge: WaitEdge) => boolean): void {
   const staying = detector.edges.filter((edge) => !matches(edge));
   detector.edges.splice(0, detector.edges.length, ...staying);

@@ -95,13 +95,6 @@ export function proposeAll(table: PessimisticLocks, status: LocksStatus): KvOp[]
   return lockOps(staying.map(([key, lock]) => ({ key, lock })));
 }
 
-/** Empties the table when this store gains or loses leadership. */
-export function resetLocks(table: PessimisticLocks, status: LocksStatus): void {
-  table.status = status;
-  table.locks.clear();
-  table.leaving.clear();
-}
-
 export interface SavedPessimisticLocks {
   readonly status: LocksStatus;
   readonly limit: number;

@@ -7,9 +7,9 @@ import { getRequest, lockRequest } from '../../testing/model/must-store.ts';
 import { mutation, prewriteRequest } from '../../testing/model/must-store.ts';
 import { ScheduledStore } from '../../testing/model/scheduled-store.ts';
 import { loadConcurrencyManager, saveConcurrencyManager } from './concurrency.ts';
-import { cleanUp, detect, newDeadlockDetector } from './deadlock.ts';
+import { cleanUpWaitFor, detect, newDeadlockDetector } from './deadlock.ts';
 import { acquire, keyHash, newLatch, newLatches, release } from './latch.ts';
-import { loadPessimisticLocks, proposeAll, resetLocks } from './pessimistic-locks.ts';
+import { loadPessimisticLocks, proposeAll } from './pessimistic-locks.ts';
 import { savePessimisticLocks } from './pessimistic-locks.ts';
 import type { TxnRequest } from './request.ts';
 import { loadScheduler, saveScheduler, schedulerDue } from './scheduler.ts';
@@ -239,13 +239,13 @@ describe('deadlock', () => {
     expect(store.detector.edges).toMatchObject([{ waiter: 1, holder: 2 }]);
   });
 
-  test('edges are forgotten in time, or when the transaction is over', () => {
+  test('edges are forgotten in time, or when their wait ends', () => {
     const detector = newDeadlockDetector(100);
     const wait = (waiter: number, holder: number) => ({ waiter, holder, key: 'k' });
     expect(detect(detector, wait(1, 2), 0)).toBeNull();
     expect(detect(detector, wait(2, 1), 99)).not.toBeNull();
     expect(detect(detector, wait(2, 1), 100)).toBeNull();
-    cleanUp(detector, 2);
+    cleanUpWaitFor(detector, wait(2, 1));
     expect(detector.edges).toEqual([]);
   });
 
@@ -303,7 +303,7 @@ describe('pessimistic locks in memory', () => {
   test('are lost in a crash, and the prewrite then amends them', () => {
     const store = new ScheduledStore({ memoryLocks: 8 });
     store.ask(lock('k', 5));
-    resetLocks(store.pessimisticLocks, 'Normal');
+    store.pessimisticLocks.locks.clear();
     const mutations = [mutation('Put', 'k', { pessimisticAction: 'DoPessimisticCheck' })];
     expect(store.ask(put('k', 5, { forUpdateTs: 5, mutations }))).toMatchObject({
       type: 'prewrite',

@@ -16,7 +16,7 @@ import {
 } from '../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { nodeName, nodeNames, shown } from '../../state/format.ts';
-import type { World } from '../../state/world.ts';
+import { newLink, type World } from '../../state/world.ts';
 import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { heldLocks } from '../../topics/transactions/transaction.ts';
 import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
@@ -28,11 +28,10 @@ import {
   inTransaction,
   requestCommands,
   unavailable,
+  simplePlan,
   type ActionOffer,
   type TryRequest,
-  simplePlan,
 } from './offer.ts';
-import { repairOffer } from './repair-offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
@@ -177,4 +176,21 @@ function storeOffer(world: World, count: number): ActionOffer {
     return { type: 'join', node, labels: value === undefined ? [] : [{ key: 'zone', value }] };
   });
   return simplePlan(t('Starts {store} with an empty disk.', { store: nodeNames(added) }), joins);
+}
+
+/** Plans the one-click action that restores every slow disk and every slow or unreliable link. */
+function repairOffer(world: World): ActionOffer {
+  const disks = Object.values(world.nodes)
+    .filter(({ diskFault }) => diskFault.type === 'slow')
+    .map(({ id: node }): Command => ({ type: 'disk', node, fault: { type: 'none' } }));
+  const links = Object.values(world.links)
+    .filter(({ changed }) => changed)
+    .map(({ from, to }): Command => {
+      const { latency, jitter } = newLink(world, from, to);
+      const reliable = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+      return { type: 'link', from, to, latency, jitter, ...reliable };
+    });
+  const commands = [...disks, ...links];
+  if (commands.length === 0) return unavailable(t('No disk or link is slow.'));
+  return simplePlan(t('Makes every slow disk and link normal again.'), commands);
 }

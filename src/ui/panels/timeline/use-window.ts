@@ -3,6 +3,7 @@
 import { useEffect } from 'react';
 import { hasCommandSince, slowWrites, storyStart, latestProblemWrite } from './slow-writes.ts';
 import type { World } from '../../../projections/state/world.ts';
+import type { Interval } from '../../../projections/topics/journal/search.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { setTimelineZoom, useTimelineZoom } from '../../state/selection/timeline-zoom.ts';
 import {
@@ -10,14 +11,13 @@ import {
   windowSpanOf,
   timelineWindow,
   windowAround,
-  type FocusInterval,
   type TimelineWindow,
 } from '../../state/selection/timeline-window.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useIsPast, useLiveModel, useModel } from '../../state/cluster/live.ts';
 
 /** Returns the interval around the latest slow or failed write, which stays in view until the next command. */
-function writeEpisode(world: World): FocusInterval | null {
+function writeEpisode(world: World): Interval | null {
   const { writes } = world.timeline;
   const write = latestProblemWrite(writes, slowWrites(writes));
   if (write === null || hasCommandSince(world, write)) return null;

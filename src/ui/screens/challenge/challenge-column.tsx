@@ -21,7 +21,9 @@ import { useProgress } from '../../state/library/progress.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { Hints } from './challenge-hints.tsx';
 import { Goals } from './challenge-goals.tsx';
-import { Rules } from './challenge-rules.tsx';
+import { ruleIdOf } from '../../../sim/broken-rules.ts';
+import { act } from '../../actions/tools.ts';
+import { useSceneText } from '../../state/lesson/use-scene-text.ts';
 import { ChallengeWin } from './challenge-win.tsx';
 import { HandInLink } from './hand-in-link.tsx';
 
@@ -134,4 +136,31 @@ function SolvedBefore({ id }: { id: string }) {
   const isUntouched = useAttempt(({ attempt }) => attempt?.actions === 0);
   if (!wasSolved || !isUntouched) return null;
   return <p className="lesson-rule">{t('You solved this before. This is a new attempt.')}</p>;
+}
+
+/** Lists the protocol rules that a challenge offers. The user may break one of them, and `off` is its id. */
+function Rules({ challenge, off }: { challenge: Challenge; off: string | null }) {
+  const session = useSession();
+  const textOf = useSceneText();
+  if (challenge.rules.length === 0) return null;
+  const choose = async (id: string | null) => {
+    if (off !== null) await act(session, { type: 'mutate', rule: off, on: false });
+    if (id !== null && id !== off) await act(session, { type: 'mutate', rule: id, on: true });
+  };
+  return (
+    <fieldset className="break-rules">
+      <legend>{t('You may break one rule. Which?')}</legend>
+      {challenge.rules.map(({ rule, text }) => {
+        const id = ruleIdOf(rule);
+        const isOff = id !== null && id === off;
+        return (
+          <label key={rule} data-off={isOff || undefined}>
+            <input type="checkbox" checked={isOff} onChange={() => void choose(id)} />
+            <span>{isOff ? <s>{textOf(text)}</s> : textOf(text)}</span>
+            {isOff && <b>{t('off (context: a rule)')}</b>}
+          </label>
+        );
+      })}
+    </fieldset>
+  );
 }

@@ -17,7 +17,8 @@ import { useHintsRead } from './challenge-hints.tsx';
 import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { HandInLink } from './hand-in-link.tsx';
-import { NextButton } from './next-button.tsx';
+import type { NavLink } from '../../actions/lesson/exit-links.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { nextLink } from './next-challenge.ts';
 import { WinningMoment } from './winning-moment.tsx';
 
@@ -95,3 +96,10 @@ function NextTask(): ReactNode {
     </>
   );
 }
+
+/** The primary button that leads to the next item after a challenge is solved. */
+const NextButton = ({ words, go }: NavLink): ReactNode => (
+  <BigButton isPrimary hasArrow onClick={go}>
+    {words}
+  </BigButton>
+);

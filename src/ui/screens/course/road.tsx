@@ -1,20 +1,24 @@
 // Renders the road (the course map): its chapters in two rows, followed by links for operators and teachers.
 
-import { useLayoutEffect, useRef } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { CHAPTERS, ROAD } from '../../../lessons/road.ts';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, useNavigation, useRoute } from '../../navigation/navigate.ts';
-import { offersTeaching } from '../../navigation/page-meta.ts';
+import { offersTeaching, carriedLessons } from '../../navigation/page-meta.ts';
 import { DRILLS } from './items.ts';
 import { nextOnRoad } from './item-progress.ts';
 import { RoadChapter } from './road-chapter.tsx';
 import { RoadFrame } from './road-frame.tsx';
 import { RoadHead } from './road-head.tsx';
-import { TeachersLessons } from './teachers-lessons.tsx';
+import { readSceneLink } from '../../../scenes/scene-link.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { Button } from '../../components/button.tsx';
 import { useAchievements } from './use-achievements.ts';
-import { YourAssignments } from './your-assignments.tsx';
+import { inLanguage } from '../../../language/authored.ts';
+import { Ticked } from '../../components/ticked.tsx';
+import { assignments } from '../../state/library/joined-assignments.ts';
 
 /** Must match the columns in road.css. The two links take the last cell of the second row. */
 const COLUMNS = 4;
@@ -107,3 +111,54 @@ const AudienceLink = ({ screen, icon, title, about }: AudienceLinkProps) => (
     <Icon name="right" />
   </button>
 );
+
+/** Lists the lessons that a teacher has packaged into this file, above the course map. */
+function TeachersLessons(): ReactNode {
+  const [lessons] = useState(() =>
+    carriedLessons().map((source) => ({ source, read: readSceneLink(source) })),
+  );
+  if (lessons.length === 0) return null;
+  return (
+    <section className="road-assignments" aria-label={t('From your teacher')}>
+      <h2>{t('From your teacher')}</h2>
+      {lessons.map(({ source, read }) => (
+        <Button
+          key={source}
+          icon={read.ok && read.scene.challenge !== null ? 'target' : 'book'}
+          onClick={() => navigate({ screen: 'scene', source })}
+        >
+          <span className="ellipsis">
+            {read.ok ? sceneTitle(read.scene) : t('A damaged lesson')}
+          </span>
+        </Button>
+      ))}
+    </section>
+  );
+}
+
+/** Lists the assignments that the user has joined, above the course map. */
+function YourAssignments() {
+  const [problem, setProblem] = useState('');
+  const stored = assignments.use(({ entries }) => entries);
+  if (stored.length === 0) return null;
+  const open = async (body: string): Promise<void> => {
+    const result = (await import('../homework/homework-store.ts')).loadHomework(body);
+    if (result.ok) navigate({ screen: 'assignment', body });
+    else setProblem(result.reason);
+  };
+  return (
+    <section className="road-assignments" aria-label={t('Your assignments')}>
+      <h2>{t('Your assignments')}</h2>
+      {stored.map(({ key, value: { title, body } }) => (
+        <Button key={key} icon="inbox" onClick={() => void open(body)}>
+          <span className="ellipsis">{inLanguage(title)}</span>
+        </Button>
+      ))}
+      {problem !== '' && (
+        <p role="status">
+          <Ticked>{problem}</Ticked>
+        </p>
+      )}
+    </section>
+  );
+}

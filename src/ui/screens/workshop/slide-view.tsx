@@ -3,13 +3,14 @@
 import type { ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
-import { minutesOfTasks } from '../../../lessons/schedule.ts';
+import { minutesOfTasks, type Slot } from '../../../lessons/schedule.ts';
 import { ReviewSlideView } from '../review/review-slide-view.tsx';
 import { CountdownView } from './countdown-view.tsx';
-import { SlideFrame, Statement } from '../present/slide-frame.tsx';
+import { SlideFrame, Statement, ShrinkToFit } from '../present/slide-frame.tsx';
 import { IntroSlide, PrimerSlide } from './intro-slides.tsx';
 import { slideName, type Slide } from './slides.ts';
-import { SummarySlide } from './summary-slide.tsx';
+import { isBrief, summarizeMeeting } from '../../../lessons/plan-summary.ts';
+import { Sketch } from '../course/sketches.tsx';
 import { TaskSlide } from './task-slide.tsx';
 import { WelcomeSlide } from './welcome-slide.tsx';
 
@@ -55,4 +56,34 @@ export function SlideView({ slide, assignment }: Props): ReactNode {
         </SlideFrame>
       );
   }
+}
+
+/** A workshop plan's last slide, which lists the chapters covered and what each one taught. */
+function SummarySlide({ schedule }: { readonly schedule: readonly Slot[] }): ReactNode {
+  const chapters = summarizeMeeting(schedule);
+  return (
+    <SlideFrame title={t('What we saw today')}>
+      <ShrinkToFit>
+        <div
+          className="slide-summary"
+          data-chapters={chapters.length}
+          data-brief={isBrief(chapters.length) || undefined}
+        >
+          {chapters.map(({ chapter, points }) => (
+            <section key={chapter.id}>
+              <header>
+                <Sketch chapter={chapter.id} />
+                <h2>{chapter.title()}</h2>
+              </header>
+              <ul>
+                {points.map((point) => (
+                  <li key={point}>{point}</li>
+                ))}
+              </ul>
+            </section>
+          ))}
+        </div>
+      </ShrinkToFit>
+    </SlideFrame>
+  );
 }

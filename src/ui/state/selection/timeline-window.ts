@@ -1,5 +1,6 @@
 // Pure functions that compute which time range the timeline shows.
 
+import type { Interval } from '../../../projections/topics/journal/search.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 
 export interface TimelineWindow {
@@ -7,12 +8,6 @@ export interface TimelineWindow {
   readonly to: Micros;
   /** Time is compressed from this instant on, so that an earlier interval and the present are both in view. */
   readonly squeezedFrom?: Micros;
-}
-
-/** An interval that the timeline keeps in view, such as a slow write and its cause. */
-export interface FocusInterval {
-  readonly from: Micros;
-  readonly to: Micros;
 }
 
 /** The rightmost position of the present on the timeline, as a fraction of its width. */
@@ -51,7 +46,7 @@ export interface Framing {
 
 /** Returns a time range that keeps the focus interval in place, no matter how much time passes. */
 export function focusWindow(
-  focus: FocusInterval,
+  focus: Interval,
   now: Micros,
   { chosen, phone }: Framing,
 ): TimelineWindow {

@@ -4,7 +4,7 @@ import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { entityAt } from '../../actions/entity-element.ts';
 import { StoreCard, type StoreCardStyle } from '../../drawing/store-card.tsx';
-import { useLive, type Live } from '../../state/cluster/live.ts';
+import { useLive, useModel, type Live } from '../../state/cluster/live.ts';
 import { useSplitPreview } from '../../state/selection/preview-store.ts';
 import { useDetached, type Detached } from '../../state/selection/detached.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
@@ -22,10 +22,11 @@ import { TagLayer } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
 import { useClick } from './use-click.ts';
-import { useCosts } from './use-costs.ts';
+import { usePreviewedLoss } from '../controls/previewed-loss.ts';
+import type { Costs } from './costs.ts';
+import { useTools, toolsNow, withTools } from './use-tools.ts';
 import { pointIn, useDragAndDrop } from './use-drag-and-drop.ts';
 import { extrasNow, useExtras } from './use-extras.ts';
-import { toolsNow, useTools, withTools } from './use-tools.ts';
 import type { TrafficParts } from './use-traffic.ts';
 import { useGlide, type GlideFrame } from './use-glide.ts';
 
@@ -174,4 +175,17 @@ function TransitionCards({ layout: { boxes }, glide, part: progress }: GlideFram
     ...glide.leaving.map((card) => ghost(idOf.card(card), card.status, 1 - progress ** 2)),
     ...glide.elected.map((region) => ghost(idOf.leader(region), 'handover', 0.7 * (1 - progress))),
   ];
+}
+
+const NO_COSTS: Costs = { stores: {}, regions: {} };
+
+/** Returns what would be disrupted by using the active tool or the hovered action on each store. */
+function useCosts(): Costs {
+  const tools = useTools();
+  const hovered = usePreviewedLoss();
+  const tool = useViewer((viewer) => viewer.tool) ?? hovered?.tool ?? null;
+  return useModel(
+    (world) => tools?.costsOf(world, tool, hovered?.store ?? null) ?? NO_COSTS,
+    [tools, tool, hovered],
+  );
 }

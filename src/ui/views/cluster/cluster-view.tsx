@@ -3,17 +3,26 @@
 import { useMemo, type ReactNode } from 'react';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
-import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useInScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { usePinned, useManyRegions } from '../../state/view/use-view.ts';
 import { useRegionShown } from '../../state/view/regions-shown.ts';
 import { BankFooter } from './bank-footer.tsx';
 import { BankHeader } from './bank-header.tsx';
-import { ClusterHeader } from './cluster-header.tsx';
+import { t } from '../../../language/translate.ts';
+import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { unfocusAction } from '../../actions/table/picture-actions.ts';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import { useModel } from '../../state/cluster/live.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { ActionButton } from '../controls/action-button.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
 import { RegionHeader } from './region-header.tsx';
 import { useLessonOptions } from './use-lesson-options.ts';
-import { TopicHeader } from './topic-header.tsx';
+import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { useTopicOptions } from './use-topic-options.ts';
 import type { PictureOptions } from './picture-options.ts';
 import { useTraffic } from './use-traffic.ts';
@@ -65,5 +74,52 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
       <ClusterPicture width={width} height={height - footerHeight} {...options} />
       {isBank && <BankFooter keys={pinned} height={footerHeight} />}
     </>
+  );
+}
+
+/** Shows the heading for a lesson topic's picture and, if the step has draggable handles, a summary of the result. */
+function TopicHeader({ topic }: { readonly topic: PictureTopic }): ReactNode {
+  const heading = useModel((world) => topic.heading?.(world), [topic]);
+  const verdict = useModel((world) => topic.verdict?.(world), [topic]);
+  const refused = useScene((state) => state.refused);
+  const { phone } = useScreenKind();
+  const hasHandles = useScene(tryShown) !== null;
+  // On a phone, omit the heading to leave more height for the picture.
+  return (
+    <>
+      {!phone && <PictureHead {...heading} />}
+      {hasHandles && <PictureVerdict verdict={refused ?? verdict ?? ''} />}
+    </>
+  );
+}
+
+const countRegions = (world: World): number => mapRegions(world).length;
+
+interface Props {
+  readonly phone: boolean;
+  readonly isInCorner: boolean;
+  readonly hasTraffic: boolean;
+}
+
+/** The title above the whole-cluster picture. */
+function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNode {
+  const count = useModel(countRegions);
+  const focus = useViewer((viewer) => viewer.region);
+  const unfocus = focus === null ? null : unfocusAction(focus);
+  // On a phone, drop the title during a lesson or under traffic, to make room for the picture.
+  if ((useInScene() || hasTraffic) && phone && unfocus === null) return null;
+  return (
+    <PictureHead
+      isInCorner={isInCorner}
+      title={
+        <span className={hasTraffic ? 'above-traffic' : undefined}>
+          {t('{count, plural, one {# Region} other {# Regions}}', { count })}
+        </span>
+      }
+    >
+      {unfocus === null ? undefined : (
+        <ActionButton look="plain small" hint={unfocus.title} action={unfocus} />
+      )}
+    </PictureHead>
   );
 }

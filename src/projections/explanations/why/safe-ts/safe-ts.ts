@@ -15,8 +15,11 @@ import {
   isOf,
   last,
   latest,
+  type Query,
+  type Limit,
+  type ReplicaRef,
+  type Interval,
 } from '../../../topics/journal/search.ts';
-import type { Query, Limit, ReplicaRef, Interval } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
 import { callSent, type SendRecord } from '../../../topics/journal/calls.ts';
 import { blameAmong } from '../blame/blame.ts';

@@ -17,8 +17,9 @@ import {
   outcomesAt,
   regionLogsOf,
   lostWriteIn,
+  type EntryOutcome,
+  type RegionLogs,
 } from './entry-outcome.ts';
-import type { EntryOutcome, RegionLogs } from './entry-outcome.ts';
 import { logColumnsOf, type LogsColumn } from './logs-columns.ts';
 import { forecastsOf, type VoteForecast } from './next-winners.ts';
 import { isSameEntry, isWrite, logsOf, type ReplicaLog } from './replica-logs.ts';
