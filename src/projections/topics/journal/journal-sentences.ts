@@ -39,8 +39,8 @@ export function templateOf(kind: JournalKind): string {
   return entry(['', '', '', '', '']).message.replace(/\{\w+\}/g, '{}');
 }
 
-function patternOf(kind: JournalKind): RegExp {
-  const pieces = templateOf(kind).split('{}');
+function patternOf(kind: JournalKind, template: string): RegExp {
+  const pieces = template.split('{}');
   const escaped = pieces.map((piece) => piece.replace(/[.()]/g, '\\$&'));
   return new RegExp(`^${escaped.join(FREE_TEXT.has(kind) ? '(.*?)' : NAMES)}$`, 's');
 }
@@ -51,8 +51,9 @@ let patterns: readonly (readonly [JournalKind, RegExp])[] | undefined;
 export function readJournalSentence(sentence: string): JournalFact | null {
   // Try the longest text first, because a shorter one may also match: “S{} is already {}.” is the start of several.
   patterns ??= (Object.keys(JOURNAL_SENTENCES) as JournalKind[])
-    .toSorted((a, b) => templateOf(b).length - templateOf(a).length)
-    .map((kind) => [kind, patternOf(kind)]);
+    .map((kind) => ({ kind, template: templateOf(kind) }))
+    .toSorted((a, b) => b.template.length - a.template.length)
+    .map(({ kind, template }) => [kind, patternOf(kind, template)]);
   for (const [kind, pattern] of patterns) {
     const found = pattern.exec(sentence);
     if (found !== null) return { kind, values: found.slice(1) };
