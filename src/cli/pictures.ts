@@ -7,7 +7,8 @@ import { serveFolder } from '../package/server.ts';
 import { ExitError, usageError } from './exit-error.ts';
 import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { launchChromium, makeFilm } from './film.ts';
-import { SCREENSHOT_SCRIPTS, type ScreenshotScript } from './screenshot-scripts.ts';
+import { SCREENSHOT_SCRIPTS } from './screenshots/scripts.ts';
+import type { ScreenshotScript } from './screenshots/setups.ts';
 import { say } from './program.ts';
 
 const ANIMATION = 'four-acts';

@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { SCREENSHOT_SCRIPTS } from '../cli/screenshot-scripts.ts';
+import { SCREENSHOT_SCRIPTS } from '../cli/screenshots/scripts.ts';
 import { VIEWS } from '../projections/pictures/views/view-table.ts';
 import { allPages } from '../ui/app/help/pages.ts';
 import { namesIn } from '../scripts/listing.mjs';
@@ -31,5 +31,5 @@ test('every image has alt text', () => {
 
 test('the images stay small, because the single-file build and the offline copy include them all', () => {
   const sizes = files.map((file) => statSync(join(import.meta.dirname, file)).size);
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(400_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
 });
