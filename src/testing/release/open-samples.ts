@@ -74,6 +74,8 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   'loom-work/2': (text, samples) => marks(assignmentIn(samples['revised-assignment.yaml']), text),
   '#w=': (text, samples) => marks(assignmentIn(samples['assignment.yaml']), text),
   'plan-work.json': openPlanWork,
+  'puzzle-work.json': (text, samples) =>
+    marks(assignmentIn(samples['puzzle-assignment.yaml']), text),
   'traffic-databases.json': (text, samples) => openTraffic(text, editionOf(samples)),
   'checkpoint-databases.json': openCheckpoint,
   'script.txt': async (text) => ({

@@ -28,7 +28,7 @@ import { operationHistoryOf, operationHistoryText } from '../../sim/judges/opera
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { assignmentWith, linkOf, Players } from '../fixtures/class.ts';
 import { CUSTOM_EXPERIMENT } from '../fixtures/custom-experiment.ts';
-import { puzzleWith } from '../fixtures/custom-puzzle.ts';
+import { CUSTOM_PUZZLE, puzzleWith } from '../fixtures/custom-puzzle.ts';
 import { firstVisit } from '../harness/drivers/new-user.ts';
 import { CHALLENGE_LESSON, EXERCISE, FIGURE_LESSON, LESSON, SCRIPT } from './authored.ts';
 import { writeCheckpoint, writeDatabases, writeTraffic } from './stored-cluster.ts';
@@ -57,6 +57,19 @@ const RUN = [
   'wait 12s',
 ];
 
+/** Steps of the Transactions tab: a formula, several isolation modes, and a commit that is held while another client reads. */
+const STEPS = [
+  'try step read ann --mode pessimistic',
+  'try step write ann +10',
+  'try step commit --step',
+  'continue',
+  'c2: try step read ann --mode read-committed',
+  'continue',
+  'c2: try step commit',
+  'c2: try step read bob --mode lock-reads',
+  'wait 2s',
+];
+
 const SCHEDULE = 'r1(x) r2(x) w1(x) w2(x) c1 c2';
 
 const TASKS = [
@@ -70,6 +83,7 @@ export async function writeSamples(): Promise<Samples> {
   const files = {
     ...(await runSamples()),
     ...(await firstVisitSamples()),
+    'steps-recording.json': await stepsRecording(),
     ...lessonSamples(),
     ...experimentSamples(),
     ...(await challengeSamples()),
@@ -86,6 +100,7 @@ export async function writeSamples(): Promise<Samples> {
     }),
     'puzzle.yaml': writePuzzleText(puzzleWith()),
     'puzzle-link.txt': puzzleFragment(puzzleWith()),
+    ...(await puzzleHomeworkSamples()),
     'script.txt': SCRIPT,
     'busy-recording.json': accepted(await recordingOfScript(SCRIPT)).recording,
     'plan-work.json': await planWork(),
@@ -113,6 +128,12 @@ async function firstVisitSamples(): Promise<Samples> {
   const lab = await firstVisit(7);
   for (const line of ['try move 30 ann bob', 'wait 1s']) accepted(await lab.run(line));
   return { 'marked-recording.json': lab.export(), 'demo.txt': await writeDemo(lab) };
+}
+
+async function stepsRecording(): Promise<string> {
+  const lab = await firstVisit(7);
+  for (const line of STEPS) accepted(await lab.run(line));
+  return lab.export();
 }
 
 function lessonSamples(): Samples {
@@ -175,5 +196,15 @@ async function homeworkSamples(): Promise<Samples> {
     'revised-assignment.yaml': writeAssignmentText({ ...assignment, revision: 2 }),
     'revised-work.json': writeWork({ ...work, revision: 2 }),
     'scorm-state.txt': packSheet(doHomework(assignment, work, solved), Infinity),
+  };
+}
+
+async function puzzleHomeworkSamples(): Promise<Samples> {
+  const assignment = assignmentWith([{ puzzle: 'last-seat' }, { puzzle: CUSTOM_PUZZLE }]);
+  // Student 5 breaks both puzzles but fixes only the first, so that the sample has partial credit.
+  const { work } = await new Players(assignment).workOf(STUDENT, 5);
+  return {
+    'puzzle-assignment.yaml': writeAssignmentText(assignment),
+    'puzzle-work.json': writeWork(work),
   };
 }
