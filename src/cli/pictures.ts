@@ -1,6 +1,6 @@
 // `npm run pictures [-- NAME…]`: generates the manual's pictures and the README's animation. It needs a source checkout.
 
-import { copyFileSync, mkdirSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { builtPage } from '../package/built-page.ts';
 import { Demo } from '../package/demo.ts';
 import { serveFolder } from '../package/server.ts';
@@ -16,6 +16,8 @@ const NAMES = [...Object.keys(SCREENSHOT_SCRIPTS), ANIMATION];
 /** The folder for intermediate images, which Git ignores. */
 const DRAFTS = 'films';
 const MARGIN = 16;
+/** A README shows the animation at about this width, and every further pixel would only enlarge the package. */
+const ANIMATION_WIDTH = 960;
 
 /** Runs ffmpeg and returns its log. */
 function ffmpeg(...args: string[]): string {
@@ -69,5 +71,6 @@ export async function makePictures(args: string[]): Promise<void> {
   await takePictures(Object.entries(SCREENSHOT_SCRIPTS).filter(([name]) => names.includes(name)));
   if (!names.includes(ANIMATION)) return;
   await makeFilm([ANIMATION, '--gif', '--no-pictures']);
-  copyFileSync(`${DRAFTS}/${ANIMATION}.gif`, `public/${ANIMATION}.gif`);
+  const smaller = `scale=${ANIMATION_WIDTH}:-1:flags=area,${paletteFilter('max_colors=64')}`;
+  ffmpeg('-i', `${DRAFTS}/${ANIMATION}.gif`, '-vf', smaller, `public/${ANIMATION}.gif`);
 }
