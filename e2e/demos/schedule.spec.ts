@@ -6,15 +6,18 @@ import { expect, freshTest as test } from '../support/test.ts';
 
 const SERIAL = 'Same result as T1, then T2.';
 
-/** Records the headline of each frame in which a step is being dragged. */
+/** Records the headline of each frame in which a step is being dragged, and the length of each pause. */
 class DragRecorder extends Take {
   readonly dragged: string[] = [];
+  readonly pauses: number[] = [];
 
   override async frame({ loom }: Parameters<Take['frame']>[0]) {
     this.dragged.push(...(await loom.locator('main:has([data-dragged]) h1').allTextContents()));
   }
 
-  override async hold() {}
+  override async hold(_stage: unknown, ms: number) {
+    this.pauses.push(ms);
+  }
 }
 
 test('a demo drags a step, and gets the same run in both sizes', async ({
@@ -31,6 +34,8 @@ test('a demo drags a step, and gets the same run in both sizes', async ({
     if (size === '') await expect(demo.loom.getByText('Step 1 of 6')).toBeVisible();
     await demo.toTheEnd();
     await expect(demo.sentence).toContainText('T2 fails');
+    // The squares appear under a headline that the viewer has just read.
+    if (size === '') expect(take.pauses.at(-1)).toBe(Math.min(...take.pauses));
     await demo.click('Pessimistic');
     await demo.say('Locks alone do not help.');
     await expect(demo.sentence).toContainText('Lost update');

@@ -64,6 +64,7 @@ export class Demo {
   #isPointing = false;
   #hasHeadlines = false;
   #lastGist = '';
+  #lastRead = '';
 
   constructor(page: Page, address: string, pace: number, setup: Setup = {}) {
     this.page = page;
@@ -410,7 +411,10 @@ export class Demo {
     await this.#stage.remote('settle');
     const words = (await this.sentence.allInnerTexts()).join(' ').replaceAll(/\s+/g, ' ');
     this.#noteCaption(words);
-    await this.rest(secondsToRead(words));
+    // A schedule's last steps keep its headline or add to it, and the viewer need not read that part again.
+    const unread = words.startsWith(this.#lastRead) ? words.slice(this.#lastRead.length) : words;
+    this.#lastRead = words;
+    await this.rest(secondsToRead(unread));
   }
 
   async #openScene(): Promise<void> {
