@@ -146,6 +146,9 @@ async function checkEntryPoints(source: string, place: string): Promise<void> {
     writeFileSync(inFolder(place, 'short.loom'), 'wait 3s\nput ann 70\nwait 1s\n');
     assert.match(sh(`${loom} run short.loom`), /^hash +[\da-f]{16}$/m);
   });
+  await check(`a schedule, from ${source}`, () =>
+    assert.match(sh(`${loom} schedule lost-update`), /T2 fails, so nothing is lost/),
+  );
   await check(`an experiment, from ${source}`, () =>
     assert.match(sh(`${loom} experiment replicas --seeds 3 --jobs 2`), /Writes that succeed/),
   );
@@ -199,14 +202,24 @@ async function checkPlayground(): Promise<void> {
   });
 }
 
+/** Films the schedule from demos.md with the package installed in `place`. */
+async function checkScheduleFilm(source: string, place: string): Promise<void> {
+  await check(`a film of a schedule, from ${source}`, () => {
+    sh(`cd ${place} && npx loom film lost-update.film.mjs --pace 4`);
+    assert.match(read(`${place}/films/lost-update.vtt`), /T2 fails, so nothing is lost/);
+    assert(existsSync(inFolder(place, 'films/lost-update-pictures/00001.jpg')));
+  });
+}
+
 async function checkDemos(): Promise<void> {
   await runPage('demos.md');
   await check('the film is in the working directory', () => {
     assert.match(read('films/transfer.vtt'), /Both keys are locked/);
     assert(existsSync(inFolder('films/transfer-pictures/00001.jpg')));
   });
+  await checkScheduleFilm('the tarball', '.');
   sh(`npm install @playwright/test@${pinned.playwright} @types/node@${pinned['@types/node']}`);
-  await checkTypes('failover.spec.ts elect.spec.ts transfer.film.mjs', '--types node');
+  await checkTypes('failover.spec.ts elect.spec.ts *.film.mjs', '--types node');
   await check('a demo in an ES module project with @playwright/test', () =>
     sh('npm pkg set type=module && npx playwright test elect'),
   );
@@ -231,7 +244,7 @@ try {
   });
   const [{ size, unpackedSize, files }] = JSON.parse(packed.slice(packed.indexOf('[\n')));
   console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
-  // The README's animation accounts for a third of the size.
+  // The README's animation and the manual's pictures account for over a third of the size.
   await check('the tarball is small', () => assert(size < 10_000_000));
   sh('npm init --yes');
   if (isWholeMatrix) sh('npm install --prefix typescript-5 typescript@5.9.3');
@@ -266,10 +279,8 @@ try {
   if (isWholeMatrix) {
     await check('a git URL installs', installFromGit);
     await checkEntryPoints('a git URL', 'from-git');
-    await check('a film, from a git URL', () => {
-      sh('cd from-git && cp ../transfer.film.mjs . && npx loom film transfer.film.mjs');
-      assert.match(read('from-git/films/transfer.vtt'), /Both keys are locked/);
-    });
+    sh('cp lost-update.film.mjs from-git');
+    await checkScheduleFilm('a git URL', 'from-git');
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });
