@@ -13,7 +13,8 @@ export function stopwatch(micros: Micros): string {
   const millis = Math.round(Math.max(0, micros) / 1000);
   if (millis < 1000) return `${millis}${NBSP}ms`;
   const seconds = millis / 1000;
-  return `${seconds.toFixed(seconds < 10 ? 2 : 1)}${NBSP}s`;
+  const precise = seconds.toFixed(2);
+  return `${Number(precise) < 10 ? precise : seconds.toFixed(1)}${NBSP}s`;
 }
 
 /** Returns a hint such as `, use read` if a key was not found but exists in the other key space (raw or transactional). */
