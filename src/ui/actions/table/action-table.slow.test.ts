@@ -212,6 +212,14 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
   });
 });
 
+test('“Undo start over” is listed once after a start over', () => {
+  const live = open('the bank');
+  const state = { ...live.session.state(), cluster: { canUndo: true } };
+  const session = Object.assign(Object.create(live.session), { state: () => state });
+  const ids = generalActions({ ...live, session }).map(({ id }) => id);
+  expect(ids.filter((id) => id === 'undo-start-over')).toHaveLength(1);
+});
+
 test('with many Regions, the palette gets the one in focus and those that are named', () => {
   const live = open('seven stores and many Regions');
   const ids = mapRegions(live.source.world).map(({ id }) => id);

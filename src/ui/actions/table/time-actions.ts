@@ -17,7 +17,6 @@ import { canAskOdds, openOdds } from '../open-odds.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { isTimeRunning, toggleTime } from '../playground.ts';
 import { lookAtPrevious, runToNext, toggleKind, useRunUntil } from '../run-to-event.ts';
-import { undoStartOver } from '../report-and-save.ts';
 import { undoNewest } from '../undo.ts';
 import { placed, type Action, type ActionDef } from './action.ts';
 
@@ -175,11 +174,6 @@ function keyActions({ session, source }: Live): Action[] {
     keywords: ['speed'],
     run: () => session.setSpeed(stepped(session.state().speed, by)),
   });
-  const startOver: ActionDef = {
-    label: t('Undo start over'),
-    icon: 'undo',
-    run: () => void undoStartOver(session),
-  };
   return placed('own', 'time', {
     faster: speed(1, t('Let time run faster'), '+'),
     slower: speed(-1, t('Let time run slower'), '−'),
@@ -198,7 +192,6 @@ function keyActions({ session, source }: Live): Action[] {
       shortcut: 'Ctrl Z',
       run: (live) => void undoNewest(live),
     },
-    'undo-start-over': session.state().cluster?.canUndo === true ? startOver : null,
     'what-if': {
       label: t('What if…'),
       title: t('What if: change a command, and compare'),
