@@ -50,7 +50,7 @@ export function cellOf(
 ): ComponentProps<typeof StoreCard> & Record<`data-${string}`, unknown> {
   const { store, region, status, role, notes, parts, isFrozen, namesRegion } = props.card;
   const name = t('{store}, Region {region}', { store: longName(store), region });
-  const words = new Set(namesRegion ? notes : [role, ...notes]);
+  const words = namesRegion ? notes : [role, ...notes];
   return {
     look: status,
     className: 'replica-card',
