@@ -3,6 +3,7 @@
 import { must } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
 import { verbOf } from '../lab/commands/allowance.ts';
+import { allowWord } from '../projections/topics/wording/advice.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { ChallengeAttempt } from '../scenes/attempt.ts';
 import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
@@ -134,7 +135,7 @@ function kindOf(command: Command): string {
     const { request } = command;
     return 'name' in request ? `${request.type} ${request.name}` : request.type;
   }
-  const verb = verbOf(command);
+  const verb = allowWord(verbOf(command));
   const target = 'node' in command ? parseNodeId(command.node ?? '')?.kind : undefined;
   return target === undefined || target === 'store' ? verb : `${verb} ${target}`;
 }

@@ -63,6 +63,17 @@ test('the referee rejects commands that are not allowed, and counts the others',
   );
 });
 
+test.each([
+  ['heal', 'heal', true],
+  ['partition', 'partition s1|s2,s3', true],
+  ['cut', 'isolate s1', true],
+  ['heal', 'cut s1 s2', false],
+])('a challenge that allows %s takes “%s”: %s', async (verb, line, isTaken) => {
+  const challenge = { ...SOURCE.challenge!, allow: ['put', verb] };
+  const { lab } = await playScene(sceneOf({ ...SOURCE, challenge }));
+  expect((await lab.run(line)).ok).toBe(isTaken);
+});
+
 test('the action budget rejects any action beyond its limit', async () => {
   const { lab, referee } = await playScene(sceneOf(SOURCE));
   const taken = [];

@@ -3,7 +3,7 @@
 
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { allowWord, type Permit } from '../../projections/topics/wording/advice.ts';
+import { allowsVerb, type Permit } from '../../projections/topics/wording/advice.ts';
 import type { Command } from '../../sim/command.ts';
 import { printCommand } from './print-command.ts';
 
@@ -20,11 +20,11 @@ export type AllowanceViolation =
   | { readonly kind: 'rule-not-offered' | 'second-rule' | 'no-actions-left' }
   | { readonly kind: 'verb-not-allowed'; readonly verb: string };
 
-/** The word that a challenge's `allow` list uses for this command. */
+/** The console verb that issues this command. */
 export function verbOf(command: Command): string {
   // Print the command as client c1, because other clients' lines start with a prefix such as `c2:` instead of the verb.
   const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
-  return allowWord(line.split(' ')[0] ?? '');
+  return line.split(' ')[0] ?? '';
 }
 
 /** Returns why the challenge always forbids this command, regardless of the attempt's state, or null if it does not. */
@@ -32,7 +32,7 @@ export function banOf({ allow, rules }: Permit, command: Command): AllowanceViol
   if (command.type === 'mutate')
     return rules.includes(command.rule) ? null : { kind: 'rule-not-offered' };
   const verb = verbOf(command);
-  return allow.includes(verb) ? null : { kind: 'verb-not-allowed', verb };
+  return allowsVerb(allow, verb) ? null : { kind: 'verb-not-allowed', verb };
 }
 
 export function allowanceViolation(

@@ -17,8 +17,12 @@ const SHARED_PERMISSIONS: Readonly<Record<string, string>> = {
   resume: 'pause',
 };
 
-/** Returns the entry that a permit's `allow` list needs in order to allow this console verb. */
+/** Returns the word that stands for this console verb and its relatives in a permit's `allow` list. */
 export const allowWord = (verb: string): string => SHARED_PERMISSIONS[verb] ?? verb;
+
+/** Whether a list allows a console verb, by its own name or by the permission that it shares. */
+export const allowsVerb = (allow: Permit['allow'], verb: string): boolean =>
+  allow.includes(verb) || allow.includes(allowWord(verb));
 
 let limit: Permit | null = null;
 
@@ -39,8 +43,7 @@ export function advisingWithin<T>(permit: Permit | undefined, work: () => Promis
 export const adviceLimit = (): Permit | null => limit;
 
 export const mayAdvise = (verb: string): boolean =>
-  limit === null ||
-  (verb === 'mutate' ? limit.rules.length > 0 : limit.allow.includes(allowWord(verb)));
+  limit === null || (verb === 'mutate' ? limit.rules.length > 0 : allowsVerb(limit.allow, verb));
 
 /** Returns `words`, or null if the verb that they suggest is forbidden. `paragraph` skips nulls. */
 export const advice = (verb: string, words: string): string | null =>
