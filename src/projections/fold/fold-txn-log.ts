@@ -120,6 +120,8 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOfTyp
   'client/txn-buffered': log,
   'client/txn-locking': log,
   'client/txn-prewriting': log,
+  'client/commit-held': log,
+  'client/commit-continued': log,
   'client/txn-fell-back': log,
   'client/txn-committing': log,
   'client/txn-cleaning': log,

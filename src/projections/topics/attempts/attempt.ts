@@ -3,6 +3,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { StepKind, StepMark } from '../../../sim/mark.ts';
+import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 import type { ClientOutcome, TxnMode } from '../../../tikv/client/request.ts';
 import type { Range } from '../../../tikv/client/snapshot.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -15,10 +16,10 @@ export type LoggedOf<Type extends LoggedEvent['type']> = Extract<LoggedEvent, { 
 export interface AttemptStage {
   /**
    * What the client is doing. `meet` is a read that ran into a lock, `ask` is its status check on that lock's primary,
-   * and `request` is the part of a lock request before its `wait`. There is no `finish` stage, because no client waits
-   * for it.
+   * and `request` is the part of a lock request before its `wait`. `held` is a pause in a step-by-step commit. There is
+   * no `finish` stage, because no client waits for it.
    */
-  does: Exclude<StageKind, 'finish'> | 'begin' | 'meet' | 'ask' | 'request' | 'wait';
+  does: Exclude<StageKind, 'finish'> | 'begin' | 'meet' | 'ask' | 'request' | 'wait' | 'held';
   readonly from: Micros;
   to: Micros | null;
   readonly keys: readonly Bytes[];
@@ -27,6 +28,8 @@ export interface AttemptStage {
   /** The transaction whose lock blocks this stage. */
   readonly lockTs: number | null;
   readonly commitTs?: number;
+  /** The step at which a `held` commit is paused. */
+  readonly heldAt?: CommitStep;
   /** The primary's response to an `ask`. */
   answer: LoggedOf<'client/lock-settled'>['status'] | null;
   /** `late` is a commit that needs a later timestamp, and `silence` is an unanswered request. */

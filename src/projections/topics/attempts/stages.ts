@@ -45,6 +45,14 @@ export function startStage(attempt: TxnAttempt, at: Micros, request: ClientReque
   else if (request.type === 'rollback') begin(attempt, at, { does: 'rollback' });
 }
 
+/** Ends a commit's pause. Only a prewrite can be paused halfway, and no event announces its second half. */
+function endPause(attempt: TxnAttempt, at: Micros): void {
+  const keys = attempt.stages.findLast(({ does }) => does === 'prewrite')?.keys ?? [];
+  if (openStage(attempt)?.heldAt === 'between-locks')
+    begin(attempt, at, { does: 'prewrite', keys });
+  else closeStage(attempt, at);
+}
+
 /** Updates the attempt's stages for one of its client's events. */
 export function followStage(attempt: TxnAttempt, at: Micros, event: ClientEvent): void {
   const stage = openStage(attempt);
@@ -52,6 +60,9 @@ export function followStage(attempt: TxnAttempt, at: Micros, event: ClientEvent)
     begin(attempt, at, { does: 'lock', keys: event.keys });
   else if (event.type === 'client/txn-prewriting')
     begin(attempt, at, { does: event.path === '1pc' ? 'one-phase' : 'prewrite', keys: event.keys });
+  else if (event.type === 'client/commit-held')
+    begin(attempt, at, { does: 'held', heldAt: event.step });
+  else if (event.type === 'client/commit-continued') endPause(attempt, at);
   else if (event.type === 'client/txn-committing') {
     if (stage !== undefined) stage.trouble = stage.does === 'commit' ? 'late' : null;
     const { keys, commitTs } = event;

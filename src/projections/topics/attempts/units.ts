@@ -87,6 +87,19 @@ export function unitsOf(world: World): WorkUnit[] {
 export const openUnit = (units: readonly WorkUnit[], client: NodeId): WorkUnit | undefined =>
   units.findLast((unit) => unit.client === client && unit.status === 'open' && unit.name !== '');
 
+/**
+ * Returns the number of the last record that the unit is running at. Whatever begins after its commit sees all its writes,
+ * even while the answer is still on its way. A commit that the user takes step by step runs until it is answered.
+ */
+function runsUntil({ mode, attempts: [attempt], endN }: WorkUnit): number {
+  if (mode === 'none' || attempt === undefined) return endN;
+  if (attempt.stages.some(({ does }) => does === 'held')) return endN;
+  const commit = attempt.steps
+    .flatMap(({ parts }) => parts)
+    .find(({ type, lockTs }) => type === 'committed' && lockTs === attempt.startTs);
+  return Math.min(endN, commit?.n ?? Infinity);
+}
+
 /** Returns the latest group of transactions that overlap, directly or transitively, excluding standalone and historical reads. */
 export function newestOverlap(units: readonly WorkUnit[]): WorkUnit[] {
   let group: WorkUnit[] = [];
@@ -95,7 +108,7 @@ export function newestOverlap(units: readonly WorkUnit[]): WorkUnit[] {
     if (unit.name === '' || unit.attempts[0]?.mode.at !== undefined) continue;
     if (unit.n > endN) group = [];
     group.push(unit);
-    endN = Math.max(endN, unit.endN);
+    endN = Math.max(endN, runsUntil(unit));
   }
   return group;
 }

@@ -2,8 +2,10 @@
 // describes those steps.
 
 import { expect, test } from 'vitest';
-import { byHand, tableOf } from '../../../testing/harness/drivers/by-hand.ts';
+import { byHand, stepLines, tableOf } from '../../../testing/harness/drivers/by-hand.ts';
 import { RACE } from '../../pictures/figures/race/race-figure.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { newestOverlap, unitsOf } from './units.ts';
 
 const LOST_UPDATE = '1 read ann, 2 write ann +20, 2 commit, 1 write ann +10, 1 commit';
 const WRITE_SKEW = '1 read ann, 2 read bob, 1 write bob 0, 2 write ann 0, 1 commit, 2 commit';
@@ -78,4 +80,18 @@ test.each([
   );
   const verdict = RACE.verdict(facts).parts.map(({ text }) => text);
   expect([...RACE.text(facts, false), verdict.join('')].join('\n')).toMatch(words);
+});
+
+test.each([
+  ['an answer is on its way', ['commit', "wait until {txn('A').committed}"], ['B']],
+  ['the user holds the answer', stepLines('1 commit --step, continue, continue'), ['A', 'B']],
+])('a committed transaction overlaps a later one only if paused: %s', async (_, lines, names) => {
+  const lab = await byHand('1 write ann 5');
+  await runAll(lab, [...lines, 'c2: begin as B']);
+  const units = unitsOf(lab.world);
+  expect(lab.world.transactions.list.find(({ name }) => name === 'A')).toMatchObject({
+    committedAt: expect.any(Number),
+    endedAt: null,
+  });
+  expect(newestOverlap(units).map(({ name }) => name)).toEqual(names);
 });

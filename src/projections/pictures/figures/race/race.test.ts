@@ -177,3 +177,17 @@ test.each([
     expect(wordsOf(run, ask).verdict).toMatch(words);
   },
 );
+
+test.each([
+  ['', 'c1 begin prewrite held', false],
+  [', continue', 'c1 begin prewrite held prewrite held', false],
+  [', continue, continue', 'c1 begin prewrite held prewrite held commit held', true],
+  [', continue --all', 'c1 begin prewrite held prewrite commit', true],
+])('the time for which a commit is paused is no part of its work%s', async (more, stages, is) => {
+  const { world, conductor } = await byHand(`${PAUSED_COMMIT}${more}`);
+  const run = { world, records: [], now: conductor.now };
+  const ask = { region: 1, show: [], highlight: [], isUnscripted: true };
+  expect(wordsOf(run, ask).stages).toEqual([[stages]]);
+  expect(wordsOf(run, ask).text).toContain('Commit paused');
+  expect(RACE.facts(run, ask).rounds[0]?.attempts[0]?.isCommitted).toBe(is);
+});

@@ -154,9 +154,9 @@ function raceAttemptOf(
   const hasFailed = attempt.end === 'failed' || attempt.end === 'rolled-back';
   const error = txn?.conflict ? conflictOf(world, attempt) : null;
   const conflict = error && { key: error.key, cause: conflictCause(world, error) };
+  const lastWork = attempt.stages.findLast(({ does }) => does !== 'held');
   const isDecided =
-    ['commit', 'one-phase'].includes(attempt.stages.at(-1)?.does ?? '') &&
-    (txn?.committedAt ?? null) !== null;
+    ['commit', 'one-phase'].includes(lastWork?.does ?? '') && (txn?.committedAt ?? null) !== null;
   const stamps = (show.includes('timestamps') ? attempt.stages : []).flatMap((stage, i) => {
     const timestamp = stage.commitTs ?? (i === 0 ? attempt.startTs : null);
     const ts = timestamp === null ? null : ordinalOf(world.transactions, timestamp);

@@ -38,6 +38,7 @@ export function stageWords(
   const { does } = stage;
   const isPessimistic = attempt.mode.pessimistic === true;
   if (does === 'begin') return [t('Begin')];
+  if (does === 'held') return [t('Commit paused'), t('Paused')];
   if (does === 'meet') return [t('Read finds a lock'), t('Finds a lock'), t('Locked')];
   if (does === 'ask') return statusCheckWords(stage);
   if (does === 'wait') return waitWords(stage, round);

@@ -106,6 +106,7 @@ function lookOf(
   if (trouble === 'silence' || attempt.isWasted)
     return { hue: attempt.end === 'failed' || attempt.isWasted ? 'fault' : 'lock', look: 'dashed' };
   if (trouble !== null) return { hue: 'fault', look: 'soft' };
+  if (does === 'held') return { hue: 'ink', look: 'dashed' };
   if (does === 'wait') return { hue: 'lock', look: 'wash' };
   if (does === 'meet' || does === 'ask') return { hue: 'lock', look: 'soft' };
   if (does === 'commit' || does === 'one-phase')
