@@ -3,7 +3,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../state/format.ts';
-import type { StepPart } from '../../topics/attempts/attempt.ts';
+import type { StepPart, TxnStep } from '../../topics/attempts/attempt.ts';
 import { txnHistoryOf } from '../../topics/attempts/attempts.ts';
 import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { stageNames, txnStages } from '../../topics/transactions/stages.ts';
@@ -75,6 +75,12 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
         links: links('commit'),
       };
     case 'unlocked':
+      if (isStatusCheck(step, part))
+        return {
+          label: t('Ask {key}', { key: keys }),
+          note: t('{holder}’s lock has expired', { holder }),
+          links: links('unlock'),
+        };
       return {
         label: isOwnLock
           ? t('Unlock {keys}', { keys })
@@ -102,7 +108,7 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
       };
     }
     case 'asked': {
-      // If the status check rolled back an expired primary, the rollback has its own row. Show only the response here.
+      // If the status check rolled back an expired primary, the question has its own row. Show only the response here.
       const hasRolledBack = step.parts.some(
         ({ type, key, n }) => type === 'unlocked' && key === part.key && n < part.n,
       );
@@ -128,6 +134,15 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
         circle: part.circle.map(({ txn, key }) => ({ startTs: txn, key })),
       };
   }
+}
+
+/** Whether a lock was removed by the question about its transaction, which rolls back a primary that has expired. */
+function isStatusCheck({ parts }: TxnStep, { key, lockTs, n }: StepPart): boolean {
+  const earlier = parts.filter((part) => part.lockTs === lockTs && part.n < n);
+  return (
+    earlier.some((part) => part.type === 'met' && part.primary === key) &&
+    !earlier.some((part) => part.type === 'asked' && part.status === 'rolled-back')
+  );
 }
 
 function answerWords(

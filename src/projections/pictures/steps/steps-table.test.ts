@@ -117,3 +117,12 @@ test('a held commit still plans the lock that a stale Region cache sent to the w
   const lab = await byHand('1 write ann 1, 1 write bob 2, 1 commit --step, continue');
   expect(stepsTextOf(lab)).toContain('A: Lock ann (prewrite)\nA: Lock bob (not sent yet)');
 });
+
+test('a reader asks an expired primary before it gets the answer that the lock is rolled back', async () => {
+  const lab = await byHand(
+    '1 write ann 5, 1 write bob 6, 1 commit --step, continue, continue, kill c1, wait 25s, 2 read bob',
+  );
+  expect(stepsTextOf(lab)).toMatch(
+    /Ask ann.*A’s lock has expired.*\n.*Answer from ann.*rolled back[^]*Roll back bob for A/,
+  );
+});
