@@ -50,3 +50,17 @@ test('a move that the user requests from PD is credited to the user, with the Re
     'You moved the leader of “all keys” from S1 to S2, and with it 5 requests a second.',
   ]);
 });
+
+test('a move that follows one of PD’s is not claimed to have been needed', async () => {
+  const { world } = await labAfter(READS, ['transfer-leader r1 s2']);
+  const credits = moveCredits(world, 0, Infinity);
+  const wordsWithPd = (offset: number): string => {
+    const carried = credits.carried.flatMap((move) => [
+      move,
+      { ...move, by: 'pd' as const, at: move.at + offset },
+    ]);
+    return creditSentences({ ...credits, carried }).join(' ');
+  };
+  expect(wordsWithPd(-1)).toContain('PD moved first, and that may have been enough');
+  expect(wordsWithPd(1)).not.toContain('enough');
+});

@@ -64,7 +64,9 @@ function withMove(inEffect: readonly MoveMark[], move: MoveMark): readonly MoveM
 const rangeOf = ({ region }: MoveMark): string => rangeName(mapped(region));
 
 export function creditSentences({ carried, idle, splits }: MoveCredits): string[] {
-  const movers = [...new Set(carried.map(({ by }) => by))];
+  const movers = [...new Set(carried.toSorted((a, b) => a.at - b.at).map(({ by }) => by))];
+  // Only a run without the user's move could show that it was needed, and Loom has not made one.
+  const isAfterPd = movers[0] === 'pd' && movers.includes('user');
   return [
     ...splits.map(({ before, key }) =>
       t('The split of “{range}” at {key} let its parts move separately.', {
@@ -76,6 +78,7 @@ export function creditSentences({ carried, idle, splits }: MoveCredits): string[
       const moves = carried.filter((move) => move.by === by);
       return moves.length > MAX_NAMED ? countedWords(by, moves) : moves.map(carriedWords);
     }),
+    ...(isAfterPd ? [t('PD moved first, and that may have been enough by itself.')] : []),
     ...idle.map((move) =>
       t('Your move of “{range}” changed little, because that Region was nearly idle.', {
         range: rangeOf(move),
