@@ -31,7 +31,7 @@ export const clientMap = defineScene({
       expect: ["client('c1').cached.length == 0"],
       highlight: ['client:c1'],
       title: 'Which leader has ann?',
-      say: 'At PD’s request, the two have different leaders. The client c1 is new, so [its map](client:c1) of the Regions is blank. It knows only PD’s address.',
+      say: 'At PD’s request, the two Regions have different leaders. The client c1 is new, so [its map](client:c1) of the Regions is blank. It knows only PD’s address.',
     },
     {
       id: 'lookup',

@@ -105,7 +105,7 @@ export const oneMap = defineScene({
       expect: ["client('c1').last.pairs.length == 4"],
       highlight: ['mark:seek', 'key:gus'],
       title: 'You get gus.',
-      say: 'The jump to [gus](key:gus) is called [Seek](mark:seek). Each Next then moves one key on.',
+      say: 'From fay, a scan jumps to [gus](key:gus). That jump is called [Seek](mark:seek). Each Next then moves one key on.',
     },
     {
       id: 'stores',

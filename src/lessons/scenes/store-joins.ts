@@ -96,7 +96,7 @@ export const storeJoins = defineScene({
       expect: ["last('raft/snapshot-sent').node == $sender"],
       highlight: ['store:s4', 'store:{{$sender}}', 'region:r{{$moved}}'],
       title: 'The Region’s leader does.',
-      say: '[{{$sender}}](store:{{$sender}}) sends [S4](store:s4) a snapshot: a copy of all the Region’s data. Writes go on meanwhile, and S4 gets those from the log.',
+      say: '[{{$sender}}](store:{{$sender}}) leads Region {{$moved}}, so it is the one to send [S4](store:s4) a snapshot: a copy of all that Region’s data. Writes go on meanwhile, and S4 gets those from the log.',
     },
     {
       id: 'changed',

@@ -101,7 +101,7 @@ export const txnSameKey = defineScene({
       picture: 'race',
       highlight: ['mark:refused'],
       title: 'A conflict costs time.',
-      say: 'This is the same run, with time going to the right. The client c2 did its work twice, because its [first attempt](mark:refused) overlapped c1’s deposit.',
+      say: 'Here are the same deposits by client, with time going to the right. If c2 starts too soon after c1, its [first attempt](mark:refused) fails, and it does its work twice.',
       try: {
         say: 'Drag c2’s start to the right, until it gets through at its first attempt.',
         from: 'accounts',

@@ -51,7 +51,7 @@ export const versionsSeek = defineScene({
       until: "txn('audit').waits == 'transfer' && client('c1').open.length == 0",
       highlight: ['lock:ann'],
       title: 'Locks make the audit wait.',
-      say: 'Now both lock each key before they read it. Locking early is called pessimistic. A second transfer is under way, so the audit waits at [its lock](lock:ann).',
+      say: 'Now both lock each key before they read it. Locking early is called pessimistic. A second transfer is under way, and the audit waits for [the transfer’s lock](lock:ann).',
     },
     {
       id: 'freed',
@@ -116,7 +116,7 @@ export const versionsSeek = defineScene({
       expect: ["versions('ann').at(2).value == '70'", '$asked < $newer'],
       highlight: ['key:ann'],
       title: 'On disk, each version is a row.',
-      say: 'The rows of [ann](key:ann) are sorted newest first. “No change” marks where the second audit held its locks.',
+      say: 'The rows of [ann](key:ann) are sorted newest first. The second audit locked both keys without changing them. That left the rows “was locked”, which hold no value, so reads skip them.',
     },
     {
       id: 'seek',
@@ -149,7 +149,7 @@ export const versionsSeek = defineScene({
       expect: ['$asked == 10'],
       highlight: ['mark:seek', 'mark:found', 'mark:bars'],
       title: '70. One Seek finds it.',
-      say: 'The read [seeks ann @{{$asked}}](mark:seek): it jumps to where that row would be, and takes [the next one](mark:found). Drag “Read at” along the [timestamps](mark:bars). Any two balances on its line add up to 200.',
+      say: 'A read at {{$asked}} [seeks ann @{{$asked}}](mark:seek): it jumps to where that row would be, and takes [the next one](mark:found). Drag “Read at” along the [timestamps](mark:bars). Any two balances on its line add up to 200.',
     },
   ],
 });

@@ -85,6 +85,9 @@ const Heading = ({ text }: { readonly text: string }): ReactNode => (
   </h2>
 );
 
+/** Says which run a step's text is about, once the reader has dragged the figure to a different one. */
+const BeforeTry = (): ReactNode => <p className="lesson-asked">{t('Before your change:')}</p>;
+
 function StepText(state: SceneState) {
   // `steps` are the completed steps. `touched` means that the user has acted outside the script.
   const { scene, steps, phase, asking, failure, touched, world } = state;
@@ -102,6 +105,7 @@ function StepText(state: SceneState) {
     return <Answer state={state} ask={scriptStep.ask} />;
   return (
     <>
+      {state.moves.length > 0 && <BeforeTry />}
       {step?.texts.title && <Heading text={stepWords(scene, step).title ?? ''} />}
       <p className="lesson-say">
         <MarkedText text={scriptStep?.say ?? ''} bound={step?.bound ?? {}} />
@@ -214,7 +218,11 @@ function Answer({ state, ask }: { readonly state: SceneState; readonly ask: Scen
   const offer = chosenOption ?? ask.options.find(({ world }) => world !== null);
   return (
     <>
-      <p className="lesson-asked">{render(ask.question)}</p>
+      {state.moves.length > 0 ? (
+        <BeforeTry />
+      ) : (
+        <p className="lesson-asked">{render(ask.question)}</p>
+      )}
       <Heading text={needsRightPrefix ? t('Right. {title}', { title }) : title} />
       {!isRight && picked !== undefined && (
         <p className="lesson-asked">

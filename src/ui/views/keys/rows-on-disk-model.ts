@@ -93,7 +93,7 @@ function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
         : row(
             'marker',
             write.commitTs,
-            write.writeType === rollback ? t('rollback') : t('no change'),
+            write.writeType === rollback ? t('rollback') : t('was locked'),
           ),
     ),
     ...collected.map((removed) => ({ ...version(removed.commitTs, removed.value), removed: true })),
