@@ -65,26 +65,51 @@ interface BadOrder {
 }
 
 /** The reason why a student's fix is rejected. */
-type FixFlaw =
+export type FixFlaw =
   | { readonly type: 'not-allowed' | 'other-work' }
   | ({ readonly type: 'order' } & BadOrder);
 
-/** Returns why a fix fails, or null. Tries `suspects` first, since an order that broke one fix often breaks others. */
+interface SearchOptions extends JudgeOptions {
+  /** Receives each order's result as it arrives. If it is set, every order runs, even after a bad one has been found. */
+  readonly onResult?: (order: string, result: OrderResult) => void;
+}
+
+interface FlawOptions extends SearchOptions {
+  /** The orders to try first, since an order that broke one fix often breaks others. */
+  readonly suspects?: readonly string[];
+  /** Called if the fix changes what the programs do, even if that is not the first flaw. */
+  readonly onOtherWork?: () => void;
+}
+
+/** Returns why a fix fails, or null. Both grading and the puzzle's screen decide by this. */
 export async function findFlaw(
   puzzle: Puzzle,
   fix: PuzzleFix,
-  { suspects = [], ...options }: JudgeOptions & { readonly suspects?: readonly string[] } = {},
+  { suspects = [], onOtherWork, ...options }: FlawOptions = {},
 ): Promise<FixFlaw | null> {
   if (!isAllowed(puzzle, fix)) return { type: 'not-allowed' };
   const plan = planOfPuzzle(puzzle, fix);
-  const goals = goalsOf(puzzle);
-  for (const suspect of suspects) {
-    const bad = await findOrder(plan, [suspect], goals, options);
-    if (bad !== null) return { type: 'order', ...bad };
+  const inOrders = async (orders: readonly string[]): Promise<FixFlaw | null> => {
+    const bad = await findOrder(plan, orders, goalsOf(puzzle), options);
+    return bad && { type: 'order', ...bad };
+  };
+  const inWork = async (): Promise<FixFlaw | null> => {
+    if (await keepsWork(puzzle, fix, options)) return null;
+    onOtherWork?.();
+    return { type: 'other-work' };
+  };
+  const checks = [
+    ...suspects.map((suspect) => () => inOrders([suspect])),
+    inWork,
+    () => inOrders(listOrders(plan.schedule).orders.filter((order) => !suspects.includes(order))),
+  ];
+  let first: FixFlaw | null = null;
+  for (const check of checks) {
+    const flaw = await check();
+    first ??= flaw;
+    if (options.signal?.aborted || (first !== null && options.onResult === undefined)) break;
   }
-  if (!(await keepsWork(puzzle, fix, options))) return { type: 'other-work' };
-  const bad = await findOrder(plan, listOrders(plan.schedule).orders, goals, options);
-  return bad && { type: 'order', ...bad };
+  return first;
 }
 
 /** Returns the first interleaving that causes one of these bad outcomes. The result does not depend on thread timing. */
@@ -92,7 +117,7 @@ async function findOrder(
   plan: RunPlan,
   orders: readonly string[],
   hazards: readonly Hazard[],
-  { threads = THIS_THREAD, signal }: JudgeOptions,
+  { threads = THIS_THREAD, signal, onResult }: SearchOptions,
 ): Promise<BadOrder | null> {
   const results = new Map<string, OrderResult>();
   let found: BadOrder | null = null;
@@ -101,11 +126,12 @@ async function findOrder(
     threads,
     signal: {
       get aborted(): boolean {
-        return found !== null || signal?.aborted === true;
+        return (found !== null && onResult === undefined) || signal?.aborted === true;
       },
     },
     onResult: (arrived, result) => {
       results.set(arrived, result);
+      onResult?.(arrived, result);
       for (; found === null && results.has(orders[checked] ?? ''); checked++) {
         const order = must(orders[checked], 'an order');
         const next = must(results.get(order), 'its result');

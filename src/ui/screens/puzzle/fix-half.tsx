@@ -49,7 +49,7 @@ function headlineOf(
   const runDescription = run ? paragraph([run.what, run.then]) : null;
   if (test.error !== null) return wordsWithoutRun(test.error);
   if (test.isFixed) return { what: t('You fixed it.'), then: runDescription };
-  if (test.doesWork === false)
+  if (test.doesOtherWork)
     return { what: t('That changes what the programs do.'), then: otherWorkWords() };
   if (test.beatenBy === undefined) return { what: t('Trying every order…'), then: runDescription };
   const missed = test.goals.find(({ missedBy }) => missedBy.includes(order))?.hazard;

@@ -41,7 +41,7 @@ export function GoalList({ test, order, onOpen }: Props): ReactNode {
           )}
         </Goal>
       ))}
-      {test.doesWork === false && <Goal words={t('The work stays the same')} isMet={false} />}
+      {test.doesOtherWork && <Goal words={t('The work stays the same')} isMet={false} />}
     </ul>
   );
 }

@@ -7,7 +7,7 @@ import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 import { listOrders, type OrderList } from '../../../schedules/notation/orders.ts';
 import { planOfPuzzle } from '../../../puzzles/fixes.ts';
-import { keepsWork } from '../../../puzzles/judge-puzzle.ts';
+import { findFlaw, type FixFlaw } from '../../../puzzles/judge-puzzle.ts';
 import {
   goalsOf,
   happensIn,
@@ -15,7 +15,6 @@ import {
   type Puzzle,
   type PuzzleFix,
 } from '../../../puzzles/puzzle.ts';
-import { runEveryOrder } from '../../../schedules/run-many.ts';
 import type { OrderResult } from '../../../schedules/runs/play-orders.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 
@@ -23,8 +22,10 @@ interface FixResults {
   readonly fix: PuzzleFix;
   /** The results in order of arrival. */
   readonly results: ReadonlyMap<string, OrderResult>;
-  /** Whether the fixed programs still do the same work, or null until they have been run serially. */
-  readonly doesWork: boolean | null;
+  /** Whether the fix was found to change what the programs do. */
+  readonly doesOtherWork: boolean;
+  /** The judge's verdict, which is undefined until every order has run. */
+  readonly flaw?: FixFlaw | null;
   readonly error: string | null;
 }
 
@@ -42,7 +43,7 @@ export interface FixTest extends FixResults {
 const emptyResults = (fix: PuzzleFix): FixResults => ({
   fix,
   results: new Map(),
-  doesWork: null,
+  doesOtherWork: false,
   error: null,
 });
 
@@ -56,25 +57,24 @@ export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTe
   const [newest, setNewest] = useState(() => emptyResults(fix));
   useEffect(() => {
     const controller = new AbortController();
-    const options = { threads: experimentThreads(), signal: controller.signal };
     let soFar = emptyResults(fix);
     const add = (more: Partial<FixResults>): void => {
       soFar = { ...soFar, ...more };
       if (!controller.signal.aborted) setNewest(soFar);
     };
-    const run = (orders: readonly string[]): Promise<void> =>
-      runEveryOrder(plan, orders, {
-        ...options,
-        onResult: (order, result) => add({ results: new Map(soFar.results).set(order, result) }),
-      });
-    const test = async (): Promise<void> => {
-      await run([first]);
-      if (!controller.signal.aborted) add({ doesWork: await keepsWork(puzzle, fix, options) });
-      await run(list.orders.filter((order) => order !== first));
-    };
-    asWork('orders', test()).catch((thrown: unknown) => add({ error: errorText(thrown) }));
+    const verdict = findFlaw(puzzle, fix, {
+      threads: experimentThreads(),
+      signal: controller.signal,
+      suspects: [first],
+      onResult: (order, result) => add({ results: new Map(soFar.results).set(order, result) }),
+      onOtherWork: () => add({ doesOtherWork: true }),
+    });
+    asWork(
+      'orders',
+      verdict.then((flaw) => add({ flaw })),
+    ).catch((thrown: unknown) => add({ error: errorText(thrown) }));
     return () => controller.abort();
-  }, [puzzle, fix, plan, list, first]);
+  }, [puzzle, fix, first]);
   const found = newest.fix === fix ? newest : emptyResults(fix);
   const arrived = [...found.results];
   const goals = goalsOf(puzzle).map((hazard) => ({
@@ -83,7 +83,7 @@ export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTe
   }));
   const [beatenBy] =
     arrived.find(([, result]) => goals.some(({ hazard }) => happensIn(result, hazard))) ?? [];
-  const isDone = found.results.size === list.orders.length && found.doesWork !== null;
-  const isFixed = isDone && beatenBy === undefined && found.doesWork;
+  const isDone = found.flaw !== undefined;
+  const isFixed = found.flaw === null;
   return { ...found, plan, list, isDone, goals, beatenBy, isFixed };
 }
