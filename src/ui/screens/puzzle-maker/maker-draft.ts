@@ -1,20 +1,21 @@
 // Defines the form fields for making a puzzle from a schedule, and converts their values into a puzzle.
 
 import { digestOf } from '../../../base/hash.ts';
+import { mainText, trimmed, type LocalizedText } from '../../../language/authored.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { txnsOf, type Schedule } from '../../../schedules/notation/schedule.ts';
 import { puzzleNamed } from '../../../puzzles/built-in.ts';
-import { printHazard, PUZZLE_FORMAT, type Hazard } from '../../../puzzles/puzzle.ts';
-import { readPuzzle, type PuzzleRead } from '../../../puzzles/read-puzzle.ts';
+import { printHazard, PUZZLE_FORMAT, type Hazard, type Puzzle } from '../../../puzzles/puzzle.ts';
+import { puzzleData, readPuzzle, type PuzzleRead } from '../../../puzzles/read-puzzle.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import type { Mode } from '../../../sim/mark.ts';
 
 export interface PuzzleTexts {
-  readonly title: string;
-  readonly story: string;
+  readonly title: LocalizedText;
+  readonly story: LocalizedText;
   /** The bad outcome in the story's terms, such as “Seat 7 is sold twice.” */
-  readonly harm: string;
-  readonly roles: readonly string[];
+  readonly harm: LocalizedText;
+  readonly roles: readonly LocalizedText[];
 }
 
 /** The form fields that affect whether the puzzle is solvable. Bad outcomes (hazards) use the puzzle file's notation. */
@@ -27,6 +28,20 @@ export interface PuzzleRules {
   readonly locks: boolean;
   /** Whether a fix may reorder a transaction's steps. */
   readonly moves: boolean;
+}
+
+export interface PuzzleDraft {
+  /** The texts that replace the defaults. */
+  readonly typed: Partial<PuzzleTexts>;
+  readonly rules: PuzzleRules;
+}
+
+export function draftOf(puzzle: Puzzle): PuzzleDraft {
+  const { title, story, harm, roles, breaksWith, avoid, allowed } = puzzle;
+  return {
+    typed: { title, story, harm: harm ?? '', roles },
+    rules: { breaksWith: printHazard(breaksWith), avoid: avoid.map(printHazard), ...allowed },
+  };
 }
 
 export const hazardsIn = (schedule: Schedule): Hazard[] => [
@@ -48,21 +63,28 @@ function idOf(title: string): string {
   return puzzleNamed(name) === undefined ? name : `my-${name}`;
 }
 
-export function readDraft(plan: RunPlan, rules: PuzzleRules, texts: PuzzleTexts): PuzzleRead {
+/** An `edited` puzzle keeps its id, and what the form has no field for, such as its hints. */
+export function readDraft(
+  plan: RunPlan,
+  rules: PuzzleRules,
+  texts: PuzzleTexts,
+  edited?: Puzzle,
+): PuzzleRead {
   const { breaksWith, avoid, ...allow } = rules;
   // Drop goals that refer to a transaction that has since been removed from the schedule.
   const offered = hazardsIn(plan.schedule).map(printHazard);
   return readPuzzle({
+    ...(edited && puzzleData(edited)),
     format: PUZZLE_FORMAT,
-    id: idOf(texts.title),
-    title: texts.title.trim(),
-    story: texts.story.trim(),
+    id: edited?.id ?? idOf(mainText(texts.title)),
+    title: trimmed(texts.title) ?? '',
+    story: trimmed(texts.story) ?? '',
     roles: texts.roles,
     schedule: printSchedule(plan.schedule),
     mode: plan.mode,
     edition: plan.edition,
     break: breaksWith,
-    harm: texts.harm.trim() || null,
+    harm: trimmed(texts.harm),
     avoid: avoid.filter((hazard) => offered.includes(hazard)),
     allow,
   });

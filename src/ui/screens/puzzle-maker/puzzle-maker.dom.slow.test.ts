@@ -52,3 +52,23 @@ test('an unknown name lists the puzzles', async () => {
   const page = await openPage('?storage=memory&puzzle=nope');
   expect(page.text()).toMatch(/There is no puzzle nope. Use one of: lost-deposit/);
 });
+
+test('editing a stored puzzle replaces it, and keeps its hints and its other languages', async () => {
+  const page = await openPage('?storage=memory&teachers');
+  const file = {
+    ...CUSTOM_PUZZLE,
+    title: { en: 'Two likes', zh: '两个赞' },
+    hints: { fix: 'Lock it.' },
+  };
+  await page.dropFiles({ 'good.yaml': JSON.stringify(file) });
+  page.window.history.back();
+  await page.settle();
+  await page.click('Edit Two likes');
+  await page.fill('Title', 'Two votes');
+  await page.click('Save');
+  expect(page.text('Your own lessons')).not.toContain('Two likes');
+  await page.click('Save Two votes as a file');
+  const text = await page.downloads.at(-1)?.text();
+  for (const kept of [`id: ${CUSTOM_PUZZLE.id}`, '两个赞', 'Lock it.'])
+    expect(text).toContain(kept);
+}, 120_000);

@@ -1,16 +1,18 @@
-// The “Make a puzzle” dialog, which adds a story, a goal and allowed changes to the open schedule. A background search
-// checks that it is solvable.
+// The dialog that makes a puzzle by adding a story, a goal and allowed changes to a schedule, or edits a stored one. A
+// background search checks that it is solvable.
 
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
+import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { ScheduleExample } from '../../../schedules/examples.ts';
 import { serialForm } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
+import { planOfPuzzle } from '../../../puzzles/fixes.ts';
 import { checkPuzzle, type PuzzleCheck } from '../../../puzzles/judge-puzzle.ts';
 import { fixWords, goalWords, hazardWords, puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import { printHazard, type Puzzle } from '../../../puzzles/puzzle.ts';
@@ -32,22 +34,27 @@ import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
-import { hazardsIn, readDraft, type PuzzleRules, type PuzzleTexts } from './maker-draft.ts';
+import {
+  draftOf,
+  hazardsIn,
+  readDraft,
+  type PuzzleDraft,
+  type PuzzleRules,
+  type PuzzleTexts,
+} from './maker-draft.ts';
 
 interface Props {
   readonly plan: RunPlan;
   /** An example schedule supplies the default title and story. */
-  readonly example: ScheduleExample | undefined;
+  readonly example?: ScheduleExample | undefined;
   readonly onClose: () => void;
 }
 
 /** The draft outlives the dialog, so that a teacher can change the schedule or play the puzzle and then come back. */
-const useDraft = create<{ readonly typed: Partial<PuzzleTexts>; readonly rules: PuzzleRules }>()(
-  () => ({
-    typed: {},
-    rules: { breaksWith: 'wrong', avoid: [], modes: MODES, locks: true, moves: false },
-  }),
-);
+const useDraft = create<PuzzleDraft>()(() => ({
+  typed: {},
+  rules: { breaksWith: 'wrong', avoid: [], modes: MODES, locks: true, moves: false },
+}));
 
 /** Dummy text for the solvability search, so that typing a title or story does not restart it. */
 const DUMMY_TEXTS: PuzzleTexts = { title: 'x', story: 'x', harm: '', roles: [] };
@@ -125,8 +132,29 @@ const Check = ({ words, isOn, isRequired = false, onToggle }: CheckProps): React
   </Checkbox>
 );
 
-export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
-  const { typed, rules } = useDraft();
+export const PuzzleMaker = (props: Props): ReactNode => (
+  <PuzzleDialog {...props} draft={useDraft()} onDraft={useDraft.setState} />
+);
+
+export function PuzzleEditor({
+  puzzle,
+  onClose,
+}: { readonly puzzle: Puzzle } & Pick<Props, 'onClose'>): ReactNode {
+  const plan = useMemo(() => planOfPuzzle(puzzle), [puzzle]);
+  const [draft, setDraft] = useState(() => draftOf(puzzle));
+  return (
+    <PuzzleDialog plan={plan} edited={puzzle} draft={draft} onDraft={setDraft} onClose={onClose} />
+  );
+}
+
+interface DialogProps extends Props {
+  readonly edited?: Puzzle;
+  readonly draft: PuzzleDraft;
+  readonly onDraft: (draft: PuzzleDraft) => void;
+}
+
+function PuzzleDialog({ plan, example, edited, draft, onDraft, onClose }: DialogProps): ReactNode {
+  const { typed, rules } = draft;
   const texts: PuzzleTexts = {
     title: example?.title() ?? '',
     story: example?.story() ?? '',
@@ -135,14 +163,18 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
     ...typed,
   };
   const search = useSearch(useMemo(() => readDraft(plan, rules, DUMMY_TEXTS), [plan, rules]));
-  const hasTexts = texts.title.trim() !== '' && texts.story.trim() !== '';
+  const hasTexts = trimmed(texts.title) !== null && trimmed(texts.story) !== null;
   const isSolvable = Boolean(search.found?.fix);
   const [status, tone] = statusOf(search);
-  const setTexts = (change: Partial<PuzzleTexts>): void =>
-    useDraft.setState({ typed: { ...typed, ...change } });
+  const field = (
+    name: 'title' | 'story' | 'harm',
+  ): { value: string; onChange: (text: string) => void } => ({
+    value: inLanguage(texts[name]),
+    onChange: (text) => onDraft({ rules, typed: { ...typed, [name]: retyped(texts[name], text) } }),
+  });
   const action = (words: string, act: (puzzle: Puzzle) => void, look = ''): ReactNode => {
     const finish = (): void => {
-      const read = readDraft(plan, rules, texts);
+      const read = readDraft(plan, rules, texts, edited);
       if (read.ok && storedPuzzles.store(writePuzzleText(read.puzzle)).ok) act(read.puzzle);
     };
     return (
@@ -154,7 +186,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
   return (
     <Modal
       className="puzzle-maker"
-      title={t('Make a puzzle')}
+      title={edited ? t('Edit the puzzle') : t('Make a puzzle')}
       about={t('Students get {schedule} in the mode “{mode}”.', {
         schedule: printSchedule(serialForm(plan.schedule)),
         mode: MODE_TITLES[plan.mode](),
@@ -162,26 +194,23 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
       onClose={onClose}
     >
       <form onSubmit={(event) => event.preventDefault()}>
-        <TextField
-          label={t('Title')}
-          value={texts.title}
-          maxLength={TITLE_MAX}
-          onChange={(title) => setTexts({ title })}
-        />
+        <TextField label={t('Title')} {...field('title')} maxLength={TITLE_MAX} />
         <TextField
           label={t('Story (context: of a puzzle)')}
           rows={2}
-          value={texts.story}
+          {...field('story')}
           maxLength={STORY_MAX}
-          onChange={(story) => setTexts({ story })}
         />
-        <RuleFields plan={plan} rules={rules}>
+        <RuleFields
+          plan={plan}
+          rules={rules}
+          onRules={(changed) => onDraft({ typed, rules: changed })}
+        >
           <TextField
             label={t('The same in the story’s words (optional)')}
-            value={texts.harm}
+            {...field('harm')}
             maxLength={HARM_MAX}
             placeholder={t('Money is lost.')}
-            onChange={(harm) => setTexts({ harm })}
           />
         </RuleFields>
         <p className="puzzle-maker-status" role="status" data-tone={tone}>
@@ -194,10 +223,11 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
         </p>
       </form>
       <div className="dialog-actions">
-        {offersTeaching() && action(t('Go to Assignments'), openAssignments)}
+        {!edited && offersTeaching() && action(t('Go to Assignments'), openAssignments)}
         {action(t('Save as a file'), savePuzzle)}
         {action(t('Copy a link'), copyPuzzleLink)}
-        {action(t('Play it'), openPuzzle, 'primary')}
+        {action(t('Play it'), openPuzzle, edited ? '' : 'primary')}
+        {edited && action(t('Save'), onClose, 'primary')}
       </div>
     </Modal>
   );
@@ -206,13 +236,13 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
 interface RuleProps {
   readonly plan: RunPlan;
   readonly rules: PuzzleRules;
+  readonly onRules: (rules: PuzzleRules) => void;
   /** A field shown next to the “An order breaks it if” dropdown. */
   readonly children: ReactNode;
 }
 
-function RuleFields({ plan, rules, children }: RuleProps): ReactNode {
-  const set = (change: Partial<PuzzleRules>): void =>
-    useDraft.setState({ rules: { ...rules, ...change } });
+function RuleFields({ plan, rules, onRules, children }: RuleProps): ReactNode {
+  const set = (change: Partial<PuzzleRules>): void => onRules({ ...rules, ...change });
   const hazards = hazardsIn(plan.schedule).map((each) => [printHazard(each), each] as const);
   return (
     <>

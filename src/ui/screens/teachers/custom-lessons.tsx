@@ -1,12 +1,15 @@
 // Lists the teacher's custom lessons, exercises and puzzles, which are stored in this browser.
 
-import { useEffect, useState } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
+import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
 import { Button } from '../../components/button.tsx';
+import { lazily } from '../../components/lazy-component.ts';
+import { Loading } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import {
@@ -34,6 +37,8 @@ import {
   type ShowFeedback,
 } from './draft-rows.tsx';
 import { canStore, storageFullWords } from '../../platform/web-storage.ts';
+
+const PuzzleEditor = lazily(() => import('../puzzle-maker/puzzle-maker.tsx'), 'PuzzleEditor');
 
 export interface FeedbackMessage {
   readonly words: string;
@@ -160,6 +165,26 @@ function CustomExerciseRows() {
   });
 }
 
+function EditPuzzleButton({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
+  const [edited, edit] = useState<Puzzle | null>(null);
+  const close = (): void => edit(null);
+  return (
+    <>
+      <Button
+        look="bare"
+        icon="console"
+        hint={t('Edit {title}', { title: puzzleTitle(puzzle) })}
+        onClick={() => edit(puzzle)}
+      />
+      {edited !== null && (
+        <Loading onClose={close}>
+          <PuzzleEditor puzzle={edited} onClose={close} />
+        </Loading>
+      )}
+    </>
+  );
+}
+
 function CustomPuzzleRows() {
   return storedPuzzles.use().entries.map(({ value: custom }) => {
     const { puzzle, text } = custom;
@@ -168,6 +193,7 @@ function CustomPuzzleRows() {
       <li key={puzzle.id}>
         <RowTitle icon="lock" title={title} open={() => openPuzzle(puzzle)} />
         <span className="road-item-note">{t('Puzzle')}</span>
+        <EditPuzzleButton puzzle={puzzle} />
         <RowButtons
           title={title}
           copyLink={() => copyPuzzleLink(puzzle)}
