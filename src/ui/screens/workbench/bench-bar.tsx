@@ -85,7 +85,19 @@ function DesktopBar() {
         {!isChallenge && (
           <Button {...labeled('stage', t('Present'))} onClick={() => startPresenting()} />
         )}
-        <Button {...labeled('help', t('Help'))} onClick={() => openHelp()} />
+        <Button
+          {...labeled('help', t('Help'))}
+          aria-label={t('Help')}
+          aria-keyshortcuts="?"
+          hint={t('Press ? for the keyboard shortcuts, and then / to search the manual')}
+          onClick={() => openHelp()}
+        >
+          {isNarrow ? undefined : (
+            <>
+              {t('Help')} <kbd className="key">?</kbd>
+            </>
+          )}
+        </Button>
         <LanguageButton />
         <ThemeButton />
       </div>
