@@ -6,6 +6,7 @@ import type { StepsTableOptions } from '../../projections/pictures/steps/steps-t
 import { rowText } from '../../projections/pictures/steps/steps-text.ts';
 import type { ReadPair } from '../../projections/state/txn-log.ts';
 import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
+import { leaderOfKey } from '../../projections/topics/transactions/key-lookup.ts';
 import { playCrash, READER, type ScheduleCrash } from '../runs/crashes.ts';
 import {
   brokenChecks,
@@ -56,7 +57,14 @@ export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Prom
   const table = scheduleTable(player, { folds: { ...unfolded, ...folds }, endsEarly: true });
   const op = (lockedReads[0] ?? reads[0])?.op ?? null;
   const words = { ...crashWords(crash, result), op };
-  return { table, words, outcome: null, broken: result.broken };
+  // Name the leaders at the start, because the rows that kill and replace one come below the keys' headings.
+  const { world } = (await SchedulePlayer.start(plan)).lab;
+  const stacks = table.stacks.map((stack) => ({
+    ...stack,
+    leader: leaderOfKey(world, stack.key),
+    hasNewLeader: false,
+  }));
+  return { table: { ...table, stacks }, words, outcome: null, broken: result.broken };
 }
 
 /** Describes what the step at `index` just did. If it sent no request, its text in the table is used instead. */

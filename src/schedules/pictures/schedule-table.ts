@@ -48,7 +48,17 @@ export function plannedLabel(step: ScheduleStep, defaultValue?: string): string 
     : t('{step} if {condition}', { step: label, condition: expressionWords(step.condition) });
 }
 
-function remarkOn({ skipped, expression = '' }: StepOutcome, isAlone: boolean): Partial<StepsRow> {
+/** Says why a transaction's own step has no effect in the mode without transactions. */
+function idleNote({ does }: ScheduleStep): string {
+  if (does === 'begin') return t('no transaction');
+  return does === 'rollback' ? t('undoes nothing') : t('nothing to commit');
+}
+
+function remarkOn(
+  step: ScheduleStep,
+  { skipped, expression = '' }: StepOutcome,
+  isAlone: boolean,
+): Partial<StepsRow> {
   const values = expressionWords(expression);
   switch (skipped) {
     case 'condition':
@@ -66,7 +76,7 @@ function remarkOn({ skipped, expression = '' }: StepOutcome, isAlone: boolean): 
     case 'failure':
       return { type: 'planned', note: t('never sent') };
     default:
-      return isAlone ? { note: t('does nothing') } : {};
+      return isAlone ? { note: idleNote(step) } : {};
   }
 }
 
@@ -89,7 +99,7 @@ export function scheduleTable(
       client: clientOfTxn(schedule, step.txn),
       txn: nameOfTxn(step.txn),
       label: plannedLabel(step, defaultValues.get(index)),
-      ...(result && remarkOn(result, mode === 'none')),
+      ...(result && remarkOn(step, result, mode === 'none')),
     });
   });
   const table = stepsTable(lab.world, lab.conductor.now, {

@@ -150,7 +150,7 @@ export function openWork(
 }
 
 /** Returns the first two accounts if their Region must be split: only a multi-Region commit can be left half done. */
-function missingBorder(
+export function missingBorder(
   world: World,
   create: readonly Bytes[],
 ): readonly [Bytes, Bytes] | undefined {

@@ -6,9 +6,10 @@ import type { World } from '../../state/world.ts';
 import { unitsOf } from '../../topics/attempts/units.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
 import { verdictOf } from '../../topics/attempts/verdict.ts';
-import { listed } from '../../state/format.ts';
+import { canServe } from '../../topics/cluster/store-status.ts';
+import { listed, shown } from '../../state/format.ts';
 import { BALANCE } from './offer.ts';
-import { missingAccounts } from './step-offer.ts';
+import { missingAccounts, missingBorder } from './step-offer.ts';
 import { isSound } from '../narrator/cluster-problems.ts';
 import type { NarrationKind, Narration, Wording } from '../narrator/narration.ts';
 
@@ -21,26 +22,44 @@ const ALARMS: ReadonlySet<NarrationKind> = new Set([
   'pd-out',
 ]);
 
-/** Returns the headline for the steps table, or null to keep the narrator's usual one. */
-export function stepsHeadline(world: World, narration: Narration): Wording | null {
+/** Says how to begin, and what Loom will do to the cluster at the first step. */
+function invitation(world: World, keepsRegions: boolean): Wording {
+  const missing = missingAccounts(world);
+  const stores = Object.values(world.nodes).filter(
+    ({ kind, id }) => kind === 'store' && canServe(world, id),
+  );
+  const spread = keepsRegions || stores.length < 2 ? undefined : missingBorder(world, missing);
+  return {
+    what: t('Send your own transactions.'),
+    then: paragraph([
+      t(
+        'Press Read or Write under a client, and then a key. Time waits after each step, so the clients can take turns.',
+      ),
+      missing.length === 0
+        ? null
+        : t('The first step gives {keys} {value} each.', { keys: listed(missing), value: BALANCE }),
+      spread === undefined
+        ? null
+        : t(
+            '{isSaid, select, true {It also gives them} other {The first step gives {keys}}} a Region and a leader each, so that a commit can stop halfway.',
+            { isSaid: missing.length > 0, keys: listed(spread.map(shown)) },
+          ),
+    ]),
+  };
+}
+
+/**
+ * Returns the headline for the steps table, or null to keep the narrator's usual one. `keepsRegions` is set in a challenge
+ * or a playground, where the first step splits no Region.
+ */
+export function stepsHeadline(
+  world: World,
+  narration: Narration,
+  keepsRegions = false,
+): Wording | null {
   if (narration.pace !== 'rest' || ALARMS.has(narration.kind)) return null;
   const units = unitsOf(world);
-  const missing = missingAccounts(world);
-  if (units.every(({ isSetup }) => isSetup))
-    return {
-      what: t('Send your own transactions.'),
-      then: paragraph([
-        t(
-          'Press Read or Write under a client, and then a key. Time waits after each step, so the clients can take turns.',
-        ),
-        missing.length === 0
-          ? null
-          : t('The first step gives {keys} {value} each.', {
-              keys: listed(missing),
-              value: BALANCE,
-            }),
-      ]),
-    };
+  if (units.every(({ isSetup }) => isSetup)) return invitation(world, keepsRegions);
   const verdict = verdictOf(world, units);
   // Ignore `continue` commands. They may only finish a paused commit's secondary keys, which the verdict already covers.
   const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');

@@ -63,7 +63,7 @@ export function incidentRows(
       if (isReported) return [];
       return row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
     }
-    const regionKeys = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
+    const regionKeys = keys.filter((key) => regionHolds(event.region, encodeKey(key)));
     // Treat a leader change as routine unless it interrupts a step on these keys, because PD moves leaders all the time.
     const isRoutine =
       event.type === 'elected' &&
@@ -71,14 +71,14 @@ export function incidentRows(
         (step) =>
           step.n < n &&
           n < (step.endN ?? Infinity) &&
-          (step.keys.length === 0 || step.keys.some((key) => regionKeys.includes(shown(key)))),
+          (step.keys.length === 0 || step.keys.some((key) => regionKeys.includes(key))),
       );
     if (regionKeys.length === 0 || (isRoutine && incidents[index - 1]?.event.type !== 'fault'))
       return [];
-    const names = listed(regionKeys);
+    const names = listed(regionKeys.map(shown));
     if (event.type === 'split')
       return row({ label: t('The Region of {keys} split', { keys: names }) });
     const label = t('{store} now leads {keys}', { store: nodeName(node), keys: names });
-    return row({ label, tone: 'election' });
+    return row({ label, tone: 'election', leads: regionKeys });
   });
 }

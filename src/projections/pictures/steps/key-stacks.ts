@@ -42,6 +42,8 @@ export interface StackedLock {
 export interface KeyStack {
   readonly key: Bytes;
   readonly leader: NodeId | null;
+  /** Whether a row shows the key's leader changing, so that `leader` is not true of the rows above it. */
+  readonly hasNewLeader: boolean;
   readonly versions: readonly StackedVersion[];
   readonly locks: readonly StackedLock[];
 }
@@ -93,6 +95,7 @@ export function stackKeys(
   const stacks = placedKeys.map(({ key, versions, locks }) => ({
     key,
     leader: leaderOfKey(world, key),
+    hasNewLeader: steps.some(({ leads }) => leads?.includes(key)),
     versions: versions.map(({ commitTs, value, isNew, row }) => ({
       commitTs,
       // Show a sample key's raw value as its initial value, because it only becomes transactional at the first step.

@@ -35,6 +35,8 @@ export interface StepsRow {
   readonly links: readonly KeyLink[];
   /** The keys that a scan covers. */
   readonly bracket?: readonly Bytes[];
+  /** The keys that get a new leader in this row. */
+  readonly leads?: readonly Bytes[];
   /** The numbers of the journal records in which the row's keys changed. */
   readonly changes: readonly number[];
   /** The row's step, as `TxnStep.n`. `op` is the operation to explain when the user asks “Why?”. */

@@ -117,7 +117,8 @@ function resultOf(context: StepContext): Partial<StepsRow> {
     };
   const isAutocommit = attempt.mark?.mode === 'none';
   if (step.does === 'rollback') return isAutocommit ? { note: t('undoes nothing') } : {};
-  if (step.does === 'commit' && isAutocommit) return { tone: 'commit', note: t('does nothing') };
+  if (step.does === 'commit' && isAutocommit)
+    return { tone: 'commit', note: t('nothing to commit') };
   const isUnsent = attempt.end === null && attempt.steps.at(-1)?.does !== 'commit';
   if (step.does !== 'commit' && !isAutocommit)
     return { note: isUnsent ? t('not sent yet') : t('buffered'), ...locking };

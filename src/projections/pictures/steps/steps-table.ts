@@ -13,7 +13,7 @@ import { fullHistory, type KeyHistory } from '../../topics/attempts/key-historie
 import { newestOverlap, unitsOf, type WorkUnit } from '../../topics/attempts/units.ts';
 import { JUDGED_MAX, verdictOf, type SerialVerdict } from '../../topics/attempts/verdict.ts';
 import { versionsNow } from '../../topics/transactions/key-lookup.ts';
-import { tsWord } from '../../topics/transactions/txn-words.ts';
+import { nameWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import { incidentRows, type CommandPerspective } from './incident-rows.ts';
 import { stackKeys, type KeyStack } from './key-stacks.ts';
 import { newRow, type StepsRow } from './row.ts';
@@ -163,8 +163,8 @@ function startRow(world: World, { name, client, n, mode, attempts }: WorkUnit): 
   if (name === '' || startTs === null) return [];
   const label =
     mode === 'none'
-      ? t('{name} uses no transaction', { name })
-      : t('{name} starts at {ts}', { name, ts: tsWord(world, startTs) });
+      ? t('{name} uses no transaction', { name: nameWord(name) })
+      : t('{name} starts at {ts}', { name: nameWord(name), ts: tsWord(world, startTs) });
   const more = attempts.flatMap(({ steps }) => steps).length - STEPS_SHOWN;
   // Note the transaction's mode in its first row, because the column heading shows only the newest transaction's mode.
   const modeNote = mode === 'none' || mode === 'optimistic' ? undefined : MODE_WORDS[mode]()[0];

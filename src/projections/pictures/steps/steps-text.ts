@@ -1,14 +1,15 @@
 // Renders the steps table as text for the console, handouts and screen readers.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { series, shown, valueWord } from '../../state/format.ts';
+import { nodeName, series, shown, valueWord } from '../../state/format.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
+import { nameWord } from '../../topics/transactions/txn-words.ts';
 import type { KeyStack } from './key-stacks.ts';
 import type { StepsRow } from './row.ts';
 import type { StepsTable } from './steps-table.ts';
 
 export function rowText({ type, txn, client, label, value, note, why }: StepsRow): string {
-  const who = type === 'start' || type === 'incident' ? '' : `${txn || client}: `;
+  const who = type === 'start' || type === 'incident' ? '' : `${nameWord(txn) || client}: `;
   const remarks = series([note ?? [], why ?? []].flat());
   return `${who}${label}${value === undefined ? '' : ` → ${value}`}${remarks && ` (${remarks})`}`;
 }
@@ -32,4 +33,11 @@ export function stepsText(table: StepsTable): string {
     ...stacks.map(stackText),
     ...(verdict === null ? [] : [paragraph(verdictWords(verdict).map((words) => words || null))]),
   ].join('\n');
+}
+
+/** Names a key's leader in its heading. */
+export function leaderText({ leader, hasNewLeader }: KeyStack): string {
+  if (leader === null) return t('no leader');
+  const store = nodeName(leader);
+  return hasNewLeader ? t('now on {store}', { store }) : t('on {store}', { store });
 }

@@ -14,10 +14,16 @@ export const tsWord = (world: World, ts: PlainTs): string =>
 
 export const keysWord = (keys: readonly Bytes[]): string => listed(keys.map(shown));
 
+/** Translates the names that built-in lessons give their transactions as words. Any other name is shown as it is. */
+export function nameWord(name: string): string {
+  if (name === 'audit') return t('audit (context: a transaction’s name)');
+  return name === 'transfer' ? t('transfer (context: a transaction’s name)') : name;
+}
+
 /** Returns `A`, or `412` if the name is unknown, for a message that already contains the word “transaction”. */
 export const txnLabel = (world: World, startTs: PlainTs): string =>
-  txnOf(world, startTs)?.name ?? tsWord(world, startTs);
+  nameWord(txnOf(world, startTs)?.name ?? tsWord(world, startTs));
 
 /** Returns `A`, or `transaction 412` if the name is unknown. */
 export const txnName = (world: World, startTs: PlainTs): string =>
-  txnOf(world, startTs)?.name ?? t('transaction {txn}', { txn: tsWord(world, startTs) });
+  nameWord(txnOf(world, startTs)?.name ?? t('transaction {txn}', { txn: tsWord(world, startTs) }));

@@ -2,7 +2,8 @@
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { nodeName, shown as shownKey } from '../../../projections/state/format.ts';
+import { leaderText } from '../../../projections/pictures/steps/steps-text.ts';
+import { shown as shownKey } from '../../../projections/state/format.ts';
 import { stepIds } from '../../../schedules/notation/edit-schedule.ts';
 import {
   nameOfTxn,
@@ -18,7 +19,7 @@ import { keyOfRow, StepRow, type OnFold } from '../steps/step-row.tsx';
 import { StepsColumns } from '../steps/steps-columns.tsx';
 import { stepsLayout } from '../steps/steps-layout.ts';
 import { StepsList } from '../steps/steps-list.tsx';
-import { SCROLLBAR, type TableParts } from '../steps/table-parts.ts';
+import { SCALE_MIN, SCROLLBAR, type TableParts } from '../steps/table-parts.ts';
 import { MovableRow } from './movable-row.tsx';
 import { AddButton, AddPrompt, chooseKey, type Adder, type Adding } from './step-adder.tsx';
 import { TURN_FOOTER_HEIGHT, turnFooters, type TurnChoice } from './turn-buttons.tsx';
@@ -55,8 +56,6 @@ const NO_ROWS: ScheduleTable = {
 
 /** The height of the header row, and of the footer row. */
 const BAR_HEIGHT = 42;
-/** The table's minimum scale outside a presentation. Rather than shrink further, it scrolls or becomes a list. */
-const SCALE_MIN = 0.8;
 const SLIDE_SCALE_MAX = 1.3;
 const COLUMN_SLACK = 80;
 
@@ -84,9 +83,7 @@ function scaleFor(
     return Math.min(SLIDE_SCALE_MAX, widthFit, Math.max(1, labelFit), heightFit);
   const minScale = SCALE_MIN * typeScale();
   const maxScale = typeScale();
-  return widthFit < minScale * SCALE_MIN
-    ? null
-    : Math.min(maxScale, widthFit, Math.max(minScale, heightFit));
+  return widthFit < minScale ? null : Math.min(maxScale, widthFit, Math.max(minScale, heightFit));
 }
 
 const hasFault = (table: ScheduleTable | undefined): boolean =>
@@ -197,22 +194,20 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
         </div>
       );
     },
-    keyHead: ({ key, leader }, style) => (
-      <div key={key} className="step-head step-key-head" style={style}>
+    keyHead: (stack, style) => (
+      <div key={stack.key} className="step-head step-key-head" style={style}>
         {adder ? (
           <Button
             look="text"
             hint={t('Change its start value')}
-            onClick={() => setAdding({ does: 'start', key })}
+            onClick={() => setAdding({ does: 'start', key: stack.key })}
           >
-            <code className="ellipsis">{shownKey(key)}</code>
+            <code className="ellipsis">{shownKey(stack.key)}</code>
           </Button>
         ) : (
-          <code className="ellipsis">{shownKey(key)}</code>
+          <code className="ellipsis">{shownKey(stack.key)}</code>
         )}
-        {namesNodes && leader !== null && (
-          <span>{t('on {store}', { store: nodeName(leader) })}</span>
-        )}
+        {namesNodes && <span>{leaderText(stack)}</span>}
       </div>
     ),
     keyPrompt:

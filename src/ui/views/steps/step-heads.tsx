@@ -8,9 +8,11 @@ import {
 } from '../../../projections/explanations/actions/step-column.ts';
 import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
 import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
-import { nameIn, nodeName, shown } from '../../../projections/state/format.ts';
+import { leaderText } from '../../../projections/pictures/steps/steps-text.ts';
+import { nameIn, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
+import { nameWord } from '../../../projections/topics/transactions/txn-words.ts';
 import { MODES } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { issueAndSettle } from '../../actions/take-step.ts';
@@ -47,7 +49,7 @@ export function ClientHead({ client, canAct, style, isEmpty = false }: ClientHea
   const type = isRunning ? 'kill' : 'restart';
   return (
     <div className="step-head" style={style} data-client={client}>
-      {name !== null && <b className="step-name">{name}</b>}
+      {name !== null && <b className="step-name">{nameWord(name)}</b>}
       {state === 'down' ? (
         <span>{t('{name} is down', { name: client })}</span>
       ) : canAct ? (
@@ -132,9 +134,8 @@ export function ModeMenu({ column }: { readonly column: StepColumn }): ReactNode
 }
 
 export function KeyHead({ stack, canAct, style }: HeadProps & { stack: KeyStack }): ReactNode {
-  const { key, leader } = stack;
-  const leaderLabel =
-    leader === null ? t('no leader') : t('on {store}', { store: nodeName(leader) });
+  const { key } = stack;
+  const leaderLabel = leaderText(stack);
   return (
     <div className="step-head step-key-head" style={style}>
       <code className="ellipsis" title={shown(key)}>

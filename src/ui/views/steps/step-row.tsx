@@ -4,6 +4,7 @@ import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { StepsRow } from '../../../projections/pictures/steps/row.ts';
 import { rowText } from '../../../projections/pictures/steps/steps-text.ts';
+import { nameWord } from '../../../projections/topics/transactions/txn-words.ts';
 import { Icon } from '../../components/icon.tsx';
 import type { StepRowProps } from './table-parts.ts';
 
@@ -38,7 +39,7 @@ export function StepRow(props: Props): ReactNode {
     >
       {lead}
       {isNamed && type !== 'start' && type !== 'incident' && (
-        <b className="step-owner">{row.txn || row.client}</b>
+        <b className="step-owner">{nameWord(row.txn) || row.client}</b>
       )}
       {onWhy !== undefined ? (
         <button

@@ -11,7 +11,7 @@ const rightOf = ({ left, width }: ColumnSpan): number => left + width;
 /** Runs these transaction steps, each written like `c1 read ann`, and lays out their table. */
 async function drawn(...steps: string[]) {
   const lab = await labOf(7);
-  await runAll(lab, ['wait 3s', ...steps.map((step) => step.replace(' ', ': try step '))]);
+  await runAll(lab, ['wait 3s', ...steps.map((step) => step.replace(/^(c\d) /, '$1: try step '))]);
   const table = stepsTable(lab.world, lab.conductor.now);
   const layout = stepsLayout(table, 1000);
   const all = stepLinesOf(table, layout);
@@ -72,4 +72,37 @@ test('a wait’s arrow ends at its key, and a deadlock’s cycle points to both 
   expect(new Set(tips('circle'))).toEqual(
     new Set([rightOf(layout.client('c1')), layout.client('c2').left]),
   );
+});
+
+test('with three clients, no line crosses the words of another client', async () => {
+  const locks = [
+    'c3 lock joe',
+    'c2 lock bob',
+    'c1 lock ann',
+    'c1 lock bob',
+    'c2 lock joe',
+    'c3 lock ann',
+  ];
+  const { table, layout, all } = await drawn(
+    'join c3',
+    ...locks.map((step) => `${step} --mode pessimistic`),
+  );
+  const { left } = layout.client('c2');
+  // A line may change its height only before it reaches the second column.
+  const curves = all.flatMap(({ path }) => path.match(/C[^H]*/) ?? []);
+  expect(curves).toHaveLength(3);
+  for (const curve of curves) expect(Number(curve.split(' ').at(-2))).toBeLessThanOrEqual(left);
+  const start = table.rows.findIndex(({ type, client }) => type === 'start' && client === 'c2');
+  expect(table.rows[start - 1]?.client).toBe('c3');
+  expect(layout.top(start + 1)).toBeGreaterThan(layout.top(start));
+});
+
+test('a scan that locks draws one straight line below the locks’ labels, and so does the next scan', async () => {
+  const { layout, table, all } = await drawn('c1 scan a z --mode lock-reads', 'c1 scan a z');
+  const first = table.rows.findIndex(({ type }) => type === 'scan');
+  expect(new Set(all.map(({ type }) => type))).toEqual(new Set(['read', 'bracket']));
+  for (const { path, dot, tip } of all) {
+    expect(dot?.y).toBe(tip?.y);
+    expect(Number(path.match(/^M\d+ (\d+)/)?.[1])).toBeGreaterThan(layout.top(first) + 15);
+  }
 });

@@ -25,7 +25,7 @@ export interface StepsLayout {
 const MARGIN = 20;
 const KEY_GAP = 12;
 const CLIENT_GAP = 16;
-const CLIENT_MIN = 232;
+const CLIENT_MIN = 248;
 export const ROW_GAP = 5;
 export const INDENT = 18;
 /** A lock that is still held extends this far below the last row, to leave room for its remaining time. */
@@ -33,13 +33,22 @@ const TAIL = 20;
 
 export const START_HEIGHT = 18;
 
-/** A transaction's start takes no extra height if it can sit beside another column's row. */
-function heightOf({ type, why, client }: StepsRow, above: StepsRow | undefined): number {
+/**
+ * A transaction's start takes no extra height if it can sit beside another column's row. That is impossible if the row's
+ * lines cross its column on their way to the keys.
+ */
+function heightOf(
+  { type, why, client }: StepsRow,
+  above: StepsRow | undefined,
+  clients: readonly NodeId[],
+): number {
   if (type === 'gap') return 34;
   if (type !== 'start') return (why === undefined ? 30 : 46) + ROW_GAP;
-  const isFree =
-    above?.type === 'gap' || (above?.type !== 'start' && (above?.client ?? client) !== client);
-  return isFree ? 0 : START_HEIGHT;
+  if (above?.type === 'gap') return 0;
+  if (above === undefined || above.client === null || above.type === 'start') return START_HEIGHT;
+  const column = clients.indexOf(client ?? '');
+  const isCrossed = column > 0 && column < clients.indexOf(above.client) && above.links.length > 0;
+  return above.client === client || isCrossed ? START_HEIGHT : 0;
 }
 
 const clampRounded = (least: number, value: number, most: number): number =>
@@ -48,8 +57,10 @@ const clampRounded = (least: number, value: number, most: number): number =>
 export function stepsLayout({ clients, stacks, rows }: StepsTable, available: number): StepsLayout {
   const count = stacks.length;
   const fixed = 2 * MARGIN + (clients.length - 2) * CLIENT_GAP + Math.max(0, count - 1) * KEY_GAP;
+  // Spare room first goes to the keys, until a lock's label fits, and then to the clients.
+  const spare = available - fixed - 48 - clients.length * CLIENT_MIN;
   const keyWidth = clampRounded(
-    84,
+    clampRounded(84, Math.floor(spare / Math.max(1, count)), 100),
     (available - fixed - 64 - clients.length * 280) / Math.max(1, count),
     120,
   );
@@ -64,7 +75,7 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, available: nu
   };
   const tops = [0];
   for (const [index, row] of rows.entries())
-    tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[index - 1]));
+    tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[index - 1], clients));
   const height =
     (tops.at(-1) ?? 0) +
     (stacks.some(({ locks }) => locks.some(({ to }) => to === null)) ? TAIL : 0);
@@ -114,11 +125,19 @@ function anchorOf(layout: StepsLayout, { client, isPart }: StepsRow, index: numb
 const edgeOf = ({ left, width }: ColumnSpan, direction: number): number =>
   direction > 0 ? left : left + width;
 
+const takesLock = ({ links }: StepsRow): boolean => links.some(({ type }) => type === 'lock');
+
+/** How far a read's line drops in a row that takes a lock, so that it passes below the lock's label. */
+const BELOW_LABEL = 10;
+
 export function stepLinesOf(table: StepsTable, layout: StepsLayout): StepLine[] {
   return table.rows.flatMap((row, index) => [
-    ...row.links.flatMap((link, i) =>
-      lineOf(table, layout, index, link).map((line) => ({ ...line, id: `${row.id}/${i}` })),
-    ),
+    ...row.links
+      // A scan's bracket already points out the keys that it locks.
+      .filter(({ type }) => type !== 'lock' || row.bracket === undefined)
+      .flatMap((link, i) =>
+        lineOf(table, layout, index, link).map((line) => ({ ...line, id: `${row.id}/${i}` })),
+      ),
     ...bracketOf(layout, row, index),
     ...cycleOf(table, layout, row, index),
   ]);
@@ -140,20 +159,21 @@ function lineOf(
   const edge = edgeOf(layout.key(key), direction);
   // A line that crosses another key of the same row passes below that key's text.
   const isBehind = row.links.some((other) => (direction > 0 ? other.key < key : other.key > key));
-  const isLocking = row.links.some((other) => other.type === 'lock');
   if (type !== 'read' && type !== 'ask' && type !== 'met') {
     const y = anchor.y + (isBehind ? 11 : 0);
     const dot = { x: anchor.x, y };
     return [{ type, path: `M${anchor.x} ${y}H${edge}`, dot, tip: { x: edge, y, direction } }];
   }
-  const y = anchor.y + (isLocking ? 10 : 0);
+  const y = anchor.y + (takesLock(row) ? BELOW_LABEL : 0);
   const tip = { x: anchor.x, y, direction: -direction };
   const x = edge + direction * 16;
   const versionIndex = versions.findIndex((version) => version.commitTs === commitTs);
   // Find the row at which the next version or a lock covers the version that was read. `from` and `to` are row indexes.
   const nextVersionRow = Math.min(versions[versionIndex + 1]?.from ?? Infinity, index + 1);
   const top = versions[versionIndex]?.from ?? Infinity;
-  const coveredAtRow = locks.reduceRight(
+  // A transaction's own lock hides nothing from it.
+  const otherLocks = locks.filter(({ startTs }) => startTs !== row.startTs);
+  const coveredAtRow = otherLocks.reduceRight(
     (limit, { from, to }) =>
       top < from && from < Math.min(limit, index) && (to ?? Infinity) >= Math.min(limit - 1, index)
         ? from
@@ -169,19 +189,21 @@ function lineOf(
   return [{ type, path, dot: { x, y: startY }, tip }];
 }
 
-function bracketOf(layout: StepsLayout, { id, bracket = [] }: StepsRow, index: number): StepLine[] {
+function bracketOf(layout: StepsLayout, row: StepsRow, index: number): StepLine[] {
+  const { id, bracket = [] } = row;
   const [first] = bracket;
   if (first === undefined) return [];
   const { left } = layout.key(first);
   const right = edgeOf(layout.key(bracket.at(-1) ?? first), -1);
-  return [
-    { id, type: 'bracket', path: `M${left - 3} ${layout.top(index) + 11}v-7H${right + 3}v7` },
-  ];
+  // A new lock has its label and icon at the top of the row, so the bracket then lies on the read's line and opens upward.
+  const { y } = anchorOf(layout, row, index);
+  const [start, drop] = takesLock(row) ? [y + BELOW_LABEL - 7, 7] : [y - 4, -7];
+  return [{ id, type: 'bracket', path: `M${left - 3} ${start}v${drop}H${right + 3}v${-drop}` }];
 }
 
 /** Draws a deadlock's cycle. Each wait continues from its lock to the row in which that lock's holder waits. */
 function cycleOf(
-  { rows, stacks }: StepsTable,
+  { clients, rows, stacks }: StepsTable,
   layout: StepsLayout,
   { id, circle = [] }: StepsRow,
   last: number,
@@ -201,8 +223,11 @@ function cycleOf(
     const next = waits[(i + 1) % waits.length] ?? wait;
     const x = edgeOf(layout.key(wait.key), wait.direction);
     const y = next.y + Math.sign(wait.y - next.y) * 9;
-    const bend = next.x + next.direction * 40;
-    const path = `M${x} ${wait.y}C${bend} ${wait.y} ${bend} ${y} ${next.x} ${y}`;
+    // Finish the curve before the first column on that side. From there, the line runs along its row, which is empty in
+    // the columns between.
+    const end = next.direction > 0 ? next.x : layout.client(clients[1] ?? '').left;
+    const bend = end + next.direction * 40;
+    const path = `M${x} ${wait.y}C${bend} ${wait.y} ${bend} ${y} ${end} ${y}H${next.x}`;
     return {
       id: `${id}/circle/${i}`,
       type: 'circle',

@@ -33,7 +33,7 @@ import { Field, Prompt } from './prompt-form.tsx';
 import { StepsColumns } from './steps-columns.tsx';
 import { stepsLayout } from './steps-layout.ts';
 import { StepsList } from './steps-list.tsx';
-import { MIN_COLUMNS_WIDTH, SCROLLBAR } from './table-parts.ts';
+import { MIN_COLUMNS_WIDTH, SCALE_MIN, SCROLLBAR } from './table-parts.ts';
 import { hidesVerdict, useTable } from './use-table.ts';
 
 /** How many more of the older transactions each click reveals. */
@@ -43,14 +43,18 @@ export function StepsView(props: ViewProps): ReactNode {
   const broken = useBrokenInvariants();
   const canAct = useRoute(isOnBench);
   const isSecret = useScene(hidesVerdict);
+  const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const keepsRegions = Boolean(useSessionState().playground) || isChallenge;
   useHeadline(
     useModel(
       (world, now) => {
         // Skip the headline if the table is empty and has no buttons, because it would tell the user to press one.
         const hasHeadline = !isSecret && (canAct || unitsOf(world).some(({ isSetup }) => !isSetup));
-        return (hasHeadline && stepsHeadline(world, narration(world, now, broken))) || {};
+        return (
+          (hasHeadline && stepsHeadline(world, narration(world, now, broken), keepsRegions)) || {}
+        );
       },
-      [broken, canAct, isSecret],
+      [broken, canAct, isSecret, keepsRegions],
     ),
   );
   return <Table key={useSessionState().cluster?.id} {...props} />;
@@ -71,7 +75,11 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
     followed.current = scrollKey;
     scroller.current.scrollTop = scroller.current.scrollHeight;
   }, [scrollKey]);
-  const Layout = phone || (width < MIN_COLUMNS_WIDTH && !isPresented) ? StepsList : StepsColumns;
+  // The columns shrink to fit, because scrolling sideways would hide a client and its buttons.
+  const widthFit = Math.min(1, width / (stepsLayout(table, 0).width + SCROLLBAR));
+  const isList = phone || (!isPresented && (width < MIN_COLUMNS_WIDTH || widthFit < SCALE_MIN));
+  const Layout = isList ? StepsList : StepsColumns;
+  const fit = isList ? 1 : widthFit;
   const live = useLive();
   const everyOrder = offersSchedules(live) && (
     <Button look="text" onClick={() => void openAsSchedule(live)}>
@@ -89,11 +97,9 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
       table={table}
       onKey={(key) => setOptions({ ...options, keys: [...(options.keys ?? []), key] })}
     >
-      {Layout === StepsColumns && everyOrder}
+      {!isList && everyOrder}
     </Adders>,
   );
-  // An audience cannot scroll sideways, so in a presentation the columns shrink to fit.
-  const fit = isPresented ? Math.min(1, width / (stepsLayout(table, 0).width + SCROLLBAR)) : 1;
   const older = hiddenTransactions + hiddenKeys > 0 && (
     <p className="steps-older">
       {hiddenTransactions > 0 && (

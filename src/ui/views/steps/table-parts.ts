@@ -43,4 +43,6 @@ export interface TableParts {
 
 /** Two clients and two keys need this much room side by side. */
 export const MIN_COLUMNS_WIDTH = 740;
+/** Outside a presentation, the table shrinks no further than this. It scrolls down or becomes a list instead. */
+export const SCALE_MIN = 0.8;
 export const SCROLLBAR = 10;

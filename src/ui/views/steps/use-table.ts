@@ -30,6 +30,10 @@ const showsNewestOnly = (state: SceneState): boolean =>
   !state.touched &&
   shownParts(state.scene, stepShown(state)).includes('newest');
 
+/** Whether a step can be given by hand, which writes two accounts first if there are no keys. A saved lesson repeats such steps. */
+const takesStepsByHand = ({ scene }: SceneState): boolean =>
+  scene?.script.some((step) => step.do.some((line) => /\btry step\b/.test(line))) ?? true;
+
 /** `options` must have a stable identity across renders. */
 export function useTable(options: StepsTableOptions): StepsTable {
   const scene = useScene();
@@ -37,7 +41,7 @@ export function useTable(options: StepsTableOptions): StepsTable {
     (world, now) =>
       stepsTable(world, now, {
         ...options,
-        keys: [...(scene.scene === null ? missingAccounts(world) : []), ...(options.keys ?? [])],
+        keys: [...(takesStepsByHand(scene) ? missingAccounts(world) : []), ...(options.keys ?? [])],
         isNewestOnly: showsNewestOnly(scene),
         ...(hidesVerdict(scene) && { verdict: null }),
         perspectiveAt: (at, command) => perspectiveAt(scene, at, command),
