@@ -52,6 +52,12 @@ test('every state fits every size, and passes axe', async ({ page }) => {
   await page.locator('.crash-square').nth(3).click();
   expect(await faultsAtEverySize(page, { hasCluster: false })).toEqual([]);
   expect(await axeFindings(page)).toEqual([]);
+  for (const width of [700, 360]) {
+    await page.setViewportSize({ width, height: 640 });
+    await settled(page);
+    const grid = page.locator('.crash-rows');
+    expect(await grid.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+  }
 });
 
 test('many orders are shown as bars, only the selected mode runs, and an edit cancels the search', async ({

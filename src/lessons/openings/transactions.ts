@@ -71,7 +71,7 @@ const closing = defineScene({
       id: 'every-crash',
       schedule: { text: TRANSFER, mode: 'optimistic', show: 'crashes' },
       title: 'All or nothing, in every crash.',
-      say: 'Each square is a real run, and none leaves half. The primary’s commit decides: if the client dies before it, nothing moves. “Unconfirmed” means that the client never heard the outcome.',
+      say: 'Each square is a real run, and none leaves half. The primary’s commit decides: if the client dies before it, nothing moves. “No answer” means that the client never heard the outcome.',
     },
   ],
 });

@@ -65,7 +65,7 @@ const COMMIT_POINTS: Readonly<Record<CommitStep, () => string>> = {
   'before-locks': () => t('Before the prewrites'),
   'between-locks': () => t('Between the prewrites'),
   'before-primary-commit': () => t('Before the primary’s commit'),
-  'before-answer': () => t('Before the answer'),
+  'before-answer': () => t('After the primary’s commit'),
   'before-secondary-commit': () => t('Before the other commits'),
 };
 

@@ -79,10 +79,12 @@ function viewOf(facts: ViewFacts): ViewName {
   const { view: preset, isWhole, isPlain, topic } = resolveView(picture);
   // The lesson's figure overrides a chosen cluster view, so that zooming in on a Region cannot hide the next figure.
   const canOverride = chosen === null || (!isDemo && !isNonClusterView(chosen));
-  // When the workbench opens beside a lesson, the cluster normally replaces the lesson's picture. A picture of keys is
-  // the exception, because the workbench can show it in its Keys tab.
+  // When the workbench opens beside a lesson, the cluster normally replaces the lesson's picture. A picture of keys stays,
+  // because the workbench can show it in its Keys tab. So does a schedule, whose lesson has an idle cluster.
   const keepsPreset =
-    familyOf(preset) === 'keys' ? chosen === null || (!tools && !isDemo) : canOverride && !tools;
+    familyOf(preset) === 'keys' || preset === 'schedule'
+      ? chosen === null || (!tools && !isDemo)
+      : canOverride && !tools;
   if (replacesCluster(preset) && keepsPreset) return preset;
   if (chosen !== null && (calls || !viewRowOf(chosen).needsProgram)) return chosen;
   const isAboutCalls =

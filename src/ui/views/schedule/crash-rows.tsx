@@ -1,6 +1,6 @@
 // Draws a grid with a square for each possible crash during a commit: a row per node, and a column per moment.
 
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { commitMoment } from '../../../projections/topics/transactions/commit-step-words.ts';
 import {
@@ -34,10 +34,17 @@ export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
   const { points, victims, squares } = grid;
   return (
     <div className="crash-rows">
-      <table role="grid" aria-label={t('Every crash')} onKeyDown={openByArrow}>
+      <table
+        style={{ '--points': points.length } as CSSProperties}
+        role="grid"
+        aria-label={t('Every crash')}
+        onKeyDown={openByArrow}
+      >
         <thead>
           <tr role="row">
-            <th>{t('Who dies')}</th>
+            <th>
+              <span className="unseen">{t('Who dies')}</span>
+            </th>
             {points.map((point, column) => (
               <th
                 key={column}
@@ -51,7 +58,7 @@ export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
         <tbody>
           {victims.map((victim, row) => (
             <tr key={row} role="row">
-              <th scope="row">{victimWords(victim)}</th>
+              <th scope="row">{t('{victim} dies', { victim: victimWords(victim) })}</th>
               {points.map((point, column) => {
                 const crash = { txn, point, victim };
                 const isHidden = isRevealed?.(crash) === false;
@@ -74,8 +81,7 @@ export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
                       ) : (
                         <span className="unseen">{t('not run yet')}</span>
                       )}{' '}
-                      {result &&
-                        (result.answer === 'unknown' ? t('(unconfirmed)') : t('(confirmed)'))}
+                      {result?.answer === 'unknown' && <span>{t('no answer')}</span>}
                     </button>
                   </td>
                 );

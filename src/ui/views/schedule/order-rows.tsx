@@ -30,7 +30,7 @@ interface Props {
   readonly plan: RunPlan;
   readonly orders: OrderSquares;
   readonly onOpen: (mode: Mode, order: string) => void;
-  /** Puts the counts beside the squares, even in a window as narrow as a phone. */
+  /** Whether the counts go beside the squares, or else above them. By default, they do except on a phone. */
   readonly isWide?: boolean | undefined;
 }
 
@@ -47,9 +47,10 @@ export const OutcomeLegend = (): ReactNode => (
 
 export function OrderRows({ isWide, ...props }: Props): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
-  const phone = useScreenKind().phone && !isWide;
+  const { phone } = useScreenKind();
+  const isStacked = !(isWide ?? !phone);
   const { list, offered } = props.orders;
-  const available = (size?.width ?? Infinity) - (phone ? 0 : BESIDE_SQUARES);
+  const available = (size?.width ?? Infinity) - (isStacked ? 0 : BESIDE_SQUARES);
   const isBar = list.orders.length * SQUARE_MIN > available;
   return (
     <div
@@ -57,6 +58,7 @@ export function OrderRows({ isWide, ...props }: Props): ReactNode {
       className="order-rows"
       role="grid"
       aria-label={ordersTitle(list)}
+      data-stacked={isStacked || undefined}
       data-bars={isBar || undefined}
       onKeyDown={openByArrow}
     >

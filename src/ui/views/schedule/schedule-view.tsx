@@ -5,19 +5,21 @@ import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } fro
 import { t } from '../../../language/translate.ts';
 import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
 import { editionOf, type StepSchedule } from '../../../scenes/scene-format.ts';
-import { planOfStep } from '../../../scenes/step-schedule.ts';
+import { notationOf, planOfStep } from '../../../scenes/step-schedule.ts';
 import { inOrder, isOrderOf } from '../../../schedules/notation/orders.ts';
 import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
 import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import type { ScheduleCrash } from '../../../schedules/runs/crashes.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../../../sim/mark.ts';
-import { exampleOf } from '../../actions/schedule-address.ts';
+import { exampleOf, openSchedule } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
 import type { IconName } from '../../components/icon.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { typeScale, useScreenKind } from '../../components/use-size.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
+import { isPackaged, useRoute } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
 import { noteWrongOrder, useFoundOrder } from '../../state/lesson/found-orders.ts';
 import { isQuestionOpen, stepShown, useScene } from '../../state/lesson/scene-store.ts';
 import { CrashRows } from './crash-rows.tsx';
@@ -30,27 +32,27 @@ import { wordsWithoutRun } from './words-without-run.ts';
 
 /** The width needed to draw twenty interleavings as separate grid cells instead of a bar. */
 const WIDTH_MIN = 740;
-/** Below this width, each cell in the crash grid takes two lines. */
-const WIDE = 900;
+/** A slide is laid out at this size or larger, and then scaled up, so that its type can be read from the back of a room. */
+const SLIDE = { width: 660, height: 540 };
 
-export function ScheduleView({ width, height, scale, phone }: ViewProps): ReactNode {
+export function ScheduleView({ width, height, scale, phone, isPresented }: ViewProps): ReactNode {
   const spec = useScene((state) => (stepShown(state) ?? state.scene?.script[0])?.schedule);
   const edition = useScene(({ scene }) => scene && editionOf(scene));
-  const fit = phone ? 1 : Math.min(1, width / WIDTH_MIN);
+  const slideFit = isPresented ? Math.min(width / SLIDE.width, height / SLIDE.height) : 0;
+  const fit = phone ? 1 : Math.max(slideFit, Math.min(1, width / WIDTH_MIN));
   // The table and the squares already scale with the page's font size.
   const unit = typeScale() / fit;
   const size = { width: width * unit, height: height * unit, scale: `${scale / unit}` };
   return (
-    <div
-      className="schedule-view"
-      style={size}
-      data-show={spec?.show}
-      data-narrow={width < WIDE || undefined}
-    >
+    <div className="schedule-view" style={size} data-show={spec?.show}>
       {spec === undefined || edition === null ? (
         <Caption what={t('Only a lesson’s step with a schedule has this picture.')} />
       ) : (
-        <StepPicture spec={spec} edition={edition} />
+        <StepPicture
+          spec={spec}
+          edition={edition}
+          isWide={!phone && width >= fit * WIDTH_MIN - 1}
+        />
       )}
     </div>
   );
@@ -60,19 +62,41 @@ interface StepProps {
   /** The schedule that the lesson step specifies, and what to show of it. */
   readonly spec: StepSchedule;
   readonly edition: number;
+  /** Whether there is room for the counts beside the squares. */
+  readonly isWide: boolean;
 }
 
-function StepPicture({ spec, edition }: StepProps): ReactNode {
+function StepPicture({ spec, edition, isWide }: StepProps): ReactNode {
   const { text, mode, show } = spec;
   const parsed = useMemo(() => planOfStep({ text, mode }, edition), [text, mode, edition]);
   if (!parsed.ok)
     return <Caption what={t('Loom could not open this schedule.')} then={parsed.reason} />;
   const Picture = show === 'turns' ? TurnsPicture : RunsPicture;
-  return <Picture spec={spec} plan={parsed.plan} />;
+  return (
+    <>
+      <ToolsNote spec={spec} />
+      <Picture spec={spec} plan={parsed.plan} isWide={isWide} />
+    </>
+  );
 }
 
-interface PictureProps {
-  readonly spec: StepSchedule;
+/** The workbench's tools act on the lesson's idle cluster, so beside them, link to the screen that can change a schedule. */
+function ToolsNote({ spec }: Pick<StepProps, 'spec'>): ReactNode {
+  if (!useRoute(isOnBench) || isPackaged()) return null;
+  return (
+    <p className="schedule-note">
+      {t('These runs have their own clusters, which the tools do not reach.')}
+      <Button
+        look="small"
+        onClick={() => openSchedule({ text: notationOf(spec), mode: spec.mode })}
+      >
+        {t('Change this schedule')}
+      </Button>
+    </p>
+  );
+}
+
+interface PictureProps extends Omit<StepProps, 'edition'> {
   readonly plan: RunPlan;
 }
 
@@ -187,6 +211,7 @@ function RunsPicture(props: PictureProps): ReactNode {
               <OrderRows
                 plan={plan}
                 orders={orders}
+                isWide={props.isWide}
                 onOpen={(other, order) =>
                   choose({ ...plan, mode: other, schedule: inOrder(plan.schedule, order) })
                 }
