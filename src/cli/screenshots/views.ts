@@ -17,6 +17,14 @@ const ACCOUNTS = [
 const TWO_REGIONS = [...ACCOUNTS, 'try split', SETTLE];
 const TRANSFER = 'move 30 ann zoe';
 const LOCKED = [TRANSFER, 'wait until {locks().length == 2}'];
+const WRITE_CONFLICT = [
+  'try step read ann',
+  'c2: try step write ann +30',
+  'c2: try step commit',
+  'try step read ann',
+  'try step write ann -20',
+  'try step commit',
+];
 
 export const VIEW_SCREENSHOTS: Readonly<Record<ViewName | 'bank', ScreenshotScript>> = {
   logs: inLesson('figure-8', 6),
@@ -35,15 +43,11 @@ export const VIEW_SCREENSHOTS: Readonly<Record<ViewName | 'bank', ScreenshotScri
     return stage;
   },
   inside: onBench('region', [...ACCOUNTS, ...LOCKED], 'inside s3'),
-  steps: onBench('transactions', [
-    SETTLE,
-    'try step read ann',
-    'c2: try step write bob +30',
-    'c2: try step commit',
-    'try step read bob',
-    'try step write bob -30',
-    'try step commit',
-  ]),
+  steps: async (demo) => {
+    await demo.page.setViewportSize({ width: 1180, height: 600 });
+    await onBench('transactions', [SETTLE, ...WRITE_CONFLICT])(demo);
+    return demo.loom.locator('.bench');
+  },
   schedule: async (demo) => {
     await demo.open('?schedule=read-skew&present=0', EXACT);
     return demo.loom.locator('.schedule-main');
