@@ -106,8 +106,9 @@ function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNode {
   const count = useModel(countRegions);
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
+  const isInScene = useInScene();
   // On a phone, drop the title during a lesson or under traffic, to make room for the picture.
-  if ((useInScene() || hasTraffic) && phone && unfocus === null) return null;
+  if ((isInScene || hasTraffic) && phone && unfocus === null) return null;
   return (
     <PictureHead
       isInCorner={isInCorner}
