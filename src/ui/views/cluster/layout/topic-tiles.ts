@@ -8,9 +8,11 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { clamp } from './layout.ts';
 
 /** These sizes include the gap to the next tile. */
-const SMALL = { width: 54, fourLetters: 42, narrowest: 34, height: 24 };
+const SMALL = { width: 54, fourLetters: 42, height: 24 };
 const LARGE = { width: 110, height: 56 };
 const GAP = 2;
+/** Small tiles get narrower until this many fit in a line. */
+const FULL_LINE = 5;
 /** The height that the line for a pending split needs for its label. */
 export const CUT_HEIGHT = 30;
 
@@ -32,10 +34,11 @@ export function topicGrid(
 ): { perLine: number; tiles: number; perCut: number } | null {
   if (topic === 'stores' || topic === 'load') return { perLine: 1, tiles: 0, perCut: 0 };
   if (topic !== 'sizes' && topic !== 'locks') return null;
-  const roomy = height >= 6 * SMALL.height ? SMALL.width : SMALL.fourLetters;
-  const small = width > 200 && height >= 4 * SMALL.height ? roomy : SMALL.narrowest;
-  const tile = topic === 'locks' ? LARGE : { ...SMALL, width: small };
-  const perLine = Math.max(1, Math.floor((width + GAP) / tile.width));
+  const tile = topic === 'locks' ? LARGE : SMALL;
+  const across = (tileWidth: number): number => Math.floor((width + GAP) / tileWidth);
+  // The columns depend only on the width, so that no key changes its column when a split halves the card's height.
+  const narrowed = topic === 'sizes' ? Math.min(across(SMALL.fourLetters), FULL_LINE) : 0;
+  const perLine = Math.max(1, across(tile.width), narrowed);
   const lines = Math.max(1, Math.floor((height + GAP) / tile.height));
   return { perLine, tiles: perLine * lines, perCut: topic === 'sizes' ? 2 * perLine : 0 };
 }
