@@ -80,7 +80,9 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
         data-lines={lines}
         data-stopped={!isRunning || undefined}
       >
-        <SenderName client={client}>{isRunning ? t('Clients want') : t('Clients sent')}</SenderName>
+        <SenderName client={client}>
+          <small>{client}</small> {isRunning ? t('Clients want') : t('Clients sent')}
+        </SenderName>
         {fields}
         {toggle}
       </div>
