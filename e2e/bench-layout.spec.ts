@@ -97,6 +97,19 @@ test('on a short phone screen, the lost-majority notice does not cover the survi
   await expect(page.locator('.replica-card')).toBeInViewport({ ratio: 1 });
 });
 
+test('on a short phone screen, a notice with buttons keeps its line and cuts through no store', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openBench(page, 3, ['put ann 100', 'wait 1s']);
+  await page.keyboard.press('k');
+  await expect(noticeBar(page)).toContainText('Kill: choose');
+  await settled(page);
+  expect.soft((await noticeBar(page).getByRole('status').boundingBox())?.height).toBeLessThan(45);
+  for (const card of await page.locator('.replica-card').all())
+    await expect(card).toBeInViewport({ ratio: 0.99 });
+});
+
 test('the idle workbench has seven actions, at most 36 other controls, and a picture that fills half the screen @ci', async ({
   page,
 }) => {

@@ -14,7 +14,7 @@ import { Button } from '../../components/button.tsx';
 import { iconCursor } from '../../components/icon.tsx';
 import { TooltipGroup } from '../../components/tooltip.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import { useLive } from '../../state/cluster/live.ts';
+import { useIsPast, useLive } from '../../state/cluster/live.ts';
 import { Stage } from '../../views/stage.tsx';
 import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
 import { toggleSide, useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
@@ -56,6 +56,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   useEffect(() => (isInScene ? undefined : paceByNarrator(live)), [live, isInScene]);
   // The table of transaction steps has its own buttons, so it needs neither the legend nor the action row.
   const isSteps = useView() === 'steps';
+  const isPast = useIsPast();
   usePanelMemory();
   return (
     <TooltipGroup>
@@ -63,6 +64,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
         className="bench"
         data-side={side}
         data-low={low || undefined}
+        data-past={isPast || undefined}
         data-tool={tool ?? undefined}
         style={tool === null ? undefined : cursorStyle(tool)}
       >
