@@ -205,6 +205,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
                   model={model}
                   only={callIndexes.filter((i) => callRows[i] === row)}
                   style={rowsOf(row)}
+                  data-superseded={row > (callRows.at(-1) ?? row) || undefined}
                 />
               ))}
             </div>
