@@ -61,7 +61,7 @@ test('each control on the traffic card issues one command, on a desktop and on a
   await button('Close').click();
   await run(page, 'load uniform 100/s');
   await expect(card(page, 'c1')).toContainText('reads and writes of random keys, 100 a second');
-  expect(await page.evaluate(layoutFaults)).toEqual([]);
+  expect(await page.evaluate(layoutFaults, undefined)).toEqual([]);
 });
 
 test('rows stay in place when messages reappear, and respond to the usual gestures', async ({
@@ -82,7 +82,7 @@ test('rows stay in place when messages reappear, and respond to the usual gestur
   expect(await cell('s1').boundingBox()).toEqual(place);
   expect(await axeFindings(page, page.locator('.stage'))).toEqual([]);
   await run(page, 'stop');
-  expect(await page.evaluate(layoutFaults)).toEqual([]);
+  expect(await page.evaluate(layoutFaults, undefined)).toEqual([]);
 
   const byDrag = () => cell('s3').dragTo(cell('s1'), { steps: 4 });
   expect(await linesOf(page, byDrag)).toEqual([expect.stringContaining('transfer-leader r1 s1')]);

@@ -287,13 +287,10 @@ test('the challenges’ solutions give the same journal in the browser as in Nod
   }
 });
 
-test('a rule is fully visible next to the events, and an arrow indicates hidden text', async ({
-  page,
-}) => {
+test('a rule is fully visible, and an arrow indicates hidden text', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(`/${fast}&scene=story-oracle&step=6&lang=zh`);
-  await page.getByRole('button', { name: '事件', exact: true }).click();
-  await page.locator('.learn-events').waitFor();
+  await page.locator('.lesson-rule').last().waitFor();
   const turns = page.locator('.lesson-turns');
   const top = async () => (await turns.boundingBox())?.y ?? 0;
   const arrow = () => turns.evaluate((row) => getComputedStyle(row, '::before').content !== 'none');
@@ -301,7 +298,7 @@ test('a rule is fully visible next to the events, and an arrow indicates hidden 
   expect((rule?.y ?? Infinity) + (rule?.height ?? 0)).toBeLessThanOrEqual(await top());
   expect(await arrow()).toBe(false);
 
-  await page.getByRole('button', { name: '时间线', exact: true }).click();
+  await page.setViewportSize({ width: 1280, height: 400 });
   await expect.poll(arrow).toBe(true);
   await page.locator('.lesson').evaluate((column) => column.scrollTo(0, column.scrollHeight));
   await expect.poll(arrow).toBe(false);
@@ -321,6 +318,7 @@ test('a rejection and its retry fit a short window', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=client-map&step=7');
   const regions = page.getByRole('list', { name: 'The true map' }).getByRole('listitem');
   await expect(page.locator('.routes-calls li')).toHaveCount(4);
+  await expect(page.locator('[data-superseded] i')).toHaveText(['1', '2']);
   for (const region of await regions.all()) await expect(region).toBeInViewport({ ratio: 0.99 });
 });
 

@@ -5,6 +5,7 @@ export type LayoutFaultKind =
   | 'overlapping cards'
   | 'clipped text'
   | 'hidden control'
+  | 'cut by the panel'
   | 'missing cluster';
 
 export interface LayoutFault {
@@ -12,8 +13,8 @@ export interface LayoutFault {
   readonly what: string;
 }
 
-/** Lists the layout problems on the current page. */
-export function layoutFaults(): LayoutFault[] {
+/** Lists the layout problems on the current page. `panel` selects an open panel, which must cut through nothing. */
+export function layoutFaults(panel?: string): LayoutFault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const CARDS = `.region-box, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
@@ -233,6 +234,31 @@ export function layoutFaults(): LayoutFault[] {
     });
   }
 
+  /**
+   * Finds the text and controls of which the panel leaves only a part, by lying on them or by ending their scrolling box.
+   * A picture may scroll, so only its overlaps count.
+   */
+  function cutByPanel(): string[] {
+    const items = [
+      ...linesOfText(),
+      ...all(CONTROLS)
+        .filter((control) => control instanceof HTMLElement)
+        .map((owner) => ({ owner, box: boxOf(owner), words: nameOf(owner) })),
+    ];
+    return (panel === undefined ? [] : all(panel)).flatMap((cover) => {
+      const area = boxOf(cover);
+      const reach = { ...area, top: area.top - 4, bottom: area.bottom + 4 };
+      return items
+        .filter(({ owner, box }) => {
+          const seen = seenPart(box, owner);
+          if (cover.contains(owner) || width(seen) <= 0 || height(seen) <= 1.5) return false;
+          const isPartial = height(seen) < height(box) - 1.5 && owner.closest('.stage') === null;
+          return overlap(seen, isPartial ? reach : area);
+        })
+        .map(({ words }) => words);
+    });
+  }
+
   function missingCluster(): string[] {
     const [stage] = all('.stage, .both-designs');
     if (stage === undefined || !all(PICTURES).some((picture) => stage.contains(picture)))
@@ -258,6 +284,7 @@ export function layoutFaults(): LayoutFault[] {
     'overlapping cards': overlappingCards,
     'clipped text': clippedText,
     'hidden control': hiddenControls,
+    'cut by the panel': cutByPanel,
     'missing cluster': missingCluster,
   };
   return Object.entries(checks).flatMap(([kind, check]) =>

@@ -43,27 +43,29 @@ export async function openPanel(page: Page, { press, shows }: Panel): Promise<vo
   await page.locator(shows).first().waitFor();
 }
 
-export async function faultsNow(page: Page): Promise<LayoutFault[]> {
+export async function faultsNow(page: Page, panel?: string): Promise<LayoutFault[]> {
   await settled(page);
-  return page.evaluate(layoutFaults);
+  return page.evaluate(layoutFaults, panel);
 }
 
 interface Sweep {
   readonly sizes?: readonly ViewportSize[];
   readonly hasCluster?: boolean;
+  /** The selector of an open panel, which must cut through nothing. */
+  readonly panel?: string;
 }
 
 /** Lists the layout faults of the open screen, one line each, with the size at which they appear. */
 export async function faultsAtEverySize(
   page: Page,
-  { sizes = SIZES, hasCluster = true }: Sweep = {},
+  { sizes = SIZES, hasCluster = true, panel }: Sweep = {},
 ): Promise<string[]> {
   await settled(page);
   await page.evaluate(() => window.lab.stop());
   const found: string[] = [];
   for (const size of sizes) {
     await page.setViewportSize(size);
-    for (const { kind, what } of await faultsNow(page))
+    for (const { kind, what } of await faultsNow(page, panel))
       if (hasCluster || kind !== 'missing cluster')
         found.push(`${size.width}×${size.height}: ${kind}: ${what}`);
   }

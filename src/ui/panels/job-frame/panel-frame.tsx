@@ -4,8 +4,11 @@ import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
+import { routeNow } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
 import { showSide } from '../../state/selection/panels.ts';
-import { useInScene } from '../../state/lesson/scene-store.ts';
+import { select } from '../../state/selection/viewer-store.ts';
+import { isChallengeOpen, useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { useNarration } from '../../state/view/use-narration.ts';
 
 interface PanelFrameProps {
@@ -27,15 +30,19 @@ export function PanelFrame({ title, controls, foot, children }: PanelFrameProps)
   );
 }
 
+/** Outside the workbench, only a selection has this header, and it covers only the text column. */
+const goBack = (): void => (isOnBench(routeNow()) ? showSide('now') : select(null));
+
 /** The header alone, for a panel that does its own scrolling. */
 export function PanelHead({ title, children }: { title?: string; children?: ReactNode }) {
   const isInScene = useInScene();
+  const sceneName = useScene(isChallengeOpen) ? t('Challenge') : t('Lesson');
   return (
     <header className="job-head">
       <p className="job-back">
-        <button type="button" onClick={() => showSide('now')}>
+        <button type="button" onClick={goBack}>
           <Icon name="left" />
-          {isInScene ? t('Lesson') : t('Now')}
+          {isInScene ? sceneName : t('Now')}
         </button>
         {!isInScene && <Headline />}
       </p>

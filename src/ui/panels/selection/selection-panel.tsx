@@ -4,7 +4,6 @@ import { useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'r
 import { perLanguage, t } from '../../../language/translate.ts';
 import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { CloseButton } from '../../components/close-button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { useModel } from '../../state/cluster/live.ts';
@@ -45,14 +44,7 @@ export function SelectionPanel({ selection, isPlain = false }: Props): ReactNode
       aria-label={t('Selection')}
       onKeyDown={closeFromField}
     >
-      {isPlain ? (
-        <header className="panel-head">
-          <h2 className="job-title">{title}</h2>
-          <CloseButton closes={t('Close')} onClose={() => select(null)} />
-        </header>
-      ) : (
-        <PanelHead title={title} />
-      )}
+      <PanelHead title={title} />
       <WholeLines key={JSON.stringify(selection)} className="job-body">
         {state !== '' && <p className="job-note">{state}</p>}
         <Actions selection={selection} isPlain={isPlain} />

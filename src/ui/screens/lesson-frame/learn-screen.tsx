@@ -8,7 +8,6 @@ import { isSetupOp } from '../../../projections/state/samples.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { Button } from '../../components/button.tsx';
-import { CloseButton } from '../../components/close-button.tsx';
 import { lazily } from '../../components/lazy-component.ts';
 import { deferred } from '../../components/deferred.ts';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -23,7 +22,6 @@ import {
 import { resolveView, isTall } from '../../../projections/pictures/views/names.ts';
 import { useIsPast, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
-import { useWhy } from '../../state/selection/why-store.ts';
 import { PictureNotices } from '../../panels/notices/picture-notices.tsx';
 import { useNeedsColumns, useRegionShown } from '../../state/view/regions-shown.ts';
 import { FittedPicture } from '../../views/cluster/fitted-picture.tsx';
@@ -35,6 +33,13 @@ import { renderNothing, Loading } from '../../components/loading.tsx';
 import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 import { RuleCover } from '../../panels/rules/rule-cover.tsx';
+import {
+  closePanel,
+  openEventList,
+  useCoveredColumn,
+  useIsEventListOpen,
+  usePanelPlace,
+} from './panel-place.ts';
 
 const BrokenChip = lazily(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = lazily(
@@ -42,21 +47,16 @@ const ChallengeColumn = lazily(
   'ChallengeColumn',
 );
 const ChallengeTools = lazily(() => import('../challenge/challenge-tools.tsx'), 'ChallengeTools');
-const SelectionPanel = lazily(
-  () => import('../../panels/selection/selection-panel.tsx'),
-  'SelectionPanel',
-);
 const HandInColumn = lazily(() => import('../challenge/hand-in-column.tsx'), 'HandInColumn');
 const HistoriesMenu = lazily(
   () => import('../../panels/histories/histories-menu.tsx'),
   'HistoriesMenu',
 );
+const LearnPanel = lazily(() => import('./learn-panel.tsx'), 'LearnPanel');
 const LessonBar = lazily(() => import('../lesson/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = lazily(() => import('../lesson/lesson-column.tsx'), 'LessonColumn');
 const PictureToggle = lazily(() => import('../lesson/picture-toggle.tsx'), 'PictureToggle');
 const RefereeChip = lazily(() => import('../challenge/challenge-tools.tsx'), 'RefereeChip');
-const StoryList = lazily(() => import('../../panels/story/story-list.tsx'), 'StoryList');
-const WhyPanel = lazily(() => import('../../panels/why/why-panel.tsx'), 'WhyPanel');
 const TimeControls = lazily(
   () => import('../../panels/timeline/time-controls.tsx'),
   'TimeControls',
@@ -65,12 +65,6 @@ const TimeControls = lazily(
 const ProgramPicture = deferred(() => import('../lesson/scene-picture-view.tsx'), 'ProgramPicture');
 const SceneMarks = deferred(() => import('../../views/highlights/scene-marks.tsx'), 'SceneMarks');
 const ScenePicture = deferred(() => import('../lesson/scene-picture-view.tsx'), 'ScenePicture');
-
-const RULE_PANEL = (
-  <div className="learn-events learn-rule">
-    <RuleCover />
-  </div>
-);
 
 export function LearnScreen() {
   const isProgram = useScene(
@@ -84,7 +78,7 @@ function ProgramLesson() {
   useLessonSpeed(useScene((state) => state.phase === 'running' && !state.touched));
   const { phone, narrow, low } = useScreenKind();
   return (
-    <Frame isTight={(sharesColumn) => phone || narrow || low || sharesColumn}>
+    <Frame isTight={phone || narrow || low}>
       <Loading withScreen>
         <ProgramPicture parts={<PanelButtons />} />
       </Loading>
@@ -101,8 +95,7 @@ function ClusterScreen() {
   const challenge = useOpenChallenge();
   const isAlternativeRun = useScene((state) => state.world !== null);
   const picture = useScene(pictureShown);
-  const isTight = (sharesColumn: boolean): boolean =>
-    phone ? isTall(picture) || timeline : narrow || low || sharesColumn || (lowPanel && timeline);
+  const isTight = phone ? isTall(picture) || timeline : narrow || low || (lowPanel && timeline);
   return (
     <Frame isTight={isTight}>
       {challenge === null && isAlternativeRun && (
@@ -132,25 +125,23 @@ function ClusterScreen() {
 }
 
 interface FrameProps {
-  /** Whether to use the compact layout. `sharesColumn` is true if the side panel is in the same column as the text. */
-  readonly isTight: (sharesColumn: boolean) => boolean;
+  /** Whether to use the compact layout. */
+  readonly isTight: boolean;
   readonly children: ReactNode;
 }
 
 function Frame({ isTight, children }: FrameProps) {
   const isPlain = useScene((state) => state.scene === null);
-  const { phone, low, lowPanel, threeColumns } = useScreenKind();
+  const { phone, low, lowPanel } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
-  const isRule = useIsRuleShown();
-  const hasSidePanel = useViewer((viewer) => viewer.panelOpen) || isRule;
-  const sharesColumn = hasSidePanel && !threeColumns;
+  const panelPlace = usePanelPlace();
+  useCoveredColumn(panelPlace === 'left');
   return (
     <div
       className={`learn ${phone ? 'learn-phone' : ''} ${isPlain ? 'learn-plain' : ''}`}
       data-timeline={timeline || undefined}
-      data-events={hasSidePanel ? (sharesColumn ? 'left' : 'right') : undefined}
-      data-rule={isRule || undefined}
-      data-tight={isTight(sharesColumn) || undefined}
+      data-events={panelPlace}
+      data-tight={isTight || undefined}
       data-low={low || undefined}
     >
       {isPlain ? (
@@ -166,12 +157,7 @@ function Frame({ isTight, children }: FrameProps) {
       <main className="learn-picture" aria-label={t('Cluster')}>
         {children}
       </main>
-      {isRule && RULE_PANEL}
-      {hasSidePanel && (
-        <Loading withScreen area={phone ? 'words' : 'events'}>
-          <SidePanel />
-        </Loading>
-      )}
+      {panelPlace !== undefined && <SidePanel />}
       {phone && <PanelButtons />}
       <div className="learn-deck">
         <PictureNotices room={timeline && !phone && !lowPanel ? 'kept' : undefined} />
@@ -185,32 +171,16 @@ function Frame({ isTight, children }: FrameProps) {
   );
 }
 
-/** Shows the event list, the selection's details or a “Why” explanation. The last two have their own close buttons. */
 function SidePanel() {
-  const selection = useViewer((viewer) => viewer.selection);
-  const isWhy = useWhy(({ open }) => open !== null);
-  if (isWhy)
-    return (
-      <div className="learn-events" data-why>
-        <WhyPanel />
-      </div>
-    );
+  const isOpen = useViewer((viewer) => viewer.panelOpen);
+  const isRule = useIsRuleShown();
   return (
-    // The key resets the scroll position when the panel switches between the list and a selection.
-    <div key={selection === null ? 'list' : 'chosen'} className="learn-events">
-      {selection === null ? (
-        <>
-          <CloseButton
-            closes={t('Close the panel')}
-            onClose={() => setViewer({ panelOpen: false })}
-          />
-          <section aria-label={t('What happened')}>
-            <h2 className="small-heading">{t('What happened')}</h2>
-            <StoryList />
-          </section>
-        </>
-      ) : (
-        <SelectionPanel selection={selection} isPlain />
+    <div className="learn-events">
+      {isRule && <RuleCover />}
+      {isOpen && (
+        <Loading onClose={closePanel}>
+          <LearnPanel />
+        </Loading>
       )}
     </div>
   );
@@ -288,6 +258,7 @@ function PanelButtons() {
   const isInScene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const isPanelOpen = useViewer((viewer) => viewer.panelOpen);
+  const hasEvents = useIsEventListOpen();
   // A transaction schedule runs on separate clusters, so these panels would have nothing to show.
   if (useScene(pictureShown) === 'schedule' && !timeline && !isPanelOpen) return null;
   return (
@@ -308,8 +279,8 @@ function PanelButtons() {
       <Button
         look="plain"
         icon="list"
-        aria-pressed={isPanelOpen}
-        onClick={() => setViewer({ panelOpen: !isPanelOpen, selection: null })}
+        aria-pressed={hasEvents}
+        onClick={hasEvents ? closePanel : openEventList}
       >
         {t('Events')}
       </Button>

@@ -10,7 +10,6 @@ import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
-import { useViewer } from '../../state/selection/viewer-store.ts';
 import { SkipLink } from './lesson-end.tsx';
 
 /** Returns the step number used in the URL. An unanswered question has the same number as the step that introduces it. */
@@ -26,36 +25,36 @@ function earlierSteps(state: SceneState): readonly StepDone[] {
   return isNextPlaying ? steps : steps.slice(0, stepNumber(state) - 1);
 }
 
-/** Whether the earlier steps are collapsed by default, because the column shares its height with the picture or a panel. */
-function useIsCollapsible(): boolean {
-  const { phone, threeColumns } = useScreenKind();
-  const hasTools = useRoute((route) => route.tools === true);
-  const hasPanel = useViewer((viewer) => viewer.panelOpen);
-  return phone || hasTools || (hasPanel && !threeColumns);
-}
-
 export function EarlierSteps(): ReactNode {
   const state = useScene();
-  const isCollapsible = useIsCollapsible();
+  const { phone } = useScreenKind();
+  // A column that shares its height with the picture, or has the workbench's width, has no room for the list.
+  const isCramped = useRoute((route) => route.tools === true) || phone;
   // Every step change creates a new `steps` array, which collapses the list again.
   const [expandedAt, setExpandedAt] = useState<readonly StepDone[] | null>(null);
-  const { scene, steps } = state;
+  const { scene, steps, asking, touched, world } = state;
+  const isExpanded = expandedAt === steps;
+  const counter = useRef<HTMLDivElement>(null);
+  // New text starts at the top, wherever the reader had scrolled to. A list does its own scrolling.
+  useLayoutEffect(() => {
+    const column = counter.current?.parentElement;
+    if (column && !column.querySelector('.earlier-steps')) column.scrollTop = 0;
+  }, [steps, asking, touched, world]);
   if (scene === null) return null;
   const at = stepNumber(state);
   const earlier = earlierSteps(state);
-  const isOpen = !isCollapsible || expandedAt === steps;
   const count = t('Step {at} of {steps}', { at, steps: scene.script.length });
   return (
     <>
-      <div className="lesson-count">
-        {isCollapsible && earlier.length > 0 ? (
+      <div className="lesson-count" ref={counter}>
+        {earlier.length > 0 ? (
           <button
             type="button"
-            aria-expanded={isOpen}
-            onClick={() => setExpandedAt(isOpen ? null : steps)}
+            aria-expanded={isExpanded}
+            onClick={() => setExpandedAt(isExpanded ? null : steps)}
           >
             {count}
-            <Icon name={isOpen ? 'up' : 'down'} />
+            <Icon name={isExpanded ? 'up' : 'down'} />
           </button>
         ) : (
           <span>{count}</span>
@@ -67,8 +66,8 @@ export function EarlierSteps(): ReactNode {
           ))}
         </span>
       </div>
-      {isOpen && earlier.length > 0 && (
-        <StepList scene={scene} steps={earlier} follows={!isCollapsible} />
+      {(isExpanded || !isCramped) && earlier.length > 0 && (
+        <StepList scene={scene} steps={earlier} isBrief={!isExpanded} />
       )}
     </>
   );
@@ -77,16 +76,16 @@ export function EarlierSteps(): ReactNode {
 interface ListProps {
   readonly scene: Scene;
   readonly steps: readonly StepDone[];
-  /** Whether the column scrolls to keep the current step in view. */
-  readonly follows: boolean;
+  /** Whether each step gets only one line, and the column scrolls to keep the current step in view. */
+  readonly isBrief: boolean;
 }
 
-function StepList({ scene, steps, follows }: ListProps): ReactNode {
+function StepList({ scene, steps, isBrief }: ListProps): ReactNode {
   const ref = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
     const list = ref.current;
     const column = list?.parentElement;
-    if (!follows || !list || !column) return undefined;
+    if (!isBrief || !list || !column) return undefined;
     // Scroll past the list. The browser clamps the position, so this goes only far enough to show the current step.
     const follow = (): void => column.scrollTo({ top: list.offsetHeight });
     const observer = new ResizeObserver(follow);
@@ -95,7 +94,12 @@ function StepList({ scene, steps, follows }: ListProps): ReactNode {
     return () => observer.disconnect();
   });
   return (
-    <ol className="earlier-steps" aria-label={t('Earlier steps')} ref={ref}>
+    <ol
+      className="earlier-steps"
+      aria-label={t('Earlier steps')}
+      data-brief={isBrief || undefined}
+      ref={ref}
+    >
       {steps.map((step, i) => {
         const { title, say } = stepWords(scene, step);
         const ask = scene.script[i]?.ask;
@@ -111,7 +115,7 @@ function StepList({ scene, steps, follows }: ListProps): ReactNode {
             <p>
               {ask && <span>{sceneTextRenderer(scene, steps[i - 1]?.bound)(ask.question)} </span>}
               {title !== null && <strong>{title} </strong>}
-              {say}
+              <span>{say}</span>
             </p>
           </li>
         );

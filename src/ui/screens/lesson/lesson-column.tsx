@@ -1,7 +1,7 @@
 // Renders a lesson's text column. It describes each step, asks for predictions, explains the answers, and offers an
 // alternative run (`world`) in which another answer is right. The primary button is always the next action.
 
-import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import type { SceneQuestion, SceneOption, Scene, SceneStep } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sceneTextRenderer, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
@@ -128,7 +128,8 @@ function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
   // The previous step's text introduces the question, unless that step was itself a question.
   const premise = previous?.answer === null ? previous : null;
   const render = textFormatter(scene, previous);
-  useAnswerKeys(ask, asking);
+  const options = useRef<HTMLDivElement>(null);
+  useAnswerKeys(ask, asking, options);
   const chosen = answers[step.id];
   const task = useOpenTask();
   const isGraded = task !== null;
@@ -141,7 +142,7 @@ function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
         </p>
       )}
       <Heading text={render(ask.question)} />
-      <div className="answers" role="group" aria-label={render(ask.question)}>
+      <div className="answers" role="group" aria-label={render(ask.question)} ref={options}>
         {ask.options.map((option, i) => (
           <button
             key={option.id}
@@ -185,15 +186,21 @@ function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
 }
 
 /** Lets the reader answer with the key shown beside each option. These keys override the cluster's shortcuts. */
-function useAnswerKeys(ask: SceneQuestion, asking: boolean): void {
+function useAnswerKeys(
+  ask: SceneQuestion,
+  asking: boolean,
+  options: RefObject<Element | null>,
+): void {
   useEffect(() => {
     if (!asking) return undefined;
     return listenToKeys('answers', (event) => {
       if (hasModifier(event) || isInside(event, FIELDS)) return null;
+      // A panel may have taken the question's place.
+      if (options.current?.checkVisibility?.() === false) return null;
       const option = ask.options[optionKeys(ask).indexOf(event.key)];
       return option === undefined ? null : () => submitAnswer(option.id);
     });
-  }, [ask, asking]);
+  }, [ask, asking, options]);
 }
 
 /** Returns the wrong option that the reader just chose, if it has an alternative run (`world`) in which it is right. */

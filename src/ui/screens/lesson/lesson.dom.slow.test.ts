@@ -183,7 +183,7 @@ test('a chapter’s closing ends with both designs, and leads back to the openin
 test('a true story offers the detective’s tools once the harm is done', async () => {
   const page = await openPage('?scene=story-witness&question=1&storage=memory');
   await page.click('Ask c1 why');
-  expect(page.texts('.learn-events[data-why]')).toHaveLength(1);
+  expect(page.texts('.learn-events .why-panel')).toHaveLength(1);
 
   await page.click('What happened');
   expect(page.has('What happened', { role: 'region' })).toBe(true);

@@ -8,11 +8,11 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { parseNodeId } from '../../../tikv/ids.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { askWhy, closeWhy } from '../../actions/open-why.ts';
+import { askWhy } from '../../actions/open-why.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { setViewer } from '../../state/selection/viewer-store.ts';
+import { openEventList } from '../lesson-frame/panel-place.ts';
 
 export function StoryTools() {
   const { scene, steps, phase } = useScene();
@@ -20,11 +20,6 @@ export function StoryTools() {
   if (story === undefined || phase !== 'standing') return null;
   if (steps.length === story.scene.script.length) return <Ending story={story} />;
   return steps.at(-1)?.id === story.clue.step ? <Tools about={story.clue.about} /> : null;
-}
-
-function showActivity(): void {
-  closeWhy();
-  setViewer({ panelOpen: true, selection: null });
 }
 
 function Tools({ about }: { about: string }) {
@@ -44,7 +39,7 @@ function Tools({ about }: { about: string }) {
       <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
         {t('What if')}
       </Button>
-      <Button onClick={showActivity}>{t('What happened')}</Button>
+      <Button onClick={openEventList}>{t('What happened')}</Button>
     </div>
   );
 }
