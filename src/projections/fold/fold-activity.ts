@@ -26,7 +26,8 @@ import {
 } from '../state/activity.ts';
 import { operatorOn, transfersTo } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
-import { attemptsOf } from '../topics/transactions/transaction.ts';
+import { hasSetupName } from '../topics/attempts/attempt.ts';
+import { attemptsOf, txnOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
@@ -265,8 +266,16 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   putSingle(world, at, conflict === undefined ? topicOf(operation) : 'conflict', {
     type: 'operation',
     ...(conflict !== undefined && { conflict }),
+    ...readerOf(world, operation),
     operation: fallback === undefined ? ended : { ...ended, fallback },
   });
+}
+
+/** Names the transaction of a successful read, as the headline and the steps table do. */
+function readerOf(world: World, { request, outcome, txnTs }: Operation): { reader?: string } {
+  const isRead = request.type === 'txn-get' || request.type === 'txn-scan';
+  const txn = isRead && outcome?.status === 'ok' ? txnOf(world, txnTs ?? -1) : null;
+  return txn === null || hasSetupName(txn) ? {} : { reader: txn.name };
 }
 
 /**

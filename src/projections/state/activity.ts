@@ -50,7 +50,13 @@ export type SingleEvent =
       readonly traffic?: Load;
     }
   /** A finished operation. If a bank transfer had to start over, `conflict` is the key that caused it. */
-  | { readonly type: 'operation'; readonly operation: EndedOperation; readonly conflict?: Bytes }
+  | {
+      readonly type: 'operation';
+      readonly operation: EndedOperation;
+      readonly conflict?: Bytes;
+      /** The name of the transaction, if the operation is one of its reads. */
+      readonly reader?: string;
+    }
   /** Loom prepared the cluster for the user, by converting keys, writing keys or starting nodes. */
   | {
       readonly type: 'setup';

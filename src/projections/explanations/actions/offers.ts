@@ -104,8 +104,12 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   const down = storesOf(world).filter(
     (node) => restartsStores && world.nodes[node]?.status === 'down',
   );
+  const { key, value } = pair;
   const plan = {
-    hint: t('{client} writes {key} = {value}.', { client, key: pair.key, value: pair.value }),
+    hint:
+      space === 'raw'
+        ? t('{client} writes {key} = {value}.', { client, key, value })
+        : t('{client} writes {key} = {value} in a transaction of its own.', { client, key, value }),
     clients: [client],
     commands: [
       ...down.map((node): Command => ({ type: 'restart', node })),

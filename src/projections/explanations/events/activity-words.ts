@@ -129,7 +129,8 @@ const SINGLE_EVENT_TEXTS: ByType<SingleEvent, string, [perspective: Perspective]
         : t('Loom made {keys} transactional.', { keys: keysWord(converted) }),
       written.length === 0 ? null : t('Loom wrote {keys}.', { keys: keysWord(written) }),
     ]),
-  operation: ({ operation }) => asSentence(endedHeadline(operation.client, operation)),
+  operation: ({ operation, reader }) =>
+    asSentence(endedHeadline(reader ?? operation.client, operation)),
   'client-died': ({ client }) => t('{client} died during its commit.', { client }),
   'merge-rolled-back': ({ region }) => t('Region {region}’s merge was rolled back.', { region }),
   // Use the member's full name, such as PD1, because leader changes occur only when PD has several members.

@@ -70,7 +70,7 @@ function splitDetail(single: SingleEvent): Wording | null {
   const { operation } = single;
   const detail = endedDetail(operation);
   if (detail === null) return null;
-  const what = asSentence(endedHeadline(operation.client, operation));
+  const what = asSentence(endedHeadline(single.reader ?? operation.client, operation));
   // Use a short reason without the usual console command, because the button beside the headline already offers the fix.
   if (operation.outcome.status === 'failed' && operation.outcome.why.type === 'stale-reads-off')
     return { what, then: t('Stale reads are off.') };

@@ -1,5 +1,6 @@
 // Tests the activity log, which lists the user’s actions and their outcomes.
 import { expect, test } from 'vitest';
+import { byHand } from '../../../testing/harness/drivers/by-hand.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -37,12 +38,12 @@ test('each click is listed as one action, and setup commands are not', async () 
       "You sent 30 from ann to zoe.",
       "You sent 2 transfers at once.",
       "You asked to read ann as of 1.0 s ago.",
-      "You asked to write eve = 100.",
+      "You asked to write eve = 100 in transaction D.",
       "You killed S2.",
       "You restarted S2.",
       "You killed S3. You started 2 elections at once.",
       "You asked S1 to compact its log up to entry 22. You restarted S3.",
-      "You asked to write max = 100. You cut S1 off from S2 and S3.",
+      "You asked to write max = 100 in transaction E. You cut S1 off from S2 and S3.",
       "You healed the network.",
       "You set c1 to die mid-commit. You sent 30 from bob to zoe.",
       "You asked to read zoe.",
@@ -113,4 +114,9 @@ test('only the last power cut before the first action is listed', async () => {
   expect(await cutTwice()).toBe(1);
   await runAll(lab, ['try write', 'wait 3s']);
   expect(await cutTwice()).toBe(3);
+});
+
+test('a transaction’s read is listed under the name that its step has', async () => {
+  const rows = storyOf((await byHand('1 read ann')).world).map(({ text }) => text);
+  expect(rows.slice(0, 2).join(' ')).toMatch(/^A read ann\s=\s100\. You had A read ann\.$/);
 });

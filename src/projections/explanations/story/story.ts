@@ -9,6 +9,7 @@ import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import type { ActivityItem } from '../../state/activity.ts';
 import { counted, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
+import { hasSetupName } from '../../topics/attempts/attempt.ts';
 import { firstFew, requestWords } from '../../topics/clients/request-words.ts';
 import { violationHeading } from '../../topics/rules/violation-words.ts';
 import { asSentence } from '../../topics/wording/line.ts';
@@ -91,7 +92,7 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   }
   userCommands.sort((a, b) => a.record - b.record);
   for (const action of new Set(userCommands.map((step) => step.action))) {
-    const commands = mainCommandsOf(userCommands.filter((step) => step.action === action));
+    const commands = userCommands.filter((step) => step.action === action);
     rows.push(...actionRow(world, commands, perspectiveAt));
   }
   rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
@@ -124,9 +125,10 @@ function withJoinedSetup(rows: readonly StoryRow[]): StoryRow[] {
 
 function actionRow(
   world: World,
-  commands: readonly ActionCommand[],
+  all: readonly ActionCommand[],
   perspectiveAt: PerspectiveAt,
 ): StoryRow[] {
+  const commands = mainCommandsOf(all);
   const [first] = commands;
   if (first === undefined) return [];
   const { at, record, op } = first;
@@ -137,7 +139,7 @@ function actionRow(
     step || first.command.type === 'continue-commit' ? operationOfCommand(world, first) : null;
   const text =
     clientOp === null
-      ? actionText(commands, perspective)
+      ? actionText(commands, perspective, impliedTxn(all))
       : t('{actor} had {txn} {operation}.', {
           actor: actorSubject(perspective.actor),
           txn: requesterName(world, clientOp),
@@ -146,10 +148,24 @@ function actionRow(
   return [{ kind: 'action', at, record, op: clientOp?.op ?? op, own, text }];
 }
 
+/** Returns the name of the transaction that an action puts around its request, although the user asked for none. */
+function impliedTxn(all: readonly ActionCommand[]): string | null {
+  const [name = '', other] = all.flatMap(({ command }) =>
+    command.type === 'request' && command.request.type === 'begin'
+      ? (command.request.name ?? '')
+      : [],
+  );
+  return name === '' || other !== undefined || hasSetupName({ name }) ? null : name;
+}
+
 /** A row shows at most this many sentences, and a count of the rest. */
 const MAX_SENTENCES = 2;
 
-function actionText(commands: readonly ActionCommand[], perspective: Perspective): string {
+function actionText(
+  commands: readonly ActionCommand[],
+  perspective: Perspective,
+  txn: string | null,
+): string {
   const actor = actorSubject(perspective.actor);
   const requests = commands.flatMap(({ command }) =>
     command.type === 'request' ? [command.request] : [],
@@ -172,7 +188,7 @@ function actionText(commands: readonly ActionCommand[], perspective: Perspective
         operation,
       });
     }
-    if (item === undefined) return requestsText(actor, requests);
+    if (item === undefined) return requestsText(actor, requests, txn);
     return command.type === 'campaign' && campaignCount > 1
       ? t('{actor} started {count} elections at once.', { actor, count: campaignCount })
       : itemText(item, perspective);
@@ -185,13 +201,18 @@ function actionText(commands: readonly ActionCommand[], perspective: Perspective
   ]);
 }
 
-function requestsText(actor: string, requests: readonly ClientRequest[]): string {
+function requestsText(
+  actor: string,
+  requests: readonly ClientRequest[],
+  txn: string | null,
+): string {
   const [first, second] = requests;
-  if (first?.type !== 'move')
-    return t('{actor} asked to {operation}.', {
-      actor,
-      operation: firstFew(requests, 2, requestWords),
-    });
+  if (first?.type !== 'move') {
+    const operation = firstFew(requests, 2, requestWords);
+    return txn === null
+      ? t('{actor} asked to {operation}.', { actor, operation })
+      : t('{actor} asked to {operation} in transaction {txn}.', { actor, operation, txn });
+  }
   if (second !== undefined)
     return t('{actor} sent {count} transfers at once.', { actor, count: requests.length });
   const { amount, from, to } = first;
