@@ -104,7 +104,7 @@ export const txnReader = defineScene({
       within: '5s',
       highlight: ['mark:newest'],
       title: '100, as before.',
-      say: 'B [still reads as of {{$b}}](mark:newest), and the note kept A’s commit out of that snapshot. Neither transaction had to wait for the other.',
+      say: 'B [still reads as of {{$b}}](mark:newest), and the note kept A’s commit out of B’s snapshot. Neither transaction had to wait for the other.',
     },
   ],
 });

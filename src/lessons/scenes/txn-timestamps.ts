@@ -39,7 +39,7 @@ export const txnTimestamps = defineScene({
       expect: ['$a < $b'],
       highlight: ['txn:B'],
       title: 'B starts a little later.',
-      say: '[B starts at {{$b}}](txn:B). That fixes its snapshot: the data that it will see, whenever it reads.',
+      say: '[B starts at {{$b}}](txn:B). That fixes B’s snapshot: the data that it will see, whenever it reads.',
     },
     {
       id: 'commits',
@@ -63,7 +63,7 @@ export const txnTimestamps = defineScene({
             id: 'new',
             text: '130',
             note: 'A started before B did',
-            why: 'Then B would have read 100 a moment ago, and 130 now: its snapshot would change. So a version has its commit timestamp, and B [reads the older one](mark:newest).',
+            why: 'Then B would have read 100 a moment ago, and 130 now: B’s snapshot would change. So a version has its commit timestamp, and B [reads the older one](mark:newest).',
           },
         ],
         answer: "client('c2').last.value == '100' ? 'old' : 'new'",

@@ -263,6 +263,13 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
     is: t('Several writes that either all happen or all fail.'),
     why: t('Money that leaves one account must arrive in the other.'),
   }),
+  'raw key': () => ({
+    forms: t('raw key|raw keys'),
+    is: t(
+      'A key that is written without a transaction. It has one value, and no versions or locks.',
+    ),
+    why: t('It is cheaper to write. Transactions do not see it, and keep their own keys apart.'),
+  }),
   timestamp: () => ({
     forms: t('timestamp|timestamps'),
     is: t('A number from PD. Each one is higher than all before it.'),
@@ -490,7 +497,10 @@ const OTHER_SENSES: Readonly<Record<string, readonly [RegExp, string | null]>> =
     'epoch',
   ],
   heartbeat: [/\bPD\b|§ of Region|Region (?:\d+ )?的§/, 'region heartbeat'],
-  snapshot: [/transaction|timestamp|事务|时间戳/i, 'snapshot isolation'],
+  snapshot: [
+    /transaction|timestamp|事务|时间戳|\b(?:c\d|[a-z])(?:’s | 的)§/i,
+    'snapshot isolation',
+  ],
   split: [/(?:network|cluster|votes?) (?:is |are )?§|§ (?:votes?|brain)/i, null],
   store: [
     /(?:\b(?:to|can|must|we|they|it|TiKV)) § (?:the|an?|its|their|them|it|each|every|all)\b/i,

@@ -7,6 +7,7 @@ import { isAlive, leadersOf, replicasOf } from '../../../projections/topics/clus
 import { newestValue } from '../../../projections/state/mvcc.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { textSpansOf } from '../../../scenes/scene-words.ts';
 import { termsIn } from '../../../projections/topics/wording/terms.ts';
 import { mainText } from '../../../language/authored.ts';
 
@@ -109,10 +110,15 @@ export function misreadTerms({ id, script }: Scene): string[] {
     ask?.rule ?? '',
     ...(ask?.options.map(({ why }) => why ?? '') ?? []),
   ]);
-  return texts.map(mainText).flatMap((text) =>
-    termsIn(text).flatMap(({ text: word, term }) => {
+  // The page looks for terms in each stretch between a sentence's highlights.
+  const stretches = texts.flatMap((text) =>
+    textSpansOf(mainText(text).replaceAll(/\{\{.*?\}\}/g, '1')),
+  );
+  return stretches.flatMap(({ text, ref }) =>
+    termsIn(ref === null ? text : '').flatMap(({ text: word, term }) => {
       const isWrong =
         (term === 'version' && (!hasVersions || /of its Region/.test(text))) ||
+        (term === 'snapshot' && hasVersions) ||
         (term === 'heartbeat' && /\bPD\b/.test(text)) ||
         (term === 'vote' && word.startsWith('voter'));
       return isWrong ? [`${id}: ${word} in “${text}”`] : [];

@@ -37,7 +37,7 @@ export function PathSelect({ path, onChoose }: PathSelectProps) {
       className="path-select"
       value={path}
       options={[
-        [DEFAULT_PATH, t('default'), t('as set by client.lease-reads')],
+        [DEFAULT_PATH, t('default path'), t('as set by client.lease-reads')],
         [pathOption('lease'), t('lease'), t('the leader’s lease: no message')],
         [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
         ...stores,

@@ -58,7 +58,9 @@ function Empty(): ReactNode {
   const lines = [100, 90, 70].flatMap((value) => ['try begin', `put ${name} ${value}`, 'commit']);
   return (
     <EmptyPicture lines={lines} button={t('Write {name} three times', { name })}>
-      {t('No versions yet. Only transactions write them; a raw key has just one value.')}
+      {t(
+        'No versions yet. Only transactions write them. Any other write makes a raw key, which has just one value.',
+      )}
     </EmptyPicture>
   );
 }
