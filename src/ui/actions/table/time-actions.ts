@@ -197,7 +197,7 @@ function keyActions({ session, source }: Live): Action[] {
       title: t('What if: change a command, and compare'),
       icon: 'branch',
       shortcut: 'I',
-      run: () => openWhatIf(session, { at: source.shownAt() }),
+      run: () => openWhatIf(session, { at: source.shownAt(), world: source.live }),
     },
     odds: canAskOdds(useScene.getState()) ? oddsEntry() : null,
   });

@@ -36,7 +36,11 @@ function Tools({ about }: { about: string }) {
       <Button onClick={why}>
         {t('Ask {name} why', { name: parseNodeId(about) === null ? about : nodeName(about) })}
       </Button>
-      <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
+      <Button
+        onClick={() =>
+          openWhatIf(live.session, { at: live.source.shownAt(), world: live.source.live })
+        }
+      >
         {t('What if')}
       </Button>
       <Button onClick={openEventList}>{t('What happened')}</Button>

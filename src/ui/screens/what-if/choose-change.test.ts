@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { playableWhatIf } from '../../../lab/what-if/frames.ts';
 import { RECORDING_FORMAT, type Recording } from '../../../sim/recording.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { indexOf } from '../../actions/what-if-command.ts';
 import { nudged } from './choose-change.ts';
@@ -25,6 +26,15 @@ test('a time selects the last fault before it, and a client’s death selects th
   expect(indexOf(recording, { at: 3_000_000 })).toBe(1);
   expect(indexOf(recording, { at: 3_000_000, command: { type: 'restart', node: 's1' } })).toBe(2);
   expect(indexOf(recording, { at: 2_500_000, command: { type: 'kill', node: 'c1' } })).toBe(0);
+});
+
+test('a link that gets its usual latency back is not the last fault', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 1s', 'latency s1 s2 200ms', 'wait 1s', 'latency s1 s2 30ms']);
+  const { conductor, world } = lab;
+  const run = conductor.recording();
+  const chosen = run.commands[indexOf(run, { at: conductor.now, world })];
+  expect(chosen?.command).toMatchObject({ type: 'latency', latency: 200_000 });
 });
 
 test('a named command is selected even if a later fault exists', () => {

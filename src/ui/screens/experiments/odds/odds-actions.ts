@@ -46,7 +46,7 @@ export async function askWhatIf(odds: Odds, actor: Actor): Promise<void> {
   const { at } = odds.survey.end;
   await watchFrom(odds, actor, at, t('This is the run whose odds you measured.'));
   const { live, watched } = useScene.getState();
-  if (live !== null && watched !== null) openWhatIf(live.session, { at });
+  if (live !== null && watched !== null) openWhatIf(live.session, { at, world: live.source.live });
 }
 
 export function shareOdds({ outcome, link }: RouteTo<'odds'>, { recording, hash }: OddsRun): void {
