@@ -46,6 +46,19 @@ test.each(Array.from({ length: SEEDS }, (_, place) => place + 1))(
   },
 );
 
+test('after a reload, the headline stays with the traffic', async () => {
+  const { lab, narration, watch } = await trafficDriver(1);
+  await watch(4);
+  const { client, load } = must(trafficLoad(lab.world), 'the traffic');
+  await lab.give({ type: 'power-cut', kept: [] });
+  if (trafficLoad(lab.world) === null)
+    await lab.give({ type: 'load', client, load }, { mark: { continues: true } });
+  for (let i = 0; i < 24; i++) {
+    await lab.pass(250_000);
+    expect(narration().kind).not.toBe('calm');
+  }
+});
+
 const MORE = 'load traffic 100/s';
 const NEXT = 'next';
 

@@ -150,7 +150,8 @@ function afterFault(world: World, issued: UserCommand): Narration | null {
   // Do not announce a recovery while clients still send requests to the old leader.
   const bottleneck = world.verdict?.held.limit;
   const isStuck = bottleneck?.type === 'outage' && bottleneck.silent.length > 0;
-  return narration?.pace === 'rest' && !isStuck ? narration : null;
+  // After a reload, the headline of an idle cluster would hide the traffic, which has started again.
+  return narration?.pace === 'rest' && narration.kind !== 'calm' && !isStuck ? narration : null;
 }
 
 /** Describes what is happening until there is enough data for a diagnosis. */
