@@ -235,6 +235,28 @@ test('Why shows what is holding back a store’s safe-ts', async ({ page }) => {
   await expect(why(page).locator('#why-sentence')).toContainText('T had a prewrite lock on ann');
 });
 
+test('the current step stays in view on short screens', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await slowWrite(page);
+  await page.getByRole('button', { name: 'Why so slow?' }).click();
+  const current = why(page).locator('.why-step[aria-current]');
+  const sizes = [
+    { width: 1366, height: 660 },
+    { width: 1366, height: 520 },
+    { width: 360, height: 640 },
+  ];
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    const text = size.width < 600 ? why(page).locator('.why-shown') : current;
+    await expect(text).toBeInViewport({ ratio: 0.99 });
+    for (const step of await why(page).locator('.why-step').all()) {
+      await step.press('Enter');
+      await expect(current).toBeInViewport({ ratio: 0.99 });
+      await expect(text).toBeInViewport({ ratio: 0.99 });
+    }
+  }
+});
+
 test('a tied election appears as a step, which links to the votes', async ({ page }) => {
   await openStopped(page, `?bench${REST}`);
   const led = ['wait 400ms', 'set-timer r1 s1 1000ms s2 1900ms s3 1900ms', 'wait 2s'];

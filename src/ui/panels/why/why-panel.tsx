@@ -1,7 +1,14 @@
-// The “Why?” panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
-// of causes is collapsed below them.
+// The “Why?” panel. It shows the question, a one-sentence answer, where the time went, and the collapsed chain of causes.
+// The main steps follow in a box of their own, so that the current one stays in view however long the answer is.
 
-import { useEffect, useRef, useMemo, type ReactNode, type SyntheticEvent } from 'react';
+import {
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useMemo,
+  type ReactNode,
+  type SyntheticEvent,
+} from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import {
@@ -75,7 +82,6 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
         </SummaryLead>
         {about.type === 'traffic' && wasPlaying && <PausedNote />}
         <MainRule answer={answer} />
-        {brief.steps.length > 0 && <Steps brief={brief} />}
         {reasonsBelow(answer).length + answer.chain.length > 0 && (
           <details className="why-fold" onToggle={revealDetails}>
             <summary>
@@ -88,6 +94,7 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
           </details>
         )}
       </WholeLines>
+      {brief.steps.length > 0 && <Steps brief={brief} />}
       <WhenDecided about={about} answer={answer} />
       <WhatIfNot brief={brief} />
     </section>
@@ -97,6 +104,20 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
 function PausedNote(): ReactNode {
   const { playing } = useSessionState();
   return playing ? null : <p className="why-paused">{t('Time is paused while you read.')}</p>;
+}
+
+/** The room below the current step for the arrow that indicates more steps. */
+const ARROW_ROOM = 20;
+
+/** Makes the steps' box tall enough for the current step, and scrolls that step into view. */
+function revealStep(list: HTMLElement, index: number): void {
+  const box = list.parentElement;
+  const step = list.children.item(index);
+  if (box === null || step === null) return;
+  const { height } = step.getBoundingClientRect();
+  box.parentElement?.style.setProperty('--step-room', `${Math.ceil(height) + ARROW_ROOM}px`);
+  const top = step.getBoundingClientRect().top - box.getBoundingClientRect().top;
+  box.scrollTop += Math.min(top, Math.max(0, top + height + ARROW_ROOM - box.clientHeight));
 }
 
 function Steps({ brief }: { readonly brief: WhySummary }) {
@@ -109,15 +130,16 @@ function Steps({ brief }: { readonly brief: WhySummary }) {
       : unbroken(stepInPerspective(step, perspectiveOfAct(scene, step))),
   );
   const list = useRef<HTMLOListElement>(null);
-  const previous = useRef(current);
-  useEffect(() => {
-    // Scroll only when the reader moves to another step. Scrolling a newly opened answer would hide its summary.
-    if (previous.current !== null && previous.current !== current)
-      list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
-    previous.current = current;
+  useLayoutEffect(() => {
+    const element = list.current;
+    if (!element?.parentElement) return undefined;
+    revealStep(element, current ?? 0);
+    const sizes = new ResizeObserver(() => revealStep(element, current ?? 0));
+    sizes.observe(element.parentElement);
+    return () => sizes.disconnect();
   }, [current]);
   return (
-    <>
+    <WholeLines className="why-step-box">
       <ol ref={list} className="why-steps" aria-label={t('Steps')}>
         {steps.map(({ n, at, election }, i) => (
           <li key={n}>
@@ -144,7 +166,7 @@ function Steps({ brief }: { readonly brief: WhySummary }) {
           {sentences[current]}
         </p>
       )}
-    </>
+    </WholeLines>
   );
 }
 
