@@ -1,7 +1,7 @@
 // Tests how Loom reports a failed safety check: the finding, the evidence and the cause.
 
 import { expect, test } from 'vitest';
-import { headlineLinks } from '../../projections/explanations/actions/headline-links.ts';
+import { headlineSubject } from '../../projections/explanations/actions/headline-subject.ts';
 import { narrateViolation } from '../../projections/explanations/narrator/cluster-problems.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { evidenceOf } from '../../projections/topics/rules/evidence-words.ts';
@@ -44,9 +44,9 @@ test('the headline and the story of a failed check lead to the rule that was swi
   const { lab, violations } = await runAndCheck(LOST_UPDATE);
   const violation = violations[0]!;
   const { record, at } = violation;
-  expect(headlineLinks(lab.world, narrateViolation(violation)).why).toEqual({
+  expect(headlineSubject(lab.world, narrateViolation(violation))).toEqual({
     type: 'event',
-    key: `${record}`,
+    n: record,
   });
   expect(storyOf(lab.world, { broken: violations }).find((row) => row.at === at)).toMatchObject({
     record,

@@ -2,10 +2,16 @@
 // store that has caught up, and locks that are taken or resolved.
 
 import type { Command } from '../../sim/command.ts';
-import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import { newestItem, type ReturningStore } from '../state/activity.ts';
+import { storeNode, type Micros, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
+import {
+  newestItem,
+  snapshotNeedOf,
+  type CatchUpNeed,
+  type ReturningStore,
+} from '../state/activity.ts';
 import type { Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
+import { stateIn } from '../topics/cluster/replica-state.ts';
 import { storesOf } from '../topics/cluster/selectors.ts';
 import { canTalk } from '../topics/cluster/reach.ts';
 import { strandedOn } from '../topics/raft/succession.ts';
@@ -97,6 +103,31 @@ export function noteRepair(world: Writable<World>, since: Micros, command: Comma
   world.returning = [...others, ...behind];
 }
 
+/** The maximum length of `World.snapshotNeeds`. The oldest is dropped first. */
+const NEEDS_KEPT = 64;
+
+/** Notes why a leader turns to a snapshot, from the two logs as they are now. Either may have changed when it arrives. */
+export function noteSnapshotNeed(
+  world: Writable<World>,
+  leader: NodeId,
+  { region, to }: { readonly region: RegionId; readonly to: PeerId },
+): void {
+  const sender = world.replicas[leader]?.[region];
+  const store = storeOfPeer(sender?.described ?? world.regions[region]?.region, to);
+  if (sender === undefined || store === null) return;
+  const place = { store, region, at: world.at, record: world.records - 1 };
+  const state = stateIn(world, place);
+  const { firstIndex } = sender.log;
+  const lastIndex = world.replicas[store]?.[region]?.log.lastIndex ?? Infinity;
+  let need: CatchUpNeed = { ...place, type: 'snapshot' };
+  if (state === 'absent' || state === 'empty') need = { ...place, type: 'new' };
+  else if (state !== 'down' && state !== 'starting' && lastIndex + 1 < firstIndex)
+    need = { ...place, type: 'compacted', lastIndex, firstIndex };
+  const earlier = snapshotNeedOf(world.snapshotNeeds, store, region);
+  const others = world.snapshotNeeds.filter((each) => each !== earlier);
+  world.snapshotNeeds = [...others, need].slice(-NEEDS_KEPT);
+}
+
 /** Counts what a store receives while it catches up after a fault. An event without `entries` is a snapshot. */
 export function noteReceived(
   world: Writable<World>,
@@ -108,9 +139,17 @@ export function noteReceived(
     const lack = each.store === store && each.lacks.find(({ region }) => region === event.region);
     if (!lack) return each;
     const missed = event.entries?.filter(({ index }) => index <= lack.index);
-    return missed
-      ? { ...each, entries: each.entries + missed.length }
-      : { ...each, snapshots: each.snapshots + 1 };
+    const place = { store, region: event.region, at: world.at, record: world.records - 1 };
+    if (missed === undefined) {
+      const need: CatchUpNeed = snapshotNeedOf(world.snapshotNeeds, store, event.region) ?? {
+        ...place,
+        type: 'snapshot',
+      };
+      return { ...each, ...(each.snapshots === 0 && { need }), snapshots: each.snapshots + 1 };
+    }
+    if (missed[0] === undefined) return each;
+    const need = each.need ?? { ...place, type: 'entries', from: missed[0].index };
+    return { ...each, need, entries: each.entries + missed.length };
   });
 }
 

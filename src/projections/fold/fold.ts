@@ -73,6 +73,7 @@ import { geographyAfter } from '../../sim/cluster-after.ts';
 import { withStore } from '../../sim/geography.ts';
 import {
   noteCaughtUp,
+  noteSnapshotNeed,
   noteDiscarded,
   noteLocked,
   noteReceived,
@@ -258,6 +259,10 @@ const FOLDS: {
   'raft/truncated': (world, at, node, event) => {
     noteDiscarded(world, at, node, event);
     foldRaft(world, at, node, event);
+  },
+  'raft/snapshot-sent': (world, _at, node, event) => noteSnapshotNeed(world, node, event),
+  'raft/snapshot-postponed': (world, _at, node, event) => {
+    if (event.reason === 'not-ready') noteSnapshotNeed(world, node, event);
   },
   'raft/snapshot-restored': (world, at, node, event) => {
     noteDiscarded(world, at, node, { region: event.region, from: 0 });

@@ -78,12 +78,36 @@ export interface LeaderlessPeriod {
   readonly to: Micros;
 }
 
+/** What a replica needed in order to catch up. `record` is the journal record that shows it. */
+export type CatchUpNeed = Readonly<
+  { store: NodeId; region: RegionId; at: Micros; record: number } &
+    /** The leader's log still had the first entry that the replica lacked. */
+    (
+      | { type: 'entries'; from: number }
+      /** The leader's log began at `firstIndex`, which left a gap after the replica's last entry. */
+      | { type: 'compacted'; lastIndex: number; firstIndex: number }
+      /** The replica had no log. */
+      | { type: 'new' }
+      /** The leader sent a snapshot for a reason that the two logs do not show. */
+      | { type: 'snapshot' }
+    )
+>;
+
+/** Returns why the replica's newest snapshot was needed, if that is still known. */
+export const snapshotNeedOf = (
+  needs: readonly CatchUpNeed[],
+  store: NodeId,
+  region: RegionId,
+): CatchUpNeed | undefined => needs.find((each) => each.store === store && each.region === region);
+
 /** The entries and snapshots that a store has received since it came back. */
 export interface CatchUp {
   readonly store: NodeId;
   readonly since: Micros;
   readonly entries: number;
   readonly snapshots: number;
+  /** The reason for its first snapshot, or else for its first entries. */
+  readonly need?: CatchUpNeed;
 }
 
 /** A store that is back after a fault and, for each Region, the entry that it must apply to catch up. */

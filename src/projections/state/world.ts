@@ -9,7 +9,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { HoldFilter } from '../../sim/network.ts';
 import type { ClientState } from './clients.ts';
 import type { LinkState, NodeState, RegionState } from './cluster.ts';
-import type { ActivityItem, ReturningStore } from './activity.ts';
+import type { ActivityItem, CatchUpNeed, ReturningStore } from './activity.ts';
 import { newTransactions, type Transactions } from './mvcc.ts';
 import { newPdState, type PdState } from './pd.ts';
 import type { Flight, HeartbeatCounts, LostMessage } from './messages.ts';
@@ -71,6 +71,8 @@ export interface World {
   readonly deeds: UserCommands;
   /** The stores that are catching up after a fault. */
   readonly returning: readonly ReturningStore[];
+  /** Why the replicas that most recently needed a snapshot needed it. Each replica is listed once. */
+  readonly snapshotNeeds: readonly CatchUpNeed[];
   readonly recovery: RecoveryState;
   /** The requests from an external program that uses the cluster. Absent until a program has sent one. */
   readonly program?: ProgramState;
@@ -124,6 +126,7 @@ export function newWorld(): World {
     samples: { raw: [], converted: [], setupOps: [], setupEntries: [] },
     deeds: { actions: 0, list: [] },
     returning: [],
+    snapshotNeeds: [],
     recovery: newRecoveryState(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: {

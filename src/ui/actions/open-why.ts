@@ -24,6 +24,7 @@ import { useWhy, type WhyTarget } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { answerAbout, operationIn } from './why-answer.ts';
 import { wallClock } from '../clock/wall-clock.ts';
+import { headlineWhy } from './headline-why.ts';
 import { onCommand } from './on-command.ts';
 import { showWithTrace } from './open-trace.ts';
 
@@ -44,11 +45,14 @@ let context: WhyContext | null = null;
 /** The index of the explanation's most recently selected step. The user may since have moved to another time. */
 let selectedStep: number | null = null;
 
-/** Opens the “Why?” panel to explain `about`, by default the current selection, at the time being shown. */
-export const askWhy = (
-  live: Live,
-  about: WhyTarget | null = useViewer.getState().selection,
-): void => openWhy(live, about);
+/** Opens the “Why?” panel to explain `about` at the time being shown. The default is the selection, or else the headline. */
+export function askWhy(live: Live, about: WhyTarget | null = useViewer.getState().selection): void {
+  // The open panel covers the headline, which by now describes one of the answer's steps.
+  if (about === null && context !== null) return;
+  const { source, session } = live;
+  const broken = session.state().violations.map(({ violation }) => violation);
+  openWhy(live, about ?? headlineWhy(source.world, source.shownAt(), broken));
+}
 
 /**
  * Pauses the simulation and opens the “Why?” panel to explain `about`. `step` is the index of the step to show first, by

@@ -19,6 +19,8 @@ function subjectOf(selection: WhyTarget, world: World, region: RegionId): WhySub
       if (!selection.node.startsWith('pd')) return { type: 'store', store: selection.node, region };
       if (isPdGroup(world)) return { type: 'member', member: selection.node };
       return { type: 'route', region };
+    case 'subject':
+      return selection.subject;
     case 'dying':
       return { type: 'client', client: selection.client };
     case 'entry':
@@ -59,7 +61,8 @@ export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
   const query = queryAt(live, world, now);
   const subject = subjectOf(selection, world, regionNow(live));
   const answer = why(query, subject);
-  if (subject.type === 'region') return merged(answer, why(query, { ...subject, type: 'route' }));
+  if (selection.type === 'region' && subject.type === 'region')
+    return merged(answer, why(query, { ...subject, type: 'route' }));
   if (subject.type !== 'store' || !world.settings['resolved-ts.enable']) return answer;
   const safeTs = why(query, { ...subject, type: 'safe-ts' });
   const lag = safeTs.claims.find((claim) => claim.type === 'safe-ts');

@@ -1,12 +1,10 @@
-// Computes the links under the narrator's headline: the subject for the “Why?” explanation, and a figure (diagram) that
-// illustrates it. Both follow from the headline's claims, the structured facts behind its text.
+// Chooses the figure (diagram) that illustrates the narrator's headline, from the structured facts behind its text.
 
 import { t } from '../../../language/translate.ts';
-import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { operation } from '../../topics/cluster/selectors.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
-import { txnOf } from '../../topics/transactions/transaction.ts';
 import type { Claim, NarrationKind, Narration } from '../narrator/narration.ts';
 
 const LABELS = {
@@ -75,13 +73,6 @@ const FIGURE_SUBJECTS: readonly (readonly [Figure, readonly Subject[]])[] = [
 ];
 
 export interface HeadlineLinks {
-  readonly why:
-    | { readonly type: 'operation'; readonly op: number }
-    | { readonly type: 'event'; readonly key: string }
-    | { readonly type: 'region'; readonly region: RegionId }
-    | { readonly type: 'node'; readonly node: NodeId }
-    | { readonly type: 'traffic' }
-    | null;
   /** If `at` is set, the figure opens at that past time, because a discarded entry is no longer in any log. */
   readonly figure: {
     readonly name: Figure;
@@ -102,37 +93,13 @@ export function headlineLinks(world: World, narration: Narration): HeadlineLinks
     claim.type === 'event' && claim.event === 'discarded' ? claim.at : [],
   );
   const name = figureOf(world, narration);
-  // If two transfers competed (a `met` claim), explain the one that had to wait or retry.
-  const loser = txnOf(world, claims.find((claim) => claim.type === 'met')?.startTs ?? -1);
-  const op = loser?.move ? loser.lastOp : claims.find((claim) => claim.type === 'op')?.op;
-  const clientOp = operation(world, op ?? -1);
+  const clientOp = operation(world, claims.find((claim) => claim.type === 'op')?.op ?? -1);
   return {
-    why: clientOp ? { type: 'operation', op: clientOp.op } : subjectOf(world, claims, region),
     figure: name
       ? { name, label: LABELS[name](), at: discardedAt === undefined ? null : discardedAt - 1 }
       : null,
     region: region ?? clientOp?.region ?? null,
   };
-}
-
-function subjectOf(
-  world: World,
-  claims: readonly Claim[],
-  region: RegionId | null,
-): HeadlineLinks['why'] {
-  const violation = claims.find((claim) => claim.type === 'violation');
-  if (violation !== undefined) return { type: 'event', key: `${violation.record}` };
-  const diagnosis = claims.find((claim) => 'limit' in claim);
-  if (diagnosis !== undefined)
-    return diagnosis.limit.type === 'stopped' ? null : { type: 'traffic' };
-  const event = claims.find((claim) => claim.type === 'event');
-  const item = event && world.history.findLast(({ at }) => at === event.at);
-  if (item) return { type: 'event', key: `${item.record}` };
-  // Offer no “Why?” link for a move or a split, because the explanation for a Region is only about its leader.
-  if (claims.some(({ type }) => type === 'operator' || type === 'entry')) return null;
-  if (region !== null) return { type: 'region', region };
-  const node = claims.find((claim) => 'node' in claim)?.node;
-  return node === undefined ? null : { type: 'node', node };
 }
 
 function figureOf(world: World, { kind, claims }: Narration): Figure | undefined {

@@ -22,6 +22,11 @@ const ALARMS: ReadonlySet<NarrationKind> = new Set([
   'pd-out',
 ]);
 
+interface StepsHeadline extends Wording {
+  /** Set if the headline is still the narrator's, and only the text below it differs. */
+  readonly isNarrated?: true;
+}
+
 /** Says how to begin, and what Loom will do to the cluster at the first step. */
 function invitation(world: World, keepsRegions: boolean): Wording {
   const missing = missingAccounts(world);
@@ -56,7 +61,7 @@ export function stepsHeadline(
   world: World,
   narration: Narration,
   keepsRegions = false,
-): Wording | null {
+): StepsHeadline | null {
   if (narration.pace !== 'rest' || ALARMS.has(narration.kind)) return null;
   const units = unitsOf(world);
   if (units.every(({ isSetup }) => isSetup)) return invitation(world, keepsRegions);
@@ -82,6 +87,7 @@ export function stepsHeadline(
   }
   if (verdict.type === 'serial' && verdict.aborted.length === 0) return { what, then: why };
   return {
+    isNarrated: true,
     what: narration.what,
     then: paragraph([narration.then, what, verdict.type === 'unjudged' ? why : null]),
   };

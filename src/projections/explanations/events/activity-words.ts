@@ -10,6 +10,7 @@ import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { duration, listed, nameIn, nodeName, nodeNames, shown } from '../../state/format.ts';
 import type { ActivityItem, SingleEvent, ActivityTopic } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
+import { needSentence } from '../../topics/raft/catch-up-words.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
 import { asSentence, withoutPeriod } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
@@ -271,20 +272,13 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
   'lock-settled': null,
 };
 
-export const catchUpReason = (bySnapshot: boolean): string =>
-  bySnapshot
-    ? t(
-        'When the log no longer has what a store missed, the leader sends a copy of the whole Region.',
-      )
-    : t('A store keeps what is on its disk, so the leader sends only the entries that it missed.');
-
 /** Returns the explanation for an activity item. Statements of guarantees are omitted while a safety rule is disabled. */
 export function explanationOf(world: World, item: ActivityItem): string | null {
   const kind = kindOf(item);
   // The explanation is about new replicas, so omit it if the operator adds none.
   if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
     return null;
-  if (item.type === 'caught-up') return catchUpReason(item.snapshots > 0);
+  if (item.type === 'caught-up') return needSentence(world, item.need);
   const isGuarantee = ['write', 'commit', 'gc', 'discarded'].includes(kind);
   return isGuarantee && world.broken.length > 0 ? null : (EXPLANATIONS[kind]?.() ?? null);
 }

@@ -45,8 +45,8 @@ import {
   regionsName,
   problemsOf,
 } from './cluster-problems.ts';
-import { newestItem } from '../../state/activity.ts';
-import { catchUpReason } from '../events/activity-words.ts';
+import { newestItem, snapshotNeedOf } from '../../state/activity.ts';
+import { needSentence } from '../../topics/raft/catch-up-words.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import {
   affectsService,
@@ -331,7 +331,7 @@ export const narrateStatus = (world: World): Narration =>
   pdOutage(world) ?? (missingStores(world).length > 0 ? storesOut(world) : narrateHealthy(world));
 
 function catchingUp(world: World, since: Micros): Narration | null {
-  for (const { store, lacks, snapshots } of world.returning) {
+  for (const { store, lacks, snapshots, need: received } of world.returning) {
     const leaders = lacks.flatMap(({ region, index }) => {
       const leader = leaderOf(world, region);
       const isBehind = (world.replicas[store]?.[region]?.applied ?? 0) < index;
@@ -340,15 +340,24 @@ function catchingUp(world: World, since: Micros): Narration | null {
       );
       return leader && isBehind && isMember && reaches(world, leader.store, store) ? leader : [];
     });
-    if (leaders.length === 0 || missingStores(world).includes(store)) continue;
-    const bySnapshot =
-      snapshots > 0 ||
-      leaders.some(({ progress }) =>
-        progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
-      );
-    const narrateAs = narrating('returning', 'watch', [{ type: 'node', node: store, is: 'up' }]);
-    return bySnapshot
-      ? narrateAs(t('{store} needs a snapshot.', { store: nodeName(store) }), catchUpReason(true))
+    const [first] = leaders;
+    if (first === undefined || missingStores(world).includes(store)) continue;
+    const sending = leaders.find(({ progress }) =>
+      progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
+    );
+    const need =
+      snapshots === 0 && sending
+        ? snapshotNeedOf(world.snapshotNeeds, store, sending.region)
+        : received;
+    const narrateAs = narrating('returning', 'watch', [
+      { type: 'node', node: store, is: 'up' },
+      { type: 'behind', store, region: (need ?? first).region, need },
+    ]);
+    return snapshots > 0 || sending
+      ? narrateAs(
+          t('{store} needs a snapshot.', { store: nodeName(store) }),
+          needSentence(world, need),
+        )
       : narrateAs(
           t('{store} is behind the others.', { store: nodeName(store) }),
           t('The leader first finds out which entries it lacks.'),

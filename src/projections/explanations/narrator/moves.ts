@@ -3,6 +3,7 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type Micros, type StoreId } from '../../../tikv/ids.ts';
 import type { OperatorStep } from '../../../tikv/pd/operator-types.ts';
+import { snapshotNeedOf } from '../../state/activity.ts';
 import { commas, nodeNames } from '../../state/format.ts';
 import type { OperatorState } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
@@ -50,8 +51,17 @@ export function moveStep(world: World, since: Micros): Narration | null {
   if (move.step === 0 && step?.type === 'AddLearner' && peers.every(({ id }) => id !== step.peerId))
     return null;
   const words = step && stepWords(step, regionId);
-  if (!words) return null;
-  return narrating('moving', 'watch', [claimOf(move)])(
+  if (!step || !words) return null;
+  const store = step.type === 'AddLearner' ? storeNode(step.toStore) : '';
+  const need = snapshotNeedOf(world.snapshotNeeds, store, regionId);
+  const claims = [claimOf(move)];
+  if (need?.type === 'new' && need.at >= move.createdAt)
+    claims.push({ type: 'behind', store, region: regionId, need });
+  return narrating(
+    'moving',
+    'watch',
+    claims,
+  )(
     words.what,
     paragraph([
       t('Step {step} of {steps}.', { step: move.step + 1, steps: steps.length }),
@@ -70,7 +80,9 @@ function stepWords(step: OperatorStep, region: number): Wording | null {
           store: storeNames(step.toStore),
           region,
         }),
-        then: t('It starts as a learner, which has no vote, so no write has to wait for it.'),
+        then: t(
+          'A new replica has no log to build on. It starts as a learner, which has no vote, so no write waits for it.',
+        ),
       };
     case 'TransferLeader':
       return {

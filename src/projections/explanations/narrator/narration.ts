@@ -5,7 +5,13 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { ActivityItem, CatchUp, LeaderlessPeriod, SingleEvent } from '../../state/activity.ts';
+import type {
+  ActivityItem,
+  CatchUp,
+  CatchUpNeed,
+  LeaderlessPeriod,
+  SingleEvent,
+} from '../../state/activity.ts';
 import type { LockEncounter } from '../../state/mvcc.ts';
 import type { Bottleneck } from '../../state/bottleneck.ts';
 import type { ReadVersion } from '../../state/read-details.ts';
@@ -87,6 +93,8 @@ export type Claim = Readonly<
   /** A leader in a term later than `term` has proposed an entry for the client. */
   | { type: 'retried'; client: NodeId; region: RegionId; term: number }
   | ({ type: 'caught-up'; at: Micros } & CatchUp)
+  /** The replica has to catch up. `need` says how, once the leader has decided that. */
+  | { type: 'behind'; store: NodeId; region: RegionId; need?: CatchUpNeed | undefined }
   /** The PD operator has finished its first `step` steps. */
   | { type: 'operator'; id: number; step: number }
   | { type: 'load'; client: NodeId }

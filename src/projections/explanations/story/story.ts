@@ -38,6 +38,8 @@ export interface StoryRow {
   readonly own: readonly Command[];
   /** The operation that the action started or, in a traffic row, a representative operation. */
   readonly op: number | null;
+  /** The activity item that an outcome's row describes. */
+  readonly item?: ActivityItem;
 }
 
 export interface StoryOptions {
@@ -87,7 +89,7 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
       rows.push({ ...OUTCOME, at, record: op === null ? null : record, op, text: itemText(item) });
     } else if (!isInHeadline) {
       const kind = event.type === 'setup' ? 'setup' : 'outcome';
-      rows.push({ ...OUTCOME, kind, at, record, text: itemText(item, perspectiveAt(at)) });
+      rows.push({ ...OUTCOME, kind, at, record, item, text: itemText(item, perspectiveAt(at)) });
     }
   }
   userCommands.sort((a, b) => a.record - b.record);

@@ -193,9 +193,19 @@ function customWording(query: Query, { id, event }: JournalRecord): Partial<WhyT
     case 'raft/committed':
       return { effect: t('{node} committed {entry}', { node, entry: entryName(query, event) }) };
     case 'raftstore/region-split':
-      return { effect: t('{node} carried that out', { node }) };
+      return {
+        question: t('Why did Region {region} split?', { region: event.region }),
+        effect: t('{node} carried that out', { node }),
+      };
+    case 'pd/operator-ended':
+      return {
+        question: t('Why did PD plan a change to Region {region}?', { region: event.regionId }),
+      };
     case 'raft/truncated':
-      return { effect: t('{node} had entries that the new leader’s log does not', { node }) };
+      return {
+        question: t('Why did {node} discard entries?', { node }),
+        effect: t('{node} had entries that the new leader’s log does not', { node }),
+      };
     case 'pd/store-changed':
       return isSilent(event.store.state) ? { effect: t('PD stopped hearing from the store') } : {};
     default:

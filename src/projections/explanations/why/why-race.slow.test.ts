@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { queryOf } from '../../../lab/explain/why-context.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { headlineLinks } from '../actions/headline-links.ts';
+import { headlineSubject } from '../actions/headline-subject.ts';
 import { narrate } from '../narrator/narrate.ts';
 import { why } from './why.ts';
 
@@ -27,7 +27,7 @@ test.each(['c1', 'c2'])(
       'c1: move 30 ann bob',
       'c2: move 20 ann bob',
     ]);
-    expect(headlineLinks(lab.world, narrate(lab.world, lab.conductor.now)).why).toEqual(subject);
+    expect(headlineSubject(lab.world, narrate(lab.world, lab.conductor.now))).toEqual(subject);
   },
 );
 

@@ -11,6 +11,8 @@ import { clock, series } from '../../state/format.ts';
 import { isRepeat, reasonSentence, type WhySummary } from './answer/summary.ts';
 import { chainOf, type ChainStep } from './answer/chain.ts';
 import type { WhyClaim } from './answer/claims.ts';
+import { whyCatchUp } from './replicas/catch-up.ts';
+import { whyNothingLost, whyOut, whyTie } from './turning-points.ts';
 import { whyEntry } from './replicas/entry.ts';
 import { whyEvent, whyMessage } from './event.ts';
 import type { Explanation } from './blame/explanation.ts';
@@ -63,6 +65,10 @@ const SUBJECTS: ByType<WhySubject, Explanation, [query: Query]> = {
   'safe-ts': (subject, query) => whySafeTs(query, subject) ?? whyStore(query, subject),
   entry: (subject, query) => whyEntry(query, subject),
   region: ({ region }, query) => whyRegion(query, region),
+  'catch-up': (subject, query) => whyCatchUp(query, subject),
+  out: ({ stores, stopped }, query) => whyOut(query, stores, stopped),
+  tie: ({ region, term }, query) => whyTie(query, region, term),
+  'nothing-lost': ({ region }, query) => whyNothingLost(query, region),
   link: (subject, query) => whyLink(query, subject),
   message: ({ sent }, query) => whyMessage(query, sent),
   event: ({ n }, query) => whyEvent(query, n),

@@ -16,6 +16,7 @@ import {
   latest,
   withId,
   type Query,
+  type ReplicaRef,
   replicaOf,
   type RecordOf,
 } from '../journal/search.ts';
@@ -247,7 +248,7 @@ function compactedLog(
     recordsIn(inputOf(query, record), 'raft/progress-changed').find(
       (each) => each.n > record.n && isOfPeer(each),
     ) ?? last(query, 'raft/progress-changed', record, isOfPeer);
-  const firstIndex = firstIndexAt(query, record);
+  const firstIndex = firstIndexAt(query, leader, record);
   if (progress === null || progress.n < query.records.completeFrom || firstIndex === null)
     return yes('raft/needs-snapshot', null);
   const nextIndex = progress.event.nextIdx;
@@ -256,8 +257,11 @@ function compactedLog(
 }
 
 /** Returns the replica's first log index at this record, or null if it is unknown or changed in the same step. */
-function firstIndexAt(query: Query, record: ReplicaRecord): number | null {
-  const replica = replicaOf(record);
+export function firstIndexAt(
+  query: Query,
+  replica: ReplicaRef,
+  record: JournalRecord,
+): number | null {
   const change = latest<
     RecordOf<'raftstore/peer-started' | 'raftstore/log-compacted' | 'raftstore/snapshot-installed'>
   >([

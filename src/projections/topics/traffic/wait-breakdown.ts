@@ -55,6 +55,9 @@ function labelOf(cost: LoadCost, stores: readonly NodeId[]): string {
   return costLabel(cost);
 }
 
+export const largestPartSentence = ({ label, percent }: BreakdownPart): string =>
+  t('The largest share, {percent}%, goes to {label}.', { percent, label });
+
 export const breakdownSentence = (parts: readonly BreakdownPart[]): string =>
   t('Where the time goes: {parts}.', {
     parts: series(parts.map(({ label, percent }) => t('{label} {percent}%', { label, percent }))),

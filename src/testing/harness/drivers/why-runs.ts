@@ -396,8 +396,8 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
 }
 
 /**
- * Lists everything to ask “Why?” about, each with its console line: every key, Region and node, the newest entries and
- * votes, and the operations and transactions that had not ended by `since`.
+ * Lists everything to ask “Why?” about, each with its console line: every key, Region and node, the newest entries,
+ * catch-ups and votes, and the operations and transactions that had not ended by `since`.
  */
 export function subjectsOf({ journal, world }: ClusterLab, since: number): [string, WhySubject][] {
   const all = <Type extends LoomEvent['type']>(type: Type, until = Infinity) =>
@@ -413,6 +413,10 @@ export function subjectsOf({ journal, world }: ClusterLab, since: number): [stri
     .ofType('raft/voted')
     .slice(-2)
     .map(({ id, event }) => ({ ...(event as JournalEventOf<'raft/voted'>), id }));
+  const needs = [
+    ...world.snapshotNeeds,
+    ...world.history.flatMap((item) => (item.type === 'caught-up' ? (item.need ?? []) : [])),
+  ];
   const each = <T>(list: readonly T[], ask: (one: T) => [string, WhySubject]) => list.map(ask);
   const regions = Object.keys(world.regions).map(Number);
   const nodes = (kind: string) => Object.keys(world.nodes).filter((id) => id.startsWith(kind));
@@ -427,6 +431,10 @@ export function subjectsOf({ journal, world }: ClusterLab, since: number): [stri
     ...each(entries, ({ region, index }) => [
       `why entry ${index} r${region}`,
       { type: 'entry', region, index },
+    ]),
+    ...each(needs, (need) => [
+      `why ${need.store} caught up in r${need.region}`,
+      { type: 'catch-up', store: need.store, region: need.region, need },
     ]),
     ...each(votes, ({ id: { node: store }, region }) => [
       `why vote ${store} r${region}`,

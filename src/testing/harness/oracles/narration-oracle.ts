@@ -284,6 +284,9 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
       const type = RECORD_OF[claim.event];
       return type === null || facts.all(type).some(({ at }) => at === claim.at);
     }
+    case 'behind':
+      // Why's oracle checks the need, which Why and the headline take from the same place.
+      return claim.need === undefined || claim.need.at <= now;
     case 'tie':
     case 'gap':
     case 'stranded':

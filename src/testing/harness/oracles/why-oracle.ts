@@ -22,6 +22,7 @@ import {
 import { failed, flawsOfTrace, flawsOfWait } from './why-oracle-waits.ts';
 import { safeTsChecks, isShifted, shiftChecks } from './why-oracle-safe-ts.ts';
 import { ROLE_CLAIMS, unclaimedIn, usedCalls } from './why-oracle-roles.ts';
+import { logBefore, needChecks } from './why-oracle-catch-up.ts';
 import { QUEUE_CLAIMS } from './why-oracle-queues.ts';
 import { isOfLoad } from './journal-facts.ts';
 
@@ -183,6 +184,10 @@ const CLAIMS: ByType<WhyClaim, Checks, [truth: GroundTruth, now: number]> = {
       ),
     };
   },
+  needed: ({ need }, truth) => needChecks(need, truth.records),
+  'log-began': ({ firstIndex, ...replica }, { records }) => ({
+    'its log began elsewhere': logBefore(records, replica, replica.n)?.first === firstIndex,
+  }),
   ...ROLE_CLAIMS,
   ...QUEUE_CLAIMS,
   collected: ({ key, count, hasNewest }, truth) => {

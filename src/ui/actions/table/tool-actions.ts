@@ -130,7 +130,7 @@ function selectActions({ source }: Live): Action[] {
         run: (live) => cycleRegion(live, 1),
       },
       why: {
-        label: t('Ask why about the selection'),
+        label: t('Ask why about the selection or the headline'),
         icon: 'help',
         shortcut: 'Y',
         run: (live) => askWhy(live),

@@ -10,11 +10,13 @@ import { type Action, perform } from '../../actions/table/action.ts';
 import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
-import { openedByClusterTab, regionNow, useView } from '../../state/view/use-view.ts';
+import { openedByClusterTab, regionNow, usePinned, useView } from '../../state/view/use-view.ts';
 import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
 import { narration, useNarratorVersion } from '../../state/view/narration.ts';
 import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
+import { headlineWhy } from '../../actions/headline-why.ts';
+import { useViewWords } from '../../state/selection/view-words.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
@@ -64,9 +66,15 @@ function Links({ isFigure }: Props): ReactNode {
   const live = useLive();
   const broken = useBrokenInvariants();
   const narratorVersion = useNarratorVersion();
-  const { why, figure, region } = useModel(
+  const { figure, region } = useModel(
     (world, now) => headlineLinks(world, narration(world, now, broken)),
     [broken, narratorVersion],
+  );
+  const viewWords = useViewWords();
+  const pinned = usePinned();
+  const why = useModel(
+    (world, now) => headlineWhy(world, now, broken),
+    [broken, narratorVersion, viewWords, pinned],
   );
   const isTransactionsTab = useView() === 'steps';
   const hasJumpedBack = useRef(false);
@@ -82,7 +90,7 @@ function Links({ isFigure }: Props): ReactNode {
   return (
     <p className="headline-links">
       {why !== null && (
-        <Button look="text" onClick={() => askWhy(live, why)}>
+        <Button look="text" onClick={() => askWhy(live, null)}>
           {t('Why?')}
         </Button>
       )}

@@ -7,6 +7,8 @@ import { storyOf, type StoryRow } from '../../../projections/explanations/story/
 import { shortClock } from '../../../projections/state/format.ts';
 import { showMoment } from '../../actions/show-moment.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
+import { itemSubject } from '../../../projections/explanations/actions/headline-subject.ts';
+import { targetOf, type WhyTarget } from '../../state/selection/why-store.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { canUndo, undoAction } from '../../actions/undo.ts';
 import { Button } from '../../components/button.tsx';
@@ -15,7 +17,6 @@ import { withCommandKey } from '../../navigation/keys.ts';
 import { useIsPast, useLive, useLiveModel, usePastView } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
-import type { Selection } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 
 const NO_CLAIMS: readonly Claim[] = [];
@@ -84,9 +85,11 @@ interface RowProps {
   readonly onChoose?: () => void;
 }
 
-function subjectOf({ op, record }: StoryRow): Selection | null {
+function subjectOf({ op, record, item }: StoryRow): WhyTarget | null {
   if (op !== null) return { type: 'operation', op };
-  return record === null ? null : { type: 'event', key: `${record}` };
+  if (item === undefined) return record === null ? null : { type: 'event', key: `${record}` };
+  const subject = itemSubject(item);
+  return subject && targetOf(subject);
 }
 
 function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {

@@ -11,6 +11,7 @@ import {
 } from '../../../projections/explanations/why/answer/summary.ts';
 import { harmlessFaultWords } from '../../../projections/explanations/why/explained-trace.ts';
 import type { PerspectiveAt } from '../../../projections/topics/wording/perspective.ts';
+import { largestPartSentence } from '../../../projections/topics/traffic/wait-breakdown.ts';
 import { TraceBar } from '../../drawing/waterfall.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -30,12 +31,17 @@ interface Props {
 export function SummaryLead({ brief, trace, children }: Props) {
   const scene = useScene();
   const perspectives: PerspectiveAt = (at, command) => perspectiveAt(scene, at, command);
-  const sentence = reasonSentence(brief.reason, perspectives);
+  // The answer comes first in large type. What it explains, which the headline has already said, goes in a line above.
+  const [largest] = brief.breakdown ?? [];
+  const stated = reasonSentence({ ...brief.reason, result: undefined }, perspectives);
+  const result = largest ? stated : brief.reason.result;
+  const sentence = largest ? largestPartSentence(largest) : stated;
   const remarks = [remarksOf(brief), trace === null ? [] : harmlessFaultWords(trace, perspectives)]
     .filter((sentences) => sentences.length > 0)
     .map((sentences) => paragraph(sentences));
   return (
     <>
+      {result !== undefined && <p className="why-about">{unbroken(result)}</p>}
       <p
         id="why-sentence"
         className="job-headline why-sentence"

@@ -17,7 +17,7 @@ export function WhyButton({ selection, label = t('Why?') }: WhyButtonProps) {
     <Button
       look="small"
       className="why-button"
-      hint={t('The reason for this, back to an action or to chance')}
+      hint={t('Find out what caused this')}
       shortcut="Y"
       onClick={() => askWhy(live, selection)}
     >

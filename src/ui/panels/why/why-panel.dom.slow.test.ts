@@ -118,7 +118,8 @@ test('a queue, Typical time and the headline open one breakdown, which leads to 
   for (const name of [/^S1: \d+ wait: where/, /^Typical time, .*: where/, /skipped: where/]) {
     page.find(name).focus();
     await page.press('{Enter}');
-    expect(page.text(page.css('.why-sentence'))).toBe('One leader cannot keep up.');
+    expect(page.text(page.css('.why-about'))).toBe('One leader cannot keep up.');
+    expect(page.text(page.css('.why-sentence'))).toMatch(/[89]\d%, goes to S1’s queue\.$/);
     expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue [89]\d%$/);
     // No “What if” is offered, because a replay without the load would have no traffic to compare.
     expect(page.texts('.why-what-if')).toEqual([]);

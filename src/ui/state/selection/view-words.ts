@@ -8,6 +8,8 @@ export interface ViewWords {
   readonly what?: string | undefined;
   /** The text below the headline, such as a reason or consequence. */
   readonly then?: string | null | undefined;
+  /** Set if `what` is still the narrator's headline, which then keeps its “Why?”. */
+  readonly isNarrated?: boolean | undefined;
 }
 
 const NOTHING: ViewWords = {};
@@ -15,7 +17,10 @@ const NOTHING: ViewWords = {};
 export const useViewWords = create<ViewWords>()(() => NOTHING);
 
 /** Shows this text in the headline while the calling component is mounted. */
-export function useHeadline({ what, then }: ViewWords): void {
-  useLayoutEffect(() => useViewWords.setState({ what, then }, true), [what, then]);
+export function useHeadline({ what, then, isNarrated }: ViewWords): void {
+  useLayoutEffect(
+    () => useViewWords.setState({ what, then, isNarrated }, true),
+    [what, then, isNarrated],
+  );
   useLayoutEffect(() => () => useViewWords.setState(NOTHING, true), []);
 }

@@ -189,7 +189,9 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const { focus, range } = useMessagesOptions();
   const [ref, size] = useSize<HTMLDivElement>();
   const whySubject = useWhy(({ open }) =>
-    open === null || open.about.type === 'traffic' ? null : open.about,
+    open === null || open.about.type === 'traffic' || open.about.type === 'subject'
+      ? null
+      : open.about,
   );
   const selection = useViewer((viewer) => viewer.selection) ?? whySubject;
   const n = selectedRecord(selection);

@@ -3,6 +3,7 @@
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
+import type { CatchUpNeed } from '../../../state/activity.ts';
 import type { WaitReason } from '../../../topics/trace/trace.ts';
 import type { Stall } from '../../../../tikv/resolved-ts/event.ts';
 import type { PastState } from '../../../topics/raft/past-state.ts';
@@ -48,6 +49,9 @@ export type WhyClaim =
       readonly copying: number;
       readonly region: RegionId | null;
     } & Interval)
+  | { readonly type: 'needed'; readonly need: CatchUpNeed }
+  /** Just before record `n`, the replica's log began at `firstIndex`. */
+  | ({ readonly type: 'log-began'; readonly n: number; readonly firstIndex: number } & ReplicaRef)
   | ({ readonly type: 'was' } & PastState)
   /** The store was the Region's leader at some point during the instant `at`. */
   | ({ readonly type: 'led'; readonly at: Micros } & ReplicaRef)

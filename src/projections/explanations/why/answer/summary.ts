@@ -55,6 +55,8 @@ export interface SummaryReason {
    * otherwise mistake for the request in question.
    */
   readonly isEffectFirst?: true;
+  /** What happened, as a headline would state it. It comes first in text, and the panel sets it apart from the answer. */
+  readonly result?: string | undefined;
   /** Full sentences that come before the cause, such as which version a read got. */
   readonly lead?: string;
   /** If true, the summary consists of `lead` alone. */
@@ -166,8 +168,8 @@ export function reasonSentence(
   reason: SummaryReason,
   perspectiveAt: PerspectiveAt = () => AS_USER,
 ): string {
-  const { lead = null, isLeadEnough } = reason;
-  return paragraph([lead, isLeadEnough ? null : causeSentence(reason, perspectiveAt)]);
+  const { result = null, lead = null, isLeadEnough } = reason;
+  return paragraph([result, lead, isLeadEnough ? null : causeSentence(reason, perspectiveAt)]);
 }
 
 function causeSentence(reason: SummaryReason, perspectiveAt: PerspectiveAt): string {

@@ -358,6 +358,17 @@ function splitVotes(query: Query, rounds: readonly Round[], span: Interval): Cau
   });
 }
 
+/** Returns the cause for the split vote in this term, or null if its candidates were not evenly placed. */
+export function tieIn(query: Query, region: RegionId, term: number): Cause | null {
+  const to = query.world.at;
+  const all = unwonRounds(query, region, term + 1, { from: 0, to });
+  const rounds = all.filter(([{ event }]) => event.term === term);
+  const [first] = rounds[0] ?? [];
+  if (first === undefined) return null;
+  const from = lastElection(query, region, first)?.at ?? 0;
+  return splitVotes(query, rounds, { from, to })[0] ?? null;
+}
+
 /** Explains why this store started an election before any other store did. */
 function whyFirst(query: Query, campaign: Campaign, since: Micros): Cause[] {
   const { store, region } = replicaOf(campaign);

@@ -60,7 +60,7 @@ import { detourOf, servingsOf } from './servers.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { obstaclesTo } from '../causes/rule-decisions.ts';
 import { stepAround } from '../../../topics/clients/step-requests.ts';
-import { upcomingLockWords } from './upcoming-lock.ts';
+import { releaseWords, upcomingLockWords } from './upcoming-lock.ts';
 import { withValue } from './values.ts';
 
 export function whyClient(query: Query, id: NodeId): Explanation {
@@ -296,15 +296,24 @@ function explainFailure(query: Query, traced: TracedOp): OpFinding | null {
     ended?.event.request.type === 'gc'
       ? t('Why did it not collect more?')
       : t('What went wrong with this operation?');
+  // Say first whose request failed, or it would seem to be the other client's, with which the cause begins.
+  const isLost = failure !== null && isRival(blame, client);
+  const lead = t('{client}’s request failed.', { client: nodeName(client) });
   return {
     ...(outcome?.status === 'ok' && { question }),
-    reason: withEffect(blame, effect),
+    reason: { ...withEffect(blame, effect), ...(isLost && { lead }) },
     grounds: [...causes, ...obstaclesTo(query, traced)],
     claims: suspect.cause.kind === 'action' ? [causedBy(suspect, traced.trace)] : [],
     root: step,
     symptom: death === null ? (turns[0] ?? null) : request,
     turns: [...turns, request],
   };
+}
+
+/** Whether the blame falls on another client's request. */
+function isRival({ suspect }: Blame, client: NodeId): boolean {
+  const command = commandOfCause(suspect.cause);
+  return command?.type === 'request' && command.client !== client;
 }
 
 /** Returns the reason for a failure that has no outside cause, such as a write that is too large. */
@@ -374,7 +383,7 @@ function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
     reason: reason ?? simpleReason(t('{effect}, and Loom cannot tell why', { effect })),
     grounds: deviation === null ? reasonsOf(query, traced, delay) : undefined,
     remarks: [
-      upcomingLockWords(query, traced) ?? [],
+      upcomingLockWords(query, traced) ?? releaseWords(query, traced) ?? [],
       backlogs.map(({ sentence }) => sentence),
     ].flat(),
     claims,
@@ -420,9 +429,7 @@ function delayReason(
     ended?.event.outcome.status !== 'failed' &&
     isRaised(query, 'client.rpc-timeout', at);
   const reason = withEffect(blame, effect);
-  const command = commandOfCause(blame.suspect.cause);
-  if (command?.type === 'request' && command.client !== client && reason.effect === effect)
-    return { ...reason, isEffectFirst: true };
+  if (isRival(blame, client) && reason.effect === effect) return { ...reason, isEffectFirst: true };
   return hasLongTimeout
     ? { ...reason, because: settingClause(query, 'client.rpc-timeout', at) }
     : reason;

@@ -1,10 +1,11 @@
-// Warns about a lock that a waiting request has not run into yet, because no store has examined its keys.
+// Adds what a waiting request cannot see about locks: one that it has not run into yet, or one that is being released.
 
 import { t } from '../../../../language/translate.ts';
-import { shown } from '../../../state/format.ts';
+import { nodeName, shown } from '../../../state/format.ts';
 import type { Query } from '../../../topics/journal/search.ts';
 import { keysIn } from '../../../topics/network/message-kind.ts';
 import { blockingPeriodOf } from '../../../topics/trace/lock-period.ts';
+import { lockedKeys } from '../../../topics/transactions/transaction.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { requestsOf } from '../causes/requests.ts';
 import type { TracedOp } from '../waits/delays.ts';
@@ -31,4 +32,25 @@ export function upcomingLockWords(query: Query, { trace, calls, delays }: Traced
       });
   }
   return null;
+}
+
+/** Says that the holder of the awaited lock is already ending its transaction, so that it is not blamed for idling. */
+export function releaseWords({ world }: Query, { client, trace, delays }: TracedOp): string | null {
+  const key = delays
+    .flatMap(({ cost, claims }) => (cost === 'lock' ? claims : []))
+    .flatMap((claim) => (claim.type === 'waited' ? (claim.key ?? []) : []))
+    .at(-1);
+  if (trace.end !== 'open' || key === undefined) return null;
+  const holder = world.transactions.list.findLast(
+    (txn) => txn.client !== client && lockedKeys(txn).includes(key),
+  );
+  if (holder === undefined || holder.heldAt || holder.phase === 'abandoned') return null;
+  const [open] = world.clients[holder.client]?.open ?? [];
+  const does = open?.txnTs === holder.startTs ? open.request.type : null;
+  if (holder.phase !== 'rolled-back' && does !== 'commit' && does !== 'rollback') return null;
+  return t('{client} has already asked to end transaction {txn}, but {key} is not unlocked yet.', {
+    client: nodeName(holder.client),
+    txn: holder.name,
+    key: shown(key),
+  });
 }

@@ -37,12 +37,12 @@ export function withValue(query: Query, traced: TracedOp, usual: Explanation): E
   const reason = step !== null && isWriteStep(step) ? null : readReason(world, found);
   if (reason === null) {
     const words = stepWords(world, found);
-    return words ? withLead(usual, traced, t('What came of this step?'), textOf(words)) : usual;
+    return words ? withLead(usual, traced, t('What came of this step?'), words) : usual;
   }
   // A stale read returns old data by design, so keep the usual explanation, which says which replica could serve it.
   if (isStaleRead(found.request))
     return { ...usual, roots: [...usual.roots, answer(null, reason)] };
-  const lead = paragraph([readSentence(world, found), reason]);
+  const lead = { what: readSentence(world, found), then: reason };
   const withLeadText = withLead(usual, traced, t('Why did this read get that answer?'), lead);
   const heading = t('A read gets the newest version that was committed by its timestamp.');
   const root: AnswerRoot = {
@@ -58,7 +58,9 @@ export function withValue(query: Query, traced: TracedOp, usual: Explanation): E
     : { ...withLeadText, roots: [root, ...usual.roots], grounds: [root] };
 }
 
-const textOf = ({ what, then }: Wording): string => paragraph([what, then]);
+/** Splits a wording into its result and the lead that explains it. A result without a reason is itself the lead. */
+const leadOf = ({ what, then }: Wording): Pick<SummaryReason, 'result' | 'lead'> =>
+  then ? { result: what, lead: then } : { lead: what };
 
 /**
  * Describes the result of a request. Returns null for a commit or a wait, which is better explained by its timing,
@@ -74,22 +76,22 @@ function stepWords(world: World, found: Operation): Wording | null {
 }
 
 /** Describes why a store rejected a transaction's statement. Returns null for any other outcome. */
-function refusalWords(world: World, found: Operation, { effect }: SummaryReason): string | null {
+function refusalWords(world: World, found: Operation, { effect }: SummaryReason): Wording | null {
   const { outcome, txnTs = -1 } = found;
   if (outcome?.status !== 'failed' || outcome.why.type !== 'txn-refused') return null;
   const txn = requesterName(world, found);
   const conflict = conflictReason(world, conflictOf(found));
   if (conflict !== null)
-    return paragraph([t('{txn} failed with a write conflict.', { txn }), conflict]);
+    return { what: t('{txn} failed with a write conflict.', { txn }), then: conflict };
   const refused = txnOf(world, txnTs);
   const { error } = outcome.why;
   if (error.kind === 'Deadlock' && refused?.deadlock?.key === error.lockKey)
-    return textOf(deadlocked(world, refused));
+    return deadlocked(world, refused);
   const words = resultWords(world, found);
   const wording = words ?? { what: endedSentence(found.client, { ...found, outcome }), then: null };
   return error.kind === 'AlreadyExist' && effect !== null
-    ? paragraph([wording.what, t('That is because {reason}.', { reason: effect })])
-    : textOf(wording);
+    ? { what: wording.what, then: t('That is because {reason}.', { reason: effect }) }
+    : wording;
 }
 
 /** Returns the client whose request is the root cause, or null if the root cause is not a request. */
@@ -102,10 +104,13 @@ function blamedClient({ root }: SummaryReason): string | null {
  * Opens the explanation with the rejection. The competing request remains the root cause for the “What if” view, but is
  * left out of the text, where it could be mistaken for the request that failed.
  */
-function withRefusal(usual: Explanation, lead: string): Explanation {
+function withRefusal(usual: Explanation, words: Wording): Explanation {
   const { reason } = usual.brief;
   const isLeadEnough = reason.root.kind === 'none' || blamedClient(reason) !== null;
-  return { ...usual, brief: { ...usual.brief, reason: { ...reason, lead, isLeadEnough } } };
+  return {
+    ...usual,
+    brief: { ...usual.brief, reason: { ...reason, ...leadOf(words), isLeadEnough } },
+  };
 }
 
 /** Opens the explanation with `lead`. The usual reason becomes a remark, unless an outside cause delayed the client. */
@@ -113,12 +118,12 @@ function withLead(
   usual: Explanation,
   traced: TracedOp,
   question: string,
-  lead: string,
+  words: Wording,
 ): Explanation {
   const { brief } = usual;
   const isLeadEnough =
     brief.reason.root.kind === 'none' || blamedClient(brief.reason) === traced.client;
-  const reason = { ...brief.reason, lead, isLeadEnough };
+  const reason = { ...brief.reason, ...leadOf(words), isLeadEnough };
   const remarks = isLeadEnough ? [reasonSentence(brief.reason), ...brief.remarks] : brief.remarks;
   const time = seconds(lengthOf(traced.trace));
   const both = paragraph([
