@@ -52,7 +52,7 @@ test('after a reload, the headline stays with the traffic', async () => {
   const { client, load } = must(trafficLoad(lab.world), 'the traffic');
   await lab.give({ type: 'power-cut', kept: [] });
   if (trafficLoad(lab.world) === null)
-    await lab.give({ type: 'load', client, load }, { mark: { continues: true } });
+    await lab.give({ type: 'load', client, load }, { mark: { role: 'setup' } });
   for (let i = 0; i < 24; i++) {
     await lab.pass(250_000);
     expect(narration().kind).not.toBe('calm');
