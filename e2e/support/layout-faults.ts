@@ -247,7 +247,12 @@ export function layoutFaults(panel?: string): LayoutFault[] {
     ];
     return (panel === undefined ? [] : all(panel)).flatMap((cover) => {
       const area = boxOf(cover);
-      const reach = { ...area, top: area.top - 4, bottom: area.bottom + 4 };
+      const reach = {
+        left: area.left,
+        right: area.right,
+        top: area.top - 4,
+        bottom: area.bottom + 4,
+      };
       return items
         .filter(({ owner, box }) => {
           const seen = seenPart(box, owner);

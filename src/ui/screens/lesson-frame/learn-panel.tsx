@@ -9,7 +9,7 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { SelectionPanel } from '../../panels/selection/selection-panel.tsx';
 import { StoryList } from '../../panels/story/story-list.tsx';
-import { closePanel } from './panel-place.ts';
+import { closePanel } from '../../actions/lesson/lesson-panel.ts';
 
 const WhyPanel = lazily(() => import('../../panels/why/why-panel.tsx'), 'WhyPanel');
 

@@ -33,13 +33,8 @@ import { renderNothing, Loading } from '../../components/loading.tsx';
 import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 import { RuleCover } from '../../panels/rules/rule-cover.tsx';
-import {
-  closePanel,
-  openEventList,
-  useCoveredColumn,
-  useIsEventListOpen,
-  usePanelPlace,
-} from './panel-place.ts';
+import { closePanel, openEventList } from '../../actions/lesson/lesson-panel.ts';
+import { useCoveredColumn, useIsEventListOpen, usePanelPlace } from './panel-place.ts';
 
 const BrokenChip = lazily(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = lazily(

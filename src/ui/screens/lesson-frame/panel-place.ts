@@ -2,25 +2,17 @@
 // stays mounted and comes back when the panel closes.
 
 import { useEffect, useLayoutEffect } from 'react';
+import { closePanel } from '../../actions/lesson/lesson-panel.ts';
 import { inNextTask } from '../../clock/timers.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { closeRule, useIsRuleShown } from '../../state/selection/shown-rule.ts';
-import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 
 // Untranslated: this is a selector.
 const COLUMN = '.lesson, .first-visit';
-
-export const closePanel = (): void => select(null);
-
-/** Closes the panel first, because that ends a “Why” explanation in it. */
-export function openEventList(): void {
-  closePanel();
-  closeRule();
-  setViewer({ panelOpen: true });
-}
 
 export function useIsEventListOpen(): boolean {
   const isWhy = useWhy(({ open }) => open !== null);

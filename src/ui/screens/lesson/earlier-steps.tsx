@@ -35,11 +35,15 @@ export function EarlierSteps(): ReactNode {
   const { scene, steps, asking, touched, world } = state;
   const isExpanded = expandedAt === steps;
   const counter = useRef<HTMLDivElement>(null);
+  const place = [steps.length, asking, touched, world?.option].join();
+  const shownPlace = useRef(place);
   // New text starts at the top, wherever the reader had scrolled to. A list does its own scrolling.
   useLayoutEffect(() => {
+    if (shownPlace.current === place) return;
+    shownPlace.current = place;
     const column = counter.current?.parentElement;
     if (column && !column.querySelector('.earlier-steps')) column.scrollTop = 0;
-  }, [steps, asking, touched, world]);
+  }, [place]);
   if (scene === null) return null;
   const at = stepNumber(state);
   const earlier = earlierSteps(state);

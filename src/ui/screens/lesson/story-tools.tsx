@@ -12,7 +12,7 @@ import { askWhy } from '../../actions/open-why.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { openEventList } from '../lesson-frame/panel-place.ts';
+import { openEventList } from '../../actions/lesson/lesson-panel.ts';
 
 export function StoryTools() {
   const { scene, steps, phase } = useScene();
