@@ -55,6 +55,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'limits.md#cleared-storage': 'hosting.md#what-the-browser-stores',
   'tikv-sources.md#ids-in-test-names': 'tikv-sources.md',
   'why.md#rules-in-the-console': 'console.md#rules',
+  'why.md#other-answers-come-from-whatever-decided': 'why.md#ask-about-anything-else',
   'writing-lessons.md#common-mistakes': 'writing-lessons.md#commands-and-answers',
   'performance.md#drawing': 'performance.md#processor-time-and-memory',
   'performance.md#following-a-drag': 'testing.md#benchmarks',
