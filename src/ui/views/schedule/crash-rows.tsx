@@ -1,6 +1,6 @@
 // Draws a grid with a square for each possible crash during a commit: a row per node, and a column per moment.
 
-import type { CSSProperties, ReactNode } from 'react';
+import { useState, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { commitMoment } from '../../../projections/topics/transactions/commit-step-words.ts';
 import {
@@ -27,13 +27,17 @@ interface Props {
 }
 
 export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
-  const { grid, txn, picked, pick, error } = crashes;
+  const { picked, pick, error } = crashes;
+  // Keep the last grid until the next one's columns are known, so that the table above does not jump.
+  const [grid, setGrid] = useState(crashes.grid);
+  if (crashes.grid !== grid && (crashes.grid !== null || error !== null)) setGrid(crashes.grid);
+  const isOutdated = grid !== crashes.grid;
   if (grid === null)
     return error === null && <p className="squares-note">{t('Starting the runs')}</p>;
-  if (grid.points.length === 0) return <p className="squares-note">{noCrashWords(txn)}</p>;
-  const { points, victims, squares } = grid;
+  const { txn, points, victims, squares } = grid;
+  if (points.length === 0) return <p className="squares-note">{noCrashWords(txn)}</p>;
   return (
-    <div className="crash-rows">
+    <div className="crash-rows" aria-busy={isOutdated}>
       <table
         style={{ '--points': points.length } as CSSProperties}
         role="grid"
@@ -72,7 +76,7 @@ export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
                       data-outcome={result && LEFT_TONES[result.left]}
                       aria-current={isPicked}
                       tabIndex={isPicked || (!picked && row + column === 0) ? 0 : -1}
-                      onClick={() => pick(crash)}
+                      onClick={() => isOutdated || pick(crash)}
                     >
                       {result ? (
                         <b>{LEFT_WORDS[result.left]()}</b>
