@@ -81,7 +81,7 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
         )}
       </header>
       {spans.length === 0 ? (
-        <NoRows isFiltered={log.calls > 0} />
+        <NoRows isFiltered={matching !== log.items} />
       ) : (
         <div
           className="calls-rows"
@@ -132,8 +132,8 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
 
 function NoRows({ isFiltered }: { readonly isFiltered: boolean }) {
   const isLoading = useSessionState().phase.name === 'rerunning';
-  const words = isLoading ? t('Loading the calls…') : t('Waiting for a program…');
-  return <p className="calls-empty">{isFiltered ? t('No call matches.') : words}</p>;
+  const words = isFiltered ? t('No call matches.') : t('Waiting for a program…');
+  return <p className="calls-empty">{isLoading ? t('Loading the calls…') : words}</p>;
 }
 
 /** Returns the range of items to list. It ends at `last`, or else surrounds `chosen`, or else has the newest. */
