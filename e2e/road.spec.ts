@@ -27,6 +27,10 @@ test('the course map fits its window with few controls, and its sections and sub
   await expect(page.locator('[data-bookend] button')).toHaveCount(14);
   expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(33 + 14);
   expect([await overflow(page), await smallTexts(page)]).toEqual([0, []]);
+  await page.setViewportSize({ width: 900, height: 720 });
+  const search = (await page.locator('.palette-field').boundingBox())!;
+  const workbench = (await button(page, 'Workbench').boundingBox())!;
+  expect(search.x + search.width).toBeLessThanOrEqual(workbench.x);
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect.poll(() => overflow(page)).toBe(0);
   await page.setViewportSize({ width: 1366, height: 660 });

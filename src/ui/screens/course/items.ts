@@ -6,7 +6,13 @@ import { ownedText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { EXPERIMENT_SOURCES } from '../../../lessons/experiments/sources.ts';
-import { familyOf, isOpeningOrClosing, ITEMS, type ItemPlace } from '../../../lessons/road.ts';
+import {
+  familyOf,
+  isOpeningOrClosing,
+  ITEMS,
+  ROAD,
+  type ItemPlace,
+} from '../../../lessons/road.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { PUZZLE_FILES } from '../../../puzzles/built-in-files.ts';
@@ -45,6 +51,15 @@ export function titleOf(place: ItemPlace): string {
 
 /** The duration of a chapter's intro or finale. It is set here because lesson files can specify only whole minutes. */
 const BOOKEND_MINUTES = 0.5;
+/** One with a transaction schedule takes longer, because the reader tries orders or crashes instead of following along. */
+const SCHEDULE_BOOKEND_MINUTES = 2;
 
-export const minutesOf = (place: ItemPlace): number | null =>
-  isOpeningOrClosing(place) ? BOOKEND_MINUTES : (sceneOf(place)?.minutes ?? null);
+export function minutesOf(place: ItemPlace): number | null {
+  const scene = sceneOf(place);
+  if (!isOpeningOrClosing(place)) return scene?.minutes ?? null;
+  const hasSchedule = scene?.script.some(({ schedule }) => schedule !== undefined);
+  return hasSchedule ? SCHEDULE_BOOKEND_MINUTES : BOOKEND_MINUTES;
+}
+
+export const roadMinutes = (): number =>
+  Math.ceil(ROAD.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0));

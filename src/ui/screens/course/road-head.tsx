@@ -2,13 +2,12 @@
 
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { paragraph, rich, t } from '../../../language/translate.ts';
-import { ROAD } from '../../../lessons/road.ts';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { Emphasized } from '../../components/emphasized.tsx';
-import { minutesOf, STOPS, titleOf } from './items.ts';
+import { roadMinutes, STOPS, titleOf } from './items.ts';
 import {
   continueLabel,
   itemProgressOf,
@@ -21,7 +20,7 @@ import {
 export function RoadHead({ earned }: { readonly earned: Achievements }) {
   const { phone, verticalRoad } = useScreenKind();
   const upNext = nextInCourse(earned);
-  const minutes = ROAD.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0);
+  const minutes = roadMinutes();
   const seen = stopsWith(earned, 'seen', 'correct').length;
   const correct = stopsWith(earned, 'correct').length;
   // In the vertical layout, the next lesson's entry doubles as the Continue button.
