@@ -2,6 +2,7 @@
 // that the two then appear side by side. It covers mouse, keyboard and touch.
 
 import { must } from '../src/base/assert.ts';
+import { mainText } from '../src/language/authored.ts';
 import { OPENINGS } from '../src/lessons/openings/all.ts';
 import { chapterSceneId, CHAPTERS, type Chapter } from '../src/lessons/road.ts';
 import type { StepAction } from '../src/scenes/scene-format.ts';
@@ -57,7 +58,7 @@ const INPUT_METHODS: Readonly<Record<string, InputMethod>> = {
 
 const SAMPLE = ['log by mouse', 'leaders by keyboard', 'majorities by touch'];
 
-/** Plays a scene, and returns the headline of its outcome. */
+/** Plays a scene, and returns the headline that its script gives the outcome. */
 async function play(page: Page, id: string, input: InputMethod): Promise<string> {
   const { script } = must(
     OPENINGS.find((scene) => scene.id === id),
@@ -72,7 +73,7 @@ async function play(page: Page, id: string, input: InputMethod): Promise<string>
     await stepEnded(page);
   }
   expect(await page.evaluate(() => window.lab.hash())).toBe(goldenOf(id).hash);
-  return page.locator('.lesson-words .lesson-head').innerText();
+  return mainText(must(script.at(-1)?.title, 'a last title'));
 }
 
 const outcomesOf = (page: Page) => page.locator('.design-outcome strong');

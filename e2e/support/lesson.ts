@@ -47,8 +47,9 @@ export async function expectWordsOf(page: Page, lesson: string, step?: string): 
   );
   const stretches = textSpansOf(inLanguage(must(say, 'its sentence')));
   const sentence = stretches.map(({ text }) => text).join('');
-  for (const words of sentence.split(/\{\{.*?\}\}/))
-    await expect(page.locator('.lesson-words')).toContainText(words);
+  // A closing's last words are in its comparison, which follows the column.
+  const shown = page.locator('.lesson-words, .design-outcome').last();
+  for (const words of sentence.split(/\{\{.*?\}\}/)) await expect(shown).toContainText(words);
 }
 
 const GOLDEN = new URL('../../src/lessons/scenes/golden.json', import.meta.url);

@@ -88,6 +88,26 @@ async function inThread<Answer>(
   }
 }
 
+/** Controls a job that may start before its result is needed. */
+export interface RunAhead {
+  readonly signal: AbortSignal;
+  /** Resolves once the user is waiting for the result. */
+  readonly needed: Promise<void>;
+}
+
+/** Like `inThread`, but rejects if aborted. Without workers the job would stall the page, so it starts only once needed. */
+export async function aheadInThread<Answer>(
+  work: (call: Call) => Promise<Answer>,
+  { signal, needed }: RunAhead,
+): Promise<Answer> {
+  const done = await inThread(async (call, isWorker) => {
+    if (!isWorker) await needed;
+    return { answer: await work(call) };
+  }, signal);
+  if (done === null) throw signal.reason;
+  return done.answer;
+}
+
 /** Like `inThread`, but also polls the thread for its progress. */
 async function withProgress<Answer, Progress>(
   work: (call: Call) => Promise<Answer>,

@@ -10,6 +10,7 @@ import { BesideEditor, Screen, ScreenWithoutCluster, SlidesAround } from './scre
 import { LiveContext, useSessionState, type Live } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
+import { KeepsPicture, LastPicture } from '../components/last-picture.tsx';
 import { Loading } from '../components/loading.tsx';
 import { Failed, screenFailed, ScreenNotLoaded } from '../panels/clusters/failed.tsx';
 import { useUpdates } from '../platform/updates.ts';
@@ -49,20 +50,32 @@ function ActiveCluster({ live }: { live: Live }) {
   const scene = useScene((state) => state.live);
   const { route, visit } = useNavigation();
   const failure = useViewer((viewer) => viewer.failure);
-  // Show a loading page while a lesson's worker starts, so that the user's own cluster does not flash up.
-  if (scene === null && routeKindOf(route) === 'scene' && failure === null) return <Starting />;
+  const hasBegun = useScene(({ phase, steps }) => phase !== 'coming' || steps.length > 0);
+  const isOpening = !hasBegun && routeKindOf(route) === 'scene' && failure === null;
   return (
-    <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>
-      <Loading failed={screenFailed} shows={visit}>
-        <Phases />
-      </Loading>
-    </LiveContext>
+    <KeepsPicture awaited={isOpening ? visit : null}>
+      {/* Wait for a lesson's worker, so that the user's own cluster does not flash up. */}
+      {isOpening && scene === null ? (
+        <Starting />
+      ) : (
+        <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>
+          <Loading failed={screenFailed} shows={visit}>
+            <Phases />
+          </Loading>
+        </LiveContext>
+      )}
+    </KeepsPicture>
   );
 }
 
 export function Starting() {
   const { isStalled } = useUpdates();
-  return isStalled ? <Stalled /> : <PhasePage phase={{ name: 'starting' }} />;
+  if (isStalled) return <Stalled />;
+  return (
+    <LastPicture>
+      <PhasePage phase={{ name: 'starting' }} />
+    </LastPicture>
+  );
 }
 
 function Stalled() {

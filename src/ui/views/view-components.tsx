@@ -3,6 +3,7 @@
 
 import type { ComponentType, ReactNode } from 'react';
 import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';
+import { KeepsPicture, LastPicture } from '../components/last-picture.tsx';
 import { lazily } from '../components/lazy-component.ts';
 import { Loading } from '../components/loading.tsx';
 import type { TextProps, ViewProps } from '../drawing/view-props.ts';
@@ -108,7 +109,13 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
 
 /** Key the Suspense boundary by view family. Otherwise React would keep the old view mounted while the next one loads. */
 export const View = (props: ScreenProps): ReactNode => (
-  <Loading key={familyOf(props.name) ?? props.name} shows={props.name}>
-    {VIEW_PARTS[props.name].draw(props)}
-  </Loading>
+  <KeepsPicture awaited={props.name}>
+    <Loading
+      key={familyOf(props.name) ?? props.name}
+      shows={props.name}
+      whileLoading={<LastPicture />}
+    >
+      {VIEW_PARTS[props.name].draw(props)}
+    </Loading>
+  </KeepsPicture>
 );

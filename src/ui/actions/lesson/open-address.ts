@@ -11,7 +11,8 @@ import { t } from '../../../language/translate.ts';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
 import { storeScene, wouldReplace } from '../../state/library/custom-scenes.ts';
 import { readBeside } from '../../platform/read-body.ts';
-import { playScene, showHandIn } from './scene-player.ts';
+import { resumeScene } from './resume-lesson.ts';
+import { showHandIn } from './scene-player.ts';
 import { hasThread } from './scene-threads.ts';
 
 type SceneResult = Read<{ readonly scene: Scene }>;
@@ -27,7 +28,7 @@ export async function openAddress({ route, visit, by }: Navigation): Promise<voi
   } else if (route.screen === 'scene') {
     const found = await sceneAt(route.source, by === 'return');
     if (!isWanted()) return;
-    if (found.ok) await playScene(found.scene, route.place ?? {});
+    if (found.ok) await resumeScene(found.scene, { name: found.scene.id, place: route.place });
     else refuseAddress(t('this address'), found.reason);
   }
 }

@@ -31,6 +31,7 @@ import {
   NO_SCENE,
   setScene,
   useScene,
+  type SceneState,
 } from '../../state/lesson/scene-store.ts';
 import { actionAwaited } from '../../state/lesson/step-action.ts';
 import type { Actor } from '../../../projections/topics/wording/perspective.ts';
@@ -61,11 +62,16 @@ export function openHandIn(scene: Scene, handIn: HandIn): void {
 }
 
 /** Plays the scene on the current screen, up to one of its steps or questions. */
-export async function playScene(scene: Scene, place: SceneAnchor): Promise<void> {
+export async function playScene(
+  scene: Scene,
+  place: SceneAnchor,
+  restored?: Pick<SceneState, 'bookmark' | 'resumed' | 'answers'>,
+): Promise<void> {
   const stepCount = stepsAt(scene, place);
   const note = place.say === undefined ? null : { text: place.say, until: stepCount };
   const state = {
     ...NO_SCENE,
+    ...restored,
     scene,
     note,
     questionShownAt: place.question === undefined ? null : stepCount,
@@ -186,7 +192,10 @@ async function playTo(thread: Thread, scene: Scene, stepCount: number): Promise<
   setViewer({ consoleResult: null });
   // Freeze the picture until the cluster has reached the target step.
   setDrawn(thread, false);
-  const { run, done, failure } = await replayScene(thread, scene, stepCount);
+  thread.source.isHeld = threadState(thread).steps.length > 0;
+  const { run, done, failure } = await replayScene(thread, scene, stepCount).finally(
+    () => (thread.source.isHeld = false),
+  );
   thread.run = run;
   await settleAt(thread, done, failure);
   setDrawn(thread, true);

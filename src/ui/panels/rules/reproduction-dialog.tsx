@@ -69,6 +69,10 @@ export function ReproductionDialog({ onCloseAutoFocus }: { onCloseAutoFocus: () 
   const { state, start, cancel, reset } = useSearch();
   const aboutId = useId();
   const isSearching = state.type === 'searching';
+  // The last reproduction stays while “Find another” searches.
+  const [last, setLast] = useState<Reproduction | null>(null);
+  const shown = state.type === 'reproduction' ? state : isSearching ? last : null;
+  if (shown !== last) setLast(shown);
   const close = (): void => {
     cancel();
     useRuleTools.setState({ isFinding: false });
@@ -121,7 +125,7 @@ export function ReproductionDialog({ onCloseAutoFocus }: { onCloseAutoFocus: () 
           {state.progress && progressWords(state.progress)}
         </p>
       )}
-      {state.type === 'reproduction' && <Steps reproduction={state} onOpen={close} />}
+      {shown !== null && <Steps key={state.type} reproduction={shown} onOpen={close} />}
     </Modal>
   );
 }

@@ -4,13 +4,14 @@ import { expect, test } from 'vitest';
 import type { MoveMark } from '../../../projections/state/timeline.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
+import { secondBefore } from '../../../projections/topics/traffic/second-before.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { timelineWindow } from '../../state/selection/timeline-window.ts';
 import { layoutTimeline } from './timeline-layout.ts';
 import { timelineModel } from './timeline-model.ts';
 import { hasCurves } from './use-curves.ts';
 import { curveLabels, moveLabels } from './curve-labels.ts';
-import { curvePaths, curveRows, curvesSpan, secondBefore, demandLabel } from './curves-model.ts';
+import { curvePaths, curveRows, curvesSpan, demandLabel } from './curves-model.ts';
 
 const layout = layoutTimeline({ from: 0, to: 60e6 }, { width: 600, left: 0, rightMargin: 0 });
 

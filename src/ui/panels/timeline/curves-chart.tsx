@@ -24,13 +24,13 @@ import {
 } from './timeline-model.ts';
 import { TimelineScrub } from './timeline-scrub.tsx';
 import type { TimelineViewProps } from './timeline-view.tsx';
+import { secondBefore } from '../../../projections/topics/traffic/second-before.ts';
 import { useTimelineWindow } from './use-window.ts';
 import { curveLabels, moveLabels, pdMovesIn } from './curve-labels.ts';
 import {
   curvePaths,
   curveRows,
   curvesSpan,
-  secondBefore,
   secondsIn,
   demandLabel,
   type CurveRows,

@@ -26,11 +26,6 @@ export const secondsIn = ({ traffic }: World, { from, to }: TimelineWindow): Tra
  * Returns the statistics for the last second completed by `at`, or null if the load had stopped. They may lag, because a
  * second's statistics are finalized only when a later record arrives.
  */
-export function secondBefore({ traffic }: World, at: Micros): TrafficSecond | null {
-  const last = traffic.seconds.findLast(({ second }) => (second + 1) * SECOND <= at);
-  return last !== undefined && at < (last.second + 3) * SECOND ? last : null;
-}
-
 export interface Plot {
   readonly top: number;
   readonly foot: number;

@@ -16,6 +16,8 @@ import { minutesOf, sceneOf, STOPS } from './items.ts';
 export interface Achievements {
   readonly progress: CourseProgress;
   readonly rules: Readonly<Record<string, RuleWork>>;
+  /** The id of the lesson that the user worked on last, if they left it midway. */
+  readonly left?: string | null;
 }
 
 export type ItemProgress =
@@ -88,14 +90,21 @@ function isPending(place: ItemPlace, earned: Achievements): boolean {
   return kind === 'opening' || lessons[chapterSceneId(chapter, 'opening')]?.done === true;
 }
 
-export const nextOnRoad = (earned: Achievements): ItemPlace | null =>
+export const firstPending = (earned: Achievements): ItemPlace | null =>
   ROAD.find((place) => isPending(place, earned)) ?? null;
 
-/** Suggests the next pending item on the course map. Failing that, a lesson with wrong answers to retake, or the workbench. */
+export const nextOnRoad = (earned: Achievements): ItemPlace | null =>
+  ROAD.find(({ id }) => id === earned.left) ?? firstPending(earned);
+
+/**
+ * Suggests the lesson that was left midway, or else the next pending item on the course map. Failing that, a lesson with
+ * wrong answers to retake, or the workbench.
+ */
 export function nextInCourse(earned: Achievements): NextInCourse {
   const next = nextOnRoad(earned);
   const isNew = ROAD.every((place) => itemProgressOf(place, earned).kind === 'open');
-  if (next !== null) return { kind: isNew ? 'start' : 'continue', place: next };
+  if (next !== null)
+    return { kind: isNew && next.id !== earned.left ? 'start' : 'continue', place: next };
   const seen = stopsWith(earned, 'seen');
   const place = seen.find(({ id }) => earned.progress.missed?.[id] !== undefined) ?? seen[0];
   return place === undefined ? { kind: 'workbench' } : { kind: 'retake', place };

@@ -15,6 +15,7 @@ import {
   itemProgressOf,
   noteOf,
   nextInCourse,
+  nextOnRoad,
   shortNoteOf,
   type Achievements,
 } from './item-progress.ts';
@@ -78,7 +79,7 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
 function RoadStop({ place, earned, reached }: Omit<Props, 'chapter'> & { place: ItemPlace }) {
   const { verticalRoad } = useScreenKind();
   const index = ROAD.indexOf(place);
-  const isNext = index === reached;
+  const isNext = place === nextOnRoad(earned);
   const isStop = place.stop !== null;
   const Words = isStop ? StopWords : BookendWords;
   const isOnlyDisc = !isStop && !verticalRoad;

@@ -8,7 +8,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, useNavigation, useRoute } from '../../navigation/navigate.ts';
 import { offersTeaching, carriedLessons } from '../../navigation/page-meta.ts';
 import { DRILLS } from './items.ts';
-import { nextOnRoad } from './item-progress.ts';
+import { firstPending } from './item-progress.ts';
 import { RoadChapter } from './road-chapter.tsx';
 import { RoadFrame } from './road-frame.tsx';
 import { RoadHead } from './road-head.tsx';
@@ -27,7 +27,7 @@ const SECOND_ROW = ROAD.findIndex(({ chapter }) => chapter === CHAPTERS[COLUMNS]
 
 export function Road() {
   const earned = useAchievements();
-  const next = nextOnRoad(earned);
+  const next = firstPending(earned);
   const reached = next === null ? ROAD.length : ROAD.indexOf(next);
   const { verticalRoad } = useScreenKind();
   useScrollToCurrent();

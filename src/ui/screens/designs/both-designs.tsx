@@ -1,11 +1,12 @@
 // Renders the comparison that ends a chapter: how a simplified design (the chapter's opening scene) and TiKV (its closing
 // scene) coped with the same actions.
 
-import type { ReactNode } from 'react';
+import { useLayoutEffect, type ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
 import type { OpeningOrClosing } from '../../../lessons/road.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
+import { secondBefore } from '../../../projections/topics/traffic/second-before.ts';
 import type { SceneEnding } from '../../../scenes/play-scene.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
@@ -14,43 +15,40 @@ import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { useSize } from '../../components/use-size.ts';
 import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { regionShown } from '../../state/cluster/world-queries.ts';
+import { useIsCompared } from '../../state/lesson/scene-store.ts';
 import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
-import { useEndings, type FindScene } from './use-endings.ts';
+import type { Endings } from './endings.ts';
+
+export { playBoth } from './endings.ts';
 
 interface Props {
-  readonly closing: Scene;
-  /**
-   * `find` looks up the chapter's opening scene, and `onReplay` plays it again. A lesson that is embedded in another
-   * page supplies both, because it has no lesson library and cannot navigate.
-   */
-  readonly find?: FindScene;
-  readonly onReplay?: (opening: Scene) => void;
+  readonly endings: Endings;
+  readonly onReplay?: ((opening: Scene) => void) | undefined;
 }
 
 const goTo = ({ id }: Scene): void =>
-  navigate({ screen: 'scene', source: id, present: routeNow().present });
+  navigate({ screen: 'scene', source: id, place: { step: 1 }, present: routeNow().present });
 
-export function BothDesigns({ closing, find, onReplay = goTo }: Props): ReactNode {
-  const endings = useEndings(closing, find);
+export function BothDesigns({ endings, onReplay = goTo }: Props): ReactNode {
   // Hide the replay button in a slide show, because it would navigate away from the slides.
   const canReplay = useRoute(({ screen }) => screen !== 'slides');
+  useLayoutEffect(() => {
+    useIsCompared.setState(true);
+    return () => useIsCompared.setState(false);
+  }, []);
   return (
     <div className="both-designs">
-      {endings === undefined ? (
-        <p role="status">{t('Running …')}</p>
-      ) : (
-        <div>
-          <Design side="opening" ending={endings.opening}>
-            {canReplay && (
-              <Button look="small" icon="restart" onClick={() => onReplay(endings.opening.scene)}>
-                {t('Break it again')}
-              </Button>
-            )}
-          </Design>
-          <Design side="closing" ending={endings.closing} />
-        </div>
-      )}
+      <div>
+        <Design side="opening" ending={endings.opening}>
+          {canReplay && (
+            <Button look="small" icon="restart" onClick={() => onReplay(endings.opening.scene)}>
+              {t('Break it again')}
+            </Button>
+          )}
+        </Design>
+        <Design side="closing" ending={endings.closing} />
+      </div>
     </div>
   );
 }
@@ -66,6 +64,7 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
   const name = side === 'opening' ? t('The simple design') : 'TiKV';
   const design = stepWords(scene, must(steps[0], 'a first step'));
   const outcome = stepWords(scene, must(steps.at(-1), 'a last step'));
+  const traffic = secondBefore(ending.world, ending.at);
   return (
     <section className="design-side" data-side={side} aria-label={name}>
       <div className="design-name">
@@ -77,7 +76,14 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
       </p>
       <FinalPicture {...ending} />
       <p className="design-outcome">
-        <strong>{outcome.title}</strong> <span>{outcome.say}</span>
+        <strong>{outcome.title}</strong>{' '}
+        {traffic !== null && (
+          <small>
+            {t('Done (context: requests that were completed)')}{' '}
+            <b>{t('{rate} a second', { rate: traffic.done })}</b>
+          </small>
+        )}{' '}
+        <span>{outcome.say}</span>
       </p>
     </section>
   );

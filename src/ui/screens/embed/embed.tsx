@@ -8,6 +8,7 @@ import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
 import { back, forward } from '../../actions/lesson/presentation-steps.ts';
 import { Button } from '../../components/button.tsx';
+import { PictureProgress } from '../../components/last-picture.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { listenToPageKeys } from '../../navigation/keys.ts';
@@ -15,7 +16,7 @@ import { useUpdates } from '../../platform/updates.ts';
 import { LiveContext, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
+import { useClosing } from '../designs/use-closing.tsx';
 import { findScene } from './embed-files.ts';
 import { EmbedPicture } from './embed-picture.tsx';
 import { OpenInLoom, Player } from './embed-player.tsx';
@@ -135,7 +136,10 @@ function pauseOutOfSight({ session, source }: Live): () => void {
 
 function Figure(): ReactNode {
   const live = useLive();
-  const closing = useEndedClosing();
+  const { comparison, isWaiting } = useClosing({
+    find: findScene,
+    onReplay: (opening) => void playScene(opening, {}),
+  });
   const free = useScene(isOffScript);
   const { playing } = useSessionState();
   useLessonSpeed(playing && !free);
@@ -144,20 +148,13 @@ function Figure(): ReactNode {
   useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <>
-      {closing === null ? (
+      {comparison ?? (
         <>
           <EmbedWords />
           <EmbedPicture />
         </>
-      ) : (
-        <Loading>
-          <BothDesigns
-            closing={closing}
-            find={findScene}
-            onReplay={(opening) => void playScene(opening, {})}
-          />
-        </Loading>
       )}
+      {isWaiting && <PictureProgress />}
       <Player />
     </>
   );

@@ -1,6 +1,7 @@
 // Opens an assignment's task on its usual screen, and records the student's work there on the worksheet.
 
 import { must } from '../../../base/assert.ts';
+import { digestOf } from '../../../base/hash.ts';
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
@@ -37,7 +38,7 @@ import { hasThread } from '../../actions/lesson/scene-threads.ts';
 import { registerExercise } from '../../state/library/custom-exercises.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
-import { playScene } from '../../actions/lesson/scene-player.ts';
+import { resumeScene } from '../../actions/lesson/resume-lesson.ts';
 import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { useOpenTask, type OpenTask } from '../../state/lesson/task-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
@@ -87,7 +88,13 @@ export async function followHomework(
     visit,
     task.kind === 'lesson' ? watchLesson(assignment, task) : watchRuns(task, scene),
   );
-  if (!isResumed) await playScene(scene, {});
+  if (isResumed) return;
+  const saved = sheet.work.tasks[keyOf(task)];
+  await resumeScene(scene, {
+    name: `task-${digestOf([assignment.id, by, keyOf(task)])}`,
+    // Restore only answers that the worksheet already has, so that resuming never adds one.
+    counts: (step) => saved?.kind === 'lesson' && Object.hasOwn(saved.answers, step),
+  });
 }
 
 /** Keeps `useOpenTask` up to date until the returned function is called. */

@@ -10,7 +10,7 @@ import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
-import { SkipLink } from './lesson-end.tsx';
+import { SkipLink, StartOverLink } from './lesson-end.tsx';
 
 /** Returns the step number used in the URL. An unanswered question has the same number as the step that introduces it. */
 function stepNumber(state: SceneState): number {
@@ -63,6 +63,7 @@ export function EarlierSteps(): ReactNode {
         ) : (
           <span>{count}</span>
         )}
+        <StartOverLink />
         <SkipLink />
         <span className="lesson-dots" aria-hidden="true">
           {scene.script.map(({ id }, i) => (

@@ -1,12 +1,14 @@
-// Records course progress from the open lesson. Each browser history entry has its own run in session storage, so a
-// reload preserves both right and wrong answers. Reopening the lesson starts a new run.
+// Records course progress from the open lesson, and keeps its bookmark. Each browser history entry has its own run in
+// session storage, so a reload preserves both right and wrong answers. A resumed lesson continues its bookmark's run.
 
 import { placeOf } from '../../../lessons/road.ts';
-import { useNavigation } from '../../navigation/navigate.ts';
+import { routeNow, useNavigation } from '../../navigation/navigate.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
-import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { isAtStart } from '../../state/lesson/bookmark.ts';
+import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type LessonRun } from './lesson-run.ts';
 import { noteAnswer, noteBegun, noteDone, noteMissed } from '../../state/library/progress.ts';
+import { removeBookmark, saveBookmark } from '../../state/library/bookmarks.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 const KEY = 'runs';
@@ -16,24 +18,47 @@ const RUNS_MAX = 50;
 const isRun = (data: unknown): data is LessonRun =>
   isRecord(data) && isRecord(data['first']) && typeof data['hasWalked'] === 'boolean';
 
+function keepBookmark(
+  state: SceneState,
+  { first, hasWalked, isFinished }: LessonRun,
+  hasGoneBack: boolean,
+): void {
+  const { bookmark: name, steps, answers, phase } = state;
+  if (name === null || !hasWalked || phase === 'coming' || routeNow().present === true) return;
+  if (isFinished) return removeBookmark(name);
+  const bookmark = {
+    steps: steps.map(({ id }) => id),
+    asking: isQuestionOpen(state),
+    answers,
+    first,
+  };
+  if (!isAtStart(bookmark)) saveBookmark(name, bookmark);
+  // A link to the first step leaves the bookmark alone, unless the reader has gone back there from a later step.
+  else if (hasGoneBack) removeBookmark(name);
+}
+
 export function followRuns(): void {
   const stored = Object.entries(readLocal('sessionStorage', KEY) ?? {});
   const runs = new Map(stored.map(([key, data]) => [key, isRun(data) ? data : NEW_RUN]));
 
-  function update({ scene, handIn, steps, answers, phase }: SceneState): void {
+  function update(now: SceneState, previous: SceneState): void {
+    const { scene, handIn, steps, answers, phase, resumed } = now;
     if (scene === null || handIn !== null) return;
     const state = { scene, steps, answers, phase };
     const key = `${useNavigation.getState().visit} ${scene.id}`;
-    const before = runs.get(key) ?? NEW_RUN;
-    const run = runAfter(before, state);
+    const before = runs.get(key) ?? (resumed ? { ...NEW_RUN, first: resumed.first } : NEW_RUN);
+    const after = runAfter(before, state);
+    const isAtEnd = hasReachedEnd(after, state);
+    const run: LessonRun = isAtEnd && !after.isFinished ? { ...after, isFinished: true } : after;
     if (run !== before) {
       runs.set(key, run);
       writeLocal('sessionStorage', KEY, Object.fromEntries([...runs].slice(-RUNS_MAX)));
     }
+    keepBookmark(now, run, steps.length < previous.steps.length);
     if (run.hasWalked && steps.length > 1 && placeOf(scene.id)?.stop) noteBegun(scene.id);
     const misses = missesOf(run, state);
     if (misses !== null) noteMissed(scene.id, misses);
-    if (!hasReachedEnd(run, state)) return;
+    if (!isAtEnd) return;
     // Record answers only at the end, or the lesson would count as seen as soon as its last question was answered.
     for (const [step, answer] of Object.entries(run.first))
       if (answer !== false) noteAnswer(scene.id, step);
@@ -41,8 +66,8 @@ export function followRuns(): void {
   }
 
   useScene.subscribe((now, before) => {
-    const fields = ['steps', 'answers', 'phase'] as const;
-    if (fields.some((field) => now[field] !== before[field])) update(now);
+    const fields = ['steps', 'answers', 'phase', 'asking'] as const;
+    if (fields.some((field) => now[field] !== before[field])) update(now, before);
   });
-  update(useScene.getState());
+  update(useScene.getState(), useScene.getState());
 }

@@ -19,7 +19,7 @@ import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/ke
 import { listenToPageKeys } from './page-keys.ts';
 import { optionKeys } from '../../actions/lesson/slide-text.ts';
 import { submitAnswer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
-import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { useIsCompared, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { useAwaitsOrder } from '../../state/lesson/found-orders.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { EarlierSteps } from './earlier-steps.tsx';
@@ -93,7 +93,9 @@ function StepText(state: SceneState) {
   const { scene, steps, phase, asking, failure, touched, world } = state;
   const step = steps.at(-1);
   const next = scene?.script[steps.length];
+  const isCompared = useIsCompared();
   if (scene === null) return null;
+  if (isCompared) return <Compared />;
   if (failure !== null) return <Failed failure={failure} steps={steps} />;
   if (touched) return <Exploring at={Math.max(1, steps.length)} asking={asking} />;
   if (world !== null) return <AlternativeRun {...state} />;
@@ -306,6 +308,16 @@ function AlternativeRun({ scene, steps, world }: SceneState) {
     </>
   );
 }
+
+/** Stands in for a closing's last step, whose words are part of the comparison. */
+const Compared = (): ReactNode => (
+  <>
+    <Heading text={t('Compare the two designs.')} />
+    <p className="lesson-say">
+      {t('Both went through the same test. Each picture shows how its run ended.')}
+    </p>
+  </>
+);
 
 function Exploring({ at, asking }: { at: number; asking: boolean }) {
   return (

@@ -1,7 +1,9 @@
-// The button that replaces Next after a lesson's last step, and the link that skips a chapter's opening or closing.
+// The button that replaces Next after a lesson's last step, and the links that skip a chapter's opening or
+// closing and that start a resumed lesson over.
 
 import { t } from '../../../language/translate.ts';
 import { isOpeningOrClosing, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';
+import { forgetPlace, startOver } from '../../actions/lesson/resume-lesson.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -42,11 +44,21 @@ export function SkipLink() {
   if (screen !== 'scene' || place === null || !isOpeningOrClosing(place)) return null;
   const skip = (): void => {
     noteBegun(place.id);
+    forgetPlace();
     nextLinkOf(place, screen).go();
   };
   return (
     <Button look="link" className="lesson-skip" onClick={skip}>
       {t('Skip this part')}
+    </Button>
+  );
+}
+
+export function StartOverLink() {
+  if (useScene(({ resumed }) => resumed === null)) return null;
+  return (
+    <Button look="link" className="lesson-skip" onClick={startOver}>
+      {t('Start over')}
     </Button>
   );
 }

@@ -8,6 +8,8 @@ export interface LessonRun {
   readonly first: Readonly<Record<string, string | null | false>>;
   /** Whether the reader has visited an earlier step, rather than just following a link to the last one. */
   readonly hasWalked: boolean;
+  /** Set once the reader has reached the end, even if they then go back. */
+  readonly isFinished?: true;
 }
 
 export const NEW_RUN: LessonRun = { first: {}, hasWalked: false };
@@ -25,7 +27,7 @@ export function runAfter(run: LessonRun, { scene, steps, answers, phase }: RunSt
   });
   const hasWalked = run.hasWalked || (phase === 'standing' && steps.length < scene.script.length);
   if (added.length === 0 && hasWalked === run.hasWalked) return run;
-  return { first: { ...run.first, ...Object.fromEntries(added) }, hasWalked };
+  return { ...run, first: { ...run.first, ...Object.fromEntries(added) }, hasWalked };
 }
 
 export const hasReachedEnd = (run: LessonRun, { scene, steps, phase }: RunState): boolean =>

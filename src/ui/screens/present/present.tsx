@@ -26,8 +26,8 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { useIsPast, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
-import { Loading } from '../../components/loading.tsx';
-import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
+import { PictureProgress } from '../../components/last-picture.tsx';
+import { useClosing } from '../designs/use-closing.tsx';
 import { ProjectorPicture } from './projector-picture.tsx';
 import {
   arrangeFigure,
@@ -59,6 +59,7 @@ export function Present() {
   const isRuleShown = useIsRuleShown();
   const { scene, phase, hasJustEnded } = useScene();
   useLessonSpeed(phase === 'running');
+  const { comparison, isWaiting } = useClosing();
   return (
     <main
       className="present stage"
@@ -69,7 +70,8 @@ export function Present() {
       onClick={dropClickedFocus}
     >
       <SceneMarks isAlone />
-      {size !== null && size.height > 0 && <ProjectedView size={size} />}
+      {size !== null && size.height > 0 && <ProjectedView size={size} comparison={comparison} />}
+      {isWaiting && <PictureProgress />}
       <Footer isAlone={!isOnSlide && !isEmbedded()} />
       {isRuleShown && (
         <div className="present-rule">
@@ -113,7 +115,7 @@ const applyToolsToSelection = (live: Live): (() => void) =>
     applyTool(live, { type: 'node', node: selection.node });
   });
 
-function ProjectedView({ size }: { size: Size }) {
+function ProjectedView({ size, comparison }: { size: Size; comparison: ReactNode }) {
   const pinned = usePinned();
   const state = useScene();
   const { chosen } = usePresentation();
@@ -126,13 +128,7 @@ function ProjectedView({ size }: { size: Size }) {
   const stepText =
     override === null ? slideTextOf(state, chosen, narration) : { head: null, lines: [override] };
   const text: SlideText = state.headline === null ? stepText : { head: state.headline, lines: [] };
-  const closing = useEndedClosing();
-  if (closing !== null && !isDemo && state.headline === null)
-    return (
-      <Loading>
-        <BothDesigns closing={closing} />
-      </Loading>
-    );
+  if (comparison !== null && !isDemo && state.headline === null) return comparison;
   const unit = unitOf(size);
   const usesCurrentView = state.scene === null || isDemo || isFigure(view);
   const viewName = usesCurrentView ? view : resolveView(pictureShown(state)).view;

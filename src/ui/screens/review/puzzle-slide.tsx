@@ -1,15 +1,13 @@
 // The slide for a puzzle: how many people broke it and fixed it, and the fix that most of them found.
 
-import { useEffect, useState, type ReactNode } from 'react';
-import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
-import { beginWork } from '../../../browser/protocol/pending-work.ts';
+import type { ReactNode } from 'react';
 import type { PuzzleTally } from '../../../grading/puzzle-tally.ts';
 import { t } from '../../../language/translate.ts';
-import { checkPuzzle } from '../../../puzzles/judge-puzzle.ts';
 import { fixWords, puzzleText, puzzleTitle } from '../../../puzzles/puzzle-words.ts';
-import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
+import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { HalvesChart } from '../gradebook/puzzle-charts.tsx';
 import { FittedText, SlideFrame } from '../present/slide-frame.tsx';
+import { useSearchedFix } from './prepared-slides.ts';
 
 export function PuzzleSlide({ tally }: { readonly tally: PuzzleTally }): ReactNode {
   const { puzzle } = tally.task;
@@ -55,22 +53,12 @@ const FixWords = ({ puzzle, heading, words }: FixProps): ReactNode => (
 
 /** A puzzle file has no solution, so Loom searches for one if nobody in the class found one. */
 function SearchedFix({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
-  const [found, setFound] = useState<{ puzzle: Puzzle; fix: PuzzleFix | null } | null>(null);
-  useEffect(() => {
-    const search = new AbortController();
-    const { signal } = search;
-    const end = beginWork('schedule');
-    void checkPuzzle(puzzle, { threads: experimentThreads(), signal })
-      .catch(() => ({ fix: null }))
-      .then(({ fix }) => signal.aborted || setFound({ puzzle, fix }))
-      .finally(end);
-    return () => search.abort();
-  }, [puzzle]);
+  const search = useSearchedFix(puzzle);
   const words = (): string => {
-    if (found?.puzzle !== puzzle) return t('Searching for a fix.');
-    return found.fix === null
+    if (search.state === 'waiting') return t('Searching for a fix.');
+    return search.state === 'failed' || search.result === null
       ? t('Loom found no fix. How would you fix it?')
-      : fixWords(puzzle, found.fix);
+      : fixWords(puzzle, search.result);
   };
   return <FixWords puzzle={puzzle} heading={t('A fix with the fewest changes')} words={words()} />;
 }

@@ -23,7 +23,7 @@ import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { useTraffic } from '../../views/cluster/use-traffic.ts';
 import { scaleIn } from '../present/projector-scale.ts';
 
-interface Props {
+export interface ReplayPictureProps {
   readonly scene: Scene;
   readonly frame: FilmFrame;
   readonly at: Micros;
@@ -50,7 +50,7 @@ function optionsOf(scene: Scene, world: World): PictureOptions {
   };
 }
 
-export function ReplayPicture({ scene, frame, at, last }: Props): ReactNode {
+export function ReplayPicture({ scene, frame, at, last }: ReplayPictureProps): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const options = useMemo(() => optionsOf(scene, last), [scene, last]);
   const traffic = useTraffic(options);

@@ -8,8 +8,9 @@ import { storyOf } from '../../../projections/explanations/story/story.ts';
 import { series } from '../../../projections/state/format.ts';
 import { AS_USER, type Actor } from '../../../projections/topics/wording/perspective.ts';
 import { attemptFailureWords, type ChallengeAttempt } from '../../../scenes/attempt.ts';
-import type { Scene } from '../../../scenes/scene-format.ts';
+import { commandsOfScript, type Scene } from '../../../scenes/scene-format.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
+import { actionsOf, type RunAction } from '../../../sim/actions.ts';
 
 export function replayTitle({ kind, people, task }: ReviewedRun): string {
   if (kind === 'solution')
@@ -19,16 +20,25 @@ export function replayTitle({ kind, people, task }: ReviewedRun): string {
   return people === 0 ? solution : t('{solution}, since nobody solved it', { solution });
 }
 
+const commandsOf = ({ own }: RunAction): string =>
+  series(own.map(({ command }) => printCommand(command)));
+
+/** Lists the actions as console commands. Unlike their sentences, these are known without replaying the run. */
+export const actionCommands = (scene: Scene, { run }: ReviewedRun): readonly string[] =>
+  run === null
+    ? (scene.challenge?.solution[0] ?? []).filter((line) => !/^wait\b/.test(line))
+    : actionsOf(run.recording.commands.slice(commandsOfScript(scene))).map(commandsOf);
+
 /** Describes each action with its sentence from the workbench's event list, or else with its console command. */
 export function actionSentences({ actions, frames }: Film, actor: Actor): string[] {
   const perspectiveAt = () => ({ ...AS_USER, actor });
-  return actions.map(({ own }, i) => {
+  return actions.map((action, i) => {
     const first = frames.findIndex((frame) => frame.actions > i);
     const since = frames[first - 1]?.world.records ?? 0;
     const world = frames[first]?.world;
     const rows = world === undefined ? [] : storyOf(world, { perspectiveAt });
     const row = rows.find(({ kind, record }) => kind === 'action' && (record ?? 0) >= since);
-    return row?.text ?? series(own.map(({ command }) => printCommand(command)));
+    return row?.text ?? commandsOf(action);
   });
 }
 

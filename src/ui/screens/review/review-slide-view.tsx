@@ -39,6 +39,6 @@ export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
     case 'puzzle':
       return <PuzzleSlide tally={slide.tally} />;
     case 'replay':
-      return <ReplaySlide replay={slide.replay} />;
+      return <ReplaySlide id={slide.id} replay={slide.replay} />;
   }
 }

@@ -5,6 +5,7 @@ import { Button } from '../../components/button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
+import { bookmarks } from '../../state/library/bookmarks.ts';
 import { assignments } from '../../state/library/joined-assignments.ts';
 import { storedRules } from '../../state/library/rule-work.ts';
 import { storedExercises } from '../../state/library/custom-exercises.ts';
@@ -127,6 +128,7 @@ export function UnreadableRows({ say }: { say: ShowFeedback }) {
       <UnreadableIn list={storedPuzzles} file="unreadable-puzzle.yaml" say={say} />
       <UnreadableIn list={storedRules} file="unreadable-rule.json" say={say} />
       <UnreadableIn list={assignments} file="unreadable-assignment.json" say={say} />
+      <UnreadableIn list={bookmarks} file="unreadable-place.json" say={say} />
       {progress !== null && (
         <UnreadableRow
           item={progress}

@@ -32,13 +32,15 @@ export const opposite = (side: WhatIfSide): WhatIfSide => (side === 'yours' ? 'o
 
 export const isOwnRun = (scene: SceneState): boolean => perspectiveOfRun(scene).actor === 'you';
 
+export const runNameOf = (scene: SceneState): string =>
+  isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
+
 export function historyNameOf(
   scene: SceneState,
   { name }: PlayableWhatIf,
   side: WhatIfSide,
 ): string {
-  if (side === 'other') return name;
-  return isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
+  return side === 'other' ? name : runNameOf(scene);
 }
 
 /** Describes a change. Its command is attributed to “you” or to the lesson, depending on when it was issued. */

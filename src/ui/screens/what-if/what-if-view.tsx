@@ -7,6 +7,7 @@ import type { WhatIfChange } from '../../../lab/verbs/verb.ts';
 import { actionsIn, changeProblem, forkOf } from '../../../lab/what-if/change.ts';
 import type { PlayableWhatIf } from '../../../lab/what-if/frames.ts';
 import type { WhatIfSide } from '../../../lab/what-if/what-if.ts';
+import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
 import { reasonedRule } from '../../../projections/topics/rules/rule-reasons.ts';
 import { commitMoment } from '../../../projections/topics/transactions/commit-step-words.ts';
@@ -24,7 +25,7 @@ import { listenToSpace, listenToKeys } from '../../navigation/keys.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { useWhatIfRequest } from '../../actions/open-what-if.ts';
 import { noteDone } from '../../actions/history-note.ts';
-import { useSession } from '../../state/cluster/live.ts';
+import { useLive, useSession } from '../../state/cluster/live.ts';
 import { challengeBan } from '../../state/lesson/referee-store.ts';
 import { useScene, isCaseOpen } from '../../state/lesson/scene-store.ts';
 import { perspectiveOfRun } from '../../state/lesson/scene-perspective.ts';
@@ -40,6 +41,7 @@ import {
   isOwnRun,
   historyNameOf,
   opposite,
+  runNameOf,
   SIDES,
   worldAt,
 } from './what-if-model.ts';
@@ -191,7 +193,9 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
           )}
         </div>
       </div>
-      {result !== null && (
+      {result === null ? (
+        <CurrentPicture />
+      ) : (
         <>
           <Pictures result={result} shown={shown} at={at} chosen={chosen} onChoose={setChosen} />
           <HistoryBands
@@ -304,6 +308,31 @@ function KeepButtons({ result, isStale, at, chosen }: KeepHistoryProps) {
       )}
       {refusal !== null && <p role="alert">{refusal}</p>}
     </>
+  );
+}
+
+/** Keeps the cluster on screen, as it is now, until the first comparison is ready. */
+function CurrentPicture() {
+  const { source } = useLive();
+  const [world] = useState(() => keepWorld(source.live));
+  const name = runNameOf(useScene());
+  return (
+    <div className="what-if-pictures" data-shown="yours" data-cast="all">
+      <section aria-label={name} inert>
+        <h3>
+          {name} <span>{seconds(world.at)}</span>
+        </h3>
+        <HistoryPicture
+          world={world}
+          beside={world}
+          besideName={null}
+          chosen={null}
+          onChoose={() => undefined}
+          at={world.at}
+          cast="all"
+        />
+      </section>
+    </div>
   );
 }
 

@@ -1,4 +1,5 @@
-// Renders any workshop slide. Presentation mode draws lessons, so a lesson slide shows only its title while it loads.
+// Renders any workshop slide. Presentation mode draws lessons, so a lesson slide is only a title, shown while it loads
+// if no slide came before.
 
 import type { ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';

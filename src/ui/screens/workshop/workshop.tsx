@@ -13,6 +13,7 @@ import { playScene } from '../../actions/lesson/scene-player.ts';
 import { hasThread } from '../../actions/lesson/scene-threads.ts';
 import { showSlide } from '../../actions/lesson/presentation-slides.ts';
 import { stopPresenting } from '../../actions/lesson/presentation.ts';
+import { KeepsPicture, LastPicture } from '../../components/last-picture.tsx';
 import { Loading } from '../../components/loading.tsx';
 import { isCurrent, useNavigation } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
@@ -21,6 +22,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
 import { carriedAssignment, useAssignments } from '../gradebook/assignments-store.ts';
 import { PresentationControls } from '../present/presentation-controls.tsx';
+import { usePreparedSlides } from '../review/prepared-slides.ts';
 import { useReviewSlides } from '../review/use-review-slides.ts';
 import { listenForHandIns } from './dropped-hand-ins.ts';
 import { Outline, SlideProgress } from './outline.tsx';
@@ -72,6 +74,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
   const slides = schedule ? slidesOf(schedule, reviews) : slidesOfReview(reviews);
   const slide = must(slides[indexOfSlide(slides, route.slide)], 'a slide');
   useSlideEntry(route, slide);
+  usePreparedSlides(reviews, route.present && slide.kind === 'review' ? slide.review : undefined);
   // Review slides handle drops themselves.
   const takesDrops = route.present === true && slide.kind !== 'review';
   useEffect(
@@ -88,18 +91,23 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
         {help}
       </>
     );
+  const isLesson = slide.kind === 'lesson';
+  const isWaiting = isLesson && !hasLoaded && !hasFailed && !isStalled;
+  // Consecutive replays share their component, which keeps the picture of one until the next is ready.
+  const isReplay = slide.kind === 'review' && slide.review.kind === 'replay';
+  const view = (
+    <main className="workshop-slide">
+      <Loading key={isReplay ? 'replay' : slide.id} shows={slide.id}>
+        <SlideView slide={slide} assignment={assignment} />
+      </Loading>
+    </main>
+  );
   return (
     <div className="workshop" data-slide={slide.id} data-kind={slide.kind}>
-      {slide.kind === 'lesson' && (hasLoaded || hasFailed || isStalled) ? (
-        lesson
-      ) : (
-        <main className="workshop-slide">
-          <Loading key={slide.id}>
-            <SlideView slide={slide} assignment={assignment} />
-          </Loading>
-          {help}
-        </main>
-      )}
+      <KeepsPicture awaited={isWaiting ? slide.id : null}>
+        {isWaiting ? <LastPicture>{view}</LastPicture> : isLesson ? lesson : view}
+      </KeepsPicture>
+      {(isWaiting || !isLesson) && help}
       <footer>
         {meeting && <SlideProgress slides={slides} slide={slide} />}
         <PresentationControls turn={(direction) => turnSlide(slides, direction)} />

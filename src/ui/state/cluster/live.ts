@@ -95,7 +95,9 @@ function useCachedModel<T>(
   return useSyncExternalStore(subscribe, () => {
     const cached = last.current;
     const version = live ? source.liveVersion : (detached ?? source.version);
-    const same = cached !== null && cached.version === version && cached.region === region;
+    const isHeld = source.isHeld && detached === null;
+    const same =
+      cached !== null && (isHeld || cached.version === version) && cached.region === region;
     if (same && deps.every((each, i) => Object.is(each, cached.deps[i]))) return cached.value;
     const world = live ? source.live : (detached ?? source).world;
     const now = live ? source.liveAt() : (detached?.at ?? source.shownAt());

@@ -45,6 +45,8 @@ export class WorldSource {
   history = 0;
   /** The present world, even while the past is shown. */
   live = newWorld();
+  /** Set while a lesson is replayed toward a step. Views then keep their models, because the world is in mid-replay. */
+  isHeld = false;
   readonly lookBack: LookBack;
   #list: EventList | null = null;
   /** The event list's language, or null if its lines are in more than one. */

@@ -12,6 +12,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import type { Picture } from '../../../projections/pictures/views/names.ts';
 import type { Selection } from '../selection/viewer-store.ts';
 import type { Live } from '../cluster/live.ts';
+import type { Resumption } from './bookmark.ts';
 
 /**
  * The scene's cluster is starting or being restored (`coming`), a step is playing (`running`), the scene is between steps
@@ -53,6 +54,10 @@ export interface SceneState {
   readonly watched: WatchedRun | null;
   /** A note that came with the link. It is shown until `until` steps are complete. */
   readonly note: { readonly text: string; readonly until: number } | null;
+  /** The name under which the reader's place is stored, or null if it is not, as in an embed or on a slide. */
+  readonly bookmark: string | null;
+  /** What was restored from that bookmark when the lesson opened. */
+  readonly resumed: Resumption | null;
   readonly phase: ScenePhase;
   /** True just after a long step ends, when a key press was probably meant to speed that step up, not to advance. */
   readonly hasJustEnded: boolean;
@@ -108,6 +113,8 @@ export const NO_SCENE: SceneState = {
   handIn: null,
   watched: null,
   note: null,
+  bookmark: null,
+  resumed: null,
   phase: 'coming',
   hasJustEnded: false,
   steps: [],
@@ -130,6 +137,9 @@ export const NO_SCENE: SceneState = {
 export const useScene = create<SceneState>()(() => NO_SCENE);
 
 export const setScene = useScene.setState;
+
+/** Whether the comparison of two designs is on screen in place of a closing's picture. */
+export const useIsCompared = create<boolean>()(() => false);
 
 /** Whether the last action was the user's rather than a lesson's or challenge's. */
 export const useIsUserActing = (): boolean =>

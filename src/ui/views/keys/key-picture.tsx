@@ -15,6 +15,7 @@ import { orderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 
 import type { ViewName } from '../../../projections/pictures/views/names.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
+import { PictureProgress } from '../../components/last-picture.tsx';
 import { Loading } from '../../components/loading.tsx';
 
 function questionOf(state: SceneState): PictureProps['question'] {
@@ -37,7 +38,8 @@ export function KeyPicture({ View, ...view }: KeyPictureProps) {
   return (
     <PictureFrame view={view} className="keys">
       {tools && <KeysHeader name={view.name} />}
-      <Loading>
+      {/* The header's switch must stay on screen while a picture loads, or it would lose the focus. */}
+      <Loading withScreen={!tools} whileLoading={<PictureProgress />}>
         <View {...view} question={question} step={step} tools={tools} projected={projected} />
       </Loading>
     </PictureFrame>

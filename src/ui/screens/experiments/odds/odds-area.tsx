@@ -29,20 +29,24 @@ interface AreaProps {
 export function OddsArea({ visit, requested, actor }: AreaProps): ReactNode {
   const { stage, odds, offers } = useOdds(visit);
   const [isTable, setTable] = useState(false);
+  // The last chart and its heading stay while the run is surveyed for another outcome.
+  const [last, setLast] = useState(odds);
+  const drawn = odds ?? (stage === 'running' ? last : null);
+  if (drawn !== last) setLast(drawn);
   const outcome = odds?.survey.question.outcome ?? null;
   const { title, about } =
-    outcome === null
+    drawn === null
       ? { title: stage === 'refused' ? t('Choose an outcome') : t('Odds'), about: '' }
-      : oddsHeading(outcome);
+      : oddsHeading(drawn.survey.question.outcome);
   const hasSurvey = odds !== null || offers.length > 0 || stage !== 'running';
   const label = t('{title}, over the time of the run. The table has the numbers.', { title });
   const chart = (size: ChartSize): ReactNode =>
-    odds && (
+    drawn && (
       <ChartSvg
-        drawing={oddsChart(odds, size)}
+        drawing={oddsChart(drawn, size)}
         role="img"
         aria-label={label}
-        data-points={odds.points.length}
+        data-points={odds?.points.length}
       />
     );
   return (
