@@ -26,7 +26,11 @@ export function firstRepair(world: World): Repair | null {
     if (status === 'down' && world.nodes[node]?.incarnation !== 0)
       return bringBack(t('It starts from its disk'), { type: 'restart', node });
     if (status === 'up' && ['stuck', 'full', 'almost-full'].includes(diskFault.type))
-      return bringBack(t('Repair its disk'), { type: 'disk', node, fault: { type: 'none' } });
+      return {
+        label: t('Repair {store}’s disk', { store: nameIn(world, node) }),
+        hint: t('It can write again'),
+        command: { type: 'disk', node, fault: { type: 'none' } },
+      };
   }
   if (!hasCuts(world)) return null;
   return {

@@ -100,9 +100,9 @@ test('a step without a transaction is not described as a commit', async () => {
   );
   const actions = storyOf(lab.world).filter(({ kind }) => kind === 'action');
   expect(actions.slice(0, 3).map(({ text }) => text)).toEqual([
-    'You had A roll back.',
-    'You had A write ann = 70.',
-    'You had A read ann.',
+    'You asked A to roll back.',
+    'You asked A to write ann = 70.',
+    'You asked A to read ann.',
   ]);
 });
 
@@ -135,7 +135,7 @@ test('a step that the cluster cannot serve explains why', async () => {
 test('a wait ended by a paused commit is not attributed to a later kill', async () => {
   const { lab, say } = await stepper();
   await say('c1: try step write ann 1 --mode pessimistic; c1: try step write bob 1');
-  expect(storyOf(lab.world)[0]?.text).toMatch(/^You had \w write bob = 1/);
+  expect(storyOf(lab.world)[0]?.text).toMatch(/^You asked \w to write bob = 1/);
   await say('c2: try step write ann 2 --mode pessimistic; c1: try step commit --step');
   expect(await say(`${NEXT}; ${NEXT}; ${NEXT}`)).toContain('That ended');
   expect(await say('kill c1')).not.toContain('That ended');

@@ -118,5 +118,5 @@ test('only the last power cut before the first action is listed', async () => {
 
 test('a transaction’s read is listed under the name that its step has', async () => {
   const rows = storyOf((await byHand('1 read ann')).world).map(({ text }) => text);
-  expect(rows.slice(0, 2).join(' ')).toMatch(/^A read ann\s=\s100\. You had A read ann\.$/);
+  expect(rows.slice(0, 2).join(' ')).toMatch(/^A read ann\s=\s100\. You asked A to read ann\.$/);
 });

@@ -142,9 +142,9 @@ function actionRow(
   const text =
     clientOp === null
       ? actionText(commands, perspective, impliedTxn(all))
-      : t('{actor} had {txn} {operation}.', {
+      : t('{actor} asked {client} to {operation}.', {
           actor: actorSubject(perspective.actor),
-          txn: requesterName(world, clientOp),
+          client: requesterName(world, clientOp),
           operation: step === null ? t('continue its commit') : txnStepWords(step),
         });
   return [{ kind: 'action', at, record, op: clientOp?.op ?? op, own, text }];

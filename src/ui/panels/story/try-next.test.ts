@@ -8,6 +8,7 @@ test.each([
   [[], undefined],
   [['wait 3s', 'put ann 1', 'wait 1s', 'kill c1'], undefined],
   [['wait 3s', 'kill s3'], 'Bring S3 back'],
+  [['wait 3s', 'disk s2 stuck'], 'Repair S2’s disk'],
   [['kill pd1', 'wait 3s'], 'Bring PD back'],
   [['wait 3s', 'cut s1 s2', 'pause s3'], 'Bring S3 back'],
   [['wait 3s', 'cut s1 s2'], 'Heal the network'],
