@@ -26,7 +26,8 @@ export async function writeClassFile(
 ): Promise<string> {
   const result = await classFile(content, (path) => readFileSync(join(root, 'dist', path)));
   if (!result.ok) throw new Error(result.reason);
-  expect(result.html.length).toBeLessThan(5e6);
+  // The file includes the manual's pictures, and must stay small enough to send by email.
+  expect(result.html.length).toBeLessThan(6e6);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, name), result.html);
   return pathToFileURL(join(folder, name)).href;
