@@ -19,6 +19,7 @@ import {
   signInAs,
   useHomework,
 } from '../../ui/screens/homework/homework-store.ts';
+import { bookmarks, saveBookmark } from '../../ui/state/library/bookmarks.ts';
 import {
   exerciseAddress,
   storeExercise,
@@ -34,6 +35,12 @@ export function studyLesson(scene: Scene): void {
   noteAnswer(scene.id, 'alone');
   noteDone(scene.id);
   noteSolved('two-leaders', 2);
+  saveBookmark('lose-the-leader', {
+    steps: ['written', 'acknowledged', 'killed', 'elected'],
+    asking: false,
+    answers: { elected: 'yes' },
+    first: { elected: 'yes' },
+  });
 }
 
 /** Stores a custom rule exercise along with a student's attempt, and returns the exercise's link. */
@@ -66,6 +73,7 @@ export const openLibrary = (): object => ({
   lessons: useCustomScenes.getState().scenes.map(({ id }) => id),
   exercises: storedExercises.use.getState().entries.map(({ name }) => name),
   rules: useRuleWork.getState(),
+  bookmarks: bookmarks.use.getState().entries.map(({ name, value }) => ({ name, ...value })),
   homework: openStoredHomework(),
 });
 
