@@ -149,7 +149,7 @@ export const versionsSeek = defineScene({
       expect: ['$asked == 10'],
       highlight: ['mark:seek', 'mark:found', 'mark:bars'],
       title: '70. One Seek finds it.',
-      say: 'A read at {{$asked}} [seeks ann @{{$asked}}](mark:seek): it jumps to where that row would be, and takes [the next one](mark:found). Drag “Read at” along the [timestamps](mark:bars). Any two balances on its line add up to 200.',
+      say: 'A read at {{$asked}} [seeks ann @{{$asked}}](mark:seek): it jumps to where that row would be, and takes [the next one](mark:found). Drag “Read at” along the [timestamps](mark:bars). The two balances at any timestamp add up to 200.',
     },
   ],
 });

@@ -42,7 +42,7 @@ const KEYS: Readonly<Record<string, KeyAction>> = {
 };
 
 // Untranslated: this is a selector.
-const ARROW_KEY_WIDGETS = '[role="slider"], .schedule-view [role="grid"]';
+const ARROW_KEY_WIDGETS = '[role="slider"], [role="grid"]';
 
 function actionForKey(key: string): KeyAction | null {
   const { scene, asking, steps } = useScene.getState();

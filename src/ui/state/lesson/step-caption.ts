@@ -4,6 +4,8 @@ import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { isActionOf } from '../../../scenes/step-actions.ts';
 import { mainCommandsOf } from '../../../sim/recording.ts';
+import { isRaw } from '../../../tikv/client/request.ts';
+import type { UserCommand } from '../../../projections/state/user-commands.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { requestText, commandText } from '../../../projections/topics/commands/command-words.ts';
 import { issuedEarlier } from '../../../projections/topics/commands/issued-command.ts';
@@ -12,6 +14,13 @@ import { useModel } from '../cluster/live.ts';
 import { isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
 import { perspectiveAt } from './scene-perspective.ts';
 import { resolveView } from '../../../projections/pictures/views/names.ts';
+
+/** A step issues all its commands at once, but a client runs its statements one at a time, so later ones must wait. */
+function isQueued(world: World, { command, op }: UserCommand): boolean {
+  if (command.type !== 'request' || isRaw(command.request)) return false;
+  const open = world.clients[command.client]?.open.filter(({ request }) => !isRaw(request)) ?? [];
+  return open.findIndex((each) => each.op === op) > 0;
+}
 
 /** Returns null unless a step is playing. A question stays on screen while its answer plays. */
 export function stepCaptionOf(state: SceneState, world: World): string | null {
@@ -28,6 +37,7 @@ export function stepCaptionOf(state: SceneState, world: World): string | null {
   );
   const words =
     last &&
+    !isQueued(world, last) &&
     (commandText(issuedEarlier(world, last), perspectiveAt(state, last.at, last.command)) ??
       requestText(last.command));
   return words ? withPeriod(words) : t('Watch what happens.');

@@ -8,7 +8,12 @@ import { PictureFrame } from '../../drawing/picture-frame.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
-import { useInScene, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import {
+  isQuestionOpen,
+  useInScene,
+  useScene,
+  type SceneState,
+} from '../../state/lesson/scene-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import type { PictureProps } from './picture-parts.tsx';
 import { orderedMap } from '../../../projections/topics/pd/ordered-map.ts';
@@ -19,9 +24,9 @@ import { PictureProgress } from '../../components/last-picture.tsx';
 import { Loading } from '../../components/loading.tsx';
 
 function questionOf(state: SceneState): PictureProps['question'] {
-  const { scene, steps, asking, touched, phase } = state;
+  const { scene, steps, touched, phase } = state;
   if (scene === null || touched) return null;
-  if (asking || phase === 'coming') return 'open';
+  if (isQuestionOpen(state) || phase === 'coming') return 'open';
   return scene.script.slice(steps.length).some(({ ask }) => ask !== null) ? 'ahead' : null;
 }
 
