@@ -55,7 +55,7 @@ export const txnClientDies = defineScene({
     {
       id: 'undone',
       ask: {
-        question: 'Now c2 reads bob. What becomes of the transfer?',
+        question: 'Now c2 reads bob in a new transaction, B. What becomes of the transfer?',
         options: [
           {
             id: 'finished',
@@ -108,7 +108,7 @@ export const txnClientDies = defineScene({
       show: ['newest'],
       highlight: ['client:c2'],
       title: 'A slow client looks like a dead one.',
-      say: 'So [c2](client:c2) rolls C back too, and c1 knows nothing about it.',
+      say: '[c2](client:c2) reads bob again, in transaction D. It rolls C back too, and c1 knows nothing about it.',
     },
     {
       id: 'late',

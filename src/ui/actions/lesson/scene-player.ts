@@ -90,7 +90,7 @@ export async function playScene(
     if (thread === shownThread()) showReferee(thread.referee);
     // Show the question immediately, even if the previous step answered another question.
     thread.steppedBack = place.question !== undefined;
-    await playTo(thread, scene, stepCount);
+    await playTo(thread, scene, stepCount, restored?.resumed?.predicted);
   });
 }
 
@@ -178,11 +178,17 @@ function markTouched(thread: Thread): void {
   thread.worker.session.play();
 }
 
-/** Plays the given number of steps from the start of the scene, as fast as possible. */
-async function playTo(thread: Thread, scene: Scene, stepCount: number): Promise<void> {
-  if (stepCount !== threadState(thread).steps.length) update(thread, { predicted: false });
+/** Plays the given number of steps from the start of the scene, as fast as possible. A prediction lasts only at its own step. */
+async function playTo(
+  thread: Thread,
+  scene: Scene,
+  stepCount: number,
+  predicted: boolean = threadState(thread).predicted &&
+    stepCount === threadState(thread).steps.length,
+): Promise<void> {
   update(thread, {
     scene,
+    predicted,
     phase: 'coming',
     failure: null,
     touched: false,

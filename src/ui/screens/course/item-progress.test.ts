@@ -86,6 +86,18 @@ test.each<[string, string, Partial<CourseProgress>]>([
   expect(nextInCourse(earned(progress))).toMatchObject({ place: { id } });
 });
 
+const LATE = seen('txn-client-dies', 'transactions-closing');
+
+test.each<[string, string, string, Partial<CourseProgress>]>([
+  ['transactions-closing', 'continue', 'isolation-opening', LATE],
+  ['txn-split', 'continue', 'isolation-opening', seen('txn-client-dies', 'txn-split')],
+  ['txn-split', 'continue', 'lose-the-leader', seen('elect', 'txn-split')],
+  ['elect', 'continue', 'log-opening', seen('elect', 'lose-the-leader', 'txn-client-dies')],
+  ['isolation-closing', 'start', 'leaders-opening', seen('isolation-closing')],
+])('with %s done last, the road offers to %s with %s', (last, kind, id, progress) => {
+  expect(nextInCourse(earned({ ...progress, last }))).toMatchObject({ kind, place: { id } });
+});
+
 /** The course as of release 1.0.0, with six chapters. `txn-client-dies` and `txn-same-key` were optional lessons then. */
 const RELEASED_ROAD = Object.entries({
   leaders: ['elect', 'lose-the-leader'],

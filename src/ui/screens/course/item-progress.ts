@@ -5,6 +5,8 @@ import { answerKeysOf } from '../../../lessons/answer-keys.ts';
 import {
   chapterSceneId,
   experimentProgressId,
+  ITEMS,
+  placeOf,
   puzzleProgressId,
   ROAD,
   type ItemPlace,
@@ -93,18 +95,37 @@ function isPending(place: ItemPlace, earned: Achievements): boolean {
 export const firstPending = (earned: Achievements): ItemPlace | null =>
   ROAD.find((place) => isPending(place, earned)) ?? null;
 
+/**
+ * The index in `ROAD` of the item that the user finished last, or -1 if there is none. After a lesson that is not on the
+ * road, it is the nearest finished item before that lesson.
+ */
+function indexOfLast(earned: Achievements): number {
+  const { last } = earned.progress;
+  if (last === null) return -1;
+  const place = placeOf(last);
+  const earlier = place === null ? ITEMS : ITEMS.slice(0, ITEMS.indexOf(place) + 1);
+  return ROAD.findLastIndex(
+    (each) => earlier.includes(each) && itemProgressOf(each, earned).kind !== 'open',
+  );
+}
+
 export const nextOnRoad = (earned: Achievements): ItemPlace | null =>
-  ROAD.find(({ id }) => id === earned.left) ?? firstPending(earned);
+  ROAD.find(({ id }) => id === earned.left) ??
+  ROAD.slice(indexOfLast(earned) + 1).find((place) => isPending(place, earned)) ??
+  firstPending(earned);
 
 /**
- * Suggests the lesson that was left midway, or else the next pending item on the course map. Failing that, a lesson with
- * wrong answers to retake, or the workbench.
+ * Suggests the lesson that was left midway, or else the next pending item after the one finished last, or one that was
+ * skipped. Failing that, a lesson with wrong answers to retake, or the workbench.
  */
 export function nextInCourse(earned: Achievements): NextInCourse {
   const next = nextOnRoad(earned);
   const isNew = ROAD.every((place) => itemProgressOf(place, earned).kind === 'open');
-  if (next !== null)
-    return { kind: isNew && next.id !== earned.left ? 'start' : 'continue', place: next };
+  if (next !== null) {
+    const isSkipped = ROAD.indexOf(next) < indexOfLast(earned);
+    const isStart = (isNew || isSkipped) && next.id !== earned.left;
+    return { kind: isStart ? 'start' : 'continue', place: next };
+  }
   const seen = stopsWith(earned, 'seen');
   const place = seen.find(({ id }) => earned.progress.missed?.[id] !== undefined) ?? seen[0];
   return place === undefined ? { kind: 'workbench' } : { kind: 'retake', place };

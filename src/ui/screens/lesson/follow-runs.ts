@@ -4,8 +4,14 @@
 import { placeOf } from '../../../lessons/road.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
-import { isAtStart } from '../../state/lesson/bookmark.ts';
-import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { isAtStart, isIdList } from '../../state/lesson/bookmark.ts';
+import {
+  isQuestionOpen,
+  NO_SCENE,
+  setScene,
+  useScene,
+  type SceneState,
+} from '../../state/lesson/scene-store.ts';
 import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type LessonRun } from './lesson-run.ts';
 import { noteAnswer, noteBegun, noteDone, noteMissed } from '../../state/library/progress.ts';
 import { removeBookmark, saveBookmark } from '../../state/library/bookmarks.ts';
@@ -16,19 +22,24 @@ const KEY = 'runs';
 const RUNS_MAX = 50;
 
 const isRun = (data: unknown): data is LessonRun =>
-  isRecord(data) && isRecord(data['first']) && typeof data['hasWalked'] === 'boolean';
+  isRecord(data) &&
+  isRecord(data['first']) &&
+  typeof data['hasWalked'] === 'boolean' &&
+  isIdList(data['acted'] ?? []);
 
 function keepBookmark(
   state: SceneState,
-  { first, hasWalked, isFinished }: LessonRun,
+  { first, acted, hasWalked, isFinished }: LessonRun,
   hasGoneBack: boolean,
 ): void {
-  const { bookmark: name, steps, answers, phase } = state;
+  const { bookmark: name, steps, answers, phase, predicted } = state;
   if (name === null || !hasWalked || phase === 'coming' || routeNow().present === true) return;
   if (isFinished) return removeBookmark(name);
   const bookmark = {
     steps: steps.map(({ id }) => id),
     asking: isQuestionOpen(state),
+    predicted: predicted || phase === 'running',
+    acted,
     answers,
     first,
   };
@@ -42,12 +53,16 @@ export function followRuns(): void {
   const runs = new Map(stored.map(([key, data]) => [key, isRun(data) ? data : NEW_RUN]));
 
   function update(now: SceneState, previous: SceneState): void {
-    const { scene, handIn, steps, answers, phase, resumed } = now;
+    const { scene, handIn, steps, answers, phase, resumed, acted } = now;
     if (scene === null || handIn !== null) return;
     const state = { scene, steps, answers, phase };
     const key = `${useNavigation.getState().visit} ${scene.id}`;
-    const before = runs.get(key) ?? (resumed ? { ...NEW_RUN, first: resumed.first } : NEW_RUN);
-    const after = runAfter(before, state);
+    const before =
+      runs.get(key) ??
+      (resumed ? { ...NEW_RUN, first: resumed.first, acted: resumed.acted } : NEW_RUN);
+    // A lesson that has just opened does not know yet who performed the steps that it replays.
+    if (acted === NO_SCENE.acted && before.acted?.length) return setScene({ acted: before.acted });
+    const after = runAfter(acted === before.acted ? before : { ...before, acted }, state);
     const isAtEnd = hasReachedEnd(after, state);
     const run: LessonRun = isAtEnd && !after.isFinished ? { ...after, isFinished: true } : after;
     if (run !== before) {
@@ -66,7 +81,7 @@ export function followRuns(): void {
   }
 
   useScene.subscribe((now, before) => {
-    const fields = ['steps', 'answers', 'phase', 'asking'] as const;
+    const fields = ['steps', 'answers', 'phase', 'asking', 'predicted', 'acted'] as const;
     if (fields.some((field) => now[field] !== before[field])) update(now, before);
   });
   update(useScene.getState(), useScene.getState());

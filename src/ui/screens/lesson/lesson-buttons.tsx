@@ -13,10 +13,10 @@ import { actionAwaited } from '../../state/lesson/step-action.ts';
 import { LessonEnd } from './lesson-end.tsx';
 
 function footerText(state: SceneState): string {
-  const { scene, steps, asking, phase, touched } = state;
+  const { scene, steps, asking, predicted, phase, touched } = state;
   if (touched) return t('This lesson has a cluster of its own. Yours is safe.');
   if (actionAwaited(state) !== null) return t('Your turn. Time waits for you.');
-  if (asking) return t('Time is paused until you answer.');
+  if (asking && !predicted) return t('Time is paused until you answer.');
   if (phase === 'running') return t('Time is running.');
   return steps.length === scene?.script.length ? '' : t('Time is paused while you read.');
 }
@@ -73,7 +73,8 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
         >
           {action && <Icon name={actionIcon(action.step)} size={22} />}
           <strong>
-            {action?.label ?? (isQuestionNext && !isBusy ? t('Next question') : t('Next'))}
+            {action?.label ??
+              (isQuestionNext && !isBusy && !predicted ? t('Next question') : t('Next'))}
           </strong>
           {!action && <Icon name="right" />}
         </button>

@@ -8,6 +8,8 @@ export interface LessonRun {
   readonly first: Readonly<Record<string, string | null | false>>;
   /** Whether the reader has visited an earlier step, rather than just following a link to the last one. */
   readonly hasWalked: boolean;
+  /** The ids of the steps whose action the reader performed, which stay theirs when the lesson is replayed. */
+  readonly acted?: readonly string[] | undefined;
   /** Set once the reader has reached the end, even if they then go back. */
   readonly isFinished?: true;
 }

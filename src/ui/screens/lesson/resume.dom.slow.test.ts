@@ -10,11 +10,21 @@ import { assignmentWith } from '../../../testing/fixtures/class.ts';
 
 const words = (page: DomPage): string => page.text(page.css('.lesson-words'));
 
+async function stepEnd(page: DomPage): Promise<void> {
+  do await page.wait(400, 100);
+  while (page.css('.lesson').dataset['phase'] !== 'standing');
+}
+
 async function answer(page: DomPage, option: RegExp): Promise<void> {
   await page.run('speed max');
   await page.click(option, { within: page.css('.answers') });
-  do await page.wait(400, 100);
-  while (page.css('.lesson').dataset['phase'] !== 'standing');
+  await stepEnd(page);
+}
+
+async function act(page: DomPage): Promise<void> {
+  await page.run('speed max');
+  await page.click(page.css('.lesson-turns .step-action'));
+  await stepEnd(page);
 }
 
 /** Opens a URL in a new tab of the same browser. */
@@ -66,6 +76,40 @@ test('a wrong answer survives a reload and a new tab, and a finished lesson star
   await page.click('Return to step 2');
   page = await inNewTab(page, '?scene=quiz');
   expect(words(page)).toContain('Will S3 stay?');
+});
+
+test('an action stays the student’s in a new tab and after going back', async () => {
+  let page = await openPage('?scene=txn-client-dies&step=2&storage=memory');
+  await act(page);
+  page = await inNewTab(page, '?scene=txn-client-dies');
+  expect(page.text(page.css('.stage'))).toContain('You killed c1');
+
+  await answer(page, /^It is undone/);
+  await act(page);
+  await page.click(page.css('.lesson-back'));
+  await stepEnd(page);
+  expect(page.text(page.css('.stage'))).toContain('You killed c1');
+});
+
+test('an action stays the student’s when a finished lesson is reloaded', async () => {
+  const script = [
+    QUIZ.script[0],
+    { id: 'kill', action: { label: 'Kill' }, do: 'kill s3', until: '1ms', say: 'Down.' },
+  ];
+  const localStorage = { 'loom.scene.1': JSON.stringify({ ...QUIZ, script }) };
+  let page = await openPage('?scene=quiz&storage=memory', { localStorage });
+  await act(page);
+  page = await reload(page);
+  await page.click('Events');
+  expect(page.text(page.css('.story'))).toContain('You killed S3');
+});
+
+test('a choice that was not revealed yet is still made', async () => {
+  let page = await openPage('?scene=txn-client-dies&step=3&storage=memory');
+  await answer(page, /^It is finished/);
+  page = await inNewTab(await reload(page), '?scene=txn-client-dies');
+  await act(page);
+  expect(words(page)).toContain('You said: It is finished');
 });
 
 test('a step in the URL wins, a presentation does not resume, and neither loses the place', async () => {

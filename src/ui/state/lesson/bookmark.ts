@@ -10,22 +10,29 @@ export interface Bookmark {
   readonly steps: readonly string[];
   /** Whether the next step's question was open. */
   readonly asking: boolean;
+  /** Whether that question was answered, but its step had yet to reveal the right answer. */
+  readonly predicted?: boolean;
+  /** The ids of the steps whose action the student performed. */
+  readonly acted?: readonly string[] | undefined;
   /** The latest answers, which the lesson shows. */
   readonly answers: Readonly<Record<string, string | null>>;
   /** The first answers, which earn the credit (see `LessonRun`). */
   readonly first: Readonly<Record<string, string | null | false>>;
 }
 
-export interface Resumption extends Pick<Bookmark, 'answers' | 'first'> {
+export interface Resumption extends Pick<Bookmark, 'answers' | 'first' | 'acted' | 'predicted'> {
   readonly place: SceneAnchor;
 }
 
 const isAnswer = (data: unknown): boolean => data === null || typeof data === 'string';
 
+export const isIdList = (data: unknown): boolean =>
+  Array.isArray(data) && data.every((id) => typeof id === 'string');
+
 export const isBookmark = (data: unknown): data is Bookmark =>
   isRecord(data) &&
-  Array.isArray(data['steps']) &&
-  data['steps'].every((id) => typeof id === 'string') &&
+  isIdList(data['steps']) &&
+  isIdList(data['acted'] ?? []) &&
   typeof data['asking'] === 'boolean' &&
   isRecord(data['answers']) &&
   Object.values(data['answers']).every(isAnswer) &&
@@ -64,5 +71,12 @@ export function resumptionOf(
   const place = isAsking
     ? { question: done.filter(({ ask }) => ask !== null).length + 1 }
     : { step: done.length };
-  return { place, first, answers: stillValid(bookmark.answers) };
+  const answers = stillValid(bookmark.answers);
+  // The choice already counts, so asking again could praise an answer that earns nothing.
+  const isChosen =
+    isAsking &&
+    bookmark.predicted === true &&
+    done.at(-1)?.id === bookmark.steps.at(-1) &&
+    Object.hasOwn(answers, script[done.length]?.id ?? '');
+  return { place, first, answers, acted: bookmark.acted, ...(isChosen && { predicted: true }) };
 }
