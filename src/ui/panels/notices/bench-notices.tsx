@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { familyOf } from '../../../projections/pictures/views/names.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import { actionById } from '../../actions/table/action-table.ts';
 import type { PageNotice } from '../../platform/notices.ts';
@@ -9,18 +10,18 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { usePanels } from '../../state/selection/panels.ts';
-import { usePinned, useView } from '../../state/view/use-view.ts';
+import { useView } from '../../state/view/use-view.ts';
 import { toolKind, toolTargets } from '../../actions/tool-commands.ts';
 import { PictureNotices } from './picture-notices.tsx';
 
 export function BenchNotices(): ReactNode {
   const { narrow } = useScreenKind();
-  const isCluster = ['ring', 'weave'].includes(useView());
-  const isBank = usePinned().length > 0;
+  const view = useView();
+  const fillsHeight = view === 'ring' || view === 'weave' || familyOf(view) === 'figure';
   const hasDrawer = usePanels(({ drawer }) => drawer.length > 0);
-  // Notices float over the picture only in layouts that leave an empty margin. Elsewhere they would cover text or data.
-  const hasMargin = isCluster && !narrow && !isBank && !hasDrawer;
-  return <PictureNotices first={useToolNotice()} room={hasMargin ? 'floats' : undefined} />;
+  // A picture that fills its height would be laid out again for each notice, so a row is kept free if there is room.
+  const keepsRow = fillsHeight && !narrow && !hasDrawer;
+  return <PictureNotices first={useToolNotice()} room={keepsRow ? 'slim' : undefined} />;
 }
 
 function useToolNotice(): PageNotice | null {

@@ -41,8 +41,8 @@ export const useNewestNotice = (): PageNotice | undefined =>
 
 interface BarProps {
   readonly notice: PageNotice | undefined;
-  /** `kept` reserves the bar's row even while it is empty, and `floats` lays the bar over the picture. */
-  readonly room?: 'kept' | 'floats' | undefined;
+  /** `kept` reserves the bar's row even while it is empty, and `slim` reserves a lower one. */
+  readonly room?: 'kept' | 'slim' | undefined;
   readonly children?: ReactNode;
 }
 

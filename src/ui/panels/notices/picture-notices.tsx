@@ -19,17 +19,17 @@ import { NoticeBar, useNewestNotice, useOwnNoticeBar } from './notice-bar.tsx';
 interface Props {
   /** A notice to show in place of all others. */
   readonly first?: PageNotice | null;
-  /** How to keep the picture from jumping when a notice appears: reserve a row, or float over the picture's edge. */
-  readonly room?: 'kept' | 'floats' | undefined;
+  /** How to keep the picture from jumping when a notice appears: reserve a full row, or a slim one. */
+  readonly room?: 'kept' | 'slim' | undefined;
 }
 
 export function PictureNotices({ first = null, room }: Props): ReactNode {
   useOwnNoticeBar();
   const { notice, more } = usePastOr(useNewestNotice());
-  // A persistent notice would cover part of the picture indefinitely, so it gets its own row.
+  // A persistent notice is long, and the button that counts such notices needs a full row.
   const isLasting = useNotices(({ notices }) => notices.some(({ topic }) => topic !== undefined));
   return (
-    <NoticeBar notice={first ?? notice} room={room === 'floats' && isLasting ? undefined : room}>
+    <NoticeBar notice={first ?? notice} room={room === 'slim' && isLasting ? undefined : room}>
       {first === null && more}
     </NoticeBar>
   );
