@@ -44,6 +44,9 @@ test('the headline, its action and five rows are fully visible, and a row links 
   await expect(page.getByTestId('clock')).toContainText(await split.locator('time').innerText());
   await expect(noticeBar(page)).toContainText('You are looking at the past.');
   expect(await page.getByRole('main').boundingBox()).toEqual(picture);
+  const notice = await noticeBar(page).boundingBox();
+  expect(notice!.y).toBeGreaterThanOrEqual(picture!.y + picture!.height);
+  await expect(story(page)).toContainText(/Loom (wrote|made)/);
   await split.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText(/You asked PD to split/i);
   await page.keyboard.press('Escape');

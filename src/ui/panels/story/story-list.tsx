@@ -58,6 +58,7 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
           key={rows.length - i}
           row={row}
           isCurrent={row === current}
+          isLater={shownAt !== undefined && row.at > shownAt}
           isNewest={row === newest}
           onChoose={() => setChosen(row.record)}
         />
@@ -80,6 +81,8 @@ interface RowProps {
   readonly row: StoryRow;
   /** Whether the cluster is being shown at this row's time. */
   readonly isCurrent: boolean;
+  /** Whether this row happens after the moment that is being shown. */
+  readonly isLater?: boolean;
   /** Whether this is the user's latest action. */
   readonly isNewest: boolean;
   readonly onChoose?: () => void;
@@ -92,7 +95,7 @@ function subjectOf({ op, record, item }: StoryRow): WhyTarget | null {
   return subject && targetOf(subject);
 }
 
-function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
+function Row({ row, isCurrent, isLater, isNewest, onChoose }: RowProps): ReactNode {
   const live = useLive();
   const { kind, at, text, own } = row;
   const firstCommand = own[0] && { at, command: own[0] };
@@ -102,7 +105,7 @@ function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
     showMoment(live, at);
   };
   return (
-    <li data-kind={kind} aria-current={isCurrent || undefined}>
+    <li data-kind={kind} data-later={isLater || undefined} aria-current={isCurrent || undefined}>
       {/* The text is outside the button, so that the links can share its last line. */}
       <button
         type="button"
@@ -114,7 +117,7 @@ function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
       </button>
       <div>
         <span className="story-words" aria-hidden="true" onClick={jump}>
-          {kind === 'setup' && !isCurrent ? t('setup') : unbroken(text)}
+          {unbroken(text)}
         </span>
         <span className="story-links">
           {subject !== null && (

@@ -14,6 +14,8 @@ test('the story undoes its newest action, and a row leads to its moment and its 
   await page.click(/You killed S3/, inStory());
   expect(page.text(page.css('[data-testid=clock]'))).toBe('3.03 s');
   await page.click(/You asked to write ann/, inStory());
+  expect(page.texts('.story [data-later]').join()).toContain('You killed S3');
+  expect(page.texts('.story [data-later]').join()).not.toContain('You asked');
   await page.click('Why?', inStory());
   expect(page.window.location.search).toContain('why=op-1');
 });
