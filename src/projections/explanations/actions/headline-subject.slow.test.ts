@@ -31,6 +31,7 @@ const EPISODES: readonly string[] = [
   'kill pd1; try move; restart pd1',
   'try split & kill F; restart F',
   'try split; try store',
+  'put a 1; split m; put a 2',
   'load append 10/s for 6s; wait 9s; try store; wait 5s',
   'try write; try move; try conflict',
   'try move & wait 350ms & kill L; restart L',
@@ -66,6 +67,7 @@ const QUESTIONS: Partial<Record<NarrationKind, RegExp | null>> = {
   split: /split/,
   moving: /split|PD|snapshot/,
   filled: /PD/,
+  written: /committed/,
   tied: /vote/,
   discarded: /discard/,
   news: /./,
@@ -95,6 +97,8 @@ function flawsOf({ what, kind }: Narration, answer: WhyAnswer | null): string[] 
     [`it never mentions ${named}`]: named === undefined || text.includes(named),
     'it only repeats the headline': !sentence.startsWith(what) || brief.breakdown !== undefined,
     'it has no answer': !/is unknown\. It never|No cause is on record/.test(text),
+    'it does not cite the commit rule':
+      kind !== 'written' || answer.main?.decision.rule === 'raft/commit-quorum',
     'it cites a rule of elections for traffic':
       kind !== 'traffic' || !/vote/.test(answer.main?.decision.rule ?? ''),
   };

@@ -69,6 +69,12 @@ const challenger: Finder = (world, narration) => {
   return found && leaderOf(world, id) && { type: 'store', store: found.store, region: id };
 };
 
+/** The headline states the commit rule. The request's answer would be about whatever delayed it, such as a retry. */
+const writtenEntry: Finder = (_, narration) => {
+  const claim = claimOf(narration, 'entry');
+  return claim && { type: 'entry', region: claim.region, index: claim.index };
+};
+
 const lostData: Finder = ({ recovery }) => {
   const entry = recovery.losses.at(-1)?.entries.at(-1);
   return entry && { type: 'entry', region: entry.region.id, index: entry.index };
@@ -191,7 +197,7 @@ const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
 
   sending: [unusualRequest],
   copying: [unusualRequest],
-  written: [request],
+  written: [writtenEntry],
   asking: [request],
   blocked: [request],
   unled: [strandedLeader, request, region],
