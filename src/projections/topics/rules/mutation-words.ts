@@ -60,11 +60,14 @@ export function brokenWords(id: string): string {
   if (known !== undefined) return known();
   const rule = ruleWords(id);
   if (rule === id) return '';
+  return paragraph([t('No node follows this rule: {rule}', { rule }), breakingNote(id)]);
+}
+
+/** Says what is known about breaking a rule beyond its own sentence: that it is harmless, or which bug it is. */
+export function breakingNote(id: string): string | null {
   const harmless = HARMLESS_ALONE[id];
-  return paragraph([
-    t('No node follows this rule: {rule}', { rule }),
-    ...(harmless === undefined ? [] : [t('That alone does no harm.'), harmless()]),
-  ]);
+  if (harmless !== undefined) return paragraph([t('That alone does no harm.'), harmless()]);
+  return id in MUTATIONS ? null : (MUTATIONS[equivalentMutation(id) ?? '']?.() ?? null);
 }
 
 /** Every mutation in order, with its description. */

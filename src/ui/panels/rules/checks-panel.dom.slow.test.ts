@@ -45,6 +45,7 @@ test('Find the harm reproduces the chosen bug, and shares or opens that run', as
 
   // Choose a bug that appears at the first commit, so that the search is short.
   await page.fill(page.css('.harm select'), 'mut:M10');
+  expect(page.texts('.harm-aside').join('')).toBe('');
   await page.click('Find a reproduction');
   expect(page.text(page.css('.harm-status'))).toContain('without a single command');
   await page.click('Copy embed code');

@@ -9,10 +9,10 @@ import {
 } from '../../../browser/page/replays.ts';
 import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { brokenWords, mutations } from '../../../projections/topics/rules/mutation-words.ts';
+import { breakingNote, mutations } from '../../../projections/topics/rules/mutation-words.ts';
 import { ruleGroups } from '../../../projections/topics/rules/rule-groups.ts';
 import { Button } from '../../components/button.tsx';
-import { SelectField } from '../../components/fields.tsx';
+import { Select } from '../../components/fields.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { copyEmbedCode } from '../../platform/embed-code.ts';
@@ -73,6 +73,14 @@ export function ReproductionDialog({ onCloseAutoFocus }: { onCloseAutoFocus: () 
   const [last, setLast] = useState<Reproduction | null>(null);
   const shown = state.type === 'reproduction' ? state : isSearching ? last : null;
   if (shown !== last) setLast(shown);
+  const groups = [
+    { heading: t('Classic bugs'), options: mutations() },
+    ...ruleGroups().map(({ heading, rules }) => ({
+      heading,
+      options: rules.map(({ id, words }) => [id, words] as const),
+    })),
+  ];
+  const chosen = groups.flatMap(({ options }) => options).find(([id]) => id === rule)?.[1];
   const close = (): void => {
     cancel();
     useRuleTools.setState({ isFinding: false });
@@ -89,22 +97,21 @@ export function ReproductionDialog({ onCloseAutoFocus }: { onCloseAutoFocus: () 
       onCloseAutoFocus={onCloseAutoFocus}
     >
       <div className="button-row harm-form">
-        <SelectField
-          label={t('Rule to break')}
-          options={[
-            { heading: t('Classic bugs'), options: mutations() },
-            ...ruleGroups().map(({ heading, rules }) => ({
-              heading,
-              options: rules.map(({ id, words }) => [id, words] as const),
-            })),
-          ]}
-          value={rule}
-          aria-describedby={aboutId}
-          onChange={(choice) => {
-            setRule(choice);
-            reset();
-          }}
-        />
+        <label className="field">
+          {t('Rule to break')}
+          <span className="harm-choice">
+            <Select
+              options={groups}
+              value={rule}
+              aria-describedby={aboutId}
+              onChange={(choice) => {
+                setRule(choice);
+                reset();
+              }}
+            />
+            <span aria-hidden="true">{chosen}</span>
+          </span>
+        </label>
         {/* Use the same button in every state, so that it keeps the focus. */}
         <Button
           look={isSearching || state.type === 'reproduction' ? '' : 'primary'}
@@ -114,7 +121,7 @@ export function ReproductionDialog({ onCloseAutoFocus }: { onCloseAutoFocus: () 
         </Button>
       </div>
       <p id={aboutId} className="harm-aside">
-        {brokenWords(rule)}
+        {breakingNote(rule)}
       </p>
       <p className="harm-status" role="status">
         {statusWords(state)}
