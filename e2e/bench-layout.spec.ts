@@ -97,6 +97,16 @@ test('on a short phone screen, the lost-majority notice does not cover the survi
   await expect(page.locator('.replica-card')).toBeInViewport({ ratio: 1 });
 });
 
+test('on a narrow phone, the card of a store that is down has no clipped words', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openBench(page, 3, ['put ann 100', 'wait 1s', 'kill s1', 'wait 3s']);
+  await settled(page);
+  const words = page.locator('.replica-card[data-mark=down] .replica-head > .ellipsis');
+  expect(await words.evaluate((span) => span.scrollWidth - span.clientWidth)).toBe(0);
+});
+
 test('on a short phone screen, a notice with buttons keeps its line and cuts through no store', async ({
   page,
 }) => {

@@ -76,7 +76,13 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color already identifies a follower or candidate, so a note can replace the role.
   const noteOnly = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
-  const headerText = fitting([...wordings, ...noteOnly, role], size - 1, headWidth - timerWidth);
+  // “On disk” is only a caption for the keys, so it is left out rather than clipped.
+  const shortest = status === 'down' ? [role, ''] : [role];
+  const headerText = fitting(
+    [...wordings, ...noteOnly, ...shortest],
+    size - 1,
+    headWidth - timerWidth,
+  );
   const fontSize = textWidth(headerText, size, true) <= headWidth ? size : size - 1;
   const free = headWidth - textWidth(headerText, size, true);
   const fitsLogMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
