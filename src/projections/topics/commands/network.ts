@@ -51,7 +51,7 @@ export const networkCommands: WordsTable<NetworkCommand['type']> = {
   isolate: {
     line: (_, { actor, node }) =>
       rich('<strong>{actor} cut {node} off</strong> from every other node', { actor, node }),
-    mark: (_, { node }) => t('isolate {node}', { node }),
+    mark: (_, { node }) => t('cut off {node}', { node }),
     icon: 'cut',
     clause: (_, { actor, node }) => t('{actor} cut off {node}', { actor, node }),
     button: ({ node }, world) => t('Cut off {name}', { name: nameIn(world, node) }),

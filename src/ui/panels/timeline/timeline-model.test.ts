@@ -48,7 +48,7 @@ describe('the timeline of one Region whose leader is killed', () => {
     expect(commandMark({ type: 'heal', node: null }).kind).toBe('mend');
     expect(commandMark({ type: 'loss', a: 's1', b: 's2', perMillion: 0 }).kind).toBe('mend');
     expect(commandMark({ type: 'isolate', node: 's1' })).toEqual({
-      text: 'isolate S1',
+      text: 'cut off S1',
       kind: 'fault',
     });
     expect(

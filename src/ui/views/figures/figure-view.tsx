@@ -19,6 +19,7 @@ import {
   resolveView,
   type FigureName,
 } from '../../../projections/pictures/views/names.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { PictureFrame, ScrollArea } from '../../drawing/picture-frame.tsx';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
@@ -52,6 +53,7 @@ interface FigureViewProps extends ViewProps {
 export function useFigureOptions(name: FigureName): FigureOptions {
   const state = useScene();
   const region = useRegionShown();
+  const { phone } = useScreenKind();
   const { scene, steps, world } = state;
   const isStepFigure = scene !== null && figureOf(pictureShown(state)) === name;
   const demo = useViewer(demoViewOf);
@@ -65,8 +67,10 @@ export function useFigureOptions(name: FigureName): FigureOptions {
         region,
       ),
       isUnscripted: !isStepFigure,
+      // Only a phone keeps the headline's second sentence while a figure is open.
+      standsAlone: scene === null && !phone,
     }),
-    [demo, isStepFigure, scene, step, highlight, region],
+    [demo, isStepFigure, scene, step, highlight, region, phone],
   );
 }
 

@@ -49,6 +49,8 @@ export interface ElectionFacts {
   readonly leaders: readonly { readonly store: NodeId; readonly term: number }[];
   /** The leader before these rounds, if it has stopped leading. */
   readonly former: { readonly store: NodeId; readonly until: Micros } | null;
+  /** Whether the Region has had just one election. If not, the figure may begin after a change of leader. */
+  readonly isFirstLeader: boolean;
   readonly hasMajority: boolean;
   readonly hasPreVote: boolean;
   readonly client: { readonly node: NodeId; readonly requests: readonly RequestBar[] } | null;
@@ -114,9 +116,19 @@ function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
   return { node: client.node, requests };
 }
 
+/** Whether a round is a hopeless pre-vote by stores that missed the election `won` and have followed no leader since. */
+const isLeftOver = (round: VoteRound, won: VoteRound, spans: Map<NodeId, TimerSpan[]>): boolean =>
+  round.isPre &&
+  winnersOf(round).length === 0 &&
+  round.candidacies.every(({ store, at }) =>
+    (spans.get(store) ?? []).every(
+      ({ kind, from, to }) => kind !== 'follows' || to < won.to || from >= at,
+    ),
+  );
+
 /**
- * Selects the rounds after the last election, and finds when its winner stopped leading or was cut off. If nothing has
- * happened since that election, the one before it is used.
+ * Selects the rounds after the last election, and finds when its winner stopped leading or was cut off. If nothing new
+ * has happened since that election, it selects the rounds that led up to it.
  */
 function relevantRounds(
   all: readonly VoteRound[],
@@ -135,9 +147,15 @@ function relevantRounds(
     return { rounds, former, problems: troubleTimes, since: won?.to ?? 0 };
   };
   const elections = all.filter(isElection);
-  const latest = aftermath(elections.at(-1));
-  const isQuiet = latest.rounds.length === 0 && latest.problems.length === 0;
-  return isQuiet ? aftermath(elections.at(-2)) : latest;
+  const newest = elections.at(-1);
+  const latest = aftermath(newest);
+  const isQuiet =
+    newest !== undefined &&
+    latest.problems.length === 0 &&
+    latest.rounds.every((round) => isLeftOver(round, newest, spans));
+  if (!isQuiet) return latest;
+  const earlier = aftermath(elections.at(-2));
+  return { ...earlier, rounds: earlier.rounds.filter((round) => !latest.rounds.includes(round)) };
 }
 
 export function electionFacts(run: FigureRun, options: FigureOptions): ElectionFacts {
@@ -150,7 +168,8 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
   );
   const stores = replicas.map(({ store }) => store);
   const cuts = cutOffs(records, stores);
-  const episode = relevantRounds(voteRounds(run, region), spans, cuts);
+  const allRounds = voteRounds(run, region);
+  const episode = relevantRounds(allRounds, spans, cuts);
   const rounds = episode.rounds.slice(-MAX_ROUNDS);
   const troubleTimes = rounds.length === episode.rounds.length ? episode.problems : [];
   const runningTimers = waitsOf([...spans.values()].flatMap((each) => each.slice(-1)));
@@ -188,6 +207,7 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
     expiredTimers: timersOf(rounds.at(-1), spans),
     leaders,
     former: episode.former,
+    isFirstLeader: allRounds.filter(isElection).length === 1,
     hasMajority: regionStatus(world, region).kind !== 'no-majority',
     hasPreVote: world.settings['raftstore.prevote'],
     client: show.includes('client') ? clientOf(world, { from, to }) : null,

@@ -16,6 +16,13 @@ export type ElectionOutcome =
     }
   /** `time` is how long there was no leader (`replaced`), or from the first tie to the winning round (`tie-broken`). */
   | { readonly kind: 'tie-broken' | 'replaced'; readonly store: NodeId; readonly time: Micros }
+  /** `time` runs from the cut, because the Region was already unusable while `former` still believed that it led. */
+  | {
+      readonly kind: 'replaced-cut-off';
+      readonly store: NodeId;
+      readonly former: NodeId;
+      readonly time: Micros;
+    }
   /** Another store has reached a higher term, but the leader does not know that yet. */
   | {
       readonly kind: 'outrun';
@@ -86,6 +93,14 @@ export function electionOutcomeOf(facts: ElectionFacts): ElectionOutcome {
   const round = rounds.findLast((each) => !each.isPre && each.term === term);
   const won = round?.candidacies.find((each) => each.store === store && each.outcome === 'won');
   if (round === undefined || won === undefined) return { kind: 'undisturbed', store };
+  const cut = facts.cuts.find(
+    (each) =>
+      each.store === former?.store &&
+      each.from < Math.min(former.until, round.to) &&
+      (each.to ?? Infinity) >= round.to,
+  );
+  if (cut !== undefined)
+    return { kind: 'replaced-cut-off', store, former: cut.store, time: round.to - cut.from };
   if (former !== null && former.until <= round.to)
     return { kind: 'replaced', store, time: round.to - former.until };
   const tie = rounds.find(isTie);

@@ -89,6 +89,13 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
       );
       return verdict(parts, 'election', 'fault');
     }
+    case 'replaced-cut-off': {
+      const parts = rich(
+        '<strong>{store} leads</strong>, <strong>{time}</strong> after {former} was cut off.',
+        { store, time, former: nodeName(outcome.former) },
+      );
+      return verdict(parts, 'election', 'fault');
+    }
     case 'outrun':
       return asElection(
         rich(
@@ -97,7 +104,14 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
         ),
       );
     case 'undisturbed':
-      return asSuccess(rich('<strong>{store} has led the whole time.</strong>', { store }));
+      return asSuccess(
+        facts.isFirstLeader
+          ? rich('<strong>{store} has led the whole time.</strong>', { store })
+          : rich('<strong>{store} has led since its election in term {term}.</strong>', {
+              store,
+              term: facts.leaders[0]?.term ?? 0,
+            }),
+      );
   }
 }
 
@@ -200,6 +214,24 @@ export function statusWord(
   return isIdle ? t('waiting') : roleLabel(status);
 }
 
+/** Says how often a store's timer ran out. Timeouts of the same length share a sentence. */
+function timeoutLines({ store: id, spans }: ElectionStore): string[] {
+  const store = nodeName(id);
+  const times = spans.flatMap((span) =>
+    span.kind === 'wait' && span.end === 'ran-out' ? duration(span.length) : [],
+  );
+  return [...new Set(times)].map((time) => {
+    const count = times.filter((each) => each === time).length;
+    return count === 1
+      ? t('{store}’s timer ran out after {time}.', { store, time })
+      : t('{store}’s timer ran out {count, number} times, each after {time}.', {
+          store,
+          count,
+          time,
+        });
+  });
+}
+
 function storeLines(elector: ElectionStore, facts: ElectionFacts, isSecret: boolean): string[] {
   const store = nodeName(elector.store);
   const status = statusWord(elector, facts);
@@ -216,11 +248,7 @@ function storeLines(elector: ElectionStore, facts: ElectionFacts, isSecret: bool
           ? t('{store} is cut off.', { store })
           : t('{store} was cut off for {time}.', { store, time: duration(to - from) }),
       ),
-    ...elector.spans.flatMap((span) =>
-      span.kind === 'wait' && span.end === 'ran-out'
-        ? [t('{store}’s timer ran out after {time}.', { store, time: duration(span.length) })]
-        : [],
-    ),
+    ...timeoutLines(elector),
     ...(isRunning && showsDeadlines(facts, isSecret)
       ? [t('{store}’s timer is set to {time}.', { store, time: duration(last.length) })]
       : []),

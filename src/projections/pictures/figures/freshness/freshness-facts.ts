@@ -168,6 +168,8 @@ export function freshnessFacts(run: FigureRun, options: FigureOptions) {
     isOn: world.settings['resolved-ts.enable'],
     now: frozenRead?.startedAt ?? now,
     read,
+    /** Whether the verdict gives the value that was read. Several values would not fit. */
+    tellsValue: options.standsAlone === true && wanted.length === 1,
     showsTimes,
     /** Whether the lesson step highlights the safe timestamps. If not, they are hidden while a question is pending. */
     marksSafe: options.highlight.includes('mark:safe'),

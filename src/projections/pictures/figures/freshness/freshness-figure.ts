@@ -2,6 +2,7 @@
 // reads on its own.
 
 import { paragraph, rich, t } from '../../../../language/translate.ts';
+import type { ClientOutcome } from '../../../../tikv/client/request.ts';
 import { answerWords, endedLine } from '../../../topics/clients/outcome-words.ts';
 import { duration, nodeName, shown, nodeNames } from '../../../state/format.ts';
 import { asSentence, textOfParts } from '../../../topics/wording/line.ts';
@@ -22,13 +23,14 @@ const timeLine = ({ kind, took }: FreshnessFacts['times'][number]) =>
     { kind, time: duration(took) },
   );
 
+const endedText = ({ client, request }: StaleRead, outcome: ClientOutcome): string =>
+  asSentence(textOfParts(endedLine(client, { request, outcome, unseen: [] })));
+
 function readVerdict(read: StaleRead, { times }: FreshnessFacts): FigureVerdict {
-  const { client, request, status, hasAskedPd, lock } = read;
+  const { client, status, hasAskedPd, lock } = read;
   const time = duration(read.took);
-  if (status.kind === 'failed') {
-    const line = endedLine(client, { request, outcome: status.outcome, unseen: [] });
-    return verdict([{ text: asSentence(textOfParts(line)), tone: 'plain' }]);
-  }
+  if (status.kind === 'failed')
+    return verdict([{ text: endedText(read, status.outcome), tone: 'plain' }]);
   const afterRefusal = (next: FigureVerdict['parts']): FigureVerdict => ({
     parts:
       read.refusedAt === null
@@ -77,7 +79,12 @@ function verdictOn(facts: FreshnessFacts): FigureVerdict {
   const last = times.at(-1);
   if (showsTimes) return verdict(last ? timeLine(last) : rich('No read has been answered yet.'));
   if (!isOn) return verdict(rich('Stale reads are off, because resolved-ts.enable is false.'));
-  if (read !== null) return readVerdict(read, facts);
+  if (read !== null) {
+    const { parts, ...rest } = readVerdict(read, facts);
+    if (!facts.tellsValue || read.status.kind !== 'ok') return { ...rest, parts };
+    const before = endedText(read, read.status.outcome);
+    return { ...rest, parts: rich('{before} {next}', { before, next: parts }) };
+  }
   const slowest = replicas.toSorted((a, b) => (b.safeUntil ?? 0) - (a.safeUntil ?? 0)).at(-1);
   return verdict(slowest ? lagLine(now, slowest) : rich('There is no Region yet.'));
 }

@@ -44,6 +44,8 @@ export interface FigureOptions {
   readonly highlight: readonly string[];
   /** Set if no lesson chose what to draw. The figure then shows the latest activity, which the headline may refer to. */
   readonly isUnscripted?: boolean;
+  /** Set if no text beside the figure says what a request returned, so that the verdict has to. */
+  readonly standsAlone?: boolean;
 }
 
 type Descriptions = Readonly<Record<string, () => string>>;

@@ -4,6 +4,7 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
 import { isAlive, leaderOf, membersIn } from '../../../topics/cluster/selectors.ts';
+import { statusInCluster } from '../../../topics/cluster/store-status.ts';
 import { detailedStatusOf, type DetailedStatus } from '../../../topics/raft/replica-status.ts';
 import { majoritiesOf, votersIn } from '../../../state/membership.ts';
 import { linkKey, type World } from '../../../state/world.ts';
@@ -27,8 +28,8 @@ import { readOf, regionOfRead, type NewestRead } from './newest-read.ts';
 
 export interface LogsRow {
   readonly store: NodeId;
-  /** `cut-off` and `slow-link` describe the link from the leader. */
-  readonly status: DetailedStatus | 'destroyed' | 'cut-off' | 'slow-link';
+  /** `cut-off` and `slow-link` describe the link from the leader. A `cut-off-leader` reaches no other store. */
+  readonly status: DetailedStatus | 'destroyed' | 'cut-off' | 'cut-off-leader' | 'slow-link';
   readonly first: number;
   readonly last: number;
   readonly isFromSnapshot: boolean;
@@ -87,9 +88,12 @@ function statusOf(
 ): LogsRow['status'] {
   if (log.isDestroyed) return 'destroyed';
   const status = detailedStatusOf(world, log.replica);
+  const isAlone = (store: NodeId): boolean => statusInCluster(world, store).kind === 'cut-off';
+  if (status === 'leader' && isAlone(log.store)) return 'cut-off-leader';
   const link = leader === null ? undefined : world.links[linkKey(leader, log.store)];
-  if (status !== 'follower' || link === undefined) return status;
-  if (link.cut) return 'cut-off';
+  if (status !== 'follower' || leader === null || link === undefined) return status;
+  // A follower that has only lost an isolated leader is on the connected side.
+  if (link.cut) return isAlone(leader) && !isAlone(log.store) ? status : 'cut-off';
   return link.latency >= SLOW ? 'slow-link' : status;
 }
 

@@ -21,7 +21,7 @@ export const entryName = (entry: FigureEntry): string =>
 
 export function statusLabel({ status }: LogsRow): string {
   if (status === 'destroyed') return t('no disk');
-  if (status === 'cut-off') return t('cut off');
+  if (status === 'cut-off' || status === 'cut-off-leader') return t('cut off');
   if (status === 'slow-link') return t('slow link');
   return roleLabel(status === 'pre-candidate' ? 'candidate' : status);
 }

@@ -178,7 +178,9 @@ function rowsText({ rows, columns }: LogsFacts): string[] {
       return cell === null ? [] : cellText(cell, column);
     });
     const cells = series(texts);
-    const name = t('{store} ({status})', { store: nodeName(row.store), status: statusLabel(row) });
+    // The card shows by its color that a cut-off store leads, so the text has to say it.
+    const status = row.status === 'cut-off-leader' ? t('leader, cut off') : statusLabel(row);
+    const name = t('{store} ({status})', { store: nodeName(row.store), status });
     groups.set(cells, [...(groups.get(cells) ?? []), name]);
   }
   return [...groups].map(([cells, names]) =>

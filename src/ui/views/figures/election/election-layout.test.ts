@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { elect } from '../../../../lessons/scenes/elect.ts';
 import { loseTheLeader } from '../../../../lessons/scenes/lose-the-leader.ts';
+import { preVote } from '../../../../lessons/scenes/pre-vote.ts';
 import { ELECTION } from '../../../../projections/pictures/figures/election/election-figure.ts';
 import { atEachStep, sceneOf } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { layOutElection } from './election-layout.ts';
@@ -30,6 +31,22 @@ test('a running timer’s length labels its end, and not the part that has passe
       lanes.lanes.flatMap(({ bars }) => bars.flatMap(({ labels }) => labels)).join(' '),
     ).not.toMatch(/\d/);
     expect(deadlines.map(({ length }) => length)).toEqual([1_200_000, 1_600_000, 2_000_000]);
+  });
+  expect.hasAssertions();
+});
+
+test('two failed pre-votes fit beside the palette on a low laptop', async () => {
+  const script = [
+    { id: 'led', until: '3s', say: 'S1 leads.' },
+    { id: 'away', do: ['isolate s3'], until: '6s', say: 'S3 asks.' },
+  ];
+  const scene = sceneOf({ ...preVote, show: [], script });
+  await atEachStep(scene, 'election', ({ where, run, ask }) => {
+    if (!where.endsWith('away')) return;
+    const facts = ELECTION.facts(run, ask);
+    const props = { facts, narrow: false, isSecret: false, isMarked: () => false, handles: [] };
+    expect(facts.roundsWithBallots).toHaveLength(2);
+    expect(layOutElection({ ...props, space: { width: 734, height: 310 } }).height).toBe(310);
   });
   expect.hasAssertions();
 });

@@ -65,9 +65,10 @@ export interface ElectionLayout {
 
 /** Whether there is room to list a lone candidate's missing votes beside its stack of ballots instead of below it. */
 export const hasListBeside = (
-  { facts, space }: ElectionProps,
+  { facts, space, narrow }: ElectionProps,
   { candidacies }: VoteRound,
-): boolean => candidacies.length === 1 && space.width / facts.roundsWithBallots.length >= 400;
+): boolean =>
+  candidacies.length === 1 && space.width / facts.roundsWithBallots.length >= (narrow ? 400 : 350);
 
 /** The height of the row below a lane for the handle that sets when its store comes back. */
 const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
@@ -154,6 +155,9 @@ export function nameCardOf(elector: ElectionStore, { facts }: ElectionProps): Na
   };
 }
 
+/** How far a wide figure may go below its minimum heights before it scrolls. A narrow one has nothing to spare. */
+const TIGHTEST = -0.12;
+
 /** Interpolates each height between its minimum and maximum to fit the available space. */
 function heightsOf(props: ElectionProps, ballotRows: number, extraRowsHeight: number) {
   const { facts, space, narrow } = props;
@@ -180,7 +184,7 @@ function heightsOf(props: ElectionProps, ballotRows: number, extraRowsHeight: nu
   const maxTotal = heightsAt(1).total;
   const title = space.height - minTotal < 70 ? 0 : narrow ? 26 : 36;
   const fit = (space.height - title - 2 - minTotal) / (maxTotal - minTotal);
-  return { ...heightsAt(Math.max(0, Math.min(1, fit))), title };
+  return { ...heightsAt(Math.max(narrow ? 0 : TIGHTEST, Math.min(1, fit))), title };
 }
 
 export function layOutElection(props: ElectionProps): ElectionLayout {

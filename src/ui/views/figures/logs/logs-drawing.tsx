@@ -49,7 +49,7 @@ function LogRow({ context, row, at, copy }: RowProps) {
       <NameCard
         name={nodeName(row.store)}
         status={statusLabel(row)}
-        look={cardLook(row.status)}
+        look={row.status === 'cut-off-leader' ? 'leader' : cardLook(row.status)}
         refs={[store]}
         box={{ ...layout.cards, ...band }}
         narrow={layout.narrow}

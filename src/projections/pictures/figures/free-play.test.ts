@@ -1,0 +1,51 @@
+// Tests what the figures say about runs that users make on the workbench, which no lesson has scripted.
+
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { FigureName } from '../views/names.ts';
+import { figureText } from './figure-text.ts';
+import { isDrawnFrom } from './kit/run.ts';
+
+const OPTIONS = { region: 1, show: [], highlight: [], isUnscripted: true, standsAlone: true };
+const S1_LEADS = 'wait 3s; transfer-leader s1; wait 1s; put ann 1; wait 1s';
+
+/** Returns a figure's text after these console lines. The first line is its verdict. */
+async function textAfter(name: FigureName, lines: string): Promise<string[]> {
+  const records: JournalRecord[] = [];
+  const lab = await labOf(1, {}, (more) => void records.push(...more.filter(isDrawnFrom)));
+  await runAll(lab, `${S1_LEADS}; ${lines}`.split('; '));
+  const run = { world: lab.world, records, now: lab.conductor.now };
+  return figureText(name, run, OPTIONS, false).map(plainSpaces);
+}
+
+test.each(['wait 4s', 'wait 25s', 'wait 25s; heal; wait 3s'])(
+  'Election still shows who replaced a cut-off leader after `%s`, timed from the cut',
+  async (lines) => {
+    const [verdict, ...text] = await textAfter('election', `isolate s1; ${lines}`);
+    expect(verdict).toMatch(/^S[23] leads, [12]\.\d s after S1 was cut off\.$/);
+    expect(text.join(' ')).toMatch(/S[23] wins/);
+  },
+);
+
+test('Election does not say that a second leader has led the whole time, and counts equal timeouts', async () => {
+  const text = await textAfter('election', 'transfer-leader s2; wait 1s; isolate s3; wait 25s');
+  expect(text[0]).toMatch(/^S2 has led since its election in term \d+\.$/);
+  expect(text.filter((line) => line.includes('ran out'))).toEqual([
+    expect.stringMatching(/^S3’s timer ran out \d+ times, each after/),
+  ]);
+});
+
+test('Logs labels an isolated leader as cut off, and not the followers that it lost', async () => {
+  const text = await textAfter('logs', 'isolate s1; wait 100ms');
+  expect(text.join(' ')).toContain('S1 (leader, cut off), S2 (follower) and S3 (follower)');
+});
+
+test('Freshness gives the value that a stale read got', async () => {
+  const [verdict] = await textAfter(
+    'freshness',
+    'config set resolved-ts.enable true; begin; put bob 7; commit; wait 6s; read bob --stale 3s --store s2; wait 1s',
+  );
+  expect(verdict).toMatch(/^c1 read bob = 7 as of 3\.0 s ago\. S2 answered alone/);
+});
