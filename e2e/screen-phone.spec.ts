@@ -20,6 +20,11 @@ import { openCourse } from './support/road.ts';
 const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
 test.use(pixel);
 
+const SMALL_PHONES = [
+  { width: 390, height: 760 },
+  { width: 360, height: 640 },
+] as const;
+
 /** Lists the controls that are too small to tap. It waits for animations to end, because new tiles grow as they appear. */
 async function smallTargets(page: Page): Promise<string[]> {
   const small = await page
@@ -86,6 +91,30 @@ test('killing, writing, asking why and repairing work by touch, and every target
     .getByRole('button', { name: /^Bring S\d back/ })
     .tap();
   await expect(down).toBeHidden();
+});
+
+test('the opened headline shows what happened without scrolling', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&bench');
+  for (const line of ['wait 3s', 'put zoe 100', 'wait 1s']) await run(page, line);
+  await page.locator('.bench-headline').tap();
+  for (const size of SMALL_PHONES) {
+    await page.setViewportSize(size);
+    await expect(page.locator('.story-rows li').nth(1)).toBeInViewport({ ratio: 0.7 });
+  }
+});
+
+test('Look inside shows a key at once, and leaves no panel open on the first screen', async ({
+  page,
+}) => {
+  await page.setViewportSize(SMALL_PHONES[0]);
+  await openStopped(page, '?seed=7&host=one');
+  for (const line of ['wait 3s', 'put zoe 100', 'wait 1s']) await run(page, line);
+  await page.getByRole('button', { name: /^S\d, leader/ }).tap();
+  await page.getByRole('button', { name: /^Look inside/ }).tap();
+  await expect.soft(page.locator('.inside-row > button').first()).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: 'Loom', exact: true }).tap();
+  await expect(page.locator('.first-visit')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'What happened' })).toBeHidden();
 });
 
 test('the timeline can be scrubbed by touch', async ({ page }) => {

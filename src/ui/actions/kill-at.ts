@@ -13,7 +13,7 @@ import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';
 import { pinsNow } from '../state/view/use-view.ts';
-import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, showStatus } from '../state/selection/viewer-store.ts';
 import { isChallengeOpen, useScene } from '../state/lesson/scene-store.ts';
 import { startTransfer } from './move-money.ts';
 import { runSetup } from './run-setup.ts';
@@ -42,7 +42,7 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   const keys = accountsFor(world, client, pinsNow());
   const { transfers } = bankOf(world, source.shownAt(), keys);
   // Close the panel, because the headline above the cluster reports the result.
-  setViewer({ selection: null, panelOpen: false });
+  setViewer(DESELECTED);
   if (isChallengeOpen(useScene.getState())) {
     // Do not clean up automatically in a challenge, where every command counts against the student's budget.
     if (!isAlive(world, client)) {

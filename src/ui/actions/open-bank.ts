@@ -16,7 +16,7 @@ import type { World } from '../../projections/state/world.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { chooseScreen, rememberTools } from './cluster-screen.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, showStatus } from '../state/selection/viewer-store.ts';
 import { showNotice } from '../platform/notices.ts';
 import { applyBankPace } from './bank-pace.ts';
 import { withPins } from '../state/view/pins.ts';
@@ -75,7 +75,7 @@ async function open(live: Live): Promise<void> {
   // Wait for a response first, because until then `source.live` still describes the previous cluster.
   const leaderWait = (await session.run(WAIT_FOR_LEADER)) as RunAnswer;
   if (!leaderWait.ok) return showStatus('', leaderWait.reason, true);
-  setViewer({ selection: null, region: null });
+  setViewer({ ...DESELECTED, region: null });
   closeSheet();
   setViewer(withPins(...ACCOUNTS));
   const problem = await asActor(session, 'bank', () => fill(live));

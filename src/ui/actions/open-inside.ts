@@ -5,7 +5,12 @@ import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { pushRoute, routeNow } from '../navigation/navigate.ts';
 import { routeKindOf } from '../navigation/route.ts';
 import { isSameEntity } from '../state/selection/entities.ts';
-import { setViewer, type InsideRequest, type KeyEntity } from '../state/selection/viewer-store.ts';
+import {
+  DESELECTED,
+  setViewer,
+  type InsideRequest,
+  type KeyEntity,
+} from '../state/selection/viewer-store.ts';
 import { targetOf, touched } from './entity-element.ts';
 
 /** Opens the “Inside” view, which picks defaults for any omitted fields and writes them to the URL. */
@@ -16,7 +21,7 @@ export function lookInside({
   const route = routeNow();
   if (routeKindOf(route) === 'cluster')
     pushRoute({ screen: 'bench', view: 'inside', present: route.present });
-  setViewer({ view: 'inside', inside, selection: null, ...(region && { region }) });
+  setViewer({ view: 'inside', inside, ...DESELECTED, ...(region && { region }) });
 }
 
 /** Opens the “Inside” view at a key. If the key was clicked on a replica's card, that replica is shown. */

@@ -4,7 +4,7 @@ import type { TraceSubject } from '../../projections/explanations/why/explained-
 import { addressOfView, type ViewName } from '../../projections/pictures/views/names.ts';
 import { pushRoute, routeNow } from '../navigation/navigate.ts';
 import { isOnBench, routeKindOf } from '../navigation/route.ts';
-import { setViewer } from '../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer } from '../state/selection/viewer-store.ts';
 import { showSide } from '../state/selection/panels.ts';
 
 /** Switches to a view and sets the route's `trace`. The side panel explains that trace in every view. */
@@ -15,7 +15,7 @@ export function showWithTrace(view: ViewName | null, trace: TraceSubject | undef
       ? { screen: 'bench', view: addressOfView(view), present: route.present, trace }
       : { ...route, trace, ...(!isOnBench(route) && { tools: true }) },
   );
-  setViewer({ view, selection: null });
+  setViewer({ view, ...DESELECTED });
 }
 
 export function openTrace(subject: TraceSubject): void {

@@ -17,7 +17,7 @@ import { isInTraffic, routeKindOf } from '../navigation/route.ts';
 import { showNotice } from '../platform/notices.ts';
 import { whenRunning, type Live } from '../state/cluster/live.ts';
 import { closeSheet } from '../state/selection/panels.ts';
-import { reportFailure, setViewer } from '../state/selection/viewer-store.ts';
+import { DESELECTED, reportFailure, setViewer } from '../state/selection/viewer-store.ts';
 import { noteTraffic, trafficOptions } from '../state/view/page-memory.ts';
 import { startOver } from './cluster-files.ts';
 import { goToTraffic, showNotOpened } from './cluster-screen.ts';
@@ -55,7 +55,7 @@ function switchTo(live: Live, toTraffic: boolean, isWanted = (): boolean => true
     if (toTraffic) wasPlaying = session.state().playing;
     // Stop before switching, or a cluster that the user left paused would run for a few frames.
     else if (!wasPlaying) session.stop();
-    setViewer({ selection: null, tool: null, region: null });
+    setViewer({ ...DESELECTED, tool: null, region: null });
     closeSheet();
     const done = await session.switchCluster(toTraffic ? trafficOptions() : null);
     if (!done.ok) return showNotOpened(toTraffic ? t('Traffic') : t('your cluster'), done.reason);

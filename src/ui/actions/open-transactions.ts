@@ -3,7 +3,7 @@
 import { navigate, routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { closeSheet } from '../state/selection/panels.ts';
-import { setViewer } from '../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer } from '../state/selection/viewer-store.ts';
 import { rememberTools } from './cluster-screen.ts';
 
 export function openTransactions(): void {
@@ -11,6 +11,6 @@ export function openTransactions(): void {
     rememberTools(true);
     navigate({ screen: 'bench', view: 'transactions' });
   }
-  setViewer({ view: 'steps', selection: null });
+  setViewer({ view: 'steps', ...DESELECTED });
   closeSheet();
 }

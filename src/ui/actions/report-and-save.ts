@@ -4,12 +4,12 @@ import { paragraph, t } from '../../language/translate.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import { copyText } from '../platform/clipboard.ts';
 import { permissionWords, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
-import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, showStatus } from '../state/selection/viewer-store.ts';
 
 /** Shows `words` in a notice on success, or the reason on failure. */
 export function reportResult(line: string, done: Done, words: string): void {
   if (!done.ok) return showStatus(line, done.reason, true);
-  setViewer({ selection: null, tool: null });
+  setViewer({ ...DESELECTED, tool: null });
   return showStatus(line, words);
 }
 

@@ -1,9 +1,9 @@
 // Opens the “Rows on disk” view, with its read marker at the given key or timestamp.
 
 import { closeSheet } from '../state/selection/panels.ts';
-import { setViewer, type ReadRequest } from '../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, type ReadRequest } from '../state/selection/viewer-store.ts';
 
 export function showRead(read: ReadRequest): void {
-  setViewer({ view: 'versions', read, selection: null });
+  setViewer({ view: 'versions', read, ...DESELECTED });
   closeSheet();
 }

@@ -10,7 +10,7 @@ import {
   type MessagesRequest,
   type Zoom,
 } from '../../state/selection/messages-store.ts';
-import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { viewNow } from '../../state/view/use-view.ts';
 import { runLine } from '../tools.ts';
@@ -32,7 +32,7 @@ export const unfocusAction = (region: RegionId): Action =>
     label: t('R{region} in focus', { region }),
     title: t('Take Region {region} out of focus', { region }),
     icon: 'close',
-    run: () => setViewer({ region: null, selection: null }),
+    run: () => setViewer({ region: null, ...DESELECTED }),
   });
 
 const ZOOM_ICONS: Readonly<Record<Zoom, IconName>> = {

@@ -8,7 +8,7 @@ import {
   type ViewName,
 } from '../../../projections/pictures/views/names.ts';
 import { VIEWS } from '../../../projections/pictures/views/view-table.ts';
-import { setViewer } from '../../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { isNonClusterView, openedByClusterTab, openedByTab } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
@@ -74,7 +74,6 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       ...('formerName' in tab && { keywords: [tab.formerName] }),
       isOn: view === tabOf(shown),
       // Clear the selection when opening the step table, so that it does not cover the headline that explains each step.
-      run: () =>
-        setViewer({ view: openedByTab(view), ...(view === 'steps' && { selection: null }) }),
+      run: () => setViewer({ view: openedByTab(view), ...(view === 'steps' && DESELECTED) }),
     };
   });

@@ -12,6 +12,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
+import type { Plot } from './curves-model.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { CommandModel } from './timeline-model.ts';
 import { SECOND } from '../../../tikv/ids.ts';
@@ -53,12 +54,26 @@ const MIN_GAP = 32;
 export interface MoveLabel {
   /** The label's right edge, just before its first move. */
   readonly x: number;
+  /** The label's baseline. */
+  readonly y: number;
   readonly text: string;
   /** The text to display, shortened if it does not fit. */
   readonly shown: string;
 }
 
-export function moveLabels(moves: readonly MoveMark[], layout: TimelineLayout): MoveLabel[] {
+/** How far a label and its halo extend above its baseline, and below it. */
+const ASCENT = 12;
+const DESCENT = 6;
+
+/** Places the labels in the latency plot, below or above its curve. `curveBetween` gives the curve's y coordinates. */
+export function moveLabels(
+  moves: readonly MoveMark[],
+  layout: TimelineLayout,
+  plot: Plot,
+  curveBetween: (from: number, to: number) => readonly number[],
+): MoveLabel[] {
+  const below = plot.foot - 3;
+  const above = plot.top + 5;
   const xs = moves.map(({ at }) => layout.x(at));
   const groupStarts = xs.flatMap((x, i) => (x - (xs[i - 1] ?? -Infinity) >= MIN_GAP ? i : []));
   return groupStarts.map((first, i) => {
@@ -73,7 +88,15 @@ export function moveLabels(moves: readonly MoveMark[], layout: TimelineLayout): 
           });
     const x = layout.x(at) - 4;
     const fits = x - textWidth(text, 12) >= (xs[first - 1] ?? layout.left);
-    return { x, text, shown: fits ? text : nodeName('pd') };
+    const short = nodeName('pd');
+    const places = (fits ? [text, short] : [short]).flatMap((shown) =>
+      [below, above].map((y) => ({ y, shown })),
+    );
+    const clear = places.find(({ y, shown }) => {
+      const curve = curveBetween(x - textWidth(shown, 12, true), x);
+      return curve.every((each) => each < y - ASCENT) || curve.every((each) => each > y + DESCENT);
+    });
+    return { x, text, ...(clear ?? { y: below, shown: short }) };
   });
 }
 

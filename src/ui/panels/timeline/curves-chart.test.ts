@@ -81,9 +81,24 @@ test('PD’s moves share a label when they are close, and shorten it where it ha
   const moves = [20, 21, 25, 50].map(
     (at) => ({ at: at * 1e6, part: 'leader', to: 's2' }) as MoveMark,
   );
-  expect(moveLabels(moves, layout).map(({ shown }) => shown)).toEqual([
-    'PD: 2 moves',
-    'PD',
-    'PD: lead to S2',
-  ]);
+  expect(
+    moveLabels(moves, layout, curveRows(170).time, () => []).map(({ shown }) => shown),
+  ).toEqual(['PD: 2 moves', 'PD', 'PD: lead to S2']);
+});
+
+test('a move’s label keeps clear of the latency curve', () => {
+  const rows = { ...curveRows(100), time: { top: 68, foot: 94 } };
+  const move = { at: 30e6, part: 'leader', to: 's2' } as MoveMark;
+  const labelOver = (median: (second: number) => number) => {
+    const seconds = Array.from({ length: 40 }, (_, i) => secondOf(i, 1, median(i)));
+    return moveLabels(
+      [move],
+      layout,
+      rows.time,
+      curvePaths(seconds, layout, rows).medianBetween,
+    )[0];
+  };
+  expect(labelOver(() => 1e6)).toMatchObject({ y: 91, shown: 'PD: lead to S2' });
+  expect(labelOver(() => 1e5)).toMatchObject({ y: 73, shown: 'PD: lead to S2' });
+  expect(labelOver((i) => (i < 25 ? 1e5 : 1e6))).toMatchObject({ y: 91, shown: 'PD' });
 });

@@ -52,8 +52,9 @@ export const Curves = memo(function Curves(props: CurvesProps): ReactNode {
   );
   const rows = curveRows(height);
   const model = useMarks(layout);
-  const moves = moveLabels(model.moves, layout);
   const seconds = useLiveModel((world) => secondsIn(world, window), [window]);
+  const paths = curvePaths(seconds, layout, rows);
+  const moves = moveLabels(model.moves, layout, rows.time, paths.medianBetween);
   const frame = { layout, rows };
   const markers = useMarkers(frame, phone);
   const isPast = useIsPast();
@@ -68,17 +69,10 @@ export const Curves = memo(function Curves(props: CurvesProps): ReactNode {
       >
         <Patterns prefix="timeline" />
         <Causes model={model} {...frame} />
-        <Plots seconds={seconds} {...frame} />
+        <Plots seconds={seconds} paths={paths} {...frame} />
         {/* Give PD's moves their own row of labels, because they often come right after a command. */}
-        {moves.map(({ x, shown }) => (
-          <text
-            key={x}
-            className="curve-label"
-            data-move
-            x={x}
-            y={rows.time.foot - 3}
-            textAnchor="end"
-          >
+        {moves.map(({ x, y, shown }) => (
+          <text key={x} className="curve-label" data-move x={x} y={y} textAnchor="end">
             {shown}
           </text>
         ))}
@@ -167,12 +161,12 @@ const Causes = ({ model, layout, rows }: PartProps & { readonly model: Marks }):
 
 interface PlotsProps {
   readonly seconds: readonly TrafficSecond[];
+  readonly paths: ReturnType<typeof curvePaths>;
   readonly layout: TimelineLayout;
   readonly rows: CurveRows;
 }
 
-function Plots({ seconds, layout, rows }: PlotsProps): ReactNode {
-  const paths = curvePaths(seconds, layout, rows);
+function Plots({ seconds, paths, layout, rows }: PlotsProps): ReactNode {
   const label = demandLabel(seconds.at(-1), layout);
   return (
     <>

@@ -93,6 +93,15 @@ export function curvePaths(
     wanted: steps(({ wanted }) => rateY(wanted)),
     failed: columns('failed'),
     median: steps(({ median }) => (median === null ? null : timeY(median))),
+    /** The y coordinates of the latency curve between two x coordinates. */
+    medianBetween: (from: number, to: number): number[] =>
+      seconds.flatMap(({ second, median }) =>
+        median !== null &&
+        layout.x((second + 1) * SECOND) >= from &&
+        layout.x(second * SECOND) <= to
+          ? timeY(median)
+          : [],
+      ),
     /** The y coordinate at which the demand curve ends. */
     wantedY: rateY(seconds.at(-1)?.wanted ?? 0),
   };

@@ -10,7 +10,7 @@ import { chooseScreen } from '../../actions/cluster-screen.ts';
 import { returnOffer, type ReturnOffer } from '../../actions/return-offer.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { showNotice } from '../../platform/notices.ts';
-import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, showStatus } from '../../state/selection/viewer-store.ts';
 import { closeSheet, showSide } from '../../state/selection/panels.ts';
 import { asActor } from '../../state/lesson/staged-commands.ts';
 
@@ -23,7 +23,7 @@ function enter(done: Done, { warning }: ReturnOffer): boolean {
     return false;
   }
   chooseScreen('bench');
-  setViewer({ selection: null, region: null });
+  setViewer({ ...DESELECTED, region: null });
   closeSheet();
   if (warning !== null) showNotice(warning);
   else showStatus('rule', t('This is a new cluster. Yours is under All clusters.'));

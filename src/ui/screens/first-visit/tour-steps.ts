@@ -8,7 +8,7 @@ import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { act, runLine } from '../../actions/tools.ts';
 import { openList } from '../../navigation/navigate.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 
 /** The state of the pause during a transfer. Only the tour arms the pause, so it never affects transfers sent by programs. */
 let hold: 'off' | 'armed' | 'holding' = 'off';
@@ -50,7 +50,7 @@ export function followTour(live: Live): () => void {
     const { isLocked } = tourOf(source.live, false);
     if (hold === 'holding' && !isLocked) {
       // Close the killed node's panel, which would cover the narration or the tour's button.
-      if (useViewer.getState().selection !== null) setViewer({ selection: null, panelOpen: false });
+      if (useViewer.getState().selection !== null) setViewer(DESELECTED);
       resume();
     }
     if (hold !== 'armed' || !isLocked) return;

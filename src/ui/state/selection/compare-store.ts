@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { Comparison } from '../../../lab/compare/compare.ts';
 import type { ViewName } from '../../../projections/pictures/views/names.ts';
-import { setViewer, useViewer } from './viewer-store.ts';
+import { DESELECTED, setViewer, useViewer } from './viewer-store.ts';
 import { closeSheet } from './panels.ts';
 
 interface CompareStore {
@@ -26,7 +26,7 @@ export function showComparison(comparison: Comparison): void {
   const { view } = useViewer.getState();
   useCompare.setState({ comparison, ...(view !== 'compare' && { before: view }) });
   playAgain();
-  setViewer({ view: 'compare', selection: null });
+  setViewer({ view: 'compare', ...DESELECTED });
   closeSheet();
 }
 

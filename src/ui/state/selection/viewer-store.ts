@@ -178,6 +178,9 @@ export const demoViewOf = ({ view, demoView }: ViewerState): DemoView | null =>
 
 export const setViewer = useViewer.setState;
 
+/** Closes the panel along with the selection, or it would turn into the event list. */
+export const DESELECTED = { selection: null, panelOpen: false } as const;
+
 export function select(selection: Selection | null): void {
   setViewer({ selection, panelOpen: selection !== null });
 }

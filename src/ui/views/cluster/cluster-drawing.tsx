@@ -7,7 +7,7 @@ import { StoreCard, type StoreCardStyle } from '../../drawing/store-card.tsx';
 import { useLive, useModel, type Live } from '../../state/cluster/live.ts';
 import { useSplitPreview } from '../../state/selection/preview-store.ts';
 import { useDetached, type Detached } from '../../state/selection/detached.ts';
-import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../state/selection/why-marks.ts';
 import { boxIn, idOf } from './layout/layout.ts';
 import { pictureLinesOf, type DrawnCluster } from './layout/lines.ts';
@@ -154,7 +154,7 @@ function handleClick(
   const stripe = collapsedRows?.find(({ box }) => y >= box.y && y < box.y + box.height);
   if (isBackground && stripe !== undefined) {
     const { region } = stripe.row;
-    if (isLive) setViewer({ region, selection: null });
+    if (isLive) setViewer({ region, ...DESELECTED });
     else owner.openRow(region);
   } else if (isLive && entity !== undefined)
     withTools(({ clickEntity }) => clickEntity(owner, entity, shiftKey));

@@ -63,7 +63,7 @@ export interface PlacedStoreHeader {
 
 /** Lays out the store headers. `costs` gives the effect of using the active fault tool on each store. */
 export function useStoreHeaders(
-  { overview, layout }: DrawnCluster,
+  { overview, rows, layout }: DrawnCluster,
   costs: Readonly<Record<NodeId, Remark>>,
 ): PlacedStoreHeader[] {
   const { plan, boxes } = layout;
@@ -78,9 +78,8 @@ export function useStoreHeaders(
     const store = boxIn(boxes, node);
     const total = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
     const ledRows = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
-    const leaderCount = t('{count, plural, one {# leader} other {# leaders}}', {
-      count: new Set(ledRows.map(({ region }) => region)).size,
-    });
+    const count = new Set(ledRows.map(({ region }) => region)).size;
+    const leaderCount = t('{count, plural, one {# leader} other {# leaders}}', { count });
     const wordings = [
       ...(ledRows.length > 0 ? [series([total, leaderCount])] : []),
       total,
@@ -96,7 +95,15 @@ export function useStoreHeaders(
     // A store's own fault is more informative than a note that losing it would cost nothing.
     const costRemark =
       storeRemark !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
-    const workRemark = work?.find(({ words }) => textWidth(words, 13) <= store.width - 12);
+    // Without a gutter, the stripes have no names, so the header says what the dark ones are.
+    const ledRemarks = (
+      plan.gutter === 0 && rows.length < overview.rows.length
+        ? [t('leads {count, plural, one {# Region} other {# Regions}}', { count }), leaderCount]
+        : []
+    ).map((words): Remark => ({ kind: 'count', words, tone: 'plain' }));
+    const workRemark = (
+      work?.every(({ kind }) => kind === 'work') ? [...ledRemarks, ...work] : work
+    )?.find(({ words }) => textWidth(words, 13) <= store.width - 12);
     const fallback = work || !isCounted ? workRemark : countRemark;
     const remark = costRemark ?? (isSecret ? null : storeRemark) ?? fallback ?? null;
     const step = whyStep?.node === node && !whyStep.exchange ? whyStep.number : null;
