@@ -218,3 +218,43 @@ test('a step’s text disappears when the next step starts', async ({ page }) =>
   await page.keyboard.press('PageDown');
   await expect(words).toHaveText('The lesson killed c1.');
 });
+
+test('a presented table shows its first rows and whole labels', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const table = page.locator('.steps-view');
+  const hiddenHeight = () => table.evaluate((view) => view.scrollHeight - view.clientHeight);
+  await page.goto(`/?${fast}&scene=versions-seek&step=4`);
+  await waitForStep(page);
+  await expect(table).toContainText('waited for transfer');
+  const cut = await table
+    .locator('.step-note, .key-lock p')
+    .evaluateAll((all) =>
+      all.flatMap((label) => (label.scrollWidth > label.clientWidth ? label.textContent : [])),
+    );
+  expect.soft(cut).toEqual([]);
+  expect.soft(await hiddenHeight()).toBeLessThanOrEqual(1);
+
+  await page.goto(`/?${fast}&scene=transactions-closing&step=1`);
+  await waitForStep(page);
+  await page.locator('.crash-square').nth(2).click();
+  await expect(table).toContainText('Roll back bob');
+  await expect.poll(hiddenHeight).toBeLessThanOrEqual(1);
+});
+
+test('an action’s button covers no client, and a closing gives its reason', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`/?${fast}&scene=log-closing&step=1`);
+  await waitForStep(page);
+  const button = page.locator('.step-target button');
+  await expect(button).toBeVisible();
+  const covered = await button.evaluate((element) => {
+    const a = element.getBoundingClientRect();
+    return [...document.querySelectorAll('[data-names~="client:c2"]')]
+      .map((client) => client.getBoundingClientRect())
+      .map((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom);
+  });
+  expect.soft(covered).toEqual([false]);
+
+  await page.goto(`/?${fast}&scene=log-closing&step=4`);
+  await expect(page.getByText('Restarting S1 cannot help')).toBeVisible();
+});

@@ -13,6 +13,7 @@ import {
 import {
   arrangeFigure,
   arrangeKeys,
+  arrangeTable,
   CLUSTER_WORDS,
   fitFonts,
   MIN_FONT_SIZE,
@@ -35,7 +36,8 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))(
   (_, scene) => {
     const tooLong = (slideText: SlideText, step: number): SlideText[] => {
       const picture = scene.script[step]?.picture ?? scene.picture ?? null;
-      const arrange = isFigure(picture) ? arrangeFigure : arrangeKeys;
+      const arrangeBeside = isFigure(picture) ? arrangeFigure : arrangeKeys;
+      const arrange = resolveView(picture).view === 'steps' ? arrangeTable : arrangeBeside;
       const fits = SCREENS.every((screen) =>
         replacesCluster(resolveView(picture).view)
           ? fitFonts(slideText, arrange(screen).words).fits

@@ -37,7 +37,7 @@ export function arrangeKeys(screen: Size) {
   const left = (MARGIN + KEYS_TEXT_WIDTH + 8) * unit;
   const scale = KEYS_SCALE * unit;
   const width = Math.min(520, (screen.width - left) / scale - 8);
-  return { words, left, picture: { width, height: screen.height / scale, scale } };
+  return { words, place: { left }, picture: { width, height: screen.height / scale, scale } };
 }
 
 /** The scale of lesson figures. Their font size is 12, and they need nearly as many units of height as on a phone. */
@@ -45,10 +45,28 @@ const FIGURE_SCALE = 1.6;
 
 /** Lays out text on the left and a figure, in its own units, on the right. */
 export function arrangeFigure(screen: Size) {
-  const { words, left } = arrangeKeys(screen);
+  const { words, place } = arrangeKeys(screen);
+  const { left } = place;
   const scale = FIGURE_SCALE * unitOf(screen);
   const size = { width: (screen.width - left) / scale - 4, height: screen.height / scale - 4 };
-  return { words, left, picture: { ...size, scale } };
+  return { words, place, picture: { ...size, scale } };
+}
+
+/** The text box above a lesson's table of steps. */
+export const TABLE_WORDS: Box = { x: MARGIN, y: TOP, width: 1280 - 2 * MARGIN, height: 176 };
+/** The largest scale at which two clients and two keys have room for their labels. */
+const TABLE_SCALE = 1.35;
+/** The height of the status line at the bottom of a slide. */
+const FOOT = 36;
+
+/** Lays out text above a lesson's table of steps, which is wide and short, so it would be tiny beside the text. */
+export function arrangeTable(screen: Size) {
+  const unit = unitOf(screen);
+  const top = (TABLE_WORDS.y + TABLE_WORDS.height) * unit;
+  const scale = TABLE_SCALE * unit;
+  const height = (screen.height - top - FOOT * unit) / scale;
+  const picture = { width: screen.width / scale, height, scale };
+  return { words: TABLE_WORDS, place: { left: 0, top }, picture };
 }
 
 /** The text shown at one time: a headline, with sentences or answers below it. */

@@ -32,11 +32,13 @@ import { ProjectorPicture } from './projector-picture.tsx';
 import {
   arrangeFigure,
   arrangeKeys,
+  arrangeTable,
   CORNER_WORDS,
   fitFonts,
   LINE_GAP,
   LINE_HEIGHT,
   type SlideText,
+  TABLE_WORDS,
   unitOf,
 } from '../../actions/lesson/present-layout.ts';
 import { slideTextOf } from '../../actions/lesson/slide-text.ts';
@@ -133,11 +135,15 @@ function ProjectedView({ size, comparison }: { size: Size; comparison: ReactNode
   const usesCurrentView = state.scene === null || isDemo || isFigure(view);
   const viewName = usesCurrentView ? view : resolveView(pictureShown(state)).view;
   if (replacesCluster(viewName)) {
-    const layout = familyOf(viewName) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
+    const isLessonTable = viewName === 'steps' && state.scene !== null && !isDemo;
+    // A custom lesson may have more text than fits above the table.
+    const isTextAbove = isLessonTable && fitFonts(text, TABLE_WORDS).fits;
+    const arrangeBeside = familyOf(viewName) === 'keys' ? arrangeKeys : arrangeFigure;
+    const layout = (isTextAbove ? arrangeTable : arrangeBeside)(size);
     return (
       <>
         <Caption text={text} unit={unit} box={layout.words} />
-        <div className="stage-part" style={{ left: layout.left }}>
+        <div className="stage-part" style={layout.place}>
           <View name={viewName} {...layout.picture} phone={false} isPresented />
         </div>
       </>

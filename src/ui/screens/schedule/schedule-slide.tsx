@@ -22,6 +22,8 @@ import { LAST_STEP, stepScheduleSlide, useSlideSteps } from './slide-steps.ts';
 
 /** The slide is laid out at this size or larger, and then scaled to fit. */
 const MIN_LAYOUT_SIZE = { width: 1120, height: 620 };
+/** A run with a crash has many more rows, so its slide gives the grid and the headings a smaller share. */
+const CRASH_LAYOUT_SIZE = { width: 1280, height: 720 };
 /** An embed never shrinks below this scale, because its reader can scroll instead. */
 const EMBED_SCALE_MIN = 0.8;
 
@@ -78,9 +80,11 @@ export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode 
     [scrollsWithSteps, step, ref],
   );
   const { phone } = useScreenKind();
+  const layoutSize =
+    hasSquares && run.crashes.isShown && !embed ? CRASH_LAYOUT_SIZE : MIN_LAYOUT_SIZE;
   const fit =
     size?.width && !phone
-      ? Math.min(size.width / MIN_LAYOUT_SIZE.width, size.height / MIN_LAYOUT_SIZE.height)
+      ? Math.min(size.width / layoutSize.width, size.height / layoutSize.height)
       : 1;
   const scale = embed ? Math.max(EMBED_SCALE_MIN, fit) : fit;
   const box = size && { width: size.width / scale, height: size.height / scale, scale: `${scale}` };

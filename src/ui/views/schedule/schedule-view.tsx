@@ -34,12 +34,20 @@ import { wordsWithoutRun } from './words-without-run.ts';
 const WIDTH_MIN = 740;
 /** A slide is laid out at this size or larger, and then scaled up, so that its type can be read from the back of a room. */
 const SLIDE = { width: 660, height: 540 };
+/** A run with a crash has many more rows, and they must all fit above the grid. */
+const CRASH_SLIDE = { width: 800, height: 720 };
+
+const showsCrashes = (spec: StepSchedule | undefined): boolean =>
+  spec?.show === 'crash' || spec?.show === 'crashes';
 
 export function ScheduleView({ width, height, scale, phone, isPresented }: ViewProps): ReactNode {
   const spec = useScene((state) => (stepShown(state) ?? state.scene?.script[0])?.schedule);
   const edition = useScene(({ scene }) => scene && editionOf(scene));
-  const slideFit = isPresented ? Math.min(width / SLIDE.width, height / SLIDE.height) : 0;
-  const fit = phone ? 1 : Math.max(slideFit, Math.min(1, width / WIDTH_MIN));
+  const pageFit = phone ? 1 : Math.min(1, width / WIDTH_MIN);
+  const slideFit = showsCrashes(spec)
+    ? Math.min(width / CRASH_SLIDE.width, height / CRASH_SLIDE.height)
+    : Math.max(pageFit, Math.min(width / SLIDE.width, height / SLIDE.height));
+  const fit = isPresented ? slideFit : pageFit;
   // The table and the squares already scale with the page's font size.
   const unit = typeScale() / fit;
   const size = { width: width * unit, height: height * unit, scale: `${scale / unit}` };
@@ -157,7 +165,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   const { show, mode, compare = [] } = props.spec;
   const [plan, choose] = useChosenPlan(props);
   const modes = MODES.filter((each) => each === mode || compare.includes(each));
-  const hasCrashes = show === 'crash' || show === 'crashes';
+  const hasCrashes = showsCrashes(props.spec);
   const run = useScheduleRun(plan, hasCrashes || undefined, show !== 'run', modes);
   const { shown: shownRun, orders, crashes } = run;
   const [tried, setTried] = useState<readonly ScheduleCrash[]>([]);

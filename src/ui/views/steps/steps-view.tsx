@@ -38,6 +38,10 @@ import { hidesVerdict, useTable } from './use-table.ts';
 
 /** How many more of the older transactions each click reveals. */
 const OLDER_AT_ONCE = 10;
+/** A presented table shrinks this far to keep its first rows in view, and scrolls only after that. */
+const PRESENTED_FIT_MIN = 0.72;
+/** The height of the column headings, with the margins around the rows. */
+const HEADS_HEIGHT = 46;
 
 export function StepsView(props: ViewProps): ReactNode {
   const broken = useBrokenInvariants();
@@ -76,10 +80,14 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
     scroller.current.scrollTop = scroller.current.scrollHeight;
   }, [scrollKey]);
   // The columns shrink to fit, because scrolling sideways would hide a client and its buttons.
-  const widthFit = Math.min(1, width / (stepsLayout(table, 0).width + SCROLLBAR));
+  const needed = stepsLayout(table, 0);
+  const widthFit = Math.min(1, width / (needed.width + SCROLLBAR));
+  const heightFit = isPresented
+    ? Math.max(PRESENTED_FIT_MIN, height / (needed.height + HEADS_HEIGHT))
+    : 1;
   const isList = phone || (!isPresented && (width < MIN_COLUMNS_WIDTH || widthFit < SCALE_MIN));
   const Layout = isList ? StepsList : StepsColumns;
-  const fit = isList ? 1 : widthFit;
+  const fit = isList ? 1 : Math.min(widthFit, heightFit);
   const live = useLive();
   const everyOrder = offersSchedules(live) && (
     <Button look="text" onClick={() => void openAsSchedule(live)}>
