@@ -59,7 +59,7 @@ export const StoresSketch = (): ReactNode => (
   </Frame>
 );
 
-/** Draws two Regions with their leaders on different stores, as in the lessons on transactions. */
+/** Draws two Regions with their leaders on different stores. They have no ids, because each lesson has its own. */
 export const RegionsSketch = (): ReactNode => (
   <Frame>
     <Machine x={55} name={t('Client {name}', { name: 'c1' })} />
@@ -91,7 +91,7 @@ function Replica({ account, row, isLeader }: ReplicaProps): ReactNode {
     <g transform={`translate(6 ${30 + row * 49})`} data-look={isLeader ? 'on-leader' : undefined}>
       <rect width={80} height={44} rx={3} data-look={isLeader ? 'leader' : 'cloth'} />
       <Label x={40} y={9}>
-        {t('Region {region}', { region: row + 1 })}
+        {t('{key}’s Region', { key: account })}
       </Label>
       <Label x={40} y={22} look="key">
         {pairOf(account)}

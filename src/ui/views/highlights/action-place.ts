@@ -127,7 +127,10 @@ export function positionAtEdge(size: Size, stage: Element): Point {
 const boxesIn = (stage: Element, selector: string): Box[] =>
   [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
 
-/** Finds a spot for the button near its target, preferably empty. Null if every spot covers text, a control or a line. */
+/**
+ * Finds a spot for the button near its target, preferably empty. Null if every spot covers text, a control or a line. A
+ * presentation has room at its edges, so there the button never covers part of a neighboring shape either.
+ */
 export function positionBeside(subject: Box, size: Size, stage: Element): Point | null {
   // Avoid text and controls. A presentation's whole caption counts, or the button could look like part of a sentence.
   const avoided = [...textBoxesIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
@@ -137,11 +140,12 @@ export function positionBeside(subject: Box, size: Size, stage: Element): Point 
   const near = inside(grown(subject, size.width + GAP, REACH));
   const box = grown(subject, GAP / 2);
   const corners = beside(box, 'above-right', 'above-left', 'below-right', 'below-left');
+  const onTarget = inside(grown(subject, -4));
   const lines = linesIn(stage);
   const place = (obstacles: Box[], spots: Positions) =>
     new Placer(boxOf(stage), obstacles, lines).place([size], spots);
   return (
     place([subject, ...avoided, ...shapes], either(sides, near, corners)) ??
-    place(avoided, either(inside(grown(subject, -4)), sides, near))
+    place(avoided, stage.matches('.present') ? onTarget : either(onTarget, sides, near))
   );
 }
