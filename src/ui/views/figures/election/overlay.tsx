@@ -97,6 +97,8 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
   const clocks = facts.stores.flatMap(({ store, spans }) =>
     spans
       .filter((span) => span.kind === 'wait' && span.end === 'ran-out' && !hasHandle(span))
+      // The figure can end before a timer ran out, and the clock would then stand at the wrong time.
+      .filter(({ to }) => to <= facts.to)
       .map(({ to }) => ({ x: x(to), y: laneOf(layout, store)?.y ?? 0 })),
   );
   const remainders = layout.deadlines.map(({ store, from, at, length }) => {
