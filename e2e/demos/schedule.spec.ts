@@ -52,12 +52,40 @@ test('a demo drags a step, and gets the same run in both sizes', async ({
   expect(hashes.size).toBe(1);
 });
 
+/** Records the words beside the table in each frame. */
+class WordsRecorder extends Take {
+  readonly words = new Set<string>();
+
+  override async frame({ loom }: Parameters<Take['frame']>[0]) {
+    this.words.add(await loom.locator('.schedule-headline').innerText());
+  }
+
+  override async hold() {}
+}
+
+test('a caption in the headline’s place stays while the cursor travels', async ({
+  page,
+  baseURL,
+}) => {
+  const take = new WordsRecorder();
+  const demo = new Demo(page, `${baseURL}/`, 4, { take });
+  await demo.open('?schedule=write-skew&host=one', { exact: true, captions: 'headline' });
+  await demo.unseen(() => demo.toTheEnd());
+  await demo.say('Both doctors go home.');
+  take.words.clear();
+  await demo.click('Lock reads too');
+  expect([...take.words]).toEqual([expect.stringContaining('Both doctors go home.')]);
+  await expect(demo.sentence).toHaveText('');
+});
+
 test('a demo explains why it rejects a schedule or a move', async ({ page, baseURL }) => {
   const demo = new Demo(page, `${baseURL}/`, Infinity);
   await expect(demo.open('?schedule=r1(x&host=one', { exact: true })).rejects.toThrow('r1(x');
   await demo.open('?host=one', { exact: true });
   await expect(demo.moveStep('c1', { after: 'c2' })).rejects.toThrow('No schedule is open.');
   await expect(demo.schedule('r1(x) c1 w1(x)')).rejects.toThrow('already committed');
+  await demo.schedule('write-skew');
+  await expect(demo.loom.locator('.schedule-title')).toHaveText('Two doctors go home');
   await demo.schedule('r1(x) r1(x) w2(x=5) c2 c1', { mode: 'read-committed' });
   await expect(demo.moveStep('r1(x)', { after: 'c2' })).rejects.toThrow('as in r1(x)#2.');
   await expect(demo.moveStep('r3(x)', { after: 'c2' })).rejects.toThrow('There is no step r3(x).');

@@ -17,13 +17,20 @@ export class DemoCursor {
     this.#take = take;
   }
 
-  async click(stage: DemoStage, target: Locator | string, pace: number): Promise<void> {
+  /** `onArrival` runs once the cursor has reached the target, just before the click. */
+  async click(
+    stage: DemoStage,
+    target: Locator | string,
+    pace: number,
+    onArrival?: () => Promise<void>,
+  ): Promise<void> {
     await stage.remote('settle');
     const locator = typeof target === 'string' ? await find(stage, target) : target;
     if (stage.look.exact && (await locator.isDisabled()))
       throw new Error(`“${await locator.innerText()}” is disabled. Play on with see() first.`);
     await locator.scrollIntoViewIfNeeded();
     await this.#approach(stage, locator, pace);
+    await onArrival?.();
     await locator.click();
     await stage.cursor(null);
     // Move the pointer away, so that it does not open a tooltip.

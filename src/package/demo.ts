@@ -143,7 +143,10 @@ export class Demo {
       throw new Error(`Cannot wait ${duration}. Give a duration of at most a day, such as '1.5s'.`);
   }
 
-  /** Shows a transaction schedule such as `r1(x) w2(x) c1 c2`, by default in the current mode. Throws if it is invalid. */
+  /**
+   * Shows a transaction schedule such as `r1(x) w2(x) c1 c2`, or an example such as `write-skew`, by default in the
+   * current mode. Throws if it is invalid.
+   */
   async schedule(text: string, { mode }: { mode?: Mode } = {}): Promise<void> {
     requireText('schedule', text, 'r1(x) w2(x) c1 c2');
     await this.#endCaption();
@@ -231,10 +234,12 @@ export class Demo {
    * in presentation mode is clicked off camera.
    */
   async click(target: Locator | string): Promise<void> {
-    await this.#endCaption();
+    // A caption in the headline's place stays until the click, or that place would be empty while the cursor travels.
+    if (!this.#hasHeadlines) await this.#endCaption();
+    const pace = this.#isHurried ? Infinity : this.#pace;
     if (typeof target === 'string' && (await isHiddenButton(this.#stage, target)))
       await this.unseen(() => this.#clickOnOrdinaryPage(target));
-    else await this.#cursor.click(this.#stage, target, this.#isHurried ? Infinity : this.#pace);
+    else await this.#cursor.click(this.#stage, target, pace, () => this.#endCaption());
     // Play any lesson step that the click started.
     if (this.#isExact) await this.#play();
   }
@@ -326,6 +331,7 @@ export class Demo {
   }
 
   async #clickOnOrdinaryPage(name: string): Promise<void> {
+    await this.#endCaption();
     await this.#stage.remote('present', false);
     try {
       await this.#cursor.click(this.#stage, name, Infinity);

@@ -4,6 +4,7 @@
 import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import type { RemoteSceneStatus, StepMove } from '../../../browser/protocol/remote.ts';
+import { exampleNamed } from '../../../schedules/examples.ts';
 import { moveStep } from '../../../schedules/notation/edit-schedule.ts';
 import { pastedText } from '../../../schedules/notation/pasted-text.ts';
 import { printSchedule, printStep } from '../../../schedules/notation/print-schedule.ts';
@@ -43,7 +44,8 @@ export async function schedulePlace(): Promise<RemoteSceneStatus> {
   };
 }
 
-export async function setSchedule(text: string, modeName?: string): Promise<string | null> {
+export async function setSchedule(source: string, modeName?: string): Promise<string | null> {
+  const text = exampleNamed(source)?.text ?? source;
   const mode = MODES.find((each) => each === modeName);
   if (modeName !== undefined && mode === undefined)
     return `Unknown mode \`${modeName}\`. Use one of: ${MODES.join(', ')}.`;
