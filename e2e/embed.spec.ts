@@ -294,6 +294,7 @@ test('an embedded schedule fits every frame size, and an invalid one shows the e
   page,
 }) => {
   const link = scheduleFragment({ text: 'w1(x) w1(y) r2(x) c1 c2', mode: 'none', edition: 4 });
+  const tall = 'r1(x)+r2(x)+w2(x)+w2(y)+c2+r1(y)+c1';
   for (const [width, height, address, hasSquares] of [
     [700, 480, '&schedule=read-skew', false],
     [700, 480, '&schedule=lost-update&step=99&theme=dark', true],
@@ -301,6 +302,7 @@ test('an embedded schedule fits every frame size, and an invalid one shows the e
     [700, 480, '&schedule=read-skew&crashes', true],
     [340, 480, '&schedule=lost-update', false],
     [340, 480, '&schedule=lost-update&step=99', true],
+    [375, 480, `&schedule=${tall}&mode=read-committed`, false],
     [1000, 625, link, true],
   ] as const) {
     await page.setViewportSize({ width, height });
@@ -311,7 +313,10 @@ test('an embedded schedule fits every frame size, and an invalid one shows the e
     await expect(page.locator('.squares')).toHaveCount(Number(hasSquares));
     await expect(page.getByRole('link')).toBeInViewport({ ratio: 1 });
     const played = page.locator('.step-row:not([data-type=planned])');
-    await expect(played.last()).toBeInViewport({ ratio: 0.9 });
+    // A run in progress shows its newest step, and a finished one starts with its first.
+    if (address.includes('step=2')) await expect(played.last()).toBeInViewport({ ratio: 0.9 });
+    else expect(await page.locator('.steps-view').evaluate((view) => view.scrollTop)).toBe(0);
+    if (width >= 600) await expect(page.locator('.schedule-modes')).toBeInViewport({ ratio: 1 });
     if (hasSquares) await expect(page.locator('.squares [role=row]').last()).toBeInViewport();
     expect(
       await page.locator('.schedule-main').evaluate((main) => main.scrollWidth - main.clientWidth),

@@ -18,7 +18,7 @@ import { Squares } from './squares.tsx';
 import { useNewest } from '../../views/schedule/use-newest.ts';
 import { useOpenSchedule } from './use-open-schedule.ts';
 import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
-import { LAST_STEP, stepScheduleSlide, useSlideSteps } from './slide-steps.ts';
+import { LAST_STEP, stepScheduleSlide, useSlideSteps, VERDICT_STEP } from './slide-steps.ts';
 
 /** The slide is laid out at this size or larger, and then scaled to fit. */
 const MIN_LAYOUT_SIZE = { width: 1120, height: 620 };
@@ -30,7 +30,10 @@ const EMBED_SCALE_MIN = 0.8;
 const drawFrames = (plan: RunPlan): Promise<RunPicture[]> =>
   experimentThreads().work('scheduleFrames', plan);
 
-/** Scrolls an embed to the table's newest row or, at the last step, to the grid. Returns a cleanup function. */
+/**
+ * Scrolls an embed to the table's newest row while the run is in progress, and to the grid at the last step. A finished
+ * run is read from its first row, so its table is left alone. Returns a cleanup function.
+ */
 function followNewest(slide: HTMLElement, step: number): () => void {
   const table = slide.querySelector<HTMLElement>('.steps-view');
   // Scroll manually, because `scrollIntoView` would also scroll the host page.
@@ -38,6 +41,7 @@ function followNewest(slide: HTMLElement, step: number): () => void {
     if (table === null || slide.querySelector('[data-dragging]') !== null) return;
     const main = slide.querySelector('.schedule-main:has([data-list])');
     main?.scrollTo({ top: step === LAST_STEP ? main.scrollHeight : 0 });
+    if (step >= VERDICT_STEP) return;
     const row = [...table.querySelectorAll('.step-row:not([data-type="planned"])')].at(-1);
     const { bottom, height } = table.getBoundingClientRect();
     const below = (row?.getBoundingClientRect().bottom ?? 0) + ROW_GAP - bottom;
