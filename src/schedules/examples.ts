@@ -57,7 +57,10 @@ export const SCHEDULE_EXAMPLES: readonly ScheduleExample[] = [
     title: () => t('Two doctors go home'),
     story: () => t('Amy and Ben are on call (1). Each goes home (0) only if the other stays.'),
     roles: () => [t('Amy leaves'), t('Ben leaves')],
-    afterword: () => t('If both go home, that is write skew. A snapshot does not prevent it.'),
+    afterword: () =>
+      t(
+        'If both go home, that is write skew. A snapshot does not prevent it, but locking the reads does.',
+      ),
     keywords: () => t('write skew, serializable, snapshot isolation, SELECT FOR UPDATE'),
   },
   {

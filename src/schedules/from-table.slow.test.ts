@@ -115,6 +115,13 @@ test('the note says what changed, and a rejection gives its reason', async () =>
   });
 });
 
+test('the note says that a failed transaction now commits, and that a value is missing', async () => {
+  const steps = '1 write ann 1, 2 write bob 2, 1 write bob 3, 2 write ann 4, 2 rollback, 1 commit';
+  expect(extractSchedule(await byHand(steps, 'pessimistic')).note).toBe(
+    'In this schedule, A is now T1 and B is now T2. T2 ends with a commit instead of its rollback, because it might succeed in another order. The value of w2(ann) is unknown, because the client never sent it.',
+  );
+});
+
 const resultOf = (world: World, keys: readonly string[]) => ({
   units: unitsOf(world)
     .filter(({ isSetup, name }) => !isSetup && name !== '')

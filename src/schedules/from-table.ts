@@ -4,7 +4,7 @@ import { isInRange, type Bytes } from '../base/bytes.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { RELATIVE_VALUE } from '../projections/explanations/actions/offer.ts';
-import { listed, shown } from '../projections/state/format.ts';
+import { listed, listedClauses, shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import type { TxnStep } from '../projections/topics/attempts/attempt.ts';
 import { isReading } from '../projections/topics/attempts/steps.ts';
@@ -12,9 +12,10 @@ import { newestOverlap, unitsOf, type WorkUnit } from '../projections/topics/att
 import { valueAt } from '../projections/topics/attempts/verdict.ts';
 import type { Mode } from '../sim/mark.ts';
 import type { MoveRequest } from '../tikv/client/request.ts';
-import { printKey, printSchedule } from './notation/print-schedule.ts';
+import { printKey, printSchedule, printStep } from './notation/print-schedule.ts';
 import { readSchedule } from './notation/read-schedule.ts';
 import {
+  isChange,
   KEYS_MAX,
   keysOf,
   nameOfTxn,
@@ -98,8 +99,26 @@ export function scheduleFromTable(
   const renamingTexts = units.map(({ name }, i) =>
     t('{name} is now {number}', { name, number: nameOfTxn(i + 1) }),
   );
+  const revived = steps.flatMap(({ txn, does }) => {
+    const unit = does === 'commit' ? units[txn - 1] : undefined;
+    return unit && stepsOf(unit).some((step) => step.does === 'rollback') ? nameOfTxn(txn) : [];
+  });
+  const unvalued = steps.filter(
+    (step) => isChange(step) && step.does !== 'delete' && step.value === undefined,
+  );
   const note = paragraph([
-    t('In this schedule, {renamings}.', { renamings: listed(renamingTexts) }),
+    t('In this schedule, {renamings}.', { renamings: listedClauses(renamingTexts) }),
+    ...revived.map((name) =>
+      t(
+        '{name} ends with a commit instead of its rollback, because it might succeed in another order.',
+        { name },
+      ),
+    ),
+    unvalued.length > 0
+      ? t('The value of {steps} is unknown, because the client never sent it.', {
+          steps: listed(unvalued.map(printStep)),
+        })
+      : null,
     units.some((unit) => unit.mode !== mode)
       ? t('Their modes differed, so all take the last one’s: {mode}.', { mode })
       : null,

@@ -13,6 +13,7 @@ import {
   counted,
   duration,
   listed,
+  listedClauses,
   nodeName,
   shown,
   seconds,
@@ -213,7 +214,7 @@ function dataClauses(pairs: readonly KeyPair[]): Clause[] {
   });
   const count = pairs.length - named.length;
   if (count > 0) each.push(t('{count, number} more keys would differ', { count }));
-  return [nameClause(listed(each))];
+  return [nameClause(listedClauses(each))];
 }
 
 function lockClauses(pairs: readonly KeyPair[]): Clause[] {

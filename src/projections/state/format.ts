@@ -52,6 +52,18 @@ export function listed(items: readonly string[], conjunction: 'and' | 'or' = 'an
     : t('{others} or {last}', { others, last });
 }
 
+/** Joins whole clauses as in `S4 is down and S2 is cut off`. Some languages join them differently from nouns. */
+export function listedClauses(clauses: readonly string[]): string {
+  const [first = '', ...rest] = clauses;
+  const last = rest.pop();
+  if (last === undefined) return first;
+  const others = rest.reduce(
+    (before, next) => t('{before}, {next} (context: clauses)', { before, next }),
+    first,
+  );
+  return t('{others} and {last} (context: clauses)', { others, last });
+}
+
 /** Joins items as in `S1, S2, S3`. */
 export function series([first = '', ...rest]: readonly string[]): string {
   return rest.reduce((before, next) => t('{before}, {next}', { before, next }), first);

@@ -11,7 +11,7 @@ import { clientStatus } from '../../projections/topics/clients/client-status.ts'
 import { operation } from '../../projections/topics/cluster/selectors.ts';
 import { conflictCause } from '../../projections/topics/transactions/conflict-words.ts';
 import { txnState } from '../../projections/topics/transactions/transaction.ts';
-import { txnName } from '../../projections/topics/transactions/txn-words.ts';
+import { nameWord, txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { PRIORITY, type DraftQuestion, type AnswerExplanation } from './candidate.ts';
 import { TAKEAWAYS } from './takeaways.ts';
 import { isWholeStep, statementsIn, type LessonStatement } from './statements.ts';
@@ -39,12 +39,24 @@ function questionAbout(facts: StepFacts, statement: LessonStatement): DraftQuest
   const isAlone = isIssued && isWholeStep(facts, statement);
   return {
     question: isAlone
-      ? t('{txn} asks to commit. Does it commit?', { txn: name })
-      : t('Does {txn} commit?', { txn: name }),
+      ? t('{txn} asks to commit. Does it commit?', { txn: nameWord(name) })
+      : t('Does {txn} commit?', { txn: nameWord(name) }),
     choices: [
-      { id: 'commits', text: t('It commits'), verdict: t('{txn} is committed.', { txn: name }) },
-      { id: 'fails', text: t('It fails'), verdict: t('{txn} did not commit.', { txn: name }) },
-      { id: 'waiting', text: t('It must wait'), verdict: t('{txn} must wait.', { txn: name }) },
+      {
+        id: 'commits',
+        text: t('It commits'),
+        verdict: t('{txn} is committed.', { txn: nameWord(name) }),
+      },
+      {
+        id: 'fails',
+        text: t('It fails'),
+        verdict: t('{txn} did not commit.', { txn: nameWord(name) }),
+      },
+      {
+        id: 'waiting',
+        text: t('It must wait'),
+        verdict: t('{txn} must wait.', { txn: nameWord(name) }),
+      },
     ],
     answer: answerAbout(name),
     interest: isCommitted ? PRIORITY.afterFault : PRIORITY.isolation,
@@ -65,7 +77,8 @@ function whyCommitted(
   { step }: LessonStatement,
   isIssued: boolean,
 ): AnswerExplanation {
-  const { name: txn, buffer, keys: rows, pessimistic, path, granted = [] } = tracked;
+  const { buffer, keys: rows, pessimistic, path, granted = [] } = tracked;
+  const txn = nameWord(tracked.name);
   const keys = keysOrCount(rows.map(({ key }) => key));
   if (rows.length + buffer.length === 0)
     return { reason: t('{txn} wrote nothing.', { txn }), principle: TAKEAWAYS.readOnly };
@@ -102,7 +115,7 @@ function whyFailed(
   if (undoing === undefined) return { reason, principle: null };
   return {
     reason: t('{txn}’s lock on {key} had expired, so {client} rolled it back.', {
-      txn: txn.name,
+      txn: nameWord(txn.name),
       key: shown(undoing.key),
       client: undoing.client,
     }),

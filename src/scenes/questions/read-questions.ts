@@ -15,7 +15,7 @@ import { readReason } from '../../projections/topics/clients/read-details-words.
 import { relevanceOf } from '../../projections/topics/clients/read-details.ts';
 import { clientStatus } from '../../projections/topics/clients/client-status.ts';
 import { operation } from '../../projections/topics/cluster/selectors.ts';
-import { txnName } from '../../projections/topics/transactions/txn-words.ts';
+import { nameWord, txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { PRIORITY, type DraftQuestion, type QuestionChoice } from './candidate.ts';
 import { TAKEAWAYS, takeawayOfRead, type AnswerTakeaway } from './takeaways.ts';
 import { literal, type StepFacts } from './step-facts.ts';
@@ -89,7 +89,7 @@ function questionAbout(
 ): DraftQuestion {
   const { unit, step } = statement;
   const { readOp, key, reason, principle, isSurprising } = result;
-  const txn = unit.name;
+  const txn = nameWord(unit.name);
   const keyName = shown(key);
   const hasWaited = step.n < facts.before.records;
   const actualExpression = valueExpression(readOp, key);
@@ -148,7 +148,11 @@ const hasLockedBefore = ({ attempt, step }: LessonStatement): boolean =>
 
 /** Introduces a transaction that students cannot see yet, including the isolation mode that the answer depends on. */
 const beginningWords = ({ client, name, mode }: WorkUnit): string =>
-  t('{client} starts {txn} now ({mode}).', { client, txn: name, mode: MODE_WORDS[mode]()[0] });
+  t('{client} starts {txn} now ({mode}).', {
+    client,
+    txn: nameWord(name),
+    mode: MODE_WORDS[mode]()[0],
+  });
 
 function readWords({ does, isLocking }: TxnStep, txn: string, key: string): string {
   if (does === 'scan') return t('{txn} scans the keys. What does it read for {key}?', { txn, key });
@@ -192,7 +196,7 @@ function plausibleValues(
         .map(({ value = null }): PlausibleValue => {
           if (writer === attempt || value === null) return { value };
           const flaw = t('{txn} wrote {value}, but had not committed it.', {
-            txn: writer.name,
+            txn: nameWord(writer.name),
             value: shown(value),
           });
           return { value, flaw };

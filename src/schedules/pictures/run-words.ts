@@ -6,7 +6,7 @@ import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import type { Wording } from '../../projections/explanations/narrator/narration.ts';
 import { expressionWords } from '../../projections/pictures/steps/step-words.ts';
 import type { Operation } from '../../projections/state/clients.ts';
-import { listed, shown } from '../../projections/state/format.ts';
+import { listedClauses, shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { TxnStep } from '../../projections/topics/attempts/attempt.ts';
 import { txnHistoryOf } from '../../projections/topics/attempts/attempts.ts';
@@ -141,7 +141,7 @@ function failedWords({ verdict, player }: EndedRun, steps: readonly NamedStep[])
       }),
     );
     const why = t('{waits}. {name} closed the circle, so it was rolled back.', {
-      waits: listed(waits),
+      waits: listedClauses(waits),
       name,
     });
     return {

@@ -17,8 +17,7 @@ async function back(page: DomPage): Promise<void> {
 
 test('the tab’s steps become a schedule, and the cluster stays as it was', async () => {
   const page = await openView('transactions');
-  await clickIn(page, '.steps-adders', 'Try every order');
-  expect(page.text()).toContain('There are no steps to try yet.');
+  expect(page.texts('.steps-adders button')).not.toContain('Try every order');
 
   await page.run('try step write ann +10', 'c2: try step read ann');
   await page.newCommands();

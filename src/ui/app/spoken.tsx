@@ -26,6 +26,7 @@ import { isOnBench } from '../navigation/route.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { txnStateWords } from '../../projections/topics/transactions/progress-words.ts';
 import { every } from '../clock/timers.ts';
+import { nameWord } from '../../projections/topics/transactions/txn-words.ts';
 
 function describeCluster(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at, region);
@@ -38,7 +39,7 @@ function describeCluster(world: World, _now: Micros, region: RegionId) {
       .slice(0, 6)
       .map((txn) =>
         t('Transaction {name} of {client}: {state}', {
-          name: txn.name,
+          name: nameWord(txn.name),
           client: nodeName(txn.client),
           state: txnStateWords(world, txn),
         }),

@@ -15,7 +15,7 @@ import { openUnit, unitsOf } from '../../topics/attempts/units.ts';
 import { clientStatus } from '../../topics/clients/client-status.ts';
 import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 import { heldLocks, isDeadlocked } from '../../topics/transactions/transaction.ts';
-import { txnName } from '../../topics/transactions/txn-words.ts';
+import { nameWord, txnName } from '../../topics/transactions/txn-words.ts';
 import { keysAfterConversion } from './key-kinds.ts';
 import { AMOUNT, OTHER_AMOUNT } from './money-offers.ts';
 import { isIdle, writeObstacle } from './obstacles.ts';
@@ -165,7 +165,7 @@ export function nextHelp(world: World): UnblockAction | null {
     (txn) => isDeadlocked(txn) && ready.some(({ client }) => client === txn.client),
   );
   if (victim !== undefined)
-    return takeStep(t('Roll back {name}', { name: victim.name }), victim.client, {
+    return takeStep(t('Roll back {name}', { name: nameWord(victim.name) }), victim.client, {
       does: 'rollback',
     });
   const [unfinished] = ready.flatMap(({ client, help }) => scanAgain(world, client) ?? help ?? []);

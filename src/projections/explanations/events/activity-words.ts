@@ -11,7 +11,7 @@ import { duration, listed, nameIn, nodeName, nodeNames, shown } from '../../stat
 import type { ActivityItem, SingleEvent, ActivityTopic } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
 import { needSentence } from '../../topics/raft/catch-up-words.ts';
-import { keysWord } from '../../topics/transactions/txn-words.ts';
+import { keysWord, nameWord } from '../../topics/transactions/txn-words.ts';
 import { asSentence, withoutPeriod } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, AS_USER, type Perspective } from '../../topics/wording/perspective.ts';
@@ -65,7 +65,7 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
         { store: nodeName(item.store), snapshots: item.snapshots },
       );
     case 'locked':
-      return t('{txn} locked {keys}.', { txn: item.txn, keys: keysWord(item.keys) });
+      return t('{txn} locked {keys}.', { txn: nameWord(item.txn), keys: keysWord(item.keys) });
     case 'lock-settled':
       return t(
         '{client} {status, select, committed {committed} pushed {read past} other {rolled back}} the lock on {key}.',

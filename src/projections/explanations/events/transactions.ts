@@ -10,7 +10,7 @@ import { asksPrimary } from '../../topics/transactions/read-at.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import type { World } from '../../state/world.ts';
 import { shown } from '../../state/format.ts';
-import { keysWord, tsWord, txnName } from '../../topics/transactions/txn-words.ts';
+import { keysWord, nameWord, tsWord, txnName } from '../../topics/transactions/txn-words.ts';
 import {
   operationLine,
   clientLine,
@@ -21,7 +21,8 @@ import {
 import { txnErrorWords } from '../../topics/transactions/progress-words.ts';
 
 export const transactionLines = {
-  'client/txn-begun': ({ op, name: txn, startTs }, { world, name: client }) => {
+  'client/txn-begun': ({ op, name, startTs }, { world, name: client }) => {
+    const txn = nameWord(name);
     const parts = rich('{client} began {txn} at timestamp {ts}', {
       client,
       txn,
@@ -98,7 +99,8 @@ export const transactionLines = {
         : rich('{txn} started to commit {keys} in the background', { txn, keys });
     return operationLine(op, commitTs === null ? 'client' : 'commit', parts);
   },
-  'client/txn-ended': ({ op, name: txn, status, commitTs }, { world }) => {
+  'client/txn-ended': ({ op, name, status, commitTs }, { world }) => {
+    const txn = nameWord(name);
     if (status !== 'committed' || commitTs === null) return null;
     const ts = tsWord(world, commitTs);
     const parts = rich('<strong>{txn} committed at timestamp {ts}</strong>', { txn, ts });

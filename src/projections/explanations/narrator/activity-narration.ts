@@ -11,6 +11,7 @@ import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { itemClaims, narrating, type Narration, type Wording } from './narration.ts';
 import type { Operation } from '../../state/clients.ts';
+import { nameWord } from '../../topics/transactions/txn-words.ts';
 
 /** The number of characters that fill three lines of the side panel. */
 export const LONGEST_HEADLINE = 56;
@@ -70,7 +71,7 @@ function splitDetail(single: SingleEvent): Wording | null {
   const { operation } = single;
   const detail = endedDetail(operation);
   if (detail === null) return null;
-  const what = asSentence(endedHeadline(single.reader ?? operation.client, operation));
+  const what = asSentence(endedHeadline(nameWord(single.reader ?? operation.client), operation));
   // Use a short reason without the usual console command, because the button beside the headline already offers the fix.
   if (operation.outcome.status === 'failed' && operation.outcome.why.type === 'stale-reads-off')
     return { what, then: t('Stale reads are off.') };

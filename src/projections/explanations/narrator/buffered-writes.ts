@@ -7,7 +7,7 @@ import type { World } from '../../state/world.ts';
 import { touchedKeysWords } from '../../topics/clients/request-words.ts';
 import { isBuffering, stepAround } from '../../topics/clients/step-requests.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
-import { tsWord } from '../../topics/transactions/txn-words.ts';
+import { nameWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import type { Wording } from './narration.ts';
 
 /** Describes a transaction's write. Returns null unless the operation, or its step, is a successful write. */
@@ -16,7 +16,8 @@ export function writeWords(world: World, clientOp: Operation): Wording | null {
   const { request } = step?.asked.op === clientOp.op ? step : clientOp;
   const writer = txnOf(world, clientOp.txnTs ?? -1);
   if (writer === null || !isBuffering(request) || clientOp.outcome?.status !== 'ok') return null;
-  const { name: txn, client, commitTs } = writer;
+  const { client, commitTs } = writer;
+  const txn = nameWord(writer.name);
   const key = touchedKeysWords(request);
   const isDelete = !('value' in request);
   const value = 'value' in request ? shown(request.value) : '';

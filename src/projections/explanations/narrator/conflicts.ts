@@ -8,7 +8,7 @@ import { listed, shown } from '../../state/format.ts';
 import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { attemptsOf } from '../../topics/transactions/transaction.ts';
-import { keysWord } from '../../topics/transactions/txn-words.ts';
+import { keysWord, nameWord } from '../../topics/transactions/txn-words.ts';
 import { ongoing, narrating, type Claim, type NarrationKind, type Story } from './narration.ts';
 import { isSound } from './cluster-problems.ts';
 
@@ -122,9 +122,9 @@ export function conflictStory(
     );
   return ongoingAs(
     'lock-wait',
-    t('{holder} locked {key} first.', { holder: clash.holder.name, key }),
+    t('{holder} locked {key} first.', { holder: nameWord(clash.holder.name), key }),
     t('{client} has to wait or start over, or it would overwrite a change that it has not seen.', {
-      client: clash.loser.name,
+      client: nameWord(clash.loser.name),
     }),
   );
 }

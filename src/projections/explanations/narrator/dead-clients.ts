@@ -14,7 +14,7 @@ import {
   skipsPrimary,
 } from '../../topics/transactions/read-at.ts';
 import { keysEnded, lockedKeys } from '../../topics/transactions/transaction.ts';
-import { keysWord } from '../../topics/transactions/txn-words.ts';
+import { keysWord, nameWord } from '../../topics/transactions/txn-words.ts';
 import { narrating, type Narration } from './narration.ts';
 
 export const asyncReason = (): string =>
@@ -28,7 +28,7 @@ export const clientDied = (world: World, client: NodeId, since: Micros): string 
 
 export function leftBehind(world: World, at: Micros, txn: TrackedTxn): Narration {
   const { client, begunAt } = txn;
-  const name = txn.move ? t('the transfer') : txn.name;
+  const name = txn.move ? t('the transfer') : nameWord(txn.name);
   const narrateAs = narrating('abandoned', 'rest', [
     { type: 'died', node: client, since: begunAt },
   ]);
@@ -96,7 +96,7 @@ function abandonedReason(world: World, at: Micros, txn: TrackedTxn, name: string
   if (txn.keys.every(({ isPrewritten }) => !isPrewritten))
     return t(
       '{txn} had only locked, so nothing has changed. Readers pass such a lock, and a writer clears it once it expires.',
-      { txn: txn.name },
+      { txn: nameWord(txn.name) },
     );
   if (txn.committingAt !== null && txn.killedAt === null)
     return t(
@@ -123,11 +123,11 @@ export function misreadReason(world: World, txn: TrackedTxn): string | null {
     return skipsPrimary(world, locked, versions.lock)
       ? t(
           'Readers no longer ask the primary. The next one rolls back {key}, although {txn} is committed.',
-          { key, txn: txn.name },
+          { key, txn: nameWord(txn.name) },
         )
       : t(
           'Reads ignore locks now. A read takes the old value of {key}, although {txn} is committed.',
-          { key, txn: txn.name },
+          { key, txn: nameWord(txn.name) },
         );
   }
   return null;

@@ -7,14 +7,15 @@ import type { World } from '../../state/world.ts';
 import { primaryOf } from '../../topics/bank/account-words.ts';
 import { keysOrCount } from '../../topics/clients/request-words.ts';
 import { keysEnded, lockedKeys } from '../../topics/transactions/transaction.ts';
-import { tsWord } from '../../topics/transactions/txn-words.ts';
+import { nameWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import { asyncReason } from './dead-clients.ts';
 import { narrating, type Narration } from './narration.ts';
 
 const narrateHeld = narrating('held', 'rest');
 
 export function heldCommit(world: World, at: Micros, held: TrackedTxn): Narration {
-  const { name: txn, client, heldAt, pessimistic } = held;
+  const { client, heldAt, pessimistic } = held;
+  const txn = nameWord(held.name);
   if (held.committedAt !== null) return pastCommitPoint(world, held);
   if (keysEnded(held, 'rolled-back').length > 0)
     return narrateHeld(
@@ -51,7 +52,8 @@ export function heldCommit(world: World, at: Micros, held: TrackedTxn): Narratio
 }
 
 function pastCommitPoint(world: World, held: TrackedTxn): Narration {
-  const { name: txn, client, path, commitTs } = held;
+  const { client, path, commitTs } = held;
+  const txn = nameWord(held.name);
   const locked = lockedKeys(held).toSorted();
   const keys = keysOrCount(locked);
   const count = locked.length;

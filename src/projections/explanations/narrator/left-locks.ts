@@ -12,7 +12,7 @@ import { primaryOf } from '../../topics/bank/account-words.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
 import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 import { requesterName } from '../../topics/clients/step-requests.ts';
-import { tsWord } from '../../topics/transactions/txn-words.ts';
+import { nameWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import { waitEnd } from './lock-waits.ts';
 import { answerItem, fitHeadline } from './activity-narration.ts';
 import { resultWords } from './statements.ts';
@@ -98,7 +98,7 @@ function encounterWords(
   encounter: LockEncounter,
 ): Wording {
   const { status } = encounter;
-  const holder = other.name;
+  const holder = nameWord(other.name);
   const primary = primaryOf(other);
   const key = shown(encounter.key);
   if (status === null)
@@ -139,7 +139,8 @@ function settledReason(
   other: TrackedTxn,
   encounter: LockEncounter,
 ): string {
-  const { name: holder, checked, commitTs } = other;
+  const { checked, commitTs } = other;
+  const holder = nameWord(other.name);
   const primary = primaryOf(other);
   const key = shown(encounter.key);
   const isCommitted = encounter.status === 'committed';

@@ -2,13 +2,13 @@
 // or the deadlock that it ran into.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { listed, shown } from '../../state/format.ts';
+import { listedClauses, shown } from '../../state/format.ts';
 import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
 import { stepAround } from '../../topics/clients/step-requests.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
-import { txnName } from '../../topics/transactions/txn-words.ts';
+import { nameWord, txnName } from '../../topics/transactions/txn-words.ts';
 import { narrating, type Narration } from './narration.ts';
 
 const waitClause = (world: World, startTs: number, lockTs: number, key: string): string =>
@@ -30,7 +30,7 @@ export function lockWait(world: World, txn: TrackedTxn): Narration {
     t('{clause}.', { clause: waitClause(world, startTs, lockTs, key) }),
     holder &&
       paragraph([
-        waitEnd(world, txn.name, holder),
+        waitEnd(world, nameWord(txn.name), holder),
         areReaders
           ? t(
               'These locks are exclusive. With a textbook’s shared locks, both would read, and then deadlock if both wrote.',
@@ -42,7 +42,8 @@ export function lockWait(world: World, txn: TrackedTxn): Narration {
 
 /** Explains what will end the wait of `txn` for a lock that `other` holds. */
 export function waitEnd(world: World, txn: string, other: TrackedTxn): string {
-  const { name: holder, path, committedAt, heldAt, pessimistic } = other;
+  const { path, committedAt, heldAt, pessimistic } = other;
+  const holder = nameWord(other.name);
   // Exclude async commit, which looks unfinished to others until its primary is committed or its lock expires.
   if (committedAt !== null && path !== 'async')
     return t('{holder} is already committed. {txn} finds that out when it asks the primary.', {
@@ -59,7 +60,8 @@ export function waitEnd(world: World, txn: string, other: TrackedTxn): string {
     : t('The wait ends when {holder} commits or rolls back.', { holder });
 }
 
-export function deadlocked(world: World, { name: txn, deadlock }: TrackedTxn): Narration {
+export function deadlocked(world: World, { name, deadlock }: TrackedTxn): Narration {
+  const txn = nameWord(name);
   const { circle = [], key = '', lockTs = 0 } = deadlock ?? {};
   const waits = circle
     .slice(0, -1)
@@ -68,7 +70,7 @@ export function deadlocked(world: World, { name: txn, deadlock }: TrackedTxn): N
     t('It is a deadlock, so {txn} has to give way.', { txn }),
     t(
       '{waits}, so {txn} may not wait for {holder}’s on {key}. {txn} should roll back, which frees its locks.',
-      { waits: listed(waits), txn, holder: txnName(world, lockTs), key: shown(key) },
+      { waits: listedClauses(waits), txn, holder: txnName(world, lockTs), key: shown(key) },
     ),
   );
 }

@@ -16,7 +16,7 @@ import {
   lockedKeys,
   finishedAt,
 } from '../../topics/transactions/transaction.ts';
-import { keysWord, tsWord } from '../../topics/transactions/txn-words.ts';
+import { keysWord, nameWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import { asyncReason, leftBehind, misreadReason } from './dead-clients.ts';
 import { fitHeadline } from './activity-narration.ts';
 import {
@@ -166,10 +166,10 @@ function withHarmlessFaults(world: World, since: Micros, narration: Narration): 
 function narrateTorn(txn: TrackedTxn): Narration {
   const committed = keysEnded(txn, 'committed');
   return narrating('torn', 'rest')(
-    t('Only part of {txn} took effect.', { txn: txn.name }),
+    t('Only part of {txn} took effect.', { txn: nameWord(txn.name) }),
     t(
       '{keys} {count, plural, one {is} other {are}} committed without the rest of {txn}. With every rule on, all its keys would end the same way.',
-      { keys: keysWord(committed), count: committed.length, txn: txn.name },
+      { keys: keysWord(committed), count: committed.length, txn: nameWord(txn.name) },
     ),
   );
 }
@@ -213,7 +213,7 @@ function narrateState(world: World, work: StartedTxn): Narration {
       return deadlocked(world, txn);
     case 'undetermined':
       return narrating('unknown', 'rest')(
-        t('{client} cannot know whether {txn} is committed.', { client, txn: name }),
+        t('{client} cannot know whether {txn} is committed.', { client, txn: nameWord(name) }),
         ifAsync ??
           t(
             'The answer was lost. Only {primary} knows: if it is committed, so is the {isTransfer, select, true {transfer} other {transaction}}.',
@@ -233,14 +233,17 @@ function narrateOpen(world: World, txn: TrackedTxn): Narration {
   if (txn.buffer.length > 0)
     return narrateAs(
       t('{txn} will write {keys} when it commits.', {
-        txn: name,
+        txn: nameWord(name),
         keys: keysWord(txn.buffer.map(([key]) => key)),
       }),
       t('Until then, only {client} knows the new values.', { client: txn.client }),
     );
   if (lockedKeys(txn).length > 0)
     return narrateAs(
-      t('{txn} holds the lock on {keys}.', { txn: name, keys: keysWord(lockedKeys(txn)) }),
+      t('{txn} holds the lock on {keys}.', {
+        txn: nameWord(name),
+        keys: keysWord(lockedKeys(txn)),
+      }),
       t('Other writers have to wait until it ends.'),
     );
   return narrateSnapshot(world, txn, [...new Set(txn.reads.map(({ key }) => key))]);
@@ -251,10 +254,10 @@ function narrateSnapshot(world: World, txn: TrackedTxn, read: TxnStage['keys']):
   return narrating('open', 'watch')(
     read.length > 0
       ? t('{client} reads {keys}.', { client: txn.client, keys: keysWord(read) })
-      : t('{client} began transaction {txn}.', { client: txn.client, txn: name }),
+      : t('{client} began transaction {txn}.', { client: txn.client, txn: nameWord(name) }),
     t(
       '{txn} reads as of timestamp {startTs}. It sees everything that was committed before then, and nothing later.',
-      { txn: name, startTs: tsWord(world, txn.startTs) },
+      { txn: nameWord(name), startTs: tsWord(world, txn.startTs) },
     ),
   );
 }
@@ -312,7 +315,7 @@ function narrateStage(world: World, work: StartedTxn, stage: TxnStage): Narratio
             }),
         t(
           'Transaction {txn}’s {count, plural, one {lock is saved on most stores, with the new value} other {locks are saved on most stores, with the new values}}. Next, {client} commits {keys}.',
-          { txn: txn.name, count, client, keys },
+          { txn: nameWord(txn.name), count, client, keys },
         ),
       );
     }
@@ -321,12 +324,12 @@ function narrateStage(world: World, work: StartedTxn, stage: TxnStage): Narratio
 
 /** Explains whose lock a request ran into, for a request that is not part of a transaction. */
 export function lockEncounterWords(world: World, { op, client }: Operation): string | null {
-  for (const { met, name: txn } of world.transactions.list.toReversed()) {
+  for (const { met, name } of world.transactions.list.toReversed()) {
     const key = met.findLast((each) => each.op === op)?.key;
     if (key !== undefined)
       return t(
         '{client} found {key} locked by {txn}, so it asks the primary whether {txn} is committed.',
-        { client, key: shown(key), txn },
+        { client, key: shown(key), txn: nameWord(name) },
       );
   }
   return null;
@@ -358,13 +361,13 @@ function narrateUndone(world: World, { txn, client, openOp }: StartedTxn): Narra
   }
   if (conflict !== null && txn.phase === 'failed') {
     const what = t('{txn} fails with a conflict on {key}.', {
-      txn: name,
+      txn: nameWord(name),
       key: shown(conflict.key),
     });
     return narrating('undone', 'rest', claims)(what, why);
   }
   return narrating('undone', 'rest')(
-    t('{txn} is rolled back.', { txn: name }),
+    t('{txn} is rolled back.', { txn: nameWord(name) }),
     txn.buffer.length === 0 ? t('It had written nothing.') : t('None of its writes took effect.'),
   );
 }
@@ -376,12 +379,12 @@ function narrateFinished(world: World, work: StartedTxn): Narration {
   const isByHand = since >= txn.begunAt;
   const isBalanced = txn.move !== null && isSound(world);
   const [key = '', value = null] = buffer.length === 1 ? (buffer[0] ?? []) : [];
-  let what = t('{txn} is committed.', { txn: txn.name });
+  let what = t('{txn} is committed.', { txn: nameWord(txn.name) });
   if (isBalanced) what = t('Both changed. No money is lost.');
   if (value !== null)
     what = isByHand
       ? t('{txn} committed {key} = {value}.', {
-          txn: txn.name,
+          txn: nameWord(txn.name),
           key: shown(key),
           value: shown(value),
         })

@@ -34,6 +34,7 @@ import {
   type ClientWork,
 } from './txn-work.ts';
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
+import { nameWord } from '../../topics/transactions/txn-words.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
 /** How long a client's card keeps showing the user's finished request before it switches back to a running workload. */
@@ -172,7 +173,7 @@ function requestWork(world: World, operation: Operation): ClientWork {
   if (endedAt !== null) return work;
   const lock = isRaw(request) ? undefined : lockWaits(world).find((wait) => wait.client === client);
   if (lock !== undefined) {
-    const words = t('waits for {txn}’s lock', { txn: lock.holder.name });
+    const words = t('waits for {txn}’s lock', { txn: nameWord(lock.holder.name) });
     const steps = [clientStep(words, 'blocked', t('waiting'))];
     const wait = { kind: 'waits', words: t('waits'), step: 0, ...lock.place } as const;
     return { ...work, steps, waits: [wait] };

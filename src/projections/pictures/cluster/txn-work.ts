@@ -28,6 +28,7 @@ import {
   txnStages,
   type TxnStage,
 } from '../../topics/transactions/stages.ts';
+import { nameWord } from '../../topics/transactions/txn-words.ts';
 
 export type ClientWork = Omit<ClientCard, 'node' | 'status'>;
 
@@ -109,7 +110,7 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   if (stage !== undefined && current !== undefined) {
     const wait = txn?.endedAt === null && locks.find((each) => each.client === client);
     const { state, note }: Progress = wait
-      ? { state: 'blocked', note: t('waits for {holder}', { holder: wait.holder.name }) }
+      ? { state: 'blocked', note: t('waits for {holder}', { holder: nameWord(wait.holder.name) }) }
       : progressOf(world, subject, stage);
     steps[step] = clientStep(withNote(current.words, note), state, current.shortWords);
     if (wait) waits.push({ kind: 'waits', words: t('waits'), step, ...wait.place });
@@ -142,7 +143,7 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   let doing = move === null ? txnCaption(txn) : moveCaption(move, subject);
   if (isFinishing) doing = t('was told “committed”');
   if (txn?.phase === 'undetermined')
-    doing = t('does not know if {txn} committed', { txn: txn.name });
+    doing = t('does not know if {txn} committed', { txn: nameWord(txn.name) });
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
@@ -256,15 +257,26 @@ function moveCaption(move: MoveRequest, { operation, txn }: Subject): string {
   const isRunning = operation?.endedAt === null;
   if (txn !== null)
     return isRunning
-      ? t('moves {amount} from {from} to {to} ({txn})', { amount, from, to, txn: txn.name })
-      : t('transfer {txn}: {amount} from {from} to {to}', { amount, from, to, txn: txn.name });
+      ? t('moves {amount} from {from} to {to} ({txn})', {
+          amount,
+          from,
+          to,
+          txn: nameWord(txn.name),
+        })
+      : t('transfer {txn}: {amount} from {from} to {to}', {
+          amount,
+          from,
+          to,
+          txn: nameWord(txn.name),
+        });
   return isRunning
     ? t('moves {amount} from {from} to {to}', { amount, from, to })
     : t('transfer: {amount} from {from} to {to}', { amount, from, to });
 }
 
 function txnCaption(transaction: TrackedTxn | null): string {
-  const { name: txn = '', phase, endedAt = null, committedAt = null } = transaction ?? {};
+  const { name = '', phase, endedAt = null, committedAt = null } = transaction ?? {};
+  const txn = nameWord(name);
   if (phase === 'committed' || committedAt !== null)
     return t('committed transaction {txn}', { txn });
   if (phase === 'rolled-back') return t('rolled back transaction {txn}', { txn });

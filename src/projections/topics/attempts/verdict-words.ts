@@ -4,6 +4,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { listed, shown } from '../../state/format.ts';
 import type { Anomaly } from './anomalies.ts';
 import { JUDGED_MAX, type SerialVerdict } from './verdict.ts';
+import { nameWord } from '../transactions/txn-words.ts';
 
 type Words = readonly [headline: string, reason: string];
 
@@ -20,7 +21,7 @@ export function verdictWords(verdict: SerialVerdict): Words {
         { why: verdict.why, most: JUDGED_MAX },
       ),
     ];
-  const [first, ...rest] = verdict.order;
+  const [first, ...rest] = verdict.order.map(nameWord);
   if (first === undefined) return [t('None of the overlapping transactions committed.'), ''];
   if (rest.length === 0)
     return [t('The result is as if {name} had run alone.', { name: first }), ''];
@@ -34,7 +35,7 @@ export function verdictWords(verdict: SerialVerdict): Words {
 }
 
 export function anomalyWords({ kind, names, keys, wasMissing }: Anomaly): Words {
-  const [name = '', other = ''] = names;
+  const [name = '', other = ''] = names.map(nameWord);
   const [key = '', second = key] = keys.map(shown);
   switch (kind) {
     case 'lost-update':
@@ -109,7 +110,7 @@ export function anomalyWords({ kind, names, keys, wasMissing }: Anomaly): Words 
           ? ''
           : t('Their steps on {keys} need {names} in contradictory orders.', {
               keys: listed(keys.map(shown)),
-              names: listed(names),
+              names: listed(names.map(nameWord)),
             }),
       ];
   }

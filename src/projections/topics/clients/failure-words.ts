@@ -11,6 +11,7 @@ import { duration, nodeName, nodeNames, shown } from '../../state/format.ts';
 import { refusalClause } from '../transactions/refusal-words.ts';
 import { writeDoubtWords } from './region-error-words.ts';
 import { mayAdvise } from '../wording/advice.ts';
+import { nameWord } from '../transactions/txn-words.ts';
 
 /** Joins statements, skipping nulls. The last one gets no period, so that the result can be embedded in a sentence. */
 export const statements = (first: string, ...rest: readonly (string | null)[]): string =>
@@ -104,13 +105,17 @@ function failureWords(why: Failure): string {
         ? t('stale reads are switched off. Switch them on with: config set resolved-ts.enable true')
         : t('stale reads are switched off');
     case 'read-only':
-      return t('transaction {txn} reads an earlier moment and cannot write', { txn: why.name });
+      return t('transaction {txn} reads an earlier moment and cannot write', {
+        txn: nameWord(why.name),
+      });
     case 'no-transaction':
       return mayAdvise('begin')
         ? t('no transaction is open. Start one with: begin')
         : t('no transaction is open');
     case 'transaction-open':
-      return t('transaction {txn} is open. Commit it or roll it back first', { txn: why.name });
+      return t('transaction {txn} is open. Commit it or roll it back first', {
+        txn: nameWord(why.name),
+      });
     case 'other-transaction':
       return t('the open transaction is {txn}', { txn: why.open });
     case 'no-account':

@@ -15,7 +15,7 @@ import { hiddenCauseStatement, statements, whyWords } from './failure-words.ts';
 import { wordOf } from '../wording/console-word.ts';
 import { asSentence, textOfParts } from '../wording/line.ts';
 import { firstFew, pairWords, requestWords, touchedKeysWords, withAge } from './request-words.ts';
-import { keysWord } from '../transactions/txn-words.ts';
+import { keysWord, nameWord } from '../transactions/txn-words.ts';
 
 /** A request with its outcome. */
 export interface OperationResult {
@@ -203,7 +203,7 @@ function doneStatement(client: string, request: ClientRequest, result: ClientRes
             value: shown(result.previous),
           });
     case 'begin':
-      return t('{client} began transaction {txn}', { client, txn: result.name });
+      return t('{client} began transaction {txn}', { client, txn: nameWord(result.name) });
     case 'buffered':
       return value === null
         ? t('{client} buffered the deletion of {key}: nothing is sent before the commit', {
@@ -291,7 +291,7 @@ export function answerWords(outcome: ClientOutcome, cause?: HiddenCause | null):
         ? t('not swapped: it does not exist')
         : t('not swapped: it is {value}', { value: shown(result.previous) });
     case 'begin':
-      return t('{txn} begun', { txn: result.name });
+      return t('{txn} begun', { txn: nameWord(result.name) });
     case 'buffered':
       return t('buffered until the commit');
     case 'commit':

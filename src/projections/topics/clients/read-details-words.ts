@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Operation } from '../../state/clients.ts';
-import { listed, shown } from '../../state/format.ts';
+import { listedClauses, shown } from '../../state/format.ts';
 import type { KeyReadDetails, ReadDetails } from '../../state/read-details.ts';
 import type { World } from '../../state/world.ts';
 import { endedHeadline } from './outcome-words.ts';
@@ -77,7 +77,7 @@ function newestWords(world: World, moment: string, { keys }: ReadDetails): strin
   );
   return t(
     '{moment}, and got each key’s newest version{hasMore, select, true {, such as} other {:}} {versions}.',
-    { hasMore: keys.length > 2, moment, versions: listed(versions) },
+    { hasMore: keys.length > 2, moment, versions: listedClauses(versions) },
   );
 }
 

@@ -7,7 +7,7 @@ import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { duration, series, shown } from '../../state/format.ts';
-import { keysWord } from '../transactions/txn-words.ts';
+import { keysWord, nameWord } from '../transactions/txn-words.ts';
 
 /** Describes a request as an infinitive phrase, such as `write a = 3`, for templates like `c1 asked to {operation}`. */
 export function requestWords(request: ClientRequest): string {
@@ -62,11 +62,11 @@ export function requestWords(request: ClientRequest): string {
       if (request.stepwise) return t('commit its transaction step by step');
       return request.name === null
         ? t('commit its transaction')
-        : t('commit transaction {txn}', { txn: request.name });
+        : t('commit transaction {txn}', { txn: nameWord(request.name) });
     case 'rollback':
       return request.name === null
         ? t('roll back its transaction')
-        : t('roll back transaction {txn}', { txn: request.name });
+        : t('roll back transaction {txn}', { txn: nameWord(request.name) });
   }
   return assertNever(request);
 }
@@ -74,12 +74,12 @@ export function requestWords(request: ClientRequest): string {
 function beginWords(request: Extract<ClientRequest, { type: 'begin' }>): string {
   const { name, pessimistic, readCommitted } = request;
   if (readCommitted && name !== null)
-    return t('begin read-committed transaction {txn}', { txn: name });
+    return t('begin read-committed transaction {txn}', { txn: nameWord(name) });
   if (name === null)
     return pessimistic ? t('begin its pessimistic transaction') : t('begin its transaction');
   return pessimistic
-    ? t('begin pessimistic transaction {txn}', { txn: name })
-    : t('begin transaction {txn}', { txn: name });
+    ? t('begin pessimistic transaction {txn}', { txn: nameWord(name) })
+    : t('begin transaction {txn}', { txn: nameWord(name) });
 }
 
 /** Formats a pair, as in `a = 3`. */

@@ -10,6 +10,7 @@ import type { World } from '../../state/world.ts';
 import { requestWords, touchedKeysWords } from './request-words.ts';
 import { operation } from '../cluster/selectors.ts';
 import { txnOf } from '../transactions/transaction.ts';
+import { nameWord } from '../transactions/txn-words.ts';
 
 export interface IssuedStep extends StepMark {
   /** The step's main request, such as the `put` in a write step. */
@@ -86,7 +87,7 @@ export function operationOfCommand(world: World, issued: UserCommand): Operation
 
 /** The name of the operation's transaction, or of its client if it has none. */
 export const requesterName = (world: World, { op, txnTs, client }: Operation): string =>
-  txnOf(world, txnTs ?? -1)?.name ?? stepAround(world, op)?.group ?? client;
+  nameWord(txnOf(world, txnTs ?? -1)?.name ?? stepAround(world, op)?.group ?? client);
 
 /** Describes the step as an infinitive phrase, such as `write ann = 70`. */
 export function txnStepWords({ does, request }: Pick<IssuedStep, 'does' | 'request'>): string {

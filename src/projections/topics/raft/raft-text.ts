@@ -13,7 +13,7 @@ import type { World } from '../../state/world.ts';
 import { contentWords, entryStateWords } from './entry-words.ts';
 import { endedWords } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { capital, clock, listed, nodeName, series, shown } from '../../state/format.ts';
+import { capital, clock, listedClauses, nodeName, series, shown } from '../../state/format.ts';
 import { ageWords, isStaleRead } from '../transactions/staleness.ts';
 import { roleLabel } from './replica-words.ts';
 
@@ -125,7 +125,7 @@ function entryLines(world: World, replicas: readonly Replica[], index: number): 
       index,
       term,
       content,
-      stores: listed(where),
+      stores: listedClauses(where),
     });
   });
 }

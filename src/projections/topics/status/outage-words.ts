@@ -5,7 +5,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import type { Availability } from './availability.ts';
 import type { Impairment, StatusOfKind } from './region-status.ts';
 import { storeStatus, type StoreStatus } from '../cluster/store-status.ts';
-import { listed, nodeName, nodeNames } from '../../state/format.ts';
+import { listedClauses, nodeName, nodeNames } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { asSentence } from '../wording/line.ts';
 
@@ -45,7 +45,9 @@ export function missingVoterWords(world: StableWorld, stores: readonly NodeId[])
     const clause = PROBLEMS[storeStatus(world, store).kind];
     groups.set(clause, [...(groups.get(clause) ?? []), store]);
   }
-  return listed([...groups].map(([clause, group]) => clause(nodeNames(group), group.length)));
+  return listedClauses(
+    [...groups].map(([clause, group]) => clause(nodeNames(group), group.length)),
+  );
 }
 
 export const missingVoterSentence = (world: StableWorld, stores: readonly NodeId[]): string =>

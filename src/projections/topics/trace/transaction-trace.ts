@@ -8,6 +8,7 @@ import { marksIn } from './operation-trace.ts';
 import { lifetimeOf, isSessionRequest, type OpLifetime } from './critical-path.ts';
 import { newSpan, waitSpan, within } from './spans.ts';
 import type { Trace, TraceSpan } from './trace.ts';
+import { nameWord } from '../transactions/txn-words.ts';
 
 /** Returns a transaction's operations, oldest first. The list is empty if its start is no longer in the journal. */
 export function operationsOf(query: Query, startTs: number): OpLifetime[] {
@@ -88,6 +89,6 @@ export function transactionTrace(
   spans.push(...idle.map((span) => ({ ...span, isOpen: end === 'open' })));
   const txn = 'name' in started.event.request ? (started.event.request.name ?? '') : '';
   const span = { from: started.at, to };
-  const title = t('{client}: transaction {txn}', { client: name, txn });
+  const title = t('{client}: transaction {txn}', { client: name, txn: nameWord(txn) });
   return { title, op: final.op, client, ...span, end, spans, marks: marksIn(query, span) };
 }

@@ -12,6 +12,7 @@ import { linkFacts, messageFacts } from './network-facts.ts';
 import { pdFacts } from './pd-facts.ts';
 import { entryFacts, keyFacts, regionFacts } from './region-facts.ts';
 import { plainStoreFacts, storeFacts } from './store-facts.ts';
+import { nameWord } from '../../../projections/topics/transactions/txn-words.ts';
 
 interface FactsOptions {
   /** The Region in focus. */
@@ -48,7 +49,7 @@ export function factsOf(
     case 'transaction': {
       const txn = txnOf(world, selection.startTs);
       if (txn === null) return null;
-      const title = t('Transaction {name}', { name: txn.name });
+      const title = t('Transaction {name}', { name: nameWord(txn.name) });
       return { title, state: '', parts: [], links: ['figure-race'] };
     }
     case 'dying': {

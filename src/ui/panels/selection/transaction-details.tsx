@@ -11,6 +11,7 @@ import { Totals } from '../../views/cluster/account-totals.tsx';
 import { CompareButton } from '../../views/commit-paths/compare-button.tsx';
 import { ClientSteps, TransactionSteps } from './client-steps.tsx';
 import { transactionModel } from './transaction-model.ts';
+import { nameWord } from '../../../projections/topics/transactions/txn-words.ts';
 
 export function TransactionFacts({ startTs }: { readonly startTs: number }): ReactNode {
   const model = useModel((world, now) => transactionModel(world, now, startTs), [startTs]);
@@ -30,7 +31,7 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
             look="small"
             onClick={() => select({ type: 'transaction', startTs: rival.startTs })}
           >
-            {t('Transaction {name}', { name: rival.name })}
+            {t('Transaction {name}', { name: nameWord(rival.name) })}
           </Button>
         ))}
         <Button look="small" onClick={() => select({ type: 'node', node: client })}>

@@ -10,6 +10,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import type { TimelineLabel } from './timeline-commands.tsx';
 import type { TimelineWindow } from '../../state/selection/timeline-window.ts';
 import { t } from '../../../language/translate.ts';
+import { nameWord } from '../../../projections/topics/transactions/txn-words.ts';
 
 export interface PinnedBand {
   readonly key: string;
@@ -94,7 +95,7 @@ function locksOf(list: readonly TrackedTxn[], key: Bytes, row: number, now: Micr
     // Untranslated: this is an id.
     const name = `${row} lock ${txn.startTs} ${lockedAt}`;
     const band = { row, key: name, kind: 'locked', from: lockedAt, to: endedAt } as const;
-    const text = t('locked by {txn}', { txn: txn.name });
+    const text = t('locked by {txn}', { txn: nameWord(txn.name) });
     if (expiresAt === null || expiresAt >= end) return [{ ...band, text }];
     const expired = { ...band, key: `${name}:over`, kind: 'expired' as const, from: expiresAt };
     return [

@@ -29,6 +29,7 @@ import { timelineTxns } from './timeline-txns.ts';
 import { useTimelineWindow } from './use-window.ts';
 import { writesModel } from './writes-model.ts';
 import { WritesRow } from './writes-row.tsx';
+import { nameWord } from '../../../projections/topics/transactions/txn-words.ts';
 
 export interface TimelineViewProps {
   readonly width: number;
@@ -130,7 +131,7 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
 
 function commitWords(txn?: { name: string; committedAt: number | null }): TimelineLabel[] {
   if (txn === undefined || txn.committedAt === null) return [];
-  const text = t('{txn}’s commit point', { txn: txn.name });
+  const text = t('{txn}’s commit point', { txn: nameWord(txn.name) });
   return [{ key: 'commit', at: txn.committedAt, text, kind: 'commit' }];
 }
 

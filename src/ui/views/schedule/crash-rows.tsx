@@ -85,7 +85,9 @@ export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
                       ) : (
                         <span className="unseen">{t('not run yet')}</span>
                       )}{' '}
-                      {result?.answer === 'unknown' && <span>{t('no answer')}</span>}
+                      {result?.answer === 'unknown' && (
+                        <span>{t('no answer (context: to the client’s commit)')}</span>
+                      )}
                     </button>
                   </td>
                 );

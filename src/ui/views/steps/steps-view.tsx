@@ -11,6 +11,7 @@ import type {
   StepsTable,
   StepsTableOptions,
 } from '../../../projections/pictures/steps/steps-table.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { unitsOf } from '../../../projections/topics/attempts/units.ts';
 import { verdictWords } from '../../../projections/topics/attempts/verdict-words.ts';
 import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
@@ -43,6 +44,8 @@ const PRESENTED_FIT_MIN = 0.72;
 /** The height of the column headings, with the margins around the rows. */
 const HEADS_HEIGHT = 46;
 
+const hasOwnSteps = (world: World): boolean => unitsOf(world).some(({ isSetup }) => !isSetup);
+
 export function StepsView(props: ViewProps): ReactNode {
   const broken = useBrokenInvariants();
   const canAct = useRoute(isOnBench);
@@ -53,7 +56,7 @@ export function StepsView(props: ViewProps): ReactNode {
     useModel(
       (world, now) => {
         // Skip the headline if the table is empty and has no buttons, because it would tell the user to press one.
-        const hasHeadline = !isSecret && (canAct || unitsOf(world).some(({ isSetup }) => !isSetup));
+        const hasHeadline = !isSecret && (canAct || hasOwnSteps(world));
         return (
           (hasHeadline && stepsHeadline(world, narration(world, now, broken), keepsRegions)) || {}
         );
@@ -89,7 +92,8 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
   const Layout = isList ? StepsList : StepsColumns;
   const fit = isList ? 1 : Math.min(widthFit, heightFit);
   const live = useLive();
-  const everyOrder = offersSchedules(live) && (
+  const hasSteps = useModel(hasOwnSteps, []);
+  const everyOrder = hasSteps && offersSchedules(live) && (
     <Button look="text" onClick={() => void openAsSchedule(live)}>
       {t('Try every order')}
     </Button>

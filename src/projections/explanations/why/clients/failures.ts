@@ -6,7 +6,7 @@ import type { PlainTxnError } from '../../../../tikv/txn/error.ts';
 import { operation as operationIn } from '../../../topics/cluster/selectors.ts';
 import { during, having, last, type Query, type RecordOf } from '../../../topics/journal/search.ts';
 import { nodeName, shown } from '../../../state/format.ts';
-import { txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { nameWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from '../answer/cause.ts';
 import { cameFirst } from '../causes/conflicts.ts';
 import { deathOf, tracedOpOf, whyLocked, type TracedOp } from '../waits/delays.ts';
@@ -81,7 +81,8 @@ function safePointBlocker(query: Query, ended: Ended): Cause[] {
   const startTs = outcome.result.safePoint + 1;
   const begun = last(query, 'client/txn-begun', ended, having({ startTs }));
   if (begun === null) return [];
-  const { name: txn, op } = begun.event;
+  const { op } = begun.event;
+  const txn = nameWord(begun.event.name);
   const sentence = t(
     '{client} had reported transaction {txn} as open, so PD kept the safe point below its start timestamp.',
     { client: nodeName(begun.id.node), txn },

@@ -9,6 +9,7 @@ import { during, instantAt, type Query } from '../../../topics/journal/search.ts
 import { txnOf } from '../../../topics/transactions/transaction.ts';
 import type { WhySummary } from '../answer/summary.ts';
 import type { ChainStep } from '../answer/chain.ts';
+import { nameWord } from '../../../topics/transactions/txn-words.ts';
 
 /** The maximum number of transactions to name, to keep the list short. The clients in the summary take priority. */
 const NAMED_MAX = 4;
@@ -38,7 +39,9 @@ export function withTransactionNames(
   if (named.length === 0) return summary;
   const names = named
     .toSorted((a, b) => a.startTs - b.startTs)
-    .map(({ name, client }) => t('{txn} ({client})', { txn: name, client: nodeName(client) }));
+    .map(({ name, client }) =>
+      t('{txn} ({client})', { txn: nameWord(name), client: nodeName(client) }),
+    );
   const transactionNames = t(
     '{count, plural, one {The transaction here is} other {The transactions here are}} {names}.',
     { count: names.length, names: listed(names) },

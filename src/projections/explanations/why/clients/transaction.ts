@@ -6,7 +6,7 @@ import { latest, newest, type Query } from '../../../topics/journal/search.ts';
 import { nodeName } from '../../../state/format.ts';
 import type { TrackedTxn } from '../../../state/mvcc.ts';
 import { lockedKeys } from '../../../topics/transactions/transaction.ts';
-import { keysWord } from '../../../topics/transactions/txn-words.ts';
+import { keysWord, nameWord } from '../../../topics/transactions/txn-words.ts';
 import { answer, ofKind, type AnswerRoot } from '../answer/cause.ts';
 import { deathOf, tracedTxnOf, type TracedOp } from '../waits/delays.ts';
 import { explainTopic, type Explanation } from '../blame/explanation.ts';
@@ -36,8 +36,8 @@ export function whyTransaction(query: Query, name: string): Explanation {
   if (beginning !== undefined) return whyOperation(query, beginning.op);
   if (txn === undefined)
     return explainTopic(query, {
-      question: t('What became of transaction {txn}?', { txn: name }),
-      answer: answer(null, t('There is no transaction {txn}.', { txn: name })),
+      question: t('What became of transaction {txn}?', { txn: nameWord(name) }),
+      answer: answer(null, t('There is no transaction {txn}.', { txn: nameWord(name) })),
     });
   const traces = txn.phase === 'abandoned' ? null : tracedTxnOf(query, txn.startTs);
   if (traces === null) return whyInactive(query, txn);
@@ -80,22 +80,22 @@ function whyInactive(query: Query, txn: TrackedTxn): Explanation {
   const root = answer(null, stateWords(query, txn, null), () => causes);
   const expiry = expiryOf(query, startTs, life.to);
   return explainTopic(query, {
-    question: t('What became of transaction {txn}?', { txn: name }),
+    question: t('What became of transaction {txn}?', { txn: nameWord(name) }),
     answer: root,
     roots: expiry === null ? [root] : [root, expiry],
     concerns: (violation) => mentions(violation, ['startTs', 'readTs'], startTs),
     ...(phase === 'abandoned' && {
-      question: t('Why did transaction {txn} never end?', { txn: name }),
+      question: t('Why did transaction {txn} never end?', { txn: nameWord(name) }),
       effect:
         txn.committedAt === null
-          ? t('no client is left to finish transaction {txn}', { txn: name })
+          ? t('no client is left to finish transaction {txn}', { txn: nameWord(name) })
           : t('transaction {txn} is committed, but {client} never heard that', {
-              txn: name,
+              txn: nameWord(name),
               client,
             }),
     }),
     ...(phase === 'open' && {
-      question: t('Why is transaction {txn} open?', { txn: name }),
+      question: t('Why is transaction {txn} open?', { txn: nameWord(name) }),
       plain: t('It stays open until {client} commits it or rolls it back', { client }),
     }),
     ...(txn.endedAt !== null &&
@@ -144,7 +144,7 @@ function stateWords(query: Query, txn: TrackedTxn, step: TracedOp | null): strin
   return paragraph([
     t(
       "{client}'s transaction {txn} {phase, select, open {is open} prewriting {is locking its keys} committing {is committing} committed {is committed} failed {has failed} undetermined {has an unknown outcome} abandoned {lost its client} other {is rolled back}}, with {keys}.",
-      { client, txn: name, phase, keys },
+      { client, txn: nameWord(name), phase, keys },
     ),
     locked.length === 0
       ? null
@@ -155,7 +155,7 @@ function stateWords(query: Query, txn: TrackedTxn, step: TracedOp | null): strin
     retry === null || retry.event.startTs === txn.startTs
       ? null
       : t('The transfer started over, and its newest attempt is transaction {txn}.', {
-          txn: retry.event.name,
+          txn: nameWord(retry.event.name),
         }),
   ]);
 }

@@ -6,7 +6,7 @@ import type { Query } from '../../../topics/journal/search.ts';
 import { keysIn } from '../../../topics/network/message-kind.ts';
 import { blockingPeriodOf } from '../../../topics/trace/lock-period.ts';
 import { lockedKeys } from '../../../topics/transactions/transaction.ts';
-import { txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { nameWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { requestsOf } from '../causes/requests.ts';
 import type { TracedOp } from '../waits/delays.ts';
 
@@ -50,7 +50,7 @@ export function releaseWords({ world }: Query, { client, trace, delays }: Traced
   if (holder.phase !== 'rolled-back' && does !== 'commit' && does !== 'rollback') return null;
   return t('{client} has already asked to end transaction {txn}, but {key} is not unlocked yet.', {
     client: nodeName(holder.client),
-    txn: holder.name,
+    txn: nameWord(holder.name),
     key: shown(key),
   });
 }

@@ -32,7 +32,7 @@ import { pdNode } from '../../../topics/cluster/pd-group.ts';
 import { leaderOf } from '../../../topics/cluster/selectors.ts';
 import { present, type Query } from '../../../topics/journal/search.ts';
 import { planWords, reasonWords } from '../../../topics/pd/operator-words.ts';
-import { capital, duration, listed } from '../../../state/format.ts';
+import { capital, duration, listed, listedClauses } from '../../../state/format.ts';
 import type { OperatorState } from '../../../state/pd.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { answer, type Cause, type AnswerRoot } from '../answer/cause.ts';
@@ -84,7 +84,7 @@ export const blockedFinding = (effect: string, causes: readonly Cause[]): PdFind
 const CANNOT_TELL: WhyClaim = { type: 'cannot-tell', isKept: true };
 
 const clausesOf = (blockers: readonly PdBlocker[]): string =>
-  listed(blockers.map(({ clause }) => clause));
+  listedClauses(blockers.map(({ clause }) => clause));
 const causesOf = (blockers: readonly PdBlocker[]): Cause[] =>
   blockers.flatMap(({ causes }) => causes);
 

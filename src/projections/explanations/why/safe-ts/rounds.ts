@@ -16,7 +16,7 @@ import type {
   RecordOf,
   Interval,
 } from '../../../topics/journal/search.ts';
-import { listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
+import { listedClauses, nodeName, nodeNames, shown } from '../../../state/format.ts';
 import { callId, type SendRecord } from '../../../topics/journal/calls.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { appliedAt, whyBehind } from '../causes/catching-up.ts';
@@ -210,7 +210,7 @@ function stallBlocker(query: Query, round: Round, why: Stall): SafeTsBlocker {
   const { interval, trip } = roundTimingAt(query, at);
   const isIntervalTooShort = silent.length > 0 && causes.length === 0 && interval <= trip;
   const late = t('{stores} did not answer before the next round', { stores: nodeNames(silent) });
-  const voters = listed([
+  const voters = listedClauses([
     ...(silent.length > 0 ? [late] : []),
     ...dissents.map(({ clause }) => clause),
   ]);
