@@ -36,6 +36,26 @@ test('a puzzle is solved by keyboard, fits every size, and passes axe', async ({
   expect(await faultsAtEverySize(page, { hasCluster: false })).toEqual([]);
 });
 
+test('on a phone, solving a half brings its result and the next button into view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openLoom(page, '?storage=memory&puzzle=last-seat');
+  await page.getByRole('button', { name: 'T1: Read seat7' }).waitFor();
+  for (const key of '121122') {
+    await page.keyboard.press(key);
+    await settled(page);
+  }
+  const headline = page.getByRole('heading', { level: 1 });
+  const onward = page.locator('.schedule-next > .button');
+  await expect(onward).toHaveText('Now fix it');
+  for (const part of [headline, onward]) await expect(part).toBeInViewport({ ratio: 1 });
+  await onward.click();
+  for (const lock of await page.locator('.puzzle-lock').all()) await lock.click();
+  await expect(headline).toHaveText('You fixed it.');
+  for (const part of [headline, onward]) await expect(part).toBeInViewport({ ratio: 1 });
+});
+
 test('the dialog for creating a puzzle passes axe', async ({ page }) => {
   await openLoom(page, '?storage=memory&schedule=lost-update&mode=none');
   await page.getByRole('button', { name: 'Make a puzzle' }).click();

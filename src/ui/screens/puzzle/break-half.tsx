@@ -22,6 +22,7 @@ import {
   PuzzleHeadline,
   rolesOf,
   RunLinks,
+  useOnwardButton,
   type HalfProps,
 } from './half-parts.tsx';
 
@@ -75,6 +76,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
     shown === null || turnPicture === null || error
       ? wordsWithoutRun(error)
       : headlineOf(turnPicture, shown.request.given, isBroken);
+  const onwardButton = useOnwardButton(isBroken !== null);
   return (
     <main className="schedule-main puzzle-main" aria-busy={shown?.request.given !== given}>
       <div className="schedule-words">
@@ -92,6 +94,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
         <div className="schedule-next">
           {isBroken !== null && (
             <Button
+              ref={onwardButton}
               look="primary"
               onClick={isBroken ? () => change({ half: 'fix' }) : turns.restart}
             >

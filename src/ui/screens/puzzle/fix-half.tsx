@@ -10,7 +10,7 @@ import type { RunPictureArgs, RunPicture } from '../../../schedules/pictures/run
 import { countChanges, unchangedFix } from '../../../puzzles/fixes.ts';
 import {
   allowedWords,
-  hazardWords,
+  goalWords,
   otherWorkWords,
   puzzleText,
 } from '../../../puzzles/puzzle-words.ts';
@@ -31,6 +31,7 @@ import {
   PuzzleHeadline,
   rolesOf,
   RunLinks,
+  useOnwardButton,
   type HalfProps,
 } from './half-parts.tsx';
 import { ProgramEditor } from './program-editor.tsx';
@@ -57,11 +58,13 @@ function headlineOf(
     return { what: t('This order is fine, but others are not.'), then: runDescription };
   if (countChanges(puzzle, test.fix) === 0)
     return { what: t('Make every order safe.'), then: allowedWords(puzzle) };
-  // A run's description covers only its worst outcome, so if the fix failed by causing a wait, say that separately.
-  const isExplained = missed.kind !== 'wait' || test.results.get(order)?.outcome === 'waited';
+  // Name the goal, because the run's description can sound like a success, as when a failure prevents a lost update.
   return {
     what: t('This order beats your fix.'),
-    then: paragraph([isExplained ? null : hazardWords(missed), runDescription]),
+    then: paragraph([
+      t('It misses the goal “{goal}”.', { goal: goalWords(missed) }),
+      runDescription,
+    ]),
   };
 }
 
@@ -119,6 +122,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   const words = latestDrawing?.error
     ? wordsWithoutRun(latestDrawing.error)
     : headlineOf(puzzle, test, order, isDrawn ? picture?.words : undefined);
+  const onwardButton = useOnwardButton(isFixed && isDrawn && answer.fix !== null);
   return (
     <main className="schedule-main puzzle-main" data-half="fix" aria-busy={!isDrawn}>
       <div className="schedule-words">
@@ -134,7 +138,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
             </p>
           )}
           {answer.fix !== null && onward && (
-            <Button look={isFixed ? 'primary' : ''} onClick={onward.go}>
+            <Button ref={onwardButton} look={isFixed ? 'primary' : ''} onClick={onward.go}>
               {onward.words}
             </Button>
           )}

@@ -1,6 +1,6 @@
 // Components that both halves of a puzzle (break it, fix it) share: their switch, headline, hints and cluster links.
 
-import type { ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
 import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
@@ -12,6 +12,7 @@ import type { Puzzle, PuzzleAnswer, PuzzleHalf } from '../../../puzzles/puzzle.t
 import type { PuzzleAttempt } from '../../../puzzles/stored-attempt.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import { Button } from '../../components/button.tsx';
+import { isPhoneNow } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { watchSchedule } from '../schedule/schedule-actions.ts';
 import { LiveWords } from '../schedule/schedule-words.tsx';
@@ -75,6 +76,18 @@ export const PuzzleHeadline = ({ words, isSolved }: HeadlineProps): ReactNode =>
     <LiveWords words={words} />
   </div>
 );
+
+/**
+ * Returns a ref for the button that follows a half's result. On a phone, both come after the steps, so they are scrolled
+ * into view once the half `isOver`.
+ */
+export function useOnwardButton(isOver: boolean): RefObject<HTMLButtonElement | null> {
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (isOver && isPhoneNow()) button.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOver]);
+  return button;
+}
 
 export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): ReactNode {
   const all = puzzle.hints[half];

@@ -22,6 +22,7 @@ test('a puzzle is broken and fixed, keeps its place, and is marked on the road',
   expect(page.document.activeElement).toBe(page.find('2. Fix it'));
   await page.click(/^T1. lock as it reads seat7/);
   expect(headline(page)).toBe('This order beats your fix.');
+  expect(page.text()).toContain('It misses the goal “No order is wrong”.');
   expect(page.text('Goals')).toMatch(/No order is wrong not met \d+ orders.*Nobody fails met/);
   await page.click(/^T2. lock as it reads seat7/);
   expect(headline(page)).toBe('You fixed it.');
