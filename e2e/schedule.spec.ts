@@ -60,6 +60,18 @@ test('every state fits every size, and passes axe', async ({ page }) => {
   }
 });
 
+test('a short note is shown whole or not at all', async ({ page }) => {
+  await openSchedule(page, 'l1(seat)+i1(seat=1)+r2(y)+r2(z)+c1+c2&mode=pessimistic');
+  for (const width of [1366, 1300, 1250, 1200, 1150, 1100]) {
+    await page.setViewportSize({ width, height: 660 });
+    await settled(page);
+    const cut = await page
+      .getByText('locked', { exact: true })
+      .evaluateAll((notes) => notes.filter((note) => note.scrollWidth > note.clientWidth).length);
+    expect(cut, `at ${width} px`).toBe(0);
+  }
+});
+
 test('many orders are shown as bars, only the selected mode runs, and an edit cancels the search', async ({
   page,
 }) => {

@@ -65,7 +65,9 @@ export function StepRow(props: Props): ReactNode {
           <Icon name={fold === 'open' ? 'down' : 'right'} size={14} />
         </button>
       )}
-      <span className="step-note">{note}</span>
+      <span className="step-note">
+        <span>{note}</span>
+      </span>
       {value !== undefined && <b className="step-value">{value}</b>}
       {children}
       {row.isMarked && (
