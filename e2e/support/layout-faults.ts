@@ -144,6 +144,8 @@ export function layoutFaults(panel?: string): LayoutFault[] {
     const lines = linesOfText();
     const cut = lines.flatMap(({ owner, box, words }) => {
       const by = clippedBy(box, owner);
+      // A step's note is left out on purpose when it has no room, and the row's tooltip has it.
+      if (by?.classList.contains('step-note')) return [];
       if (by !== undefined) return `${words} is cut off by ${by.classList[0] ?? by.tagName}`;
       const card = owner.closest('.replica-card, .actor, .button, .big-button, .answer');
       const edge = boxOf(card ?? document.body);
