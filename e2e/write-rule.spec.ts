@@ -60,6 +60,8 @@ test('a wrong rule is refuted by a counterexample, and is kept across a reload @
   await page.setViewportSize({ width: 1366, height: 660 });
   await settled(page);
   expect(await page.getByRole('region', { name: 'The verdict' }).evaluateAll(clipped)).toBe(0);
+  await page.setViewportSize({ width: 1100, height: 680 });
+  await expect(page.getByRole('group', { name: 'S3' })).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 360, height: 680 });
   await button(page, 'Play the reproduction').click();
   await expect(button(page, 'Pause')).toBeVisible();
