@@ -173,3 +173,15 @@ test('a demo keeps its engine edition, and an invalid edition is rejected', asyn
   await expect(demo.open('?scene=elect', { edition: 99 })).rejects.toThrow('has no edition 99');
   await expect(demo.open('?edition=new', { exact })).rejects.toThrow('`new` is not an edition');
 });
+
+test('a demo opens the screens that show no cluster', async ({ page, baseURL }) => {
+  const demo = new Demo(page, baseURL!, Infinity);
+  for (const [query, words] of [
+    ['?teachers=assignments', 'Assignments'],
+    ['?teachers=gradebook', 'Gradebook'],
+    ['?rule=vote', 'Test my rule'],
+  ] as const) {
+    await demo.open(query, { exact });
+    await expect(demo.loom.locator('#root')).toContainText(words);
+  }
+});

@@ -19,3 +19,7 @@ test('an exact cluster demo uses edition 4 unless it specifies another', () => {
   expect(editionOf('?edition=3', true, 3)).toBe('3');
   expect(() => editionOf('?edition=3', true, 2)).toThrow('Keep only one');
 });
+
+test('an embed is refused, with the reason', () => {
+  expect(() => editionOf('?embed&scene=elect', false)).toThrow('Leave out `embed`');
+});

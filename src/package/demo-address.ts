@@ -24,6 +24,8 @@ export function demoUrlOf(loom: string, query: string, exact: boolean, edition?:
   for (const [name, value] of Object.entries(all)) searchParams.set(name, value);
   if (exact && searchParams.has('playground'))
     throw new Error('A playground follows the wall clock, so its demo cannot be exact.');
+  if (searchParams.has('embed'))
+    throw new Error('A demo cannot control an embed. Leave out `embed` to open the full page.');
   const named = new URLSearchParams(search).get('edition');
   if (edition !== undefined && named !== null && named !== String(edition))
     throw new Error(

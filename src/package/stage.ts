@@ -78,6 +78,9 @@ const NARRATION = [
 /** Selects Loom's current narration, with a hidden fallback element so that a script never hangs when none is shown. */
 export const SENTENCE = `${NARRATION}, #unshown-sentence`;
 
+/** Selects any screen once it is drawn. A `.page` only reports on startup, and a `.present` is empty at first. */
+const DRAWN_SCREEN = '.present-words, .bench, .learn, main:not(.page, .present)';
+
 /** Caption font sizes. The first one that fits the caption bar is used. The largest matches Loom's largest headline. */
 const CAPTION_SIZES = [48, 42, 36, 30, 24];
 
@@ -111,7 +114,7 @@ export class DemoStage {
         `There is no Loom at ${address.origin}${address.pathname}, or it may not be shown in a frame.`,
       );
     await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
-    await loom.locator('.present-words, .bench, .learn, .schedule-main').first().waitFor();
+    await loom.locator(DRAWN_SCREEN).first().waitFor();
     const hidden = options.exact ? `${HIDDEN_CONTROLS}, ${OUTDATED}` : HIDDEN_CONTROLS;
     await loom.addStyleTag({
       content: `${hidden} { display: none !important } ${MUTED_NARRATION} { opacity: 0 }`,
