@@ -8,3 +8,7 @@ export const sceneText = async (scene: Scene): Promise<string> =>
 
 export const saveScene = (scene: Scene): void =>
   void sceneText(scene).then((text) => download(text, `${scene.id}.yaml`));
+
+/** Saves the text as typed. Its id is found without parsing, because a draft may have mistakes. */
+export const saveDraft = (text: string): void =>
+  download(text, `${/^id: *["']?([\w-]+)/m.exec(text)?.[1] ?? 'lesson'}.yaml`);

@@ -9,7 +9,7 @@ import type { QuestionSuggestion } from '../../../scenes/questions/suggest-quest
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { openScene, playScene } from '../../actions/lesson/scene-player.ts';
 import { startPresenting } from '../../actions/lesson/presentation.ts';
-import { download } from '../../actions/report-and-save.ts';
+import { saveDraft } from '../../actions/lesson/scene-file.ts';
 import { navigate, replaceRoute, revisit, useNavigation } from '../../navigation/navigate.ts';
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
@@ -104,7 +104,7 @@ export function present(view: EditorView): void {
 
 /** Downloads the text as a file. Unless it has a known mistake, it is also added to the author's custom lessons. */
 export function save(view: EditorView): void {
-  download(view.state.doc.toString(), 'lesson.yaml');
+  saveDraft(view.state.doc.toString());
   const status = draftStatusOf(view);
   if (status.scene === null || mistakesOf(status).length > 0)
     return notify(

@@ -31,12 +31,12 @@ test('a lesson with a mistake is not presented, and is saved only as a draft', a
   await page.click('Present', { within: page.css('.editor') });
   expect(viewOf(page).state.selection.main.head).toBe(text.lastIndexOf('\n'));
   expect(parameter(page, 'present')).toBeNull();
-  expect(await savedBy(page, 'Save')).toEqual({ name: 'lesson.yaml', text });
+  expect(await savedBy(page, 'Save')).toEqual({ name: 'mine.yaml', text });
 
   await page.click('Close the editor');
   page = await reload(page);
   expect(page.texts('.own-lessons .road-item')).toEqual(['Draft: Mine']);
-  expect((await savedBy(page, 'Save Draft: Mine as a file')).text).toBe(text);
+  expect(await savedBy(page, 'Save Draft: Mine as a file')).toEqual({ name: 'mine.yaml', text });
   await page.click('Remove Draft: Mine');
   expect(page.texts('.own-lessons .road-item')).toEqual([]);
 });

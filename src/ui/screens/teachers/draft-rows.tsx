@@ -12,6 +12,7 @@ import { storedExercises } from '../../state/library/custom-exercises.ts';
 import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { storedScenes } from '../../state/library/stored-scenes.ts';
 import type { Collection } from '../../platform/stored-collection.ts';
+import { saveDraft } from '../../actions/lesson/scene-file.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { removeUnreadableProgress, useUnreadableProgress } from '../../state/library/progress.ts';
 import type { UnreadableItem } from '../../platform/web-storage.ts';
@@ -79,7 +80,7 @@ export function DraftRows({ say }: { say: ShowFeedback }) {
         )}
         <RowButtons
           title={name}
-          save={() => download(draft.text, 'lesson.yaml')}
+          save={() => saveDraft(draft.text)}
           remove={() => say(removedWords(name), removeDraft(draft))}
         />
       </li>
