@@ -153,22 +153,28 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
         ) : (
           <ModeNote mode={fix.mode} />
         )}
-        <div className="schedule-modes">
+        <div className="schedule-modes puzzle-undo">
           <Button
-            look="bare small"
+            look="small"
             icon="undo"
             hint={t('Undo')}
             shortcut={withCommandKey('Z')}
+            aria-label={t('Undo')}
             aria-disabled={undo === undefined}
             onClick={undo}
-          />
+          >
+            <span>{t('Undo')}</span>
+          </Button>
           <Button
-            look="bare small"
+            look="small"
             icon="restart"
             hint={t('Start again')}
+            aria-label={t('Start again')}
             aria-disabled={countChanges(puzzle, fix) === 0}
             onClick={() => edit(unchangedFix(puzzle))}
-          />
+          >
+            <span>{t('Start again')}</span>
+          </Button>
         </div>
       </div>
       {(puzzle.allowed.locks || puzzle.allowed.moves) && (
