@@ -21,7 +21,7 @@ export const PUZZLE_FILES = [
       ],
     },
     afterword:
-      'That was a lost update: both deposits started from 100, and the later write erased the earlier one. Now no deposit can commit a sum that it computed from an outdated balance. It either waits for the new balance, or fails and can try again.',
+      'The bug was a lost update: both deposits started from 100, and the later write erased the earlier one. Now no deposit can commit a sum that it computed from an outdated balance. It either waits for the new balance, or fails and can try again.',
   },
   {
     id: 'last-seat',
@@ -43,7 +43,7 @@ export const PUZZLE_FILES = [
       ],
     },
     afterword:
-      'That was a lost update too: each sale checked a value that could still change. A locking read, SQL’s SELECT … FOR UPDATE, waits for the other sale and then gets the newest value. So the second buyer sees that the seat is taken, and nobody fails.',
+      'The bug was a lost update: each sale checked a value that could still change. A locking read, SQL’s SELECT … FOR UPDATE, waits for the other sale and then gets the newest value. So the second buyer sees that the seat is taken, and nobody fails.',
   },
   {
     id: 'quiet-audit',
@@ -67,7 +67,7 @@ export const PUZZLE_FILES = [
       ],
     },
     afterword:
-      'That was read skew: the audit saw one account before the transfer, and the other after it. Now it reads both from the snapshot at its start timestamp. TiKV keeps the old versions, so the audit needs no lock.',
+      'The bug was read skew: the audit saw one account before the transfer, and the other after it. Now it reads both from the snapshot at its start timestamp. TiKV keeps the old versions, so the audit needs no lock.',
   },
   {
     id: 'crossed-transfers',
@@ -90,7 +90,7 @@ export const PUZZLE_FILES = [
       ],
     },
     afterword:
-      'That was a deadlock: each transfer held the lock that the other needed, so TiKV had to make one fail. Now both lock the accounts in the same order. The one that comes second holds nothing while it waits, so no circle can form.',
+      'The bug was a deadlock: each transfer held the lock that the other needed, so TiKV had to make one fail. Now both lock the accounts in the same order. The one that comes second holds nothing while it waits, so no circle can form.',
   },
   {
     id: 'on-call',
@@ -115,7 +115,7 @@ export const PUZZLE_FILES = [
       ],
     },
     afterword:
-      'That was write skew: each doctor read the other’s entry and wrote only her own, so no two writes ever conflicted. A snapshot does not prevent that. Now each locks the entry that her decision depends on, and both lock amy before dee, so they cannot deadlock.',
+      'The bug was write skew: each doctor read the other’s entry and wrote only her own, so no two writes ever conflicted. A snapshot does not prevent that. Now each locks the entry that her decision depends on, and both lock amy before dee, so they cannot deadlock.',
   },
   {
     id: 'double-booking',
@@ -138,6 +138,6 @@ export const PUZZLE_FILES = [
       ],
     },
     afterword:
-      'That was a phantom: each scan missed a key that did not exist yet, and TiKV has no gap locks. Now the room’s key protects the missing bookings. Each transaction locks it first, and read committed gives the scan a fresh timestamp, so it sees the booking that it waited for.',
+      'The bug was a phantom: each scan missed a key that did not exist yet, and TiKV has no gap locks. Now the room’s key protects the missing bookings. Each transaction locks it first, and read committed gives the scan a fresh timestamp, so it sees the booking that it waited for.',
   },
 ] as const;

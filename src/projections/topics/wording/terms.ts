@@ -256,7 +256,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   client: () => ({
     forms: t('client|clients'),
     is: t('A program that reads and writes data.'),
-    why: t('It caches which store leads each Region, so it seldom has to ask PD.'),
+    why: t('It remembers which store leads, so most requests go straight there.'),
   }),
   transaction: () => ({
     forms: t('transaction|transactions'),
