@@ -6,6 +6,7 @@ import { unbreakablePieces } from '../../../language/line-breaks.ts';
 import type { SceneTextSpan } from '../../../scenes/scene-words.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
+import type { AnswerFeedback } from '../../state/lesson/answer-feedback.ts';
 import type { Size } from '../../components/use-size.ts';
 
 /**
@@ -74,6 +75,8 @@ export interface SlideText {
   /** The text of the only entry in `lines`, split into spans that keep their markup. */
   readonly stretches?: readonly SceneTextSpan[];
   readonly head: string | null;
+  /** The verdict on the class's choice, between the headline and the lines. */
+  readonly feedback?: AnswerFeedback | null;
   readonly lines: readonly string[];
   /** A question's answer options, which correspond to the first entries in `lines`. */
   readonly options?: readonly { readonly id: string; readonly isChosen: boolean }[];
@@ -102,9 +105,10 @@ export const LINE_GAP = 0.4;
 
 /** Returns the largest font sizes at which the text fits its box. */
 export function fitFonts(
-  { head, lines }: SlideText,
+  { head, feedback, lines: body }: SlideText,
   { width, height }: Pick<Box, 'width' | 'height'>,
 ): FontFit {
+  const lines = feedback ? [feedback.text, ...body] : body;
   for (const [headSize, lineSize] of SIZES) {
     const headRows = head === null ? 0 : wrapped(head, headSize * 1.04, width).length;
     const rows = lines.map((line) => wrapped(line, lineSize, width).length);

@@ -26,6 +26,7 @@ import { withCommandAsAction } from './command-as-action.ts';
 import { reportFailure, setViewer } from '../../state/selection/viewer-store.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
 import {
+  isChallengeNext,
   isChallengeOpen,
   NO_MOVES,
   NO_SCENE,
@@ -265,6 +266,9 @@ function advance(actor: Actor): void {
   if (scene === null || thread === null || hasJustEnded || handIn !== null) return;
   if (touched) return backTo(steps.length);
   if (phase === 'running') return void thread.worker.hurry();
+  // Replay first, so that neither an alternative run nor the time spent reading becomes part of the attempt.
+  if (isChallengeNext(useScene.getState()))
+    return backTo(steps.length, () => setScene({ isChallengeAccepted: true }));
   if (phase !== 'standing' || runOf(thread).done >= scene.script.length) return;
   if (asking) return useScene.getState().predicted ? play(thread, actor) : submitAnswer(null);
   if (world !== null || useScene.getState().tried !== null)
@@ -316,7 +320,13 @@ function play(thread: Thread, actor: Actor): void {
   const acted = actor === 'you' ? [...others, id] : others;
   // Record the new step now, because an embed may reload to fetch the step's diagram before the worker responds.
   thread.step = done + 1;
-  setScene({ phase: 'running', asking: false, predicted: false, acted });
+  setScene({
+    phase: 'running',
+    asking: false,
+    predicted: false,
+    acted,
+    isChallengeAccepted: false,
+  });
   const began = wallClock.now();
   void enqueue(thread, async () => {
     const { at, commands } = await thread.worker.standing();

@@ -10,6 +10,7 @@ import {
   sceneTitle,
   stepWords,
 } from '../../../scenes/scene-words.ts';
+import { answerFeedbackOf } from '../../state/lesson/answer-feedback.ts';
 import type { SceneState } from '../../state/lesson/scene-store.ts';
 import { t } from '../../../language/translate.ts';
 import { inLanguage, type LocalizedText } from '../../../language/authored.ts';
@@ -81,7 +82,8 @@ export function slideTextOf(state: SceneState, chosen: string | null, live: Slid
   const isWrong = picked !== undefined && picked.id !== step.answer && picked.why !== null;
   const text = (isWrong ? picked.why : current?.say) ?? '';
   const stretches = markedText(sceneText(scene, text), step.bound);
-  return { head: stepWords(scene, step).title, lines: [render(text)], stretches };
+  const feedback = answerFeedbackOf(state);
+  return { head: stepWords(scene, step).title, feedback, lines: [render(text)], stretches };
 }
 
 /** Returns the option to highlight. The class's choice stays highlighted while the answer is revealed. */

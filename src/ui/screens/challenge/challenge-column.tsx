@@ -85,9 +85,7 @@ function Task({ scene, challenge }: Props): ReactNode {
   return (
     <>
       <h2 className="lesson-head">{sceneText(scene, challenge.task)}</h2>
-      {failed === null && (usesPdCtl(challenge) || hasBusyStores(scene)) && (
-        <Briefing scene={scene} />
-      )}
+      {failed === null && hasBriefing(scene, challenge) && <Briefing scene={scene} />}
       <Goals goals={challenge.goals} met={goals.map((at) => at !== null)} />
       {failed === null ? (
         <>
@@ -118,6 +116,14 @@ function Task({ scene, challenge }: Props): ReactNode {
     </>
   );
 }
+
+/**
+ * A script of one step only prepares the cluster, unless an operator needs its facts. The text of a final question has
+ * been read before the challenge starts.
+ */
+const hasBriefing = (scene: Scene, challenge: Challenge): boolean =>
+  scene.script.at(-1)?.ask === null &&
+  (scene.script.length > 1 || usesPdCtl(challenge) || hasBusyStores(scene));
 
 /** Shows the last step's text, which the challenge would otherwise replace at once. */
 function Briefing({ scene }: { scene: Scene }) {

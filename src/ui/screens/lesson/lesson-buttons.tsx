@@ -7,7 +7,7 @@ import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { nextStep, previousStep, takeAction } from '../../actions/lesson/scene-player.ts';
-import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { isChallengeNext, type SceneState } from '../../state/lesson/scene-store.ts';
 import { actionIcon } from '../../state/lesson/action-icon.ts';
 import { actionAwaited } from '../../state/lesson/step-action.ts';
 import { LessonEnd } from './lesson-end.tsx';
@@ -18,7 +18,8 @@ function footerText(state: SceneState): string {
   if (actionAwaited(state) !== null) return t('Your turn. Time waits for you.');
   if (asking && !predicted) return t('Time is paused until you answer.');
   if (phase === 'running') return t('Time is running.');
-  return steps.length === scene?.script.length ? '' : t('Time is paused while you read.');
+  const isOver = steps.length === scene?.script.length && scene.challenge === null;
+  return isOver ? t('End of the lesson.') : t('Time is paused while you read.');
 }
 
 /** Set `isQuiet` when the text above or the picture already has a primary button. */
@@ -38,6 +39,7 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
   // Untranslated: These are class names.
   const nextClass = isPrimary ? 'big-button big-primary' : 'big-button';
   const advance = action ? takeAction : nextStep;
+  const nextWords = isQuestionNext && !isBusy && !predicted ? t('Next question') : t('Next');
   return (
     <div className="lesson-turns lesson-stays">
       {footer}
@@ -57,7 +59,7 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
       >
         {t('Back (context: one step)')}
       </BigButton>
-      {steps.length === scene.script.length && !isRunning ? (
+      {steps.length === scene.script.length && scene.challenge === null && !isRunning ? (
         <LessonEnd id={scene.id} isPrimary={isPrimary} />
       ) : (
         // Never use `disabled` here, because the button would lose focus at every step.
@@ -73,8 +75,7 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
         >
           {action && <Icon name={actionIcon(action.step)} size={22} />}
           <strong>
-            {action?.label ??
-              (isQuestionNext && !isBusy && !predicted ? t('Next question') : t('Next'))}
+            {action?.label ?? (isChallengeNext(state) ? t('Start the challenge') : nextWords)}
           </strong>
           {!action && <Icon name="right" />}
         </button>

@@ -20,6 +20,7 @@ import { listenToPageKeys } from './page-keys.ts';
 import { optionKeys } from '../../actions/lesson/slide-text.ts';
 import { submitAnswer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
 import { useIsCompared, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { answerFeedbackOf } from '../../state/lesson/answer-feedback.ts';
 import { useAwaitsOrder } from '../../state/lesson/found-orders.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { EarlierSteps } from './earlier-steps.tsx';
@@ -222,6 +223,7 @@ function Answer({ state, ask }: { readonly state: SceneState; readonly ask: Scen
   const render = textFormatter(state.scene, step);
   const title = render(step.texts.title ?? '');
   const needsRightPrefix = isRight && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''));
+  const feedback = needsRightPrefix ? null : answerFeedbackOf(state);
   const reply = (isRight ? null : picked?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
   const chosenOption = chosenAlternative(state);
   const offer = chosenOption ?? ask.options.find(({ world }) => world !== null);
@@ -233,14 +235,9 @@ function Answer({ state, ask }: { readonly state: SceneState; readonly ask: Scen
         <p className="lesson-asked">{render(ask.question)}</p>
       )}
       <Heading text={needsRightPrefix ? t('Right. {title}', { title }) : title} />
-      {!isRight && picked !== undefined && (
-        <p className="lesson-asked">
-          {picked.note
-            ? t('Not quite. You said: {answer}. {note}.', {
-                answer: render(picked.text),
-                note: render(picked.note),
-              })
-            : t('Not quite. You said: {answer}.', { answer: render(picked.text) })}
+      {feedback !== null && (
+        <p className="lesson-asked" data-right={feedback.isRight}>
+          {feedback.text}
         </p>
       )}
       <p className="lesson-say">

@@ -52,6 +52,7 @@ test('a lesson waits for each action and answer, and keeps its place in the addr
 
   await page.click('Restart S3', { within: /^Lesson:/ });
   expect(headlineOf(page)).toBe('Yes, it can.');
+  expect(page.text()).toMatch(/Right\. You said: Yes\..*End of the lesson\./);
   expect(storedProgress(page)).toMatchObject({
     lessons: { counting: { done: true } },
     missed: { counting: 0 },

@@ -45,7 +45,7 @@ test('a number or a click marks the class’s choice, and only the next press ru
 
   await page.press('{PageDown}');
   await page.wait(500);
-  expect(page.text()).toMatch(/S3 is back.*End of the lesson/);
+  expect(page.text()).toMatch(/You said: Yes\..*S3 is back.*End of the lesson/);
   await page.press('{PageUp}');
   expect(page.texts('.present-words h1')).toEqual(['Will S3 return?']);
 });
@@ -78,7 +78,7 @@ test('a talk shows a step’s words before its question, and returns from explor
     ['{ArrowLeft}', 'S3 is down.'],
     ['{Alt>}{ArrowRight}{/Alt}', 'S3 is down.'],
     ['{PageDown}', 'How many are up?'],
-    ['1{PageDown}', 'You forgot S2.'],
+    ['1{PageDown}', 'Not quite. You said: One. Just S1. You forgot S2.'],
     ['r', 'You are exploring.'],
     ['{PageDown}', 'Two are up.'],
   ] as const) {

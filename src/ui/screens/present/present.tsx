@@ -177,9 +177,10 @@ function Footer({ isAlone }: { readonly isAlone: boolean }): ReactNode {
   );
 }
 
-/** Draws the text in the largest font size that fits the box. */
+/** Draws the text in the largest font size that fits the box. The feedback gives way if there is no room for it. */
 function Caption({ text, unit, box }: { text: SlideText; unit: number; box: Box }) {
-  const fonts = fitFonts(text, box);
+  const feedback = fitFonts(text, box).fits ? (text.feedback ?? null) : null;
+  const fonts = fitFonts({ ...text, feedback }, box);
   const style = {
     left: box.x * unit,
     top: box.y * unit,
@@ -192,6 +193,7 @@ function Caption({ text, unit, box }: { text: SlideText; unit: number; box: Box 
   return (
     <div className="present-words" role="status" aria-live="polite" style={style}>
       {text.head !== null && <h1>{text.head}</h1>}
+      {feedback && <p data-right={feedback.isRight}>{feedback.text}</p>}
       {text.lines.map((line, i) => {
         const option = text.options?.[i];
         return (

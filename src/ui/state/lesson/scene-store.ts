@@ -78,6 +78,8 @@ export interface SceneState {
   readonly acted: readonly string[];
   /** The number of completed steps when the presenter moved from a question's introduction to the question itself. */
   readonly questionShownAt: number | null;
+  /** Whether the student has moved on to the challenge from the answer to the script's last question. */
+  readonly isChallengeAccepted: boolean;
   /** The answers by step id. Null means that the student asked to see the answer. */
   readonly answers: Readonly<Record<string, string | null>>;
   /** The alternative run shown in place of the real one. In it, `option` is the right answer to the last question. */
@@ -126,6 +128,7 @@ export const NO_SCENE: SceneState = {
   predicted: false,
   acted: NONE,
   questionShownAt: null,
+  isChallengeAccepted: false,
   answers: {},
   world: null,
   shows: null,
@@ -195,12 +198,21 @@ export const tryShown = (state: SceneState): StepTry | null =>
     : null;
 
 /** Whether the challenge's script has finished undisturbed. Until then, any other command disqualifies the run. */
-export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): boolean =>
+const hasReachedChallenge = ({ scene, phase, steps, touched }: SceneState): boolean =>
   scene !== null &&
   scene.challenge !== null &&
   phase === 'standing' &&
   steps.length === scene.script.length &&
   !touched;
+
+/** Whether the challenge waits while the student reads the answer to the question that ends its script. */
+export const isChallengeNext = (state: SceneState): boolean =>
+  hasReachedChallenge(state) &&
+  !state.isChallengeAccepted &&
+  (state.scene?.script.at(-1)?.ask ?? null) !== null;
+
+export const isChallengeOpen = (state: SceneState): boolean =>
+  hasReachedChallenge(state) && !isChallengeNext(state);
 
 /** Whether the scene is a mystery (a real bug or “The case of …”), where the reader works out which rule is off. */
 const isCase = ({ id, cluster }: Scene): boolean =>
