@@ -104,7 +104,9 @@ export class Demo {
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
     if (await this.loom.evaluate(() => 'loomRemote' in window)) {
       if (params.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
-      else if (params.get('present') !== '0') await this.view('auto');
+      // A screen without a cluster, such as the gradebook, has no view to choose.
+      else if (params.get('present') !== '0' && (await this.loom.locator('.present').count()) > 0)
+        await this.view('auto');
     }
     if (exact) await this.#stage.remote('begin');
     if (exact || params.has('edition')) throwIf(await this.#stage.remote('refusal'));
