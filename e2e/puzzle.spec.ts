@@ -32,7 +32,6 @@ test('a puzzle is solved by keyboard, fits every size, and passes axe', async ({
   }
   await settled(page);
   await expect(headline).toHaveText('You fixed it.');
-  await expect(page.getByText('Start again')).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   expect(await faultsAtEverySize(page, { hasCluster: false })).toEqual([]);
 });

@@ -21,7 +21,7 @@ test('the editor’s first lesson explains its question before its challenge sta
   const page = await openPage('?teachers=write&storage=memory');
   await page.click(page.css('.answer'));
   await page.click('Cut off S3', { within: /^Lesson:/ });
-  await page.wait(5000);
+  await page.click('Speed up');
   expect(headlineOf(page)).toBe('Right. Still S1.');
   await page.click('Start the challenge');
   expect(headlineOf(page)).toBe('Make another store the leader, and kill nobody.');
