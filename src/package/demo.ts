@@ -105,7 +105,7 @@ export class Demo {
     if (await this.loom.evaluate(() => 'loomRemote' in window)) {
       if (params.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
       // A screen without a cluster, such as the gradebook, has no view to choose.
-      else if (params.get('present') !== '0' && (await this.loom.locator('.present').count()) > 0)
+      else if (params.get('present') !== '0' && (await this.#stage.showsCluster()))
         await this.view('auto');
     }
     if (exact) await this.#stage.remote('begin');

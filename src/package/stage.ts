@@ -138,6 +138,11 @@ export class DemoStage {
     );
   }
 
+  async showsCluster(): Promise<boolean> {
+    const otherScreen = 'main:not(.present, .learn-picture, .bench-picture, .page)';
+    return (await this.loom.locator(otherScreen).count()) === 0;
+  }
+
   /** Sets the text of the caption (`p`) or the title card (`h1`). */
   async write(tag: 'p' | 'h1', words: string): Promise<void> {
     await this.page.locator(tag).evaluate(
