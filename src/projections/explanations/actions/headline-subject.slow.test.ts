@@ -14,10 +14,17 @@ import { reasonSentence, remarksOf } from '../why/answer/summary.ts';
 import { why, type WhyAnswer } from '../why/why.ts';
 import { headlineSubject } from './headline-subject.ts';
 
-/** `L` stands for the leader when the episode begins, `F` for a follower, and `O` for the other follower. */
+/**
+ * `L` stands for the leader when the episode begins, `F` for a follower, and `O` for the other follower. `reload` is the
+ * power cut of a page that is closed or reloaded. No time passes at an `&`.
+ */
 const EPISODES: readonly string[] = [
   'kill F; put ann 1; kill L; restart F; restart L',
   'kill L; restart L',
+  'reload; put ann 2; reload & kill F; restart F',
+  'kill L & restart L',
+  'try split; kill F; reload & wait 500ms & reload; restart F',
+  'try move & wait 350ms & reload; isolate L & reload; heal',
   'pause L; put bob 2; resume L',
   'pause F; resume F',
   'isolate F; put ann 3; heal',
@@ -52,7 +59,7 @@ const QUESTIONS: Partial<Record<NarrationKind, RegExp | null>> = {
   joined: /PD/,
   stopped: /no majority/,
   'leader-out': /no leader|held up/,
-  electing: /no leader|asking for votes/,
+  electing: /asking for votes|election/,
   'key-leader-out': /no leader|held up/,
   safe: /no leader|held up/,
   resumed: /the leader of|held up/,
@@ -77,7 +84,7 @@ const QUESTIONS: Partial<Record<NarrationKind, RegExp | null>> = {
 
 /** The headlines that always have something to explain. */
 const MUST_EXPLAIN =
-  /caught up|snapshot|is down|has stopped\.$|^Nothing is lost|lost data|wait|fail|PD is changing|cannot keep up/;
+  /caught up|snapshot|is down|has stopped\.$|vote for|^Nothing is lost|lost data|wait|fail|PD is changing|cannot keep up/;
 
 function flawsOf({ what, kind }: Narration, answer: WhyAnswer | null): string[] {
   if (answer === null) return MUST_EXPLAIN.test(what) && !/traffic/.test(what) ? ['no Why'] : [];
@@ -99,6 +106,10 @@ function flawsOf({ what, kind }: Narration, answer: WhyAnswer | null): string[] 
     'it has no answer': !/is unknown\. It never|No cause is on record/.test(text),
     'it does not cite the commit rule':
       kind !== 'written' || answer.main?.decision.rule === 'raft/commit-quorum',
+    'it explains a missing leader with an election that was won':
+      !/no leader/.test(brief.question) || !/ won /.test(sentence),
+    'it leaves out the power cut': !/lost power/.test(what) || /power/.test(sentence),
+    'it leaves out the vote': kind !== 'electing' || /election|vote/.test(steps.join(' ')),
     'it cites a rule of elections for traffic':
       kind !== 'traffic' || !/vote/.test(answer.main?.decision.rule ?? ''),
   };
@@ -141,7 +152,8 @@ test('every headline’s Why is about that headline', async () => {
         .replaceAll('O', other);
       for (const action of script.split('; ')) {
         // A line may be refused, because the first episode can leave keys and Regions that the second does not expect.
-        for (const line of action.split(' & ')) await lab.run(line);
+        for (const line of action.split(' & '))
+          await (line === 'reload' ? lab.give({ type: 'power-cut', kept: [] }) : lab.run(line));
         for await (const narration of headlinesOf(lab)) {
           const subject = headlineSubject(lab.world, narration);
           const answer =

@@ -1,12 +1,14 @@
 // Chooses what “Why?” explains under a headline: the thing that the headline states. A headline's claims also back its
 // second sentence and its asides, so each kind of headline says which of them is its subject.
 
-import { SECOND, storeNode } from '../../../tikv/ids.ts';
+import { SECOND, storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { newestItem, type ActivityItem } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
 import { pdNode } from '../../topics/cluster/pd-group.ts';
-import { leaderOf, operation, replicasOf } from '../../topics/cluster/selectors.ts';
+import { operation, replicasOf } from '../../topics/cluster/selectors.ts';
+import { lastLeadership } from '../../topics/status/region-status.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
+import { missingStores } from '../narrator/cluster-problems.ts';
 import { operatorsOf } from '../narrator/moves.ts';
 import type { Claim, Narration, NarrationKind } from '../narrator/narration.ts';
 import type { WhySubject } from '../why/answer/subject.ts';
@@ -62,11 +64,24 @@ const strandedLeader: Finder = (_, narration) => {
   return claim && { type: 'region', region: claim.region };
 };
 
-/** While the old leader is still in office, the Region's answer would be about its election, and not about this one. */
-const challenger: Finder = (world, narration) => {
-  const id = claimOf(narration, 'region')?.region ?? 0;
-  const found = replicasOf(world, id).find(({ campaign }) => campaign !== null);
-  return found && leaderOf(world, id) && { type: 'store', store: found.store, region: id };
+const regionsOf = ({ claims }: Narration): RegionId[] =>
+  claims.flatMap((claim) => (claim.type === 'region' ? claim.region : []));
+
+/** A Region without a leader. After a power cut, it has to be one that still had its leader until then. */
+const vacancy: Finder = (world, narration) => {
+  const cut = claimOf(narration, 'given');
+  if (cut === undefined) return region(world, narration);
+  const id = regionsOf(narration).find((each) => lastLeadership(world, each)?.endedAt === cut.at);
+  return id === undefined ? null : { type: 'region', region: id };
+};
+
+/** A store that is asking for votes. One that is out may be asking too, but nobody hears it. */
+const candidate: Finder = (world, narration) => {
+  const missing = missingStores(world);
+  const found = regionsOf(narration)
+    .flatMap((id) => replicasOf(world, id))
+    .find(({ store, campaign }) => campaign !== null && !missing.includes(store));
+  return found && { type: 'store', store: found.store, region: found.region };
 };
 
 /** The headline states the commit rule. The request's answer would be about whatever delayed it, such as a retry. */
@@ -180,8 +195,8 @@ const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
   forced: [region],
   'pd-out': [unusualRequest, pdOutage],
 
-  'leader-out': [region],
-  electing: [challenger, region],
+  'leader-out': [vacancy],
+  electing: [candidate, region],
   tied: [tie],
   'taken-over': [takeover, region],
   'store-out': [storesOut],

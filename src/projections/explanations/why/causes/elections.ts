@@ -418,6 +418,9 @@ export function leaderLost(query: Query, won: ElectionWin, span: Interval): Caus
   const stopped = stops.flatMap((stop) => whyStopped(query, stop, store));
   if (ended?.event.type === 'raft/became-follower')
     return [...stopped, stepDown(query, { ...ended, event: ended.event })];
+  // `stopsOf` leaves out a stop that was over in the same instant, as in a power cut, but the leadership is still lost.
+  if (ended?.event.type === 'node/killed' && !stops.some(({ n }) => n === ended.n))
+    return [...stopped, restartedLeader(query, member, ended)];
   if (ended?.event.type !== 'raftstore/peer-destroyed') return stopped;
   const sentence = t('{store} stopped leading, because its replica was removed.', {
     store: nodeName(store),
@@ -426,6 +429,19 @@ export function leaderLost(query: Query, won: ElectionWin, span: Interval): Caus
   const because = (): Cause[] =>
     isMerged ? whyMerged(query, region, ended) : whyMembership(query, member, until);
   return [withClaims(cause('stepped-down', ended, sentence, because), ledClaim(member, ended.at))];
+}
+
+/** Explains the end of a leadership whose store started again as soon as it had stopped. */
+function restartedLeader(query: Query, member: ReplicaRef, stop: JournalRecord): Cause {
+  const store = nodeName(member.store);
+  const sentence = t('{store} was the leader, but a store always restarts as a follower.', {
+    store,
+  });
+  const restarted = cause('stepped-down', stop, sentence, () =>
+    whyStopped(query, stop, member.store),
+  );
+  const effect = t('{store} restarted as a follower', { store });
+  return withClaims({ ...restarted, effect }, ledClaim(member, stop.at));
 }
 
 /** Explains why a leader or a candidate became a follower. */
