@@ -434,13 +434,16 @@ export function leaderLost(query: Query, won: ElectionWin, span: Interval): Caus
 /** Explains the end of a leadership whose store started again as soon as it had stopped. */
 function restartedLeader(query: Query, member: ReplicaRef, stop: JournalRecord): Cause {
   const store = nodeName(member.store);
-  const sentence = t('{store} was the leader, but a store always restarts as a follower.', {
-    store,
-  });
+  const sentence = t(
+    '{store} stopped leading, because a store forgets its role when it restarts.',
+    {
+      store,
+    },
+  );
   const restarted = cause('stepped-down', stop, sentence, () =>
     whyStopped(query, stop, member.store),
   );
-  const effect = t('{store} restarted as a follower', { store });
+  const effect = t('{store} lost its leadership when it restarted', { store });
   return withClaims({ ...restarted, effect }, ledClaim(member, stop.at));
 }
 
