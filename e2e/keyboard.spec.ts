@@ -196,12 +196,12 @@ test('killing, dropping and healing work without a mouse', async ({ page }) => {
   await page.keyboard.press('ArrowDown');
   expect(await place()).toBe('s3>s2');
   await page.keyboard.press('Enter');
-  // Shift+Tab returns from the toolbar to the selected item. Further presses pass through the side panel to the top bar.
+  // Shift+Tab returns from the toolbar, by way of the back button, to the selected item. Further presses reach the top bar.
   const square = page.locator('.link-square[data-way="s3>s2"]');
   await expect(entityToolbar(page)).toBeVisible();
   await page.keyboard.press('Tab');
   await expect(entityToolbar(page).getByRole('button').first()).toBeFocused();
-  await page.keyboard.press('Shift+Tab');
+  for (let presses = 0; presses < 2; presses++) await page.keyboard.press('Shift+Tab');
   await expect(square).toBeFocused();
   for (let presses = 0; presses < 60 && !(await focusIsIn(page, '.top-bar *')); presses++)
     await page.keyboard.press('Shift+Tab');

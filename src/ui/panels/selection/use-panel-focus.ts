@@ -30,20 +30,24 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     // The first Tab after a selection always enters the panel, because digit keys select a store without focusing it.
     let isNewSelection = true;
     let hasFocus = false;
-    // Set while Shift+Tab passes through the panel's real DOM position, where jumping back to the entity would loop.
-    let isPassingBack = false;
+    // Set while Tab or Shift+Tab passes through the panel's real DOM position, where jumping to the entity would loop.
+    let isPassing = false;
     const onKey = (event: KeyboardEvent): void => {
       const active = document.activeElement;
       if (event.key !== 'Tab' || panel.current === null || active?.closest(POPUPS)) return;
       const stops = [...panel.current.querySelectorAll(TAB_STOPS)];
       if (!panel.current.contains(active)) {
-        isPassingBack = event.shiftKey;
-        if (event.shiftKey || stops.length === 0 || !(isNewSelection || origin() === active))
-          return;
+        isPassing =
+          event.shiftKey || stops.length === 0 || !(isNewSelection || origin() === active);
+        if (isPassing) return;
         event.preventDefault();
         focus(stops[0]);
+      } else if (isPassing) {
+        return;
       } else if (event.shiftKey) {
-        if (!isPassingBack && stops[0]?.contains(active) && focus(origin())) event.preventDefault();
+        // The back button in the panel's header comes before its actions.
+        if (active === panel.current.querySelector('button') && focus(origin()))
+          event.preventDefault();
       } else if (stops.at(-1)?.contains(active)) {
         // Focus the entity without preventing the default, so that the browser continues tabbing from there.
         focus(origin());
