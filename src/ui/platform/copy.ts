@@ -8,6 +8,9 @@ import { useCopyDialog, writeClipboard, type CopyRequest } from './clipboard.ts'
 /** Some mail programs truncate links at 1,024 characters. */
 const MAIL_SAFE_LENGTH = 1000;
 
+/** A warning about a link has a topic, so that a confirmation from the caller does not replace it. */
+const ABOUT_LINK = { topic: 'copy', isPassing: true } as const;
+
 export function localWarning(link: string): string | null {
   const { hostname } = new URL(link);
   return isLocalHost(hostname)
@@ -44,10 +47,10 @@ export async function copy(
   const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, warnings]);
   const isTransient = local === null && warnings === '';
   if (words !== '')
-    showNotice({ icon: 'link', text: words, buttons, ...(!isTransient && { topic: 'copy' }) });
+    showNotice({ icon: 'link', text: words, buttons, ...(!isTransient && ABOUT_LINK) });
   return true;
 }
 
 /** Explains why no link could be made, and offers a file instead. */
 export const offerFileInstead = (reason: string, save: () => void): void =>
-  showNotice({ topic: 'copy', text: reason, buttons: [{ label: t('Save as a file'), run: save }] });
+  showNotice({ ...ABOUT_LINK, text: reason, buttons: [{ label: t('Save as a file'), run: save }] });

@@ -43,6 +43,8 @@ export interface PageNotice {
    * without a topic stays only until the next notice or action.
    */
   readonly topic?: string;
+  /** Closes a notice with a topic as soon as the user moves on, like one without a topic. */
+  readonly isPassing?: boolean;
   /** The notice describes a current condition, so only its owner can remove it. */
   readonly cannotClose?: boolean;
   readonly onClose?: () => void;
@@ -88,6 +90,12 @@ export const transientNotice = (): PageNotice | undefined =>
 export function closeNotice(topic?: string): void {
   const notices = without(topic);
   if (notices.length < noticesNow().length) useNotices.setState({ notices });
+}
+
+/** Closes the notices that only answered the user's previous action. */
+export function closePassingNotices(): void {
+  for (const { topic, isPassing } of noticesNow())
+    if (topic === undefined || isPassing) closeNotice(topic);
 }
 
 /** Reports that stored work was removed or replaced, with an “Undo” button. */

@@ -3,7 +3,7 @@
 
 import { isUserIssuable } from '../../../sim/command.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { closeNotice, transientNotice } from '../../platform/notices.ts';
+import { closeNotice, closePassingNotices, transientNotice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
@@ -31,7 +31,8 @@ export function closeOutdated({ session }: Live): () => void {
     },
     records(batch) {
       if (!isListening || session.state().phase.name !== 'running') return;
-      if (batch.some((record) => record.n >= sharedRecords && beginsAction(record))) closeNotice();
+      if (batch.some((record) => record.n >= sharedRecords && beginsAction(record)))
+        closePassingNotices();
     },
   });
   isListening = true;

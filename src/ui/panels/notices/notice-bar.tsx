@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import { lazily } from '../../components/lazy-component.ts';
 import { useNavigation } from '../../navigation/navigate.ts';
 import { routeKindOf } from '../../navigation/route.ts';
-import { closeNotice, useNotices, type PageNotice } from '../../platform/notices.ts';
+import { closePassingNotices, useNotices, type PageNotice } from '../../platform/notices.ts';
 import { NoticeView } from './notice-view.tsx';
 import { Loading } from '../../components/loading.tsx';
 
@@ -60,12 +60,13 @@ export const NoticeBar = ({ notice, room, children }: BarProps) => (
   </section>
 );
 
-/** Closes the transient notice when the user navigates, unless both screens show the user's own cluster. */
+/** Closes the transient notice when a talk begins, and when the user navigates, unless both screens show their own cluster. */
 const closeOnLeaving = (): (() => void) =>
   useNavigation.subscribe(({ route, visit }, before) => {
     const staysInCluster =
       routeKindOf(route) === 'cluster' && routeKindOf(before.route) === 'cluster';
-    if (visit !== before.visit && !staysInCluster) closeNotice();
+    const beginsTalk = route.present === true && before.route.present !== true;
+    if (beginsTalk || (visit !== before.visit && !staysInCluster)) closePassingNotices();
   });
 
 /** The default bar, shown below a screen that does not position one itself. */
