@@ -81,6 +81,12 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
     ],
   );
   const { x, y, width, height } = box;
+  const corner: Box = {
+    x: (CORNER_WORDS.x - x) / scale,
+    y: (CORNER_WORDS.y - y) / scale,
+    width: CORNER_WORDS.width / scale,
+    height: CORNER_WORDS.height / scale,
+  };
   const style = {
     left: x * unit,
     top: y * unit,
@@ -96,6 +102,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
           {...options}
           width={width / scale}
           height={height / scale}
+          textBox={isAcross ? corner : undefined}
           placing={{ left: x, scale }}
         />
       </div>

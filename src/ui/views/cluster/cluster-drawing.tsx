@@ -122,6 +122,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
           <MessageLayer
             {...drawn}
             counts={traffic?.countBoxes(drawn) ?? []}
+            textBox={options.textBox}
             lines={lines}
             hasNumbers={hasNumbers}
             isMeant={options.isMeant}

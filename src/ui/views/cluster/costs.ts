@@ -9,8 +9,11 @@ import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { lossOf } from '../../actions/tool-commands.ts';
 import type { Tool } from '../../state/selection/viewer-store.ts';
 
+/** The cost of losing a store, with shorter wordings for a narrow column. */
+export type StoreCost = Remark & { readonly shorter: readonly string[] };
+
 export interface Costs {
-  readonly stores: Readonly<Record<NodeId, Remark>>;
+  readonly stores: Readonly<Record<NodeId, StoreCost>>;
   /** The Regions that would stop without the hovered store. */
   readonly regions: Readonly<Record<RegionId, Remark>>;
 }
@@ -19,14 +22,20 @@ const stopped = (costs: readonly RegionCost[]): RegionCost[] =>
   costs.filter(({ impact }) => impact === 'stops');
 
 /** Summarizes the cost of losing a store: how many Regions would stop or, if none, how many would need a new leader. */
-function summary(costs: readonly RegionCost[]): Remark {
+function summary(costs: readonly RegionCost[]): StoreCost {
   const stops = stopped(costs).length;
   const leads = costs.filter(({ isLeader }) => isLeader).length;
   const words =
     stops > 0
       ? t('{stops, plural, one {# Region} other {# Regions}} would stop', { stops })
       : t('{count, plural, one {# leader} other {# leaders}}', { count: leads });
-  return { kind: 'cost', words, tone: stops > 0 ? 'fault' : leads > 0 ? 'election' : 'plain' };
+  if (stops === 0)
+    return { kind: 'cost', words, shorter: [], tone: leads > 0 ? 'election' : 'plain' };
+  const shorter = [
+    t('stops {stops, plural, one {# Region} other {# Regions}}', { stops }),
+    t('stops {stops}', { stops }),
+  ];
+  return { kind: 'cost', words, shorter, tone: 'fault' };
 }
 
 export function costsOf(world: World, tool: Tool | null, hovered: NodeId | null): Costs | null {

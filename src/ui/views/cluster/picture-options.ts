@@ -7,6 +7,7 @@ import type { ClientCard } from '../../../projections/pictures/cluster/parts.ts'
 import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import type { PicturePlacement } from './layout/glide.ts';
 import type { Arrow } from './layout/lines.ts';
 import type { Tags } from './parts/tags.tsx';
@@ -34,6 +35,8 @@ export interface PictureOptions {
   readonly placing?: PicturePlacement;
   /** Whether the corner above the row names is reserved for the picture's title. */
   readonly hasCorner?: boolean;
+  /** A box at the picture's left edge in which the screen draws text. Message labels move out of it. */
+  readonly textBox?: Box | undefined;
   /** Whether to keep showing key tiles under load, instead of replacing them with rates. */
   readonly keepsTiles?: boolean;
   /** Whether the clients' card has traffic controls. Otherwise it only describes the load. */

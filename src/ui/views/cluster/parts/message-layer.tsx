@@ -45,6 +45,7 @@ interface Props extends DrawnCluster {
   readonly lines: readonly PictureLine[];
   /** The boxes of the queue counts, which no label may cover. */
   readonly counts: readonly Box[];
+  readonly textBox: Box | undefined;
   readonly hasNumbers: boolean;
   readonly isMeant: ((flight: Flight) => boolean) | undefined;
 }
@@ -85,7 +86,7 @@ export function MessageLayer(props: Props): ReactNode {
   );
   const labels = [...counts, ...lines.flatMap(({ label }) => label ?? [])];
   const { marks, trails } = useMessageAnimator(
-    (now) => positionsAt(messages, now, routes, labels),
+    (now) => positionsAt(messages, now, routes, labels, props.textBox),
     (positions, parts) => {
       for (const [id, { hasWords, part }] of positions) {
         parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
@@ -174,6 +175,7 @@ function positionsAt(
   now: Micros,
   routes: Routes,
   labels: readonly Box[],
+  textBox: Box | undefined,
 ) {
   const taken = [...labels];
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
@@ -183,7 +185,9 @@ function positionsAt(
     if (progress === null) return [];
     const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, progress);
     const point = pointOn(lane, part);
-    const box = routes.labelAt(point, labelWidth(words ?? '', true));
+    const usual = routes.labelAt(point, labelWidth(words ?? '', true));
+    const isOnText = textBox !== undefined && overlaps(usual, textBox);
+    const box = isOnText ? { ...usual, x: textBox.x + textBox.width } : usual;
     const hasWords =
       words !== null &&
       laneLabels.get(lane) !== words &&

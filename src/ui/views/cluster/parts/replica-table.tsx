@@ -5,9 +5,10 @@ import { t } from '../../../../language/translate.ts';
 import type { CardModel, OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
 import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import { rowAt } from '../../../../projections/pictures/cluster/rows.ts';
-import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
+import type { Costs } from '../costs.ts';
 import { cardSpace } from '../layout/cards-layout.ts';
 import { tileIds } from '../layout/glide.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
@@ -27,7 +28,7 @@ interface Props extends DrawnCluster {
   } | null;
   readonly remarks: Readonly<Record<RegionId, Remark>>;
   /** What would be disrupted by taking down each store. */
-  readonly costs: Readonly<Record<NodeId, Remark>>;
+  readonly costs: Costs['stores'];
   /** The ids of the new cards, which are outlined if the user prefers reduced motion. */
   readonly outlined: readonly string[];
 }

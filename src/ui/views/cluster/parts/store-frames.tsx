@@ -12,6 +12,7 @@ import { StoreCard } from '../../../drawing/store-card.tsx';
 import { useScene } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
+import type { Costs } from '../costs.ts';
 import { cardSpace } from '../layout/cards-layout.ts';
 import { boxIn, isNarrow } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
@@ -61,10 +62,13 @@ export interface PlacedStoreHeader {
   readonly box: Box;
 }
 
+/** In a header narrower than this, the remark gets a line of its own. */
+const NARROW_HEAD = 150;
+
 /** Lays out the store headers. `costs` gives the effect of using the active fault tool on each store. */
 export function useStoreHeaders(
   { overview, rows, layout }: DrawnCluster,
-  costs: Readonly<Record<NodeId, Remark>>,
+  costs: Costs['stores'],
 ): PlacedStoreHeader[] {
   const { plan, boxes } = layout;
   const whyStep = useShownStep((it) => it.step);
@@ -93,8 +97,15 @@ export function useStoreHeaders(
     // In a challenge, hide the “lying disk” fault, because finding it may be the task.
     const isSecret = isChallenge && storeRemark?.kind === 'lying';
     // A store's own fault is more informative than a note that losing it would cost nothing.
-    const costRemark =
+    const cost =
       storeRemark !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
+    const costRemark = cost && {
+      ...cost,
+      words:
+        store.width < NARROW_HEAD
+          ? fitting([cost.words, ...cost.shorter], 13, store.width - 14)
+          : fitting([cost.words, ...cost.shorter], 14, store.width - 56),
+    };
     // Without a gutter, the stripes have no names, so the header says what the dark ones are.
     const ledRemarks = (
       plan.gutter === 0 && rows.length < overview.rows.length
@@ -155,7 +166,7 @@ export function StoreHeaders(
           aria-label={series([nodeName(node), ...role, ...(remark ? [remark.words] : [])])}
           aria-pressed={node === selected}
           data-node={node}
-          data-narrow={(!isOnCard && box.width < 150) || undefined}
+          data-narrow={(!isOnCard && box.width < NARROW_HEAD) || undefined}
           data-on={isOnCard ? (card?.status ?? '') : undefined}
         >
           <strong>{nodeName(node)}</strong>
