@@ -16,7 +16,8 @@ import {
   setMode,
   useNavigation,
 } from '../navigation/navigate.ts';
-import { isOnBench, routeKindOf } from '../navigation/route.ts';
+import { isOnBench, routeKindOf, type Route } from '../navigation/route.ts';
+import { useScene } from '../state/lesson/scene-store.ts';
 import { closeSide, showSide, usePanels } from '../state/selection/panels.ts';
 import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
 import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
@@ -45,6 +46,10 @@ let context: WhyContext | null = null;
 /** The index of the explanation's most recently selected step. The user may since have moved to another time. */
 let selectedStep: number | null = null;
 
+/** Whether the screen has no place for the panel. A presented challenge keeps its usual screen. */
+const isProjected = ({ present }: Route): boolean =>
+  present === true && !useScene.getState().scene?.challenge;
+
 /** Opens the “Why?” panel to explain `about` at the time being shown. The default is the selection, or else the headline. */
 export function askWhy(live: Live, about: WhyTarget | null = useViewer.getState().selection): void {
   // The open panel covers the headline, which by now describes one of the answer's steps.
@@ -59,6 +64,8 @@ export function askWhy(live: Live, about: WhyTarget | null = useViewer.getState(
  * default the one where the first symptom appears.
  */
 export function openWhy(live: Live, about: WhyTarget | null, step?: number): void {
+  if (isProjected(routeNow()))
+    return showStatus('why', t('To ask why, press Esc to leave the talk first.'), true);
   if (about === null)
     return showStatus('why', t('Select something first, such as a store or a write.'), true);
   if (context !== null && context.live.session !== live.session) closeWhy();
@@ -156,7 +163,8 @@ function watch({ source }: Live, summary: WhySummary, op: number | null): () => 
     }),
     useNavigation.subscribe((now) => {
       const hasLeft = now.visit !== visit || isOnBench(now.route) !== isBench;
-      if (hasLeft || (op !== null && now.route.why === undefined)) closeWhy();
+      if (hasLeft || isProjected(now.route) || (op !== null && now.route.why === undefined))
+        closeWhy();
     }),
     isBench
       ? usePanels.subscribe(({ side, isSheetOpen }) => {

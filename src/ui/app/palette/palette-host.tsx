@@ -1,6 +1,7 @@
 // Opens and closes the command palette on every screen. Handles its shortcuts, switching to the workbench, and focus.
 
 import { useEffect, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { lazily } from '../../components/lazy-component.ts';
 import { FIELDS, isInside, listenToKeys } from '../../navigation/keys.ts';
@@ -12,6 +13,7 @@ import {
   type PaletteOptions,
 } from '../../state/selection/palette-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
+import { showAnswer } from '../../state/selection/viewer-store.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { hasEarlyLines, PROMPT_ID, startEarlyLine, takeEarlyLine } from './early-line.ts';
 import { placementOf, type PalettePlacement } from './placement.ts';
@@ -59,7 +61,7 @@ function hostPalette(hasCluster: boolean): () => void {
     return undefined;
   };
   const stops = [
-    listenToKeys('palette', (event) => (placement() === null ? null : keyAction(event))),
+    listenToKeys('palette', (event) => (placement() === null ? refusal : keyAction)(event)),
     usePalette.subscribe(({ opened }, before) => {
       if (opened !== null) show(opened);
       else if (before.opened !== null) returnFocus(opener);
@@ -80,8 +82,17 @@ function hostPalette(hasCluster: boolean): () => void {
   };
 }
 
+const isCommandK = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean =>
+  key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey;
+
+/** Says that a screen has no palette, because the user would otherwise go on typing, and each letter is a shortcut. */
+function refusal(event: KeyboardEvent): (() => void) | null {
+  if (!isCommandK(event) || isInside(event, FIELDS)) return null;
+  return () => showAnswer(t('Search is not available on this screen.'), true);
+}
+
 function keyAction(event: KeyboardEvent): (() => void) | null {
-  const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
+  const { key, ctrlKey, metaKey, altKey } = event;
   if (isInside(event, '[role="dialog"]:not(.palette), [role="menu"]')) return null;
   const isOpen = usePalette.getState().opened !== null;
   const prompt = document.getElementById(PROMPT_ID);
@@ -89,8 +100,7 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   // Ignore Esc while submitted lines are still waiting to run, because closing the palette would drop them.
   if (key === 'Escape' && hasEarlyLines()) return () => undefined;
   if (key === 'Escape') return isOpen ? closePalette : null;
-  if (key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey)
-    return isOpen && isInPalette() ? closePalette : open;
+  if (isCommandK(event)) return isOpen && isInPalette() ? closePalette : open;
   const isText = isInside(event, FIELDS) && (!isInPalette() || isInside(event, 'input'));
   // Some keyboards need Shift or AltGr for the slash, and Windows reports AltGr as Ctrl and Alt.
   return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : null;

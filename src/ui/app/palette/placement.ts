@@ -21,6 +21,6 @@ export function placementOf(
   if (!hasCluster || routeKindOf(route) === 'page' || (present === true && !isChallenge))
     return null;
   if (isOnBench(route)) return 'bench';
-  // Omit the palette in challenges, tasks and the editor, where a stray key would open the workbench over their controls.
-  return screen === 'first' || (screen === 'scene' && !isChallenge) ? 'away' : null;
+  // Omit the palette in tasks and the editor, where a stray key would open the workbench over their controls.
+  return screen === 'first' || screen === 'scene' ? 'away' : null;
 }

@@ -168,16 +168,16 @@ test('the palette opens wherever a console or a search belongs', () => {
   expect([
     placementOf({ screen: 'first' }, around),
     placementOf(scene, around),
+    placementOf(scene, challenge),
     placementOf({ ...scene, tools: true }, challenge),
     placementOf({ screen: 'course' }, alone),
-  ]).toEqual(['away', 'away', 'bench', 'page']);
+  ]).toEqual(['away', 'away', 'away', 'bench', 'page']);
   expect([
-    placementOf(scene, challenge),
     placementOf({ screen: 'bench', present: true }, around),
     placementOf({ screen: 'task', body: '', task: 'lesson:elect' }, around),
     placementOf({ screen: 'rule', name: 'vote' }, around),
     placementOf({ screen: 'bench' }, alone),
-  ]).toEqual([null, null, null, null, null]);
+  ]).toEqual([null, null, null, null]);
 });
 
 test.each([
