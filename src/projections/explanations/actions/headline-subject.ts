@@ -131,6 +131,15 @@ const operator: Finder = (world, narration) => {
   return found && { type: 'route', region: found.plan.regionId };
 };
 
+/** The newest move explains a filled store only if it went to that store. PD may have moved another replica since. */
+const filling: Finder = (world, narration) => {
+  const [target] = world.pd.ended
+    .flatMap(({ plan }) => plan.steps)
+    .flatMap((step) => (step.type === 'AddLearner' ? storeNode(step.toStore) : []))
+    .slice(-1);
+  return target === claimOf(narration, 'replicas')?.store ? item(world, narration) : null;
+};
+
 const givenUp: Finder = ({ history }, narration) => {
   const store = claimOf(narration, 'node')?.node;
   const found = newestItem(
@@ -208,7 +217,7 @@ const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
   split: [split],
   moving: [catchUp, split, operator, givenUp],
   joined: [pdOutage],
-  filled: [item],
+  filled: [filling],
 
   sending: [unusualRequest],
   copying: [unusualRequest],

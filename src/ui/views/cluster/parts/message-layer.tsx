@@ -86,7 +86,7 @@ export function MessageLayer(props: Props): ReactNode {
   );
   const labels = [...counts, ...lines.flatMap(({ label }) => label ?? [])];
   const { marks, trails } = useMessageAnimator(
-    (now) => positionsAt(messages, now, routes, labels, props.textBox),
+    (now) => positionsAt(messages, now, routes, { labels, textBox: props.textBox }),
     (positions, parts) => {
       for (const [id, { hasWords, part }] of positions) {
         parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
@@ -174,8 +174,7 @@ function positionsAt(
   messages: readonly Message[],
   now: Micros,
   routes: Routes,
-  labels: readonly Box[],
-  textBox: Box | undefined,
+  { labels, textBox }: { readonly labels: readonly Box[]; readonly textBox: Box | undefined },
 ) {
   const taken = [...labels];
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
