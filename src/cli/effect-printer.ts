@@ -1,7 +1,12 @@
 // Prints the immediate effects of a script's commands as they happen, below the script line that advanced time.
+// It also says when a store has caught up, which is the last effect of a repair.
 
 import { Consequences } from '../projections/explanations/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
+import { explanationOf, itemText } from '../projections/explanations/events/activity-words.ts';
+import { paragraph } from '../language/translate.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { withPlainSpaces } from './program.ts';
 import { clock } from '../projections/state/format.ts';
 import { lineText } from '../projections/topics/wording/line.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -19,10 +24,19 @@ interface TrackedCommand {
   printed: number;
 }
 
+interface Effect {
+  /** The number of its journal record. */
+  readonly n: number;
+  readonly at: Micros;
+  readonly text: string;
+}
+
 export class EffectPrinter {
   readonly #list = newEventList();
   readonly #numbers = new RecordNumbers();
   #tracked: TrackedCommand[] = [];
+  /** Catch-ups before this record have been printed. */
+  #printedUntil = 0;
 
   /** Call this before the record is applied to the cluster state, because event lines describe the state before the event. */
   take({ world }: ClusterLab, record: JournalRecord): void {
@@ -41,8 +55,26 @@ export class EffectPrinter {
     });
   }
 
-  /** Returns the tracked commands' new effects since the last call, in journal order. */
-  news({ journal }: ClusterLab): string[] {
+  /** Returns the new effects since the last call, in journal order. */
+  news(lab: ClusterLab): string[] {
+    return [...this.#commandEffects(lab), ...this.#catchUps(lab)]
+      .toSorted((a, b) => a.n - b.n)
+      .map(({ at, text }) => `           ${clock(at)}  ${text}`);
+  }
+
+  #catchUps({ world }: ClusterLab): Effect[] {
+    const fresh = world.history.filter(
+      ({ type, record }) => type === 'caught-up' && record >= this.#printedUntil,
+    );
+    this.#printedUntil = world.records;
+    return fresh.map((item) => ({
+      n: item.record,
+      at: item.at,
+      text: withPlainSpaces(paragraph([itemText(item), explanationOf(world, item)])),
+    }));
+  }
+
+  #commandEffects({ journal }: ClusterLab): Effect[] {
     const [oldest] = this.#tracked;
     if (oldest === undefined) return [];
     const context = {
@@ -59,12 +91,10 @@ export class EffectPrinter {
       return fresh.map((line) => ({ line, source: command.line }));
     });
     this.#tracked = this.#tracked.filter(({ effects }) => !effects.done);
-    return found
-      .toSorted((a, b) => a.line.n - b.line.n)
-      .map(({ line, source }) => {
-        // A line about a lost message already names the command, so avoid repeating it.
-        const text = lineText(line).replace(` (${source})`, '');
-        return `           ${clock(line.at)}  ${text}  (${source})`;
-      });
+    return found.map(({ line, source }) => {
+      // A line about a lost message already names the command, so avoid repeating it.
+      const text = lineText(line).replace(` (${source})`, '');
+      return { n: line.n, at: line.at, text: `${text}  (${source})` };
+    });
   }
 }

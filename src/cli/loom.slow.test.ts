@@ -323,6 +323,17 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   expect(await runCli('run', link.slice(0, -3))).toBe(2);
   expect(err).toContain('The end of this link is missing.');
 
+  // A script's `share` prints a link that runs, and does not get in the way of a later line's error.
+  const back = 'in-order\nkill s3\nput ann 1\nrestart s3\nshare\n';
+  writeFileSync(file('share.loom'), back);
+  expect(await runCli('run', file('share.loom'))).toBe(0);
+  expect(out).toMatch(/\d {2}S3 caught up from the log\. S3 lacked the entries from \d+ on\./);
+  const printed = /share\n +(#m=\S+)\n/.exec(out)?.[1] ?? '';
+  expect(await runCli('run', printed, '--quiet', '--expect', "key('ann').value == '1'")).toBe(0);
+  writeFileSync(file('share.loom'), `${back}why snapshot s3\n`);
+  expect(await runCli('run', file('share.loom'))).toBe(1);
+  expect(err).toMatch(/Unexpected `s3`: why STORE .* event N/);
+
   // A recording includes its hash, so an edit is detected even if every command still replays.
   writeFileSync(
     file('e.json'),

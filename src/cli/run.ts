@@ -216,6 +216,11 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
       say(withPlainSpaces(answer.text).replace(/^/gm, ' '.repeat(11)));
       continue;
     }
+    if (answer.kind === 'link') {
+      say(`${time}  ${text.trim()}`);
+      say(`${' '.repeat(11)}${answer.fragment}`);
+      continue;
+    }
     if (answer.kind === 'command') {
       say(`${time}  ${answer.line}${answer.op === null ? '' : `  (operation ${answer.op})`}`);
       if (answer.note) for (const line of answer.note.split('\n')) say(`${' '.repeat(11)}${line}`);

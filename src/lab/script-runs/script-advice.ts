@@ -24,7 +24,6 @@ class TrialTooLong extends Error {}
 async function trial(script: Script, last: number): Promise<Map<number, Operation | null> | null> {
   const lab = await startInMemory({
     ...script,
-    isHashed: false,
     onRecords: ([first]) => {
       if ((first?.n ?? 0) > TRIAL_RECORDS_MAX) throw new TrialTooLong();
     },

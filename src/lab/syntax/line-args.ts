@@ -10,7 +10,7 @@ import { ARGUMENT_NAMES, EXPECTED, type ArgumentName, type CheckedArg } from './
 import { LineProblem, type Token } from './line-tokens.ts';
 import { KEYS_MAX, TXN_NAME } from './argument-limits.ts';
 import { durationOf } from './read-duration.ts';
-import { usageFor } from './line-usage.ts';
+import { hasKeyword, usageFor } from './line-usage.ts';
 import { EndOfLine, type ArgSlot } from './argument-slot.ts';
 
 const REGION_NAME = /^r[1-9][0-9]*$/i;
@@ -76,12 +76,13 @@ export class Args {
     this.#expectedSlots = options.wants ?? null;
   }
 
+  get #words(): string[] {
+    return this.#typed.flatMap(({ type, text }) => (type === 'word' ? [text.toLowerCase()] : []));
+  }
+
   /** The forms in the command's usage text that match this line. */
   get #usage(): string {
-    const words = this.#typed.flatMap(({ type, text }) =>
-      type === 'word' ? [text.toLowerCase()] : [],
-    );
-    return usageFor(this.#fullUsage, words);
+    return usageFor(this.#fullUsage, this.#words);
   }
 
   /** True if all words have been consumed. Always false during tab completion, so that the parser asks for the next argument. */
@@ -243,7 +244,7 @@ export class Args {
     if (token === undefined) return;
     const isKey = token.type === 'word' && /KEY|VALUE/.test(this.#usage);
     const { text: word } = token;
-    const usage = this.#usage;
+    const usage = hasKeyword(this.#fullUsage, this.#words) ? this.#usage : this.#fullUsage;
     throw new LineProblem(
       isKey
         ? t(

@@ -13,6 +13,13 @@ export function usageFor(usage: string, words: readonly string[]): string {
     : fitting.map((form) => `${verb} ${form}`).join(' | ');
 }
 
+/** Whether any word is a keyword of the usage. Without one, a mistyped line gives no hint of the form that was meant. */
+export const hasKeyword = (usage: string, words: readonly string[]): boolean =>
+  usage
+    .split(/[ |[\]]/)
+    .slice(1)
+    .some((literal) => words.includes(literal));
+
 /** Checks typed words against a usage form, in which lowercase words are literals (or `a|b`) and capitals are placeholders. */
 const matchesForm = (form: readonly string[], words: readonly string[]): boolean =>
   words.every((word, i) => {

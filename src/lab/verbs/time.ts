@@ -74,7 +74,7 @@ export const TIME_VERBS: readonly Verb[] = [
     isFree: true,
     what: () =>
       t(
-        'Makes a link to this moment or to a past one. It contains the seed, the cluster and every command up to then.',
+        'Makes a link to this moment or to a past one. It contains the seed, the cluster and every command up to then. A terminal prints the part from `#m=` on, which `loom run` accepts, and which you can append to the page’s address.',
       ),
     example: 'share',
     read: (args) => ({ type: 'link', at: args.has('at') ? args.duration() : null }),
