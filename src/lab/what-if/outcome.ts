@@ -1,8 +1,9 @@
-// Reads one history's journal and collects the results that the “What if” view compares: operations, elections and
-// violated invariants.
+// Reads one history's journal and collects the results that the “What if” view compares: operations, elections,
+// snapshots and violated invariants.
 
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
+import { snapshotNeedOf } from '../../projections/state/activity.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -10,7 +11,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { isSetup } from '../../sim/mark.ts';
 import { isRecord } from '../../base/plain.ts';
 
@@ -34,6 +35,8 @@ export interface HistoryOutcome {
   readonly load: { readonly ok: number; readonly other: number };
   /** The number of elections won since the histories diverged. */
   readonly elections: number;
+  /** The stores that replaced a log of theirs with a snapshot since the histories diverged. */
+  readonly restored: readonly NodeId[];
   /** The names of the violated invariants, in order of violation. */
   readonly broken: readonly string[];
 }
@@ -57,6 +60,7 @@ export class OutcomeReader {
   readonly #idCounts = new Map<string, number>();
   readonly #load = { ok: 0, other: 0 };
   readonly #broken = new Set<string>();
+  readonly #restored = new Set<NodeId>();
   #elections = 0;
 
   constructor({ base }: Recording, fork: Micros, idOf = operationId) {
@@ -70,12 +74,20 @@ export class OutcomeReader {
     for (const { name } of this.#judges.observe([record])) this.#broken.add(name);
     const { at, event } = record;
     if (event.type === 'raft/became-leader' && at >= this.#fork) this.#elections += 1;
+    else if (event.type === 'raft/snapshot-restored' && at >= this.#fork)
+      this.#noteSnapshot(record.id.node, event.region);
     else if (event.type === 'command/given' && !isSetup(record))
       this.#begin(at, event.command, event.op);
     else if (event.type === 'client/op-ended') this.#end(at, event.op, event.outcome);
     else if ('node' in event && DEATHS.includes(event.type))
       for (const [op, { client, outcome }] of this.#operations)
         if (client === event.node && outcome === null) this.#end(at, op, 'abandoned');
+  }
+
+  /** A new replica always starts from a snapshot, so that one is no news. */
+  #noteSnapshot(store: NodeId, region: RegionId): void {
+    if (snapshotNeedOf(this.world.snapshotNeeds, store, region)?.type !== 'new')
+      this.#restored.add(store);
   }
 
   #begin(at: Micros, command: Command, op: number | null): void {
@@ -101,6 +113,7 @@ export class OutcomeReader {
       operations: [...this.#operations.values()],
       load: this.#load,
       elections: this.#elections,
+      restored: [...this.#restored].toSorted(),
       broken: [...this.#broken],
     };
   }

@@ -15,6 +15,7 @@ import {
   listed,
   listedClauses,
   nodeName,
+  nodeNames,
   shown,
   seconds,
 } from '../../projections/state/format.ts';
@@ -94,18 +95,21 @@ export function whatIfVerdict(
     ...electionClauses(yours, other),
     ...leaderClauses(yours, other),
   ];
+  const snapshots = snapshotNotes(yours, other);
   if (first === undefined) {
     const isUnsettled =
       openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
-    return { sentence: noDifferenceWords(isRuleOff, isUnsettled), more: jitterNote(opPairs) };
+    const notes = [...snapshots, ...jitterNote(opPairs)];
+    return { sentence: noDifferenceWords(isRuleOff, isUnsettled), more: notes };
   }
+  const rest = [...more.map(sentence), ...snapshots];
   if (data.length > 0 || rates.length > 0 || !isSound)
-    return { sentence: sentence(first), more: more.map(sentence) };
+    return { sentence: sentence(first), more: rest };
   const difference = first.text;
   const summary = isPartial(yours.world, other.world)
     ? t('The most recently written data would be the same. But {difference}.', { difference })
     : t('The data would be the same. But {difference}.', { difference });
-  return { sentence: summary, more: more.map(sentence) };
+  return { sentence: summary, more: rest };
 }
 
 /** Builds the verdict when nothing differs. It refers only to this run, because one run cannot prove a rule unnecessary. */
@@ -399,6 +403,23 @@ function electionClauses(
     { number: counted(count), count, actual: was === 0 ? t('none') : counted(was) },
   );
   return [plainClause(text)];
+}
+
+/** Names the stores that got a snapshot in only one run. No client sees that, so it never becomes the verdict. */
+function snapshotNotes(
+  { restored: yours }: HistoryOutcome,
+  { restored: other }: HistoryOutcome,
+): string[] {
+  const spared = yours.filter((store) => !other.includes(store));
+  const added = other.filter((store) => !yours.includes(store));
+  return [
+    spared.length > 0
+      ? t('{stores} would not have received a snapshot.', { stores: nodeNames(spared) })
+      : [],
+    added.length > 0
+      ? t('{stores} would have needed a snapshot.', { stores: nodeNames(added) })
+      : [],
+  ].flat();
 }
 
 /** Reports that the runs end with different leaders. Skips clusters with several Regions, which have no single leader. */

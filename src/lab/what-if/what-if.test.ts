@@ -156,3 +156,11 @@ test('two requests that differ in the same way share one sentence', async () => 
   const lab = await labAfter('put a 1', 'wait 1s', 'put a 2', 'wait 1s', ...reading, ...reading);
   expect((await outputOf(lab, 'what-if without 3')).match(/would have found/g)).toHaveLength(1);
 });
+
+test('a snapshot that no client notices is listed below the verdict', async () => {
+  const writes = ['put a 1', 'put b 2', 'put c 3', 'wait 2s', 'compact r1 8', 'wait 1s'];
+  const lab = await labAfter('kill s2', ...writes, 'restart s2', 'wait 3s');
+  expect(await outputOf(lab, 'what-if without 2')).toMatch(
+    /no difference to the clients\.\n +S2 would not have received a snapshot\./,
+  );
+});
