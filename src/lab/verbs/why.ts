@@ -20,7 +20,7 @@ export const WHY_VERBS: readonly Verb[] = [
     isFree: true,
     what: () =>
       t(
-        'Explains why something is the way it is: the reason in one sentence, the rule that decided it, and the chain of reasons back to an action or to chance. By itself, it explains your newest operation.',
+        'Explains why something is the way it is: the reason in one sentence, the rule that decided it, and the chain of reasons back to an action or to chance. By itself, it explains your newest operation. For a store that has just caught up, it says why log entries were enough, or why it needed a snapshot.',
       ),
     example: 'why s1 r1',
     read: (args) => ({ type: 'why', subject: args.done ? null : subjectOf(args) }),

@@ -51,11 +51,15 @@ export function queryAt({ session }: Live, world: World, now: Micros): Query {
   return { world, records, now, violations, firstEdition: session.state().edition };
 }
 
-/** Explains a selection: an event or operation using the whole history, and anything else as of the moment shown. */
+/** Explains a selection: an event, an operation or a catch-up using the whole history, and anything else as of the moment shown. */
 export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
   const { source } = live;
+  const isCatchUp =
+    selection.type === 'subject' &&
+    selection.subject.type === 'catch-up' &&
+    selection.subject.need !== undefined;
   const usesFullHistory =
-    selection.via !== undefined || ['operation', 'event'].includes(selection.type);
+    isCatchUp || selection.via !== undefined || ['operation', 'event'].includes(selection.type);
   const world = usesFullHistory ? source.live : source.world;
   const now = usesFullHistory ? source.liveAt() : source.shownAt();
   const query = queryAt(live, world, now);

@@ -3,6 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { idText, sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import type { Violation } from '../../../sim/judges/judge.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
 import { storeOfPeer } from '../../topics/cluster/region.ts';
 import {
@@ -43,6 +44,8 @@ import {
   stepDown,
   whyTransfer,
 } from './causes/elections.ts';
+import { whyNeeded } from './replicas/catch-up.ts';
+import { catchUpAround } from './replicas/find-catch-up.ts';
 import { commitOf, entryName, sourceOf, type EntryRef } from './replicas/entry.ts';
 import { explainTopic, type Explanation, type WhyTopic } from './blame/explanation.ts';
 import {
@@ -61,7 +64,7 @@ import { whyRecovering } from './causes/recovery.ts';
 import { refusalCause } from './causes/refusals.ts';
 import { operationOfCall, operationOfMessage, requestOf } from './causes/requests.ts';
 import { roundBlocker } from './safe-ts/rounds.ts';
-import { writtenAnswer } from './blame/rule-causes.ts';
+import { judgedHarm, writtenAnswer } from './blame/rule-causes.ts';
 import {
   operatorCause,
   whyNoHeartbeats,
@@ -111,6 +114,10 @@ function whyRecord(query: Query, record: JournalRecord): Explanation {
     const read = operationOfCall(query, event.client, event.request, record);
     if (read !== null) return whyOperation(query, read);
   }
+  const concerns = (violation: Violation): boolean =>
+    violation.record === n || violation.witnesses.some((each) => sameId(each, id));
+  const need = catchUpAround(query, record);
+  if (need !== null && !judgedHarm(query, concerns)) return whyNeeded(query, need);
   const specific = causesOf(query, record);
   const causes = specific.length > 0 ? specific : triggerCauses(query, record);
   const ruleAnswer = event.type === 'node/rule-asked' ? null : decisionBehind(query, record);
@@ -122,8 +129,7 @@ function whyRecord(query: Query, record: JournalRecord): Explanation {
     answer: root,
     roots: ruleAnswer === null || isDecided ? [root] : [root, ruleAnswer],
     region: 'region' in event && typeof event.region === 'number' ? event.region : null,
-    concerns: (violation) =>
-      violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
+    concerns,
     until: record.at,
     ...(isDecided ? { isDecided } : reaction(query, record, causes)),
     ...customWording(query, record),

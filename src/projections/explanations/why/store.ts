@@ -2,6 +2,7 @@
 // this leader or no leader, and what is blocking a store or a Region.
 
 import { paragraph, t } from '../../../language/translate.ts';
+import type { Violation } from '../../../sim/judges/judge.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
 import {
@@ -53,8 +54,10 @@ import { freezeOf } from './causes/scheduling.ts';
 import { diskFaults, linkFaults, outages } from './causes/obstacles.ts';
 import { recoveryOf } from './causes/recovery-waits.ts';
 import { forceOrder } from './causes/recovery.ts';
-import { mentions } from './blame/rule-causes.ts';
+import { judgedHarm, mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
+import { withCatchUp } from './replicas/catch-up.ts';
+import { latestCatchUp } from './replicas/find-catch-up.ts';
 import { withProcessor } from './replicas/why-busy.ts';
 import { withRange } from './replicas/region-range.ts';
 import { regionAt, pastPeerName } from '../../topics/raft/past-state.ts';
@@ -77,6 +80,8 @@ export function whyStore(query: Query, member: ReplicaRef): Explanation {
       : replica === undefined
         ? absenceTopic(query, member)
         : roleTopic(query, replica);
+  const concerns = (violation: Violation): boolean =>
+    mentions(violation, ['node', 'nodes', 'leaders'], member.store);
   const role = explainTopic(query, {
     ...topic,
     claims: [
@@ -84,9 +89,11 @@ export function whyStore(query: Query, member: ReplicaRef): Explanation {
       wasClaim({ store: member.store, region, state, at: query.world.at, n: null }),
     ],
     region,
-    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
+    concerns,
   });
-  return withProcessor(query, member.store, role, replica !== undefined && !topic.isWell);
+  const need = topic.isWell ? latestCatchUp(query, member) : null;
+  const usual = need && !judgedHarm(query, concerns) ? withCatchUp(query, need, role) : role;
+  return withProcessor(query, member.store, usual, replica !== undefined && !topic.isWell);
 }
 
 export function whyRegion(query: Query, region: RegionId): Explanation {

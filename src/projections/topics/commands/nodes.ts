@@ -153,13 +153,13 @@ export const nodeCommands: WordsTable<NodesCommand['type']> = {
   'power-cut': {
     line: () => ({
       parts: rich(
-        '<strong>Power cut</strong>: this cluster was closed, so every node lost its memory',
+        '<strong>Power cut</strong>: this cluster was closed or reloaded, so every node lost its memory',
       ),
       nodes: [],
     }),
     mark: () => t('reload'),
     icon: 'kill',
-    clause: () => t('Closing this cluster cut its power'),
+    clause: () => t('Reloading the page or closing this cluster cut its power'),
     button: () => t('Cut the power'),
     whatIf: (_, { isYou }) => ({
       noun: t('the reload'),

@@ -99,7 +99,8 @@ function Row({ row, isCurrent, isLater, isNewest, onChoose }: RowProps): ReactNo
   const live = useLive();
   const { kind, at, text, own } = row;
   const firstCommand = own[0] && { at, command: own[0] };
-  const subject = isCurrent ? subjectOf(row) : null;
+  // A write's headline often replaces that of a catch-up at once, so its row is the lasting way to the reason.
+  const subject = isCurrent || row.item?.type === 'caught-up' ? subjectOf(row) : null;
   const jump = (): void => {
     onChoose?.();
     showMoment(live, at);

@@ -1,7 +1,7 @@
 // Tests that the “Why?” button and the Y key explain the headline that is on the screen.
 
 import { expect, test } from 'vitest';
-import { openPage } from '../../../testing/dom/open-page.ts';
+import { openPage, reload } from '../../../testing/dom/open-page.ts';
 
 const CATCH_UP = ['wait 1s', 'kill s2', 'put ann 1', 'wait 1s', 'kill s1', 'restart s2', 'wait 4s'];
 
@@ -30,3 +30,27 @@ test.each(['?bench=transactions', '?bench&scene=lose-the-leader&step=3'])(
     expect(page.texts('.why-panel')).toEqual([]);
   },
 );
+
+test('the story’s row still leads to the catch-up after a later write', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+  await page.run('wait 3s', 'kill s2', 'put ann 1', 'wait 1s', 'restart s2', 'wait 2s');
+  await page.run('put bob 2', 'wait 1s');
+  expect(page.texts('.story li')[1]).toMatch(/S2 caught up from the log\. Why\?$/);
+  // The row answers even while the picture shows a time before the catch-up.
+  await page.click(/You killed S2/);
+  const row = page.find(/S2 caught up from the log/).parentElement!;
+  await page.click('Why?', { within: row });
+  expect(page.text(page.css('.why-panel'))).toMatch(
+    /^Why did S2 have to catch up\?.*You killed S2/,
+  );
+});
+
+test('an answer that blames a reload says so, and offers no run without it', async () => {
+  const before = await openPage('?bench&seed=1');
+  await before.run('wait 3s');
+  const page = await reload(before);
+  await page.run('wait 500ms');
+  await page.press('y');
+  expect(page.text(page.css('.why-panel'))).toContain('Reloading the page');
+  expect(page.texts('.why-what-if')).toEqual([]);
+});

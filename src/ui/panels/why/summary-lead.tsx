@@ -49,16 +49,14 @@ export function SummaryLead({ brief, trace, children }: Props) {
       >
         {unbroken(sentence)}
       </p>
-      {trace === null ? (
-        <BreakdownBar brief={brief}>{children}</BreakdownBar>
-      ) : (
-        <TraceBar trace={trace}>{children}</TraceBar>
-      )}
+      {trace === null && <BreakdownBar brief={brief}>{children}</BreakdownBar>}
+      {trace !== null && !brief.isTimeIrrelevant && <TraceBar trace={trace}>{children}</TraceBar>}
       {remarks.map((remark, i) => (
         <p key={i} className="job-note why-remarks">
           {unbroken(remark)}
         </p>
       ))}
+      {trace !== null && brief.isTimeIrrelevant && <p className="job-note">{children}</p>}
     </>
   );
 }

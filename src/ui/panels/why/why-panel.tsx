@@ -10,6 +10,7 @@ import {
   type SyntheticEvent,
 } from 'react';
 import { t } from '../../../language/translate.ts';
+import { isUserIssuable } from '../../../sim/command.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import {
   isOnlyMoment,
@@ -179,6 +180,8 @@ function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: WhySummar
   const { at, given } = root;
   // Do not offer to omit automatic setup, or the load being explained, which would leave nothing to compare.
   if (given.isSetup || (breakdown !== undefined && given.command.type === 'load')) return null;
+  // Nobody chooses a reload's power cut or a crash, so there is no choice to take back.
+  if (!isUserIssuable(given.command)) return null;
   const actor = actorName(perspectiveAt(scene, at, given.command).actor);
   const open = (): void => openWhatIf(session, { at, command: given.command });
   return (

@@ -189,6 +189,10 @@ test('a deadlock is identified, along with who holds which lock', async () => {
   expect(brief.steps.map(({ sentence }) => sentence)).toContain(
     'Transaction A held ann, and was waiting for bob.',
   );
+  expect(brief.steps.at(-2)?.sentence).toBe(
+    'Transaction B’s wait for ann closed the cycle, so B had to give way.',
+  );
+  expect(brief.isTimeIrrelevant).toBe(true);
   expect(text).toContain('waiting for ann would be a deadlock');
   expect(text).toMatch(/ann was locked by transaction A\.\n.*You asked c1 to lock ann\./);
   // Neither the store's check of the lock nor the later cleanup counts as a read by the client.

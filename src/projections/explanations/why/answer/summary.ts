@@ -97,6 +97,8 @@ export interface WhySummary {
   readonly reason: SummaryReason;
   /** A breakdown of where the time went, or null if the question is not about something with a duration. */
   readonly trace: Trace | null;
+  /** Set if the reason has nothing to do with where the time went, so that the panel draws no bar for the trace. */
+  readonly isTimeIrrelevant?: boolean;
   /** A breakdown of the time spent by all load requests, if the question is about them. */
   readonly breakdown?: readonly BreakdownPart[];
   /** Sentences that follow the reason. */

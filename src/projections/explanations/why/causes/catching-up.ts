@@ -9,6 +9,7 @@ import {
   isOf,
   last,
   latest,
+  type Limit,
   type Query,
   type ReplicaRef,
   type RecordOf,
@@ -33,7 +34,7 @@ import { lastStart, regionAt, stateAt } from '../../../topics/raft/past-state.ts
 type LogGrowth = RecordOf<'raft/appended' | 'raftstore/snapshot-installed'>;
 
 /** Returns the last record, up to `at`, in which a replica appended entries or installed a snapshot. */
-const lastGrowth = (query: Query, member: ReplicaRef, at: Micros): LogGrowth | null =>
+export const lastGrowth = (query: Query, member: ReplicaRef, at: Limit): LogGrowth | null =>
   latest<LogGrowth>([
     last(query, 'raft/appended', at, isOf(member)),
     last(query, 'raftstore/snapshot-installed', at, isOf(member)),

@@ -415,6 +415,9 @@ export function leaderLost(query: Query, won: ElectionWin, span: Interval): Caus
   const until = ended?.at ?? span.to;
   // A stop at exactly `until` counts too, because it may be what ended the leadership.
   const stops = stopsOf(query, store, { from: Math.min(span.from, until), to: until });
+  // A reload kills and boots the store in one instant, so by `until` it is no longer stopped.
+  if (stops.length === 0 && ended?.event.type === 'node/killed')
+    return whyStopped(query, ended, store);
   const stopped = stops.flatMap((stop) => whyStopped(query, stop, store));
   if (ended?.event.type === 'raft/became-follower')
     return [...stopped, stepDown(query, { ...ended, event: ended.event })];

@@ -2,9 +2,10 @@
 
 import { t } from '../../../../language/translate.ts';
 import { endedHeadline } from '../../../topics/clients/outcome-words.ts';
-import { during, having, instantAt, type Query } from '../../../topics/journal/search.ts';
-import { nameIn, nodeName } from '../../../state/format.ts';
+import { during, having, instantAt, last, type Query } from '../../../topics/journal/search.ts';
+import { nameIn, nodeName, shown } from '../../../state/format.ts';
 import { isRefusal } from '../../../topics/journal/calls.ts';
+import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { stepAt, stepNow, stepOf } from '../blame/summary-steps.ts';
 import type { SummaryStep } from '../answer/summary.ts';
@@ -89,6 +90,24 @@ export function servedStep(query: Query, traced: TracedOp): SummaryStep | null {
     { way, store: nodeName(read.id.node) },
   );
   return { ...stepAt(read, sentence), claims: [claim] };
+}
+
+/** If the operation failed with a deadlock, returns the step in which its own wait completed the cycle. */
+export function deadlockStep(query: Query, { ended }: TracedOp): SummaryStep | null {
+  const outcome = ended?.event.outcome;
+  if (!ended || outcome?.status !== 'failed' || outcome.why.type !== 'txn-refused') return null;
+  const { error } = outcome.why;
+  const wait = error.kind === 'Deadlock' ? error.waitChain.at(-1) : undefined;
+  const found = wait && last(query, 'txn/deadlock-found', ended, having({ startTs: wait.txn }));
+  if (!wait || !found) return null;
+  const sentence = t(
+    'Transaction {txn}’s wait for {key} closed the cycle, so {txn} had to give way.',
+    {
+      txn: txnLabel(query.world, wait.txn),
+      key: shown(wait.key),
+    },
+  );
+  return stepAt(found, sentence);
 }
 
 /** The kinds of causes that can be key events in a summary, because they happen at one moment and not over a period. */

@@ -42,7 +42,13 @@ import { whyDown } from '../replicas/why-down.ts';
 import { namedCause, whyStopped } from '../causes/obstacles.ts';
 import { endedSentence, reasonsOf, operationDetails } from './operation-details.ts';
 import { harmTo } from './operation-harms.ts';
-import { endStepOf, servedStep, symptomOf, turningPointsOf } from './operation-steps.ts';
+import {
+  deadlockStep,
+  endStepOf,
+  servedStep,
+  symptomOf,
+  turningPointsOf,
+} from './operation-steps.ts';
 import { requestOf } from '../causes/requests.ts';
 import { culpritFor, harmStep, deviationIn } from '../blame/rule-causes.ts';
 import { missedSafeTs } from '../safe-ts/safe-ts.ts';
@@ -306,7 +312,7 @@ function explainFailure(query: Query, traced: TracedOp): OpFinding | null {
     claims: suspect.cause.kind === 'action' ? [causedBy(suspect, traced.trace)] : [],
     root: step,
     symptom: death === null ? (turns[0] ?? null) : request,
-    turns: [...turns, request],
+    turns: [deadlockStep(query, traced), ...turns, request],
   };
 }
 

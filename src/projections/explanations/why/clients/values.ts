@@ -109,7 +109,11 @@ function withRefusal(usual: Explanation, words: Wording): Explanation {
   const isLeadEnough = reason.root.kind === 'none' || blamedClient(reason) !== null;
   return {
     ...usual,
-    brief: { ...usual.brief, reason: { ...reason, ...leadOf(words), isLeadEnough } },
+    brief: {
+      ...usual.brief,
+      reason: { ...reason, ...leadOf(words), isLeadEnough },
+      isTimeIrrelevant: isLeadEnough,
+    },
   };
 }
 

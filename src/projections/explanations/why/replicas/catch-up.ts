@@ -6,12 +6,20 @@ import { bringsBack, hitsNode } from '../../../../sim/commands/fault.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { CatchUpNeed } from '../../../state/activity.ts';
 import { nodeName } from '../../../state/format.ts';
-import { lastCommand, withId, type Query } from '../../../topics/journal/search.ts';
+import { having, last, lastCommand, withId, type Query } from '../../../topics/journal/search.ts';
 import { needSentence } from '../../../topics/raft/catch-up-words.ts';
 import { firstIndexAt } from '../../../topics/rules/decision-implied.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
 import { asSentence, withoutPeriod } from '../../../topics/wording/line.ts';
-import { answer, unexplained, withClaims, withDecision, type AnswerRoot } from '../answer/cause.ts';
+import {
+  answer,
+  cause,
+  unexplained,
+  withClaims,
+  withDecision,
+  type AnswerRoot,
+  type Cause,
+} from '../answer/cause.ts';
 import type { WhySubject } from '../answer/subject.ts';
 import { explainTopic, type Explanation } from '../blame/explanation.ts';
 import { chosenSteps, stepAt, stepOf } from '../blame/summary-steps.ts';
@@ -40,10 +48,13 @@ export function whyCatchUp(query: Query, { need, ...member }: CatchUpSubject): E
   const causes = whyBehind(query, { store: member.store, region }, leader, at);
   const effect = effectOf(store, need);
   const choice = need && record ? leadersChoice(query, need, record) : null;
-  const root = { ...(choice ?? answer(null, asSentence(effect))), because: () => causes };
+  const dropped = need && record ? compaction(query, need, record) : [];
+  const because = (): Cause[] => [...causes, ...dropped];
+  const root = { ...(choice ?? answer(null, asSentence(effect))), because };
   const usual = explainTopic(query, {
     question,
     answer: root,
+    causes,
     effect,
     plain: reason === null ? effect : withoutPeriod(reason),
     grounds: choice === null ? [] : [choice],
@@ -59,7 +70,7 @@ export function whyCatchUp(query: Query, { need, ...member }: CatchUpSubject): E
   });
   const repairs = namedCause(world, repair).filter(({ record: { n } }) => first && n > first.n);
   const end = choice?.record ? stepAt(choice.record, choice.sentence) : null;
-  const turns = [...repairs.map(stepOf), ...later];
+  const turns = [...[...repairs, ...dropped].map(stepOf), ...later];
   return {
     ...usual,
     brief: {
@@ -68,6 +79,34 @@ export function whyCatchUp(query: Query, { need, ...member }: CatchUpSubject): E
       ...chosenSteps({ root: first, symptom: end, turns, end }),
     },
   };
+}
+
+/** Puts a replica's catch-up in the summary, and keeps the explanation of its role in the details. */
+export function withCatchUp(query: Query, need: CatchUpNeed, role: Explanation): Explanation {
+  const catchUp = whyNeeded(query, need);
+  return {
+    ...catchUp,
+    roots: [...role.roots, ...catchUp.roots],
+    claims: [...role.claims, ...catchUp.claims],
+  };
+}
+
+export const whyNeeded = (query: Query, need: CatchUpNeed): Explanation =>
+  whyCatchUp(query, { type: 'catch-up', store: need.store, region: need.region, need });
+
+/** Finds when the leader cut its log back to where it began at `choice`. A log that began with a snapshot was not cut. */
+function compaction(query: Query, need: CatchUpNeed, choice: JournalRecord): Cause[] {
+  if (need.type !== 'compacted') return [];
+  const { region, firstIndex } = need;
+  const store = choice.id.node;
+  const cut = last(query, 'raftstore/log-compacted', choice, having({ region, firstIndex }, store));
+  if (cut === null) return [];
+  const sentence = t('{store} dropped the entries before {firstIndex} from its log.', {
+    store: nodeName(store),
+    firstIndex,
+  });
+  const claim = { type: 'log-began', store, region, n: cut.n + 1, firstIndex } as const;
+  return [withClaims(cause('fact', cut, sentence), claim)];
 }
 
 function effectOf(store: string, need: CatchUpNeed | undefined): string {

@@ -56,7 +56,7 @@ function stopWords(query: Query, { event, at, cause }: NodeStop): string {
   if (moment !== null) return t('{node} was killed {moment}, at {time}.', { node, moment, time });
   const how = event.type === 'node/killed' ? event.why : event.type.slice('node/'.length);
   return t(
-    '{how, select, command {{node} was killed at {time}.} paused {{node} was paused at {time}, and handles nothing until you resume it.} destroyed {{node} lost its power and its disk at {time}.} closed {{node} lost its power when this cluster was closed at {time}.} other {{node} crashed at {time}.}}',
+    '{how, select, command {{node} was killed at {time}.} paused {{node} was paused at {time}, and handles nothing until you resume it.} destroyed {{node} lost its power and its disk at {time}.} closed {{node} lost its power when this cluster was closed or reloaded at {time}.} other {{node} crashed at {time}.}}',
     { how: how === 'power-cut' ? 'closed' : how, node, time },
   );
 }
