@@ -70,7 +70,9 @@ test('reports how long a follower has waited for a snapshot, until it arrives', 
     /^You started to hold back snapshot-chunk, and S3 has waited 7\.\d s for a snapshot\./,
   );
   await runAll(lab, ['release all', 'wait 3s']);
-  expect(await explain(lab, 'why s3')).not.toMatch(/snapshot|rejected/);
+  const after = await explain(lab, 'why s3');
+  expect(after).toMatch(/^You killed S3, and the leader dropped entries/);
+  expect(after).not.toMatch(/waited|hold back|rejected/);
 });
 
 test('cites the commit-current-term rule for an entry of an earlier term', async () => {

@@ -4,6 +4,7 @@ import { t } from '../../../../language/translate.ts';
 import { faultOf } from '../../../../sim/commands/all.ts';
 import { bringsBack, hitsNode } from '../../../../sim/commands/fault.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
 import type { CatchUpNeed } from '../../../state/activity.ts';
 import { nodeName } from '../../../state/format.ts';
 import { having, last, lastCommand, withId, type Query } from '../../../topics/journal/search.ts';
@@ -45,10 +46,14 @@ export function whyCatchUp(query: Query, { need, ...member }: CatchUpSubject): E
     return explainTopic(query, { question, answer: unexplained(query, reason), claims });
 
   const leader = lastElection(query, region, at)?.id.node ?? null;
-  const causes = whyBehind(query, { store: member.store, region }, leader, at);
+  const dropped = need && record ? compaction(query, need, record) : [];
+  const behindAt = (moment: Micros): Cause[] =>
+    whyBehind(query, { store: member.store, region }, leader, moment);
+  // A fault that began after the leader dropped the entries may have delayed the snapshot, but did not call for it.
+  const early = dropped.flatMap((cut) => behindAt(cut.record.at));
+  const causes = early.length > 0 ? early : behindAt(at);
   const effect = effectOf(store, need);
   const choice = need && record ? leadersChoice(query, need, record) : null;
-  const dropped = need && record ? compaction(query, need, record) : [];
   const because = (): Cause[] => [...causes, ...dropped];
   const root = { ...(choice ?? answer(null, asSentence(effect))), because };
   const usual = explainTopic(query, {
