@@ -8,9 +8,7 @@ import { costOfLosing, type RegionCost } from '../../../projections/topics/statu
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { lossOf } from '../../actions/tool-commands.ts';
 import type { Tool } from '../../state/selection/viewer-store.ts';
-
-/** The cost of losing a store, with shorter wordings for a narrow column. */
-export type StoreCost = Remark & { readonly shorter: readonly string[] };
+import type { StoreCost } from './parts/store-frames.tsx';
 
 export interface Costs {
   readonly stores: Readonly<Record<NodeId, StoreCost>>;

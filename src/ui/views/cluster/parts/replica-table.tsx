@@ -5,10 +5,9 @@ import { t } from '../../../../language/translate.ts';
 import type { CardModel, OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
 import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import { rowAt } from '../../../../projections/pictures/cluster/rows.ts';
-import type { RegionId } from '../../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
-import type { Costs } from '../costs.ts';
 import { cardSpace } from '../layout/cards-layout.ts';
 import { tileIds } from '../layout/glide.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
@@ -16,7 +15,7 @@ import type { DrawnCluster } from '../layout/lines.ts';
 import { nameBox } from '../layout/routes.ts';
 import { ReplicaCard, type CardProps, type CardStyle } from './replica-card.tsx';
 import { RowName, type RowNameProps } from './row-name.tsx';
-import { StoreHeaders, useStoreHeaders, useSelectedNode } from './store-frames.tsx';
+import { StoreHeaders, useStoreHeaders, useSelectedNode, type StoreCost } from './store-frames.tsx';
 
 interface Props extends DrawnCluster {
   readonly look: CardStyle;
@@ -28,7 +27,7 @@ interface Props extends DrawnCluster {
   } | null;
   readonly remarks: Readonly<Record<RegionId, Remark>>;
   /** What would be disrupted by taking down each store. */
-  readonly costs: Costs['stores'];
+  readonly costs: Readonly<Record<NodeId, StoreCost>>;
   /** The ids of the new cards, which are outlined if the user prefers reduced motion. */
   readonly outlined: readonly string[];
 }

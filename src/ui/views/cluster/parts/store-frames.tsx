@@ -12,7 +12,6 @@ import { StoreCard } from '../../../drawing/store-card.tsx';
 import { useScene } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
-import type { Costs } from '../costs.ts';
 import { cardSpace } from '../layout/cards-layout.ts';
 import { boxIn, isNarrow } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
@@ -62,13 +61,16 @@ export interface PlacedStoreHeader {
   readonly box: Box;
 }
 
+/** The cost of losing a store, with shorter wordings for a narrow column. */
+export type StoreCost = Remark & { readonly shorter: readonly string[] };
+
 /** In a header narrower than this, the remark gets a line of its own. */
 const NARROW_HEAD = 150;
 
 /** Lays out the store headers. `costs` gives the effect of using the active fault tool on each store. */
 export function useStoreHeaders(
   { overview, rows, layout }: DrawnCluster,
-  costs: Costs['stores'],
+  costs: Readonly<Record<NodeId, StoreCost>>,
 ): PlacedStoreHeader[] {
   const { plan, boxes } = layout;
   const whyStep = useShownStep((it) => it.step);
