@@ -135,6 +135,8 @@ export function noteReceived(
   event: { readonly region: RegionId; readonly entries?: readonly { readonly index: number }[] },
 ): void {
   if (world.returning.length === 0) return;
+  // A replaced leader that does not know it yet appends entries of its own, which catch nothing up.
+  if (event.entries && world.replicas[store]?.[event.region]?.role === 'leader') return;
   world.returning = world.returning.map((each) => {
     const lack = each.store === store && each.lacks.find(({ region }) => region === event.region);
     if (!lack) return each;
