@@ -14,7 +14,7 @@ export async function seenDuring<T>(
     if (JSON.stringify(now) !== JSON.stringify(seen.at(-1))) seen.push(now);
   };
   const observer = new page.window.MutationObserver(note);
-  observer.observe(page.document.body as never, { subtree: true, childList: true });
+  observer.observe(page.document.body, { subtree: true, childList: true });
   await act();
   observer.disconnect();
   note();

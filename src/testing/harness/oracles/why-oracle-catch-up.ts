@@ -18,7 +18,9 @@ export function logBefore(
   { store, region }: { readonly store: string; readonly region: number },
   n: number,
 ): LogBounds | null {
-  let [first, last, hasLog] = [0, 0, false];
+  let first = 0;
+  let last = 0;
+  let hasLog = false;
   for (const { id, event } of records.slice(0, n)) {
     if (id.node !== store) continue;
     if (event.type === 'raftstore/store-started') hasLog = false;
