@@ -79,7 +79,7 @@ const NARRATION = [
 export const SENTENCE = `${NARRATION}, #unshown-sentence`;
 
 /** Selects any screen once it is drawn. A `.page` only reports on startup, and a `.present` is empty at first. */
-const DRAWN_SCREEN = '.present-words, .bench, .learn, main:not(.page, .present)';
+const DRAWN_SCREEN = '.present-words, .bench, .learn, .schedule-main, main:not(.page, .present)';
 
 /** Caption font sizes. The first one that fits the caption bar is used. The largest matches Loom's largest headline. */
 const CAPTION_SIZES = [48, 42, 36, 30, 24];
