@@ -112,7 +112,9 @@ test('a clicker steps through a lesson, and F5 keeps the step', async ({ page })
   await expect(page.locator('.present :focus-visible')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await page.evaluate(() => window.lab.play('max'));
-  await expect(words).toContainText('S2 is the next leader.S3 did ask first.');
+  await expect(words).toContainText(
+    /S2 is the next leader\.Not quite\. You said: S3.*S3 did ask first/,
+  );
   await expect(page.locator('.picture-tag[data-part=right]')).toHaveAttribute('data-of', 's2');
   await checkProjector(page);
   // To black out the screen, Logitech remotes send a period and Kensington remotes send a b.
