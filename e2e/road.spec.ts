@@ -98,7 +98,7 @@ test('a wrong first answer marks a lesson only as seen, even after a reload, and
   await expect(page).toHaveTitle('What if the network splits in two? · Loom');
   await openCourse(page);
   await expect(itemRow(page, title)).toContainText('All correct');
-  await expect(button(page, /^Continue: break a simple design/)).toBeVisible();
+  await expect(button(page, /^Continue with stop 6/)).toBeVisible();
 });
 
 test('on a phone, the course map opens at the next lesson, and a lesson shows its title', async ({

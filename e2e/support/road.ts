@@ -10,7 +10,8 @@ import { settled } from './settled.ts';
 export async function openCourse(page: Page): Promise<void> {
   const road = page.locator('main.road');
   const course = page.getByRole('button', { name: 'Course', exact: true });
-  const back = page.locator('.learn-back');
+  // While the next lesson starts, an inert copy of the last one stays on screen.
+  const back = page.locator('.learn-back:not([data-copy] *)');
   const menu = page.locator('.bench-bar').getByRole('button', { name: 'Menu', exact: true });
   await road.or(course).or(back).or(menu).first().waitFor();
   if (await road.isVisible()) return;
