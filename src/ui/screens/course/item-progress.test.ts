@@ -93,6 +93,7 @@ test.each<[string, string, string, Partial<CourseProgress>]>([
   ['txn-split', 'continue', 'isolation-opening', seen('txn-client-dies', 'txn-split')],
   ['txn-split', 'continue', 'lose-the-leader', seen('elect', 'txn-split')],
   ['elect', 'continue', 'log-opening', seen('elect', 'lose-the-leader', 'txn-client-dies')],
+  ['power-cut', 'continue', 'write-done', seen('elect', 'lose-the-leader', 'power-cut')],
   ['isolation-closing', 'start', 'leaders-opening', seen('isolation-closing')],
 ])('with %s done last, the road offers to %s with %s', (last, kind, id, progress) => {
   expect(nextInCourse(earned({ ...progress, last }))).toMatchObject({ kind, place: { id } });

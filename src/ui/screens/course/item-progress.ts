@@ -96,22 +96,25 @@ export const firstPending = (earned: Achievements): ItemPlace | null =>
   ROAD.find((place) => isPending(place, earned)) ?? null;
 
 /**
- * The index in `ROAD` of the item that the user finished last, or -1 if there is none. After a lesson that is not on the
- * road, it is the nearest finished item before that lesson.
+ * The index in `ROAD` from which to look for the next item. After a stop, that is the first stop of its chapter, so that
+ * the user completes the chapter. After any other lesson, the search starts past the nearest finished item.
  */
-function indexOfLast(earned: Achievements): number {
+function searchStart(earned: Achievements): number {
   const { last } = earned.progress;
-  if (last === null) return -1;
+  if (last === null) return 0;
   const place = placeOf(last);
+  if (place !== null && place.stop !== null)
+    return ROAD.findIndex(({ stop, chapter }) => stop !== null && chapter === place.chapter);
   const earlier = place === null ? ITEMS : ITEMS.slice(0, ITEMS.indexOf(place) + 1);
-  return ROAD.findLastIndex(
+  const finished = ROAD.findLastIndex(
     (each) => earlier.includes(each) && itemProgressOf(each, earned).kind !== 'open',
   );
+  return finished + 1;
 }
 
 export const nextOnRoad = (earned: Achievements): ItemPlace | null =>
   ROAD.find(({ id }) => id === earned.left) ??
-  ROAD.slice(indexOfLast(earned) + 1).find((place) => isPending(place, earned)) ??
+  ROAD.slice(searchStart(earned)).find((place) => isPending(place, earned)) ??
   firstPending(earned);
 
 /**
@@ -122,7 +125,7 @@ export function nextInCourse(earned: Achievements): NextInCourse {
   const next = nextOnRoad(earned);
   const isNew = ROAD.every((place) => itemProgressOf(place, earned).kind === 'open');
   if (next !== null) {
-    const isSkipped = ROAD.indexOf(next) < indexOfLast(earned);
+    const isSkipped = ROAD.indexOf(next) < searchStart(earned);
     const isStart = (isNew || isSkipped) && next.id !== earned.left;
     return { kind: isStart ? 'start' : 'continue', place: next };
   }
