@@ -43,7 +43,13 @@ test('a rejected vote, a commit, a write conflict and a blocked read are each th
   page,
 }) => {
   const fromStory = (row: RegExp, code: RegExp) =>
-    expectCode(button(story(page), row), code, story(page));
+    expectCode(
+      button(story(page), row),
+      code,
+      story(page)
+        .getByRole('listitem')
+        .filter({ has: button(page, row) }),
+    );
   await openStopped(page, `?bench&seed=2&clients=2${REST}`);
   await runAll(page, 'wait 3s', 'isolate s3', 'put ann 1', 'wait 500ms', 'kill leader', 'heal');
   await runAll(page, 'set-timer s1 1900ms', 'wait 1200ms', 'campaign s3', 'wait 55ms');

@@ -8,10 +8,11 @@ import { settled } from './settled.ts';
 
 /** Opens the course map from any screen that links to it. Also works if the map is already open. */
 export async function openCourse(page: Page): Promise<void> {
-  const road = page.locator('main.road');
+  // While a lesson starts, an inert copy of the last screen stays visible.
+  const live = ':not([data-copy], [data-copy] *)';
+  const road = page.locator(`main.road${live}`);
   const course = page.getByRole('button', { name: 'Course', exact: true });
-  // While the next lesson starts, an inert copy of the last one stays on screen.
-  const back = page.locator('.learn-back:not([data-copy] *)');
+  const back = page.locator(`.learn-back${live}`);
   const menu = page.locator('.bench-bar').getByRole('button', { name: 'Menu', exact: true });
   await road.or(course).or(back).or(menu).first().waitFor();
   if (await road.isVisible()) return;
