@@ -66,13 +66,13 @@ export function openHandIn(scene: Scene, handIn: HandIn): void {
 export async function playScene(
   scene: Scene,
   place: SceneAnchor,
-  restored?: Pick<SceneState, 'bookmark' | 'resumed' | 'answers'>,
+  initial: Partial<Pick<SceneState, 'bookmark' | 'resumed' | 'answers' | 'isReadingStep'>> = {},
 ): Promise<void> {
   const stepCount = stepsAt(scene, place);
   const note = place.say === undefined ? null : { text: place.say, until: stepCount };
   const state = {
     ...NO_SCENE,
-    ...restored,
+    ...initial,
     scene,
     note,
     questionShownAt: place.question === undefined ? null : stepCount,
@@ -91,7 +91,7 @@ export async function playScene(
     if (thread === shownThread()) showReferee(thread.referee);
     // Show the question immediately, even if the previous step answered another question.
     thread.steppedBack = place.question !== undefined;
-    await playTo(thread, scene, stepCount, restored?.resumed?.predicted);
+    await playTo(thread, scene, stepCount, initial.resumed?.predicted);
   });
 }
 
@@ -268,7 +268,7 @@ function advance(actor: Actor): void {
   if (phase === 'running') return void thread.worker.hurry();
   // Replay first, so that neither an alternative run nor the time spent reading becomes part of the attempt.
   if (isChallengeNext(useScene.getState()))
-    return backTo(steps.length, () => setScene({ isChallengeAccepted: true }));
+    return backTo(steps.length, () => setScene({ isReadingStep: false }));
   if (phase !== 'standing' || runOf(thread).done >= scene.script.length) return;
   if (asking) return useScene.getState().predicted ? play(thread, actor) : submitAnswer(null);
   if (world !== null || useScene.getState().tried !== null)
@@ -325,7 +325,7 @@ function play(thread: Thread, actor: Actor): void {
     asking: false,
     predicted: false,
     acted,
-    isChallengeAccepted: false,
+    isReadingStep: true,
   });
   const began = wallClock.now();
   void enqueue(thread, async () => {

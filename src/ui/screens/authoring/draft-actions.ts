@@ -60,7 +60,7 @@ export function playToCursor(view: EditorView): void {
   const { scene } = draftStatusOf(view);
   if (scene === null) return askToFix(view);
   played = storeScene(scene);
-  playScene(played, { step: stepAtCursor(view) }).catch(reportFailure);
+  playScene(played, { step: stepAtCursor(view) }, { isReadingStep: true }).catch(reportFailure);
 }
 
 /** Adds a question to the step at `index` as a single undoable edit, and shows it in the preview. */

@@ -51,3 +51,8 @@ test('a last step without a question is shown under the challenge’s task', asy
   await page.click('Next');
   expect(page.text()).toContain('Stop S1. S3 is down. Two are left.');
 });
+
+test('an address that names the last step opens the challenge at once', async () => {
+  const page = await openLesson('&step=99');
+  expect(headlineOf(page)).toBe('Stop S1.');
+});

@@ -78,8 +78,11 @@ export interface SceneState {
   readonly acted: readonly string[];
   /** The number of completed steps when the presenter moved from a question's introduction to the question itself. */
   readonly questionShownAt: number | null;
-  /** Whether the student has moved on to the challenge from the answer to the script's last question. */
-  readonly isChallengeAccepted: boolean;
+  /**
+   * Whether the latest step is there to be read, so that the answer to a final question holds back the challenge. It is
+   * false for a step that was opened by its address, because links and demos expect the challenge there.
+   */
+  readonly isReadingStep: boolean;
   /** The answers by step id. Null means that the student asked to see the answer. */
   readonly answers: Readonly<Record<string, string | null>>;
   /** The alternative run shown in place of the real one. In it, `option` is the right answer to the last question. */
@@ -128,7 +131,7 @@ export const NO_SCENE: SceneState = {
   predicted: false,
   acted: NONE,
   questionShownAt: null,
-  isChallengeAccepted: false,
+  isReadingStep: false,
   answers: {},
   world: null,
   shows: null,
@@ -208,7 +211,7 @@ const hasReachedChallenge = ({ scene, phase, steps, touched }: SceneState): bool
 /** Whether the challenge waits while the student reads the answer to the question that ends its script. */
 export const isChallengeNext = (state: SceneState): boolean =>
   hasReachedChallenge(state) &&
-  !state.isChallengeAccepted &&
+  state.isReadingStep &&
   (state.scene?.script.at(-1)?.ask ?? null) !== null;
 
 export const isChallengeOpen = (state: SceneState): boolean =>
