@@ -176,3 +176,7 @@ export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: n
     return stuck.length > 0 ? { store, regions: stuck.length } : [];
   });
 }
+
+/** Whether the operator makes up for a replica that is missing, down or on a deleted store. */
+export const isRepair = ({ reason }: OperatorPlan): boolean =>
+  ['too-few', 'store-down', 'store-offline'].includes(reason.type);

@@ -7,7 +7,7 @@ import { leaderOf, storesOf, termSpans } from '../../topics/cluster/selectors.ts
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import type { UserCommand } from '../../state/user-commands.ts';
 import { counted, nodeName } from '../../state/format.ts';
-import { isPaused, type OperatorState } from '../../state/pd.ts';
+import { isPaused, isRepair, type OperatorState } from '../../state/pd.ts';
 import type { SplitMark } from '../../state/timeline.ts';
 import type { World } from '../../state/world.ts';
 import { replicaCount } from './faults.ts';
@@ -170,14 +170,25 @@ export function joinStory(
   const claims: Claim[] = [{ type: 'replicas', store: node, count }];
   const fills = ({ plan }: OperatorState): boolean =>
     plan.steps.some((step) => step.type === 'AddLearner' && storeNode(step.toStore) === node);
-  const isFilling = operatorsOf(world).some(fills);
-  const until = (world.pd.ended.findLast(fills)?.endedAt ?? since) + REACTION_TIME;
+  const filling = operatorsOf(world).find(fills);
+  const filled = world.pd.ended.findLast(fills);
+  const until = (filled?.endedAt ?? since) + REACTION_TIME;
   const step = moveStep(world, since);
   if (step !== null) return ongoing(step);
-  if (isFilling || (count > 0 && at < until)) {
-    const what = t('PD gives {store} a share of the data.', { store });
-    const then = t('A cluster grows this way: PD moves copies of whole Regions to the new store.');
-    return ongoing(narrating('moving', isFilling ? 'watch' : 'wait', claims)(what, then));
+  if (filling !== undefined || (count > 0 && at < until)) {
+    const narrateFill = narrating('moving', filling ? 'watch' : 'wait', claims);
+    const plan = (filling ?? filled)?.plan;
+    return ongoing(
+      plan !== undefined && isRepair(plan)
+        ? narrateFill(
+            t('PD uses {store} to repair a Region.', { store }),
+            t('The Region needs another replica, so its leader sends a copy to the new store.'),
+          )
+        : narrateFill(
+            t('PD gives {store} a share of the data.', { store }),
+            t('A cluster grows this way: PD moves copies of whole Regions to the new store.'),
+          ),
+    );
   }
   if (count > 0) {
     const narration = narrating('filled', 'rest', [

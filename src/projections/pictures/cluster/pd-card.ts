@@ -15,7 +15,7 @@ import { canTalk } from '../../topics/cluster/reach.ts';
 import { evictedStores } from '../../topics/pd/evicted-stores.ts';
 import { canElect, memberWords } from '../../topics/pd/pd-group-words.ts';
 import { nameIn, nodeName, nodeNames } from '../../state/format.ts';
-import { movesOf, storesAwaitingSpace } from '../../state/pd.ts';
+import { isRepair, movesOf, storesAwaitingSpace } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import type { PdCard, PdMember, Tone } from './parts.ts';
 
@@ -76,6 +76,8 @@ function planLabel(plan: OperatorPlan): string {
   const { added, removed } = movesOf(plan);
   const from = nodeNames(removed);
   const to = nodeNames(added);
+  if (added.length > 0 && removed.length > 0 && isRepair(plan))
+    return t('replaces {from} with {to} in Region {region}', { region, from, to });
   if (added.length > 0)
     return removed.length > 0
       ? t('moves Region {region} from {from} to {to}', { region, from, to })

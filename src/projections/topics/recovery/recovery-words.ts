@@ -185,7 +185,7 @@ const STAGES: Readonly<Record<RecoveryStage, () => string>> = {
   SalvageKeys: () => t('PD saves the keys that only outdated replicas hold'),
   ForceLeaderForCommitMerge: () =>
     t('PD first forces leaders in the Regions that have to finish a merge'),
-  ForceLeader: () => t('PD forces the survivor with the longest log to lead'),
+  ForceLeader: () => t('PD forces the survivor with the newest log to lead'),
   DemoteFailedVoter: () => t('The forced leaders take the votes away from the failed stores'),
   CreateEmptyRegion: () => t('PD creates empty Regions for keys of which no replica is left'),
   ExitForceLeader: () => t('PD tells the forced leaders to step down'),
