@@ -121,7 +121,7 @@ export function unknownWord(word: string): string {
     return t(
       'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
     );
-  const near = SYNONYMS.get(lower) ?? closestWord(word, VERBS.flatMap(wordsOf));
+  const near = SYNONYMS.get(lower) ?? closestWord(word, [...VERBS.flatMap(wordsOf), 'in-order']);
   const hint =
     near === null || whyVerbForbidden(verbOf(near)?.word ?? near) !== null
       ? t('Type `help` to see all commands.')

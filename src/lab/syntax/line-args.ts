@@ -245,6 +245,8 @@ export class Args {
     const isKey = token.type === 'word' && /KEY|VALUE/.test(this.#usage);
     const { text: word } = token;
     const usage = hasKeyword(this.#fullUsage, this.#words) ? this.#usage : this.#fullUsage;
+    const near = word.startsWith('--') ? closestWord(word, usage.match(/--[\w-]+/g) ?? []) : null;
+    if (near !== null && near !== word) throw new LineProblem(suggestion(near, []), token);
     throw new LineProblem(
       isKey
         ? t(

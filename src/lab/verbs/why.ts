@@ -105,7 +105,8 @@ function subjectOf(args: Args): WhySubject {
       t('PD has only one member here, so it holds no elections. To ask about its routes: why pd'),
       token,
     );
-  if (token.bytes === '' || /^(pd\d+|r\d+)$/i.test(token.text))
+  // More words after a key are a question in plain language, such as “why did S2 step down”.
+  if (token.bytes === '' || args.peek() !== null || /^(pd\d+|r\d+)$/i.test(token.text))
     throw new LineProblem(
       t(
         'Loom cannot explain `{word}`. Ask about one thing, such as: why s1, why entry 7, why key ann',
