@@ -78,7 +78,7 @@ function Content({ text: original, about, link, copied, isFileOnly }: ContentPro
             className="input share-address"
             aria-label={link === undefined || isCode ? t('The text') : t('The link')}
             readOnly
-            rows={5}
+            rows={isCode ? 7 : 5}
             value={text}
             ref={field}
           />

@@ -20,7 +20,7 @@ export function embedCode(link: string, title: string): string {
     `title="${escaped(t('Loom: {title}', { title }))}"`,
     `src="${escaped(url.href)}"`,
     'loading="lazy"',
-    'style="width: 100%; aspect-ratio: 16/10; min-height: 480px; border: 0"',
+    'style="width: 100%; aspect-ratio: 16/10; min-height: 480px; max-height: 95vh; border: 0"',
   ];
   // Untranslated: this is HTML.
   return `<iframe ${attributes.join(' ')}></iframe>`;

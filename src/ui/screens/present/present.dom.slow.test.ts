@@ -78,7 +78,7 @@ test('a talk shows a step’s words before its question, and returns from explor
     ['{ArrowLeft}', 'S3 is down.'],
     ['{Alt>}{ArrowRight}{/Alt}', 'S3 is down.'],
     ['{PageDown}', 'How many are up?'],
-    ['1{PageDown}', 'Not quite. You said: One. Just S1. You forgot S2.'],
+    ['1{PageDown}', 'Not quite. You said: One (Just S1). You forgot S2.'],
     ['r', 'You are exploring.'],
     ['{PageDown}', 'Two are up.'],
   ] as const) {

@@ -47,9 +47,9 @@ export const StoresSketch = (): ReactNode => (
     <Stores
       contents={() =>
         ACCOUNTS.map((account, row) => (
-          <g key={account} transform={`translate(6 ${30 + row * 49})`}>
-            <rect width={80} height={44} rx={3} data-look="cloth" />
-            <Label x={40} y={22} look="key">
+          <g key={account} transform={`translate(2.5 ${30 + row * 49})`}>
+            <rect width={87} height={44} rx={3} data-look="cloth" />
+            <Label x={43.5} y={22} look="key">
               {pairOf(account)}
             </Label>
           </g>
@@ -88,15 +88,15 @@ interface ReplicaProps {
 
 function Replica({ account, row, isLeader }: ReplicaProps): ReactNode {
   return (
-    <g transform={`translate(6 ${30 + row * 49})`} data-look={isLeader ? 'on-leader' : undefined}>
-      <rect width={80} height={44} rx={3} data-look={isLeader ? 'leader' : 'cloth'} />
-      <Label x={40} y={9}>
+    <g transform={`translate(2.5 ${30 + row * 49})`} data-look={isLeader ? 'on-leader' : undefined}>
+      <rect width={87} height={44} rx={3} data-look={isLeader ? 'leader' : 'cloth'} />
+      <Label x={43.5} y={9}>
         {t('{key}’s Region', { key: account })}
       </Label>
-      <Label x={40} y={22} look="key">
+      <Label x={43.5} y={22} look="key">
         {pairOf(account)}
       </Label>
-      <Label x={40} y={35} look="role">
+      <Label x={43.5} y={35} look="role">
         {isLeader ? t('leader') : t('copy (context: of a Region)')}
       </Label>
     </g>

@@ -22,7 +22,7 @@ export function answerFeedbackOf({ scene, steps, answers }: SceneState): AnswerF
   if (picked.id === step.answer)
     return { text: t('Right. You said: {answer}.', { answer }), isRight: true };
   const text = picked.note
-    ? t('Not quite. You said: {answer}. {note}.', { answer, note: render(picked.note) })
+    ? t('Not quite. You said: {answer} ({note}).', { answer, note: render(picked.note) })
     : t('Not quite. You said: {answer}.', { answer });
   return { text, isRight: false };
 }
