@@ -54,6 +54,17 @@ test('a closing that is played through has its comparison ready, and concludes o
 test('a comparison under traffic says how many requests each design gets done', async () => {
   const page = await openPage('?scene=regions-closing&step=3&storage=memory');
   expect(page.texts('.design-outcome small')).toEqual(['Done 25 a second', 'Done 40 a second']);
+  expect(page.texts('.design-outcome[data-traffic]')).toHaveLength(2);
+});
+
+test('the column speaks of a comparison only while it is on screen', async () => {
+  const page = await openPage('?scene=leaders-closing&step=3&storage=memory');
+  const shown = () => [stageOf(page), page.text().includes('Compare the two designs.')];
+  expect(shown()).toEqual(['comparison', true]);
+  await page.click('Timeline');
+  expect(shown()).toEqual(['picture', false]);
+  await page.click('Timeline');
+  expect(shown()).toEqual(['comparison', true]);
 });
 
 test('the picture stays while a lesson goes back to a step', async () => {

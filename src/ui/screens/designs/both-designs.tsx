@@ -1,7 +1,7 @@
 // Renders the comparison that ends a chapter: how a simplified design (the chapter's opening scene) and TiKV (its closing
 // scene) coped with the same actions.
 
-import { useLayoutEffect, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
 import type { OpeningOrClosing } from '../../../lessons/road.ts';
@@ -15,7 +15,6 @@ import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { useSize } from '../../components/use-size.ts';
 import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { regionShown } from '../../state/cluster/world-queries.ts';
-import { useIsCompared } from '../../state/lesson/scene-store.ts';
 import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import type { Endings } from './endings.ts';
@@ -33,10 +32,6 @@ const goTo = ({ id }: Scene): void =>
 export function BothDesigns({ endings, onReplay = goTo }: Props): ReactNode {
   // Hide the replay button in a slide show, because it would navigate away from the slides.
   const canReplay = useRoute(({ screen }) => screen !== 'slides');
-  useLayoutEffect(() => {
-    useIsCompared.setState(true);
-    return () => useIsCompared.setState(false);
-  }, []);
   return (
     <div className="both-designs">
       <div>
@@ -75,7 +70,7 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
         <strong>{sceneTitle(scene)}</strong> <span>{design.say}</span>
       </p>
       <FinalPicture {...ending} />
-      <p className="design-outcome">
+      <p className="design-outcome" data-traffic={traffic !== null || undefined}>
         <strong>{outcome.title}</strong>{' '}
         {traffic !== null && (
           <small>

@@ -1,7 +1,7 @@
 // Decides when a chapter's last lesson swaps its picture for a comparison of TiKV with a simplified design. The
 // comparison's code and runs are prepared from the lesson's first step on, and the picture stays until they are ready.
 
-import { useEffect, useMemo, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useMemo, type ReactNode } from 'react';
 import { placeOf } from '../../../lessons/road.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { afterFirstScreen, lazyModule } from '../../components/lazy-component.ts';
@@ -10,12 +10,19 @@ import { PartFailed } from '../../components/part-failed.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { sourceIn } from '../../navigation/route.ts';
 import { useIsPast } from '../../state/cluster/live.ts';
-import { useIsCompared, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import {
+  isRestoring,
+  useIsCompared,
+  useScene,
+  type SceneState,
+} from '../../state/lesson/scene-store.ts';
 import { preparedRuns } from '../../state/view/prepared-runs.ts';
 import type { FindScene } from './endings.ts';
 
 /** An embed supplies both functions, because it has no lesson library and cannot navigate. */
 interface Host {
+  /** Whether the lesson's own picture must stay, even at the end. */
+  readonly needsPicture?: boolean;
   /** Looks up the chapter's opening scene. */
   readonly find?: FindScene;
   /** Plays the opening again. */
@@ -46,26 +53,30 @@ const hasEnded = ({ scene, steps, phase, touched, pointed }: SceneState): boolea
 interface Closing {
   /** What to show in place of the lesson's picture, or null to keep that picture. */
   readonly comparison: ReactNode;
-  /** Whether the picture on screen is about to be replaced, by the comparison or by a step that is being restored. */
+  /** Whether the picture on screen is about to be replaced by the comparison. */
   readonly isWaiting: boolean;
 }
 
-export function useClosing({ find, onReplay }: Host = {}): Closing {
+export function useClosing({ needsPicture = false, find, onReplay }: Host = {}): Closing {
   const source = useRoute(sourceIn);
   const closing = useScene((state) => closingIn(state, source));
   const isPast = useIsPast();
-  const isRestoring = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
   // The comparison stays while an earlier step is restored, because the lesson's cluster is then in mid-replay.
-  const isKept = useIsCompared() && isRestoring;
-  const isDue = ((useScene(hasEnded) && !isPast) || isKept) && closing !== null;
+  const wasCompared = useIsCompared();
+  const isKept = useScene(isRestoring) && wasCompared;
+  const isDue = ((useScene(hasEnded) && !isPast) || isKept) && closing !== null && !needsPicture;
   const request = useMemo(() => closing && { closing, find }, [closing, find]);
   const prepared = usePrepared(request);
   useEffect(() => {
     if (request !== null) prepare(isDue ? request : null, [request]);
   }, [request, isDue]);
   useEffect(() => (request === null ? undefined : () => prepare(null)), [request]);
-  if (!isDue || prepared.state === 'waiting')
-    return { comparison: null, isWaiting: isDue || isRestoring };
+  const isCompared = isDue && prepared.state === 'ready';
+  useLayoutEffect(() => {
+    useIsCompared.setState(isCompared);
+    return () => useIsCompared.setState(false);
+  }, [isCompared]);
+  if (!isDue || prepared.state === 'waiting') return { comparison: null, isWaiting: isDue };
   if (prepared.state === 'failed') {
     const retry = (): void => {
       tryAgain();
@@ -79,5 +90,5 @@ export function useClosing({ find, onReplay }: Host = {}): Closing {
       <BothDesigns endings={endings} onReplay={onReplay} />
     </Loading>
   );
-  return { comparison, isWaiting: isRestoring };
+  return { comparison, isWaiting: false };
 }

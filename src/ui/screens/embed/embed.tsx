@@ -8,7 +8,6 @@ import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
 import { back, forward } from '../../actions/lesson/presentation-steps.ts';
 import { Button } from '../../components/button.tsx';
-import { PictureProgress } from '../../components/last-picture.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { listenToPageKeys } from '../../navigation/keys.ts';
@@ -17,6 +16,7 @@ import { LiveContext, useLive, useSessionState, type Live } from '../../state/cl
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useClosing } from '../designs/use-closing.tsx';
+import { SceneProgress } from '../lesson/scene-progress.tsx';
 import { findScene } from './embed-files.ts';
 import { EmbedPicture } from './embed-picture.tsx';
 import { OpenInLoom, Player } from './embed-player.tsx';
@@ -154,7 +154,7 @@ function Figure(): ReactNode {
           <EmbedPicture />
         </>
       )}
-      {isWaiting && <PictureProgress />}
+      <SceneProgress isWaiting={isWaiting} />
       <Player />
     </>
   );

@@ -26,8 +26,8 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { useIsPast, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
-import { PictureProgress } from '../../components/last-picture.tsx';
 import { useClosing } from '../designs/use-closing.tsx';
+import { SceneProgress } from '../lesson/scene-progress.tsx';
 import { ProjectorPicture } from './projector-picture.tsx';
 import {
   arrangeFigure,
@@ -73,7 +73,7 @@ export function Present() {
     >
       <SceneMarks isAlone />
       {size !== null && size.height > 0 && <ProjectedView size={size} comparison={comparison} />}
-      {isWaiting && <PictureProgress />}
+      <SceneProgress isWaiting={isWaiting} />
       <Footer isAlone={!isOnSlide && !isEmbedded()} />
       {isRuleShown && (
         <div className="present-rule">

@@ -144,7 +144,11 @@ export const useScene = create<SceneState>()(() => NO_SCENE);
 
 export const setScene = useScene.setState;
 
-/** Whether the comparison of two designs is on screen in place of a closing's picture. */
+/** Whether the scene's cluster is being replayed to a step. */
+export const isRestoring = ({ scene, phase }: SceneState): boolean =>
+  scene !== null && phase === 'coming';
+
+/** Whether the comparison of two designs is on screen in place of a closing's picture. `useClosing` sets it. */
 export const useIsCompared = create<boolean>()(() => false);
 
 /** Whether the last action was the user's rather than a lesson's or challenge's. */
