@@ -5,8 +5,8 @@ import type { SceneAnchor } from '../../navigation/route.ts';
 import { startPresenting, usePresentation } from './presentation.ts';
 
 /** Presents the slides for one class meeting of a lesson plan, starting at `slide` or else at the first. */
-export function presentPlan(meeting: string, slide?: string): void {
-  navigate({ screen: 'slides', assignment: meeting, slide, present: true });
+export function presentPlan(meeting: string, slide?: string, place?: SceneAnchor): void {
+  navigate({ screen: 'slides', assignment: meeting, slide, place, present: true });
   startPresenting();
 }
 

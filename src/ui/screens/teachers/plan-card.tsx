@@ -17,6 +17,7 @@ import { chooseAssignment } from '../gradebook/gradebook-store.ts';
 import { NewerPlan } from '../gradebook/newer-plan.tsx';
 import { totalWords } from '../gradebook/task-words.ts';
 import { forgetCountdowns } from '../workshop/countdown.ts';
+import { talkPlaceOf } from '../workshop/talk-place.ts';
 
 /** The index of each plan's selected week. It is stored outside the card, so that the run sheet's card shares it. */
 const useWeeks = create<Readonly<Record<string, number>>>()(() => ({}));
@@ -34,6 +35,7 @@ export function PlanCard({ plan, children }: Props): ReactNode {
   const assignment = usePlanned(meeting);
   // Disable saving if the teacher changed the tasks, because only the Assignments page checks that they work.
   const isChanged = !isAsPlanned(assignment);
+  const left = talkPlaceOf(meeting.id);
   const adopt = (): void => {
     storeAssignment(assignment);
     chooseAssignment(assignment.id);
@@ -86,6 +88,14 @@ export function PlanCard({ plan, children }: Props): ReactNode {
           ? t('You changed the tasks, so save the file under “Edit the assignment”.')
           : status}
       </p>
+      {left !== null && (
+        <div className="teach-line">
+          <p className="desk-note">{t('You left this talk midway.')}</p>
+          <Button icon="play" onClick={() => presentPlan(meeting.id, left.slide, left.place)}>
+            {t('Resume the talk')}
+          </Button>
+        </div>
+      )}
       <NewerPlan assignment={assignment} />
     </div>
   );

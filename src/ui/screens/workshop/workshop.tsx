@@ -28,6 +28,7 @@ import { listenForHandIns } from './dropped-hand-ins.ts';
 import { Outline, SlideProgress } from './outline.tsx';
 import { SlideView } from './slide-view.tsx';
 import { indexOfSlide, slidesOf, slidesOfReview, type Slide } from './slides.ts';
+import { saveTalkPlace } from './talk-place.ts';
 import { isLoading, turnSlide } from './turn-slide.ts';
 
 interface Props {
@@ -74,6 +75,10 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
   const slides = schedule ? slidesOf(schedule, reviews) : slidesOfReview(reviews);
   const slide = must(slides[indexOfSlide(slides, route.slide)], 'a slide');
   useSlideEntry(route, slide);
+  const isMidway = slide !== slides[0] && slide !== slides.at(-1);
+  useEffect(() => {
+    if (meeting !== undefined) saveTalkPlace(route, isMidway);
+  }, [meeting, route, isMidway]);
   usePreparedSlides(reviews, route.present && slide.kind === 'review' ? slide.review : undefined);
   // Review slides handle drops themselves.
   const takesDrops = route.present === true && slide.kind !== 'review';
