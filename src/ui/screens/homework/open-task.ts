@@ -124,7 +124,9 @@ function descriptionOf(assignment: Assignment, task: Task, sheet: ScoreSheet): O
     next === undefined
       ? { words: listWords, nextTitle: null, go: openList }
       : { words: () => t('Next task'), nextTitle: () => taskTitle(next), go: () => openTask(next) };
-  return { number, freePredictions: freePredictions(assignment, task), onward };
+  const work = sheet.work.tasks[keyOf(task)];
+  const answers = work?.kind === 'lesson' ? work.answers : {};
+  return { number, freePredictions: freePredictions(assignment, task), answers, onward };
 }
 
 /** Stops watching when the student navigates away, so that later work does not count toward this task. */

@@ -1,6 +1,7 @@
 // Records course progress from the open lesson, and keeps its bookmark. Each browser history entry has its own run in
 // session storage, so a reload preserves both right and wrong answers. A resumed lesson continues its bookmark's run.
 
+import { create } from 'zustand';
 import { placeOf } from '../../../lessons/road.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
@@ -20,6 +21,9 @@ import { isRecord } from '../../../base/plain.ts';
 const KEY = 'runs';
 /** Roughly the number of entries that a browser keeps in a tab's history. */
 const RUNS_MAX = 50;
+
+/** The open lesson's first answers. It is empty without a bookmark, as in the editor, which asks its questions repeatedly. */
+export const useFirstAnswers = create<LessonRun['first']>()(() => NEW_RUN.first);
 
 const isRun = (data: unknown): data is LessonRun =>
   isRecord(data) &&
@@ -69,6 +73,7 @@ export function followRuns(): void {
       runs.set(key, run);
       writeLocal('sessionStorage', KEY, Object.fromEntries([...runs].slice(-RUNS_MAX)));
     }
+    useFirstAnswers.setState((now.bookmark === null ? NEW_RUN : run).first, true);
     keepBookmark(now, run, steps.length < previous.steps.length);
     if (run.hasWalked && steps.length > 1 && placeOf(scene.id)?.stop) noteBegun(scene.id);
     const misses = missesOf(run, state);

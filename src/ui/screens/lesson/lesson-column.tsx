@@ -23,6 +23,7 @@ import { useIsCompared, useScene, type SceneState } from '../../state/lesson/sce
 import { answerFeedbackOf } from '../../state/lesson/answer-feedback.ts';
 import { useAwaitsOrder } from '../../state/lesson/found-orders.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
+import { CountedAnswer } from './counted-answer.tsx';
 import { EarlierSteps } from './earlier-steps.tsx';
 import { LinkNote } from './link-note.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
@@ -135,7 +136,7 @@ function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
   useAnswerKeys(ask, asking, options);
   const chosen = answers[step.id];
   const task = useOpenTask();
-  const isGraded = task !== null;
+  const isGraded = task !== null && !Object.hasOwn(task.answers, step.id);
   return (
     <>
       {premise !== null && (
@@ -145,6 +146,7 @@ function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
         </p>
       )}
       <Heading text={render(ask.question)} />
+      <CountedAnswer step={step} />
       <div className="answers" role="group" aria-label={render(ask.question)} ref={options}>
         {ask.options.map((option, i) => (
           <button
@@ -240,6 +242,7 @@ function Answer({ state, ask }: { readonly state: SceneState; readonly ask: Scen
           {feedback.text}
         </p>
       )}
+      <CountedAnswer step={state.scene?.script[state.steps.length - 1]} />
       <p className="lesson-say">
         <MarkedText text={reply ?? ''} bound={step.bound} />
       </p>

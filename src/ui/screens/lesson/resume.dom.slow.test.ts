@@ -112,6 +112,41 @@ test('a choice that was not revealed yet is still made', async () => {
   expect(words(page)).toContain('You said: It is finished');
 });
 
+test('a question that is asked again says which answer counts', async () => {
+  let page = await quizLeftMidway();
+  expect(words(page)).not.toContain('first answer');
+
+  await page.click(page.css('.lesson-back'));
+  await stepEnd(page);
+  page = await reload(page);
+  expect(words(page)).toContain('Only your first answer counts: Yes.');
+
+  await answer(page, /^No/);
+  expect(words(page)).toContain('Only your first answer counts: Yes.');
+
+  page = await inNewTab(page, '?scene=quiz');
+  await page.click('Start over');
+  expect(words(page)).not.toContain('first answer');
+
+  await page.run('speed max');
+  await page.click('Show me the answer');
+  await stepEnd(page);
+  await page.click(page.css('.lesson-back'));
+  await stepEnd(page);
+  expect(words(page)).toContain('You skipped this question, so a later answer does not count.');
+});
+
+test('a choice counts even if the reader jumps back before it is revealed', async () => {
+  const page = await openPage('?scene=txn-client-dies&step=3&storage=memory');
+  await answer(page, /^It is finished/);
+  expect(words(page)).not.toContain('first answer');
+
+  await page.click('Return to step 2');
+  await stepEnd(page);
+  await act(page);
+  expect(words(page)).toContain('Only your first answer counts: It is finished');
+});
+
 test('a step in the URL wins, a presentation does not resume, and neither loses the place', async () => {
   let page = await quizLeftMidway();
   page = await inNewTab(page, '?scene=quiz&step=1');
@@ -143,6 +178,7 @@ test('a homework task resumes, and its first answers are the ones handed in', as
   expect(words(page)).toContain('Will S3 return?');
 
   await page.click('Start over');
+  expect(words(page)).toContain('Only your first answer counts: Yes.');
   await answer(page, /^No/);
   await page.click('Assignment');
   await page.click(/^Quiz/);

@@ -8,6 +8,8 @@ export interface OpenTask {
   readonly number: number;
   /** The ids of the steps whose prediction earns credit even if it is wrong. */
   readonly freePredictions: readonly string[];
+  /** The answers that the worksheet has for a lesson, by step id. Null means that the student asked to see the answer. */
+  readonly answers: Readonly<Record<string, string | null>>;
   /** The link shown at the end of the task. Its labels are functions, because the language may change. */
   readonly onward: {
     readonly words: () => string;
