@@ -89,7 +89,7 @@ const AudienceLinks = () => (
         screen="teachers"
         icon="stage"
         title={t('For teachers')}
-        about={t('Handouts, homework, grades and your own lessons')}
+        about={t('Class plans, homework, grades and your own lessons')}
       />
     )}
   </nav>
