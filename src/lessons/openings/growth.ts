@@ -60,7 +60,7 @@ export const GROWTH = definePair('growth', {
           'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 10)',
         ],
         title: 'All six stores share the work.',
-        say: 'PD moved replicas to the new stores, and the work followed: green marks a leader at work. Together, they keep up with {{$wanted}} writes a second.',
+        say: 'PD moved replicas to the new stores, so they are busy too, as the bar under each name shows. Together, the six keep up with {{$wanted}} writes a second.',
       },
     },
   ],
