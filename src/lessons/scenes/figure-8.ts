@@ -44,7 +44,7 @@ export const figure8 = defineScene({
       expect: ["region('r1').commit == $same"],
       highlight: ['entry:{{$x}}'],
       title: 'A write reaches only two disks.',
-      say: 'The network cuts off S3, S4 and S5. A client writes ann = 1, and [entry {{$x}}](entry:{{$x}}) reaches only S1 and S2. Two of five are not a majority, so the client waits.',
+      say: 'S1 and S2 are cut off from the other three. A client writes ann = 1, and [entry {{$x}}](entry:{{$x}}) reaches only S1 and S2. Two of five are not a majority, so the client waits.',
     },
     {
       id: 'another',

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
+import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { FigureName } from '../views/names.ts';
 import { figureText } from './figure-text.ts';
@@ -12,9 +13,13 @@ const OPTIONS = { region: 1, show: [], highlight: [], isUnscripted: true, stands
 const S1_LEADS = 'wait 3s; transfer-leader s1; wait 1s; put ann 1; wait 1s';
 
 /** Returns a figure's text after these console lines. The first line is its verdict. */
-async function textAfter(name: FigureName, lines: string): Promise<string[]> {
+async function textAfter(
+  name: FigureName,
+  lines: string,
+  cluster: Partial<ClusterConfig> = {},
+): Promise<string[]> {
   const records: JournalRecord[] = [];
-  const lab = await labOf(1, {}, (more) => void records.push(...more.filter(isDrawnFrom)));
+  const lab = await labOf(1, cluster, (more) => void records.push(...more.filter(isDrawnFrom)));
   await runAll(lab, `${S1_LEADS}; ${lines}`.split('; '));
   const run = { world: lab.world, records, now: lab.conductor.now };
   return figureText(name, run, OPTIONS, false).map(plainSpaces);
@@ -40,6 +45,23 @@ test('Election does not say that a second leader has led the whole time, and cou
 test('Logs labels an isolated leader as cut off, and not the followers that it lost', async () => {
   const text = await textAfter('logs', 'isolate s1; wait 100ms');
   expect(text.join(' ')).toContain('S1 (leader, cut off), S2 (follower) and S3 (follower)');
+});
+
+test.each([
+  [
+    's1,s2|s3,s4,s5',
+    'S1 (leader, cut off), S2 (cut off), S3 (follower), S4 (follower) and S5 (follower)',
+    'S1 and S2 are cut off from S3, S4 and S5.',
+  ],
+  [
+    's1,s2,s3|s4,s5',
+    'S1 (leader), S2 (follower), S3 (follower), S4 (cut off) and S5 (cut off)',
+    'S4 and S5 are cut off from S1, S2 and S3.',
+  ],
+])('Logs calls only the minority of `partition %s` cut off', async (sides, labels, sentence) => {
+  const text = await textAfter('logs', `partition ${sides}; wait 100ms`, { stores: 5 });
+  expect(text.join(' ')).toContain(labels);
+  expect(text).toContain(sentence);
 });
 
 test('Freshness gives the value that a stale read got', async () => {

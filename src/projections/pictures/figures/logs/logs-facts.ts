@@ -3,8 +3,8 @@
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
-import { isAlive, leaderOf, membersIn } from '../../../topics/cluster/selectors.ts';
-import { statusInCluster } from '../../../topics/cluster/store-status.ts';
+import { canTalk, hasCuts } from '../../../topics/cluster/reach.ts';
+import { canDecide, isAlive, leaderOf, membersIn } from '../../../topics/cluster/selectors.ts';
 import { detailedStatusOf, type DetailedStatus } from '../../../topics/raft/replica-status.ts';
 import { majoritiesOf, votersIn } from '../../../state/membership.ts';
 import { linkKey, type World } from '../../../state/world.ts';
@@ -28,8 +28,13 @@ import { readOf, regionOfRead, type NewestRead } from './newest-read.ts';
 
 export interface LogsRow {
   readonly store: NodeId;
-  /** `cut-off` and `slow-link` describe the link from the leader. A `cut-off-leader` reaches no other store. */
+  /**
+   * Cut links separate a `cut-off-leader` from a majority. A `cut-off` follower has lost a leader that has a majority,
+   * or is without a majority like its leader. `slow-link` describes the link from the leader.
+   */
   readonly status: DetailedStatus | 'destroyed' | 'cut-off' | 'cut-off-leader' | 'slow-link';
+  /** The Region's other stores that cut links keep this one from talking to. */
+  readonly cutFrom: readonly NodeId[];
   readonly first: number;
   readonly last: number;
   readonly isFromSnapshot: boolean;
@@ -82,19 +87,21 @@ const TERM_COLORS = 3;
 const SLOW: Micros = 300_000;
 
 function statusOf(
-  { world }: RegionLogs,
+  { world, region }: RegionLogs,
   log: ReplicaLog,
   leader: NodeId | null,
 ): LogsRow['status'] {
   if (log.isDestroyed) return 'destroyed';
   const status = detailedStatusOf(world, log.replica);
-  const isAlone = (store: NodeId): boolean => statusInCluster(world, store).kind === 'cut-off';
-  if (status === 'leader' && isAlone(log.store)) return 'cut-off-leader';
-  const link = leader === null ? undefined : world.links[linkKey(leader, log.store)];
-  if (status !== 'follower' || leader === null || link === undefined) return status;
-  // A follower that has only lost an isolated leader is on the connected side.
-  if (link.cut) return isAlone(leader) && !isAlone(log.store) ? status : 'cut-off';
-  return link.latency >= SLOW ? 'slow-link' : status;
+  // Only links count here, because a store whose peers are down is not cut off from them.
+  const isCutOff = (store: NodeId): boolean =>
+    hasCuts(world) && !canDecide(world, region, (voter) => canTalk(world, store, voter));
+  if (status === 'leader' && isCutOff(log.store)) return 'cut-off-leader';
+  if (status !== 'follower' || leader === null) return status;
+  const link = world.links[linkKey(leader, log.store)];
+  // If the leader is the one without a majority, losing it does not make a follower cut off.
+  if (isCutOff(leader) ? isCutOff(log.store) : link?.cut) return 'cut-off';
+  return link !== undefined && !link.cut && link.latency >= SLOW ? 'slow-link' : status;
 }
 
 function rowOf(group: RegionLogs, log: ReplicaLog, leader: NodeId | null): LogsRow {
@@ -113,7 +120,16 @@ function rowOf(group: RegionLogs, log: ReplicaLog, leader: NodeId | null): LogsR
   const isBehind = !log.isDestroyed && last + 1 < leaderFirst;
   const transfer = isSent ? 'coming' : 'needed';
   const snapshot = isBehind ? transfer : null;
-  return { store, status: statusOf(group, log, leader), first, last, isFromSnapshot, snapshot };
+  const cutFrom = logs.map((each) => each.store).filter((other) => !canTalk(world, store, other));
+  return {
+    store,
+    status: statusOf(group, log, leader),
+    cutFrom,
+    first,
+    last,
+    isFromSnapshot,
+    snapshot,
+  };
 }
 
 function markedLink(world: World, highlight: readonly string[]): MarkedLink | null {

@@ -190,6 +190,22 @@ function rowsText({ rows, columns }: LogsFacts): string[] {
   );
 }
 
+/** Says whom the stores labeled “cut off” cannot reach. Stores on the same side share a sentence. */
+function cutOffText({ rows }: LogsFacts): string[] {
+  const cutOff = rows.filter(
+    ({ status, cutFrom }) =>
+      (status === 'cut-off' || status === 'cut-off-leader') && cutFrom.length > 0,
+  );
+  return [...new Set(cutOff.map(({ cutFrom }) => nodeNames(cutFrom)))].map((others) => {
+    const side = cutOff.filter(({ cutFrom }) => nodeNames(cutFrom) === others);
+    return t('{stores} {count, plural, one {is} other {are}} cut off from {others}.', {
+      stores: nodeNames(side.map(({ store }) => store)),
+      count: side.length,
+      others,
+    });
+  });
+}
+
 const forecastText = ({ store, votes, wins }: VoteForecast): string =>
   t(
     '{store} would get {count, plural, one {the vote} other {the votes}} of {voters}, so it {wins, select, true {could} other {could not}} win.',
@@ -211,6 +227,7 @@ export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
   return [
     ...rowsText(facts),
     ...(showsCommit ? [t('The commit index is {commit}.', { commit })] : []),
+    ...cutOffText(facts),
     ...linkText(facts),
     ...(facts.data === null ? [] : dataText(facts.data)),
     ...(facts.read === null ? [] : readProgressText(facts.read)),
