@@ -81,7 +81,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
         data-stopped={!isRunning || undefined}
       >
         <SenderName client={client}>
-          <small>{client}</small> {isRunning ? t('Clients want') : t('Clients sent')}
+          {isRunning ? t('{client} wants', { client }) : t('{client} sent', { client })}
         </SenderName>
         {fields}
         {toggle}

@@ -7,6 +7,7 @@ import { attributes, openView } from '../../../../testing/dom/view-pages.ts';
 test('each control of the traffic changes its own option, and keeps the others', async () => {
   const page = await openView('regions', 'load traffic 20/s --reads 30%', 'wait 100ms');
   expect(page.texts('.traffic-choices [aria-pressed=mixed]')).toEqual(['70% writes', '30% reads']);
+  expect(page.texts('.traffic-sender')).toEqual(['c1 wants']);
 
   for (const [button, line] of [
     ['30% reads', 'traffic 20/s --reads 100%'],
