@@ -319,6 +319,14 @@ test('a rejection and its retry fit a short window', async ({ page }) => {
   const regions = page.getByRole('list', { name: 'The true map' }).getByRole('listitem');
   await expect(page.locator('.routes-calls li')).toHaveCount(4);
   await expect(page.locator('[data-superseded] i')).toHaveText(['1', '2']);
+  const downward = await page
+    .locator('.routes-calls i')
+    .evaluateAll((numbers) =>
+      numbers
+        .toSorted((a, b) => a.getBoundingClientRect().y - b.getBoundingClientRect().y)
+        .map((number) => number.textContent),
+    );
+  expect(downward).toEqual(['1', '2', '3', '4']);
   for (const region of await regions.all()) await expect(region).toBeInViewport({ ratio: 0.99 });
 });
 

@@ -119,7 +119,9 @@ export function ClientMapView(props: PictureProps): ReactNode {
   useHeadline({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
   const soughtRow = sought?.row ?? 0;
   // An outcome goes in the same row as the call that it answers.
-  const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? soughtRow);
+  const targetRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? soughtRow);
+  // Calls read downward in order, so an attempt moves up if its retry goes to a row above it.
+  const callRows = targetRows.map((_, i) => Math.min(...targetRows.slice(i)));
   const scroll = useScrollWindow(
     props.height,
     sought && [
@@ -204,8 +206,8 @@ export function ClientMapView(props: PictureProps): ReactNode {
                   key={row}
                   model={model}
                   only={callIndexes.filter((i) => callRows[i] === row)}
+                  superseded={callIndexes.filter((i) => targetRows[i] !== row)}
                   style={rowsOf(row)}
-                  data-superseded={row > (callRows.at(-1) ?? row) || undefined}
                 />
               ))}
             </div>
@@ -328,10 +330,16 @@ function ActualRegionBox({ region, row, model, onPick }: ActualRegionProps): Rea
 
 const TONES = { request: 'replication', failure: 'fault', outcome: 'commit' } as const;
 
-type CallsProps = ComponentProps<'ol'> & { model: ClientMap; only: readonly number[] };
+interface CallsProps extends ComponentProps<'ol'> {
+  readonly model: ClientMap;
+  /** The indexes of the calls to show. */
+  readonly only: readonly number[];
+  /** The indexes of the calls that went to another Region than the one beside this list. */
+  readonly superseded?: readonly number[];
+}
 
-/** Lists a request's calls. `only` holds the indexes of the calls to show. */
-function Calls({ model: { calls }, only, ...rest }: CallsProps): ReactNode {
+/** Lists a request's calls. */
+function Calls({ model: { calls }, only, superseded, ...rest }: CallsProps): ReactNode {
   const newest = calls.findLastIndex(({ kind }) => kind === 'request');
   return (
     <ol className="routes-calls" {...rest}>
@@ -341,6 +349,7 @@ function Calls({ model: { calls }, only, ...rest }: CallsProps): ReactNode {
             <li
               key={i}
               data-kind={kind}
+              data-superseded={superseded?.includes(i) || undefined}
               data-tone={kind === 'outcome' && detail === '' ? 'fault' : TONES[kind]}
               data-names={
                 kind === 'failure' ? 'mark:rejection' : i === newest ? 'mark:request' : undefined
