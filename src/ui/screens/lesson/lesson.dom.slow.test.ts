@@ -66,7 +66,7 @@ test('a wrong answer gets its own explanation and alternative run, and counts as
   const first = await openLesson('&question=1');
   await first.click(/^One/);
   expect(headlineOf(first)).toBe('Two are up.');
-  expect(wordsOf(first)).toContain('You said: One. Just S1. You forgot S2.');
+  expect(wordsOf(first)).toContain('You said: One (Just S1). You forgot S2.');
 
   await first.click(/^See what happens if S2 dies too/);
   expect(headlineOf(first)).toBe('S1 is alone.');
