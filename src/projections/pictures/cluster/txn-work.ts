@@ -186,7 +186,7 @@ function outcomeOf(
     const client = encounter?.client ?? txn.client;
     if (client === txn.client) return null;
     const helped = t('{step}: {client} helped', { step: words, client });
-    return clientStep(helped, state, t('{client} helped', { client }));
+    return clientStep(helped, state, t('done by {client}', { client }));
   }
   // Show the values only for a finished read of at most two keys, because more would not fit in the step's label.
   if (kind !== 'read' || state !== 'done' || keys.length > 2) return null;
