@@ -25,6 +25,8 @@ function setUpFilm() {
     ],
     captions: [
       { at: 2000, words: 'Before.' },
+      { at: 3000, words: '' },
+      { at: 3000, words: 'Before.' },
       { at: 8000, words: 'a < b' },
     ],
     length: 9000,

@@ -109,9 +109,15 @@ function chapterMarks({ chapters, length }: Footage): string {
 /** Formats the captions as WebVTT subtitles. Each lasts until the next caption or chapter title. */
 function subtitles({ captions, chapters, length }: Footage): string {
   const time = (ms: number) => new Date(ms).toISOString().slice(11, 23);
-  const cues = captions.flatMap(({ at, words }, i) => {
+  // Join a caption to the same words just before it, such as a headline that the script repeats.
+  const lasting = captions.filter(({ at }, i) => captions[i + 1]?.at !== at);
+  const distinct = lasting.filter(({ at, words }, i) => {
+    const before = lasting[i - 1];
+    return before?.words !== words || chapters.some((it) => it.at > before.at && it.at <= at);
+  });
+  const cues = distinct.flatMap(({ at, words }, i) => {
     const title = chapters.find((chapter) => chapter.at > at);
-    const end = Math.min(captions[i + 1]?.at ?? length, title?.at ?? length);
+    const end = Math.min(distinct[i + 1]?.at ?? length, title?.at ?? length);
     const text = words.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
     const line = text.replaceAll(/\s+/g, ' ').trim();
     return line === '' ? [] : [`${time(at)} --> ${time(end)}\n${line}\n`];
