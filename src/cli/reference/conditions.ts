@@ -114,7 +114,8 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
     sample: "key('ann')",
     fields: {
       'key exists': 'the key, and whether it has a value',
-      value: 'its value as text, or null',
+      value:
+        'its value as text, or null. If a raw key and a transactional key have this name, the raw key wins, and `versions(k)[0].value` gives the other',
       region: 'the number of its Region, or null without a value',
     },
   },
