@@ -43,6 +43,7 @@ import { leavingStore } from './remarks.ts';
 import { replicaKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
 import { replicasOn, replicaTableOf, type RangeRow } from './rows.ts';
 import { FRESH_FOR } from './store-keys.ts';
+import { isNamesake } from './stored-key.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 import { cardLog, type LogCell } from './card-log.ts';
 
@@ -64,6 +65,8 @@ export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly print?: TileCaption;
   /** The result of a reader's status check on this key's lock. */
   readonly check?: string | null;
+  /** Whether the name alone, as in a highlight, means the key with the same name in the other key space. */
+  readonly isNamesake?: boolean;
 }
 
 /** One replica's card in the cluster picture. It can span several adjacent open rows, and its bounds cover them all. */
@@ -155,6 +158,7 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
     const all = listedKeys(world, row, options);
     const pendingSplitKeys = splitKeys(world, row.region);
     const keys = keysThatFit(all, pendingSplitKeys, options);
+    const namesakes = keys.filter((key) => isNamesake(world, key));
     const leader = leaderOf(world, row.region) ?? lastLeadership(world, row.region);
     rows.push({
       ...row,
@@ -169,7 +173,8 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
       const tiles = (replica.initialized ? keys : []).map((key, k): TileModel => {
         const before = keys[k - 1]?.bound ?? key.bound;
         const isAfterSplit = pendingSplitKeys.some((cut) => before < cut && cut <= key.bound);
-        return subdued({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
+        const tile = subdued({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
+        return namesakes.includes(key) ? { ...tile, isNamesake: true } : tile;
       });
       const part = { row: row.startKey, tiles };
       const aboveIndex = cards.findLastIndex((card) => card.store === store);

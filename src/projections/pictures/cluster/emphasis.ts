@@ -27,5 +27,8 @@ export function favoringLeaders(overview: Overview): Overview {
   const stores = Object.keys(stripes);
   const isLed = rows.every((_, i) => stores.some((store) => stripes[store]?.[i] === 'leader'));
   const minor = stores.filter((store) => !stripes[store]?.includes('leader'));
-  return { ...overview, minor: isLed ? minor : [] };
+  // A lone Region with both kinds of keys has all the accounts in one row, and a narrow card would hide all but one.
+  const isOneRegion =
+    rows.length > 1 && rows.every((row) => row.space !== null && row.region === rows[0]?.region);
+  return { ...overview, minor: isLed && !isOneRegion ? minor : [] };
 }

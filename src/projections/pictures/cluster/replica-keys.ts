@@ -328,19 +328,37 @@ export const lockedRegions = untilChange(
     ),
 );
 
-/** Which kinds of keys exist. A converted sample key counts as transactional, even on a lagging store. */
+/** Checks whether some replica's log holds a value in this key space that it has yet to apply. */
+const hasPending = (world: StableWorld, space: MapKey['space']): boolean =>
+  replicasByStore(world).some((replicas) =>
+    replicas.some(
+      (replica) =>
+        replica.log.lastIndex > replica.applied &&
+        hasData(world, replica) &&
+        [...pendingOn(world, replica)[space]].some(
+          ([key, { value }]) => value !== null && !world.samples.converted.includes(key),
+        ),
+    ),
+  );
+
+/**
+ * Which kinds of keys exist. A converted sample key counts as transactional, even on a lagging store. A key that is only
+ * in a log counts too, because it already has a tile.
+ */
 export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } => ({
-  raw: Object.entries(world.stored).some(
-    ([store, { raw }]) =>
-      raw.length > 0 &&
-      Object.values(world.replicas[store] ?? {}).some(
-        ({ described }) =>
-          described &&
-          described.startKey < TXN_KEYS.startKey &&
-          rawRowsIn(raw, described).some(({ key }) => !world.samples.converted.includes(key)),
-      ),
-  ),
+  raw:
+    Object.entries(world.stored).some(
+      ([store, { raw }]) =>
+        raw.length > 0 &&
+        Object.values(world.replicas[store] ?? {}).some(
+          ({ described }) =>
+            described &&
+            described.startKey < TXN_KEYS.startKey &&
+            rawRowsIn(raw, described).some(({ key }) => !world.samples.converted.includes(key)),
+        ),
+    ) || hasPending(world, 'raw'),
   txn:
     world.samples.converted.length > 0 ||
-    Object.values(world.transactions.versions).some((rows) => rows.some(isPresent)),
+    Object.values(world.transactions.versions).some((rows) => rows.some(isPresent)) ||
+    hasPending(world, 'txn'),
 }));

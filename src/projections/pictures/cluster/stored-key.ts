@@ -6,7 +6,8 @@ import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { leaderOf, replicasOf } from '../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
-import { isKeyKnown } from './replica-keys.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
+import { isKeyKnown, keySpacesOf } from './replica-keys.ts';
 import { entryAt } from '../../state/log-window.ts';
 import { newestValue, versionsOn, type KeyVersions } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
@@ -38,6 +39,22 @@ export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey 
   const versions = versionsOn(world.transactions, store, key);
   const { lock = null, writes = [] } = versions ?? {};
   return { store, value: versions && newestValue(versions), lock, writes };
+}
+
+/**
+ * Checks whether a key's name alone means the key in the other key space. If a raw key and a transactional key share a
+ * name, it means the one that is locked, or else the one that was written last.
+ */
+export function isNamesake(world: World, { space, key }: MapKey): boolean {
+  const spaces = keySpacesOf(world);
+  if (!spaces.raw || !spaces.txn || world.samples.converted.includes(key)) return false;
+  const [raw = null, txn = null] = (['raw', 'txn'] as const).map((each) => {
+    const stored = storedKey(world, each, key);
+    if (stored?.lock) return Infinity;
+    if (stored === null || stored.value === null) return null;
+    return rowOn(world, stored.store, { space: each, key })?.changedAt ?? null;
+  });
+  return raw !== null && txn !== null && space !== (raw > txn ? 'raw' : 'txn');
 }
 
 const termAt = ({ log, applied, term }: Replica): number => entryAt(log, applied)?.term ?? term;

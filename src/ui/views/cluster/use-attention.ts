@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { NONE } from '../../../base/lists.ts';
 import { keySpacesOf } from '../../../projections/pictures/cluster/replica-keys.ts';
+import { isNamesake } from '../../../projections/pictures/cluster/stored-key.ts';
 import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
@@ -48,9 +49,10 @@ export function useAttention(requested: readonly Bytes[] = NONE, topic?: Picture
         ...requested,
         ...(topic?.keys?.(world) ?? []),
         ...(txn?.keys ?? []).map(({ key }) => boundOf('txn', key)),
-        ...highlighted(/^(?:key|lock):(.+)$/).flatMap((key) =>
-          spaces.map((it) => boundOf(it, bytesOf(key))),
-        ),
+        ...highlighted(/^(?:key|lock):(.+)$/)
+          .flatMap((key) => spaces.map((space) => ({ space, key: bytesOf(key) })))
+          .filter((key) => !isNamesake(world, key))
+          .map(({ space, key }) => boundOf(space, key)),
       ];
       const inLesson = highlighted(/^region:r(\d+)$/).map(Number);
       const regions = [message?.region ?? null, region, ...inLesson];

@@ -17,6 +17,8 @@ import { styleOf } from './place.ts';
 import { ReplicaKey } from './replica-key.tsx';
 import { Timer } from './timer.tsx';
 
+const PADLOCK_WIDTH = 20;
+
 /** The options shared by all cards. */
 export interface CardStyle {
   /** Whether a locked key's tile names the transaction that holds the lock. */
@@ -86,12 +88,16 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
   const fontSize = textWidth(headerText, size, true) <= headWidth ? size : size - 1;
   const free = headWidth - textWidth(headerText, size, true);
   const fitsLogMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
+  const headerEnd = space.padding + indent + headWidth - free;
+  const isCrowded =
+    space.head < 40 && places.some(({ x, width }) => x + width - PADLOCK_WIDTH < headerEnd);
   const hasGap = card.gap !== null && space.log >= NUMBERED_LOG && box.width >= 220;
   return (
     <StoreCard
       {...cellOf(props, amount?.words)}
       style={{ ...styleOf(box), padding: `0 ${space.padding}px`, fontSize }}
       data-narrow={box.width < 220 || undefined}
+      data-crowded={isCrowded || undefined}
       data-thin={box.height < 40 || box.width < 40 || undefined}
     >
       <div className="replica-head" style={{ height: space.head, marginInlineStart: indent }}>
@@ -104,8 +110,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
       {tiles.map((tile, i) => (
         <ReplicaKey
           // Leave the key space out of the React key, so that a tile stays mounted when it switches between raw and
-          // transactional. The suffix distinguishes duplicates.
-          key={`${tile.key}/${parts.length > 1 && tiles.findIndex(({ key }) => key === tile.key) < i}`}
+          // transactional. The suffix distinguishes two keys with the same name.
+          key={`${tile.key}/${tiles.findIndex(({ key }) => key === tile.key) < i}`}
           tile={tile}
           box={places[i] ?? NOWHERE}
           isSmall={space.perCut > 0}

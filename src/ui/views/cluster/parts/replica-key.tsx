@@ -36,6 +36,9 @@ interface Props {
   readonly isSmall: boolean;
 }
 
+/** The size of a pending value relative to the current one. It must match `--size-small`, or the text is clipped. */
+const SMALL_TEXT = 0.8;
+
 /** The name of each state in the legend. */
 const MARKS: Readonly<Record<KeyState, string>> = {
   absent: 'missed',
@@ -90,7 +93,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   // The extra text (such as the pending value) uses a smaller font than the current value, but at least 12 px.
   const sizeFor = (small: string): number =>
     Math.min(
-      valueWidth / (textWidth(mainText, 1, true) + 0.75 * textWidth(small, 1, true)),
+      valueWidth / (textWidth(mainText, 1, true) + SMALL_TEXT * textWidth(small, 1, true)),
       (valueWidth - textWidth(small, 12, true)) / (textWidth(mainText, 1, true) || 0.1),
     );
   const hasOwnLine = box.height >= (news ? 96 : 56);
@@ -155,7 +158,7 @@ export function ReplicaKey(rawProps: Props): ReactNode {
         data-space={space}
         data-mark={tile.outcome === 'decided' ? 'decided' : MARKS[state]}
         data-names={namesOf(
-          `key:${key}`,
+          tile.isNamesake !== true && `key:${key}`,
           tile.decides && 'mark:primary',
           (lock !== undefined || caption?.kind === 'none') && `lock:${key}`,
           lock !== undefined && `txn:${owner}`,
