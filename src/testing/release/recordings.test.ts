@@ -15,7 +15,7 @@ test.each(RELEASES)(
     const { hash } = await rebase(recording, null, {
       onRecords: (records) => history.observe(records),
     });
-    expect({ hash }).toEqual(expected['recording.json']);
+    expect(expected['recording.json']).toMatchObject({ hash });
     expect(JSON.parse(operationHistoryText(history.entries()))).toMatchObject(
       JSON.parse(samples['operation-history.json'] ?? ''),
     );
