@@ -209,8 +209,10 @@ test('a short phone screen keeps the choices visible', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await openLoom(page, '?host=one&storage=memory&scene=txn-two-keys');
   await playUntil(page, page.locator('.lesson-show'));
-  await expect.soft(page.locator('.lesson-show')).not.toBeInViewport({ ratio: 0.5 });
-  await expect.soft(page.locator('.answer').last()).toBeInViewport({ ratio: 0.7 });
+  const answer = page.locator('.answer').last();
+  await expect.soft(answer).toBeInViewport({ ratio: 0.99 });
+  const { y, height } = (await answer.boundingBox())!;
+  expect.soft((await page.locator('.lesson-show').boundingBox())?.y).toBeGreaterThan(y + height);
   await page.setViewportSize({ width: 667, height: 375 });
   await expect.soft(page.locator('.lesson-premise')).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 375, height: 667 });

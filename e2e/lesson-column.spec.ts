@@ -1,7 +1,7 @@
 // Tests the text column of lessons, challenges and the first screen: a panel replaces it whole, and a lesson's current
 // step is always in view.
 
-import { stepEnded } from './support/lesson.ts';
+import { playUntil, stepEnded } from './support/lesson.ts';
 import { openLoom, run } from './support/live-page.ts';
 import { openMoment } from './support/moments.ts';
 import { settled } from './support/settled.ts';
@@ -72,7 +72,7 @@ test('the current step is in view after Next, Back, an answer and a panel', asyn
     await expect(column).toHaveAttribute('data-step', String(step));
     await stepEnded(page);
     await settled(page);
-    await expect(page.locator('.lesson-words > *').first()).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.lesson-words > :visible').first()).toBeInViewport({ ratio: 0.99 });
     for (const earlier of await page.locator('.earlier-steps li').all())
       expect((await earlier.boundingBox())?.height, 'an earlier step’s height').toBeLessThan(60);
   };
@@ -99,4 +99,36 @@ test('the current step is in view after Next, Back, an answer and a panel', asyn
     await page.keyboard.press('PageUp');
     await expectStep(4);
   }
+});
+
+test('a short phone shows a right answer’s whole explanation, and most of every replica', async ({
+  page,
+}) => {
+  await page.setViewportSize(SHORT_PHONE);
+  for (const scene of ['partition', 'txn-two-keys']) {
+    await openMoment(page, { scene, place: 'question=1' });
+    await page.evaluate(() => window.lab.run('speed max'));
+    await page.locator('.answer').first().click();
+    await playUntil(page, page.locator('.lesson-say'));
+    await settled(page);
+    const say = (await page.locator('.lesson-say').boundingBox())!;
+    const buttons = (await page.locator('.lesson-turns').boundingBox())!;
+    expect.soft(say.y + say.height, scene).toBeLessThanOrEqual(buttons.y + 1);
+    for (const card of await page.locator('.replica-card').all())
+      await expect.soft(card, scene).toBeInViewport({ ratio: 0.5 });
+  }
+});
+
+test('in Chinese, a short phone shows how many stores each side has', async ({ page }) => {
+  await page.setViewportSize(SHORT_PHONE);
+  await openLoom(page, '?host=one&storage=memory&lang=zh&scene=partition&step=2');
+  const caption = page.locator('.store-group').first();
+  await expect(caption).toContainText('2');
+  expect(await caption.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+});
+
+test('a challenge with three rules fits a laptop', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openMoment(page, { scene: 'wrong-total', place: 'step=99' });
+  await expect(page.locator('.challenge .lesson-foot')).toBeInViewport({ ratio: 1 });
 });
