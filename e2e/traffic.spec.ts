@@ -127,6 +127,8 @@ test('four clicks show a cluster scaling and then failing to, and the other tool
   // The layout check ends at phone size, where the next step's button must be visible too.
   expect.soft(await faultsAtEverySize(page)).toEqual([]);
   await click(button(page, 'Split the data'), 15);
+  await page.setViewportSize({ width: 360, height: 640 });
+  await expect.soft(page.locator('.cluster-axis[data-named]')).toHaveCount(6);
   await page.setViewportSize(SIZES[1]);
   await expect(headline).toHaveText('Every store copies every write.');
   await click(button(page, 'Add three stores'), 30);

@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { Remark, Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import {
   borderText,
@@ -99,13 +100,14 @@ export function Stripes(props: Props): ReactNode {
         data-theme={theme}
         data-mark={overview.traffic ? 'rate-stripe' : 'stripe'}
       />
-      {axisOf(closed, gutter).map(({ row, box, words }) => (
+      {axisOf(closed, gutter, overview).map(({ row, box, words }) => (
         <span
           key={row.startKey}
           className="cluster-axis ellipsis"
           style={styleOf(box)}
           aria-hidden="true"
           data-named={words !== undefined || undefined}
+          data-small={box.height < AXIS_LINE || undefined}
         >
           {words ?? borderText(row.startKey, 12) ?? t('first key')}
         </span>
@@ -117,17 +119,33 @@ export function Stripes(props: Props): ReactNode {
 const AXIS_LINE = 16;
 /** A stripe at least this tall shows its row's name, which goes above the stripe if there is no gutter. */
 const MIN_NAMED_HEIGHT = 28;
+const SMALL_LINE = 13;
+const MIN_SMALL_NAMED_HEIGHT = 17;
+
+/**
+ * Returns the height of a stripe's name, or 0 if it has no room for one. Under traffic all rows may be collapsed, so
+ * without a gutter they get smaller names and thinner bars rather than no names at all.
+ */
+function nameLineOf({ height }: Box, gutter: number, { traffic }: Overview): number {
+  if (height >= MIN_NAMED_HEIGHT) return AXIS_LINE;
+  return traffic && gutter === 0 && height >= MIN_SMALL_NAMED_HEIGHT ? SMALL_LINE : 0;
+}
 
 /** Labels the start keys of collapsed rows wherever there is room for a line of text. */
-function axisOf(closed: readonly ClosedRow[], gutter: number): (ClosedRow & { words?: string })[] {
+function axisOf(
+  closed: readonly ClosedRow[],
+  gutter: number,
+  overview: Overview,
+): (ClosedRow & { words?: string })[] {
   let nextY = 0;
   return closed.flatMap((each, i) => {
     const { row, box, index } = each;
-    if (box.height >= MIN_NAMED_HEIGHT) {
+    const line = nameLineOf(box, gutter, overview);
+    if (line > 0) {
       const width = (gutter || box.width) - 8;
       const place = gutter > 0 ? { y: box.y + (box.height - AXIS_LINE) / 2 } : { x: box.x + 4 };
       const words = fitting(rowNames(row), 14, width);
-      return { ...each, words, box: { ...box, ...place, width, height: AXIS_LINE } };
+      return { ...each, words, box: { ...box, ...place, width, height: line } };
     }
     if (gutter === 0) return [];
     const rowsCovered = Math.ceil(12 / box.height) - 1;
@@ -158,7 +176,7 @@ function paint(
   ];
   const paths = new Map(order.map((color) => [color, new Path2D()]));
   const addStripe = (color: string, x: number, width: number, row: Box): void => {
-    const labelHeight = gutter === 0 && row.height >= MIN_NAMED_HEIGHT ? AXIS_LINE : 0;
+    const labelHeight = gutter === 0 ? nameLineOf(row, gutter, overview) : 0;
     const height = row.height - labelHeight;
     const thickness = clamp(order.indexOf(color) > 2 ? 2 : 0.5, height * 0.72, 24);
     const top = row.y + labelHeight + (height - thickness) / 2;
