@@ -240,6 +240,13 @@ test('a presented table shows its first rows and whole labels', async ({ page })
   await waitForStep(page);
   await page.locator('.crash-square').nth(2).click();
   await expect(table).toContainText('Roll back bob');
+  const typeSizes = await page.locator('.crash-rows :is(th, .crash-square)').evaluateAll((all) =>
+    all.map((cell) => {
+      const scale = cell.getBoundingClientRect().width / cell.clientWidth || 1;
+      return parseFloat(getComputedStyle(cell).fontSize) * scale;
+    }),
+  );
+  expect.soft(Math.min(...typeSizes), 'the smallest type in the grid').toBeGreaterThan(16);
   await expect.poll(hiddenHeight).toBeLessThanOrEqual(1);
 });
 
