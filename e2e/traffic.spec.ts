@@ -127,8 +127,6 @@ test('four clicks show a cluster scaling and then failing to, and the other tool
   // The layout check ends at phone size, where the next step's button must be visible too.
   expect.soft(await faultsAtEverySize(page)).toEqual([]);
   await click(button(page, 'Split the data'), 15);
-  await page.setViewportSize({ width: 360, height: 640 });
-  await expect.soft(page.locator('.cluster-axis[data-named]')).toHaveCount(6);
   await page.setViewportSize(SIZES[1]);
   await expect(headline).toHaveText('Every store copies every write.');
   await click(button(page, 'Add three stores'), 30);
@@ -160,4 +158,11 @@ test('four clicks show a cluster scaling and then failing to, and the other tool
   await page.keyboard.press('Escape');
   await button(page, 'Loom').click();
   await expect(page.getByRole('button', { name: /^Kill the leader/ })).toBeVisible();
+});
+
+test('a phone names the Regions’ bars', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openStopped(page, '?host=one&storage=memory&traffic');
+  for (const line of ['wait 3s', 'try divide', 'wait 7s']) await run(page, line);
+  await expect(page.locator('.cluster-axis[data-named]')).toHaveCount(6);
 });
