@@ -10,6 +10,7 @@ import { changeSchedule } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
+import { lastSchedule } from './last-schedule.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 
 export const scheduleTitle = ({ example }: OpenSchedule): string =>
@@ -35,10 +36,25 @@ export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNod
         </MenuItem>
       ))}
       <MenuLine />
+      <LastScheduleItem open={open} />
       <MenuItem icon="add" onSelect={() => changeSchedule({ text: '', without: undefined })}>
         {t('New schedule')}
       </MenuItem>
     </Menu>
+  );
+}
+
+/** This renders only while the menu is open, so it reads what is stored at that moment. */
+function LastScheduleItem({ open }: { readonly open: OpenSchedule }): ReactNode {
+  const last = lastSchedule();
+  if (last === null) return null;
+  return (
+    <MenuItem
+      icon={last.text === open.text ? 'check' : 'clock'}
+      onSelect={() => changeSchedule(last)}
+    >
+      {t('Your last schedule')}
+    </MenuItem>
   );
 }
 

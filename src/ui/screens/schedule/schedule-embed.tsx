@@ -11,8 +11,10 @@ import { Button } from '../../components/button.tsx';
 import { isPhoneNow, useMedia } from '../../components/use-size.ts';
 import { listenToPageKeys } from '../../navigation/keys.ts';
 import { replaceRoute, useRoute } from '../../navigation/navigate.ts';
+import { useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { ScheduleSlideView } from './schedule-slide.tsx';
 import { LAST_STEP, VERDICT_STEP } from './slide-steps.ts';
+import { useOpenSchedule } from './use-open-schedule.ts';
 
 // Untranslated: this is a media query, as in schedule-wall.css.
 const WIDE = '(width >= 600px)';
@@ -42,7 +44,19 @@ function ScheduleEmbed({ first }: { readonly first: number }): ReactNode {
     document.documentElement.dataset['layout'] = isWide ? 'desk' : 'phone';
   }, [isWide]);
   if (route.screen !== 'schedule') return null;
-  return <ScheduleSlideView route={route} Controls={Player} embed={{ first, isWide }} />;
+  return <EmbeddedSlide route={route} first={first} isWide={isWide} />;
+}
+
+interface SlideProps {
+  readonly route: ScheduleRoute;
+  readonly first: number;
+  readonly isWide: boolean;
+}
+
+function EmbeddedSlide({ route, ...embed }: SlideProps): ReactNode {
+  const open = useOpenSchedule(route);
+  const run = useScheduleRun(open.plan, route.crashes, route.step === LAST_STEP);
+  return <ScheduleSlideView route={route} open={open} run={run} Controls={Player} embed={embed} />;
 }
 
 function Player({ turn }: { readonly turn: (direction: DeckDirection) => boolean }): ReactNode {

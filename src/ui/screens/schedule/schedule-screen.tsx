@@ -26,10 +26,15 @@ import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx'
 import { ScheduleText, useTypedText } from './schedule-text.tsx';
 import { ScheduleSlideView } from './schedule-slide.tsx';
 import { Headline, NextSteps, placeholderWords } from './schedule-words.tsx';
+import { LAST_STEP } from './slide-steps.ts';
 import { Squares } from './squares.tsx';
 import { useOpenSchedule, type OpenSchedule } from './use-open-schedule.ts';
 import { useStoppedCluster } from './use-stopped-cluster.ts';
-import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
+import {
+  hasSteps,
+  useScheduleRun,
+  type ScheduleRun,
+} from '../../views/schedule/use-schedule-run.ts';
 
 const PuzzleMaker = lazily(() => import('../puzzle-maker/puzzle-maker.tsx'), 'PuzzleMaker');
 
@@ -39,8 +44,12 @@ interface Props {
 
 export function ScheduleScreen({ route }: Props): ReactNode {
   useStoppedCluster();
-  if (route.present) return <ScheduleSlideView route={route} Controls={PresentationControls} />;
-  return <SchedulePage route={route} />;
+  // The page and its presentation share one run, so that the selected crash carries over.
+  const open = useOpenSchedule(route);
+  const run = useScheduleRun(open.plan, route.crashes);
+  const shared = { route, open, run };
+  if (route.present) return <ScheduleSlideView {...shared} Controls={PresentationControls} />;
+  return <SchedulePage {...shared} />;
 }
 
 const listenToUndo = (): (() => void) =>
@@ -50,9 +59,12 @@ const listenToUndo = (): (() => void) =>
       : null,
   );
 
-function SchedulePage({ route }: Props): ReactNode {
-  const open = useOpenSchedule(route);
-  const run = useScheduleRun(open.plan, route.crashes);
+interface PageProps extends Props {
+  readonly open: OpenSchedule;
+  readonly run: ScheduleRun;
+}
+
+function SchedulePage({ route, open, run }: PageProps): ReactNode {
   const typed = useTypedText(open);
   const { phone } = useScreenKind();
   const { visit } = useNavigation();
@@ -61,7 +73,8 @@ function SchedulePage({ route }: Props): ReactNode {
   const { request, answer } = run.shown ?? {};
   const picture = answer ?? undefined;
   const present = (): void => {
-    replaceRoute({ ...route, step: undefined });
+    // A crash is not revealed step by step. It belongs to the last step, which has the grid of crashes.
+    replaceRoute({ ...route, step: run.crashes.picked ? LAST_STEP : undefined });
     startPresenting();
   };
   return (

@@ -16,8 +16,8 @@ import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx'
 import { Headline, placeholderWords } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
 import { useNewest } from '../../views/schedule/use-newest.ts';
-import { useOpenSchedule } from './use-open-schedule.ts';
-import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
+import type { OpenSchedule } from './use-open-schedule.ts';
+import { hasSteps, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { LAST_STEP, stepScheduleSlide, useSlideSteps, VERDICT_STEP } from './slide-steps.ts';
 
 /** The slide is laid out at this size or larger, and then scaled to fit. */
@@ -53,15 +53,15 @@ function followNewest(slide: HTMLElement, step: number): () => void {
 
 interface Props {
   readonly route: ScheduleRoute;
+  readonly open: OpenSchedule;
+  readonly run: ScheduleRun;
   /** `turn` moves one step, and returns false if there is no step in that direction. */
   readonly Controls: ComponentType<{ readonly turn: (direction: DeckDirection) => boolean }>;
   /** Present only in an embed, which starts at step `first` and uses columns only if `isWide`. */
   readonly embed?: { readonly first: number; readonly isWide: boolean };
 }
 
-export function ScheduleSlideView({ route, Controls, embed }: Props): ReactNode {
-  const open = useOpenSchedule(route);
-  const run = useScheduleRun(open.plan, route.crashes, !embed || route.step === LAST_STEP);
+export function ScheduleSlideView({ route, open, run, Controls, embed }: Props): ReactNode {
   const framesResult = useNewest(hasSteps(open.plan) ? open.plan : null, drawFrames);
   const frames = framesResult?.answer ?? [];
   const verdictStep = frames.length - 1;

@@ -24,6 +24,7 @@ import {
   routeNow,
   useNavigation,
 } from '../../navigation/navigate.ts';
+import { useKeptSchedule } from './last-schedule.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps } from '../../views/schedule/use-schedule-run.ts';
 
@@ -36,7 +37,9 @@ export interface TypedText {
 }
 
 /** The URL cannot hold invalid text, so a draft is saved in the browser's history entry to survive a reload. */
-export function useTypedText({ text }: OpenSchedule): TypedText {
+export function useTypedText(open: OpenSchedule): TypedText {
+  const { text } = open;
+  const keep = useKeptSchedule(open);
   const [saved, setSaved] = useState(() => {
     const { draft } = historyNote() as { readonly draft?: unknown };
     return typeof draft === 'string' ? { baseText: text, draft } : null;
@@ -52,7 +55,9 @@ export function useTypedText({ text }: OpenSchedule): TypedText {
   const update = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
     const isValid = typed === '' || readSchedule(typed, { isPrinted }).ok;
     setSaved(isValid ? null : { baseText: text, draft: typed });
-    if (isValid) changeSchedule({ text: typed }, gesture);
+    if (!isValid) return;
+    keep(typed);
+    changeSchedule({ text: typed }, gesture);
   };
   return {
     draft,
