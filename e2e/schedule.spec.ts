@@ -60,6 +60,23 @@ test('every state fits every size, and passes axe', async ({ page }) => {
   }
 });
 
+test('a crash’s steps all fit a laptop, and stay readable in a talk', async ({ page }) => {
+  await openSchedule(page, 'read-skew&mode=read-committed&crashes');
+  await page.locator('.crash-square').nth(2).click();
+  await settled(page);
+  const table = page.locator('.steps-view');
+  const head = (await table.locator('.steps-heads').boundingBox())!;
+  const first = (await table.locator('.step-row:not([data-type="start"])').first().boundingBox())!;
+  expect(first.y).toBeGreaterThanOrEqual(head.y + head.height);
+  await page.getByRole('button', { name: 'Present' }).click();
+  await expect(page.locator('.schedule-wall .crash-square[aria-current="true"]')).toBeVisible();
+  await settled(page);
+  const scale = await table.evaluate(
+    (view) => view.getBoundingClientRect().width / view.clientWidth,
+  );
+  expect(scale).toBeGreaterThan(0.8);
+});
+
 test('a short note is shown whole or not at all', async ({ page }) => {
   await openSchedule(page, 'l1(seat)+i1(seat=1)+r2(y)+r2(z)+c1+c2&mode=pessimistic');
   for (const width of [1366, 1300, 1250, 1200, 1150, 1100]) {

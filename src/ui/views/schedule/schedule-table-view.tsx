@@ -17,7 +17,7 @@ import { Button } from '../../components/button.tsx';
 import { typeScale, useScreenKind, useSize, type Size } from '../../components/use-size.ts';
 import { keyOfRow, StepRow, type OnFold } from '../steps/step-row.tsx';
 import { StepsColumns } from '../steps/steps-columns.tsx';
-import { stepsLayout } from '../steps/steps-layout.ts';
+import { COMPACT_ROWS, REGULAR_ROWS, stepsLayout, type RowSize } from '../steps/steps-layout.ts';
 import { StepsList } from '../steps/steps-list.tsx';
 import { SCALE_MIN, SCROLLBAR, type TableParts } from '../steps/table-parts.ts';
 import { MovableRow } from './movable-row.tsx';
@@ -67,14 +67,23 @@ function numbersFor(schedule: Schedule): { txns: number[]; next: number | undefi
   return { txns, next: txns.length < TRANSACTIONS_MAX ? all[txns.length] : undefined };
 }
 
+/** A crash adds many rows. If they would not fit at the smallest scale, they give up their padding to stay readable. */
+function rowSizeFor(table: ScheduleTable, { height }: Size): RowSize {
+  const needed = (stepsLayout(table, 0).height + BAR_HEIGHT) * SCALE_MIN * typeScale();
+  return hasFault(table) && needed > height ? COMPACT_ROWS : REGULAR_ROWS;
+}
+
 /** Returns the scale at which to draw the table in columns, or null if they do not fit. */
 function scaleFor(
   table: ScheduleTable,
   { width, height }: Size,
+  rowSize: RowSize,
   { fits, canAdd, turns }: Props,
 ): number | null {
   const widthFit = width / (stepsLayout(table, 0).width + SCROLLBAR);
-  const tallest = Math.max(...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0).height));
+  const tallest = Math.max(
+    ...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0, rowSize).height),
+  );
   const footer = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR_HEIGHT : 0;
   const heightFit = height / (tallest + BAR_HEIGHT + footer);
   // Scale up only as long as the columns still have room for full labels.
@@ -95,8 +104,9 @@ export function ScheduleTableView(props: Props): ReactNode {
   const phone = useScreenKind().phone && !props.isWide;
   const drag = useStepDrag();
   const parts = useParts(props, drag);
+  const rowSize = size ? rowSizeFor(parts.table as ScheduleTable, size) : REGULAR_ROWS;
   const fittedScale =
-    size?.width && !phone ? scaleFor(parts.table as ScheduleTable, size, props) : null;
+    size?.width && !phone ? scaleFor(parts.table as ScheduleTable, size, rowSize, props) : null;
   // Freeze the scale during a drag, so that the rows stay under the pointer.
   const [frozenScale, setFrozenScale] = useState(fittedScale);
   if (drag.dragged === null && frozenScale !== fittedScale) setFrozenScale(fittedScale);
@@ -133,7 +143,7 @@ export function ScheduleTableView(props: Props): ReactNode {
         style={box || undefined}
       >
         {box ? (
-          <StepsColumns {...parts} width={box.width - SCROLLBAR} />
+          <StepsColumns {...parts} width={box.width - SCROLLBAR} rowSize={rowSize} />
         ) : (
           <StepsList {...parts} footer={parts.footer && { ...parts.footer, adders: null }} />
         )}

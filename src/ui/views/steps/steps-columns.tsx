@@ -10,9 +10,9 @@ import { Icon } from '../../components/icon.tsx';
 import {
   INDENT,
   stepLinesOf,
-  ROW_GAP,
   START_HEIGHT,
   stepsLayout,
+  type RowSize,
   type StepLine,
   type ColumnSpan,
   type StepsLayout,
@@ -22,10 +22,15 @@ import type { TableParts } from './table-parts.ts';
 /** All header cells share one grid area, so the tallest sets its height. The same goes for the footer cells. */
 const cell = ({ left, width }: ColumnSpan): CSSProperties => ({ marginLeft: left, width });
 
-export function StepsColumns({ width, ...parts }: TableParts & { width: number }): ReactNode {
+interface Props extends TableParts {
+  readonly width: number;
+  readonly rowSize?: RowSize;
+}
+
+export function StepsColumns({ width, rowSize, ...parts }: Props): ReactNode {
   const { table, clientHead, keyHead, older, keyPrompt, footer } = parts;
   const { clients, stacks, rows } = table;
-  const layout = stepsLayout(table, width);
+  const layout = stepsLayout(table, width, rowSize);
   const { middle, top } = layout;
   const between = { left: middle.left - 20, width: middle.width + 40 };
   // A fault's row is centered on the keys, and extends into the clients' columns if its text needs the room.
@@ -58,7 +63,7 @@ export function StepsColumns({ width, ...parts }: TableParts & { width: number }
                 : { left: span.left + indent, width: span.width - indent }),
               ...(row.type === 'start'
                 ? { top: top(index + 1) - START_HEIGHT }
-                : { top: top(index), height: top(index + 1) - top(index) - ROW_GAP }),
+                : { top: top(index), height: top(index + 1) - top(index) - layout.rowSize.gap }),
             };
             return parts.row({ row, style: box }, index);
           })}

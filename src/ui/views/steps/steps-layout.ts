@@ -11,7 +11,14 @@ export interface ColumnSpan {
   readonly width: number;
 }
 
+/** The height of a one-line row, and the gap below it. */
+export interface RowSize {
+  readonly height: number;
+  readonly gap: number;
+}
+
 export interface StepsLayout {
+  readonly rowSize: RowSize;
   readonly width: number;
   readonly height: number;
   /** The span of all the keys. */
@@ -27,6 +34,10 @@ const KEY_GAP = 12;
 const CLIENT_GAP = 16;
 const CLIENT_MIN = 248;
 export const ROW_GAP = 5;
+export const REGULAR_ROWS: RowSize = { height: 30, gap: ROW_GAP };
+export const COMPACT_ROWS: RowSize = { height: 22, gap: 3 };
+/** The extra height of a row whose second line gives a reason. */
+const WHY_HEIGHT = 16;
 export const INDENT = 18;
 /** A lock that is still held extends this far below the last row, to leave room for its remaining time. */
 const TAIL = 20;
@@ -41,9 +52,10 @@ function heightOf(
   { type, why, client }: StepsRow,
   above: StepsRow | undefined,
   clients: readonly NodeId[],
+  { height, gap }: RowSize,
 ): number {
   if (type === 'gap') return 34;
-  if (type !== 'start') return (why === undefined ? 30 : 46) + ROW_GAP;
+  if (type !== 'start') return height + (why === undefined ? 0 : WHY_HEIGHT) + gap;
   if (above?.type === 'gap') return 0;
   if (above === undefined || above.client === null || above.type === 'start') return START_HEIGHT;
   const column = clients.indexOf(client ?? '');
@@ -54,7 +66,11 @@ function heightOf(
 const clampRounded = (least: number, value: number, most: number): number =>
   Math.round(Math.max(least, Math.min(value, most)));
 
-export function stepsLayout({ clients, stacks, rows }: StepsTable, available: number): StepsLayout {
+export function stepsLayout(
+  { clients, stacks, rows }: StepsTable,
+  available: number,
+  rowSize = REGULAR_ROWS,
+): StepsLayout {
   const count = stacks.length;
   const fixed = 2 * MARGIN + (clients.length - 2) * CLIENT_GAP + Math.max(0, count - 1) * KEY_GAP;
   // Spare room first goes to the keys, until a lock's label fits, and then to the clients.
@@ -75,11 +91,12 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, available: nu
   };
   const tops = [0];
   for (const [index, row] of rows.entries())
-    tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[index - 1], clients));
+    tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[index - 1], clients, rowSize));
   const height =
     (tops.at(-1) ?? 0) +
     (stacks.some(({ locks }) => locks.some(({ to }) => to === null)) ? TAIL : 0);
   return {
+    rowSize,
     width: totalWidth,
     height,
     middle,
@@ -116,7 +133,7 @@ interface DirectedPoint extends Point {
 /** The point where lines attach to a row, and the direction from there to the keys. */
 function anchorOf(layout: StepsLayout, { client, isPart }: StepsRow, index: number): DirectedPoint {
   const { left, width } = layout.client(client ?? '');
-  const y = layout.top(index) + 15;
+  const y = layout.top(index) + layout.rowSize.height / 2;
   return left < layout.middle.left
     ? { x: left + width, y, direction: 1 }
     : { x: left + (isPart ? INDENT : 0), y, direction: -1 };
