@@ -28,7 +28,8 @@ const isCoreLesson = ({ id }: SceneSource): boolean => Boolean(placeOf(id)?.stop
 
 /** Groups scenes by their final picture. Challenges form separate groups, because their layout differs. */
 function kindOf({ script, picture, challenge }: SceneSource): string {
-  const last = script.at(-1)?.picture ?? picture ?? 'regions';
+  const step = script.at(-1);
+  const last = step?.schedule === undefined ? (step?.picture ?? picture ?? 'regions') : 'schedule';
   return challenge === undefined ? last : `${last} in a challenge`;
 }
 
@@ -114,7 +115,9 @@ for (const kind of new Set(EVERY_SCENE.map(kindOf))) {
     test.slow();
     for (const scene of sample) await checkScene(page, scene);
     // Scenes of the same kind share their panels, so check the panels on only one of them.
-    for (const panel of sampled(kind.startsWith('cards') ? PANELS : [], PANELS)) {
+    // A schedule runs on clusters of its own, so it offers no panels.
+    const panels = kind === 'schedule' ? [] : PANELS;
+    for (const panel of sampled(kind.startsWith('cards') ? panels : [], panels)) {
       await openPanel(page, panel);
       await expectEveryLanguage(page, `?scene=${sample.at(-1)!.id} with ${panel.name}`);
     }
