@@ -169,6 +169,8 @@ test('the lesson editor offers completions, marks an error in place, and plays t
   await page.keyboard.type("leader('r1') == 's1'");
   await expect(page.locator('.editor-message')).toHaveCount(0);
   await page.keyboard.press('Control+Enter');
+  await expect(page.getByRole('heading', { name: 'Still S1.' })).toBeVisible();
+  await page.getByRole('button', { name: 'Start the challenge' }).click();
   await expect(page.getByRole('heading', { name: /^Make another store/ })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -246,6 +246,8 @@ test('a story offers Why and What if, and ends with its safeguard and bug report
   const whatIf = page.getByRole('button', { name: 'What if', exact: true });
   await button(page, 'Ask c1 why').click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('lease');
+  // Why takes over the column, so the lesson's own buttons return when it closes.
+  await button(page, 'Close Why').click();
   await expect(whatIf).toBeInViewport({ ratio: 1 });
   await button(page, 'What happened').click();
   await expect(page.locator('.story')).toContainText('One rule is switched off.');

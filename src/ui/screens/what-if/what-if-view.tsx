@@ -311,14 +311,17 @@ function KeepButtons({ result, isStale, at, chosen }: KeepHistoryProps) {
   );
 }
 
-/** Keeps the cluster on screen, as it is now, until the first comparison is ready. */
+/**
+ * Keeps the cluster on screen, as it is now, until the first comparison is ready. It is also `aria-hidden`, because
+ * Playwright's role locators ignore `inert`, and a script must wait for the picture that it can operate.
+ */
 function CurrentPicture() {
   const { source } = useLive();
   const [world] = useState(() => keepWorld(source.live));
   const name = runNameOf(useScene());
   return (
     <div className="what-if-pictures" data-shown="yours" data-cast="all">
-      <section aria-label={name} inert>
+      <section aria-hidden inert>
         <h3>
           {name} <span>{seconds(world.at)}</span>
         </h3>
