@@ -63,9 +63,14 @@ async function lessonOf(run: ClusterLab) {
   expect(JSON.stringify(shown), text).not.toMatch(/setup|Loom|delete ann|reseed/);
   expect(requestsIn(played.lab), text).toEqual(requestsIn(run));
   expect(text).not.toMatch(/\dus\b|\.\d\d+m?s\b/);
-  for (const { setup = [], say } of scene.script)
-    if (setup.some((line) => line.startsWith('transfer-leader')))
+  let lastAction = '';
+  for (const { setup = [], say, do: lines } of scene.script) {
+    // The table of steps draws no stores, so its lesson says nothing of a leader that moved during a mere request.
+    const isSilent = scene.picture === 'steps' && lastAction.startsWith('try ');
+    if (!isSilent && setup.some((line) => line.startsWith('transfer-leader')))
       expect(say, text).toMatch(/Before this step, S\d became the leader of Region \d/);
+    lastAction = [lines ?? []].flat()[0] ?? lastAction;
+  }
   return { scene, warnings, text, words, lab: played.lab };
 }
 
