@@ -98,9 +98,17 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
   });
 
   if (TESTED_IDS.includes('hot-keys'))
-    test('growing keys stay on one store, and scattered ones spread', async () => {
-      const { runs, estimates } = await resultsOf('hot-keys');
-      expect(runs.filter(({ point, values }) => point % 2 === 0 && values[0] !== 1)).toEqual([]);
+    test('growing keys stay with one Region’s leader, and scattered ones spread', async () => {
+      const { experiment, runs, estimates } = await resultsOf('hot-keys');
+      // A second store takes writes only if PD happens to move the last Region's leader while the run is measured.
+      for (const run of runs.filter(({ point, values }) => point % 2 === 0 && values[0] !== 1)) {
+        const { recording } = await threads.work('recording', { experiment, run });
+        const lab = await labOfRecording(recording);
+        const elsewhere =
+          "ev('raftstore/proposed', e => e.t > now - 10000 && e.region != 1).length";
+        expect(lab.evaluate(elsewhere)).toMatchObject({ value: 0 });
+      }
+      for (const column of [0, 1, 2]) expect(estimates[2 * column]).toBeGreaterThan(0.9);
       for (const [column, share] of [0.41, 0.25, 0.2].entries())
         expectNear(estimates[2 * column + 1], share, 0.05);
     });
