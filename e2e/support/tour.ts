@@ -4,11 +4,24 @@ import { expect, test } from 'playwright/test';
 import type { Driver } from './drivers.ts';
 import { eventfulRecording } from './recordings.ts';
 
-/** Polls until the expression equals `value`. Errors are ignored until the timeout, because the page may still be loading. */
-export const until = (page: Driver, expression: string, value: unknown = true): Promise<void> =>
-  expect
-    .poll(() => page.evaluate(expression).catch(String), { message: expression, timeout: 60_000 })
-    .toBe(value);
+/**
+ * Polls until the expression equals `value`. Errors are ignored until the timeout, because the page may still be loading.
+ * These drivers take no screenshot, so a failure quotes the page's text.
+ */
+export async function until(
+  page: Driver,
+  expression: string,
+  value: unknown = true,
+): Promise<void> {
+  try {
+    await expect
+      .poll(() => page.evaluate(expression).catch(String), { message: expression, timeout: 60_000 })
+      .toBe(value);
+  } catch (cause) {
+    const text = await page.evaluate('document.body.innerText.slice(0, 600)').catch(String);
+    throw new Error(`The wait timed out on a page that says:\n${String(text)}`, { cause });
+  }
+}
 
 /** Waits until the cluster is running in a new document. Callers set `window.mark` on the old one before navigating. */
 export const running = (page: Driver) =>
