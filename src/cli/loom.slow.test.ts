@@ -332,7 +332,7 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   expect(await runCli('run', printed, '--quiet', '--expect', "key('ann').value == '1'")).toBe(0);
   writeFileSync(file('share.loom'), `${back}why snapshot s3\n`);
   expect(await runCli('run', file('share.loom'))).toBe(1);
-  expect(err).toMatch(/cannot explain `snapshot`\. Ask about one thing/);
+  expect(err).toMatch(/Ask about one thing.* why STORE .* event N/);
 
   // A recording includes its hash, so an edit is detected even if every command still replays.
   writeFileSync(

@@ -13,10 +13,12 @@ const INDEX_MAX = 999_999_999;
 /** Workloads give their operations very large numbers. */
 const OP_MAX = 999_999_999_999_999;
 
+const WHY_USAGE =
+  'why STORE [REGION] | vote STORE [REGION] | safe-ts STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | traffic | link FROM TO | message ID | event N';
+
 export const WHY_VERBS: readonly Verb[] = [
   {
-    usage:
-      'why STORE [REGION] | vote STORE [REGION] | safe-ts STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | traffic | link FROM TO | message ID | event N',
+    usage: WHY_USAGE,
     isFree: true,
     what: () =>
       t(
@@ -105,8 +107,15 @@ function subjectOf(args: Args): WhySubject {
       t('PD has only one member here, so it holds no elections. To ask about its routes: why pd'),
       token,
     );
-  // More words after a key are a question in plain language, such as “why did S2 step down”.
-  if (token.bytes === '' || args.peek() !== null || /^(pd\d+|r\d+)$/i.test(token.text))
+  // More words after a key are usually a question in plain language, such as “why did S2 step down”.
+  if (args.peek() !== null)
+    throw new LineProblem(
+      t('Ask about one thing, such as `why s1` or `why key ann`. All forms: {usage}', {
+        usage: WHY_USAGE,
+      }),
+      args.take('subject'),
+    );
+  if (token.bytes === '' || /^(pd\d+|r\d+)$/i.test(token.text))
     throw new LineProblem(
       t(
         'Loom cannot explain `{word}`. Ask about one thing, such as: why s1, why entry 7, why key ann',

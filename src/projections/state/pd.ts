@@ -177,6 +177,6 @@ export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: n
   });
 }
 
-/** Whether the operator makes up for a replica that is missing, down or on a deleted store. */
+/** Whether the operator makes up for a replica that is missing or down. Emptying a deleted store is a planned move. */
 export const isRepair = ({ reason }: OperatorPlan): boolean =>
-  ['too-few', 'store-down', 'store-offline'].includes(reason.type);
+  reason.type === 'too-few' || reason.type === 'store-down';

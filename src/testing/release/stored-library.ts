@@ -19,6 +19,7 @@ import {
   signInAs,
   useHomework,
 } from '../../ui/screens/homework/homework-store.ts';
+import { lastSchedule } from '../../ui/screens/schedule/last-schedule.ts';
 import { bookmarks, saveBookmark } from '../../ui/state/library/bookmarks.ts';
 import {
   exerciseAddress,
@@ -29,6 +30,8 @@ import { storeScene, useCustomScenes } from '../../ui/state/library/custom-scene
 import { noteAnswer, noteDone, noteSolved, useProgress } from '../../ui/state/library/progress.ts';
 import { noteWork, useRuleWork } from '../../ui/state/library/rule-work.ts';
 import { accepted } from './testdata.ts';
+
+export { saveLastSchedule } from '../../ui/screens/schedule/last-schedule.ts';
 
 export function studyLesson(scene: Scene): void {
   storeScene(scene);
@@ -75,7 +78,13 @@ export const openLibrary = (): object => ({
   rules: useRuleWork.getState(),
   bookmarks: bookmarks.use.getState().entries.map(({ name, value }) => ({ name, ...value })),
   homework: openStoredHomework(),
+  schedule: openLastSchedule(),
 });
+
+function openLastSchedule(): object | null {
+  const last = lastSchedule();
+  return last && { text: last.text, mode: last.mode, edition: last.edition };
+}
 
 function openStoredHomework(): object | null {
   const { assignment, roster, decisions } = useGradebook.getState();

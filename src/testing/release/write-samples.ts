@@ -70,7 +70,11 @@ const STEPS = [
   'wait 2s',
 ];
 
-const SCHEDULE = 'r1(x) r2(x) w1(x) w2(x) c1 c2';
+const SCHEDULE = {
+  text: 'r1(x) r2(x) w1(x) w2(x) c1 c2',
+  mode: 'pessimistic',
+  edition: NEWEST_EDITION,
+} as const;
 
 const TASKS = [
   { challenge: 'two-leaders' },
@@ -93,11 +97,7 @@ export async function writeSamples(): Promise<Samples> {
     'databases.json': await writeDatabases(),
     'traffic-databases.json': await writeTraffic(),
     'checkpoint-databases.json': await writeCheckpoint(),
-    'schedule-link.txt': scheduleFragment({
-      text: SCHEDULE,
-      mode: 'pessimistic',
-      edition: NEWEST_EDITION,
-    }),
+    'schedule-link.txt': scheduleFragment(SCHEDULE),
     'puzzle.yaml': writePuzzleText(puzzleWith()),
     'puzzle-link.txt': puzzleFragment(puzzleWith()),
     ...(await puzzleHomeworkSamples()),
@@ -105,8 +105,9 @@ export async function writeSamples(): Promise<Samples> {
     'busy-recording.json': accepted(await recordingOfScript(SCRIPT)).recording,
     'plan-work.json': await planWork(),
   };
-  const { studyLesson } = await import('./stored-library.ts');
+  const { saveLastSchedule, studyLesson } = await import('./stored-library.ts');
   studyLesson(accepted(readSceneText(LESSON)).scene);
+  saveLastSchedule(SCHEDULE);
   return { ...files, 'local-storage.json': JSON.stringify(localStorage, null, 1) };
 }
 

@@ -13,10 +13,8 @@ const RECOVERY = [
   'wait 5s',
 ];
 
-test.each([
-  [[...RECOVERY, 'join s4', 'join s5'], 'copies Region 1 to S5'],
-  [['destroy s3', 'wait 60s', 'join s4'], 'replaces S3 with S4 in Region 1'],
-])('after %j, the new store repairs the Region', async (lines, card) => {
+/** Runs the lines, and returns the headlines and the labels of PD's card during the next six seconds. */
+async function saidAfter(lines: string[]): Promise<string[]> {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, ['put ann 100', 'wait 4s', ...lines]);
   const said = new Set<string>();
@@ -24,6 +22,20 @@ test.each([
     await lab.run('wait 20ms');
     said.add(narrate(lab.world, lab.conductor.now).what).add(pdCard(lab.world, lab.world.at).doing);
   }
-  expect([...said]).toEqual(expect.arrayContaining([expect.stringContaining('to repair'), card]));
-  expect([...said].join('\n')).not.toMatch(/share of the data|moves Region/);
+  return [...said];
+}
+
+test.each([
+  [[...RECOVERY, 'join s4', 'join s5'], 'copies Region 1 to S5'],
+  [['destroy s3', 'wait 60s', 'join s4'], 'replaces S3 with S4 in Region 1'],
+])('after %j, the new store repairs the Region', async (lines, card) => {
+  const said = await saidAfter(lines);
+  expect(said).toEqual(expect.arrayContaining([expect.stringContaining('to repair'), card]));
+  expect(said.join('\n')).not.toMatch(/share of the data|moves Region/);
+});
+
+test('emptying a healthy store is a move, and no repair', async () => {
+  const said = await saidAfter(['join s4', 'wait 1s', 'store delete s3']);
+  expect(said).toContain('moves Region 1 from S3 to S4');
+  expect(said.join('\n')).not.toMatch(/repair|replaces/);
 });

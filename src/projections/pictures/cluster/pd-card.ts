@@ -76,12 +76,11 @@ function planLabel(plan: OperatorPlan): string {
   const { added, removed } = movesOf(plan);
   const from = nodeNames(removed);
   const to = nodeNames(added);
-  if (added.length > 0 && removed.length > 0 && isRepair(plan))
-    return t('replaces {from} with {to} in Region {region}', { region, from, to });
-  if (added.length > 0)
-    return removed.length > 0
-      ? t('moves Region {region} from {from} to {to}', { region, from, to })
-      : t('copies Region {region} to {to}', { region, to });
+  if (added.length > 0 && removed.length > 0)
+    return isRepair(plan)
+      ? t('replaces {from} with {to} in Region {region}', { region, from, to })
+      : t('moves Region {region} from {from} to {to}', { region, from, to });
+  if (added.length > 0) return t('copies Region {region} to {to}', { region, to });
   if (removed.length > 0) return t('removes Region {region} from {from}', { region, from });
   if (last?.type !== 'TransferLeader')
     return t('changes the voters of Region {region}', { region });

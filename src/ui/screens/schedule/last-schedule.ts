@@ -19,6 +19,9 @@ export function lastSchedule(): WrittenPlan | null {
   return read.ok ? read : null;
 }
 
+export const saveLastSchedule = (plan: WrittenPlan): void =>
+  void writeText('localStorage', KEY, scheduleFragment(plan));
+
 /**
  * Stores the open schedule whenever it changes, if it is the user's own: either the stored one, or one that they edited.
  * Examples are never stored. Returns a function to call with the text of each edit.
@@ -31,7 +34,7 @@ export function useKeptSchedule({ text, plan, example }: OpenSchedule): (edited:
       hasSteps(plan) &&
       example === undefined &&
       (wasOwn.current || text === ownText.current || text === lastSchedule()?.text);
-    if (wasOwn.current) writeText('localStorage', KEY, scheduleFragment({ ...plan, text }));
+    if (wasOwn.current) saveLastSchedule({ ...plan, text });
   }, [text, plan, example]);
   return (edited) => {
     ownText.current = edited;
