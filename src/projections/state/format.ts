@@ -94,6 +94,10 @@ export function shortClock(at: Micros): string {
 /** Formats a time as `1.05 s`. The “Why?” and “What if” views and the timeline all use this, so that they agree. */
 export const seconds = (micros: Micros): string => `${shortClock(micros)}${NBSP}s`;
 
+/** Formats how long something took, as `seconds` does, but never rounds it to `0.00 s`. */
+export const timeTaken = (micros: Micros): string =>
+  2 * micros < HUNDREDTH ? duration(micros) : seconds(micros);
+
 /** Formats a duration, such as `430 ms`, `1.2 s` or `2 min 5 s`. */
 export function duration(micros: Micros): string {
   const ms = Math.max(0, Math.round(micros / 1000));

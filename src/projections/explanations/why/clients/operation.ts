@@ -8,7 +8,7 @@ import { whyWords } from '../../../topics/clients/failure-words.ts';
 import { endedWords } from '../../../topics/clients/outcome-words.ts';
 import { operation as operationIn } from '../../../topics/cluster/selectors.ts';
 import { last, type Query, type RecordOf } from '../../../topics/journal/search.ts';
-import { nodeName, seconds } from '../../../state/format.ts';
+import { nodeName, timeTaken } from '../../../state/format.ts';
 import { hasFailedCall } from '../../../topics/journal/calls.ts';
 import { partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
@@ -223,7 +223,7 @@ function questionOf({ started, ended, death, trace }: TracedOp): string {
   if (status === 'undetermined')
     return t('Why is the outcome of {operation} unknown?', { operation });
   if (lengthOf(trace) === 0) return t('Why was {operation} done at once?', { operation });
-  return t('Why did {operation} take {time}?', { operation, time: seconds(lengthOf(trace)) });
+  return t('Why did {operation} take {time}?', { operation, time: timeTaken(lengthOf(trace)) });
 }
 
 const simpleReason = (clause: string): SummaryReason => reasonOf({ kind: 'none', clause });
@@ -338,7 +338,7 @@ function explainMissedSafeTs(query: Query, traced: TracedOp): OpFinding | null {
   const miss = missedSafeTs(query, traced);
   const wait = miss && costliestDelay(query, traced.delays, null);
   if (miss === null || wait === null) return miss;
-  const remark = asSentence(delayEffect(query, wait.delay, seconds(wait.time)));
+  const remark = asSentence(delayEffect(query, wait.delay, timeTaken(wait.time)));
   return { ...miss, remarks: [remark, ...miss.remarks] };
 }
 
@@ -355,7 +355,7 @@ function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
   // `gap` is a period in which the Region had no working leader. `deviation` is a student's rule wrongly saying no.
   const { gap } = delay;
   const span = { from: gap?.from ?? trace.from, to: trace.to };
-  const effect = gap === null ? delayEffect(query, delay, seconds(time)) : gapEffect(query, gap);
+  const effect = gap === null ? delayEffect(query, delay, timeTaken(time)) : gapEffect(query, gap);
   const deviation = deviationIn(query, span, ({ event }) => !event.said);
   const reason =
     deviation === null
@@ -486,7 +486,7 @@ function timeShares(query: Query, traced: TracedOp): OpFinding {
     (largest?.cost !== 'network' || distanceWords(query, trace).length === 0);
   const effect = t(
     '{client} spent {time} {cost, select, disk {waiting for disks} cpu {being served} other {on round trips}}',
-    { client: nodeName(client), time: seconds(largest?.time ?? 0), cost: largest?.cost ?? '' },
+    { client: nodeName(client), time: timeTaken(largest?.time ?? 0), cost: largest?.cost ?? '' },
   );
   return {
     reason: isSettingToBlame

@@ -3,7 +3,7 @@
 import { t } from '../../../../language/translate.ts';
 import { zoneIn, zoneTiming } from '../../../../sim/geography.ts';
 import type { Query } from '../../../topics/journal/search.ts';
-import { counted, duration, listed, nodeName, seconds } from '../../../state/format.ts';
+import { counted, duration, listed, nodeName, timeTaken } from '../../../state/format.ts';
 import { callsIn, leavesOf, partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
@@ -14,7 +14,7 @@ import { servingsOf } from './servers.ts';
 /** Returns a clause such as `It took 0.73 s, nearly all on the network`. */
 export function shareWords(trace: Trace): string {
   const total = lengthOf(trace);
-  const time = seconds(total);
+  const time = timeTaken(total);
   const took =
     trace.end === 'open'
       ? t('It has taken {time} so far', { time })

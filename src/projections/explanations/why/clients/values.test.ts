@@ -1,6 +1,7 @@
 // Tests that “Why?” attributes an old value to the read's snapshot, and treats a read-only transaction as committed.
 
 import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { stepper } from '../../../../testing/harness/drivers/stepper.ts';
 
 test('a read of an old value names its version and the MVCC rule, even after later commits', async () => {
@@ -15,4 +16,18 @@ test('a read of an old value names its version and the MVCC rule, even after lat
   expect(/rule (\w+\/[\w-]+)/.exec(answer)?.[1]).toBe('mvcc/version-visible');
   await say('c1: commit');
   expect(await lab.run("wait until {txn('A').committed}")).toMatchObject({ ok: true });
+});
+
+test('a wait of a few milliseconds is not rounded to 0.00 s', async () => {
+  const lab = await labOf(2, { clients: 1 });
+  await runAll(lab, [
+    'latency c1 pd1 1ms jitter 0ms',
+    'wait 3s',
+    'begin',
+    'txn-get bob',
+    'wait 1s',
+  ]);
+  const answer = JSON.stringify(await lab.run('why c1'));
+  expect(answer).toMatch(/waited \d.ms for its earlier request/);
+  expect(answer).not.toMatch(/\b0\.00.s/);
 });

@@ -3,7 +3,7 @@
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
-import { seconds } from '../../../state/format.ts';
+import { timeTaken } from '../../../state/format.ts';
 import { operation } from '../../../topics/cluster/selectors.ts';
 import { having, last, type Query } from '../../../topics/journal/search.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
@@ -129,7 +129,7 @@ function withLead(
     brief.reason.root.kind === 'none' || blamedClient(brief.reason) === traced.client;
   const reason = { ...brief.reason, ...leadOf(words), isLeadEnough };
   const remarks = isLeadEnough ? [reasonSentence(brief.reason), ...brief.remarks] : brief.remarks;
-  const time = seconds(lengthOf(traced.trace));
+  const time = timeTaken(lengthOf(traced.trace));
   const both = paragraph([
     question,
     isLeadEnough ? null : t('And why did it take {time}?', { time }),
