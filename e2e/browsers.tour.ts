@@ -33,6 +33,7 @@ function signalGroup(group: number, signal: string): void {
 
 const QUERY = '?seed=7';
 const RESTARTS = 30;
+const VISITS = 15;
 
 for (const [name, browser] of [
   ['Firefox', firefox],
@@ -75,4 +76,22 @@ test('in WebKit, a page in the back/forward cache releases its cluster and works
   expect(await runOperation(page, 'put tour 2')).toMatchObject({ status: 'ok' });
   await leaveBy(page, 'history.back()');
   expect(await runOperation(page, 'get tour')).toMatchObject({ result: { value: '2' } });
+});
+
+test('in WebKit, leaving a page in the middle of its writes does not block the next page', async ({
+  launch,
+  baseURL,
+}) => {
+  const page = await launch(webkit);
+  for (let visit = 0; visit < VISITS; visit += 1) {
+    await page.goto(`${baseURL}/?seed=7&bench&visit=${visit}`);
+    await running(page);
+    await page.evaluate(`(async () => {
+      await window.lab.play('max');
+      void (async () => {
+        for (;;) await window.lab.run('put a 1');
+      })();
+      await new Promise((done) => setTimeout(done, ${200 + 20 * visit}));
+    })()`);
+  }
 });

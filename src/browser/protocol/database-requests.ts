@@ -1,5 +1,6 @@
 // Wraps opening, deleting and listing IndexedDB databases so that every request and transaction settles. Chromium leaves
-// some of them hanging when it clears storage. (architecture.md#losing-the-databases)
+// some of them hanging when it clears storage, and WebKit does when the user leaves the page.
+// (architecture.md#losing-the-databases, #leaving-the-page)
 
 import { deleteDB, openDB, unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
 
@@ -15,6 +16,10 @@ export const WHOLE_STORAGE = 'loom/*';
 const overdue = new Map<Promise<unknown>, string>();
 let onWaiting: ((name: string | null) => void) | null = null;
 let wasOpeningAborted = false;
+
+const connections = new Set<IDBDatabase>();
+const unfinished = new Set<IDBTransaction>();
+let isAbandoned = false;
 
 /** The listener receives the name of the database that this thread is stuck on, and null when the wait ends. */
 export function reportWaiting(listener: typeof onWaiting): void {
@@ -72,6 +77,7 @@ function requestWithRetries<T>(
   request: () => Promise<T>,
   discard?: (late: T) => void,
 ): Promise<T> {
+  if (isAbandoned) return new Promise(() => undefined);
   let isAnswered = false;
   let repeat!: () => void;
   const answer = new Promise<T>((resolve, reject) => {
@@ -84,15 +90,19 @@ function requestWithRetries<T>(
         isAnswered = true;
       }
     };
-    repeat = () => void send().catch(reject);
+    repeat = () => void (isAbandoned || send().catch(reject));
   });
   repeat();
   return waitFor(answer, { name, slow: SLOW_REQUEST, repeat });
 }
 
-/** Aborts in-flight transactions when Chromium force-closes the connection, since it fires neither `complete` nor `abort`. */
-function endTransactionsOnClose(database: IDBDatabase): void {
-  const unfinished = new Set<IDBTransaction>();
+/** Keeps track of a connection and its transactions until they end. */
+function track(database: IDBDatabase): void {
+  connections.add(database);
+  database.close = () => {
+    connections.delete(database);
+    IDBDatabase.prototype.close.call(database);
+  };
   database.transaction = (...parameters) => {
     const transaction = IDBDatabase.prototype.transaction.apply(database, parameters);
     unfinished.add(transaction);
@@ -101,9 +111,57 @@ function endTransactionsOnClose(database: IDBDatabase): void {
       .catch(() => undefined);
     return transaction;
   };
+  // When Chromium force-closes a connection, it fires neither `complete` nor `abort` on its transactions.
   database.addEventListener('close', () => {
-    for (const transaction of unfinished) transaction.dispatchEvent(new Event('abort'));
+    connections.delete(database);
+    for (const transaction of unfinished)
+      if (transaction.db === database) transaction.dispatchEvent(new Event('abort'));
   });
+  if (isAbandoned) database.close();
+}
+
+/**
+ * Stops this thread's use of IndexedDB for good, as terminating a worker would. WebKit freezes a page in its back/forward
+ * cache with its transactions still open, and they would block the next page.
+ */
+export function abandonDatabases(): void {
+  isAbandoned = true;
+  for (const transaction of unfinished)
+    try {
+      transaction.abort();
+    } catch {
+      // The transaction is already committing or has ended.
+    }
+  for (const database of connections) database.close();
+}
+
+/**
+ * Returns a function that starts work at once if no earlier work is running, and otherwise queues it. Use it for a
+ * connection with several callers: if WebKit stops a worker that has two transactions on one connection, the database can
+ * stay blocked.
+ */
+export function oneAtATime(): <T>(work: () => Promise<T>) => Promise<T> {
+  let last: Promise<unknown> | null = null;
+  return (work) => {
+    const result = last === null ? work() : last.then(work);
+    const release = (): void => {
+      if (last === ended) last = null;
+    };
+    const ended = result.then(release, release);
+    last = ended;
+    return result;
+  };
+}
+
+/** Chromium's user agent also names WebKit, but always as version 537. */
+const isWebKit = (): boolean => /AppleWebKit\/6/.test(globalThis.navigator?.userAgent ?? '');
+
+/**
+ * Commits without waiting for this thread to be idle. In WebKit it lets the transaction commit by itself, because a worker
+ * that stops just after an explicit commit can leave the database blocked.
+ */
+export function commitEarly(transaction: Pick<IDBTransaction, 'commit'>): void {
+  if (!isWebKit()) transaction.commit();
 }
 
 export function openDatabase(
@@ -121,7 +179,7 @@ export function openDatabase(
           callbacks.upgrade?.(...parameters);
         },
       });
-      endTransactionsOnClose(unwrap(database));
+      track(unwrap(database));
       return database;
     } catch (error) {
       wasOpeningAborted ||= !hasUpgradeBegun;

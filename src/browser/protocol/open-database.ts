@@ -3,7 +3,7 @@
 // Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
 import { unwrap, type IDBPDatabase } from 'idb';
-import { openDatabase } from './database-requests.ts';
+import { listDatabases, openDatabase } from './database-requests.ts';
 
 /** The data format version. Increment it for any change that older versions of Loom cannot read. */
 const DATA_FORMAT = 1;
@@ -54,6 +54,15 @@ export const isClosed = (database: IDBPDatabase): Promise<boolean> =>
   );
 
 /**
+ * Whether the database is known to be missing without an attempt to open it. Only the page's own thread checks, because
+ * WebKit can freeze that thread in the middle of the attempt's upgrade, which then blocks the next page.
+ */
+async function isKnownMissing(name: string): Promise<boolean> {
+  if (!('document' in globalThis)) return false;
+  return (await listDatabases()).every((each) => each.name !== name);
+}
+
+/**
  * Opens one of Loom's databases. Returns null if it is missing and `create` is false. Throws DamagedData if a newer Loom
  * created it or an object store is missing.
  */
@@ -62,6 +71,7 @@ export async function openStored(
   create: boolean,
   fill: (database: IDBPDatabase) => void,
 ): Promise<IDBPDatabase | null> {
+  if (!create && (await isKnownMissing(name))) return null;
   let absent = false;
   let transactionError: unknown = null;
   try {
@@ -114,7 +124,9 @@ export async function openWithFormat(
     const missing = [...stores, 'loom'].find((store) => !database.objectStoreNames.contains(store));
     if (missing !== undefined)
       throw new DamagedData(name, `The object store ${missing} is missing.`);
-    const format: unknown = await database.get('loom', 'format');
+    // Wait for the transaction too, so that it does not overlap with the caller's first one (see `oneAtATime`).
+    const { store, done } = database.transaction('loom');
+    const [format]: [unknown, void] = await Promise.all([store.get('format'), done]);
     if (typeof format === 'number' && format > DATA_FORMAT) throw newerFormatError(`${name}, loom`);
     if (format !== DATA_FORMAT)
       throw new DamagedData(`${name}, loom`, 'Its format number cannot be read.');

@@ -14,6 +14,7 @@ import type { DatabaseWatch } from './database-watch.ts';
 import { FinalWrites } from './final-writes.ts';
 import { IdbDisk, type DiskWrites } from './idb-disk.ts';
 import type { StoredClock } from './session-db.ts';
+import { commitEarly, oneAtATime } from '../protocol/database-requests.ts';
 import { isQuotaExceeded, openStored, reasonOf } from '../protocol/open-database.ts';
 
 /** Writes by disk name. */
@@ -64,6 +65,8 @@ export class DiskLog {
   readonly #entry: StoredCluster['entry'];
   readonly #options: DiskLogOptions;
   #database: Promise<IDBPDatabase> | null = null;
+  /** Keeps a flush's transaction from overlapping with a group's. */
+  readonly #inTurn = oneAtATime();
   /** The disks of running nodes. */
   readonly #disks = new Map<string, IdbDisk>();
   /** In-memory copies of the disks, including pending writes. Each comes from `known` or from a checkpoint's read. */
@@ -217,10 +220,12 @@ export class DiskLog {
   async #updateLog(work: (rows: IDBObjectStore) => void): Promise<void> {
     const opening = (this.#database ??= this.#open());
     try {
-      const transaction = (await opening).transaction(GROUPS, 'readwrite', relaxed);
-      work(unwrap(transaction.store));
-      transaction.commit();
-      await transaction.done;
+      await this.#inTurn(async () => {
+        const transaction = (await opening).transaction(GROUPS, 'readwrite', relaxed);
+        work(unwrap(transaction.store));
+        commitEarly(transaction);
+        await transaction.done;
+      });
     } catch (error) {
       // Drop the connection, so that the next attempt reopens the database.
       this.#database = null;

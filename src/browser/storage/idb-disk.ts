@@ -19,6 +19,7 @@ import {
   type DiskOp,
   type DiskStore,
 } from '../../tikv/node/node.ts';
+import { commitEarly } from '../protocol/database-requests.ts';
 import { DamagedData, isClosed, openWithFormat } from '../protocol/open-database.ts';
 
 /** The last window (range of inputs) committed to this disk. `era` identifies the node incarnation that ran it. */
@@ -129,7 +130,7 @@ export class IdbDisk implements DiskBackend {
       const raw = unwrap(transaction);
       for (const op of ops) apply(raw.objectStore(op.store), op);
       if (window !== null) raw.objectStore(LOOM).put(window, WINDOW);
-      transaction.commit();
+      commitEarly(transaction);
     } catch (error) {
       done.catch(() => undefined);
       transaction.abort();

@@ -3,13 +3,13 @@
 // (determinism.md#write-ahead, #reloads, #one-owner)
 // Untranslated file: its descriptions of damaged data are stored, and are meant for bug reports.
 
-import { unwrap, type IDBPDatabase } from 'idb';
+import { unwrap, type IDBPDatabase, type IDBPTransaction } from 'idb';
 import { must } from '../../base/assert.ts';
 import type { InputKey } from '../../sim/input-key.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { FIRST_EDITION } from '../../tikv/editions.ts';
 import { isInputKey } from './idb-disk.ts';
-import { deleteDatabase } from '../protocol/database-requests.ts';
+import { commitEarly, deleteDatabase, oneAtATime } from '../protocol/database-requests.ts';
 import { DamagedData, openWithFormat } from '../protocol/open-database.ts';
 import { isRecord } from '../../base/plain.ts';
 
@@ -40,6 +40,7 @@ const relaxed = { durability: 'relaxed' } as const;
 export class SessionDb {
   readonly name: string;
   readonly #database: IDBPDatabase;
+  readonly #inTurn = oneAtATime();
 
   private constructor(database: IDBPDatabase) {
     this.name = database.name;
@@ -59,26 +60,27 @@ export class SessionDb {
     commands: readonly TimedCommand[] = [],
     clock: StoredClock = BEGINNING,
   ): Promise<void> {
-    const transaction = this.#database.transaction(STORES, 'readwrite', relaxed);
-    unwrap(transaction.objectStore('heads')).put(head, generation);
-    const rows = unwrap(transaction.objectStore('commands'));
-    rows.delete(commandsOf(generation));
-    for (const [i, timed] of commands.entries()) rows.put(timed, [generation, i]);
-    unwrap(transaction.objectStore('clocks')).put(clock, generation);
-    await transaction.done;
+    await this.#write(STORES, (transaction) => {
+      transaction.objectStore('heads').put(head, generation);
+      const rows = transaction.objectStore('commands');
+      rows.delete(commandsOf(generation));
+      for (const [i, timed] of commands.entries()) rows.put(timed, [generation, i]);
+      transaction.objectStore('clocks').put(clock, generation);
+    });
   }
 
   /** Reads a generation, or returns null if it never started. Throws DamagedData if a row cannot be read. */
   async read(generation: number): Promise<StoredSession | null> {
-    const transaction = this.#database.transaction(STORES, 'readonly');
-    const [head, keys, commands, clock] = await Promise.all([
-      transaction.objectStore('heads').get(generation) as Promise<unknown>,
-      transaction.objectStore('commands').getAllKeys(commandsOf(generation)),
-      transaction.objectStore('commands').getAll(commandsOf(generation)) as Promise<unknown[]>,
-      transaction.objectStore('clocks').get(generation) as Promise<unknown>,
-    ]).catch((error: unknown) => {
-      throw new DamagedData(this.name, `It cannot be read back (${String(error)}).`);
-    });
+    const [head, keys, commands, clock] = await this.#read((transaction) =>
+      Promise.all([
+        transaction.objectStore('heads').get(generation) as Promise<unknown>,
+        transaction.objectStore('commands').getAllKeys(commandsOf(generation)),
+        transaction.objectStore('commands').getAll(commandsOf(generation)) as Promise<unknown[]>,
+        transaction.objectStore('clocks').get(generation) as Promise<unknown>,
+      ]).catch((error: unknown) => {
+        throw new DamagedData(this.name, `It cannot be read back (${String(error)}).`);
+      }),
+    );
     if (head === undefined) return null;
     if (!isHeader(head))
       throw this.#damage('heads', generation, 'The beginning of the recording cannot be read.');
@@ -96,17 +98,23 @@ export class SessionDb {
 
   /** Whether any part of a generation's recording is stored, readable or not. */
   async has(generation: number): Promise<boolean> {
-    const heads = await this.#database.count('heads', generation);
-    return heads + (await this.#database.count('commands', commandsOf(generation))) > 0;
+    const [heads, commands] = await this.#read((transaction) =>
+      Promise.all([
+        transaction.objectStore('heads').count(generation),
+        transaction.objectStore('commands').count(commandsOf(generation)),
+      ]),
+    );
+    return heads + commands > 0;
   }
 
   /** Returns the readable headers, by generation. */
   async heads(): Promise<ReadonlyMap<number, RecordingHeader>> {
-    const transaction = this.#database.transaction('heads', 'readonly');
-    const [keys, rows] = await Promise.all([
-      transaction.store.getAllKeys(),
-      transaction.store.getAll() as Promise<unknown[]>,
-    ]);
+    const [keys, rows] = await this.#read((transaction) =>
+      Promise.all([
+        transaction.objectStore('heads').getAllKeys(),
+        transaction.objectStore('heads').getAll() as Promise<unknown[]>,
+      ]),
+    );
     const pairs = keys.map((key, i) => [Number(key), rows[i]] as const);
     return new Map(pairs.filter((pair): pair is [number, RecordingHeader] => isHeader(pair[1])));
   }
@@ -119,34 +127,51 @@ export class SessionDb {
   ): Promise<void> {
     const last = commands.at(-1);
     if (last === undefined) return;
-    const transaction = this.#database.transaction(['commands', 'clocks'], 'readwrite', relaxed);
-    const rows = unwrap(transaction.objectStore('commands'));
-    rows.delete(commandsOf(generation, index));
-    for (const [i, timed] of commands.entries()) rows.put(timed, [generation, index + i]);
-    const clock: StoredClock = { at: last.at, after: last.after };
-    unwrap(transaction.objectStore('clocks')).put(clock, generation);
-    transaction.commit();
-    await transaction.done;
+    await this.#write(['commands', 'clocks'], (transaction) => {
+      const rows = transaction.objectStore('commands');
+      rows.delete(commandsOf(generation, index));
+      for (const [i, timed] of commands.entries()) rows.put(timed, [generation, index + i]);
+      const clock: StoredClock = { at: last.at, after: last.after };
+      transaction.objectStore('clocks').put(clock, generation);
+    });
   }
 
-  async clock(generation: number, clock: StoredClock): Promise<void> {
-    const transaction = this.#database.transaction('clocks', 'readwrite', relaxed);
-    unwrap(transaction.store).put({ at: clock.at, after: clock.after }, generation);
-    transaction.commit();
-    await transaction.done;
+  clock(generation: number, { at, after }: StoredClock): Promise<void> {
+    return this.#write(['clocks'], (transaction) => {
+      transaction.objectStore('clocks').put({ at, after }, generation);
+    });
   }
 
   /** Deletes a generation. */
-  async forget(generation: number): Promise<void> {
-    const transaction = this.#database.transaction(STORES, 'readwrite', relaxed);
-    unwrap(transaction.objectStore('heads')).delete(generation);
-    unwrap(transaction.objectStore('commands')).delete(commandsOf(generation));
-    unwrap(transaction.objectStore('clocks')).delete(generation);
-    await transaction.done;
+  forget(generation: number): Promise<void> {
+    return this.#write(STORES, (transaction) => {
+      transaction.objectStore('heads').delete(generation);
+      transaction.objectStore('commands').delete(commandsOf(generation));
+      transaction.objectStore('clocks').delete(generation);
+    });
   }
 
+  /** Closes the connection after the reads and writes that were already requested. */
   close(): void {
-    this.#database.close();
+    void this.#inTurn(async () => this.#database.close());
+  }
+
+  #read<T>(work: (transaction: IDBPTransaction<unknown, typeof STORES>) => Promise<T>): Promise<T> {
+    return this.#inTurn(async () => {
+      const transaction = this.#database.transaction(STORES, 'readonly');
+      // A failure is reported by the request that failed.
+      const ended = transaction.done.catch(() => undefined);
+      return work(transaction).finally(() => ended);
+    });
+  }
+
+  #write(stores: readonly string[], work: (transaction: IDBTransaction) => void): Promise<void> {
+    return this.#inTurn(async () => {
+      const transaction = this.#database.transaction(stores, 'readwrite', relaxed);
+      work(unwrap(transaction));
+      commitEarly(transaction);
+      await transaction.done;
+    });
   }
 
   #damage(store: string, key: number, what: string): DamagedData {

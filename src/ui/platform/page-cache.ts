@@ -1,6 +1,7 @@
 // Handles the browser's back/forward cache. WebKit keeps a cached page's workers and their locks alive, which would lock
 // the next page out of the cluster.
 
+import { abandonDatabases } from '../../browser/protocol/database-requests.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { reloadPage } from '../navigation/navigate.ts';
 
@@ -10,6 +11,8 @@ export function endWhenCached(session: Session, end: () => void): void {
     // An in-memory cluster holds no lock, and would not survive the reload.
     if (!persisted || session.state().storage.kind === 'memory') return;
     end();
+    // If no worker could start, the cluster runs in this thread, and `end` does not stop its writes.
+    abandonDatabases();
     addEventListener('pageshow', () => reloadPage(), { once: true });
   });
 }

@@ -66,7 +66,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
           tone="replication"
           head={waitingWords(waitingFor)}
           text={t(
-            'The computer may be busy, or another tab may be holding it. If this goes on, close Loom’s other tabs, and then reload this one.',
+            'The computer may be busy, or another tab may be holding it. If this goes on, close Loom’s other tabs, and then reload this one. If that does not help, restart the browser.',
           )}
           cannotClose
           buttons={saveButtons}
