@@ -18,6 +18,7 @@ afterEach(() => {
 });
 
 test('the session database runs one transaction at a time, in the order of the calls', async () => {
+  // oxlint-disable-next-line typescript/unbound-method -- The spy calls it with its own `this`.
   const begin = IDBDatabase.prototype.transaction;
   let running = 0;
   let most = 0;

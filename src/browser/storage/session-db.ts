@@ -161,7 +161,11 @@ export class SessionDb {
       const transaction = this.#database.transaction(STORES, 'readonly');
       // A failure is reported by the request that failed.
       const ended = transaction.done.catch(() => undefined);
-      return work(transaction).finally(() => ended);
+      try {
+        return await work(transaction);
+      } finally {
+        await ended;
+      }
     });
   }
 

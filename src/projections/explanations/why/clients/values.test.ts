@@ -20,13 +20,12 @@ test('a read of an old value names its version and the MVCC rule, even after lat
 
 test('a wait of a few milliseconds is not rounded to 0.00 s', async () => {
   const lab = await labOf(2, { clients: 1 });
-  await runAll(lab, [
-    'latency c1 pd1 1ms jitter 0ms',
-    'wait 3s',
-    'begin',
-    'txn-get bob',
-    'wait 1s',
-  ]);
+  const links = ['c1 pd1', 'c1 s1', 'c1 s2', 'c1 s3', 's1 s2', 's1 s3', 's2 s3'];
+  await runAll(
+    lab,
+    links.map((link) => `latency ${link} 1ms jitter 0ms`),
+  );
+  await runAll(lab, ['wait 3s', 'begin', 'txn-get bob', 'wait 1s']);
   const answer = JSON.stringify(await lab.run('why c1'));
   expect(answer).toMatch(/waited \d.ms for its earlier request/);
   expect(answer).not.toMatch(/\b0\.00.s/);
