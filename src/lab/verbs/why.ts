@@ -13,6 +13,7 @@ const INDEX_MAX = 999_999_999;
 /** Workloads give their operations very large numbers. */
 const OP_MAX = 999_999_999_999_999;
 
+// Untranslated: this is the console’s syntax.
 const WHY_USAGE =
   'why STORE [REGION] | vote STORE [REGION] | safe-ts STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | traffic | link FROM TO | message ID | event N';
 
