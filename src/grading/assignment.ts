@@ -86,6 +86,8 @@ interface CustomRule {
   readonly file: object | null;
   /** The students' version, which has the expected results of the test cases instead of the answer expression. */
   readonly forStudents: object;
+  /** A fingerprint of what makes a rule right, which the wording does not change. */
+  readonly revision: string;
   /** The storage key for a student's rule, so that solving another exercise with the same name does not count. */
   readonly workName: string;
 }

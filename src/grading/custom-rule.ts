@@ -22,6 +22,7 @@ import type { Exercise, CaseOutcomes } from '../exercises/exercise.ts';
 import { everyCase } from '../exercises/outcomes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import { puzzleTitle } from '../puzzles/puzzle-words.ts';
+import type { RuleSubmission } from './work.ts';
 
 /** Reads a custom rule exercise from a file's text or its parsed contents. */
 export function readCustomRule(given: unknown): Read<{ readonly task: RuleTask }> {
@@ -48,10 +49,24 @@ export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
     ...(file.mistakes && { mistakes: file.mistakes.map(({ when: _when, ...words }) => words) }),
   };
   const identity = [rule, facts.map(({ name }) => name), outcomes.answers];
-  const workName = `${id}-${digestOf(identity).slice(0, 8)}`;
-  const own = { title: file.title, file: exercise.outcomes ? null : file, forStudents, workName };
+  const revision = digestOf(identity).slice(0, 8);
+  const own = {
+    title: file.title,
+    file: exercise.outcomes ? null : file,
+    forStudents,
+    revision,
+    workName: `${id}-${revision}`,
+  };
   return { kind: 'rule', id, own };
 }
+
+/** Builds what a student hands in for a rule exercise. */
+export const ruleSubmission = ({ own }: RuleTask, text: string, tries: number): RuleSubmission => ({
+  kind: 'rule',
+  ...(own && { revision: own.revision }),
+  text,
+  tries,
+});
 
 /** Encodes the answer as a result per test case. The feedback conditions are encoded too, since they would reveal the answer. */
 function outcomesOf(exercise: Exercise, hasMistakes: boolean): CaseOutcomes {

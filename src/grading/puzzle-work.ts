@@ -6,9 +6,19 @@ import { inOrder, isOrderOf } from '../schedules/notation/orders.ts';
 import { printStep } from '../schedules/notation/print-schedule.ts';
 import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
 import type { Puzzle, PuzzleAnswer, PuzzleFix } from '../puzzles/puzzle.ts';
+import { puzzleRevisionOf } from '../puzzles/puzzle-revision.ts';
+import type { PuzzleWork } from './work.ts';
 
 /** A puzzle has two parts, breaking it and fixing it, each worth half of the task's points. */
 export const HALVES = 2;
+
+/** Builds what a student hands in for a puzzle. */
+export const puzzleWork = (puzzle: Puzzle, { order, fix }: PuzzleAnswer): PuzzleWork => ({
+  kind: 'puzzle',
+  revision: puzzleRevisionOf(puzzle),
+  order,
+  fix,
+});
 
 export const halvesSolved = ({ isBroken, isFixed }: PuzzleVerdict): number =>
   Number(isBroken) + Number(isFixed);

@@ -35,28 +35,31 @@ export interface RunWork {
   readonly moment: LinkedMoment;
 }
 
-export interface RuleSubmission {
+interface RevisionedWork {
+  /** A fingerprint of the task as the student saw it. Absent in older work, and in work on a built-in rule exercise. */
+  readonly revision?: string;
+}
+
+export interface RuleSubmission extends RevisionedWork {
   readonly kind: 'rule';
   readonly text: string;
   readonly tries: number;
 }
 
-export interface LessonWork {
+export interface LessonWork extends RevisionedWork {
   readonly kind: 'lesson';
-  /** Absent in work that predates lesson revisions. */
-  readonly revision?: string;
   /** The first answer to each question, keyed by step id. Null means "I don't know". */
   readonly answers: Readonly<Record<string, string | null>>;
 }
 
-export interface ExperimentWork {
+export interface ExperimentWork extends RevisionedWork {
   readonly kind: 'experiment';
   readonly guess: CurveGuess;
   /** The id of the first option that the student chose, or null if there is none yet. */
   readonly answer: string | null;
 }
 
-export interface PuzzleWork extends PuzzleAnswer {
+export interface PuzzleWork extends PuzzleAnswer, RevisionedWork {
   readonly kind: 'puzzle';
 }
 
@@ -111,6 +114,7 @@ export function writeWorkLink(work: StudentWork): Read<{ readonly rest: string }
 
 const shortText = v.pipe(v.string(), v.maxLength(100));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000_000));
+const taskRevision = v.exactOptional(shortText);
 
 const TaskSchema = v.variant('kind', [
   v.object({
@@ -123,20 +127,27 @@ const TaskSchema = v.variant('kind', [
       build: shortText,
     }),
   }),
-  v.object({ kind: v.literal('rule'), text: v.pipe(v.string(), v.maxLength(4000)), tries: count }),
+  v.object({
+    kind: v.literal('rule'),
+    revision: taskRevision,
+    text: v.pipe(v.string(), v.maxLength(4000)),
+    tries: count,
+  }),
   v.object({
     kind: v.literal('lesson'),
-    revision: v.exactOptional(shortText),
+    revision: taskRevision,
     answers: v.record(shortText, v.nullable(shortText)),
   }),
   v.object({
     kind: v.literal('experiment'),
+    revision: taskRevision,
     guess: v.pipe(v.array(v.nullable(v.pipe(v.number(), v.finite()))), v.maxLength(COLUMNS_MAX)),
     answer: v.nullable(shortText),
   }),
   // Validate the order and the fix separately, so that a malformed one does not invalidate the other.
   v.object({
     kind: v.literal('puzzle'),
+    revision: taskRevision,
     order: v.fallback(v.nullable(shortText), null),
     fix: v.fallback(v.nullable(PuzzleFixSchema), null),
   }),

@@ -1,18 +1,15 @@
 // Defines a student's stored progress on a puzzle. Data that no longer fits the puzzle is ignored.
 
 import * as v from 'valibot';
-import { digestOf } from '../base/hash.ts';
-import { printSchedule } from '../schedules/notation/print-schedule.ts';
 import { isAllowed, unchangedFix } from './fixes.ts';
 import {
-  goalsOf,
   NO_ANSWER,
-  printHazard,
   PuzzleAnswerSchema,
   PuzzleFixSchema,
   type Puzzle,
   type PuzzleAnswer,
 } from './puzzle.ts';
+import { puzzleRevisionOf } from './puzzle-revision.ts';
 
 const AttemptSchema = v.object({
   half: v.picklist(['break', 'fix']),
@@ -26,11 +23,8 @@ const AttemptSchema = v.object({
 export type PuzzleAttempt = Readonly<v.InferOutput<typeof AttemptSchema>>;
 
 /** Returns the storage key for progress. It changes with the steps, goals or allowed changes, but not the wording. */
-export function puzzleStorageName(puzzle: Puzzle): string {
-  const { id, schedule, mode, breaksWith, allowed } = puzzle;
-  const goals = [breaksWith, ...goalsOf(puzzle)].map(printHazard);
-  return `${id}-${digestOf([printSchedule(schedule), mode, goals, allowed]).slice(0, 8)}`;
-}
+export const puzzleStorageName = (puzzle: Puzzle): string =>
+  `${puzzle.id}-${puzzleRevisionOf(puzzle)}`;
 
 export const storedAnswer = (data: unknown): PuzzleAnswer =>
   v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), data);

@@ -22,7 +22,7 @@ import { creditedAnswers, questionsSoFar } from '../../../grading/lesson-credit.
 import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
 import type { PlayedQuestion } from '../../../grading/work-grader.ts';
 import { seededScene } from '../../../grading/names.ts';
-import { taskTitle } from '../../../grading/custom-rule.ts';
+import { ruleSubmission, taskTitle } from '../../../grading/custom-rule.ts';
 import { isSolved, type ScoreSheet } from '../../../grading/score-sheet.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import type { RouteTo } from '../../navigation/route.ts';
@@ -186,7 +186,7 @@ function saveRule(task: RuleTask, name: string): void {
   // This runs on every keystroke, so skip an unchanged rule. Once it is solved, further tests must not count as tries.
   const isUnchanged = saved?.kind === 'rule' && saved.text === text && !isNewlySolved;
   if (text !== undefined && !isUnchanged)
-    saveWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
+    saveWork(task, ruleSubmission(task, text, tries), [Number(solved !== null), 1]);
 }
 
 function watchRule(task: RuleTask, name: string): () => void {

@@ -3,7 +3,7 @@
 
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { keyOf, type PuzzleTask } from '../../../grading/assignment.ts';
-import { HALVES } from '../../../grading/puzzle-work.ts';
+import { HALVES, puzzleWork } from '../../../grading/puzzle-work.ts';
 import type { TaskProgress } from '../../../grading/score-sheet.ts';
 import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';
 import type { PuzzleAnswer } from '../../../puzzles/puzzle.ts';
@@ -21,8 +21,8 @@ const workOn = (task: PuzzleTask): TaskWork | undefined =>
   useHomework.getState().sheet?.work.tasks[keyOf(task)];
 
 /** Saves an answer without rechecking it, because the puzzle screen has already run and verified it. */
-export function savePuzzleAnswer(task: PuzzleTask, { order, fix }: PuzzleAnswer): void {
-  const work = { kind: 'puzzle', order, fix } as const;
+export function savePuzzleAnswer(task: PuzzleTask, answer: PuzzleAnswer): void {
+  const work = puzzleWork(task.puzzle, answer);
   solvedHalves.set(work, Promise.resolve(work));
   saveWork(task, work, progressOf(work));
 }

@@ -35,7 +35,9 @@ test('both halves go on the student’s score sheet, and count only while they s
   await page.click('All tasks');
   expect(marks(page)).toEqual(['Solved']);
   const { text } = await savedBy(page, 'Save a file to hand in');
-  expect(JSON.parse(text)).toHaveProperty('tasks', { 'puzzle:likes': SOLVED });
+  expect(JSON.parse(text)).toHaveProperty('tasks', {
+    'puzzle:likes': { ...SOLVED, revision: expect.stringMatching(/^[0-9a-f]{8}$/) },
+  });
 
   for (const [avoid, mark] of [
     ['wait', 'Half solved'],
