@@ -53,7 +53,7 @@ test('the footer waits for the lesson to play, and a question can be added and u
   await expect(footer).toHaveText('Line 10 has a mistake.');
   await expect(page.locator('.editor-message')).toContainText('Kill it first');
   await button(page, 'Save').click();
-  await expect(page.getByText('so it stays a draft')).toBeVisible();
+  await expect(page.getByText('Fix it before you give it to a class')).toBeVisible();
   await button(page, 'Present').click();
   await expect(text).toBeFocused();
   await expect(page.getByText('Fix the lesson’s mistake first.')).toBeVisible();

@@ -209,7 +209,7 @@ script:
   await expect(messages).toHaveText([/option 1 gets 2 of 2/, /shortest option gets 2 of 2/]);
 });
 
-test('a copy of a built-in lesson can be edited and saved without losing the earlier draft', async ({
+test('a copy of a built-in lesson can be edited and saved without losing the earlier lesson', async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -233,7 +233,7 @@ test('a copy of a built-in lesson can be edited and saved without losing the ear
   await addToTitle(' Second');
   await button('Save').click();
   await button('Close the editor').click();
-  await expect(button('Draft: Can a healthy leader lose its place? First')).toBeVisible();
+  await expect(button('Can a healthy leader lose its place? First')).toBeVisible();
   await expect(button('Why are two stores not enough? Second')).toBeVisible();
 
   await page.getByRole('button', { name: /^Copy a built-in lesson/ }).click();

@@ -166,7 +166,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
       'loom.scenes': JSON.stringify({ scenes: [lesson('old'), lesson('x')] }),
       'loom.progress': JSON.stringify({ ...OLD_PROGRESS, last: 'old' }),
     });
-    // A lesson may disappear only when a user who sees it removes or replaces it.
+    // A lesson may disappear only when a user who sees it removes it.
     const wanted = new Set(['old', 'x']);
     const facts = new Set(['old answered q', 'old done']);
     const best = new Map([['old', 2]]);
@@ -176,8 +176,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
       const tab = index === 0 ? a : b;
       tab.act((page) => {
         const seen = page.useCustomScenes.getState().scenes.find((scene) => scene.id === id);
-        if (seen !== undefined && (action === 'keep' || action === 'remove'))
-          wanted.delete(mainText(seen.title));
+        if (seen !== undefined && action === 'remove') wanted.delete(mainText(seen.title));
         if (action === 'keep')
           wanted.add(mainText(page.storeScene(lesson(id, `Lesson ${turn}`)).title));
         if (action === 'remove' && seen !== undefined)
@@ -228,15 +227,13 @@ test('a tab that opens later finds what two tabs wrote just before they closed, 
   expect(page.useViewer.getState().theme).toBe('dark');
 });
 
-test('a lesson that replaces one from another tab says so, and both can be kept', () => {
+test('a lesson that takes the id of one from another tab says so, and both are kept', () => {
   a.act((page) => page.storeScene(lesson('mine', 'First')));
-  a.act((page) => page.storeScene(lesson('mine', 'Second')));
   settle();
-  expect([titles(b), notes(a)]).toEqual([['Second'], []]);
-  b.act((page) => page.storeScene(lesson('mine', 'Third')));
-  b.act(() => notes(b)[0]?.buttons?.[0]?.run());
+  b.act((page) => page.storeScene(lesson('mine', 'Second')));
   settle();
-  expect(titles(a).toSorted()).toEqual(['Second', 'Third']);
+  expect(titles(a)).toEqual(['Second', 'First']);
+  expect(notes(b)[0]?.text).toContain('“First” has the id mine too');
 });
 
 test('the limit and the quota refuse the new lesson, and push out none', () => {
@@ -250,7 +247,9 @@ test('the limit and the quota refuse the new lesson, and push out none', () => {
   expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
   expect(notes(a)[0]?.text).toMatch(/“more” is not stored. Loom stores at most 60/);
   quota = 0;
-  a.act((page) => page.storeScene(lesson('l0', 'Changed')));
+  a.act((page) => page.closeNotice('lesson'));
+  a.act((page) => page.chooseLesson(page.customLesson('l0')!));
+  a.act((page) => page.writeLesson('id: l0'));
   a.act((page) => page.noteDone('elect'));
   settle();
   expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
@@ -312,17 +311,15 @@ test('an unreadable exercise or rule is listed, and survives a new one of its na
   expect(b.page.storedRules.use.getState().unreadable).toMatchObject([{ text: '[1]' }]);
 });
 
-test('two tabs that edit one draft end up with two', () => {
-  reset({ 'loom.editor': '{"text":"old"}' });
-  for (const tab of tabs) tab.act((page) => page.chooseDraft());
-  expect(b.page.useEditor.getState().text).toBe('old');
-  for (const text of ['old a', 'old ab']) a.act((page) => page.writeLesson(text));
-  b.act((page) => page.writeLesson('old b'));
-  b.act((page) => page.chooseDraft('a stored lesson'));
-  b.act((page) => page.writeLesson('a changed lesson'));
+test('two tabs that edit one lesson end up with two', () => {
+  reset({ 'loom.editor': '{"text":"id: old"}' });
+  for (const tab of tabs) tab.act((page) => page.chooseLesson(page.customLesson('old')!));
+  for (const text of ['id: old #a', 'id: old #ab']) a.act((page) => page.writeLesson(text));
   settle();
-  const drafts = a.page.drafts.use.getState().entries.map(({ text }) => text);
-  expect(drafts.toSorted()).toEqual(['a changed lesson', 'old ab', 'old b']);
+  b.act((page) => page.writeLesson('id: old #b'));
+  settle();
+  for (const { page } of tabs)
+    expect(page.listLessons().map(({ text }) => text)).toEqual(['id: old #b', 'id: old #ab']);
 });
 
 test('two tabs keep the console history of their own clusters', () => {

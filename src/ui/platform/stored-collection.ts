@@ -35,23 +35,24 @@ export interface CollectionContents<T> {
 }
 
 interface Options {
-  /** The maximum number of stored items. */
-  readonly limit?: number;
   /**
    * Access to items saved in an earlier release's format, which are read without being migrated. Their keys must start
-   * with the collection's kind.
+   * with the collection's kind, or with `watches`.
    */
   readonly earlier?: {
     readonly items: () => LocalItem[];
     readonly remove?: (item: LocalItem) => void;
+    readonly watches?: string;
   };
 }
 
-interface PutOptions {
+export interface PutOptions {
   /** The key's suffix. The item overwrites any other with that name. By default it gets a unique key. */
   readonly name?: string;
   /** Earlier versions of the item, which are removed only once the new one is stored. */
   readonly replaces?: readonly LocalItem[];
+  /** Refuses a new item if this many are stored. */
+  readonly limit?: number;
 }
 
 export interface Collection<T> {
@@ -61,7 +62,7 @@ export interface Collection<T> {
   readonly remove: (copies: readonly LocalItem[]) => () => void;
 }
 
-interface PutResult extends LocalItem {
+export interface PutResult extends LocalItem {
   readonly refusal: 'limit' | 'no-room' | null;
 }
 
@@ -69,7 +70,7 @@ interface PutResult extends LocalItem {
 export function storedCollection<T>(
   kind: string,
   read: (text: string, name: string) => ItemRead<T>,
-  { limit = Infinity, earlier }: Options = {},
+  { earlier }: Options = {},
 ): Collection<T> {
   let unstored: readonly LocalItem[] = [];
   let cache = new Map<string, ItemRead<T>>();
@@ -95,6 +96,7 @@ export function storedCollection<T>(
   const use = create(readAll);
   const refresh = (): void => use.setState(readAll());
   watchOtherTabs(kind, refresh);
+  if (earlier?.watches !== undefined) watchOtherTabs(earlier.watches, refresh);
 
   function erase(item: LocalItem): void {
     if (item.key.startsWith(`${kind}.`) || earlier?.remove === undefined) removeLocal(item.key);
@@ -122,7 +124,7 @@ export function storedCollection<T>(
 
   return {
     use,
-    put: (text, { name, replaces = [] } = {}) =>
+    put: (text, { name, replaces = [], limit = Infinity } = {}) =>
       write({ key: name === undefined ? newKey(kind) : `${kind}.${name}`, text }, replaces, limit),
     remove(copies) {
       copies.forEach(erase);

@@ -48,8 +48,8 @@ const openPuzzleText: Opener = (text) =>
 const openRun: Opener = (text) =>
   openIfRead(readRun(text), ({ scene, handIn }) => openHandIn(scene, handIn));
 
-const openSceneText: Opener = async (text) =>
-  openIfRead(await storeSceneText(text), ({ scene }) => openScene(scene));
+const openSceneText: Opener = (text) =>
+  openIfRead(storeSceneText(text), ({ scene }) => openScene(scene));
 
 const refuseAssignment: Opener = () =>
   refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));

@@ -5,11 +5,12 @@ import { readHandIn, type HandIn } from '../../../grading/hand-in.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../../scenes/scene-link.ts';
+import { readSceneText } from '../../../scenes/scene-yaml.ts';
 import { isCurrent, type Navigation } from '../../navigation/navigate.ts';
 import { refuseAddress } from '../cluster-screen.ts';
 import { t } from '../../../language/translate.ts';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
-import { storeScene, wouldReplace } from '../../state/library/custom-scenes.ts';
+import { customLesson, storeLinkedScene, storeScene } from '../../state/library/custom-scenes.ts';
 import { readBeside } from '../../platform/read-body.ts';
 import { resumeScene } from './resume-lesson.ts';
 import { showHandIn } from './scene-player.ts';
@@ -52,20 +53,21 @@ export function readRun(text: string): Read<{ readonly scene: Scene; readonly ha
 }
 
 /** Parses a scene file and stores it. A single error rejects the whole file. */
-export async function storeSceneText(text: string): Promise<SceneResult> {
-  const { readSceneText } = await import('../../../scenes/scene-yaml.ts');
+export function storeSceneText(text: string, store = storeScene): SceneResult {
   const read = readSceneText(text);
-  return read.ok ? { ok: true, scene: storeScene(read.scene) } : read;
+  return read.ok ? { ok: true, scene: store(read.scene, text) } : read;
 }
 
 export async function sceneAt(source: string, isReturn: boolean): Promise<SceneResult> {
   if (isSceneLink(source)) return linkedScene(source, isReturn);
-  return /[/.]/.test(source) ? readBeside(source, 'lesson', storeSceneText) : sceneNamed(source);
+  if (!/[/.]/.test(source)) return sceneNamed(source);
+  return readBeside(source, 'lesson', (text) => storeSceneText(text, storeLinkedScene));
 }
 
 function linkedScene(link: string, isReturn: boolean): SceneResult {
   const read = readSceneLink(link);
-  // When the user returns to an old tab, do not store its copy if that would undo another tab's change to the lesson.
-  if (!read.ok || (isReturn && wouldReplace(read.scene))) return read;
-  return { ok: true, scene: storeScene(read.scene) };
+  if (!read.ok) return read;
+  // When the user returns to an old tab, its copy must not supersede one from a newer link.
+  const isSuperseded = isReturn && customLesson(read.scene.id)?.isLinked === true;
+  return isSuperseded ? read : { ok: true, scene: storeLinkedScene(read.scene) };
 }

@@ -15,13 +15,12 @@ import { isCurrent, openHelp, useNavigation } from '../../navigation/navigate.ts
 import { closeNotice, showNotice, updateNotice, type PageNotice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { openEditor } from '../../state/library/editor-store.ts';
-import { freeSceneId, storeScene } from '../../state/library/custom-scenes.ts';
+import { openNewLesson } from '../../state/library/editor-store.ts';
+import { customLesson, freeSceneId, storeScene } from '../../state/library/custom-scenes.ts';
 import { REFUSED, useViewer } from '../../state/selection/viewer-store.ts';
 import { viewNow } from '../../state/view/use-view.ts';
 import { cutOf } from '../act-in-past.ts';
 import { download } from '../report-and-save.ts';
-import { sceneText } from './scene-file.ts';
 import { openScene } from './scene-player.ts';
 
 const ID_STEM = 'my-run';
@@ -61,9 +60,10 @@ const progressWords = ({ action, count, isAgain }: LessonProgress): string =>
     : t('Loom is replaying action {action} of {count}.', { action, count });
 
 /** The editor is not available on phones, so the lesson is played there instead. */
-async function openSaved(scene: Scene): Promise<void> {
-  if (isPhoneNow()) openScene(scene);
-  else openEditor(await sceneText(scene));
+function openSaved(scene: Scene): void {
+  const lesson = customLesson(scene.id);
+  if (isPhoneNow() || lesson === undefined) openScene(scene);
+  else openNewLesson(lesson);
 }
 
 export function saveAsLesson(live: Live): Promise<void> {
@@ -91,12 +91,12 @@ export function saveAsLesson(live: Live): Promise<void> {
     // Choose the id only now, because another tab may have used a free id during the replay.
     const scene = storeScene({ ...result.scene, id: freeSceneId(ID_STEM) });
     // If the user has moved on to another screen, do not navigate away from it.
-    if (isCurrent(visit)) await openSaved(scene);
+    if (isCurrent(visit)) openSaved(scene);
     else
       showNotice({
         icon: 'book',
         text: t('Your lesson “{title}” is ready.', { title: sceneTitle(scene) }),
-        buttons: [{ label: t('Open'), isMain: true, run: () => void openSaved(scene) }],
+        buttons: [{ label: t('Open'), isMain: true, run: () => openSaved(scene) }],
       });
     if (result.warnings.length > 0) showNotice({ icon: 'book', text: paragraph(result.warnings) });
     return result;

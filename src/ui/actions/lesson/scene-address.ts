@@ -1,14 +1,21 @@
 // Builds URLs that open a scene (a lesson or challenge) at a given step. The page URL tracks the open scene, so that a
 // reload, including one caused by a clicker's F5 button, keeps the position.
 
-import type { Read } from '../../../lab/recording/recording-format.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { writeSceneLink } from '../../../scenes/scene-link.ts';
 import { print } from '../../navigation/address.ts';
 import { replaceRoute, routeNow, useNavigation } from '../../navigation/navigate.ts';
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { isCustomScene } from '../../state/library/custom-scenes.ts';
+import {
+  customLesson,
+  hasMistake,
+  isCustomScene,
+  lessonTitle,
+  mistakeWords,
+} from '../../state/library/custom-scenes.ts';
+import { editedScene } from '../../state/library/editor-store.ts';
 import { isQuestionShown } from './slide-text.ts';
 import { placeNow } from '../../state/lesson/scene-places.ts';
 import { addressOf } from '../../platform/public-address.ts';
@@ -48,8 +55,15 @@ function sourceOf(scene: Scene): Read<{ readonly source: string }> {
   return result.ok ? { ok: true, source: result.fragment } : result;
 }
 
+/** The lesson to share for the one on screen. In the editor it is the text as typed, which the preview may not show yet. */
+export const sceneToShare = (shown: Scene): Read<{ readonly scene: Scene }> =>
+  routeNow().screen === 'editor' ? editedScene(shown) : { ok: true, scene: shown };
+
 /** Returns a URL that opens the scene at `place`. */
 export function sceneAddress(scene: Scene, place: SceneAnchor): Read<{ readonly address: string }> {
+  const lesson = customLesson(scene.id);
+  if (lesson?.scene === scene && hasMistake(lesson))
+    return refuse(mistakeWords(lessonTitle(lesson)));
   const result = sourceOf(scene);
   if (!result.ok) return result;
   return { ok: true, address: addressOf(print({ screen: 'scene', source: result.source, place })) };

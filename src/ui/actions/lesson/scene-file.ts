@@ -3,12 +3,7 @@
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { download } from '../report-and-save.ts';
 
-export const sceneText = async (scene: Scene): Promise<string> =>
-  (await import('../../../scenes/scene-yaml.ts')).writeSceneText(scene);
-
 export const saveScene = (scene: Scene): void =>
-  void sceneText(scene).then((text) => download(text, `${scene.id}.yaml`));
-
-/** Saves the text as typed. Its id is found without parsing, because a draft may have mistakes. */
-export const saveDraft = (text: string): void =>
-  download(text, `${/^id: *["']?([\w-]+)/m.exec(text)?.[1] ?? 'lesson'}.yaml`);
+  void import('../../../scenes/scene-yaml.ts').then(({ writeSceneText }) =>
+    download(writeSceneText(scene), `${scene.id}.yaml`),
+  );

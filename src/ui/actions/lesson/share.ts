@@ -80,9 +80,12 @@ export function unchangedLesson(): Scene | null {
 
 /** Shares the open lesson or, if the user has changed its cluster, the cluster's current state. */
 export async function share(session: Session, form: 'link' | 'embed' = 'link'): Promise<void> {
-  const scene = unchangedLesson();
-  if (scene !== null) {
-    const { sceneAddress } = await import('./scene-address.ts');
+  const shown = unchangedLesson();
+  if (shown !== null) {
+    const { sceneAddress, sceneToShare } = await import('./scene-address.ts');
+    const current = sceneToShare(shown);
+    if (!current.ok) return showNotice({ text: current.reason });
+    const { scene } = current;
     const lesson = sceneAddress(scene, placeNow(useScene.getState()));
     const show = form === 'link' ? showLessonLink : embedLesson;
     if (lesson.ok) return show(scene, lesson.address);

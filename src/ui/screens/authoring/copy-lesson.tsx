@@ -2,16 +2,17 @@
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { writeSceneText } from '../../../scenes/scene-yaml.ts';
 import { Button } from '../../components/button.tsx';
 import { Select } from '../../components/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { sceneOptions, useKnownGroups } from '../../state/library/known-scenes.ts';
-import { useCustomScenes } from '../../state/library/custom-scenes.ts';
-import { sceneText } from '../../actions/lesson/scene-file.ts';
+import { customLesson, useCustomScenes } from '../../state/library/custom-scenes.ts';
+import type { CustomLesson } from '../../state/library/stored-scenes.ts';
 
 interface Props {
   readonly close: () => void;
-  readonly edit: (text: string) => void;
+  readonly edit: (lesson: CustomLesson | string) => void;
 }
 
 export function CopyLesson({ close, edit }: Props): ReactNode {
@@ -22,18 +23,17 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
   const chosen = builtIn.find((scene) => scene.id === id) ?? builtIn[0];
   if (chosen === undefined) return null;
   const copyId = `my-${chosen.id}`;
-  // Reopen an existing copy if there is one, because a new copy with the same id would overwrite it.
-  const existing = custom.find((scene) => scene.id === copyId);
-  const open = async (): Promise<void> => {
-    const text = await sceneText(existing ?? { ...chosen, id: copyId });
+  // Reopen an existing copy if there is one, because a new copy would take its id.
+  const existing = customLesson(copyId);
+  const open = (): void => {
     close();
-    edit(text);
+    edit(existing ?? writeSceneText({ ...chosen, id: copyId }));
   };
   return (
     <Modal
       className="dialog-narrow"
       title={t('Copy a built-in lesson')}
-      about={t('The original stays as it is, and so do your drafts.')}
+      about={t('The original stays as it is, and so do your own lessons.')}
       onClose={close}
     >
       <Select
@@ -44,7 +44,7 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
         onChange={setId}
       />
       <div className="dialog-actions">
-        <Button look="primary" onClick={() => void open()}>
+        <Button look="primary" onClick={open}>
           {existing === undefined ? t('Edit a copy') : t('Edit your copy')}
         </Button>
       </div>

@@ -9,12 +9,15 @@ import type { QuestionSuggestion } from '../../../scenes/questions/suggest-quest
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { openScene, playScene } from '../../actions/lesson/scene-player.ts';
 import { startPresenting } from '../../actions/lesson/presentation.ts';
-import { saveDraft } from '../../actions/lesson/scene-file.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { navigate, replaceRoute, revisit, useNavigation } from '../../navigation/navigate.ts';
 import type { SceneAnchor } from '../../navigation/route.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { storeScene, withCustomId } from '../../state/library/custom-scenes.ts';
+import { withCustomId } from '../../state/library/custom-scenes.ts';
+import { editedScene, keepId, keepLesson } from '../../state/library/editor-store.ts';
+import { idIn, NO_ID } from '../../state/library/lesson-version.ts';
+import { isSameScene } from '../../state/library/stored-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { checkNow, mistakesOf, type DraftStatus } from './draft-status.ts';
 
@@ -47,19 +50,19 @@ export function askToFix(view: EditorView): void {
   notify(t('Fix the lesson’s mistake first. The cursor is on its line.'));
 }
 
-/** Plays the draft without storing it, so that opening an old draft cannot overwrite a newer lesson with the same id. */
 export function previewDraft(view: EditorView, place: SceneAnchor = {}): void {
   const { scene } = draftStatusOf(view);
   if (scene !== null) playScene(withCustomId(scene), place).catch(reportFailure);
 }
 
-/** The lesson that the author last asked to play. Unlike a preview, it is stored. */
+/** The lesson that the author last asked to play, as opposed to a preview. */
 let played: Scene | null = null;
 
 export function playToCursor(view: EditorView): void {
   const { scene } = draftStatusOf(view);
   if (scene === null) return askToFix(view);
-  played = storeScene(scene);
+  keepLesson(view.state.doc.toString());
+  played = withCustomId(scene);
   playScene(played, { step: stepAtCursor(view) }, { isReadingStep: true }).catch(reportFailure);
 }
 
@@ -91,8 +94,9 @@ export function present(view: EditorView): void {
   // The editor's notices are not meant for the audience.
   closeNotice(TOPIC);
   const editorNavigation = useNavigation.getState();
+  keepLesson(view.state.doc.toString());
   // Drop the lesson's challenge, which presentation mode cannot show.
-  openScene({ ...storeScene(scene), challenge: null });
+  openScene({ ...withCustomId(scene), challenge: null });
   startPresenting();
   const presentationVisit = useNavigation.getState().visit;
   const stop = useNavigation.subscribe(({ route, visit }) => {
@@ -102,26 +106,28 @@ export function present(view: EditorView): void {
   });
 }
 
-/** Downloads the text as a file. Unless it has a known mistake, it is also added to the author's custom lessons. */
+/** Downloads the text as a file. */
 export function save(view: EditorView): void {
-  saveDraft(view.state.doc.toString());
+  const text = view.state.doc.toString();
+  keepLesson(text);
+  keepId();
+  download(text, `${idIn(text) ?? NO_ID}.yaml`);
   const status = draftStatusOf(view);
   if (status.scene === null || mistakesOf(status).length > 0)
-    return notify(
-      t('This lesson has a mistake, so it stays a draft, which you cannot give to a class.'),
-    );
+    return notify(t('This lesson has a mistake. Fix it before you give it to a class.'));
   if (status.phase !== 'plays')
     notify(
       t(
         'You saved this lesson before Loom had finished checking it. Make sure that it plays before you give it to a class.',
       ),
     );
-  storeScene(status.scene);
 }
 
-/** Closes the editor. If the author has played the lesson, it stays on screen. */
+/** Closes the editor. If the author has played the lesson since its last change, it stays on screen. */
 export function closeEditor(): void {
   const { scene } = useScene.getState();
-  if (scene !== null && scene === played) replaceRoute({ screen: 'scene', source: scene.id });
+  const edited = scene !== null && scene === played ? editedScene(scene) : null;
+  if (scene !== null && edited?.ok === true && isSameScene(edited.scene, scene))
+    replaceRoute({ screen: 'scene', source: scene.id });
   else navigate({ screen: 'teachers' });
 }

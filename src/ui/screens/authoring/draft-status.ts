@@ -13,6 +13,7 @@ import type { YamlLineProblem } from '../../../scenes/yaml-text.ts';
 import { postpone } from '../../clock/timers.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 import type { EditorProblem } from '../../components/yaml-editor.ts';
+import { notePlayed } from '../../state/library/custom-scenes.ts';
 
 export interface DraftStatus {
   /** The state of the check. `unknown` means that it timed out, or that no worker was available. */
@@ -92,6 +93,7 @@ async function playDraft(
   cancelLimit();
   if (!isActive) return;
   if (found === null) return useDraftStatus.setState({ phase: 'unknown' });
+  notePlayed(text, found.plays);
   const problems = [
     ...known,
     ...onLines(found.mistakes, text),

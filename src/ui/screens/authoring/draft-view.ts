@@ -8,7 +8,7 @@ import { newWorld } from '../../../projections/state/world.ts';
 import { sceneCompletions } from '../../../scenes/scene-completions.ts';
 import { shownThread } from '../../actions/lesson/scene-threads.ts';
 import { newYamlEditor, showProblems } from '../../components/yaml-editor.ts';
-import { chooseDraft, useEditor, writeLesson } from '../../state/library/editor-store.ts';
+import { resumeLesson, useEditor, writeLesson } from '../../state/library/editor-store.ts';
 import { playToCursor, previewDraft, draftStatusOf } from './draft-actions.ts';
 import { checkSoon, useDraftStatus } from './draft-status.ts';
 
@@ -25,7 +25,7 @@ useDraftStatus.subscribe(({ problems }, before) => {
 
 /** Puts the open draft into `parent`, checks it, and shows its preview. */
 export function showDraft(parent: HTMLElement): EditorView {
-  chooseDraft();
+  resumeLesson();
   const { text, opened } = useEditor.getState();
   const label = t('Lesson');
   const isOtherDraft = cached?.opened !== opened;

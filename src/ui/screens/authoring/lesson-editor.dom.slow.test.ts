@@ -2,9 +2,16 @@
 // @ci
 import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
+import { readSceneLink } from '../../../scenes/scene-link.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter, QUIZ, savedBy } from '../../../testing/dom/teacher-fixtures.ts';
+import {
+  addFiles,
+  packedBy,
+  parameter,
+  QUIZ,
+  savedBy,
+} from '../../../testing/dom/teacher-fixtures.ts';
 
 const LESSON = `format: loom/1
 id: mine
@@ -19,8 +26,66 @@ script:
 const openDraft = (text: string): Promise<DomPage> =>
   openPage('?teachers=write&storage=memory', { localStorage: { 'loom.editor.1': text } });
 const viewOf = (page: DomPage): EditorView => EditorView.findFromDOM(page.css('.cm-editor'))!;
+const titles = (page: DomPage): string[] => page.texts('.own-lessons .road-item');
 
-test('a lesson with a mistake is not presented, and is saved only as a draft', async () => {
+async function retype(page: DomPage, text: string): Promise<void> {
+  const view = viewOf(page);
+  view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } });
+  await page.settle();
+}
+
+test('the list, the link and the file have what was last typed, without a press of Save', async () => {
+  const page = await openDraft(LESSON);
+  await page.click('Play up to the cursor');
+  const text = `# For week 3\n${LESSON.replace('It is written.', 'Ann has 1.')}`;
+  await retype(page, text);
+  await page.click('Close the editor');
+  expect(titles(page)).toEqual(['Mine']);
+  expect(await savedBy(page, 'Save Mine as a file')).toEqual({ name: 'mine.yaml', text });
+  await page.click('Copy a link to Mine');
+  const linked = readSceneLink(new URL(await page.clipboard()).hash);
+  expect(JSON.stringify(linked)).toContain('Ann has 1.');
+});
+
+test('Share in the editor sends the text, although the preview is behind it', async () => {
+  const page = await openDraft(LESSON);
+  await retype(page, LESSON.replace('It is written.', 'Ann has 1.'));
+  await page.click('Share');
+  const linked = readSceneLink(new URL(await page.clipboard()).hash);
+  expect(JSON.stringify(linked)).toContain('Ann has 1.');
+});
+
+test.each([
+  ['in its fields', LESSON.replace('seed', 'sead')],
+  ['that only playing finds', LESSON.replace('put ann 1', 'restart s1')],
+])('no version of a lesson goes to a class while it has a mistake %s', async (_, text) => {
+  const page = await openDraft(LESSON);
+  await page.click('Save');
+  await retype(page, text);
+  await page.click('Close the editor');
+  expect(page.texts('.own-lessons li')[0]).toBe('Mine Has a mistake');
+  expect(page.has('Copy a link to Mine')).toBe(false);
+  await page.click('Save for my class');
+  expect(page.find(/^Mine/, { role: 'checkbox' })).toHaveProperty('disabled', true);
+  expect((await packedBy(page, 'Save the file')).name).toBe('loom.html');
+});
+
+test('a file with the id of a typed lesson keeps both, and only the newer one is checked for the class', async () => {
+  const page = await openDraft(`# Typed\n${LESSON}`);
+  await page.click('Close the editor');
+  const file = `# From a file\n${LESSON.replace('title: Mine', 'title: Theirs')}`;
+  await addFiles(page, { 'theirs.yaml': file }, /^Open a lesson from a file/);
+  const localStorage = Object.fromEntries(Object.entries<string>(page.window.localStorage));
+
+  const list = await openPage('?teachers&storage=memory', { localStorage });
+  expect(titles(list)).toEqual(['Theirs', 'Mine']);
+  expect((await savedBy(list, 'Save Theirs as a file')).text).toBe(file);
+  expect((await savedBy(list, 'Save Mine as a file')).text).toContain('# Typed');
+  await list.click('Save for my class');
+  expect((await packedBy(list, 'Save the file')).name).toBe('loom-mine.html');
+});
+
+test('a lesson with a mistake is not presented, and is saved as it was typed', async () => {
   let page = await openDraft(LESSON);
   expect(page.text()).toContain('No mistakes');
   const text = LESSON.replace('put ann 1', 'restart s1');
@@ -35,10 +100,10 @@ test('a lesson with a mistake is not presented, and is saved only as a draft', a
 
   await page.click('Close the editor');
   page = await reload(page);
-  expect(page.texts('.own-lessons .road-item')).toEqual(['Draft: Mine']);
-  expect(await savedBy(page, 'Save Draft: Mine as a file')).toEqual({ name: 'mine.yaml', text });
-  await page.click('Remove Draft: Mine');
-  expect(page.texts('.own-lessons .road-item')).toEqual([]);
+  expect(titles(page)).toEqual(['Mine']);
+  expect(await savedBy(page, 'Save Mine as a file')).toEqual({ name: 'mine.yaml', text });
+  await page.click('Remove Mine');
+  expect(titles(page)).toEqual([]);
 });
 
 test('the step at the cursor is played and gets a question, and a talk returns to the editor', async () => {

@@ -1,11 +1,11 @@
 // Renders the lesson editor: its buttons, the draft's text, and a footer that says whether the lesson plays.
 
 import type { EditorView } from '@codemirror/view';
-import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { openHelp, useNavigation } from '../../navigation/navigate.ts';
-import { chooseDraft, useEditor } from '../../state/library/editor-store.ts';
+import { chooseLesson, keepId, useEditor } from '../../state/library/editor-store.ts';
 import { AddQuestion } from './add-question.tsx';
 import { CopyLesson } from './copy-lesson.tsx';
 import { closeEditor, playToCursor, present, save, showMistake } from './draft-actions.ts';
@@ -16,6 +16,7 @@ export function LessonEditor(): ReactNode {
   const [view, setView] = useState<EditorView | null>(null);
   const opened = useEditor((editor) => editor.opened);
   const visit = useNavigation((navigation) => navigation.visit);
+  useEffect(() => keepId, []);
   return (
     <section className="editor" aria-label={t('Write a lesson')}>
       {view !== null && <EditorBar view={view} />}
@@ -76,7 +77,7 @@ function EditorFooter({ view }: { readonly view: EditorView }): ReactNode {
       <Button look="small" icon="book" onClick={() => setCopying(true)}>
         {t('Copy a built-in lesson')}
       </Button>
-      {isCopying && <CopyLesson close={() => setCopying(false)} edit={chooseDraft} />}
+      {isCopying && <CopyLesson close={() => setCopying(false)} edit={chooseLesson} />}
     </div>
   );
 }

@@ -19,7 +19,7 @@ import { BigButton } from '../../components/big-button.tsx';
 import { Goals } from './challenge-goals.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
-import { storeScene } from '../../state/library/custom-scenes.ts';
+import { storeLinkedScene } from '../../state/library/custom-scenes.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 
@@ -91,7 +91,7 @@ export function HandInColumn({ scene, handIn }: Props) {
           </li>
         ))}
       </ol>
-      <BigButton icon="play" onClick={() => openScene(storeScene(scene))}>
+      <BigButton icon="play" onClick={() => openScene(storeLinkedScene(scene))}>
         {t('Try it yourself')}
       </BigButton>
       <p className="lesson-foot">{t('Loom has replayed this run and judged it again.')}</p>

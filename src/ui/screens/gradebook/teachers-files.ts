@@ -11,7 +11,7 @@ import { readSceneText } from '../../../scenes/scene-yaml.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
-import { storeScene, wouldReplace } from '../../state/library/custom-scenes.ts';
+import { isIdTaken, storeScene } from '../../state/library/custom-scenes.ts';
 import { openAssignmentFiles, readAssignmentFile, useAssignments } from './assignments-store.ts';
 import type { DroppedSource } from './dropped-files.ts';
 
@@ -52,8 +52,8 @@ export function withoutChallenge(submission: Submission): Submission[] {
   if (payload.kind !== 'file' || owner !== null || !isSceneText(payload.text)) return [submission];
   const read = tryRead(() => readSceneText(payload.text));
   // Never replace a stored challenge, because the file may be a student's copy with easier goals.
-  if (read.ok && !wouldReplace(read.scene)) {
-    const title = sceneTitle(storeScene(read.scene));
+  if (read.ok && !isIdTaken(read.scene)) {
+    const title = sceneTitle(storeScene(read.scene, payload.text));
     showNotice({ text: t('Added your challenge “{title}”', { title }) });
     return [];
   }

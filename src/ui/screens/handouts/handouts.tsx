@@ -10,7 +10,7 @@ import { Button } from '../../components/button.tsx';
 import { Checkbox, SelectField } from '../../components/fields.tsx';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { SplitPage, TeachBar } from '../bars/split-page.tsx';
-import { useKnownGroups } from '../../state/library/known-scenes.ts';
+import { listedTitle, useKnownGroups } from '../../state/library/known-scenes.ts';
 import { isCustomScene } from '../../state/library/custom-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
 import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
@@ -58,7 +58,7 @@ export function Handouts() {
               .map(({ title, scenes }) => ({
                 heading: title,
                 options: [
-                  ...scenes.map((scene) => [scene.id, sceneTitle(scene)] as const),
+                  ...scenes.map((scene) => [scene.id, listedTitle(scene)] as const),
                   [title, t('All of “{group}”', { group: title })],
                 ],
               }))}

@@ -193,21 +193,18 @@ test('a true story offers the detective’s tools once the harm is done', async 
   expect(queryOf(page)).toContain('what-if=');
 });
 
-test('a changed lesson replaces the stored one with its id, unless the visitor keeps both', async () => {
+test('a changed lesson takes the id of the one from an earlier link, which is kept', async () => {
   const first = await openLesson();
-  const localStorage = Object.fromEntries(Object.entries<string>(first.window.localStorage));
   const page = await openPage(`?storage=memory${customLessonLink({ title: 'Who is up?' })}`, {
-    localStorage,
+    localStorage: Object.fromEntries(Object.entries<string>(first.window.localStorage)),
   });
-  const titles = (): string[] =>
-    Object.entries<string>(page.window.localStorage)
-      .filter(([key]) => key.startsWith('loom.scene'))
-      .map(([, text]) => JSON.parse(text) as { id: string; title: string })
-      .map(({ id, title }) => `${id}: ${title}`);
-  expect(titles()).toEqual(['counting: Who is up?']);
-
-  await page.click('Keep both');
-  expect(titles().toSorted()).toEqual(['counting-older-1: Who is left?', 'counting: Who is up?']);
+  const list = await openPage('?teachers&storage=memory', {
+    localStorage: Object.fromEntries(Object.entries<string>(page.window.localStorage)),
+  });
+  expect(list.texts('.own-lessons li:has(.road-item)')).toEqual([
+    'Who is up?',
+    'Who is left? Older version of counting',
+  ]);
 });
 
 test('a step that fails names its expectation, and leads back to the step before it', async () => {

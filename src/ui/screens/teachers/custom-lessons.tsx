@@ -3,7 +3,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
@@ -11,6 +10,7 @@ import { Button } from '../../components/button.tsx';
 import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import {
   exerciseAddress,
@@ -19,23 +19,29 @@ import {
 } from '../../state/library/custom-exercises.ts';
 import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { copy } from '../../platform/copy.ts';
-import { removeScene, useCustomScenes } from '../../state/library/custom-scenes.ts';
-import { saveScene, sceneText } from '../../actions/lesson/scene-file.ts';
+import {
+  hasMistake,
+  lessonTitle,
+  removeScene,
+  useCustomScenes,
+} from '../../state/library/custom-scenes.ts';
+import type { CustomLesson } from '../../state/library/stored-scenes.ts';
+import { download } from '../../actions/report-and-save.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { sceneAddress } from '../../actions/lesson/scene-address.ts';
 import { checkPersistence, usePersistence } from '../../platform/persistence.ts';
 import { showLessonLink } from '../../actions/lesson/share.ts';
 import { RowGroup } from '../course/row-group.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
+import { LessonNote } from './lesson-note.tsx';
 import { SaveForClass } from './save-for-class-button.tsx';
 import {
-  DraftRows,
   RowTitle,
   removedWords,
   RowButtons,
   UnreadableRows,
   type ShowFeedback,
-} from './draft-rows.tsx';
+} from './list-rows.tsx';
 import { canStore, storageFullWords } from '../../platform/web-storage.ts';
 
 const PuzzleEditor = lazily(() => import('../puzzle-maker/puzzle-maker.tsx'), 'PuzzleEditor');
@@ -52,7 +58,7 @@ interface Props {
 }
 
 export function CustomLessons({ feedback, say, dismiss }: Props) {
-  const { scenes } = useCustomScenes();
+  const { lessons } = useCustomScenes();
   const { granted } = usePersistence();
   useEffect(checkPersistence, []);
   const [isStoring] = useState(canStore);
@@ -75,12 +81,11 @@ export function CustomLessons({ feedback, say, dismiss }: Props) {
     <div className="road-sheet own-lessons">
       <RowGroup icon="book" title={t('Your own lessons')} about={about} footer={<SaveForClass />}>
         {feedback !== null && <FeedbackRow key={feedback.words} {...feedback} dismiss={dismiss} />}
-        {scenes.map((scene) => (
-          <CustomLessonRow key={scene.id} scene={scene} say={say} />
+        {lessons.map((lesson) => (
+          <CustomLessonRow key={lesson.id} lesson={lesson} say={say} />
         ))}
         <CustomExerciseRows />
         <CustomPuzzleRows />
-        <DraftRows say={say} />
         <UnreadableRows say={say} />
         <li className="own-none">{t('You have none yet.')}</li>
       </RowGroup>
@@ -110,33 +115,35 @@ function FeedbackRow({ words, undo, dismiss }: FeedbackMessage & Pick<Props, 'di
   );
 }
 
-function CustomLessonRow({ scene, say }: { readonly scene: Scene; readonly say: ShowFeedback }) {
-  const isStored = useCustomScenes(({ unstored }) => !unstored.includes(scene));
-  const title = sceneTitle(scene);
-  const copyLink = () => {
-    const result = sceneAddress(scene, {});
-    return result.ok ? showLessonLink(scene, result.address) : say(result.reason);
+/** The editor needs more room than a phone has, so there a lesson with a mistake can only be saved or removed. */
+function CustomLessonRow({ lesson, say }: { lesson: CustomLesson; say: ShowFeedback }) {
+  const { phone } = useScreenKind();
+  const { id, text, scene, isStored } = lesson;
+  const title = lessonTitle(lesson);
+  const edit = (): void => openEditor(lesson);
+  const copyLink = (ready: Scene) => (): void => {
+    const result = sceneAddress(ready, {});
+    return result.ok ? showLessonLink(ready, result.address) : say(result.reason);
   };
-  const edit = async () => openEditor(await sceneText(scene));
   return (
     <li>
-      <RowTitle
-        icon={scene.challenge === null ? 'book' : 'target'}
-        title={title}
-        open={() => openScene(scene)}
-      />
+      {scene === null && phone ? (
+        <span className="own-text">{title}</span>
+      ) : (
+        <RowTitle
+          icon={scene?.challenge ? 'target' : 'book'}
+          title={title}
+          open={scene === null ? edit : () => openScene(scene)}
+        />
+      )}
+      <LessonNote lesson={lesson} />
       {!isStored && <span className="link-warning">{t('Not stored')}</span>}
-      <Button
-        look="bare"
-        icon="console"
-        hint={t('Edit {title}', { title })}
-        onClick={() => void edit()}
-      />
+      <Button look="bare" icon="console" hint={t('Edit {title}', { title })} onClick={edit} />
       <RowButtons
         title={title}
-        copyLink={copyLink}
-        save={() => saveScene(scene)}
-        remove={() => say(removedWords(title), removeScene(scene.id))}
+        copyLink={scene === null || hasMistake(lesson) ? undefined : copyLink(scene)}
+        save={() => download(text, `${lesson.sharedId ?? id}.yaml`)}
+        remove={() => say(removedWords(title), removeScene(id))}
       />
     </li>
   );

@@ -14,7 +14,7 @@ import { ActionRow, RowGroup, SchedulesRow } from '../course/row-group.tsx';
 import { MakeLessons } from './make-lessons.tsx';
 import { CustomLessons, type FeedbackMessage } from './custom-lessons.tsx';
 import { PlanCard } from './plan-card.tsx';
-import type { ShowFeedback } from './draft-rows.tsx';
+import type { ShowFeedback } from './list-rows.tsx';
 
 const PageRow = ({ page, ...row }: { page: TeachersPage; icon: IconName; about: string }) => (
   <ActionRow

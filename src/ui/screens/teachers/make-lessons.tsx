@@ -9,7 +9,7 @@ import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { ActionRow, RowGroup } from '../course/row-group.tsx';
 import { CopyLesson } from '../authoring/copy-lesson.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
-import type { ShowFeedback } from './draft-rows.tsx';
+import type { ShowFeedback } from './list-rows.tsx';
 import { openLesson } from '../../actions/files/open-file.ts';
 
 export function MakeLessons({ say }: { readonly say: ShowFeedback }) {

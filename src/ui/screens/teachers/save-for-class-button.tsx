@@ -4,15 +4,16 @@ import { useState, type ReactNode } from 'react';
 import { classContent } from '../../../grading/class-file.ts';
 import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Checkbox } from '../../components/fields.tsx';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
 import { Button } from '../../components/button.tsx';
 import { Modal } from '../../components/modal.tsx';
-import { useCustomScenes } from '../../state/library/custom-scenes.ts';
+import { hasMistake, lessonTitle, useCustomScenes } from '../../state/library/custom-scenes.ts';
+import type { CustomLesson } from '../../state/library/stored-scenes.ts';
+import { LessonNote } from './lesson-note.tsx';
 
 export function SaveForClass(): ReactNode {
-  const lessons = useCustomScenes(({ scenes }) => scenes);
+  const { lessons } = useCustomScenes();
   const [isChoosing, setChoosing] = useState(false);
   const { status, save } = useClassFile();
   const saveWith = (scenes: readonly Scene[]): void => {
@@ -46,20 +47,25 @@ export function SaveForClass(): ReactNode {
 }
 
 interface ChoiceProps {
-  readonly lessons: readonly Scene[];
+  readonly lessons: readonly CustomLesson[];
   readonly save: (scenes: readonly Scene[]) => void;
 }
 
 function LessonChoice({ lessons, save }: ChoiceProps): ReactNode {
-  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
-  const toggle = (id: string): void =>
-    setLeftOut(leftOut.includes(id) ? leftOut.filter((each) => each !== id) : [...leftOut, id]);
+  const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const isChosen = (lesson: CustomLesson): boolean =>
+    !hasMistake(lesson) && (choices.get(lesson.id) ?? lesson.sharedId === null);
   return (
     <>
       <div className="class-lessons">
-        {lessons.map(({ id, title }) => (
-          <Checkbox key={id} checked={!leftOut.includes(id)} onChange={() => toggle(id)}>
-            {sceneTitle({ id, title })}
+        {lessons.map((lesson) => (
+          <Checkbox
+            key={lesson.id}
+            checked={isChosen(lesson)}
+            disabled={hasMistake(lesson)}
+            onChange={(checked) => setChoices(new Map(choices).set(lesson.id, checked))}
+          >
+            {lessonTitle(lesson)} <LessonNote lesson={lesson} />
           </Checkbox>
         ))}
       </div>
@@ -67,7 +73,7 @@ function LessonChoice({ lessons, save }: ChoiceProps): ReactNode {
         <Button
           look="primary"
           icon="download"
-          onClick={() => save(lessons.filter(({ id }) => !leftOut.includes(id)))}
+          onClick={() => save(lessons.filter(isChosen).flatMap(({ scene }) => scene ?? []))}
         >
           {t('Save the file')}
         </Button>

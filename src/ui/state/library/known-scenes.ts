@@ -10,12 +10,13 @@ import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import type { SelectOption } from '../../components/fields.tsx';
-import { useCustomScenes } from './custom-scenes.ts';
+import { customLesson, lessonTitle, mistakeWords, useCustomScenes } from './custom-scenes.ts';
 
 /** Returns the scene with this id, or an error that lists the known ids. */
 export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
-  const custom = useCustomScenes.getState().scenes.find((scene) => scene.id === id);
-  if (custom !== undefined) return { ok: true, scene: custom };
+  const custom = customLesson(id);
+  if (custom?.scene) return { ok: true, scene: custom.scene };
+  if (custom !== undefined) return refuse(mistakeWords(lessonTitle(custom)));
   const source = BUILT_IN.find((each) => each.id === id);
   if (source !== undefined) return readSceneData(source);
   const known = series(SCENES.map((each) => each.id));
@@ -48,5 +49,11 @@ export function useKnownGroups(): readonly SceneGroup[] {
 export const sceneOptions = (groups: readonly SceneGroup[]): SelectOption[] =>
   groups.map(({ title, scenes }) => ({
     heading: title,
-    options: scenes.map((scene) => [scene.id, sceneTitle(scene)]),
+    options: scenes.map((scene) => [scene.id, listedTitle(scene)]),
   }));
+
+/** A scene's title, which for a custom lesson also says if it is an older version of another. */
+export function listedTitle(scene: Scene): string {
+  const title = sceneTitle(scene);
+  return customLesson(scene.id)?.sharedId ? t('{title} (older version)', { title }) : title;
+}

@@ -1,94 +1,120 @@
 // Defines how custom lessons are laid out in localStorage. Each version of a lesson has its own key and is never
-// rewritten, and a tab removes only versions that it has seen. Tabs therefore need no lock, and at worst a lesson is
-// listed twice. Earlier releases stored all lessons in one list, which is read in place because copying it could exceed
-// the quota. That list only ever shrinks.
+// rewritten, and a tab removes only versions that it has seen. Tabs therefore need no lock, and two that change one
+// lesson at the same time end up with two lessons.
 
-import { problemWords } from '../../../lab/syntax/field-path.ts';
-import type { Scene } from '../../../scenes/scene-format.ts';
-import { readScene, writeScene } from '../../../scenes/scene-reader.ts';
-import { OWN_LESSONS_MAX } from '../../../lab/recording/limits.ts';
-import { storedCollection, type ItemRead } from '../../platform/stored-collection.ts';
-import {
-  removeLocal,
-  parseJson,
-  readText,
-  readLocal,
-  writeLocal,
-  type LocalItem,
-} from '../../platform/web-storage.ts';
-import { inLanguage, isText } from '../../../language/authored.ts';
-import { t } from '../../../language/translate.ts';
 import { isRecord } from '../../../base/plain.ts';
+import { t } from '../../../language/translate.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { writeScene } from '../../../scenes/scene-reader.ts';
+import { writeSceneText } from '../../../scenes/scene-yaml.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
+import { askToPersist } from '../../platform/persistence.ts';
+import {
+  storedCollection,
+  type ItemRead,
+  type PutOptions,
+  type PutResult,
+} from '../../platform/stored-collection.ts';
+import { parseJson, type LocalItem } from '../../platform/web-storage.ts';
+import { earlierLessons, migrateParsedLesson } from './earlier-lessons.ts';
+import {
+  customIdFor,
+  idIn,
+  NO_ID,
+  sceneIn,
+  withId,
+  type LessonVersion,
+  type ParsedVersion,
+} from './lesson-version.ts';
 
-const LIST = 'scenes';
-/** A placeholder key for the entries of the old list, which have no keys. */
-const IN_LIST = 'scenes[]';
-
-interface Parsed {
-  readonly scene: Scene;
-  readonly canonical: string;
-}
-
-export const storedScenes = storedCollection('scene', parse, {
-  limit: OWN_LESSONS_MAX,
-  earlier: { items: listItems, remove: removeFromList },
-});
-
-export interface ListedScene {
-  readonly scene: Scene;
+export interface CustomLesson extends ParsedVersion {
+  /** The id that a newer lesson has taken from this one, which is then listed under another id. */
+  readonly sharedId: string | null;
   readonly isStored: boolean;
-  /** The stored copies. There can be several if two tabs stored the lesson at the same time. */
-  readonly items: LocalItem[];
+  /** The stored copies, beginning with the one that has `text`. */
+  readonly items: readonly LocalItem[];
 }
 
-/** Lists each lesson once, newest first. A lesson that failed to save may share its id with the one it was to replace. */
-export function listScenes(): ListedScene[] {
-  const byContent = new Map<string, ListedScene>();
-  const ids = new Set<string>();
-  for (const { value, isStored, ...item } of storedScenes.use.getState().entries) {
-    const scene = isStored ? distinct(value.scene, ids) : value.scene;
-    const content = `${isStored} ${value.canonical}`;
-    const found = byContent.get(content) ?? { scene, isStored, items: [] };
-    found.items.push(item);
-    byContent.set(content, found);
-    if (isStored) ids.add(found.scene.id);
-  }
-  return [...byContent.values()];
-}
+export const storedScenes = storedCollection('scene', parse, { earlier: earlierLessons });
 
-/** Gives the scene a new id if its id is taken, which happens when two tabs store different lessons under the same id. */
-function distinct(scene: Scene, taken: ReadonlySet<string>): Scene {
-  let { id } = scene;
-  for (let n = 1; taken.has(id); n++) id = `${scene.id.slice(0, 30)}-older-${n}`;
-  return id === scene.id ? scene : { ...scene, id };
-}
-
-function parse(text: string): ItemRead<Parsed> {
-  const data = parseJson(text);
+function parse(stored: string, name: string): ItemRead<ParsedVersion> {
+  const data = parseJson(stored);
   if (data === undefined)
     return { ok: false, name: t('Lesson data'), reason: t('It is not JSON.') };
-  const read = readScene(data);
-  if (read.ok) return { ok: true, value: { scene: read.scene, canonical: writeScene(read.scene) } };
-  const title = isRecord(data) ? data['title'] : null;
-  const name = isText(title) ? inLanguage(title).slice(0, 80) : t('Lesson data');
-  return { ok: false, name, reason: problemWords(read.problem, data) };
+  if (!isRecord(data) || typeof data['text'] !== 'string') return migrateParsedLesson(data, name);
+  const { text, changed, isLinked } = data;
+  const id = typeof data['id'] === 'string' ? data['id'] : customIdFor(idIn(text) ?? NO_ID);
+  const scene = sceneIn(text);
+  const value = {
+    text,
+    id,
+    changed: typeof changed === 'number' ? changed : 0,
+    isLinked: isLinked === true,
+    scene: scene && withId(scene, id),
+  };
+  return { ok: true, value };
 }
 
-/** Reads the lessons from the old single-list format. If the list cannot be parsed, it is returned as one item. */
-function listItems(): LocalItem[] {
-  const text = readText('localStorage', LIST);
-  if (text === null) return [];
-  const data = parseJson(text);
-  const entries = isRecord(data) ? data['scenes'] : null;
-  if (!Array.isArray(entries)) return [{ key: LIST, text }];
-  return entries.map((entry) => ({ key: IN_LIST, text: JSON.stringify(entry) }));
+export const isSameScene = (one: Scene, other: Scene): boolean =>
+  writeScene(one) === writeScene(other);
+
+/** Whether the text is just what Loom would write for its lesson, without comments or a layout of its own. */
+export function isGenerated(text: string): boolean {
+  const scene = sceneIn(text);
+  return scene !== null && writeSceneText(scene) === text;
 }
 
-function removeFromList({ key, text }: LocalItem): void {
-  if (key !== IN_LIST) return removeLocal(key);
-  const list = readLocal('localStorage', LIST);
-  const entries: unknown = list?.['scenes'];
-  if (!Array.isArray(entries)) return;
-  const scenes = entries.filter((entry) => JSON.stringify(entry) !== text);
-  writeLocal('localStorage', LIST, { ...list, scenes });
+/** Whether `version` has nothing that `other` lacks. */
+function isCopyOf(version: ParsedVersion, other: ParsedVersion): boolean {
+  if (version.id !== other.id) return false;
+  if (version.text === other.text) return true;
+  if (version.scene === null || other.scene === null) return false;
+  return isSameScene(version.scene, other.scene) && isGenerated(version.text);
+}
+
+/** Lists each lesson once, newest first, and each with an id of its own. */
+export function listLessons(): CustomLesson[] {
+  const { entries } = storedScenes.use.getState();
+  const lessons: CustomLesson[] = [];
+  for (const entry of entries.toSorted((a, b) => b.value.changed - a.value.changed)) {
+    const { value, isStored, key, text } = entry;
+    const lesson = { ...value, sharedId: null, isStored, items: [{ key, text }] };
+    const twin = lessons.find((each) => isCopyOf(lesson, each) || isCopyOf(each, lesson));
+    if (twin === undefined) lessons.push(lesson);
+    else lessons[lessons.indexOf(twin)] = merged(twin, lesson);
+  }
+  return withDistinctIds(lessons);
+}
+
+function merged(newer: CustomLesson, older: CustomLesson): CustomLesson {
+  const [kept, copy] = isCopyOf(older, newer) ? [newer, older] : [older, newer];
+  return {
+    ...kept,
+    isLinked: kept.isLinked && copy.isLinked,
+    isStored: kept.isStored || (copy.isStored && copy.text === kept.text),
+    items: [...kept.items, ...copy.items],
+  };
+}
+
+function withDistinctIds(lessons: readonly CustomLesson[]): CustomLesson[] {
+  const taken = new Set(lessons.map(({ id }) => id));
+  return lessons.map((lesson) => {
+    if (lessons.find(({ id }) => id === lesson.id) === lesson) return lesson;
+    let { id } = lesson;
+    for (let n = 1; taken.has(id); n++) id = `${lesson.id.slice(0, 30)}-older-${n}`;
+    taken.add(id);
+    return { ...lesson, id, sharedId: lesson.id, scene: lesson.scene && withId(lesson.scene, id) };
+  });
+}
+
+/** Stores a version as the newest one, even if the clock has been set back. */
+export function putVersion(
+  version: Omit<LessonVersion, 'changed'>,
+  options: PutOptions,
+): PutResult {
+  const times = storedScenes.use.getState().entries.map(({ value }) => value.changed + 1);
+  const changed = Math.max(wallClock.date(), ...times);
+  const put = storedScenes.put(JSON.stringify({ ...version, changed }), options);
+  if (put.refusal === null) askToPersist();
+  return put;
 }

@@ -1,10 +1,9 @@
-// The rows of “Your own lessons” for drafts and unreadable data, and the title and buttons that every row uses.
+// The rows of “Your own lessons” for unreadable data, and the title and buttons that every row uses.
 
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { useScreenKind } from '../../components/use-size.ts';
 import { bookmarks } from '../../state/library/bookmarks.ts';
 import { assignments } from '../../state/library/joined-assignments.ts';
 import { storedRules } from '../../state/library/rule-work.ts';
@@ -12,11 +11,9 @@ import { storedExercises } from '../../state/library/custom-exercises.ts';
 import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { storedScenes } from '../../state/library/stored-scenes.ts';
 import type { Collection } from '../../platform/stored-collection.ts';
-import { saveDraft } from '../../actions/lesson/scene-file.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { removeUnreadableProgress, useUnreadableProgress } from '../../state/library/progress.ts';
 import type { UnreadableItem } from '../../platform/web-storage.ts';
-import { drafts, openEditor, removeDraft } from '../../state/library/editor-store.ts';
 
 export type ShowFeedback = (words: string, undo?: () => void) => void;
 
@@ -35,7 +32,7 @@ export const RowTitle = ({ icon, title, open }: RowTitleProps) => (
 
 interface RowButtonsProps {
   readonly title: string;
-  readonly copyLink?: () => void;
+  readonly copyLink?: (() => void) | undefined;
   readonly save?: () => void;
   readonly remove: () => void;
 }
@@ -63,30 +60,6 @@ export const RowButtons = ({ title, copyLink, save, remove }: RowButtonsProps) =
 );
 
 export const removedWords = (name: string): string => t('Removed {name}.', { name });
-
-/** Lists the drafts. They cannot be opened on a phone, whose screen is too small for the editor. */
-export function DraftRows({ say }: { say: ShowFeedback }) {
-  const { phone } = useScreenKind();
-  const { entries } = drafts.use();
-  return entries.map((draft) => {
-    const title = /^title: *["']?(.*?)["']? *$/m.exec(draft.text)?.[1]?.slice(0, 80);
-    const name = title ? t('Draft: {title}', { title }) : t('Draft: untitled');
-    return (
-      <li key={draft.key}>
-        {phone ? (
-          <span className="own-text">{name}</span>
-        ) : (
-          <RowTitle icon="console" title={name} open={() => openEditor(draft)} />
-        )}
-        <RowButtons
-          title={name}
-          save={() => saveDraft(draft.text)}
-          remove={() => say(removedWords(name), removeDraft(draft))}
-        />
-      </li>
-    );
-  });
-}
 
 interface UnreadableProps {
   readonly item: UnreadableItem;
