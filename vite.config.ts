@@ -78,6 +78,8 @@ export default defineConfig(({ isSsrBuild }) => ({
     hookTimeout: 60_000,
     // Only `-u` may write snapshots. By default, outside CI, Vitest would write a missing one and pass.
     update: 'none',
+    // The command line caches checksums of what it writes. Keep those of the tests out of the user's own cache.
+    env: { XDG_CACHE_HOME: join(root, 'node_modules/.cache') },
     // Use every core. By default, Vitest leaves one free.
     maxWorkers: '100%',
     exclude: [...configDefaults.exclude, ...(OTHER_TIER[process.env['LOOM_TIER'] ?? '']?.() ?? [])],

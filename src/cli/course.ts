@@ -1,6 +1,6 @@
 // Implements the assignment commands: `loom assign`, `loom scorm`, and `loom check` and `loom grade` for an assignment.
 
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkTask, judgesOf } from '../grading/task-judges.ts';
@@ -40,6 +40,7 @@ import { readLimited, type Decode } from './read-file.ts';
 import { parseRoster, prepareReturn, type ParsedRoster } from './roster.ts';
 import { checkFiles, labelOf, sceneNamed } from './scenes.ts';
 import { sourcesUnder } from './submission-files.ts';
+import { ensureWritable, writeOut } from './write-file.ts';
 
 function textOf(file: string, max?: number, decode?: Decode): string {
   let read: ReturnType<typeof readLimited>;
@@ -175,11 +176,12 @@ export const SCORM_USAGE = `loom scorm ASSIGNMENT [--out FILE]
 export async function writeScorm(args: readonly string[]): Promise<void> {
   const { name, out } = readOptions(args, SCORM_OPTIONS, SCORM_USAGE, NO_ASSIGNMENT);
   const assignment = assignmentIn(name);
+  const file = out ?? `${fileNameOf(assignment)}.zip`;
+  ensureWritable(file);
   await checkTasks(assignment, []);
   const page = await orExit(builtPage);
   const zip = await scormPackage(assignment, (path) => readFileSync(join(page, path)));
-  const file = out ?? `${fileNameOf(assignment)}.zip`;
-  await save(file, zip);
+  writeOut(file, zip);
   say(`Wrote ${file}. Upload it to your course as a SCORM 1.2 package.`);
 }
 
@@ -240,8 +242,9 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const flags = values as GradeFlags;
   const { out, return: returnFile } = flags;
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
-  checkOutputs(flags, isList);
+  checkReturnOptions(flags);
   const roster = rosterIn(flags.roster, flags.names, flags.headings);
+  ensureWritable(out, returnFile);
   const fillReturnFile =
     returnFile === undefined
       ? null
@@ -255,25 +258,15 @@ export async function gradeAnything(args: string[]): Promise<void> {
   if (!isList) process.stdout.write(resultsCsv(book));
   else if (out === undefined) process.stdout.write(listCsv(book));
   process.stderr.write(`${isList ? listSummary(book) : reviewSummary(book)}\n`);
-  if (out !== undefined) await save(out, isList ? listSpreadsheet(book) : gradebookCsv(book));
+  if (out !== undefined) writeOut(out, isList ? listSpreadsheet(book) : gradebookCsv(book));
   if (returnFile === undefined || fillReturnFile === null) return;
   const { csv, notes } = fillReturnFile(book);
-  await save(returnFile, csv);
+  writeOut(returnFile, csv);
   process.stderr.write(`Wrote ${returnFile}. ${notes.join('\n')}\n`);
 }
 
-const save = (file: string, content: string | Uint8Array): Promise<void> =>
-  orExit(() => writeFileSync(file, content), `Cannot write ${file}`);
-
-function checkOutputs(flags: GradeFlags, isList: boolean): void {
-  const { out, roster, return: returnFile } = flags;
-  // The exit code is 1 for a list of runs and 2 for a gradebook, for compatibility with earlier releases.
-  for (const file of [out, returnFile])
-    if (file !== undefined && !existsSync(dirname(file)))
-      throw new ExitError(
-        isList ? 1 : 2,
-        `Cannot write ${file}: there is no folder ${dirname(file)}.`,
-      );
+function checkReturnOptions(flags: GradeFlags): void {
+  const { roster, return: returnFile } = flags;
   if (returnFile === undefined) {
     if ((flags.into ?? flags['out-of'] ?? flags.replace) === undefined) return;
     throw usageError('--into, --out-of and --replace need --return FILE.');
@@ -282,8 +275,6 @@ function checkOutputs(flags: GradeFlags, isList: boolean): void {
     throw usageError(
       '--return names the file to write. Give your platform’s table with --roster FILE.',
     );
-  if ([out, roster].some((file) => file !== undefined && resolve(file) === resolve(returnFile)))
-    throw usageError(`--return would overwrite ${returnFile}. Give it a file of its own.`);
 }
 
 function singleChallenge(name: string): Assignment {

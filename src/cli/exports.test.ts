@@ -1,6 +1,6 @@
 // Tests the CLI's Mermaid and Perfetto exports.
 
-import { mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -18,7 +18,7 @@ test.each(['mermaid', 'perfetto'])(
     await runAll(lab, ['latency s1 s2 200ms', 'wait 10ms', 'latency s1 s2 30ms', 'wait 10ms']);
 
     const file = join(folder, format);
-    const exports = new Exports({ [format]: file }, (name) => openSync(name, 'w'));
+    const exports = new Exports({ [format]: file });
     exports.take(records, lab.world);
     exports.end();
     expect(readFileSync(file, 'utf8').match(/\w+(?= S1\S+S2)/g)).toEqual(['slow', 'mend']);

@@ -9,6 +9,7 @@ import type { Interval } from '../projections/topics/journal/search.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { usageError } from './exit-error.ts';
+import { openForWriting, writeOut } from './write-file.ts';
 
 interface ExportOptions {
   readonly mermaid?: string | undefined;
@@ -32,21 +33,21 @@ function readRange({ range, mermaid }: ExportOptions): Interval {
   return { from, to };
 }
 
-/** Writes the export files. It opens them up front, so that a bad path is reported before a long run. */
+/** Writes the trace as the records arrive, and the diagram at the end. */
 export class Exports {
   readonly #range: Interval;
-  readonly #mermaid: { readonly file: number; readonly diagram: Diagram } | null = null;
+  readonly #mermaid: { readonly file: string; readonly diagram: Diagram } | null = null;
   readonly #perfetto: { readonly file: number; readonly trace: TraceWriter } | null = null;
   #reached: Micros = 0;
 
-  constructor(options: ExportOptions, open: (file: string) => number) {
+  constructor(options: ExportOptions) {
     const { from, to } = (this.#range = readRange(options));
     if (options.mermaid !== undefined) {
       const diagram = new Diagram(({ at }) => from <= at && at <= to);
-      this.#mermaid = { file: open(options.mermaid), diagram };
+      this.#mermaid = { file: options.mermaid, diagram };
     }
     if (options.perfetto !== undefined) {
-      const file = open(options.perfetto);
+      const file = openForWriting(options.perfetto);
       this.#perfetto = { file, trace: new TraceWriter((text) => writeFileSync(file, text)) };
     }
   }
@@ -61,9 +62,11 @@ export class Exports {
   end(): void {
     const from = Math.min(this.#range.from, this.#reached);
     const to = Math.min(this.#range.to, this.#reached);
+    if (this.#perfetto !== null) {
+      this.#perfetto.trace.end(this.#reached);
+      closeSync(this.#perfetto.file);
+    }
     if (this.#mermaid !== null)
-      writeFileSync(this.#mermaid.file, mermaidOf(this.#mermaid.diagram, { from, to }));
-    this.#perfetto?.trace.end(this.#reached);
-    for (const open of [this.#mermaid, this.#perfetto]) if (open !== null) closeSync(open.file);
+      writeOut(this.#mermaid.file, mermaidOf(this.#mermaid.diagram, { from, to }));
   }
 }

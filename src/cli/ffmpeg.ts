@@ -4,18 +4,16 @@ import { spawnSync, type SpawnSyncOptions, type SpawnSyncReturns } from 'node:ch
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** Returns null if ffmpeg is not installed. */
 export function runFfmpeg(
   args: readonly string[],
   options: SpawnSyncOptions = {},
-): { log: string; failure: string | null } | null {
+): { log: string; failure: string | null } {
   const run = spawnSync('ffmpeg', ['-y', ...args], { ...options, encoding: 'utf8' });
-  if (run.error !== undefined && !hasFfmpeg()) return null;
   return { log: run.stderr ?? '', failure: failureOf(run) };
 }
 
 /** Searches PATH, because spawn errors mislead: a broken ffmpeg can give ENOENT, and an unreadable directory EACCES. */
-const hasFfmpeg = (): boolean =>
+export const hasFfmpeg = (): boolean =>
   (process.env['PATH'] ?? '')
     .split(delimiter)
     .some((folder) => ['ffmpeg', 'ffmpeg.exe'].some((name) => existsSync(join(folder, name))));

@@ -44,12 +44,18 @@ function setUpFilm() {
 
 test('a subtitle ends at the next chapter, and saving again replaces only the generated frames', () => {
   const { folder, pictures, footage, output } = setUpFilm();
-  expect(saveFilm(footage, output)).toContain('Install ffmpeg');
+  expect(saveFilm(footage, { ...output, format: null })).toBe(`${pictures}: 1 pictures.`);
   expect(readFileSync(join(folder, 'talk.vtt'), 'utf8')).toBe(
     'WEBVTT\n\n00:00:02.000 --> 00:00:05.000\nBefore.\n\n00:00:08.000 --> 00:00:09.000\na &lt; b\n',
   );
   expect(readFileSync(join(pictures, 'chapters.txt'), 'utf8')).toContain('END=9000\ntitle=a \\= 1');
   expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
+});
+
+test('a film without ffmpeg fails, and keeps its frames', () => {
+  const { pictures, footage, output } = setUpFilm();
+  expect(() => saveFilm(footage, output)).toThrow(expect.objectContaining({ code: 1 }));
+  expect(readdirSync(pictures)).toContain('00001.jpg');
 });
 
 // Skipped on Windows, because the fake ffmpeg is a shell script.

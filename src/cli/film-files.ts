@@ -1,13 +1,21 @@
-// Writes the output of `loom film`: frames, chapters and subtitles, plus a video or GIF if ffmpeg is installed.
+// Writes the output of `loom film`: frames, chapters and subtitles, and the video or GIF that ffmpeg makes of them.
 
-import { mkdirSync, readdirSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { Demo } from '../package/demo.ts';
 import { PICTURE_SIZE } from '../package/stage.ts';
 import { ExitError } from './exit-error.ts';
 import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
-import { draftOf } from './write-file.ts';
+import { draftOf, ensureWritable, writeOut } from './write-file.ts';
 
 /** All times are milliseconds from the film's start. */
 export interface CapturedPicture {
@@ -30,11 +38,18 @@ export interface FilmSize {
 export interface FilmOutput {
   /** An absolute path without an extension. */
   readonly to: string;
-  readonly format: 'mp4' | 'gif';
+  /** Null if only the frames are wanted. */
+  readonly format: 'mp4' | 'gif' | null;
   readonly size: FilmSize;
   /** Whether to cut off the caption bar below the picture. */
   readonly cropsBand: boolean;
   readonly keepsPictures: boolean;
+}
+
+/** Exits if the film would replace someone's video or subtitles. A folder that does not exist yet has neither. */
+export function checkFilmFiles({ to, format }: Pick<FilmOutput, 'to' | 'format'>): void {
+  if (existsSync(dirname(to)))
+    ensureWritable(`${to}.vtt`, format === null ? undefined : `${to}.${format}`);
 }
 
 /** Saves the film and returns a message for the user. If no video is produced, the captured frames are always kept. */
@@ -53,7 +68,9 @@ export function saveFilm(footage: Footage, output: FilmOutput): string {
   list.push(list.at(-2) ?? '');
   writeFileSync(join(folder, 'list.txt'), `${list.join('\n')}\n`);
   writeFileSync(join(folder, 'chapters.txt'), chapterMarks(footage));
-  writeFileSync(`${to}.vtt`, subtitles(footage));
+  writeOut(`${to}.vtt`, subtitles(footage));
+  const kept = `${folder}: ${pictures.length} pictures.`;
+  if (format === null) return kept;
   // Pass fixed-rate frames as an image sequence, because ffmpeg rounds list times to 1/25 s, which would cause stutter.
   const frames = isExact
     ? ['-framerate', `${FRAMES_PER_SECOND}`, '-i', '%05d.jpg']
@@ -69,8 +86,6 @@ export function saveFilm(footage: Footage, output: FilmOutput): string {
       cwd: folder,
       stdio: ['ignore', 'inherit', 'inherit'],
     });
-    const kept = `${folder}: ${pictures.length} pictures.`;
-    if (run === null) return `${kept} Install ffmpeg to get a video.`;
     const isEmpty = !statSync(draft.path, { throwIfNoEntry: false })?.size;
     const failure = run.failure ?? (isEmpty ? 'it wrote no video' : null);
     if (failure !== null) throw new ExitError(1, `${kept} ffmpeg failed: ${failure}.`);

@@ -13,7 +13,8 @@ import { serveFolder } from '../package/server.ts';
 import { STAGE_SIZE } from '../package/stage.ts';
 import { Camera, Stopwatch } from './camera.ts';
 import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
-import { saveFilm, type FilmOutput, type FilmSize } from './film-files.ts';
+import { hasFfmpeg } from './ffmpeg.ts';
+import { checkFilmFiles, saveFilm, type FilmOutput, type FilmSize } from './film-files.ts';
 import { film as fourActs } from './films/four-acts.film.mjs';
 import { film as killTheLeader } from './films/kill-the-leader.film.mjs';
 import { film as nothingIsLost } from './films/nothing-is-lost.film.mjs';
@@ -30,7 +31,7 @@ const FILMS = new Map<string, Script>([
 ]);
 const NAMES = [...FILMS.keys()].join(', ');
 
-export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--dry-run] [--gif] [--no-pictures] [--pace N] [--size WxH] [--theme dark] [--to FILE]
+export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--dry-run] [--gif] [--no-pictures] [--no-video] [--pace N] [--size WxH] [--theme dark] [--to FILE]
 
   NAME           a built-in lesson, or a built-in film: ${NAMES}
   FILE           a lesson file, or a JavaScript module that exports async function film(demo)
@@ -38,6 +39,7 @@ export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--dry-run] [--gif
   --dry-run      renders nothing: prints an exact film’s captions and length, and saves its stills
   --gif          writes a looping GIF instead of a video, for a README or a slide
   --no-pictures  deletes the single frames once the video is written
+  --no-video     writes only the frames and subtitles, and so needs no ffmpeg
   --pace N       divides the time of captions, titles and rests by N (1)
   --size WxH     the film’s size in pixels, such as 1920x1080 (${STAGE_SIZE.width}x${STAGE_SIZE.height})
   --theme NAME   light or dark (light)
@@ -50,12 +52,15 @@ const OPTIONS = {
   'dry-run': flag,
   gif: flag,
   'no-pictures': flag,
+  'no-video': flag,
   pace: text,
   size: text,
   theme: text,
   to: text,
 };
 const NAME_HINT = `Name a film (${NAMES}), a lesson, or the file of either.`;
+const NO_FFMPEG =
+  'A video needs ffmpeg, and none was found. Install it, or add --no-video to get only the frames.';
 
 export async function makeFilm(args: string[]): Promise<void> {
   const options = readOptions(args, OPTIONS, FILM_USAGE, NAME_HINT);
@@ -66,16 +71,21 @@ export async function makeFilm(args: string[]): Promise<void> {
     throw usageError(`--at must be an address such as http://localhost:4173/, not ${at}.`);
   if (theme !== 'light' && theme !== 'dark')
     throw usageError(`--theme must be light or dark, not ${theme}.`);
+  if (options['no-video'] && (options.gif || options['no-pictures']))
+    throw usageError('--no-video writes only the frames. Use it without --gif and --no-pictures.');
   const fillsWindow = options.size !== undefined;
   const size = options.size === undefined ? STAGE_SIZE : readSize(options.size);
   const script = await scriptNamed(name);
   const stem = basename(name).replace(/(\.film)?\.(m?[jt]s|ya?ml|json)$/i, '');
   const to = resolve(options.to ?? join('films', stem));
+  const format = options['no-video'] ? null : options.gif ? 'gif' : 'mp4';
+  if (!options['dry-run']) checkFilmFiles({ to, format });
 
   const browser = await launchChromium();
   const progress = new TerminalProgress();
   let served = null;
   try {
+    if (format !== null && !options['dry-run'] && !hasFfmpeg()) throw new ExitError(1, NO_FFMPEG);
     served = at === undefined ? await serveFolder(await orExit(builtPage)) : null;
     const page = await browser.newPage({
       ...(fillsWindow ? windowFor(size) : { viewport: size }),
@@ -102,14 +112,15 @@ export async function makeFilm(args: string[]): Promise<void> {
     const output: FilmOutput = {
       to,
       size,
-      format: options.gif ? 'gif' : 'mp4',
+      format,
       cropsBand: options.gif === true && look.captions && captions.length === 0 && !fillsWindow,
       keepsPictures: !options['no-pictures'],
     };
     progress.clear();
-    console.error(
-      `Encoding ${(footage.length / 1000).toFixed(1)} s of film, from ${recorder.pictures.length} frames.`,
-    );
+    if (format !== null)
+      console.error(
+        `Encoding ${(footage.length / 1000).toFixed(1)} s of film, from ${recorder.pictures.length} frames.`,
+      );
     say(await orExit(() => saveFilm(footage, output), `Cannot write ${to}`));
   } finally {
     progress.clear();

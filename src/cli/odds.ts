@@ -98,8 +98,8 @@ export async function oddsCommand(args: string[]): Promise<void> {
   const runs =
     options.runs === undefined ? null : checkedRuns(wholeNumber('runs', options.runs, 1));
   const jobs = jobCount(options.jobs);
-  ensureWritable(csv, svg, save);
   const scan = await scanFile(name, outcome, options['in-order']);
+  ensureWritable(csv, svg, save);
   const odds = await searchWithProgress(scan, checkedRuns(runs ?? usualRuns(scan), scan), jobs);
   if (csv !== undefined) writeOut(csv, oddsCsv(odds));
   if (svg !== undefined) writeOut(svg, oddsSvg(odds));

@@ -5,7 +5,7 @@ import { builtPage } from '../package/built-page.ts';
 import { Demo } from '../package/demo.ts';
 import { serveFolder } from '../package/server.ts';
 import { ExitError, usageError } from './exit-error.ts';
-import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
+import { hasFfmpeg, paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { launchChromium, makeFilm } from './film.ts';
 import { SCREENSHOT_SCRIPTS } from './screenshots/scripts.ts';
 import type { ScreenshotScript } from './screenshots/setups.ts';
@@ -22,7 +22,6 @@ const ANIMATION_WIDTH = 960;
 /** Runs ffmpeg and returns its log. */
 function ffmpeg(...args: string[]): string {
   const run = runFfmpeg(args);
-  if (run === null) throw new ExitError(1, 'The pictures need ffmpeg. Install it.');
   if (run.failure !== null) throw new Error(`ffmpeg failed: ${run.failure}.\n${run.log}`);
   return run.log;
 }
@@ -67,6 +66,7 @@ export async function makePictures(args: string[]): Promise<void> {
   const unknown = names.find((name) => !NAMES.includes(name));
   if (unknown !== undefined)
     throw usageError(`Unknown picture \`${unknown}\`. Use one of: ${NAMES.join(', ')}.`);
+  if (!hasFfmpeg()) throw new ExitError(1, 'The pictures need ffmpeg. Install it.');
   mkdirSync(DRAFTS, { recursive: true });
   await takePictures(Object.entries(SCREENSHOT_SCRIPTS).filter(([name]) => names.includes(name)));
   if (!names.includes(ANIMATION)) return;

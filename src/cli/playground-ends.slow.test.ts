@@ -10,7 +10,7 @@ import { bundleForNode } from '../scripts/bundle.mjs';
 import { namesIn } from '../scripts/listing.mjs';
 import { replayProblem } from '../testing/playground/test-playground.ts';
 
-const EARLIER = 'an earlier recording';
+const EARLIER = '{"cluster":{"stores":3},"commands":[]}';
 const VALUE = 'v'.repeat(50_000);
 
 let bundle = '';

@@ -1,6 +1,7 @@
 // Runs a command-line program: handles `--help` and exit codes, and prints errors without a stack trace.
 
 import { ExitError, usageError } from './exit-error.ts';
+import { forgetInputs } from './overwrite.ts';
 
 /** A program's entry point. It resolves to the exit code, or to nothing for exit code 0. */
 export type Main = (args: string[]) => Promise<number | void>;
@@ -12,6 +13,7 @@ export async function runProgram(
   args = process.argv.slice(2),
 ): Promise<void> {
   process.exitCode = 0;
+  forgetInputs();
   if (args.includes('--help') || args.includes('-h')) return say(usage);
   try {
     process.exitCode = (await main(args)) ?? 0;

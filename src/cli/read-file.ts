@@ -4,6 +4,7 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { guessNote, readFileText, type DecodedText } from '../lab/files/decode.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { noteInput } from './overwrite.ts';
 
 export type Decode = (bytes: Uint8Array) => Read<DecodedText>;
 
@@ -40,6 +41,7 @@ export function readBytes(
 ): Read<{ readonly bytes: Uint8Array }> {
   const input = file === '-' ? 0 : openSync(file, 'r');
   try {
+    noteInput(input);
     const { size } = fstatSync(input);
     const buffer = Buffer.alloc(65_536);
     const chunks: Buffer[] = [];

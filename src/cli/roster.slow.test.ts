@@ -326,7 +326,6 @@ test('`grade` rejects a flag when a flag that it depends on is missing', async (
   await expect(grade(TWO_ANNS_ROSTER, '--return')).rejects.toThrow(/^Write: grade/);
   const flags = ['stop-writes', '.', '--return', 'a.csv'];
   await expect(gradeAnything(flags)).rejects.toThrow(/--roster FILE/);
-  await expect(gradeAnything([...flags, '--roster', './a.csv'])).rejects.toThrow(/would overwrite/);
 });
 
 test('the CLI reads the assignment from a large single-file copy of Loom', () => {

@@ -17,7 +17,7 @@ import { parseOptions, usageError } from './exit-error.ts';
 import { say } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
-import { writeOut } from './write-file.ts';
+import { ensureWritable, writeOut } from './write-file.ts';
 
 export const RULE_USAGE = `loom rule [EXERCISE ['EXPRESSION']] [--save FILE] [--json]
 
@@ -121,6 +121,7 @@ export async function judgeAnswer(args: string[]): Promise<number> {
     printExercise(exercise);
     throw usageError(`\nNow add your rule: loom rule ${which} 'EXPRESSION'`);
   }
+  ensureWritable(save);
   const progress = new TerminalProgress();
   const judged = await judgeRule(exercise, text, (now) => progress.show(() => progressWords(now)));
   progress.clear();

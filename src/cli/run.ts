@@ -399,26 +399,27 @@ export async function runFile(args: readonly string[]): Promise<void> {
     for (const line of numberedCommands(await recordingOf(source, plan))) say(line);
     return;
   }
-  ensureWritable(plan.demo, plan.lesson);
+  const { save, history, mermaid, perfetto, demo, lesson } = plan;
+  ensureWritable(save, history, plan.trace, mermaid, perfetto, demo, lesson);
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
   const onLinking = async (linking: LinkProgress | null) => {
     if (linking !== null) showReplayed(linking.done, linking.of);
   };
   const lab = labFor(source, { onLinking });
-  const openExports = () => new Exports(plan, openForWriting);
+  const openExports = () => new Exports(plan);
   const readers = new RunReaders(lab, { trace, quiet: plan.quiet === true, openExports });
   try {
     const notices = await runSource(source, plan, readers);
-    if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
-    if (plan.history !== undefined) writeOut(plan.history, readers.checker.operationHistory());
+    if (save !== undefined) writeOut(save, `${lab.export()}\n`);
+    if (history !== undefined) writeOut(history, readers.checker.operationHistory());
     const isFine = printResult(readers);
     const { edition } = lab.conductor.recording();
     const editionNote = editionWords(edition);
     if (editionNote !== null)
       say(`This history began with edition ${edition} of the engine. ${editionNote}`);
     for (const line of notices) say(line);
-    if (plan.demo !== undefined) await writeDemo(plan.demo, lab);
-    if (plan.lesson !== undefined) await writeLesson(plan.lesson, lab);
+    if (demo !== undefined) await writeDemo(demo, lab);
+    if (lesson !== undefined) await writeLesson(lesson, lab);
     const isMet = checkExpectations(lab, plan.expect ?? []);
     if (!isFine || !isMet) throw new ExitError(1, '');
   } finally {

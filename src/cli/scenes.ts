@@ -25,6 +25,7 @@ import { say } from './program.ts';
 import { puzzleChecks } from './puzzle.ts';
 import { readAuthored } from './read-file.ts';
 import { exerciseFile } from './rule.ts';
+import { ensureWritable, writeOut } from './write-file.ts';
 
 /** The expected results of the built-in lessons. The path is relative to the project root, where the command is run. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
@@ -39,13 +40,14 @@ export async function runScene(args: readonly string[]): Promise<void> {
   const scene = sceneNamed(name);
   if (yaml === true) return say(writeSceneText(scene).slice(0, -1));
   if (json === true) return say(writeScene(scene));
+  ensureWritable(save);
   say(`${sceneTitle(scene)} (${scene.id}, seed ${scene.seed}, ${scene.cluster.stores} stores)\n`);
   const operations = new OperationLog();
   const { steps, hash, lab } = await playScene(scene, {
     onStep: (step) => printStep(scene, step),
     onRecord: (from, record) => operations.take(from, record),
   });
-  if (save !== undefined) writeFileSync(save, `${lab.export()}\n`);
+  if (save !== undefined) writeOut(save, `${lab.export()}\n`);
   const failure = firstFailure(steps);
   say('');
   for (const line of operations.lines(lab)) say(line);

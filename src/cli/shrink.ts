@@ -46,8 +46,8 @@ export async function shrinkFile(args: string[]): Promise<void> {
   const options = readOptions(args, OPTIONS, SHRINK_USAGE, 'The file is missing.');
   const { name, expect = [], save, runs } = options;
   const limit = runs === undefined ? {} : { runs: wholeNumber('runs', runs), records: Infinity };
-  ensureWritable(save);
   const lab = await playQuietly(name, options['in-order']);
+  ensureWritable(save);
   for (const text of expect) checkTrue(lab, text);
   const original = lab.conductor.recording();
   const target = expect.length === 0 ? null : conditions(expect);

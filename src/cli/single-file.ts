@@ -7,6 +7,7 @@ import { isClassFile } from '../grading/files/markup.ts';
 import { builtPage } from '../package/built-page.ts';
 import { assignmentIn, checkTasks, isAssignment } from './course.ts';
 import { ExitError, orExit, usageError } from './exit-error.ts';
+import { inputProblem } from './overwrite.ts';
 import { say } from './program.ts';
 import { sceneNamed } from './scenes.ts';
 
@@ -21,6 +22,8 @@ export async function writeSingleFile(
   if (another !== undefined)
     throw usageError('A file holds one assignment. Write a file for each.');
   const lessons = names.filter((name) => !isAssignment(name)).map(sceneNamed);
+  const problem = existsSync(file) ? inputProblem(file) : null;
+  if (problem !== null) throw usageError(`Cannot write ${file}: ${problem}`);
   if (assignment !== null) await checkTasks(assignment, []);
   const page = await orExit(builtPage);
   const content = classContent(assignment, lessons);

@@ -1,7 +1,7 @@
 // `loom storm`: runs storms, which inject seeded random faults into a cluster under load. Prints each mixed storm's
 // configuration, any failures and the totals, and exits with 1 if a storm fails.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording/recording-format.ts';
@@ -21,6 +21,7 @@ import { say, wholeNumber } from './program.ts';
 import { readRules } from './run.ts';
 import { isMixed, mixOf, type StormJob } from './storm-jobs.ts';
 import { runInOrder, jobCount } from './threads.ts';
+import { writeOut } from './write-file.ts';
 
 export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--stores N] [--clients N] [--profile NAME] [--break RULE] [--save FOLDER] [--save-all]
            [--jobs N] [--no-shrink]
@@ -68,7 +69,7 @@ function save(
 ): string {
   const file = join(folder, `${name}.json`);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(file, `${writeRecording(recording, hash)}\n`);
+  writeOut(file, `${writeRecording(recording, hash)}\n`);
   return file;
 }
 

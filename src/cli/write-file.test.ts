@@ -42,7 +42,7 @@ test('a missing folder is named, without the system’s jargon', () => {
 });
 
 test.skipIf(process.platform === 'win32')('links and permissions stay as they are', () => {
-  writeFileSync(file('private'), 'earlier', { mode: 0o600 });
+  writeFileSync(file('private'), '', { mode: 0o600 });
   for (const name of ['private', 'missing']) {
     symlinkSync(name, file(`to-${name}`));
     writeOut(file(`to-${name}`), 'new');

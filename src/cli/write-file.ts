@@ -1,4 +1,5 @@
-// Writes files atomically, through a hidden temporary file (a draft) that is then renamed over the target.
+// Writes the commands' output files. A file is written atomically, through a hidden temporary file (a draft) that is then
+// renamed over the target, and only if `overwrite.ts` allows the target to be replaced.
 
 import {
   chmodSync,
@@ -17,6 +18,7 @@ import {
 import { writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { usageError } from './exit-error.ts';
+import { noteWritten, overwriteProblem } from './overwrite.ts';
 
 interface Draft {
   readonly path: string;
@@ -58,21 +60,30 @@ function targetOf(file: string): string {
 
 const checkOpens = (file: string): void => closeSync(openSync(file, 'a'));
 
+const isFolderOrStream = (file: string): boolean =>
+  /^$|[/\\]$|^\/dev\/(?:std|fd\/)/.test(file) ||
+  statSync(file, { throwIfNoEntry: false })?.isFile() === false;
+
+function checkReplaceable(file: string): void {
+  // Check write permission too, because renaming would otherwise overwrite a read-only file.
+  checkOpens(file);
+  const problem = overwriteProblem(file);
+  if (problem !== null) throw new Error(problem);
+}
+
 /** Creates a temporary file for `file`. Write to its `path`, call `finish` on success, and always call `discard`. */
 export function draftOf(file: string): Draft {
   const inPlace = { path: file, flush: false, finish: () => undefined, discard: () => undefined };
+  if (isFolderOrStream(file)) return inPlace;
   const existing = statSync(file, { throwIfNoEntry: false });
-  const namesFolderOrStream = /^$|[/\\]$|^\/dev\/(?:std|fd\/)/.test(file);
-  if (namesFolderOrStream || existing?.isFile() === false) return inPlace;
-  // Check write permission first, because renaming would otherwise overwrite a read-only file.
-  if (existing !== undefined) checkOpens(file);
+  if (existing !== undefined) checkReplaceable(file);
   const target = targetOf(file);
   const unique = crypto.randomUUID().slice(0, 8);
   const path = join(dirname(target), `.${unique}-${basename(target).slice(-NAME_KEPT)}.part`);
   try {
     closeSync(openSync(path, 'wx', existing?.mode));
   } catch (error) {
-    if (cannotReplace(error)) return inPlace;
+    if (cannotReplace(error)) return { ...inPlace, finish: () => noteWritten(file) };
     throw error;
   }
   const finish = (): void => {
@@ -83,6 +94,7 @@ export function draftOf(file: string): Draft {
       if (!cannotReplace(error)) throw error;
       writeFileSync(target, readFileSync(path));
     }
+    noteWritten(target);
   };
   return { path, flush: true, finish, discard: () => rmSync(path, { force: true }) };
 }
@@ -96,14 +108,24 @@ function withDraft(file: string, work: (draft: Draft) => void): void {
   }
 }
 
-/** Exits if a given file cannot be written, so that a bad path is caught before a long run. Leaves no file behind. */
+/**
+ * Exits if a given file cannot be written, so that a bad path is caught before a long run. Call it with all of a command's
+ * outputs, after reading its inputs. It leaves no file behind.
+ */
 export function ensureWritable(...files: (string | undefined)[]): void {
-  for (const file of files) if (file !== undefined) withDraft(file, ({ path }) => checkOpens(path));
+  const targets = new Set<string>();
+  for (const file of files.filter((each) => each !== undefined)) {
+    withDraft(file, ({ path }) => checkOpens(path));
+    if (isFolderOrStream(file)) continue;
+    if (targets.has(targetOf(file)))
+      throw usageError(`Cannot write ${file}: two outputs have this name. Give each its own file.`);
+    targets.add(targetOf(file));
+  }
 }
 
-export const writeOut = (file: string, text: string): void =>
+export const writeOut = (file: string, data: string | Uint8Array): void =>
   withDraft(file, ({ path, flush, finish }) => {
-    writeFileSync(path, text, { flush });
+    writeFileSync(path, data, { flush });
     finish();
   });
 
@@ -114,5 +136,7 @@ export async function writeChunks(file: string, chunks: Iterable<string>): Promi
 }
 
 /** Opens the file directly instead of atomically, so that a partial trace survives an interrupted run. */
-export const openForWriting = (file: string): number =>
-  orCannotWrite(file, () => openSync(file, 'w'));
+export function openForWriting(file: string): number {
+  ensureWritable(file);
+  return orCannotWrite(file, () => openSync(file, 'w'));
+}

@@ -39,6 +39,7 @@ export const TOOLS = {
       succeeds('which', 'firefox-esr', 'WebKitWebDriver', 'xvfb-run', 'xauth', 'dbus-run-session'),
     packages: ['firefox-esr', 'webkit2gtk-driver', 'xvfb', 'xauth', 'dbus-x11', 'libgl1-mesa-dri'],
   },
+  ffmpeg: { title: 'ffmpeg', isThere: () => succeeds('ffmpeg', '-version'), packages: ['ffmpeg'] },
   go: { title: 'Go', isThere: () => succeeds('go', 'version'), packages: ['golang-go'] },
   python: {
     title: 'Python',

@@ -1,0 +1,90 @@
+// Decides whether a command may replace an existing file. It never replaces its own input, or anything that a person may
+// have written or edited.
+
+import { createHash } from 'node:crypto';
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+  type BigIntStats,
+} from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+
+/** The files that this command has read, by device and inode, so that another path to the same file is recognized too. */
+const inputs = new Set<string>();
+
+const identityOf = ({ dev, ino }: BigIntStats): string => `${dev}:${ino}`;
+
+export const noteInput = (descriptor: number): void =>
+  void inputs.add(identityOf(fstatSync(descriptor, { bigint: true })));
+
+export const forgetInputs = (): void => inputs.clear();
+
+export function inputProblem(file: string): string | null {
+  return inputs.has(identityOf(statSync(file, { bigint: true })))
+    ? 'that would overwrite this command’s input. Choose another name.'
+    : null;
+}
+
+/** Returns why an existing, ordinary file must not be replaced, or null if it may be. */
+export function overwriteProblem(file: string): string | null {
+  const isExpendable = statSync(file).size === 0 || isRunData(file) || isAsWritten(file);
+  const edited = 'it exists, and may contain your own work. Delete it, or choose another name.';
+  return inputProblem(file) ?? (isExpendable ? null : edited);
+}
+
+/**
+ * How Loom begins a recording, an operation history, a journal and a Perfetto trace. These are for programs to read, so
+ * they may be replaced even if another computer wrote them, or a run was interrupted while writing them.
+ */
+const RUN_DATA_STARTS = [
+  /^\{"(?:base|cluster)":\{/,
+  /^\{ "format": "loom-history\//,
+  /^\{"at":\d+,"cause":/,
+  /^\{"displayTimeUnit":/,
+];
+
+function isRunData(file: string): boolean {
+  const descriptor = openSync(file, 'r');
+  try {
+    const start = Buffer.alloc(64);
+    readSync(descriptor, start);
+    return RUN_DATA_STARTS.some((pattern) => pattern.test(start.toString()));
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+const digestOf = (data: string | Uint8Array): string =>
+  createHash('sha256').update(data).digest('hex');
+
+/** Where the checksum of an output is cached. A table or a video has no place for its own checksum. */
+function checksumPathOf(file: string): string {
+  const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
+  return join(cache, 'loom', 'written', digestOf(realpathSync.native(file)));
+}
+
+function isAsWritten(file: string): boolean {
+  const path = checksumPathOf(file);
+  return existsSync(path) && readFileSync(path, 'utf8') === digestOf(readFileSync(file));
+}
+
+/** Caches the checksum of a file that Loom has just written, so that a later command can tell whether it was edited. */
+export function noteWritten(file: string): void {
+  try {
+    if (isRunData(file)) return;
+    const path = checksumPathOf(file);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, digestOf(readFileSync(file)));
+  } catch {
+    // The output itself is complete. Without its checksum, the next command only refuses to replace it.
+  }
+}
