@@ -245,3 +245,37 @@ test('a handout lists the steps, without the verdict', async ({ page }) => {
   await expect(page.getByRole('article')).not.toContainText(/lost|serial/i);
   await shoot(page, 'steps-handout');
 });
+
+test('each key’s value stays readable under wrapped headings in a scrolled table', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await openStopped(page, '?seed=7&bench=transactions&host=one&storage=memory');
+  const writes = ['ann', 'bob', 'cat', 'dan'].map((key) => `try step write ${key} 12000`);
+  const reads = Array<string>(20).fill('try step read ann');
+  const lines = [
+    'wait 3s',
+    ...writes,
+    'try step commit',
+    'try step read ann',
+    'kill s1',
+    'wait 5s',
+  ];
+  for (const line of [...lines, 'restart s1', 'kill s2', 'wait 5s', ...reads])
+    await run(page, line);
+  await settled(page);
+  await shoot(page, 'steps-scrolled');
+  const values = await page
+    .locator('.key-version:not([data-missing])[data-new] b')
+    .evaluateAll((all) =>
+      all.map((value) => ({
+        isWhole: value.scrollWidth <= value.clientWidth,
+        isBelowHeadings:
+          value.getBoundingClientRect().top + 2 >=
+          document.querySelector('.steps-heads')!.getBoundingClientRect().bottom,
+      })),
+    );
+  expect(values).toEqual(
+    Array.from({ length: 4 }, () => ({ isWhole: true, isBelowHeadings: true })),
+  );
+});

@@ -2,8 +2,11 @@
 
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import type { TxnStep } from '../../topics/attempts/attempt.ts';
 import { conflictOf, isReading } from '../../topics/attempts/steps.ts';
 import { commitTsOf } from '../../topics/attempts/units.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
 import { conflictCause, type ConflictCause } from '../../topics/transactions/conflict-words.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
 import { partRows, plannedRows } from './part-rows.ts';
@@ -74,16 +77,33 @@ function labelOf({ attempt, step }: StepContext): string {
     : stepLabel(step);
 }
 
+/** The row above a commit's parts. A commit that the user holds keeps its place while other clients act before its first part. */
+function commitHead({ world, step }: StepContext, firstPartN: number): StepsRow {
+  const n = isStepwise(world, step) ? step.n : firstPartN;
+  return newRow({ id: `${step.n}/head`, type: 'commit', n, label: stepLabel(step) });
+}
+
+export function isStepwise(world: World, { op }: TxnStep): boolean {
+  const request = operation(world, op)?.request;
+  return request?.type === 'commit' && request.stepwise === true;
+}
+
 function unfold(
-  { step }: StepContext,
+  context: StepContext,
   result: StepsRow,
   parts: readonly StepsRow[],
   isPlanned: boolean,
 ): StepsRow[] {
+  const { step } = context;
   const [first, ...rest] = parts;
-  if (first === undefined) return isPlanned ? [] : [result];
+  if (first === undefined) return [isPlanned ? commitHead(context, step.n) : result];
   const hasFailed = result.tone === 'fault' && !parts.some(({ type }) => type === 'deadlock');
-  if (step.does === 'commit') return hasFailed ? [...parts, result] : [...parts];
+  if (step.does === 'commit')
+    return [
+      commitHead(context, first.n),
+      ...parts,
+      ...(hasFailed ? [{ ...result, isPart: true }] : []),
+    ];
   const head: StepsRow = { ...first, label: result.label, isPart: false };
   if (!hasFailed && (step.values === null || step.endN === null || step.failure !== null))
     return [head, ...rest];

@@ -126,3 +126,14 @@ test('a reader asks an expired primary before it gets the answer that the lock i
     /Ask ann.*A’s lock has expired.*\n.*Answer from ann.*rolled back[^]*Roll back bob for A/,
   );
 });
+
+test.each([
+  ['held at its start', '1 commit --step'],
+  ['held between its steps', '1 commit --step, continue'],
+  ['killed', '1 commit --step, continue, kill c1'],
+  ['finished', '1 commit --step, 1 commit'],
+])('the steps of a commit that is %s are listed under a Commit row', async (_, ending) => {
+  const { rows } = tableOf(await byHand(`1 write ann 1, 1 write bob 2, ${ending}`));
+  const firstPart = rows.findIndex(({ isPart }) => isPart);
+  expect(rows[firstPart - 1]).toMatchObject({ type: 'commit', label: 'Commit' });
+});

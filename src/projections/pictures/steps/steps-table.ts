@@ -8,7 +8,6 @@ import { isEmptyKey } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import type { TxnStep } from '../../topics/attempts/attempt.ts';
 import { txnHistoryOf } from '../../topics/attempts/attempts.ts';
-import { operation } from '../../topics/cluster/selectors.ts';
 import { fullHistory, type KeyHistory } from '../../topics/attempts/key-histories.ts';
 import { newestOverlap, unitsOf, type WorkUnit } from '../../topics/attempts/units.ts';
 import { JUDGED_MAX, verdictOf, type SerialVerdict } from '../../topics/attempts/verdict.ts';
@@ -17,7 +16,7 @@ import { nameWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import { incidentRows, type CommandPerspective } from './incident-rows.ts';
 import { stackKeys, type KeyStack } from './key-stacks.ts';
 import { newRow, type StepsRow } from './row.ts';
-import { stepRows } from './step-rows.ts';
+import { isStepwise, stepRows } from './step-rows.ts';
 import { MODE_WORDS } from './step-words.ts';
 
 export interface StepsTableOptions {
@@ -148,13 +147,8 @@ function rowsOf(
 }
 
 /** Whether to expand a step by default: it ran into a lock, or it is a commit that the user ran step by step. */
-function isWorthUnfolding(world: World, { op, parts }: TxnStep): boolean {
-  const request = operation(world, op)?.request;
-  return (
-    parts.some(({ type }) => type === 'met') ||
-    (request?.type === 'commit' && request.stepwise === true)
-  );
-}
+const isWorthUnfolding = (world: World, step: TxnStep): boolean =>
+  step.parts.some(({ type }) => type === 'met') || isStepwise(world, step);
 
 const inOrder = (rows: readonly StepsRow[]): StepsRow[] => rows.toSorted((a, b) => a.n - b.n);
 

@@ -7,6 +7,7 @@ import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts
 import { stackText } from '../../../projections/pictures/steps/steps-text.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { Icon } from '../../components/icon.tsx';
+import { useSize } from '../../components/use-size.ts';
 import {
   INDENT,
   stepLinesOf,
@@ -32,6 +33,9 @@ export function StepsColumns({ width, rowSize, ...parts }: Props): ReactNode {
   const { clients, stacks, rows } = table;
   const layout = stepsLayout(table, width, rowSize);
   const { middle, top } = layout;
+  // The values stick below the headings, which grow when a label wraps.
+  const [heads, headsSize] = useSize<HTMLElement>();
+  const sheet = { minWidth: layout.width, '--heads-height': `${headsSize?.height ?? 0}px` };
   const between = { left: middle.left - 20, width: middle.width + 40 };
   // A fault's row is centered on the keys, and extends into the clients' columns if its text needs the room.
   const center = middle.left + middle.width / 2;
@@ -41,8 +45,8 @@ export function StepsColumns({ width, rowSize, ...parts }: Props): ReactNode {
     maxWidth: 2 * (center - layout.client(clients[0] ?? '').left),
   };
   return (
-    <div className="steps-sheet" style={{ minWidth: layout.width }}>
-      <header className="steps-heads">
+    <div className="steps-sheet" style={sheet}>
+      <header ref={heads} className="steps-heads">
         {clients.map((client, index) => [
           clientHead(client, cell(layout.client(client))),
           index === 0 && stacks.map((stack) => keyHead(stack, cell(layout.key(stack.key)))),
