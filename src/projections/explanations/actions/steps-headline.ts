@@ -2,15 +2,21 @@
 // the transactions were serializable.
 
 import { paragraph, t } from '../../../language/translate.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { lockExpiry } from '../../pictures/steps/key-stacks.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { unitsOf } from '../../topics/attempts/units.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
 import { verdictOf } from '../../topics/attempts/verdict.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
+import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
+import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { listed, shown } from '../../state/format.ts';
 import { BALANCE } from './offer.ts';
 import { missingAccounts, missingBorder } from './step-offer.ts';
 import { isSound } from '../narrator/cluster-problems.ts';
+import { leftBehind } from '../narrator/dead-clients.ts';
 import type { NarrationKind, Narration, Wording } from '../narrator/narration.ts';
 
 const ALARMS: ReadonlySet<NarrationKind> = new Set([
@@ -53,6 +59,14 @@ function invitation(world: World, keepsRegions: boolean): Wording {
   };
 }
 
+/** Finds a dead client's undecided transaction whose locks are still there, and have expired since the time `since`. */
+const newlyExpired = (world: World, since: Micros): TrackedTxn | undefined =>
+  world.transactions.list.findLast((txn) => {
+    if (txn.committedAt !== null || !hasLeftLocks(world, txn)) return false;
+    const expiries = lockedKeys(txn).flatMap((key) => lockExpiry(world, key) ?? []);
+    return expiries.length > 0 && expiries.every((at) => at > since && at <= world.at);
+  });
+
 /**
  * Returns the headline for the steps table, or null to keep the narrator's usual one. `keepsRegions` is set in a challenge
  * or a playground, where the first step splits no Region.
@@ -65,9 +79,14 @@ export function stepsHeadline(
   if (narration.pace !== 'rest' || ALARMS.has(narration.kind)) return null;
   const units = unitsOf(world);
   if (units.every(({ isSetup }) => isSetup)) return invitation(world, keepsRegions);
-  const verdict = verdictOf(world, units);
   // Ignore `continue` commands. They may only finish a paused commit's secondary keys, which the verdict already covers.
   const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');
+  const expired = newlyExpired(world, last?.at ?? 0);
+  if (expired !== undefined && narration.kind !== 'abandoned') {
+    const { what, then } = leftBehind(world, world.at, expired);
+    return { what, then };
+  }
+  const verdict = verdictOf(world, units);
   const isCommitPaused = world.transactions.list.some(({ heldAt }) => heldAt);
   if (verdict === null || (last?.record ?? 0) > verdict.n || isCommitPaused) return null;
   if (verdict.type === 'serial' && verdict.order.length === 0) return null;

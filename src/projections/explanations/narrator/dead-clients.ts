@@ -3,9 +3,10 @@
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { primaryOf } from '../../topics/bank/account-words.ts';
-import { capital, shown } from '../../state/format.ts';
+import { capital, listed, shown } from '../../state/format.ts';
 import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
 import { versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import {
   asksPrimary,
@@ -103,7 +104,14 @@ function abandonedReason(world: World, at: Micros, txn: TrackedTxn, name: string
       '{client} had already sent the commit of {primary}. Unless that gets through, a reader will undo {txn}.',
       { client, primary, txn: name },
     );
-  return txn.keys.every(({ expiresAt }) => at >= (expiresAt ?? 0))
+  const isExpired = txn.keys.every(({ expiresAt }) => at >= (expiresAt ?? 0));
+  const passers = openPassers(world, txn);
+  if (passers.length > 0)
+    return t(
+      '{primary} is not committed{isExpired, select, true {, and the lock has expired} other {}}. {readers} {count, plural, one {has} other {have}} read past the lock, and will not check it again. {isExpired, select, true {A} other {Once it expires, a}} new reader undoes {txn}.',
+      { primary, isExpired, readers: listed(passers), count: passers.length, txn: name },
+    );
+  return isExpired
     ? t('{primary} was never committed, and the lock has expired. The next reader undoes {txn}.', {
         primary,
         txn: name,
@@ -112,6 +120,16 @@ function abandonedReason(world: World, at: Micros, txn: TrackedTxn, name: string
         '{primary} is not committed, so nothing has changed. Once the lock expires, a reader undoes {txn}.',
         { primary, txn: name },
       );
+}
+
+/** Names the open transactions that have read past this one's locks. Their snapshots remember that, and never ask again. */
+function openPassers(world: World, { met }: TrackedTxn): string[] {
+  const starts = met.flatMap(({ op, status }) =>
+    status === 'pushed' ? (operation(world, op)?.txnTs ?? []) : [],
+  );
+  return world.transactions.list.flatMap(({ startTs, endedAt, readCommitted, name }) =>
+    endedAt === null && !readCommitted && starts.includes(startTs) ? nameWord(name) : [],
+  );
 }
 
 /** Explains how a disabled safety rule would make a read miss part of this committed transaction, or returns null. */
