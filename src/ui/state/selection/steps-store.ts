@@ -2,9 +2,11 @@
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
+import { isRecord } from '../../../base/plain.ts';
 import type { StepRequest } from '../../../projections/explanations/actions/offer.ts';
-import type { StepKind } from '../../../sim/mark.ts';
+import { MODES, type StepKind } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 
 export interface StepDraft {
   readonly client: NodeId;
@@ -21,13 +23,35 @@ interface StepsState {
   readonly sending: NodeId | null;
 }
 
+/** The options are stored for this tab only, so that they survive a reload and never surprise the next visitor. */
+const STORAGE_KEY = 'txn-options';
+
+function storedOptions(): StepsState['txnOptions'] {
+  const stored = Object.entries(readLocal('sessionStorage', STORAGE_KEY) ?? {});
+  return Object.fromEntries(
+    stored.map(([client, value]) => {
+      const options = isRecord(value) ? value : {};
+      const mode = MODES.find((each) => each === options['mode']);
+      const way: StepRequest['way'] = {
+        ...(mode && { mode }),
+        ...(options['asyncCommit'] === true && { asyncCommit: true }),
+        ...(options['onePc'] === true && { onePc: true }),
+      };
+      return [client, way];
+    }),
+  );
+}
+
 export const useSteps = create<StepsState>()(() => ({
-  txnOptions: {},
+  txnOptions: storedOptions(),
   draft: null,
   sending: null,
 }));
 
 export const setDraft = (draft: StepDraft | null): void => useSteps.setState({ draft });
 
-export const setTxnOptions = (client: NodeId, options: StepRequest['way']): void =>
-  useSteps.setState(({ txnOptions }) => ({ txnOptions: { ...txnOptions, [client]: options } }));
+export function setTxnOptions(client: NodeId, options: StepRequest['way']): void {
+  const txnOptions = { ...useSteps.getState().txnOptions, [client]: options };
+  useSteps.setState({ txnOptions });
+  writeLocal('sessionStorage', STORAGE_KEY, txnOptions);
+}
