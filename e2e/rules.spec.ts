@@ -39,7 +39,7 @@ test('a violation turns the chip red, stops time and shows its evidence, and the
   expect(await page.evaluate(() => window.lab.now())).toBe((found?.at ?? 0) / 1000);
   await expect(chip).toHaveText('1 safety check failed');
   const promise = page.getByRole('region', { name: 'A safety check failed' });
-  await expect(promise).toContainText('Quorum durability (inv:R8) failed at');
+  await expect(promise).toContainText('Quorum durability failed at');
   expect(await axeFindings(page)).toEqual([]);
   await promise.getByRole('button', { name: 'Why?' }).click();
   await expect(sidePanel(page)).toContainText('You switched off the rule M10');

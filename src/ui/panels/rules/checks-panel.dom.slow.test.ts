@@ -18,7 +18,8 @@ test('a broken rule fails a check, which opens its evidence, and the rule can be
   await page.lab.run('wait 1s');
   await page.settle();
   expect(page.texts('.invariants-chip')).toEqual(['1 safety check failed']);
-  expect(page.text(page.css('.violation'))).toContain('Quorum durability (inv:R8)');
+  expect(page.text(page.css('.violation'))).toContain('Quorum durability failed at');
+  expect(page.text()).not.toContain('inv:');
   expect(page.texts('.invariant')).toHaveLength(count - 1);
 
   await page.click('Restore the rule');

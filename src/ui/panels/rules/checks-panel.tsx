@@ -86,7 +86,6 @@ export function ChecksPanel() {
             <li key={id} className="invariant">
               <Icon name="check" />
               <strong>{invariantTitle(name)}</strong>
-              <code>{id}</code>
               <p>{invariantWords(name)}</p>
             </li>
           ))}
@@ -111,7 +110,7 @@ const UncheckedTotal = (): ReactNode => (
 
 function Violation({ objection }: { readonly objection: ProvenViolation }) {
   const live = useLive();
-  const { name, judge, at, says, record } = objection.violation;
+  const { name, at, says, record } = objection.violation;
   return (
     <section className="violation" aria-label={t('A safety check failed')}>
       <h3 className="job-answer">{asSentence(violationHeading(name))}</h3>
@@ -124,9 +123,8 @@ function Violation({ objection }: { readonly objection: ProvenViolation }) {
         {t('Why?')}
       </Button>
       <p className="violation-rule">
-        {t('{check} ({judge}) failed at {time}\u00a0s, in record {record, number}. {says}', {
+        {t('{check} failed at {time}\u00a0s, in record {record, number}. {says}', {
           check: invariantTitle(name),
-          judge,
           time: shortClock(at),
           record,
           says: invariantWords(name),
