@@ -3,7 +3,7 @@
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { printable } from '../../base/printable.ts';
 import { isChange, type Schedule, type ScheduleStep } from './schedule.ts';
-import { literalOf, quoted } from './step-values.ts';
+import { COUNT, literalOf, quoted } from './step-values.ts';
 
 const LETTERS: Readonly<Record<ScheduleStep['does'], string>> = {
   begin: 'b',
@@ -23,6 +23,13 @@ export function printKey(key: Bytes): string {
   const isBare =
     /^[\p{L}\p{N}_]+$/u.test(text) && text === text.normalize('NFKC') && text === printable(key);
   return isBare ? text : quoted(key);
+}
+
+/** Returns the expression for a key's last read value, in which a missing key can count as 0. Null if it has none. */
+export function nameFor(key: Bytes, mayBeMissing: boolean): string | null {
+  const name = printKey(key);
+  if (!/^[\p{L}_]/u.test(name) || name === 'if' || name === COUNT) return null;
+  return mayBeMissing ? `(${name}??0)` : name;
 }
 
 export function printStep(step: ScheduleStep): string {

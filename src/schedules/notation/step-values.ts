@@ -21,7 +21,7 @@ const NAMES =
   /'(?:[^'\\]|\\.)*'|(?<![\p{L}\p{N}_.])[\p{L}_][\p{L}\p{N}_]*(?![\p{L}\p{N}_]|\s*\()/gsu;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
 /** The number of significant digits to keep. It hides floating-point error, so that 100 × 1.1 is 110. */
-const DIGITS = 12;
+export const DIGITS = 12;
 
 export const spellsNumber = (text: string): boolean => NUMBER.test(text);
 

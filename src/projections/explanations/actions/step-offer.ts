@@ -45,16 +45,27 @@ export function stepOffer(world: World, request: StepRequest): ActionOffer {
     const read = planOf(world, { ...request, step: { does: 'read', key } }, units, expression);
     return read.ok ? { ...read, isReadFirst: true } : read;
   }
-  if (seen !== null && !isBalance(seen))
-    return unavailable(
-      t(
-        '{key} = {value} is not a whole number, so nothing can be added to it. Write a value instead.',
-        { key: shown(key), value: shown(seen) },
-      ),
-    );
+  const reason = additionObstacle(key, seen);
+  if (reason !== null) return unavailable(reason);
   const value = `${Number(seen) + by}`;
   return planOf(world, { ...request, step: { does: 'write', key, value } }, units, expression);
 }
+
+/** Says why nothing can be added to this value, or returns null. A missing key counts as 0. */
+export const additionObstacle = (key: Bytes, value: Bytes | null): string | null =>
+  value === null || isBalance(value)
+    ? null
+    : t(
+        '{key} = {value} is not a whole number, so nothing can be added to it. Write a value instead.',
+        { key: shown(key), value: shown(value) },
+      );
+
+export const keyObstacle = (world: World, key: Bytes): string | null =>
+  kindOfKey(world, key) === 'raw' && !world.samples.raw.includes(key)
+    ? t('{name} is a raw key, which transactions do not see. Choose another key.', {
+        name: shown(key),
+      })
+    : null;
 
 function clientObstacle(world: World, client: NodeId): string | null {
   if (world.clients[client]?.load)
@@ -71,12 +82,7 @@ function stepObstacle(
   { client, step, name }: StepRequest,
   unit: WorkUnit | undefined,
 ): string | null {
-  if ('key' in step)
-    return kindOfKey(world, step.key) === 'raw' && !world.samples.raw.includes(step.key)
-      ? t('{name} is a raw key, which transactions do not see. Choose another key.', {
-          name: shown(step.key),
-        })
-      : null;
+  if ('key' in step) return keyObstacle(world, step.key);
   if (step.does === 'scan') return null;
   if (unit === undefined && name === undefined && !isInTransaction(world, client))
     return t('{client} has no open transaction. Read or write first.', { client });

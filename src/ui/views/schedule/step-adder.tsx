@@ -2,19 +2,24 @@
 
 import type { CSSProperties, ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { bytesOfPrintable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
+import { typedFormOf } from '../../../projections/explanations/actions/typed-value.ts';
 import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { addStep } from '../../../schedules/notation/edit-schedule.ts';
-import { printKey } from '../../../schedules/notation/print-schedule.ts';
 import {
   keysOf,
   nameOfTxn,
   startValues,
   type Schedule,
-  type ScheduleStep,
 } from '../../../schedules/notation/schedule.ts';
+import {
+  START_VALUE,
+  withSteps,
+  withTypedStart,
+  withTypedWrite,
+  type ScheduleEdit,
+} from '../../../schedules/notation/typed-step.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { Field, Prompt } from '../steps/prompt-form.tsx';
@@ -29,9 +34,12 @@ const KINDS = {
 } as const;
 
 /** The state of the open prompt. For a write, the key is chosen before the value. */
-export type Adding =
-  | { readonly txn: number; readonly does: keyof typeof KINDS; readonly key?: Bytes }
-  | { readonly txn?: undefined; readonly does: 'start'; readonly key: Bytes };
+export type Adding = Readonly<
+  { refusal?: string } & (
+    | { txn: number; does: keyof typeof KINDS; key?: Bytes }
+    | { txn?: undefined; does: 'start'; key: Bytes }
+  )
+>;
 
 export interface Adder {
   readonly schedule: Schedule;
@@ -40,35 +48,19 @@ export interface Adder {
   readonly onEdit: (schedule: Schedule) => void;
 }
 
-function add({ schedule, setAdding, onEdit }: Adder, ...steps: ScheduleStep[]): void {
-  setAdding(null);
-  onEdit(steps.reduce(addStep, schedule));
+/** Applies an edit and closes the prompt, or leaves the prompt open with the reason why the edit is refused. */
+function apply({ adding, setAdding, onEdit }: Adder, edit: ScheduleEdit): void {
+  setAdding(edit.ok ? null : adding && { ...adding, refusal: edit.reason });
+  if (edit.ok) onEdit(edit.schedule);
 }
 
 export function chooseKey(adder: Adder, key: Bytes): void {
-  const { adding, setAdding } = adder;
+  const { schedule, adding, setAdding } = adder;
   if (adding?.txn === undefined || adding.does === 'scan') return;
   const { txn, does } = adding;
-  if (does === 'write' || does === 'insert') setAdding({ txn, does, key });
-  else add(adder, { txn, does, key });
-}
-
-/** Adds a write step. A relative value such as `+10` means `x+10`, so a read of the key is added first if there is none. */
-function addWrite(
-  adder: Adder,
-  step: ScheduleStep & { does: 'write' | 'insert' },
-  typed: string,
-): void {
-  const { txn, key } = step;
-  const text = typed.normalize('NFKC').replace('−', '-');
-  if (!/^[-+*/]/.test(text))
-    return add(adder, text === '' ? step : { ...step, value: typed.replace(/^=/, '') });
-  const hasRead = adder.schedule.steps.some(
-    (each) =>
-      each.txn === txn && (each.does === 'read' || each.does === 'lock') && each.key === key,
-  );
-  const read: ScheduleStep[] = hasRead ? [] : [{ txn, does: 'read', key }];
-  add(adder, ...read, { ...step, value: `${printKey(key)}${text}` });
+  const edit = withSteps(schedule, { txn, does, key });
+  if (edit.ok && (does === 'write' || does === 'insert')) setAdding({ txn, does, key });
+  else apply(adder, edit);
 }
 
 interface ButtonProps {
@@ -102,7 +94,7 @@ export function AddButton({ adder, txn, label }: ButtonProps): ReactNode {
 const FIRST_KEYS = ['x', 'y'];
 
 export function AddPrompt({ adder, style }: { adder: Adder; style?: CSSProperties }): ReactNode {
-  const { schedule, adding, setAdding, onEdit } = adder;
+  const { schedule, adding, setAdding } = adder;
   if (adding === null) return null;
   const form = (
     title: string,
@@ -110,7 +102,13 @@ export function AddPrompt({ adder, style }: { adder: Adder; style?: CSSPropertie
     fields: ReactNode,
   ): ReactNode => (
     <div style={style} className="schedule-prompt">
-      <Prompt key={title} title={title} onCancel={() => setAdding(null)} onSubmit={onSubmit}>
+      <Prompt
+        key={title}
+        title={title}
+        refusal={adding.refusal}
+        onCancel={() => setAdding(null)}
+        onSubmit={onSubmit}
+      >
         {fields}
         <Button look="primary small" type="submit">
           {adding.does === 'start' ? t('Set') : t('Add')}
@@ -121,15 +119,15 @@ export function AddPrompt({ adder, style }: { adder: Adder; style?: CSSPropertie
   if (adding.does === 'start') {
     const { key } = adding;
     const value = new Map(startValues(schedule)).get(key) ?? '';
-    const others = schedule.start.filter(([each]) => each !== key);
     return form(
       t('{key} starts with', { key: shown(key) }),
-      (typed) => {
-        const entered = bytesOfPrintable(typed('value'));
-        setAdding(null);
-        onEdit({ ...schedule, start: entered === '' ? others : [...others, [key, entered]] });
-      },
-      <Field name="value" label={t('value')} defaultValue={printable(value)} autoFocus />,
+      (typed) => apply(adder, withTypedStart(schedule, key, typed('value'))),
+      <Field
+        name="value"
+        label={t('value')}
+        defaultValue={typedFormOf(value, START_VALUE)}
+        autoFocus
+      />,
     );
   }
   const { txn, does, key } = adding;
@@ -137,12 +135,15 @@ export function AddPrompt({ adder, style }: { adder: Adder; style?: CSSPropertie
     return form(
       t('Leave both empty to scan all keys.'),
       (typed) =>
-        add(adder, {
-          txn,
-          does,
-          from: bytesOfPrintable(typed('from')),
-          to: bytesOfPrintable(typed('to')),
-        }),
+        apply(
+          adder,
+          withSteps(schedule, {
+            txn,
+            does,
+            from: bytesOfPrintable(typed('from')),
+            to: bytesOfPrintable(typed('to')),
+          }),
+        ),
       <>
         <Field name="from" label={t('from key')} autoFocus />
         <Field name="to" label={t('before key')} />
@@ -150,8 +151,10 @@ export function AddPrompt({ adder, style }: { adder: Adder; style?: CSSPropertie
     );
   if (key !== undefined && (does === 'write' || does === 'insert'))
     return form(
-      t('Value of {key}, such as 5 or +10 (optional)', { key: shown(key) }),
-      (typed) => addWrite(adder, { txn, does, key }, typed('value')),
+      does === 'write'
+        ? t('Value of {key}, such as 5 or +10 (optional)', { key: shown(key) })
+        : t('Value of {key} (optional)', { key: shown(key) }),
+      (typed) => apply(adder, withTypedWrite(schedule, { txn, does, key }, typed('value'))),
       <Field name="value" label={t('value')} autoFocus />,
     );
   const known = keysOf(schedule);

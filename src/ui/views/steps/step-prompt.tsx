@@ -1,14 +1,16 @@
 // Prompts for whatever a transaction step still needs: its key, its value, or a scan's range.
 
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { bytesOfPrintable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
-import {
-  RELATIVE_VALUE,
-  type ManualStep,
-} from '../../../projections/explanations/actions/offer.ts';
 import { proposedValue } from '../../../projections/explanations/actions/step-column.ts';
+import { keyObstacle } from '../../../projections/explanations/actions/step-offer.ts';
+import { typedFormOf } from '../../../projections/explanations/actions/typed-value.ts';
+import {
+  typedWrite,
+  valueContextOf,
+} from '../../../projections/explanations/actions/typed-write.ts';
 import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { chooseKey, takeStep } from '../../actions/take-step.ts';
@@ -16,13 +18,6 @@ import { Button } from '../../components/button.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { setDraft, type StepDraft } from '../../state/selection/steps-store.ts';
 import { Field, Prompt } from './prompt-form.tsx';
-
-/** `+10` adds to the value, and `=-5` writes exactly what follows the equals sign. */
-function writeOf(does: 'write' | 'insert', key: Bytes, typed: string): ManualStep {
-  const change = typed.normalize('NFKC').replace('−', '-').replace(/\s/g, '');
-  if (does === 'write' && RELATIVE_VALUE.test(change)) return { does, key, by: Number(change) };
-  return { does, key, value: bytesOfPrintable(typed.replace(/^=(?=[+-]\d+$)/, '')) };
-}
 
 interface Props {
   readonly draft: StepDraft;
@@ -32,6 +27,8 @@ interface Props {
 export function StepPrompt({ draft, keys }: Props): ReactNode {
   const live = useLive();
   const { client, does, key } = draft;
+  const [refused, setRefused] = useState<{ readonly draft: StepDraft; readonly reason: string }>();
+  const refusal = refused?.draft === draft ? refused.reason : undefined;
   const verb = STEP_VERBS[does]();
   const onCancel = (): void => setDraft(null);
   const send = (
@@ -58,7 +55,14 @@ export function StepPrompt({ draft, keys }: Props): ReactNode {
       </Prompt>
     );
   if (key !== undefined && (does === 'write' || does === 'insert')) {
-    const proposed = printable(proposedValue(live.source.world, client, key));
+    const target = { client, does, key };
+    const { world } = live.source;
+    const proposed = typedFormOf(proposedValue(world, client, key), valueContextOf(world, target));
+    const write = (typed: string): void => {
+      const read = typedWrite(live.source.world, target, typed);
+      if (read.ok) void takeStep(live, client, read.step);
+      else setRefused({ draft, reason: read.reason });
+    };
     return (
       <Prompt
         key={key}
@@ -67,25 +71,25 @@ export function StepPrompt({ draft, keys }: Props): ReactNode {
           { isWrite: does === 'write', key: shown(key) },
         )}
         onCancel={onCancel}
-        onSubmit={(typed) => void takeStep(live, client, writeOf(does, key, typed('value')))}
+        onSubmit={(typed) => write(typed('value'))}
+        refusal={refusal}
       >
-        <Field
-          name="value"
-          label={t('value')}
-          required
-          defaultValue={RELATIVE_VALUE.test(proposed) ? `=${proposed}` : proposed}
-        />
+        <Field name="value" label={t('value')} required defaultValue={proposed} />
         {send}
       </Prompt>
     );
   }
+  const choose = (typed: Bytes): void => {
+    const reason = keyObstacle(live.source.world, typed);
+    if (reason === null) chooseKey(live, draft, typed);
+    else setRefused({ draft, reason });
+  };
   return (
     <Prompt
+      refusal={refusal}
       title={t('{verb} which key?', { verb })}
       onCancel={onCancel}
-      onSubmit={(typed) =>
-        typed('key') !== '' && chooseKey(live, draft, bytesOfPrintable(typed('key')))
-      }
+      onSubmit={(typed) => typed('key') !== '' && choose(bytesOfPrintable(typed('key')))}
     >
       {keys.map((each) => (
         <Button

@@ -33,7 +33,7 @@ export function StepRow(props: Props): ReactNode {
       data-client={row.client ?? undefined}
       data-tone={row.tone}
       data-part={row.isPart || undefined}
-      data-marked={row.isMarked}
+      data-marked={row.isMarked || undefined}
       data-names={namesOf(row, isNewest).join(' ') || undefined}
       {...item}
     >

@@ -206,3 +206,56 @@ test('the timeline covers the Regions of all keys', async () => {
   await page.run('try step read ann');
   expect(page.texts('.timeline-label text')).toContain('Elections');
 });
+
+test('a value that cannot be added is refused in the open prompt', async () => {
+  const page = await openView('transactions', 'try step write ann hello', 'try step commit');
+  const refusal = () => page.texts('.step-prompt [role=alert]').join();
+  await press(page, 'c1', 'Write', 'bob');
+  await page.newCommands();
+  for (const typed of ['-2.50', '+1.5', '*2', 'bob+1', '+1234567890123']) {
+    await enter(page, typed);
+    expect(refusal()).toContain(`=${typed}`);
+  }
+  await press(page, 'c1', 'Cancel', 'Write', 'ann');
+  await enter(page, '+1');
+  expect(refusal()).toContain('ann = hello is not a whole number');
+  expect(await page.newCommands()).toEqual([]);
+
+  await page.fill(page.css('.step-prompt input'), '=-2.50');
+  expect(refusal()).toBe('');
+  await page.press('{Enter}');
+  for (const typed of ['１２', '－ ２']) {
+    await press(page, 'c1', 'Write', 'bob');
+    await enter(page, typed);
+  }
+  expect(rows(page).slice(-3)).toEqual([
+    'Write ann = -2.50',
+    'Write bob = 12',
+    'Write bob = 12 − 2',
+  ]);
+});
+
+test('a reader that went past a dead client’s lock is not promised to undo it', async () => {
+  const held = ['try step write ann 70', ...Array<string>(2).fill('try step commit --step')];
+  const story = (page: DomPage) => page.text(page.css('.story-panel'));
+  for (const lines of [
+    ['kill c1', 'settle', 'c2: try step read ann'],
+    ['c2: try step read ann', 'kill c1', 'settle'],
+  ]) {
+    const page = await openView('transactions', ...held, ...lines);
+    await clickIn(page, '.story-panel', 'Let A’s lock expire');
+    expect(story(page)).toMatch(/has expired. B has read past the lock.*A new reader undoes A/);
+    await clickIn(page, '.story-panel', 'Have c1 read ann');
+    expect(story(page)).toContain('C undid what A left behind');
+  }
+});
+
+test('a reload keeps the mode and the commit that a heading chose', async () => {
+  let page = await openPage(ADDRESS);
+  for (const choice of [/^pessimistic/, /^async/]) {
+    await page.click(page.css('.step-mode'));
+    await choose(page, choice);
+  }
+  page = await reload(page);
+  expect(page.texts('.step-mode')).toEqual(['c1 · pessimistic · async commit', 'c2 · optimistic']);
+});
