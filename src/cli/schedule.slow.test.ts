@@ -43,8 +43,10 @@ test('a failed safety check exits with 1', async () => {
   expect(await loom('lost-update', '--without', 'txn/write-conflict')).toMatchObject({
     code: 1,
     out: expect.stringContaining('ann = 80'),
-    message: expect.stringContaining('safety checks failed: inv:'),
+    message: expect.stringContaining('safety checks failed: no-lost-update'),
   });
+  const { out } = await loom('lost-update', '--without', 'txn/write-conflict', '--json');
+  expect(JSON.parse(out)).toMatchObject({ broken: ['inv:M8'] });
 });
 
 test('every order runs in every mode, unless one is named', async () => {

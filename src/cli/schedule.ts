@@ -13,7 +13,7 @@ import { conflictWords, testConflicts } from '../schedules/notation/conflicts.ts
 import { ALL_MODES_MAX, listOrders } from '../schedules/notation/orders.ts';
 import { printSchedule } from '../schedules/notation/print-schedule.ts';
 import { countWords, ordersTitle, OUTCOME_WORDS } from '../schedules/pictures/grid-words.ts';
-import { OUTCOMES } from '../schedules/runs/outcome.ts';
+import { checkName, OUTCOMES } from '../schedules/runs/outcome.ts';
 import { MODES } from '../sim/mark.ts';
 import { ExitError, parseOptions, usageError } from './exit-error.ts';
 import { say, wholeNumber, withPlainSpaces } from './program.ts';
@@ -89,7 +89,10 @@ export async function scheduleCommand(args: string[]): Promise<void> {
   if (given.json) say(safeJson(data));
   else say(withPlainSpaces(reportText(name, read, blocks, given)));
   if (broken.length > 0)
-    throw new ExitError(1, `These safety checks failed: ${[...new Set(broken)].join(', ')}.`);
+    throw new ExitError(
+      1,
+      `These safety checks failed: ${[...new Set(broken)].map(checkName).join(', ')}.`,
+    );
 }
 
 function planOf(name: string, { mode, without, ...given }: ScheduleFlags): ReadPlan {

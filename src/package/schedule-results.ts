@@ -12,7 +12,7 @@ import { nameOfTxn, txnsOf } from '../schedules/notation/schedule.ts';
 import { countOutcomes } from '../schedules/pictures/grid-words.ts';
 import { pictureOf } from '../schedules/pictures/run-picture.ts';
 import { runEveryCrash, runEveryOrder } from '../schedules/run-many.ts';
-import { endValues, playToEnd } from '../schedules/runs/outcome.ts';
+import { brokenChecks, endValues, playToEnd } from '../schedules/runs/outcome.ts';
 import type { OrderResult } from '../schedules/runs/play-orders.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import type { SchedulePlayer } from '../schedules/runs/schedule-player.ts';
@@ -61,7 +61,7 @@ export async function scheduleResults(plan: RunPlan): Promise<ScheduleResults> {
   const anomaly = verdict.type === 'wrong' ? verdict.anomaly : null;
   const test = testConflicts(plan.schedule);
   return {
-    ...commonFields(plan, [picture]),
+    ...commonFields(plan, [{ broken: brokenChecks(player) }]),
     outcome,
     transactions,
     reads: txns.map((txn) => readsOf(player, txn)),

@@ -103,7 +103,7 @@ test('the note says what changed, and a rejection gives its reason', async () =>
   const lab = await byHand('1 read cat');
   await runAll(lab, ['c2: try step read ann --mode pessimistic']);
   expect(extractSchedule(lab).note).toBe(
-    'In this schedule, A is now T1 and B is now T2. Their modes differed, so all take the last one’s: pessimistic. cat had no value, and starts at 0 here.',
+    'In this schedule, A is now T1 and B is now T2. Their modes differed, so all take T2’s: pessimistic. cat had no value, and starts at 0 here.',
   );
   await runAll(
     lab,

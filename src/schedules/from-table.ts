@@ -10,9 +10,11 @@ import type { TxnStep } from '../projections/topics/attempts/attempt.ts';
 import { isReading } from '../projections/topics/attempts/steps.ts';
 import { newestOverlap, unitsOf, type WorkUnit } from '../projections/topics/attempts/units.ts';
 import { valueAt } from '../projections/topics/attempts/verdict.ts';
+import { regionOfKey } from '../projections/topics/transactions/key-lookup.ts';
+import { txnOf } from '../projections/topics/transactions/transaction.ts';
 import type { Mode } from '../sim/mark.ts';
 import type { MoveRequest } from '../tikv/client/request.ts';
-import { printKey, printSchedule, printStep } from './notation/print-schedule.ts';
+import { nameFor, printSchedule, printStep } from './notation/print-schedule.ts';
 import { readSchedule } from './notation/read-schedule.ts';
 import {
   isChange,
@@ -25,11 +27,13 @@ import {
   TRANSACTIONS_MAX,
   type ScheduleStep,
 } from './notation/schedule.ts';
-import { computeValue, COUNT, literalOf } from './notation/step-values.ts';
+import { computeValue, literalOf } from './notation/step-values.ts';
+import type { FastPath } from './runs/prepared-cluster.ts';
 
 export interface ExtractedSchedule {
   readonly text: string;
   readonly mode: Mode;
+  readonly path: FastPath | undefined;
   /** Explains which transaction got which number, and what the schedule could not preserve. */
   readonly note: string;
   /** The number of the latest transaction whose client died while committing, or null if there is none. */
@@ -63,8 +67,17 @@ function aroundCrash(all: readonly WorkUnit[]): WorkUnit[] {
   return [all, all.slice(0, -1)].map(newestOf).find((units) => units.some(diedInCommit)) ?? [];
 }
 
-export const hasCrashedCommit = (world: World): boolean =>
-  aroundCrash(candidatesOf(world)).length > 0;
+/** Whether a crashed commit is still the latest news: since then, at most one transaction has acted, and only to read. */
+export function hasCrashedCommit(world: World): boolean {
+  const all = candidatesOf(world);
+  const crashed = aroundCrash(all).findLast(diedInCommit);
+  if (crashed === undefined) return false;
+  const later = all.filter(({ n }) => n > crashed.endN);
+  const hasWritten = all
+    .flatMap(stepsOf)
+    .some((step) => step.n > crashed.endN && step.value !== undefined);
+  return later.length <= 1 && !hasWritten;
+}
 
 /** Builds a schedule from the latest transactions or, with `crashes`, from those around a crashed commit. */
 export function scheduleFromTable(
@@ -72,9 +85,13 @@ export function scheduleFromTable(
   { crashes }: { readonly crashes?: true } = {},
 ): Read<ExtractedSchedule> {
   const units = (crashes ? aroundCrash : newestOf)(candidatesOf(world));
-  const mode = units.at(-1)?.mode;
-  if (mode === undefined)
+  // A crashed commit is what the schedule is about, and not the reader that cleaned up after it.
+  const model = crashes ? units.findLast(diedInCommit) : units.at(-1);
+  if (model === undefined)
     return refuse(t('There are no steps to try yet. Have each client read or write a key first.'));
+  const { mode } = model;
+  const writers = units.filter(({ attempts }) => attempts.some(({ writes }) => writes.length > 0));
+  const path = pathOf(world, crashes ? model : (writers.at(-1) ?? model));
   const steps = units
     .flatMap((unit, i) => programOf(world, unit, i + 1, units))
     .toSorted((a, b) => a.n - b.n);
@@ -120,7 +137,13 @@ export function scheduleFromTable(
         })
       : null,
     units.some((unit) => unit.mode !== mode)
-      ? t('Their modes differed, so all take the last one’s: {mode}.', { mode })
+      ? t('Their modes differed, so all take {name}’s: {mode}.', {
+          name: nameOfTxn(units.indexOf(model) + 1),
+          mode,
+        })
+      : null,
+    writers.some((unit) => pathOf(world, unit) !== path)
+      ? t('They committed in different ways, but here all commit in the same way.')
       : null,
     defaultedKeys.length > 0
       ? t('{keys} had no value, and {count, plural, one {starts} other {start}} at 0 here.', {
@@ -129,7 +152,18 @@ export function scheduleFromTable(
         })
       : null,
   ]);
-  return { ok: true, text, mode, note, died: units.findLastIndex(diedInCommit) + 1 || null };
+  return { ok: true, text, mode, path, note, died: units.findLastIndex(diedInCommit) + 1 || null };
+}
+
+/** Returns how a transaction committed or would commit, unless that is in two phases. */
+function pathOf(world: World, { attempts }: WorkUnit): FastPath | undefined {
+  const { startTs, mode, writes = [] } = attempts.at(-1) ?? {};
+  const txn = txnOf(world, startTs ?? -1);
+  if (txn === null || txn.path === '2pc') return undefined;
+  // A client gives up a one-phase commit only when it sends its prewrites, and finds that they go to several Regions.
+  const spansRegions = new Set(writes.map(([key]) => regionOfKey(world, key))).size > 1;
+  if (txn.path === 'async' || txn.committedAt !== null || !spansRegions) return txn.path;
+  return mode?.asyncCommit ? 'async' : undefined;
 }
 
 /** Converts one transaction into schedule steps. `txn` is its number in the schedule. */
@@ -205,9 +239,8 @@ function valueOf(
 
 /** Returns an expression such as `ann+10`, treating a missing key as 0. Null if the key is not a valid identifier. */
 function sumOf(key: Bytes, { read, added }: Base): string | null {
-  const name = printKey(key);
-  if (!/^[\p{L}_]/u.test(name) || name === 'if' || name === COUNT) return null;
-  return `${read === null ? `(${name}??0)` : name}${added < 0 ? '' : '+'}${added}`;
+  const name = nameFor(key, read === null);
+  return name && `${name}${added < 0 ? '' : '+'}${added}`;
 }
 
 /** Derives all the steps of a bank transfer from its request, including those that have not run yet. */

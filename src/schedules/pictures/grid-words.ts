@@ -9,6 +9,7 @@ import type { OrderList } from '../notation/orders.ts';
 import { nameOfTxn } from '../notation/schedule.ts';
 import type { ScheduleCrash, CrashPoint, CrashResult, CrashVictim } from '../runs/crashes.ts';
 import type { OrderOutcome } from '../runs/outcome.ts';
+import type { FastPath } from '../runs/prepared-cluster.ts';
 
 export const MODE_TITLES: Readonly<Record<Mode, () => string>> = {
   none: () => t('No transactions'),
@@ -69,9 +70,26 @@ const COMMIT_POINTS: Readonly<Record<CommitStep, () => string>> = {
   'before-secondary-commit': () => t('Before the other commits'),
 };
 
+/** The points that need another name where no commit of the primary decides the transaction. */
+const FAST_POINTS: Readonly<Record<FastPath, Partial<typeof COMMIT_POINTS>>> = {
+  async: {
+    'before-answer': () => t('After the prewrites'),
+    'before-secondary-commit': () => t('Before the commits'),
+  },
+  '1pc': {
+    'before-locks': () => t('Before its one request'),
+    'before-answer': () => t('After its one request'),
+  },
+};
+
+export const pathWords = (path: FastPath): string =>
+  path === 'async'
+    ? t('These transactions use async commit: each is committed once all its keys are locked.')
+    : t('These transactions use one-phase commit, so all keys share one Region.');
+
 export const pointWords = (point: CrashPoint): string =>
   point.type === 'commit'
-    ? COMMIT_POINTS[point.step]()
+    ? ((point.path && FAST_POINTS[point.path][point.step]) ?? COMMIT_POINTS[point.step])()
     : t('{done, plural, =0 {Before the first write} other {After write #}}', { done: point.done });
 
 export function victimWords(victim: CrashVictim): string {

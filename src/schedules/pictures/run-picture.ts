@@ -10,6 +10,7 @@ import { leaderOfKey } from '../../projections/topics/transactions/key-lookup.ts
 import { playCrash, READER, type ScheduleCrash } from '../runs/crashes.ts';
 import {
   brokenChecks,
+  checkName,
   judgeRun,
   playToEnd,
   type EndedRun,
@@ -28,7 +29,7 @@ export interface RunPicture {
   readonly outcome: OrderOutcome | null;
   /** The values that each step read, by step index. Present only for a complete run without a crash. */
   readonly values?: readonly (readonly ReadPair[] | undefined)[];
-  /** The ids of the safety checks that have failed. */
+  /** The names of the safety checks that have failed. */
   readonly broken: readonly string[];
 }
 
@@ -43,7 +44,13 @@ export function pictureOf(run: EndedRun, folds: StepsTableOptions['folds'] = {})
   const { player, verdict, outcome } = run;
   const table = scheduleTable(player, { verdict, folds });
   const values = player.results.map((result) => result?.values);
-  return { table, words: runWords(run), outcome, values, broken: brokenChecks(player) };
+  return {
+    table,
+    words: runWords(run),
+    outcome,
+    values,
+    broken: brokenChecks(player).map(checkName),
+  };
 }
 
 export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Promise<RunPicture> {
@@ -64,7 +71,12 @@ export async function drawRun({ plan, crash, folds = {} }: RunPictureArgs): Prom
     leader: leaderOfKey(world, stack.key),
     hasNewLeader: false,
   }));
-  return { table: { ...table, stacks }, words, outcome: null, broken: result.broken };
+  return {
+    table: { ...table, stacks },
+    words,
+    outcome: null,
+    broken: result.broken.map(checkName),
+  };
 }
 
 /** Describes what the step at `index` just did. If it sent no request, its text in the table is used instead. */

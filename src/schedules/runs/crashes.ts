@@ -25,11 +25,11 @@ import {
   type Schedule,
 } from '../notation/schedule.ts';
 import { brokenChecks } from './outcome.ts';
-import { clientOfTxn, type RunPlan } from './prepared-cluster.ts';
+import { clientOfTxn, type FastPath, type RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
 
 export type CrashPoint =
-  | { readonly type: 'commit'; readonly step: CommitStep }
+  | { readonly type: 'commit'; readonly step: CommitStep; readonly path?: FastPath }
   /** With transactions off, a crash just before the step at `index`, when `done` of the `writes` have completed. */
   | {
       readonly type: 'gap';
@@ -127,7 +127,8 @@ export async function findCrashPoints(job: {
     return [...writes, ending].map((index, done) => ({ type: 'gap', index, done, writes: count }));
   }
   const points: CrashPoint[] = [];
-  for await (const step of pausedSteps(player, txn)) points.push({ type: 'commit', step });
+  for await (const step of pausedSteps(player, txn))
+    points.push({ type: 'commit', step, ...(plan.path && { path: plan.path }) });
   return points;
 }
 

@@ -8,6 +8,7 @@ import {
   judgeUnits,
   type SerialVerdict,
 } from '../../projections/topics/attempts/verdict.ts';
+import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { keysOf } from '../notation/schedule.ts';
 import type { RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
@@ -45,6 +46,13 @@ export function judgeRun(player: SchedulePlayer): EndedRun {
 
 export const endValues = ({ lab, plan }: SchedulePlayer): ReadPair[] =>
   keysOf(plan.schedule).map((key) => [key, valueAt(lab.world, key, Infinity)]);
+
+/** Returns the name of the invariant with this id, such as `no-lost-update` for `inv:M8`. */
+export const checkName = (id: string): string =>
+  must(
+    allJudges().find((judge) => judge.id === id),
+    'a judge',
+  ).name;
 
 /** Returns the ids of the violated invariants. There should be none unless an engine rule is switched off. */
 export const brokenChecks = ({ monitor }: SchedulePlayer): string[] =>

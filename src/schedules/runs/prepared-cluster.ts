@@ -28,6 +28,10 @@ import { startValues, txnsOf, type Schedule } from '../notation/schedule.ts';
 
 declare function structuredClone<T>(value: T): T;
 
+export const FAST_PATHS = ['async', '1pc'] as const;
+
+export type FastPath = (typeof FAST_PATHS)[number];
+
 /** Everything that determines a run. */
 export interface RunPlan {
   readonly schedule: Schedule;
@@ -35,6 +39,8 @@ export interface RunPlan {
   readonly edition: number;
   /** The id of an engine rule to switch off for this run. */
   readonly without?: string | undefined;
+  /** How every transaction commits, if not in two phases. A one-phase commit needs one Region, so then all keys share it. */
+  readonly path?: FastPath | undefined;
 }
 
 export interface JudgedCluster {
@@ -65,11 +71,11 @@ let cached: { readonly key: string; readonly copy: Promise<() => Promise<JudgedC
   null;
 
 export async function clusterFor(plan: RunPlan): Promise<JudgedCluster> {
-  const { schedule, edition, without } = plan;
+  const { schedule, edition, without, path } = plan;
   const start = startValues(schedule);
   // Start at least two clients, so that one is left to read the keys if the only transaction's client crashes.
   const clients = Math.max(2, txnsOf(schedule).length);
-  const key = JSON.stringify([start, clients, edition, without]);
+  const key = JSON.stringify([start, clients, edition, without, path === '1pc']);
   if (cached?.key !== key) cached = { key, copy: prepare(start, clients, plan) };
   return (await cached.copy)();
 }
@@ -77,7 +83,7 @@ export async function clusterFor(plan: RunPlan): Promise<JudgedCluster> {
 async function prepare(
   start: readonly ReadPair[],
   clients: number,
-  { edition, without }: RunPlan,
+  { edition, without, path }: RunPlan,
 ): Promise<() => Promise<JudgedCluster>> {
   const hosts = memoryHosts();
   const monitor = new InvariantMonitor();
@@ -88,7 +94,7 @@ async function prepare(
     onRecords: (records) => void monitor.observe(records),
   });
   const keys = start.map(([key]) => key);
-  await spread(lab, keys);
+  await spread(lab, path === '1pc' ? keys.slice(0, 1) : keys);
   const puts = start.flatMap(([key, value]): ClientRequest[] =>
     value === null ? [] : [{ type: 'txn-put', key, value }],
   );

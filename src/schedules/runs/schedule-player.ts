@@ -105,10 +105,11 @@ export class SchedulePlayer {
   }
 
   static async start(plan: RunPlan): Promise<SchedulePlayer> {
-    const { schedule, mode } = plan;
+    const { schedule, mode, path } = plan;
     const programs = txnsOf(schedule).map((txn): Program => ({
       txn,
       mode,
+      ...(path && { path: path === '1pc' ? { onePc: true } : { asyncCommit: true } }),
       client: clientOfTxn(schedule, txn),
       name: nameOfTxn(txn),
       read: new Map(),

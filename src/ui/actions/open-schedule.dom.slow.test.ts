@@ -60,3 +60,30 @@ test('a lesson offers no way out to a schedule', async () => {
   expect(page.texts('.steps-adders button')).toContain('+ Key');
   expect(page.text()).not.toMatch(/Try every order|Classic cases/);
 });
+
+test.each([
+  ['--async', 'bob', 3, ['nothing', 'nothing', 'all', 'all']],
+  ['--one-phase', 'cat', 2, ['nothing', 'all']],
+  ['--one-phase', 'ann', 1, ['nothing', 'nothing', 'nothing', 'all', 'all']],
+])('the crashes of a commit with %s, of %s and another key', async (flag, key, stops, left) => {
+  const page = await openView('transactions');
+  await page.run(
+    `try step write ${key} 1 ${flag}`,
+    `try step write ${key === 'bob' ? 'ann' : 'bob'} 2`,
+  );
+  await page.run(...Array<string>(stops).fill('try step commit --step'), 'kill c1', 'settle');
+  while (!page.has('Try a crash at every step')) await page.click(page.css('.try-next'));
+  await clickIn(page, '.story-panel', 'Try a crash at every step');
+  expect((await reload(page)).texts('tbody tr:first-child b')).toEqual(left);
+});
+
+test('the crashes keep the mode of the dead client, and are offered only until the next transaction', async () => {
+  const page = await openView('transactions');
+  await page.run('try step write ann 1 --mode pessimistic', 'try step commit --step');
+  await page.run('continue', 'settle', 'kill c1', 'wait 25s', 'c2: try step read ann');
+  await clickIn(page, '.story-panel', 'Try a crash at every step');
+  expect(linked(page)).toMatchObject({ mode: 'pessimistic' });
+  await back(page);
+  await page.run('c2: try step commit', 'c2: try step write bob 5');
+  expect(page.has('Try a crash at every step')).toBe(false);
+});

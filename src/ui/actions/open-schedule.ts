@@ -1,6 +1,7 @@
 // Navigates from a cluster to the schedule screen (an interleaving of transaction steps). The code that parses schedules
 // is loaded on demand.
 
+import type { WrittenPlan } from '../../schedules/schedule-link.ts';
 import type { Mode } from '../../sim/mark.ts';
 import { isCurrent, isPackaged, routeNow, useNavigation } from '../navigation/navigate.ts';
 import { isEmbedScreen } from '../navigation/opening-query.ts';
@@ -16,13 +17,17 @@ export const offersSchedules = ({ session }: Live): boolean =>
 
 /** Returns whether the schedule opened. The user may have navigated away while its code was loading. */
 export async function leaveForSchedule(
-  { text, mode = 'optimistic' }: { readonly text: string; readonly mode?: Mode },
+  {
+    text,
+    mode = 'optimistic',
+    path,
+  }: Pick<WrittenPlan, 'text' | 'path'> & { readonly mode?: Mode },
   rest: { readonly crashes?: true | number } = {},
 ): Promise<boolean> {
   const { visit } = useNavigation.getState();
   const { openSchedule } = await import('./schedule-address.ts');
   if (!isCurrent(visit)) return false;
-  openSchedule({ text, mode }, rest);
+  openSchedule({ text, mode, path }, rest);
   return true;
 }
 

@@ -52,16 +52,16 @@ export function writtenAt({ source, mode: requested }: ScheduleRoute): Read<Writ
 
 /** Returns the route fields for a schedule. An unmodified example is referred to by name, to keep the URL short. */
 export function placeOfSchedule(written: WrittenPlan): Pick<ScheduleRoute, 'source' | 'mode'> {
-  const { text, mode, edition, without } = written;
+  const { text, mode, edition, without, path } = written;
   const name = text === '' ? BLANK : SCHEDULE_EXAMPLES.find((each) => each.text === text)?.id;
-  return name === undefined || without !== undefined || edition !== pageEdition()
+  return name === undefined || (without ?? path) !== undefined || edition !== pageEdition()
     ? { source: scheduleFragment(written), mode: undefined }
     : { source: name, mode: mode === 'optimistic' ? undefined : mode };
 }
 
 /** Opens a schedule from another screen. */
 export const openSchedule = (
-  written: Pick<WrittenPlan, 'text' | 'mode'>,
+  written: Pick<WrittenPlan, 'text' | 'mode' | 'path'>,
   rest: Pick<ScheduleRoute, 'crashes'> = {},
 ): void =>
   navigate({

@@ -14,7 +14,7 @@ import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation
 import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
 import { useNewest } from '../../views/schedule/use-newest.ts';
 import { useTurns, type Turns } from '../../views/schedule/use-turns.ts';
-import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
+import { runningWords, wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 import {
   HalfSwitch,
   Hints,
@@ -62,7 +62,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
   useTurnKeys(turns);
   useEffect(() => change({ given }), [change, given]);
   const turnPicture = shown?.answer ?? null;
-  const order = turnPicture?.order ?? null;
+  const order = turns.isOutdated ? null : (turnPicture?.order ?? null);
   const judge = useCallback(
     (fullOrder: string) => breaksPuzzle(puzzle, fullOrder, { threads: experimentThreads() }),
     [puzzle],
@@ -90,7 +90,10 @@ export function BreakHalf(props: HalfProps): ReactNode {
             </span>
           </p>
         </div>
-        <PuzzleHeadline words={words} isSolved={isBroken === true} />
+        <PuzzleHeadline
+          words={turns.isOutdated ? runningWords() : words}
+          isSolved={isBroken === true}
+        />
         <div className="schedule-next">
           {isBroken !== null && (
             <Button
@@ -134,6 +137,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
         table={turnPicture?.table}
         roles={rolesOf(puzzle)}
         turns={turns.choice}
+        isOutdated={turns.isOutdated}
       />
     </main>
   );

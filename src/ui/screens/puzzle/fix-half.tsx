@@ -183,6 +183,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
       <ScheduleTableView
         schedule={(latestDrawing?.request ?? pictureRequest).plan.schedule}
         table={picture?.table}
+        isOutdated={!isDrawn}
         roles={rolesOf(puzzle)}
       />
       <OrderGrid test={test} ask={pictureRequest} onOpen={pickOrder} />

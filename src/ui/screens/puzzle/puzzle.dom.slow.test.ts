@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { queryOf } from '../../../testing/dom/learner-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
+import { textBeforeWork } from '../../../testing/dom/text-before-work.ts';
 
 const headline = (page: DomPage) => page.text(page.css('.schedule-headline h1'));
 
@@ -17,6 +18,8 @@ test('a puzzle is broken and fixed, keeps its place, and is marked on the road',
   page = await reload(page);
   for (const key of '1122') await page.press(key);
   expect(headline(page)).toBe('You broke it.');
+  expect(await textBeforeWork(page, 'Undo')).not.toContain('You broke it.');
+  await page.press('2');
 
   await page.click('Now fix it');
   expect(page.document.activeElement).toBe(page.find('2. Fix it'));

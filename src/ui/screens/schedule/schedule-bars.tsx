@@ -30,14 +30,17 @@ export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNod
         <MenuItem
           key={id}
           icon={id === open.example?.id ? 'check' : 'book'}
-          onSelect={() => changeSchedule({ text, mode, without: undefined })}
+          onSelect={() => changeSchedule({ text, mode, without: undefined, path: undefined })}
         >
           {title()}
         </MenuItem>
       ))}
       <MenuLine />
       <LastScheduleItem open={open} />
-      <MenuItem icon="add" onSelect={() => changeSchedule({ text: '', without: undefined })}>
+      <MenuItem
+        icon="add"
+        onSelect={() => changeSchedule({ text: '', without: undefined, path: undefined })}
+      >
         {t('New schedule')}
       </MenuItem>
     </Menu>

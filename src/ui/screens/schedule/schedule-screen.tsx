@@ -109,6 +109,7 @@ function SchedulePage({ route, open, run }: PageProps): ReactNode {
             open={open}
             words={picture?.words ?? placeholderWords(open, run.shown)}
             picture={picture}
+            isOutdated={run.isOutdated}
           />
           <NextSteps run={run} />
           <ScheduleText open={open} typed={typed} />
@@ -124,7 +125,8 @@ function SchedulePage({ route, open, run }: PageProps): ReactNode {
           onFold={run.onFold}
           onWhy={request && ((op) => void watchSchedule(request, { op, shows: 'why' }))}
           onEdit={request?.crash ? undefined : typed.edit}
-          canAdd={!request?.crash}
+          addsTo={request?.crash ? undefined : open.plan.schedule}
+          isOutdated={run.isOutdated}
         />
         {hasSteps(open.plan) && <Squares run={run} route={route} />}
       </main>

@@ -19,7 +19,7 @@ export function ScheduleShare({ route, open, run }: Omit<ScheduleSnapshot, 'pict
   const clearSnapshot = useCallback(() => setSnapshot(null), []);
   const { shown } = run;
   if (!shown?.answer) return null;
-  if (isRequested && areSquaresDone(run)) {
+  if (isRequested && !run.isOutdated && areSquaresDone(run)) {
     setRequested(false);
     setSnapshot({ route, open, run, picture: shown.answer });
   }

@@ -74,6 +74,9 @@ export function ScheduleSlideView({ route, open, run, Controls, embed }: Props):
   const picture =
     (isOver && run.shown?.request.plan === framesResult?.request && run.shown?.answer) ||
     frames[Math.min(step, verdictStep)];
+  const isOutdated =
+    framesResult !== null &&
+    (framesResult.request !== open.plan || (picture === run.shown?.answer && run.isOutdated));
   // A running demo can replace the headline with its own caption.
   const caption = useScene(({ headline }) => headline);
   const words = picture?.words ?? placeholderWords(open, framesResult);
@@ -102,7 +105,8 @@ export function ScheduleSlideView({ route, open, run, Controls, embed }: Props):
             <Headline
               open={open}
               words={caption === null ? words : { what: caption, then: null }}
-              picture={picture}
+              picture={isOutdated ? undefined : picture}
+              isOutdated={isOutdated && caption === null}
             />
             {picture && !isOver && (
               <p className="schedule-story">
@@ -119,6 +123,7 @@ export function ScheduleSlideView({ route, open, run, Controls, embed }: Props):
             table={picture?.table}
             roles={open.example?.roles()}
             {...(embed ? { isWide: embed.isWide } : { fits: frames.map(({ table }) => table) })}
+            isOutdated={isOutdated}
             onFold={isOver ? run.onFold : undefined}
             onEdit={picture && (!isOver || picture.outcome) ? showSchedule : undefined}
           />

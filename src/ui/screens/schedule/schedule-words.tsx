@@ -10,6 +10,7 @@ import { conflictWords, testConflicts } from '../../../schedules/notation/confli
 import { inOrder, interleavingOf } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { nameOfTxn, type Schedule } from '../../../schedules/notation/schedule.ts';
+import { pathWords } from '../../../schedules/pictures/grid-words.ts';
 import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import type { WrittenPlan } from '../../../schedules/schedule-link.ts';
 import type { Mode } from '../../../sim/mark.ts';
@@ -21,7 +22,8 @@ import { watchSchedule } from './schedule-actions.ts';
 import type { NewestResult } from '../../views/schedule/use-newest.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
-import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
+import { useHeldHeight } from '../../views/schedule/use-held-height.ts';
+import { runningWords, wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 
 /** The text to show while there is no picture. */
 export function placeholderWords(
@@ -76,10 +78,15 @@ interface HeadlineProps {
   readonly open: OpenSchedule;
   readonly words: Wording;
   readonly picture: RunPicture | undefined;
+  /** Whether `words` and `picture` are of an earlier run, so that the headline must not repeat them. */
+  readonly isOutdated?: boolean;
 }
 
 /** An example shows its story before the result and its anomaly after. Other schedules show the textbook conflict test. */
-export function Headline({ open: { example, plan }, words, picture }: HeadlineProps): ReactNode {
+export function Headline({ open, isOutdated = false, ...run }: HeadlineProps): ReactNode {
+  const { example, plan } = open;
+  const { words, picture } = isOutdated ? { words: runningWords(), picture: undefined } : run;
+  const ref = useHeldHeight(isOutdated);
   const broken = picture?.broken ?? [];
   const afterword = ({ values = [], outcome }: RunPicture): string =>
     example === undefined
@@ -97,7 +104,7 @@ export function Headline({ open: { example, plan }, words, picture }: HeadlinePr
       : t('A safety check has failed: {checks}.', { checks: listed(broken.map(invariantTitle)) }),
   ]);
   return (
-    <div className="schedule-headline">
+    <div ref={ref} className="schedule-headline">
       {example && <p className="schedule-story">{example.story()}</p>}
       <LiveWords words={words} />
       {picture?.outcome && (
@@ -105,6 +112,7 @@ export function Headline({ open: { example, plan }, words, picture }: HeadlinePr
           {afterword(picture)}
         </p>
       )}
+      {plan.path !== undefined && <p className="schedule-story">{pathWords(plan.path)}</p>}
       {alarm !== '' && (
         <p className="schedule-story" data-tone="fault">
           {alarm}
@@ -148,10 +156,12 @@ function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): 
 export function NextSteps({ run }: { readonly run: ScheduleRun }): ReactNode {
   const { request, answer: picture } = run.shown ?? {};
   if (!request || !picture) return null;
+  // While the next run is on its way, the buttons stay so that they keep the focus, but they do nothing.
   const { op, rule } = picture.words;
-  const [label, change] = (picture.outcome && suggestionFor(run, picture)) ?? [];
+  const [label, change] =
+    (picture.outcome && suggestionFor({ ...run, plan: request.plan }, picture)) ?? [];
   const link = (words: string, onClick: () => unknown): ReactNode => (
-    <Button look="text" onClick={onClick}>
+    <Button look="text" aria-disabled={run.isOutdated} onClick={() => run.isOutdated || onClick()}>
       {words}
     </Button>
   );
@@ -166,6 +176,8 @@ export function NextSteps({ run }: { readonly run: ScheduleRun }): ReactNode {
         {rule &&
           !request.plan.without &&
           link(t('Switch the rule off'), () => changeSchedule({ without: rule }))}
+        {request.plan.path &&
+          link(t('Use two-phase commit'), () => changeSchedule({ path: undefined }))}
       </div>
       {request.crash ? (
         <Button look="primary" onClick={() => run.crashes.pick(undefined)}>
@@ -173,7 +185,11 @@ export function NextSteps({ run }: { readonly run: ScheduleRun }): ReactNode {
         </Button>
       ) : (
         change && (
-          <Button look="primary" onClick={() => changeSchedule(change)}>
+          <Button
+            look="primary"
+            aria-disabled={run.isOutdated}
+            onClick={() => run.isOutdated || changeSchedule(change)}
+          >
             {label}
           </Button>
         )

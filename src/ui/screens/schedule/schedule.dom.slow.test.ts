@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { queryOf } from '../../../testing/dom/learner-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
+import { textBeforeWork } from '../../../testing/dom/text-before-work.ts';
 
 const FIELD = 'As a textbook writes it';
 const open = (query: string) => openPage(`?storage=memory&${query}`);
@@ -101,4 +102,40 @@ test('a talk hides each result until its step, and the verdict until the end', a
   expect([headline(page), page.has('Other runs')]).toEqual(['Same result as T1, then T2.', false]);
   await page.press('{PageDown}');
   expect(page.has('All 6 orders')).toBe(true);
+});
+
+test('+ Step reads a value as the Transactions tab does, and refuses in its prompt', async () => {
+  const page = await open('schedule=new');
+  const write = async (key: string, typed: string) => {
+    for (const name of ['Add a step to T1', 'Write']) await page.click(name);
+    await page.click(key, { within: page.css('.step-prompt') });
+    await page.press(`${typed}{Enter}`);
+  };
+  await write('x', '+10');
+  await write('x', '+10');
+  expect(page.css('.key-stack').getAttribute('aria-label')).toMatch(/, 20 @\d+$/);
+  await write('y', 'hello');
+  const text = "r1(x) w1(x=x+10) w1(x=x+20) w1(y='hello') c1";
+  expect(textIn(page)).toBe(text);
+  await write('y', '+1');
+  expect(page.texts('.step-prompt [role=alert]').join()).toContain('hello');
+  expect(textIn(page)).toBe(text);
+});
+
+test('a verdict leaves as soon as its mode or rule changes', async () => {
+  const verdict = /T2 fails, so nothing is lost/;
+  for (const [query, name] of [
+    ['', 'Pessimistic'],
+    ['', 'Switch the rule off'],
+    ['&present&step=98', 'Pessimistic'],
+  ] as const) {
+    const page = await open(`schedule=lost-update${query}`);
+    expect(headline(page)).toMatch(verdict);
+    expect(await textBeforeWork(page, name)).not.toMatch(verdict);
+    expect(headline(page)).toMatch(/^Lost update/);
+    expect(page.text()).not.toContain('inv:');
+  }
+  const page = await open('schedule=w1(x)+w1(y)&mode=none&crashes');
+  expect(page.texts('.crash-square')).toContain('half no answer');
+  expect(await textBeforeWork(page, 'Optimistic')).not.toContain('half');
 });

@@ -28,11 +28,11 @@ interface Props {
 
 export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
   const { picked, pick, error } = crashes;
-  // Keep the last grid until the next one's columns are known, so that the table above does not jump.
+  // Keep the last grid, without its results, until the next one's columns are known, so that the table above does not jump.
   const [grid, setGrid] = useState(crashes.grid);
   if (crashes.grid !== grid && (crashes.grid !== null || error !== null)) setGrid(crashes.grid);
   const isOutdated = grid !== crashes.grid;
-  if (grid === null)
+  if (grid === null || (isOutdated && grid.points.length === 0))
     return error === null && <p className="squares-note">{t('Starting the runs')}</p>;
   const { txn, points, victims, squares } = grid;
   if (points.length === 0) return <p className="squares-note">{noCrashWords(txn)}</p>;
@@ -66,7 +66,7 @@ export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
               {points.map((point, column) => {
                 const crash = { txn, point, victim };
                 const isHidden = isRevealed?.(crash) === false;
-                const result = isHidden ? undefined : squares[row]?.[column];
+                const result = isHidden || isOutdated ? undefined : squares[row]?.[column];
                 const isPicked = picked?.point === point && picked.victim === victim;
                 return (
                   <td key={column}>

@@ -35,7 +35,10 @@ interface Props {
   readonly onWhy?: ((op: number) => void) | undefined;
   /** If omitted, steps cannot be moved. */
   readonly onEdit?: ((schedule: Schedule) => void) | undefined;
-  readonly canAdd?: boolean;
+  /** The schedule to add steps to, which is newer than `schedule` until its run arrives. If omitted, none can be added. */
+  readonly addsTo?: Schedule | undefined;
+  /** Whether the table is of an earlier run, and stays only until the next one arrives. */
+  readonly isOutdated?: boolean;
   /** If set, each column ends in a button that runs its transaction's next step. */
   readonly turns?: TurnChoice | undefined;
   /** Uses columns if they fit, even in a window as narrow as a phone. */
@@ -78,13 +81,13 @@ function scaleFor(
   table: ScheduleTable,
   { width, height }: Size,
   rowSize: RowSize,
-  { fits, canAdd, turns }: Props,
+  { fits, addsTo, turns }: Props,
 ): number | null {
   const widthFit = width / (stepsLayout(table, 0).width + SCROLLBAR);
   const tallest = Math.max(
     ...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0, rowSize).height),
   );
-  const footer = turns ? TURN_FOOTER_HEIGHT : canAdd ? BAR_HEIGHT : 0;
+  const footer = turns ? TURN_FOOTER_HEIGHT : addsTo ? BAR_HEIGHT : 0;
   const heightFit = height / (tallest + BAR_HEIGHT + footer);
   // Scale up only as long as the columns still have room for full labels.
   const labelFit = width / (width / widthFit + table.clients.length * COLUMN_SLACK);
@@ -112,7 +115,8 @@ export function ScheduleTableView(props: Props): ReactNode {
   if (drag.dragged === null && frozenScale !== fittedScale) setFrozenScale(fittedScale);
   const scale = drag.dragged === null ? fittedScale : frozenScale;
   const scrolls = scale !== null && drag.dragged === null;
-  const { table, canAdd } = props;
+  const { table } = props;
+  const canAdd = props.addsTo !== undefined;
   const takesTurns = props.turns !== undefined;
   // Scroll to the rows that the headline is about. For a crash, those are the last ones.
   useLayoutEffect(() => {
@@ -131,6 +135,7 @@ export function ScheduleTableView(props: Props): ReactNode {
     <div
       ref={ref}
       className="schedule-sheet"
+      data-outdated={props.isOutdated || undefined}
       data-turns={takesTurns || undefined}
       data-dragging={drag.dragged !== null || undefined}
     >
@@ -154,7 +159,7 @@ export function ScheduleTableView(props: Props): ReactNode {
 
 /** Builds the table's rows, headers and footer. Its columns are keyed by client, and each client runs one transaction. */
 function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TableParts {
-  const { schedule, table = NO_ROWS, roles, onFold, onWhy, onEdit, canAdd, turns } = props;
+  const { schedule, table = NO_ROWS, roles, onFold, onWhy, onEdit, addsTo, turns } = props;
   const [adding, setAdding] = useState<Adding | null>(null);
   useFocusAfter(adding);
   const { txns, next: nextTxn } = numbersFor(schedule);
@@ -163,7 +168,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   const ids = stepIds(schedule);
   const shown = asShown(schedule, table);
   const adder: Adder | undefined =
-    canAdd && onEdit ? { schedule, adding, setAdding, onEdit } : undefined;
+    addsTo && onEdit ? { schedule: addsTo, adding, setAdding, onEdit } : undefined;
   const addTxnButton = adder && nextTxn !== undefined && (
     <AddButton adder={adder} txn={nextTxn} label={`+ ${nameOfTxn(nextTxn)}`} />
   );
@@ -171,7 +176,12 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   const namesNodes = hasFault(table);
   const isInColumn = txns.includes(adding?.txn ?? -1);
   return {
-    table: { ...table, clients },
+    // The marks belong to a verdict, which leaves as soon as the run is outdated.
+    table: {
+      ...table,
+      clients,
+      rows: props.isOutdated ? table.rows.map((row) => ({ ...row, isMarked: false })) : table.rows,
+    },
     row: (rowProps, index) => {
       const id = ids[table.stepAt[index] ?? -1];
       return id === undefined || onEdit === undefined ? (

@@ -25,10 +25,11 @@ import { isQuestionOpen, stepShown, useScene } from '../../state/lesson/scene-st
 import { CrashRows } from './crash-rows.tsx';
 import { OrderRows, OutcomeLegend } from './order-rows.tsx';
 import { ScheduleTableView } from './schedule-table-view.tsx';
+import { useHeldHeight } from './use-held-height.ts';
 import type { NewestResult } from './use-newest.ts';
 import { useScheduleRun } from './use-schedule-run.ts';
 import { useTurns } from './use-turns.ts';
-import { wordsWithoutRun } from './words-without-run.ts';
+import { runningWords, wordsWithoutRun } from './words-without-run.ts';
 
 /** The width needed to draw twenty interleavings as separate grid cells instead of a bar. */
 const WIDTH_MIN = 740;
@@ -109,12 +110,12 @@ interface PictureProps extends Omit<StepProps, 'edition'> {
 }
 
 function TurnsPicture({ spec, plan }: PictureProps): ReactNode {
-  const { given: turnsTaken, shown, choice, undo, restart } = useTurns(plan);
+  const { given: turnsTaken, shown, isOutdated, choice, undo, restart } = useTurns(plan);
   const { outcome = null, order = null, schedule = plan.schedule } = shown?.answer ?? {};
   useEffect(() => {
     if (outcome === 'wrong' && order !== null) noteWrongOrder(spec.text, order);
   }, [spec.text, outcome, order]);
-  const isHarmless = outcome !== null && outcome !== 'wrong';
+  const isHarmless = !isOutdated && outcome !== null && outcome !== 'wrong';
   const { phone } = useScreenKind();
   const button = (
     icon: IconName,
@@ -134,13 +135,19 @@ function TurnsPicture({ spec, plan }: PictureProps): ReactNode {
   );
   return (
     <>
-      <TableWithRoles schedule={schedule} table={shown?.answer?.table} turns={choice} />
+      <TableWithRoles
+        schedule={schedule}
+        table={shown?.answer?.table}
+        turns={choice}
+        isOutdated={isOutdated}
+      />
       <Caption
         what={wordsOf(shown).what}
         // Omit the run's explanation, so that the caption keeps its height and the buttons above stay under the pointer.
         then={shown?.error ?? null}
         {...(isHarmless && { then: t('Nothing went wrong in this order. Try another.') })}
         isWrong={outcome === 'wrong'}
+        isOutdated={isOutdated}
       >
         {button('undo', t('Undo'), undo)}
         {button('restart', t('Start again'), restart, isHarmless)}
@@ -167,7 +174,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   const modes = MODES.filter((each) => each === mode || compare.includes(each));
   const hasCrashes = showsCrashes(props.spec);
   const run = useScheduleRun(plan, hasCrashes || undefined, show !== 'run', modes);
-  const { shown: shownRun, orders, crashes } = run;
+  const { shown: shownRun, isOutdated, orders, crashes } = run;
   const [tried, setTried] = useState<readonly ScheduleCrash[]>([]);
   const pick = (crash: ScheduleCrash | undefined): void => {
     if (crash !== undefined) setTried([...tried, crash]);
@@ -190,14 +197,16 @@ function RunsPicture(props: PictureProps): ReactNode {
         schedule={(shownRun?.request.plan ?? plan).schedule}
         table={shownRun?.answer?.table}
         onFold={run.onFold}
+        isOutdated={isOutdated}
       />
       {hasCrashes && commitsNormally ? (
-        <Caption what={t('Without a crash, it commits as usual.')} />
+        <Caption what={t('Without a crash, it commits as usual.')} isOutdated={isOutdated} />
       ) : (
         <Caption
           what={isSecret ? '' : what}
           then={isSecret || isOriginalRun ? null : then}
           isWrong={outcome === 'wrong'}
+          isOutdated={isOutdated && !isSecret}
         />
       )}
       {show !== 'run' && (
@@ -243,14 +252,21 @@ interface CaptionProps {
   readonly what: string;
   readonly then?: string | null;
   readonly isWrong?: boolean;
+  /** Whether the words are about an earlier run, so that the caption must not repeat them. */
+  readonly isOutdated?: boolean;
   readonly children?: ReactNode;
 }
 
-const Caption = ({ what, then, isWrong, children }: CaptionProps): ReactNode => (
-  <div className="schedule-caption">
-    <p aria-live="polite">
-      <b data-tone={isWrong ? 'fault' : undefined}>{what}</b> {then && <Ticked>{then}</Ticked>}
-    </p>
-    {children}
-  </div>
-);
+function Caption({ isWrong, isOutdated = false, children, ...words }: CaptionProps): ReactNode {
+  const { what, then } = isOutdated ? runningWords() : words;
+  const ref = useHeldHeight(isOutdated);
+  return (
+    <div ref={ref} className="schedule-caption">
+      <p aria-live="polite">
+        <b data-tone={isWrong && !isOutdated ? 'fault' : undefined}>{what}</b>{' '}
+        {then && <Ticked>{then}</Ticked>}
+      </p>
+      {children}
+    </div>
+  );
+}

@@ -21,6 +21,8 @@ export interface ScheduleRun {
   readonly plan: RunPlan;
   /** For a moment after an edit, this still belongs to the previous plan. */
   readonly shown: NewestResult<RunPictureArgs, RunPicture> | null;
+  /** Whether `shown` is of another plan or crash. Its table may stay until the next one arrives, but not its verdict. */
+  readonly isOutdated: boolean;
   readonly onFold: OnFold;
   readonly orders: OrderSquares;
   readonly crashes: CrashSquares & {
@@ -70,6 +72,8 @@ export function useScheduleRun(
   return {
     plan,
     shown,
+    isOutdated:
+      shown !== null && (shown.request.plan !== plan || shown.request.crash !== args.crash),
     onFold: (step, isOpen) => change({ ...args, folds: { ...args.folds, [step]: isOpen } }),
     orders: useOrderSquares(plan, isDrawn && !showsCrashes, modes),
     crashes: {

@@ -76,8 +76,8 @@ export function useOrderSquares(
   isEnabled: boolean,
   offered: readonly Mode[] = MODES,
 ): OrderSquares {
-  const { schedule, mode, edition, without } = plan;
-  const programs = JSON.stringify([printSchedule(serialForm(schedule)), edition, without]);
+  const { schedule, mode, edition, without, path } = plan;
+  const programs = JSON.stringify([printSchedule(serialForm(schedule)), edition, without, path]);
   const stored = useOrderResults();
   const { rows, requested, error } = stored.programs === programs ? stored : emptyResults(programs);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The list depends only on the programs.

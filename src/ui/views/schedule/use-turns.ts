@@ -13,6 +13,8 @@ export interface Turns {
   readonly given: string;
   /** The latest computed picture. Just after a choice, it still shows the previous state. */
   readonly shown: NewestResult<TurnRequest, TurnPicture> | null;
+  /** Whether `shown` has turns that were taken back, so that its words and its verdict no longer hold. */
+  readonly isOutdated: boolean;
   /** The `turns` prop for a `ScheduleTableView`, or undefined until there is a picture. */
   readonly choice: TurnChoice | undefined;
   readonly undo: () => void;
@@ -39,6 +41,7 @@ export function useTurns(plan: RunPlan, first = ''): Turns {
   return {
     given,
     shown,
+    isOutdated: shown !== null && !given.startsWith(shown.request.given),
     choice: programs && { programs, takeTurn },
     undo: () => choose({ plan, given: given.slice(0, -1) }),
     restart: () => choose({ plan, given: '' }),

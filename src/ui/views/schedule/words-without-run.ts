@@ -7,3 +7,6 @@ export const wordsWithoutRun = (error: string | null | undefined): Wording =>
   error
     ? { what: t('Loom could not run this schedule.'), then: error }
     : { what: t('The cluster is starting.'), then: null };
+
+/** Replaces a run's verdict from the moment of a change until the new run arrives. */
+export const runningWords = (): Wording => ({ what: t('Running the schedule…'), then: null });
