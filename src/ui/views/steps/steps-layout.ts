@@ -35,7 +35,7 @@ const CLIENT_GAP = 16;
 const CLIENT_MIN = 248;
 export const ROW_GAP = 5;
 export const REGULAR_ROWS: RowSize = { height: 30, gap: ROW_GAP };
-export const COMPACT_ROWS: RowSize = { height: 22, gap: 3 };
+export const COMPACT_ROWS: RowSize = { height: 21, gap: 2 };
 /** The extra height of a row whose second line gives a reason. */
 const WHY_HEIGHT = 16;
 export const INDENT = 18;
