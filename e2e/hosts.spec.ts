@@ -3,7 +3,7 @@
 // and top speed. LOOM_SEEDS sets the number of seeds, LOOM_STEPS the number of single steps, and LOOM_STORMS the seeds of
 // the randomized fault runs.
 
-import { expect, test, type Page } from './support/test.ts';
+import { devices, expect, freshTest, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
 import type { Recording } from '../src/sim/recording.ts';
 import { runSwarmOnce } from '../src/storm/mixed/mixed-storm.ts';
@@ -167,3 +167,15 @@ for (const [seed, holds] of STORMS)
     expect(await playInPage(page, recorded, newRng(seed, 'paces'))).toBe(recorded.hash);
     expect(errors).toEqual([]);
   });
+
+freshTest.describe('under a driver, a browser that calls itself Firefox', () => {
+  freshTest.use({ userAgent: devices['Desktop Firefox'].userAgent });
+
+  freshTest(
+    'runs the nodes in one thread, unless the address asks for workers',
+    async ({ page }) => {
+      expect((await openLoom(page, '')).host).toBe('one');
+      expect((await openLoom(page, '?host=workers')).host).toBe('workers');
+    },
+  );
+});

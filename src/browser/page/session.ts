@@ -129,6 +129,17 @@ export async function openSceneSession(
 }
 
 /**
+ * Under a driver such as Playwright's, Firefox can block a worker forever while it starts another worker. No timeout can
+ * end that, because its timer would run on the blocked thread. So the nodes get no workers of their own there.
+ */
+const defaultHost = (): OpenRequest['host'] =>
+  'webdriver' in navigator &&
+  navigator.webdriver === true &&
+  navigator.userAgent.includes('Firefox/')
+    ? 'one'
+    : null;
+
+/**
  * Parses the query string: `edition`, `storage=memory`, and `host=one` or `host=workers`. If no cluster exists yet,
  * `stores`, `clients`, `pds`, `zones`, `seed` and any settings configure the first one.
  */
@@ -144,7 +155,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
   const zones = clampedParam('zones', 1, 3);
   return {
     memory: memory ? t('The page’s address says storage=memory.') : null,
-    host: host === 'one' || host === 'workers' ? host : null,
+    host: host === 'one' || host === 'workers' ? host : defaultHost(),
     edition: query.get('edition'),
     first: {
       stores: clampedParam('stores', 3, 7),
