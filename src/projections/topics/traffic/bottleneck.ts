@@ -50,7 +50,7 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   if (regions.length + silent.length > 0) {
     // An outage keeps resetting the measurement window, so report the waits of the last second only.
     const isMeasured = lastChange(world) <= overall.at - SECOND;
-    const waits = isMeasured ? waitShares(world, 1) : [];
+    const waits = isMeasured ? waitShares(world, measureTraffic(world, 1)) : [];
     return limitedBy({ type: 'outage', regions, silent }, { ...overall, waits });
   }
   if (overall.seconds < WINDOW_SECONDS.least) return limitedBy({ type: 'measuring' });
@@ -125,7 +125,7 @@ function readingSince(world: StableWorld, since: Micros): TrafficReading {
     skipped,
     timedOut,
     median,
-    waits: waitShares(world, seconds),
+    waits: waitShares(world, measure),
     refused: measured.reduce((sum, { refused }) => sum + refused, 0),
     expired: measured.reduce((sum, { expired }) => sum + expired, 0),
     regions: busy.map(({ id }) => id),

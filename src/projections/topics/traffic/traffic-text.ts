@@ -19,7 +19,7 @@ export function trafficText(
   diagnosis: string | null,
 ): string {
   const { seconds, wanted, done, failed, skipped, median, p99, stores } = measure;
-  const parts = breakdownOf(waitShares(world, seconds));
+  const parts = breakdownOf(waitShares(world, measure));
   const hasLoad = wanted + done + failed > 0;
   if (!hasLoad && Object.keys(stores).length === 0)
     return world.traffic.demand.rate > 0

@@ -12,6 +12,9 @@ import { traceOperation } from '../trace/operation-trace.ts';
 import { leavesOf } from '../trace/parts.ts';
 import { timeOf, within } from '../trace/spans.ts';
 import type { TraceSpan } from '../trace/trace.ts';
+import { whyOf } from '../../../testing/harness/drivers/why-of.ts';
+import { bottleneckOf } from './bottleneck.ts';
+import { measureTraffic } from './measure.ts';
 import { ranked, waitShares } from './wait-shares.ts';
 
 const MEASURED_SECONDS = 4;
@@ -33,7 +36,10 @@ test.each([
   const records: JournalRecord[] = [];
   const lab = await busyCluster(1, { onRecords: (more) => void records.push(...more) });
   await runAll(lab, [...lines, 'wait 9s']);
-  const sampled = ranked(waitShares(lab.world, MEASURED_SECONDS), ({ cost }) => cost);
+  const sampled = ranked(
+    waitShares(lab.world, measureTraffic(lab.world, MEASURED_SECONDS)),
+    ({ cost }) => cost,
+  );
   const to = lab.world.traffic.current.second * SECOND;
   // Let all operations finish, because a trace cannot tell what an unfinished one is waiting for.
   await runAll(lab, ['load stop', 'wait 8s']);
@@ -61,4 +67,15 @@ test.each([
     }))
     .filter((each) => Math.abs(each.sampled - each.traced) > 0.06);
   expect(different).toEqual([]);
+});
+
+// In this run, the Regions that S3 leads rarely reach their clients' limit, although S3 is as full as the others.
+test('Why names the queue of every full store, from the first verdict after a split on', async () => {
+  const lab = await busyCluster(5);
+  await runAll(lab, ['load traffic 100/s', 'wait 8s', 'try divide', 'wait 4s']);
+  for (let second = 0; second < 4; second++) {
+    await runAll(lab, ['wait 1s']);
+    expect(bottleneckOf(lab.world).full).toEqual(['s1', 's2', 's3']);
+    expect((await whyOf(lab, 'why traffic')).text).toContain('the queues of S1, S2 and S3');
+  }
 });

@@ -1,18 +1,22 @@
 // Aggregates the last few seconds of samples into the share of operation time spent on each wait.
 
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { WaitShare } from '../../state/bottleneck.ts';
+import { FULL, type WaitShare } from '../../state/bottleneck.ts';
 import type { LoadCost, RegionSamples } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
+import { leaderOf } from '../cluster/selectors.ts';
+import type { TrafficMeasure } from './measure.ts';
 
 /** A Region counts only if clients hit their request limit on it at least this often, relative to the worst Region. */
 const MIN_LIMIT_RATIO = 0.25;
 
 /**
- * Returns where request time went in the last `seconds` complete seconds, largest share first. If some Regions force
- * clients to skip requests, only those are counted, because the others are keeping up.
+ * Returns where request time went in the measured seconds, largest share first. If some Regions force
+ * clients to skip requests, only those are counted, because the others are keeping up. A Region whose leader is on a full
+ * store always counts, since it is only chance which of that store's Regions reach their limit in a few seconds.
  */
-export function waitShares({ traffic: { recent } }: StableWorld, seconds: number): WaitShare[] {
+export function waitShares(world: StableWorld, { seconds, stores }: TrafficMeasure): WaitShare[] {
+  const { recent } = world.traffic;
   const byRegion = new Map<RegionId, RegionSamples[]>();
   for (const { samples } of recent.slice(Math.max(0, recent.length - seconds)))
     for (const [id, ofRegion] of Object.entries(samples))
@@ -24,7 +28,8 @@ export function waitShares({ traffic: { recent } }: StableWorld, seconds: number
   const parts = new Map<string, WaitShare>();
   let total = 0;
   for (const [region, samples] of byRegion) {
-    if (atLimit(samples) < worst * MIN_LIMIT_RATIO) continue;
+    const isLeaderFull = (stores[leaderOf(world, region)?.store ?? '']?.busy ?? 0) >= FULL;
+    if (!isLeaderFull && atLimit(samples) < worst * MIN_LIMIT_RATIO) continue;
     for (const [place, wait] of samples.flatMap(({ waits }) => Object.entries(waits))) {
       const { cost, nodes, weight } = wait;
       const key = `${region} ${place}`;
