@@ -40,12 +40,14 @@ import {
   electionCause,
   lastCampaign,
   lastElection,
+  raftTrigger,
   whyLeader,
   stepDown,
   whyTransfer,
 } from './causes/elections.ts';
 import { whyNeeded } from './replicas/catch-up.ts';
 import { catchUpAround } from './replicas/find-catch-up.ts';
+import { whyDiscarded } from './replicas/discarded.ts';
 import { commitOf, entryName, sourceOf, type EntryRef } from './replicas/entry.ts';
 import { explainTopic, type Explanation, type WhyTopic } from './blame/explanation.ts';
 import {
@@ -120,6 +122,8 @@ function whyRecord(query: Query, record: JournalRecord): Explanation {
   if (need !== null && !judgedHarm(query, concerns)) return whyNeeded(query, need);
   const specific = causesOf(query, record);
   const causes = specific.length > 0 ? specific : triggerCauses(query, record);
+  if (event.type === 'raft/truncated' && raftTrigger(query, record) === 'MsgAppend')
+    return whyDiscarded(query, { ...record, event }, { causes, concerns });
   const ruleAnswer = event.type === 'node/rule-asked' ? null : decisionBehind(query, record);
   // If a rule decided this event or this reply's content, cite the rule instead of the triggering message.
   const isDecided = ruleAnswer !== null && ruleAnswer.sentence !== '';
@@ -206,11 +210,6 @@ function customWording(query: Query, { id, event }: JournalRecord): Partial<WhyT
     case 'pd/operator-ended':
       return {
         question: t('Why did PD plan a change to Region {region}?', { region: event.regionId }),
-      };
-    case 'raft/truncated':
-      return {
-        question: t('Why did {node} discard entries?', { node }),
-        effect: t('{node} had entries that the new leader’s log does not', { node }),
       };
     case 'pd/store-changed':
       return isSilent(event.store.state) ? { effect: t('PD stopped hearing from the store') } : {};

@@ -58,6 +58,7 @@ import { judgedHarm, mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
 import { withCatchUp } from './replicas/catch-up.ts';
 import { latestCatchUp } from './replicas/find-catch-up.ts';
+import { withStepDown } from './replicas/former-leader.ts';
 import { withProcessor } from './replicas/why-busy.ts';
 import { withRange } from './replicas/region-range.ts';
 import { regionAt, pastPeerName } from '../../topics/raft/past-state.ts';
@@ -92,7 +93,9 @@ export function whyStore(query: Query, member: ReplicaRef): Explanation {
     concerns,
   });
   const need = topic.isWell ? latestCatchUp(query, member) : null;
-  const usual = need && !judgedHarm(query, concerns) ? withCatchUp(query, need, role) : role;
+  const isHarmed = judgedHarm(query, concerns) !== null;
+  const caughtUp = need && !isHarmed ? withCatchUp(query, need, role) : role;
+  const usual = replica && !isHarmed ? withStepDown(query, member, caughtUp) : caughtUp;
   return withProcessor(query, member.store, usual, replica !== undefined && !topic.isWell);
 }
 

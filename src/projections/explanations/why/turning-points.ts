@@ -10,6 +10,7 @@ import { decisionOf } from '../../topics/rules/decisions.ts';
 import { missingVoterSentence } from '../../topics/status/outage-words.ts';
 import { answer, unexplained, withCauses } from './answer/cause.ts';
 import { explainTopic, type Explanation } from './blame/explanation.ts';
+import { chosenSteps, stepOf } from './blame/summary-steps.ts';
 import { electionCause, lastElection, tieIn, votersOf, whyLeader } from './causes/elections.ts';
 import { cutsBetween, diskFaults, outages } from './causes/obstacles.ts';
 import { whyStarting } from './causes/starting.ts';
@@ -35,7 +36,7 @@ export function whyOut(
   ]);
   const known = missingVoterSentence(world, stores);
   const count = stores.length;
-  return explainTopic(query, {
+  const usual = explainTopic(query, {
     answer: causes.length > 0 ? answer(null, known, () => causes) : unexplained(query, known),
     region: stopped,
     ...(stopped === null
@@ -50,9 +51,21 @@ export function whyOut(
         }
       : {
           question: t('Why does Region {region} have no majority?', { region: stopped }),
-          effect: t('too few voters are left without {stores}', { stores: nodeNames(stores) }),
+          effect: t('too few voters are left'),
         }),
   });
+  const { brief } = usual;
+  if (stopped === null || brief.reason.more === 0) return usual;
+  // No single cause took the majority away, so the summary names the stores, and the steps say what happened to each.
+  const lead = t('Without {stores}, too few voters are left.', { stores: nodeNames(stores) });
+  const steps = chosenSteps({
+    root: null,
+    symptom: null,
+    turns: [...causes.map(stepOf), ...brief.steps],
+    end: null,
+  });
+  const reason = { ...brief.reason, lead, isLeadEnough: true };
+  return { ...usual, brief: { ...brief, reason, ...steps } };
 }
 
 export function whyTie(query: Query, region: RegionId, term: number): Explanation {

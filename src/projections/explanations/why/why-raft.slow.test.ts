@@ -1,7 +1,9 @@
 // Tests that each “Why?” explanation of a store, an entry or a Region says only what the records prove.
 // @ci
 import { expect, test } from 'vitest';
-import type { RecordOf } from '../../topics/journal/search.ts';
+import { recordsOf, type RecordOf } from '../../topics/journal/search.ts';
+import { reasonSentence } from './answer/summary.ts';
+import { why } from './why.ts';
 import { statusPhrase } from '../../topics/status/status-words.ts';
 import { leaderGaps } from './replicas/leader-gaps.ts';
 import { messageKindOf } from '../../../sim/network.ts';
@@ -190,4 +192,46 @@ test('explains that a store that joined after the election follows because it go
 test('the Region’s status mentions full disks', async () => {
   const { world } = await labAfter('disk s2 full; disk s3 full; wait 1s');
   expect(statusPhrase(world, 1, world.at)).toBe('2 of 3 disks are full');
+});
+
+const CUT_OFF_WRITE = 'get ann; wait 1s; partition s1,c1|s2,s3; put ann 2; wait 5s';
+
+test.each([
+  ['while it is cut off', CUT_OFF_WRITE, 'no majority had answered it'],
+  ['after it has caught up', `${CUT_OFF_WRITE}; heal; wait 2s`, 'no majority had answered it'],
+  ['after a pause', 'pause s1; wait 4s; resume s1; wait 1s', 'told it of term 7'],
+])('says that a former leader stepped down, and why, %s', async (_name, lines, reason) => {
+  const { brief, text } = await whyOf(await labAfter(lines), 'why s1');
+  const sentence = new RegExp(`S1 stepped down, because .*${reason}`);
+  expect(brief.steps.map((step) => step.sentence)).toContainEqual(expect.stringMatching(sentence));
+  expect(text).toMatch(sentence);
+});
+
+test('a step-down is left out once the store has restarted or followed another leader', async () => {
+  for (const later of [
+    'kill s1; restart s1',
+    'transfer-leader r1 s2; wait 1s; transfer-leader r1 s3',
+  ]) {
+    const lab = await labAfter(`transfer-leader r1 s3; wait 1s; ${later}; wait 2s`);
+    expect(await explain(lab, 'why s1')).not.toContain('S1 stepped down');
+  }
+});
+
+test('discarded entries are explained by their write, and by the rule that deletes a conflict', async () => {
+  const lab = await labAfter(`${CUT_OFF_WRITE}; heal; wait 2s`);
+  const { record } = lab.world.history.find(({ type }) => type === 'discarded')!;
+  const { brief, main } = await whyOf(lab, `why event ${record}`);
+  expect(main?.decision.rule).toBe('raft/append-truncate');
+  expect(plainSpaces(brief.remarks.join(' '))).toMatch(/entry 7 held c1’s request to .*ann = 2/i);
+  expect(brief.steps.map(({ sentence }) => sentence).join('\n')).toMatch(
+    /^You .*\nS1 appended entry 7 for c1[^]*S1 stepped down[^]*S1 deleted entry 7/,
+  );
+});
+
+test('a lost majority with several causes has a plain summary, and a step for each cause', async () => {
+  const lab = await labAfter('kill s3; wait 1s; kill s1; wait 3s');
+  const query = { world: lab.world, records: recordsOf(lab.events().records) };
+  const { brief } = why(query, { type: 'out', stores: ['s1', 's3'], stopped: 1 });
+  expect(reasonSentence(brief.reason)).toBe('Without S1 and S3, too few voters are left.');
+  expect(brief.steps.map(({ node }) => node)).toEqual(['s3', 's1']);
 });

@@ -458,16 +458,15 @@ export function stepDown(query: Query, record: StepDown): Cause {
   const [reason, because, rule] = whyFollower(query, record) ?? [];
   const after = stateAt(query, replicaOf(record), record.at);
   const { state } = after;
+  const wasLeader = lastRole(query, replicaOf(record), record)?.event.type === 'raft/became-leader';
+  const change = t(
+    '{store} {state, select, learner {went on as a learner} led {stepped down} other {became a follower}}',
+    { store, state: wasLeader && state !== 'learner' ? 'led' : state },
+  );
   const sentence =
     reason === undefined
-      ? t(
-          '{store} {state, select, learner {went on as a learner} other {became a follower}} in term {term}.',
-          { store, state, term: record.event.term },
-        )
-      : t(
-          '{store} {state, select, learner {went on as a learner} other {became a follower}}, because {reason}.',
-          { store, state, reason },
-        );
+      ? t('{change} in term {term}.', { change, term: record.event.term })
+      : t('{change}, because {reason}.', { change, reason });
   const issued = (): Cause[] =>
     commandBehind(query, record).filter((each) => each.record.at === record.at);
   const decision =

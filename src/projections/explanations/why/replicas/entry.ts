@@ -183,7 +183,6 @@ export function entryProgress(query: Query, entry: EntryRef): AnswerRoot {
 function absentAnswer(query: Query, replica: Replica, target: EntryRef): AnswerRoot {
   const { lastIndex } = replica.log;
   const { region, index } = target;
-  const entry = entryName(query, target);
   const truncation = newest(
     query,
     'raft/truncated',
@@ -192,21 +191,28 @@ function absentAnswer(query: Query, replica: Replica, target: EntryRef): AnswerR
       event.from <= index &&
       lastIndexAt(query, { store: id.node, region }, at - 1) >= index,
   );
-  const store = nodeName(truncation?.id.node ?? replica.store);
-  const sentence =
-    truncation === null
-      ? t('There is no {entry}: {store}’s log ends at {lastIndex}.', { entry, store, lastIndex })
-      : t(
-          '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
-          { store, entry },
-        );
-  const decision = truncation && ruleStatus(query, 'raft/append-truncate', truncation);
-  const shortSentence = t('{store} deleted {entry}.', { store, entry });
-  return {
-    ...answer(truncation, decision?.override ? shortSentence : sentence),
-    decision,
-    heading: shortSentence,
-  };
+  if (truncation !== null) return deletionAnswer(query, truncation, target);
+  const store = nodeName(replica.store);
+  const entry = entryName(query, target);
+  return answer(
+    null,
+    t('There is no {entry}: {store}’s log ends at {lastIndex}.', { entry, store, lastIndex }),
+  );
+}
+
+export function deletionAnswer(
+  query: Query,
+  truncation: RecordOf<'raft/truncated'>,
+  target: EntryRef,
+): AnswerRoot {
+  const names = { store: nodeName(truncation.id.node), entry: entryName(query, target) };
+  const decision = ruleStatus(query, 'raft/append-truncate', truncation);
+  const heading = t('{store} deleted {entry}.', names);
+  const sentence = t(
+    '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
+    names,
+  );
+  return { ...answer(truncation, decision.override ? heading : sentence), decision, heading };
 }
 
 function committedAnswer(query: Query, target: EntryRef): AnswerRoot {
