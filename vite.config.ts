@@ -29,7 +29,7 @@ const ISOLATED = [
   'cli/playground/*.slow.test.ts',
   'manual/examples.slow.test.ts',
   'ui/screens/{homework/open-task,workshop/dropped-hand-ins}.test.ts',
-  'ui/two-tabs.slow.test.ts',
+  'ui/two-{tabs,students}.slow.test.ts',
   'ui/state/library/library.test.ts',
 ];
 

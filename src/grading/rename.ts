@@ -39,7 +39,7 @@ export function renaming({ tasks }: Assignment, from: ScoreSheet, to: ScoreSheet
   };
 }
 
-function filterSheet(
+export function filterSheet(
   { work, standings, ...rest }: ScoreSheet,
   keeps: (key: string) => boolean,
 ): ScoreSheet {

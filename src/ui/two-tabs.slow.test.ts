@@ -8,9 +8,8 @@ import type { Scene } from '../scenes/scene-format.ts';
 import { mainText } from '../language/authored.ts';
 import type { CourseProgress } from './state/library/progress.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
+import { StaleBrowser, StaleTab } from '../testing/harness/fakes/stale-tabs.ts';
 import { sampled } from '../testing/harness/whole-matrix.ts';
-
-type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
 
 const loadPage = async () => ({
   ...(await import('./state/library/custom-scenes.ts')),
@@ -26,90 +25,16 @@ const loadPage = async () => ({
 });
 type Page = Awaited<ReturnType<typeof loadPage>>;
 
-const disk = new Map<string, string>();
-const tabs: Tab[] = [];
-let quota = Infinity;
+type Tab = StaleTab<Page>;
+
+const browser = new StaleBrowser(loadPage);
+const { disk, tabs } = browser;
+const settle = (): void => browser.settle();
 const persist = vi.fn(async () => true);
-
-/** A fake browser tab, with its own copy of localStorage and its own instances of the page's modules. */
-class Tab {
-  page!: Page;
-  readonly copy: Record<string, string> = Object.create({
-    getItem: (key: string) => this.copy[key] ?? null,
-    setItem: (key: string, text: string) => this.write(key, text),
-    removeItem: (key: string) => this.write(key, null),
-  });
-  readonly listeners: ((event: { key: string | null; newValue: string | null }) => void)[] = [];
-  /** The tab's writes that have not reached the disk, and those that the disk has not confirmed yet. */
-  readonly outgoing: Write[] = [];
-  readonly unconfirmed: Write[] = [];
-  readonly incoming: Write[] = [];
-
-  async load(): Promise<this> {
-    Object.assign(this.copy, Object.fromEntries(disk));
-    vi.resetModules();
-    vi.stubGlobal('localStorage', this.copy);
-    vi.stubGlobal('addEventListener', (_: string, listener: () => void) =>
-      this.listeners.push(listener),
-    );
-    this.page = await loadPage();
-    return this;
-  }
-
-  act<T>(work: (page: Page) => T): T {
-    vi.stubGlobal('localStorage', this.copy);
-    return work(this.page);
-  }
-
-  write(key: string, text: string | null): void {
-    const size = Object.entries({ ...this.copy, [key]: text ?? '' }).flat();
-    if (text !== null && size.join('').length > quota) throw new Error('QuotaExceededError');
-    const write = { from: this, key, text };
-    this.apply(write);
-    this.outgoing.push(write);
-    this.unconfirmed.push(write);
-  }
-
-  apply({ key, text }: Write): void {
-    if (text === null) delete this.copy[key];
-    else this.copy[key] = text;
-  }
-
-  send(): void {
-    const write = this.outgoing.shift();
-    if (write === undefined) return;
-    if (write.text === null) disk.delete(write.key);
-    else disk.set(write.key, write.text);
-    for (const tab of tabs) tab.incoming.push(write);
-  }
-
-  receive(): void {
-    const write = this.incoming.shift();
-    if (write === undefined) return;
-    if (write.from === this) return void this.unconfirmed.shift();
-    // Ignore the incoming write if this tab has a later, unconfirmed write to the same key.
-    if (this.unconfirmed.some(({ key }) => key === write.key)) return;
-    this.apply(write);
-    this.fireStorageEvent(write.key);
-  }
-
-  fireStorageEvent(key: string | null): void {
-    const newValue = this.copy[key ?? ''] ?? null;
-    this.act(() => this.listeners.forEach((listener) => listener({ key, newValue })));
-  }
-}
-
-function settle(): void {
-  for (let round = 0; tabs.some((tab) => tab.outgoing.length + tab.incoming.length > 0); round++) {
-    if (round > 5000) throw new Error('The tabs keep answering each other.');
-    for (const tab of tabs) tab.send();
-    for (const tab of tabs) tab.receive();
-  }
-}
 
 /** Replaces all stored data, as if both tabs had just been opened with it. */
 function reset(stored: Record<string, string> = {}): void {
-  quota = Infinity;
+  browser.quota = Infinity;
   disk.clear();
   for (const [key, text] of Object.entries(stored)) disk.set(key, text);
   for (const tab of tabs) {
@@ -131,13 +56,13 @@ function lesson(id: string, title = id): Scene {
 const titles = ({ page }: Tab) =>
   page.useCustomScenes.getState().scenes.map(({ title }) => mainText(title));
 const notes = ({ page }: Tab) => page.useNotices.getState().notices;
-const a = new Tab();
-const b = new Tab();
+const a = browser.newTab();
+const b = browser.newTab();
 
 beforeAll(async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
   vi.stubGlobal('navigator', { storage: { persist } });
-  tabs.push(await a.load(), await b.load());
+  for (const tab of tabs) await tab.load();
 });
 beforeEach(() => reset());
 afterAll(() => vi.unstubAllGlobals());
@@ -220,7 +145,7 @@ test('a tab that opens later finds what two tabs wrote just before they closed, 
   a.act((page) => page.noteSolved('two-leaders', 2));
   b.act((page) => page.noteDone('elect'));
   for (const tab of tabs) while (tab.outgoing.length > 0) tab.send();
-  const { page, copy } = await new Tab().load();
+  const { page, copy } = await new StaleTab(browser).load();
   const both = { challenges: { 'two-leaders': 2 }, lessons: { elect: { done: true } } };
   expect(page.useProgress.getState()).toMatchObject(both);
   expect(JSON.parse(copy['loom.progress'] ?? '')).toMatchObject(both);
@@ -246,7 +171,7 @@ test('the limit and the quota refuse the new lesson, and push out none', () => {
   );
   expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
   expect(notes(a)[0]?.text).toMatch(/“more” is not stored. Loom stores at most 60/);
-  quota = 0;
+  browser.quota = 0;
   a.act((page) => page.closeNotice('lesson'));
   a.act((page) => page.chooseLesson(page.customLesson('l0')!));
   a.act((page) => page.writeLesson('id: l0'));
@@ -254,7 +179,7 @@ test('the limit and the quota refuse the new lesson, and push out none', () => {
   settle();
   expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
   expect(notes(a).map(({ text }) => text.includes('storage is full'))).toEqual([true, true]);
-  quota = Infinity;
+  browser.quota = Infinity;
   a.act((page) => page.removeScene('l1'));
   a.act((page) => page.storeScene(lesson('more')));
   a.act((page) => page.noteDone('lease'));
@@ -308,7 +233,7 @@ test('an unreadable exercise or rule is listed, and survives a new one of its na
   a.act((page) => page.noteWork('vote', { text: 'true' }));
   settle();
   expect(b.page.workOn('vote').text).toBe('true');
-  expect(b.page.storedRules.use.getState().unreadable).toMatchObject([{ text: '[1]' }]);
+  expect(b.page.storedRules.items.use.getState().unreadable).toMatchObject([{ text: '[1]' }]);
 });
 
 test('two tabs that edit one lesson end up with two', () => {

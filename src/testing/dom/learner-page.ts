@@ -16,3 +16,7 @@ export async function lastCommands(page: DomPage, count = 1): Promise<string[]> 
 
 export const storedProgress = (page: DomPage): unknown =>
   JSON.parse(page.window.localStorage.getItem('loom.progress') ?? '{}');
+
+/** A copy of the page's localStorage, with which to open another page of the same browser. */
+export const storedBy = (page: DomPage): Record<string, string> =>
+  Object.fromEntries(Object.entries(page.window.localStorage));

@@ -7,19 +7,15 @@ import { keyOf, type Assignment } from '../../grading/assignment.ts';
 import type { ScoreSheet } from '../../grading/score-sheet.ts';
 import type { StudentWork } from '../../grading/work.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
-import {
-  adoptAssignment,
-  decide,
-  setRoster,
-  useGradebook,
-} from '../../ui/screens/gradebook/gradebook-store.ts';
+import { adoptAssignment, useGradebook } from '../../ui/screens/gradebook/gradebook-store.ts';
+import { decide, setRoster } from '../../ui/screens/gradebook/stored-class.ts';
 import {
   saveWork,
   loadHomework,
   signInAs,
   useHomework,
 } from '../../ui/screens/homework/homework-store.ts';
-import { lastSchedule } from '../../ui/screens/schedule/last-schedule.ts';
+import { ownSchedules } from '../../ui/screens/schedule/own-schedules.ts';
 import { bookmarks, saveBookmark } from '../../ui/state/library/bookmarks.ts';
 import {
   exerciseAddress,
@@ -31,7 +27,7 @@ import { noteAnswer, noteDone, noteSolved, useProgress } from '../../ui/state/li
 import { noteWork, useRuleWork } from '../../ui/state/library/rule-work.ts';
 import { accepted } from './testdata.ts';
 
-export { saveLastSchedule } from '../../ui/screens/schedule/last-schedule.ts';
+export { keepSchedule } from '../../ui/screens/schedule/own-schedules.ts';
 
 export function studyLesson(scene: Scene): void {
   storeScene(scene);
@@ -82,7 +78,7 @@ export const openLibrary = (): object => ({
 });
 
 function openLastSchedule(): object | null {
-  const last = lastSchedule();
+  const last = ownSchedules.use.getState().entries[0]?.value ?? null;
   return last && { text: last.text, mode: last.mode, edition: last.edition };
 }
 

@@ -105,9 +105,9 @@ export async function writeSamples(): Promise<Samples> {
     'busy-recording.json': accepted(await recordingOfScript(SCRIPT)).recording,
     'plan-work.json': await planWork(),
   };
-  const { saveLastSchedule, studyLesson } = await import('./stored-library.ts');
+  const { keepSchedule, studyLesson } = await import('./stored-library.ts');
   studyLesson(accepted(readSceneText(LESSON)).scene);
-  saveLastSchedule(SCHEDULE);
+  keepSchedule(SCHEDULE);
   return { ...files, 'local-storage.json': JSON.stringify(localStorage, null, 1) };
 }
 

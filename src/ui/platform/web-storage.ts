@@ -1,6 +1,6 @@
 // Wraps `localStorage` and `sessionStorage` for data that must survive a reload. Tabs share localStorage without a lock,
 // so a tab may read a stale value. A key that several tabs write may therefore hold only a preference, where the last
-// write wins. User work gets a new key for each item.
+// write wins. User work goes into `stored-collection.ts` or `stored-records.ts`.
 
 import { t } from '../../language/translate.ts';
 import { isEmbedScreen } from '../navigation/opening-query.ts';
@@ -108,12 +108,15 @@ function allKeys(): string[] {
 
 let lastStamp = 0;
 
-/** Returns a unique key that no other tab will choose. Keys sort by creation time. */
-export function newKey(kind: string): string {
-  lastStamp = Math.max(lastStamp + 1, wallClock.date());
+/** Returns a unique stamp that no other tab will choose. Stamps sort by creation time, and after all `earlier` ones. */
+export function newStamp(earlier: readonly string[] = []): string {
+  const times = [lastStamp, ...earlier.map((stamp) => Number.parseInt(stamp, 36))];
+  lastStamp = Math.max(Math.max(...times) + 1, wallClock.date());
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
-  return `${kind}.${lastStamp.toString(36).padStart(9, '0')}-${random.toString(36).padStart(7, '0')}`;
+  return `${lastStamp.toString(36).padStart(9, '0')}-${random.toString(36).padStart(7, '0')}`;
 }
+
+export const newKey = (kind: string): string => `${kind}.${newStamp()}`;
 
 /** Calls `changed` when another tab changes a key that starts with `start`, or clears the storage. */
 export function watchOtherTabs(start: string, changed: () => void): void {

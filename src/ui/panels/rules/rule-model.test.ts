@@ -157,7 +157,7 @@ test('an attempt hides its rule in every cluster, until the exercise is solved',
 test('an assignment hides the rules that it asks for, their mutations, and other rules with the same code', async () => {
   const query = await after('mutate M02 on', 'wait 3s');
   const assign = (id: string): void =>
-    noteAssignment({ tasks: [{ kind: 'rule', id, own: null }] }, '1.a');
+    noteAssignment({ tasks: [{ kind: 'rule', id, own: null }] }, '1.a', 'ann');
   expect(hiddenIn(query)).toEqual([]);
   for (const { name } of builtInExercises()) {
     assign(name);
@@ -206,7 +206,7 @@ test.each<[string, () => unknown]>([
     () => {
       const read = readCustomRule(CUSTOM_EXERCISE);
       if (!read.ok) throw new Error(read.reason);
-      noteAssignment({ tasks: [read.task] }, '1.a');
+      noteAssignment({ tasks: [read.task] }, '1.a', 'ann');
     },
   ],
 ])('a teacher’s exercise that was %s hides its rule', async (_, pose) => {

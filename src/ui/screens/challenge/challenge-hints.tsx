@@ -2,15 +2,18 @@
 
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
+import { ownedNow, useOwnedName } from '../../state/lesson/task-store.ts';
 import { hintsOf, noteHints, useProgress } from '../../state/library/progress.ts';
 
 /** Returns how many hints the user has revealed. The count persists across attempts and reloads. */
-export const useHintsRead = (id: string, { length }: readonly unknown[]): number =>
-  useProgress((progress) => Math.min(length, hintsOf(progress, id)));
+export function useHintsRead(id: string, { length }: readonly unknown[]): number {
+  const name = useOwnedName(id);
+  return useProgress((progress) => Math.min(length, hintsOf(progress, name)));
+}
 
 export function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
   const revealed = useHintsRead(id, hints);
-  const next = () => noteHints(id, revealed + 1);
+  const next = () => noteHints(ownedNow(id), revealed + 1);
   if (hints.length === 0) return null;
   if (revealed === 0)
     return (

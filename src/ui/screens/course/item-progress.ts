@@ -11,7 +11,7 @@ import {
   ROAD,
   type ItemPlace,
 } from '../../../lessons/road.ts';
-import type { RuleWork } from '../../state/library/rule-work.ts';
+import { wasSolvedHere, workOn, type RuleWork } from '../../state/library/rule-work.ts';
 import type { CourseProgress } from '../../state/library/progress.ts';
 import { minutesOf, sceneOf, STOPS } from './items.ts';
 
@@ -40,8 +40,8 @@ function progressOn(id: string, progress: CourseProgress): ItemProgress {
 export function itemProgressOf(place: ItemPlace, { progress, rules }: Achievements): ItemProgress {
   const { id, kind } = place;
   if (kind === 'rule') {
-    const { solved = null, tries = 0 } = rules[id] ?? {};
-    return solved === null ? { kind: 'open', tries } : { kind: 'solved', actions: null };
+    const { tries } = workOn(id, rules);
+    return wasSolvedHere(id, rules) ? { kind: 'solved', actions: null } : { kind: 'open', tries };
   }
   if (kind === 'experiment') return progressOn(experimentProgressId(id), progress);
   if (kind === 'puzzle')

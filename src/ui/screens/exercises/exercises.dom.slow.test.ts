@@ -93,7 +93,10 @@ test('a wrong rule opens its reproduction at the wrong decision, and solves noth
   await page.press('{Control>}{Enter}{/Control}');
   expect(page.texts('[aria-current=step] .rule-step-head')).toEqual(['4 Your rule says yes']);
   expect(page.text(page.css('.rule-score'))).toMatch(/Cases 3 of 4 differ.*failed Storms skipped/);
-  const work: unknown = JSON.parse(page.window.localStorage.getItem('loom.rule.commit-key')!);
+  const versions = Object.entries(page.window.localStorage)
+    .filter(([key]) => key.startsWith('loom.rule.commit-key~'))
+    .map(([, text]) => JSON.parse(text as string) as object);
+  const work: unknown = Object.assign({ solved: null }, ...versions);
   expect(work).toMatchObject({ tries: 3, tested: { verdict: 'unsafe' }, solved: null });
 
   for (const [name, shown] of [

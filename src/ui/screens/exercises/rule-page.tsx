@@ -12,7 +12,6 @@ import {
   exerciseAt,
   type ExerciseLookup,
 } from '../../state/library/custom-exercises.ts';
-import { workOn } from '../../state/library/rule-work.ts';
 import { copy } from '../../platform/copy.ts';
 import { listOf } from '../../actions/lesson/exit-links.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
@@ -66,7 +65,7 @@ function OpenExercise({ exercise, offered }: { exercise: Exercise; offered: stri
   const attempt = useExerciseAttempt(exercise, offered);
   const share = (): void =>
     void copy({
-      text: exerciseAddress(exercise, workOn(exercise.name).text.trim().slice(0, 1000)),
+      text: exerciseAddress(exercise, attempt.work.text.trim().slice(0, 1000)),
       title: t('Link to this rule'),
       about: t('This link opens the exercise with your rule in the editor.'),
       link: {},

@@ -14,7 +14,7 @@ import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise, ExercisePicture } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
-import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
+import { useRuleWork, wasSolvedHere } from '../../state/library/rule-work.ts';
 
 export function RuleCount({ exercise }: { exercise: Exercise }) {
   const works = useRuleWork();
@@ -31,11 +31,7 @@ export function RuleCount({ exercise }: { exercise: Exercise }) {
       </span>
       <span className="lesson-dots" aria-hidden="true">
         {builtInExercises().map(({ name }) => (
-          <i
-            key={name}
-            data-done={workOn(name, works).solved !== null}
-            data-now={name === exercise.name}
-          />
+          <i key={name} data-done={wasSolvedHere(name, works)} data-now={name === exercise.name} />
         ))}
       </span>
     </div>

@@ -7,6 +7,7 @@ import { testRule, type RuleTestResult } from '../../../browser/page/replays.ts'
 import { checkAnswer, type Exercise } from '../../../exercises/exercise.ts';
 import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../../exercises/verdict.ts';
+import { useOwnedName } from '../../state/lesson/task-store.ts';
 import { noteWork, useRuleWork, workOn, type RuleWork } from '../../state/library/rule-work.ts';
 
 export type RuleTest =
@@ -23,6 +24,8 @@ export interface Refutation {
 
 export interface ExerciseAttempt {
   readonly exercise: Exercise;
+  /** The name under which `work` is stored. */
+  readonly workName: string;
   readonly work: RuleWork;
   readonly compiled: CompileResult;
   /**
@@ -60,6 +63,7 @@ function useOffer(name: string, linked: string | null) {
 }
 
 interface SavedState {
+  readonly workName: string;
   readonly picture: Pick<ExerciseAttempt, 'facts' | 'loads'>;
   readonly last: { readonly text: string; readonly test: RuleTest } | null;
   readonly screen: 'write' | 'reproduction' | 'fix';
@@ -69,17 +73,20 @@ interface SavedState {
 const savedStates = new WeakMap<Exercise, SavedState>();
 
 export function useExerciseAttempt(exercise: Exercise, linked: string | null): ExerciseAttempt {
-  const { name } = exercise;
+  // The owner is fixed on mount, so that a test that ends late cannot be credited to anyone else.
+  const [name] = useState(useOwnedName(exercise.name));
   const work = useRuleWork((works) => workOn(name, works));
   const { text } = work;
   const compiled = useMemo(() => checkAnswer(exercise, text), [exercise, text]);
-  const before = linked === null ? savedStates.get(exercise) : undefined;
+  const saved = savedStates.get(exercise);
+  const before = linked === null && saved?.workName === name ? saved : undefined;
   const [picture, setPicture] = useState(before?.picture ?? { facts: exercise.example, loads: 0 });
   const [last, setLast] = useState(before?.last ?? null);
   const [screen, setScreen] = useState(before?.screen ?? 'write');
   useEffect(() => {
-    savedStates.set(exercise, { picture, screen, last: last?.test.type === 'done' ? last : null });
-  }, [exercise, picture, screen, last]);
+    const done = last?.test.type === 'done' ? last : null;
+    savedStates.set(exercise, { workName: name, picture, screen, last: done });
+  }, [exercise, name, picture, screen, last]);
   const running = useRef<AbortController | null>(null);
   // Cancel a running test when the student edits the answer, because its result would no longer apply.
   useEffect(() => {
@@ -130,6 +137,7 @@ export function useExerciseAttempt(exercise: Exercise, linked: string | null): E
   const isShown = screen === 'reproduction' && test.type === 'done' && compiled.ok;
   return {
     exercise,
+    workName: name,
     work,
     compiled,
     test,

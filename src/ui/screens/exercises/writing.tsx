@@ -124,7 +124,7 @@ function Editor({ attempt, viewRef }: { attempt: ExerciseAttempt; viewRef: View 
     if (latest.current.isFixing) editor.focus();
     // The text can also change through a link, or in another tab.
     const stop = useRuleWork.subscribe((works) =>
-      replaceText(editor, workOn(exercise.name, works).text),
+      replaceText(editor, workOn(latest.current.workName, works).text),
     );
     return () => {
       stop();
@@ -248,7 +248,7 @@ function Actions({ attempt }: { attempt: ExerciseAttempt }) {
       <div className="rule-links">
         {hints.length < exercise.hints.length &&
           link(hints.length === 0 ? t('Show a hint') : t('Show another hint'), () =>
-            noteWork(exercise.name, { hints: hints.length + 1 }),
+            noteWork(attempt.workName, { hints: hints.length + 1 }),
           )}
         {test.type === 'done' &&
           test.pictures !== null &&

@@ -7,6 +7,7 @@ import { givenEnds } from '../../../experiments/chart/value-axis.ts';
 import type { Experiment, CurveGuess, ExperimentRun } from '../../../experiments/experiment.ts';
 import { reworded } from '../../../experiments/experiment-file.ts';
 import type { NavLink } from '../../actions/lesson/exit-links.ts';
+import { ownedNow } from '../../state/lesson/task-store.ts';
 
 /** An experiment as homework. A guess is required, and neither the guess nor the answer can change once submitted. */
 export interface ExperimentHomework {
@@ -38,7 +39,7 @@ export type TrialStore = StoreApi<TrialState>;
 
 const TRIALS_MAX = 8;
 
-/** The trials by history entry, least recently shown first. */
+/** The trials by history entry and owner, least recently shown first. */
 const trials = new Map<string, TrialStore>();
 
 const newTrial = (experiment: Experiment, guess: CurveGuess | null): TrialStore =>
@@ -58,7 +59,7 @@ const newTrial = (experiment: Experiment, guess: CurveGuess | null): TrialStore 
     ends: givenEnds(experiment.measures[0]),
   }));
 
-/** Checks that a cached trial still matches the homework's saved guess, which changes if another student uses this browser. */
+/** Checks that a cached trial still matches the homework's saved guess, which another tab may have made. */
 function matchesTask({ stage, guess }: TrialState, task: ExperimentHomework | undefined): boolean {
   if (task === undefined) return true;
   return stage === 'guess' ? task.guess === null : task.guess?.join() === guess?.join();
@@ -70,15 +71,16 @@ export function trialOf(
   experiment: Experiment,
   task?: ExperimentHomework,
 ): TrialStore {
-  const saved = trials.get(visit);
+  const name = ownedNow(visit);
+  const saved = trials.get(name);
   const trial =
     saved !== undefined && matchesTask(saved.getState(), task)
       ? saved
       : newTrial(experiment, task?.guess ?? null);
   // Refresh the experiment's text, because the language may have changed since the trial was cached.
   trial.setState({ experiment: reworded(trial.getState().experiment) });
-  trials.delete(visit);
-  trials.set(visit, trial);
+  trials.delete(name);
+  trials.set(name, trial);
   for (const old of [...trials.keys()].slice(0, -TRIALS_MAX)) trials.delete(old);
   return trial;
 }

@@ -21,7 +21,8 @@ import { Button } from '../../components/button.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { AnswerChart } from './answer-chart.tsx';
 import { ExperimentAnswer } from './experiment-answer.tsx';
-import { decide, useBusy, useGradebook } from './gradebook-store.ts';
+import { useBusy, useGradebook } from './gradebook-store.ts';
+import { decide } from './stored-class.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
 import { CellList } from './marks-table.tsx';
 import {

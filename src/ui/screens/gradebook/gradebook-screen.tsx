@@ -31,12 +31,12 @@ import { SplitPage, TeachBar } from '../bars/split-page.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
 import {
   adoptEmbeddedAssignment,
-  decide,
   singleChallenges,
   useBusy,
   useEntries,
   useGradebook,
 } from './gradebook-store.ts';
+import { decide } from './stored-class.ts';
 import { HandInList } from './hand-in-table.tsx';
 import { CheckProgress, Inbox } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';

@@ -3,18 +3,16 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
+import { equalPlain } from '../../../base/plain.ts';
 import { ClassCheck, type ClassCheckState } from '../../../browser/page/class-check.ts';
 import { assignmentOfChallenges, type Assignment } from '../../../grading/assignment.ts';
-import type { Decisions } from '../../../grading/attribution.ts';
 import type { GradeEntry } from '../../../grading/entry.ts';
 import { collect, type Submission } from '../../../grading/files/collect.ts';
-import type { RosterLayout } from '../../../grading/roster.ts';
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { otherRevisions } from '../../../lessons/plan-copies.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { storageFullWords, readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { builtInChallenges } from '../../state/library/known-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
@@ -26,17 +24,17 @@ import {
   useAssignments,
 } from './assignments-store.ts';
 import type { DroppedSource } from './dropped-files.ts';
+import {
+  lastAssignmentId,
+  saveChoice,
+  savedClass,
+  storedClass,
+  type SavedClass,
+} from './stored-class.ts';
 import { withoutAssignment, withoutChallenge } from './teachers-files.ts';
 
-interface GradebookState extends ClassCheckState {
+interface GradebookState extends ClassCheckState, SavedClass {
   readonly assignment: Assignment | null;
-  /** The roster as pasted, or null if none was entered. An empty roster means that everyone who submits is in the class. */
-  readonly roster: string | null;
-  readonly layout: RosterLayout;
-  /** The heading of the column that the teacher chose for the grades, by assignment id. */
-  readonly gradeHeadings: ReadonlyMap<string, string>;
-  /** The teacher's manual matches of submissions to students. */
-  readonly decisions: Decisions;
   readonly submissions: readonly Submission[];
   /** Checks the submissions against the most recently viewed assignment. */
   readonly check: ClassCheck | null;
@@ -48,33 +46,9 @@ interface GradebookState extends ClassCheckState {
 
 const UNCHECKED: ClassCheckState = { entries: [], progress: null, questions: new Map() };
 
-const KEY = 'gradebook';
-
-function mapOf(saved: unknown): Map<string, string> {
-  const pairs = (Array.isArray(saved) ? saved : []).filter(Array.isArray);
-  return new Map(pairs.map(([key, value]) => [String(key), String(value)]));
-}
-
-function loadSaved(): Pick<
-  GradebookState,
-  'assignment' | 'roster' | 'layout' | 'gradeHeadings' | 'decisions'
-> {
-  const { assignment, roster, nameColumns, hasHeader, gradeHeadings, decisions } =
-    readLocal('localStorage', KEY) ?? {};
-  return {
-    assignment: assignmentNamed(String(assignment)) ?? useAssignments.getState().all.at(-1) ?? null,
-    roster: typeof roster === 'string' ? roster : null,
-    layout: {
-      nameColumns: Array.isArray(nameColumns) ? nameColumns.map(Number) : undefined,
-      hasHeader: typeof hasHeader === 'boolean' ? hasHeader : undefined,
-    },
-    gradeHeadings: mapOf(gradeHeadings),
-    decisions: mapOf(decisions),
-  };
-}
-
 export const useGradebook = create<GradebookState>()(() => ({
-  ...loadSaved(),
+  assignment: assignmentNamed(lastAssignmentId()) ?? useAssignments.getState().all.at(-1) ?? null,
+  ...savedClass(),
   ...UNCHECKED,
   submissions: [],
   check: null,
@@ -86,39 +60,23 @@ export const useGradebook = create<GradebookState>()(() => ({
 export const useBusy = (): boolean =>
   useGradebook(({ progress, reading }) => progress !== null || reading > 0);
 
-function save(change: Partial<GradebookState>): void {
-  useGradebook.setState(change);
-  const { assignment, roster, layout, gradeHeadings, decisions } = useGradebook.getState();
-  const data = {
-    assignment: assignment?.id,
+// All tabs share the class, but each has its own open assignment. An unchanged part keeps its identity.
+storedClass.use.subscribe(() => {
+  const shown = useGradebook.getState();
+  const { roster, layout, gradeHeadings, decisions } = savedClass();
+  useGradebook.setState({
     roster,
-    ...layout,
-    gradeHeadings: [...gradeHeadings],
-    decisions: [...decisions],
-  };
-  if (!writeLocal('localStorage', KEY, data))
-    showNotice({
-      topic: 'lesson',
-      text: t('The roster is not stored. {reason}', { reason: storageFullWords() }),
-    });
-}
-
-export const setRoster = (roster: string, layout: RosterLayout): void => save({ roster, layout });
-
-export const setGradeHeading = ({ id }: Assignment, heading: string): void =>
-  save({ gradeHeadings: new Map(useGradebook.getState().gradeHeadings).set(id, heading) });
-
-/** Assigns an unmatched submission to a student. Pass null to undo the decision. */
-export function decide(key: string, student: string | null): void {
-  const decisions = new Map(useGradebook.getState().decisions);
-  if (student === null) decisions.delete(key);
-  else decisions.set(key, student);
-  save({ decisions });
-}
+    ...(!equalPlain(layout, shown.layout) && { layout }),
+    ...(!shallow(gradeHeadings, shown.gradeHeadings) && { gradeHeadings }),
+    ...(!shallow(decisions, shown.decisions) && { decisions }),
+  });
+});
 
 export function chooseAssignment(id: string): void {
   const assignment = assignmentNamed(id) ?? null;
-  if (assignment !== useGradebook.getState().assignment) save({ assignment });
+  if (assignment === useGradebook.getState().assignment) return;
+  useGradebook.setState({ assignment });
+  if (assignment !== null) saveChoice(assignment.id);
 }
 
 /** Switches the gradebook to this assignment, and stores it unless the teacher has a copy of that revision. */

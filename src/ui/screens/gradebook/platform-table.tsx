@@ -17,7 +17,8 @@ import { t } from '../../../language/translate.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, SelectField, TextField } from '../../components/fields.tsx';
-import { setGradeHeading, useGradebook } from './gradebook-store.ts';
+import { useGradebook } from './gradebook-store.ts';
+import { setGradeHeading } from './stored-class.ts';
 import { showDialog } from './open-cell.ts';
 import { useRosterTable } from './roster-form.tsx';
 

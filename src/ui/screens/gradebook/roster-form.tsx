@@ -24,7 +24,8 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, TextField } from '../../components/fields.tsx';
 import { FileButton } from './file-button.tsx';
-import { decide, setRoster, useGradebook } from './gradebook-store.ts';
+import { useGradebook } from './gradebook-store.ts';
+import { decide, setRoster } from './stored-class.ts';
 import { showDialog } from './open-cell.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 

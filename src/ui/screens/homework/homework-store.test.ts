@@ -18,23 +18,24 @@ afterEach(() => {
 /** `capacity` is the maximum text length that the browser will store. If `API` is given, the page is a SCORM package. */
 async function open(capacity: number, API?: object) {
   const events = new EventTarget();
-  const items = new Map<string, string>();
   vi.resetModules();
   vi.stubGlobal('addEventListener', events.addEventListener.bind(events));
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => items.get(key) ?? null,
-    removeItem: (key: string) => items.delete(key),
+  const items: Record<string, string> = Object.create({
+    getItem: (key: string) => items[key] ?? null,
+    removeItem: (key: string) => delete items[key],
     setItem(key: string, text: string) {
       if (text.length > capacity) throw new Error('refused');
-      items.set(key, text);
+      items[key] = text;
     },
   });
+  vi.stubGlobal('localStorage', items);
   const store = await import('./homework-store.ts');
   vi.stubGlobal('window', { API });
   if (API) (await import('../../navigation/navigate.ts')).startNavigation(BODY);
   store.loadHomework(BODY);
   return {
     ...store,
+    ...(await import('./stored-sheets.ts')),
     state: store.useHomework.getState,
     answer: () => store.saveWork(WEEK.tasks[0]!, { kind: 'lesson', answers: { a: 'b' } }, [1, 2]),
     fire: (type: string, persisted: boolean) =>

@@ -2,6 +2,8 @@
 // worksheet, because the tasks' random seeds are derived from the name.
 
 import { create } from 'zustand';
+import { digestOf } from '../../../base/hash.ts';
+import { equalPlain } from '../../../base/plain.ts';
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
@@ -18,10 +20,7 @@ import { nameKey } from '../../../grading/names.ts';
 import { renaming, type Renaming } from '../../../grading/rename.ts';
 import {
   emptySheet,
-  fittedSheet,
-  readSheet,
   withWork,
-  writeSheet,
   type ScoreSheet,
   type TaskProgress,
 } from '../../../grading/score-sheet.ts';
@@ -30,20 +29,21 @@ import { taskTitle } from '../../../grading/custom-rule.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import { assignments } from '../../state/library/joined-assignments.ts';
-import {
-  canStore,
-  removeLocal,
-  itemsOf,
-  storageFullWords,
-  parseJson,
-  readLocal,
-  watchOtherTabs,
-  writeText,
-} from '../../platform/web-storage.ts';
+import { BROWSER, ownerOf } from '../../state/lesson/owners.ts';
+import { canStore, readText, storageFullWords, writeText } from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
 import { exercisesIn, noteAssignment } from '../../state/library/unsolved-rules.ts';
+import {
+  byTask,
+  mergedTasks,
+  sheetName,
+  sheetOf,
+  storedSheets,
+  withTasks,
+} from './stored-sheets.ts';
+import { moveDrafts, restoreDrafts } from './task-drafts.ts';
 
 /** The result of a report to the learning platform (LMS). `heard` means that it was accepted. */
 export type LmsStatus = 'heard' | 'refused' | 'missing' | 'finished';
@@ -54,6 +54,8 @@ interface Homework {
   readonly body: string;
   /** The record of the student's work on this assignment, or null until the student has entered a name. */
   readonly sheet: ScoreSheet | null;
+  /** Identifies the student and the assignment in the names of their drafts. */
+  readonly owner: string;
   /** The most recently opened task, which the task list scrolls back to. */
   readonly lastOpened: Task | null;
   /** Whether the worksheet is saved in the browser, and so survives closing this tab. */
@@ -66,6 +68,7 @@ export const useHomework = create<Homework>()(() => ({
   assignment: null,
   body: '',
   sheet: null,
+  owner: BROWSER,
   lastOpened: null,
   isStored: false,
   platform: null,
@@ -81,58 +84,15 @@ export const useTask = (body: string, key: string): Task | undefined =>
 
 let lms: Lms | null = null;
 
-/** Sheets that the browser refused to store, by storage key. They are kept in memory until this tab closes. */
-const unstored = new Map<string, ScoreSheet>();
+/** Identifies a student within an assignment. A learning platform's id tells namesakes apart. */
+const studentKey = (by: string): string =>
+  lms?.studentId ? `lms-${digestOf(lms.studentId)}` : nameKey(by);
 
-const sheetKey = (assignment: Assignment, student: string): string =>
-  `sheet.${storageNameOf(assignment)}.${nameKey(student)}`;
+const sheetNameOf = (assignment: Assignment, { work }: ScoreSheet): string =>
+  sheetName(assignment, studentKey(work.by));
 
-function savedSheet(assignment: Assignment, student: string): ScoreSheet | null {
-  const key = sheetKey(assignment, student);
-  const sheet = unstored.get(key) ?? readSheet(readLocal('localStorage', key));
-  return sheet && fittedSheet(assignment, sheet);
-}
-
-/**
- * Returns the student's most recent worksheet in this browser. One from an older revision still matters, because it holds
- * runs that are too large for the LMS to store.
- */
-function latestSheet(assignment: Assignment, student: string): ScoreSheet | null {
-  for (let revision = revisionNumber(assignment); revision > 0; revision--) {
-    const sheet = savedSheet({ ...assignment, revision }, student);
-    if (sheet !== null) return sheet;
-  }
-  return null;
-}
-
-function sheetOf(assignment: Assignment, by: string): ScoreSheet {
-  const sheet = savedSheet(assignment, by) ?? emptySheet(assignment, by);
-  return { ...sheet, work: { ...sheet.work, by } };
-}
-
-function storeSheet(assignment: Assignment, sheet: ScoreSheet): boolean {
-  const key = sheetKey(assignment, sheet.work.by);
-  const isStored = writeText('localStorage', key, writeSheet(sheet));
-  if (isStored) unstored.delete(key);
-  else unstored.set(key, sheet);
-  if (sheet === useHomework.getState().sheet) useHomework.setState({ isStored });
-  return isStored;
-}
-
-function sheetsFor(id: string): (ScoreSheet | null)[] {
-  const stored = itemsOf(`sheet.${id}`).filter(({ key }) => !unstored.has(key));
-  return [
-    ...stored.map(({ text }) => readSheet(parseJson(text))),
-    ...[...unstored].flatMap(([key, sheet]) => (key.startsWith(`sheet.${id}.`) ? [sheet] : [])),
-  ];
-}
-
-export const namesWithWork = (assignment: Assignment): string[] =>
-  sheetsFor(storageNameOf(assignment))
-    .flatMap((sheet) => sheet?.work ?? [])
-    .filter((work) => assignment.tasks.some((task) => keyOf(task) in work.tasks))
-    .map(({ by }) => by)
-    .toSorted();
+/** Each tab remembers its own student, so that a reload never switches to someone who signed in elsewhere. */
+const tabKey = (assignment: Assignment): string => `student.${storageNameOf(assignment)}`;
 
 export function loadHomework(body: string): Done {
   if (useHomework.getState().body === body && body !== '') return { ok: true };
@@ -140,12 +100,13 @@ export function loadHomework(body: string): Done {
   if (!read.ok) return read;
   const { assignment } = read;
   useHomework.setState({ assignment, body, sheet: null });
-  noteAssignment(assignment, body);
   if (isPackaged()) connectToLms(assignment);
-  const lastJoined = assignments.use
+  if (lms !== null) return { ok: true };
+  const joined = assignments.use
     .getState()
     .entries.find(({ name }) => name === storageNameOf(assignment));
-  if (lms === null) signInAs(lastJoined?.value.by ?? '');
+  const by = joined && (readText('sessionStorage', tabKey(assignment)) ?? joined.value.by);
+  openSheet(assignment, by ? sheetOf(assignment, by) : null, true);
   return { ok: true };
 }
 
@@ -166,16 +127,21 @@ export function signInAs(name: string): void {
   if (assignment !== null) openSheet(assignment, by === '' ? null : sheetOf(assignment, by));
 }
 
-function openSheet(assignment: Assignment, sheet: ScoreSheet | null): void {
+function openSheet(assignment: Assignment, sheet: ScoreSheet | null, isReturning = false): void {
   const { title } = assignment;
   const { body, platform } = useHomework.getState();
   const by = sheet?.work.by ?? '';
-  useHomework.setState({ sheet, isStored: canStore() && !unstored.has(sheetKey(assignment, by)) });
+  const owner = ownerOf(assignment.id, studentKey(by));
+  const isStored = canStore() && storedSheets.isStored(sheetName(assignment, studentKey(by)));
+  useHomework.setState({ sheet, owner, isStored });
+  noteAssignment(assignment, body, owner);
+  if (sheet !== null) restoreDrafts(assignment, sheet, owner, isReturning);
+  if (platform !== null || lms !== null) return;
+  writeText('sessionStorage', tabKey(assignment), by);
   const exercises = exercisesIn(assignment);
-  if (platform === null)
-    assignments.put(JSON.stringify({ title, body, by, exercises }), {
-      name: storageNameOf(assignment),
-    });
+  assignments.put(JSON.stringify({ title, body, by, exercises }), {
+    name: storageNameOf(assignment),
+  });
 }
 
 /** Previews the result of `correctName` without changing anything. */
@@ -183,16 +149,33 @@ export const renamingTo = (assignment: Assignment, sheet: ScoreSheet, name: stri
   renaming(assignment, sheet, sheetOf(assignment, tidyName(name)));
 
 export function correctName(name: string): void {
-  const { assignment, sheet } = useHomework.getState();
+  const { assignment, sheet, owner } = useHomework.getState();
   if (assignment === null || sheet === null) return;
-  const { renamed, left } = renamingTo(assignment, sheet, name);
-  const oldKey = sheetKey(assignment, sheet.work.by);
-  openSheet(assignment, renamed);
+  const { renamed, left, taken } = renamingTo(assignment, sheet, name);
+  const [from, to] = [sheetNameOf(assignment, sheet), sheetNameOf(assignment, renamed)];
+  const moving = assignment.tasks.filter((task) => !taken.includes(task));
+  if (from !== to) moveDrafts(moving, owner, ownerOf(assignment.id, nameKey(renamed.work.by)));
+  storedSheets.change(to, byTask(renamed));
+  openSheet(assignment, sheetOf(assignment, renamed.work.by));
   // Remove the work from the old name's sheet only after it has been stored under the new name.
-  if (!storeSheet(assignment, renamed) || oldKey === sheetKey(assignment, renamed.work.by)) return;
-  unstored.delete(oldKey);
-  if (left === null) removeLocal(oldKey);
-  else storeSheet(assignment, left);
+  if (from === to || !storedSheets.isStored(to)) return;
+  const staying = left === null ? {} : byTask(left);
+  const moved = Object.keys(byTask(sheet)).filter((key) => !(key in staying));
+  storedSheets.removeFields(from, moved);
+}
+
+/**
+ * Returns a learner's work in this browser, on this revision and earlier ones. It holds the runs that are too large for
+ * the LMS to store. Releases up to 1.1.0 stored it under the learner's name.
+ */
+function localSheet(assignment: Assignment, by: string): ScoreSheet {
+  let sheet = emptySheet(assignment, by);
+  for (const student of [nameKey(by), studentKey(by)])
+    for (let revision = 1; revision <= revisionNumber(assignment); revision++) {
+      const tasks = storedSheets.get(sheetName({ ...assignment, revision }, student));
+      sheet = withTasks(assignment, sheet, tasks ?? {});
+    }
+  return sheet;
 }
 
 /** Connects to the LMS and loads the student's sheet. The LMS's copy wins, because a teacher may have reset the attempt. */
@@ -201,8 +184,8 @@ function connectToLms(assignment: Assignment): void {
   if (lms === null) return useHomework.setState({ platform: 'missing' });
   // Untranslated: The seeds are derived from the name, so it must be the same in every language.
   const by = tidyName(lms.student) || 'Student';
-  const sheet = lms.resume(assignment, latestSheet(assignment, by)) ?? emptySheet(assignment, by);
-  useHomework.setState({ sheet });
+  const resumed = lms.resume(assignment, localSheet(assignment, by));
+  openSheet(assignment, resumed ?? emptySheet(assignment, by), resumed !== null);
   reportToLms();
   addEventListener('pagehide', ({ persisted }) => {
     reportToLms();
@@ -229,10 +212,12 @@ export function saveWork(task: Task, work: TaskWork, progress: TaskProgress): vo
   const { assignment, sheet: before } = useHomework.getState();
   if (assignment === null || before === null) return;
   const sheet = withWork(before, keyOf(task), work, progress);
-  if (sheet === before) return;
+  if (equalPlain(sheet, before)) return;
   useHomework.setState({ sheet });
   reportToLms();
-  if (storeSheet(assignment, sheet)) askToPersist();
+  const name = sheetNameOf(assignment, sheet);
+  storedSheets.change(name, { [keyOf(task)]: byTask(sheet)[keyOf(task)] });
+  if (storedSheets.isStored(name)) askToPersist();
   else if (useHomework.getState().platform !== 'heard')
     showNotice({ topic: 'progress', text: notStoredWords() });
 }
@@ -242,9 +227,21 @@ export const notStoredWords = (): string =>
     reason: storageFullWords(),
   });
 
-// Reload the sheet when another tab changes it. Otherwise this tab's next save would overwrite that tab's work.
-watchOtherTabs('sheet.', () => {
-  const { assignment, sheet, platform } = useHomework.getState();
-  if (assignment === null || sheet === null || platform !== null) return;
-  useHomework.setState({ sheet: savedSheet(assignment, sheet.work.by) ?? sheet });
+// Keep the open worksheet up to date with what other tabs store for the same student.
+storedSheets.use.subscribe((records, before) => {
+  const { assignment, sheet } = useHomework.getState();
+  if (assignment === null || sheet === null) return;
+  const name = sheetNameOf(assignment, sheet);
+  useHomework.setState({ isStored: storedSheets.isStored(name) });
+  // A learning platform's worksheet takes only new work, so that an attempt that the teacher has reset stays empty.
+  const added = Object.entries(records.get(name) ?? {}).filter(
+    ([key, task]) => !equalPlain(task, before.get(name)?.[key]),
+  );
+  const updated =
+    lms === null
+      ? sheetOf(assignment, sheet.work.by)
+      : withTasks(assignment, sheet, mergedTasks(byTask(sheet), Object.fromEntries(added)));
+  if (equalPlain(updated, sheet)) return;
+  useHomework.setState({ sheet: updated });
+  reportToLms();
 });

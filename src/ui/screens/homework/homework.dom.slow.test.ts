@@ -7,6 +7,7 @@ import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { CUSTOM_EXPERIMENT } from '../../../testing/fixtures/custom-experiment.ts';
 import { OUTAGE, QUIZ, quizWork, savedBy } from '../../../testing/dom/teacher-fixtures.ts';
+import { ownerOf } from '../../state/lesson/owners.ts';
 
 async function signedIn(...assignment: Parameters<typeof assignmentWith>): Promise<DomPage> {
   const page = await openPage(
@@ -118,10 +119,11 @@ test('a package hands in the right rule or else the last tested one, and reports
   const week = assignmentWith([{ rule: 'accept', points: 3 }, { rule: 'vote' }], { pass: 80 });
   const work = { text: 'false', tries: 2, tested: { text: 'true', verdict: 'unsafe' } };
   const solved = 'senderTerm >= myTerm';
+  const owner = ownerOf(week.id, 'ann lee');
   const page = await openPage('?storage=memory', {
     localStorage: {
-      'loom.rule.accept': JSON.stringify({ ...work, solved }),
-      'loom.rule.vote': JSON.stringify(work),
+      [`loom.rule.accept@${owner}`]: JSON.stringify({ ...work, solved }),
+      [`loom.rule.vote@${owner}`]: JSON.stringify(work),
     },
     prepare(window) {
       Object.assign(window, { API });

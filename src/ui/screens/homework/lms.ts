@@ -45,6 +45,8 @@ const isTrue = (answer: unknown): boolean => String(answer) === 'true';
 export class Lms {
   /** The student's name as the platform reports it, such as `Lee, Ann`. */
   readonly student: string;
+  /** The platform's id for the student, which tells namesakes apart. It may be empty. */
+  readonly studentId: string;
   /** The packed worksheet that the platform stored in an earlier session (`cmi.suspend_data`). */
   readonly suspended: string;
   readonly #api: ScormApi;
@@ -60,8 +62,8 @@ export class Lms {
 
   private constructor(api: ScormApi) {
     this.#api = api;
-    this.student =
-      api.LMSGetValue('cmi.core.student_name') || api.LMSGetValue('cmi.core.student_id');
+    this.studentId = api.LMSGetValue('cmi.core.student_id');
+    this.student = api.LMSGetValue('cmi.core.student_name') || this.studentId;
     this.suspended = api.LMSGetValue('cmi.suspend_data');
     this.#wasFinished = /^(?:passed|failed|completed)$/.test(
       api.LMSGetValue('cmi.core.lesson_status'),

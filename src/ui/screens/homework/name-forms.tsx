@@ -13,7 +13,8 @@ import { listed } from '../../../projections/state/format.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { TextField } from '../../components/fields.tsx';
-import { correctName, namesWithWork, renamingTo, signInAs, useHomework } from './homework-store.ts';
+import { correctName, renamingTo, signInAs, useHomework } from './homework-store.ts';
+import { namesWithWork } from './stored-sheets.ts';
 
 interface FieldProps {
   readonly name: string;

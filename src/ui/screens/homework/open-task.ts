@@ -1,7 +1,7 @@
 // Opens an assignment's task on its usual screen, and records the student's work there on the worksheet.
 
 import { must } from '../../../base/assert.ts';
-import { digestOf } from '../../../base/hash.ts';
+import { equalPlain } from '../../../base/plain.ts';
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
@@ -43,8 +43,10 @@ import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { useOpenTask, type OpenTask } from '../../state/lesson/task-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { hintsOf, useProgress } from '../../state/library/progress.ts';
+import { ownedName } from '../../state/lesson/owners.ts';
 import { saveWork, loadHomework, useHomework } from './homework-store.ts';
 import { recheckPuzzle } from './puzzle-progress.ts';
+import { bookmarkNameOf } from './task-drafts.ts';
 import { freePredictions, isBlockDone, taskAfter } from './task-progress.ts';
 
 /**
@@ -63,7 +65,7 @@ export async function followHomework(
 ): Promise<void> {
   const loaded = loadHomework(route.body);
   if (!loaded.ok) return refuseAddress(t('this assignment'), loaded.reason);
-  const { assignment, sheet, platform } = useHomework.getState();
+  const { assignment, sheet, owner, platform } = useHomework.getState();
   const tasks = assignment?.tasks ?? [];
   if (route.screen === 'assignment') {
     // Grade any saved answers now, in case the page was closed before they were graded.
@@ -77,7 +79,8 @@ export async function followHomework(
   stopOnLeaving(visit, describeTask(assignment, task));
   // Experiment and puzzle screens report the student's work themselves.
   if (task.kind === 'experiment' || task.kind === 'puzzle') return;
-  if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, registerExercise(task)));
+  if (task.kind === 'rule')
+    return stopOnLeaving(visit, watchRule(task, ownedName(owner, registerExercise(task))));
   const { by } = sheet.work;
   const before = opened.get(visit);
   const isResumed = before?.assignment === assignment && before.by === by && hasThread(visit);
@@ -86,12 +89,12 @@ export async function followHomework(
   opened.set(visit, { assignment, by, scene });
   stopOnLeaving(
     visit,
-    task.kind === 'lesson' ? watchLesson(assignment, task) : watchRuns(task, scene),
+    task.kind === 'lesson' ? watchLesson(assignment, task) : watchRuns(task, scene, owner),
   );
   if (isResumed) return;
   const saved = sheet.work.tasks[keyOf(task)];
   await resumeScene(scene, {
-    name: `task-${digestOf([assignment.id, by, keyOf(task)])}`,
+    name: bookmarkNameOf(owner, task),
     // Restore only answers that the worksheet already has, so that resuming never adds one.
     counts: (step) => saved?.kind === 'lesson' && Object.hasOwn(saved.answers, step),
   });
@@ -99,8 +102,8 @@ export async function followHomework(
 
 /** Keeps `useOpenTask` up to date until the returned function is called. */
 function describeTask(assignment: Assignment, task: Task): () => void {
-  const stop = useHomework.subscribe(({ sheet }) =>
-    useOpenTask.setState(sheet && descriptionOf(assignment, task, sheet), true),
+  const stop = useHomework.subscribe(({ sheet, owner }) =>
+    useOpenTask.setState(sheet && { owner, ...descriptionOf(assignment, task, sheet) }, true),
   );
   useHomework.setState({ lastOpened: task });
   return () => {
@@ -109,7 +112,11 @@ function describeTask(assignment: Assignment, task: Task): () => void {
   };
 }
 
-function descriptionOf(assignment: Assignment, task: Task, sheet: ScoreSheet): OpenTask {
+function descriptionOf(
+  assignment: Assignment,
+  task: Task,
+  sheet: ScoreSheet,
+): Omit<OpenTask, 'owner'> {
   const blocks = blocksOf(assignment);
   const places = blocks.flatMap((block) => block.tasks.map((each) => ({ ...each, block })));
   const { number, block } = must(
@@ -192,7 +199,7 @@ function saveRule(task: RuleTask, name: string): void {
 function watchRule(task: RuleTask, name: string): () => void {
   saveRule(task, name);
   return useRuleWork.subscribe((works, before) => {
-    if (works[name] !== before[name]) saveRule(task, name);
+    if (!equalPlain(works[name], before[name])) saveRule(task, name);
   });
 }
 
@@ -226,7 +233,7 @@ function watchLesson(assignment: Assignment, task: LessonTask): () => void {
 }
 
 /** Saves every change to the attempt immediately, so that nothing is lost if the student leaves the page. */
-function watchRuns(task: ChallengeTask, scene: Scene): () => void {
+function watchRuns(task: ChallengeTask, scene: Scene, owner: string): () => void {
   return useAttempt.subscribe(({ attempt }) => {
     const state = useScene.getState();
     if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
@@ -235,9 +242,9 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
     const met = attempt.goals.filter((at) => at !== null).length;
     const save = (exported: string): void => {
       const read = readRecording(exported);
-      if (!read.ok) return;
+      if (!read.ok || useHomework.getState().owner !== owner) return;
       const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
-      const hints = hintsOf(useProgress.getState(), task.id);
+      const hints = hintsOf(useProgress.getState(), ownedName(owner, task.id));
       const run = { kind: 'challenge', revision: revisionOf(task.scene), hints, moment } as const;
       // Solving counts as one more goal, because all goals can be met briefly without solving the challenge.
       saveWork(task, run, [met + Number(isWon), attempt.goals.length + 1]);

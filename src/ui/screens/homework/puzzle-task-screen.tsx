@@ -22,16 +22,12 @@ export function PuzzleTaskScreen({
 function OpenPuzzleTask({ task }: { readonly task: PuzzleTask }): ReactNode {
   const answer = useSolvedHalves(task);
   const onward = useLinkAfterTask();
-  const owner = useHomework(({ sheet }) =>
-    JSON.stringify([sheet?.work.assignment, sheet?.work.revision, sheet?.work.by]),
-  );
   if (onward === null) return null;
   return (
     <PuzzleScreen
       puzzle={task.puzzle}
       answer={answer}
-      owner={owner}
-      onAnswer={(newer) => savePuzzleAnswer(task, newer)}
+      onAnswer={(half) => savePuzzleAnswer(task, { ...answer, ...half })}
       back={listOf(null, { screen: 'task' })}
       onward={onward}
     />

@@ -13,6 +13,7 @@ import {
   useScene,
   type SceneState,
 } from '../../state/lesson/scene-store.ts';
+import { ownedNow } from '../../state/lesson/task-store.ts';
 import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type LessonRun } from './lesson-run.ts';
 import { noteAnswer, noteBegun, noteDone, noteMissed } from '../../state/library/progress.ts';
 import { removeBookmark, saveBookmark } from '../../state/library/bookmarks.ts';
@@ -60,7 +61,7 @@ export function followRuns(): void {
     const { scene, handIn, steps, answers, phase, resumed, acted } = now;
     if (scene === null || handIn !== null) return;
     const state = { scene, steps, answers, phase };
-    const key = `${useNavigation.getState().visit} ${scene.id}`;
+    const key = ownedNow(`${useNavigation.getState().visit} ${scene.id}`);
     const before =
       runs.get(key) ??
       (resumed ? { ...NEW_RUN, first: resumed.first, acted: resumed.acted } : NEW_RUN);

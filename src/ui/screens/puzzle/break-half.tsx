@@ -69,7 +69,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
   );
   const judged = useNewest(order, judge);
   const isBroken = judged?.request === order ? judged.answer : null;
-  const save = useEffectEvent(() => order !== answer.order && onAnswer({ ...answer, order }));
+  const save = useEffectEvent(() => order !== answer.order && onAnswer({ order }));
   useEffect(() => void (isBroken === true && save()), [isBroken]);
   const error = shown?.error ?? judged?.error;
   const words =

@@ -116,7 +116,7 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   const picture = latestDrawing?.answer ?? undefined;
   const isDrawn = latestDrawing?.request === pictureRequest;
   const save = useEffectEvent(
-    () => JSON.stringify(fix) !== JSON.stringify(answer.fix) && onAnswer({ ...answer, fix }),
+    () => JSON.stringify(fix) !== JSON.stringify(answer.fix) && onAnswer({ fix }),
   );
   useEffect(() => void (isFixed && save()), [isFixed]);
   const words = latestDrawing?.error

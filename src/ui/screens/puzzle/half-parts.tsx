@@ -20,7 +20,7 @@ import { LiveWords } from '../schedule/schedule-words.tsx';
 export interface HalfProps {
   readonly puzzle: Puzzle;
   readonly answer: PuzzleAnswer;
-  readonly onAnswer: (answer: PuzzleAnswer) => void;
+  readonly onAnswer: (half: Partial<PuzzleAnswer>) => void;
   readonly attempt: PuzzleAttempt;
   readonly change: (fields: Partial<PuzzleAttempt>) => void;
 }

@@ -6,7 +6,6 @@ import { placeOf, puzzleProgressId } from '../../../lessons/road.ts';
 import { PUZZLES } from '../../../puzzles/built-in.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
-import { puzzleStorageName, storedAnswer } from '../../../puzzles/stored-attempt.ts';
 import { listOf, linkTo, type NavLink } from '../../actions/lesson/exit-links.ts';
 import {
   copyPuzzleLink,
@@ -20,8 +19,8 @@ import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, openList } from '../../navigation/navigate.ts';
-import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { notePuzzle, useProgress } from '../../state/library/progress.ts';
+import { savePuzzleHalf, usePuzzleAnswer } from '../../state/library/puzzle-answers.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { PuzzleScreen } from './puzzle-screen.tsx';
 
@@ -62,14 +61,12 @@ function linkAfter(index: number): NavLink {
 }
 
 function OpenPuzzle({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
-  const key = `puzzle-answer.${puzzleStorageName(puzzle)}`;
-  const [answer, setAnswer] = useState(() => storedAnswer(readLocal('localStorage', key)));
+  const answer = usePuzzleAnswer(puzzle);
   const index = PUZZLES.indexOf(puzzle);
   const coursePlace = index < 0 ? null : placeOf(puzzle.id, 'puzzle');
-  const save = (newer: PuzzleAnswer): void => {
-    setAnswer(newer);
-    writeLocal('localStorage', key, newer);
-    if (index >= 0) notePuzzle(puzzleProgressId(puzzle.id), newer.fix !== null);
+  const save = (half: Partial<PuzzleAnswer>): void => {
+    savePuzzleHalf(puzzle, half);
+    if (index >= 0) notePuzzle(puzzleProgressId(puzzle.id), half.fix !== undefined);
   };
   return (
     <PuzzleScreen

@@ -10,6 +10,7 @@ import {
 } from '../../../puzzles/stored-attempt.ts';
 import type { NavLink } from '../../actions/lesson/exit-links.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
+import { ownedNow } from '../../state/lesson/task-store.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { useStoppedCluster } from '../schedule/use-stopped-cluster.ts';
 import { BreakHalf } from './break-half.tsx';
@@ -19,10 +20,8 @@ interface Props {
   readonly puzzle: Puzzle;
   /** The student's answers so far for both halves of the puzzle: breaking the schedule and fixing it. */
   readonly answer: PuzzleAnswer;
-  /** Called with the whole answer whenever a half is solved. */
-  readonly onAnswer: (answer: PuzzleAnswer) => void;
-  /** Identifies a task's assignment and student, so that one student never resumes another's attempt. */
-  readonly owner?: string;
+  /** Called with each half that the student solves. */
+  readonly onAnswer: (half: Partial<PuzzleAnswer>) => void;
   readonly back: NavLink;
   /** The link to show once the puzzle is fixed. */
   readonly onward?: NavLink | undefined;
@@ -45,8 +44,8 @@ export function PuzzleScreen({ back, group, children, ...props }: Props): ReactN
 }
 
 /** Keeps the student's attempt in session storage, so that it survives a reload or leaving the screen. */
-function useStoredAttempt(puzzle: Puzzle, answer: PuzzleAnswer, owner: string) {
-  const [key] = useState(() => `puzzle-attempt.${owner}.${puzzleStorageName(puzzle)}`);
+function useStoredAttempt(puzzle: Puzzle, answer: PuzzleAnswer) {
+  const [key] = useState(() => `puzzle-attempt.${ownedNow(puzzleStorageName(puzzle))}`);
   const [attempt, setAttempt] = useState(() =>
     resumeAttempt(puzzle, answer, readLocal('sessionStorage', key)),
   );
@@ -58,10 +57,10 @@ function useStoredAttempt(puzzle: Puzzle, answer: PuzzleAnswer, owner: string) {
   return { attempt, change };
 }
 
-function Halves({ onward, owner = '', ...props }: Omit<Props, 'back'>): ReactNode {
+function Halves({ onward, ...props }: Omit<Props, 'back'>): ReactNode {
   // The parent may pass a new puzzle object on each render, which must not restart the runs.
   const [puzzle] = useState(props.puzzle);
-  const { attempt, change } = useStoredAttempt(puzzle, props.answer, owner);
+  const { attempt, change } = useStoredAttempt(puzzle, props.answer);
   const previousHalf = useRef(attempt.half);
   // Restore focus after switching between “Break it” and “Fix it”, because the switch is remounted.
   useEffect(() => {

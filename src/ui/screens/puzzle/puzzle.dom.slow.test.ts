@@ -2,7 +2,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
-import { queryOf } from '../../../testing/dom/learner-page.ts';
+import { queryOf, storedBy } from '../../../testing/dom/learner-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import { textBeforeWork } from '../../../testing/dom/text-before-work.ts';
 
@@ -34,4 +34,24 @@ test('a puzzle is broken and fixed, keeps its place, and is marked on the road',
   expect(queryOf(page)).toBe('puzzle=quiet-audit');
   await page.click('Course');
   expect(page.text('Puzzles')).toMatch(/The lost deposit The last seat Solved The quiet audit/);
+});
+
+test('breaking a puzzle keeps the fix that another tab has stored', async () => {
+  const address = '?storage=memory&puzzle=last-seat';
+  const fixing = await openPage(address);
+  for (const key of '121122') await fixing.press(key);
+  await fixing.click('Now fix it');
+  for (const name of [/^T1. lock as it reads seat7/, /^T2. lock as it reads seat7/])
+    await fixing.click(name);
+  const stored = storedBy(fixing);
+  await fixing.close();
+
+  // This tab opened before the fix was stored, and has not heard about it.
+  const stale = await openPage(address);
+  for (const [key, text] of Object.entries(stored)) stale.window.localStorage.setItem(key, text);
+  for (const key of '211122') await stale.press(key);
+  expect(headline(stale)).toBe('You broke it.');
+  const localStorage = storedBy(stale);
+  await stale.close();
+  expect(headline(await openPage(address, { localStorage }))).toBe('You fixed it.');
 });

@@ -1,6 +1,7 @@
 // Tests what the schedule screen keeps when the user leaves it or presents it.
 
-import { expect, test } from 'vitest';
+import { assert, expect, test, vi } from 'vitest';
+import { scheduleFragment } from '../../../schedules/schedule-link.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 
@@ -44,4 +45,40 @@ test('Present shows the selected crash, which is still selected afterward', asyn
   expect(page.texts('.schedule-wall [aria-current="true"] b')).toEqual(['half']);
   await page.press('{Escape}');
   expect([textIn(page), headline(page)]).toEqual(['w1(x) w1(y)', crashed]);
+}, 120_000);
+
+async function paste(page: DomPage, text: string) {
+  await page.user.click(page.find('As a textbook writes it'));
+  await page.press('{Control>}a{/Control}');
+  await page.user.paste(text);
+  await page.settle();
+}
+
+test('editing an example or pasting another schedule keeps the earlier ones, until one is removed', async () => {
+  const earlier = scheduleFragment({ text: OWN, mode: 'pessimistic', edition: 6 });
+  let page = await openPage('?storage=memory&schedule', {
+    localStorage: { 'loom.last-schedule': earlier },
+  });
+  const edited = `${textIn(page)} r3(z)`;
+  for (const text of [edited, 'r1(a) w2(a)', 'r1(a) w2(a) w1(b)']) await paste(page, text);
+  page = await reload(page);
+  await page.click(page.css('.schedule-title'));
+  expect(page.texts('.schedule-own')).toEqual([edited, OWN]);
+  await page.click(OWN);
+  expect(page.texts('.schedule-modes [aria-pressed="true"]')).toEqual(['Pessimistic']);
+
+  await choose(page, 'Remove this schedule');
+  await page.click(page.css('.schedule-title'));
+  expect(page.texts('.schedule-own')).toEqual([edited]);
+}, 120_000);
+
+test('a schedule that does not fit into the storage says so', async () => {
+  const page = await openPage('?storage=memory&schedule=new', {
+    prepare(window) {
+      const full = { getItem: () => null, removeItem: vi.fn(), setItem: () => assert.fail('Full') };
+      Object.defineProperty(window, 'localStorage', { value: full });
+    },
+  });
+  await paste(page, OWN);
+  expect(page.text()).toContain('Your schedule is not stored.');
 }, 120_000);

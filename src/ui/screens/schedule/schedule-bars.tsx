@@ -10,11 +10,14 @@ import { changeSchedule } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
-import { lastSchedule } from './last-schedule.ts';
+import { ownSchedules, removeSchedule } from './own-schedules.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 
 export const scheduleTitle = ({ example }: OpenSchedule): string =>
   example?.title() ?? t('Your schedule');
+
+const startNewSchedule = (): void =>
+  changeSchedule({ text: '', without: undefined, path: undefined });
 
 export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNode {
   return (
@@ -36,28 +39,45 @@ export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNod
         </MenuItem>
       ))}
       <MenuLine />
-      <LastScheduleItem open={open} />
-      <MenuItem
-        icon="add"
-        onSelect={() => changeSchedule({ text: '', without: undefined, path: undefined })}
-      >
+      <MenuItem icon="add" onSelect={startNewSchedule}>
         {t('New schedule')}
       </MenuItem>
+      <OwnScheduleItems open={open} />
     </Menu>
   );
 }
 
-/** This renders only while the menu is open, so it reads what is stored at that moment. */
-function LastScheduleItem({ open }: { readonly open: OpenSchedule }): ReactNode {
-  const last = lastSchedule();
-  if (last === null) return null;
+/** Lists the user's own schedules, newest first. They have no titles, so the earlier ones go by their text. */
+function OwnScheduleItems({ open }: { readonly open: OpenSchedule }): ReactNode {
+  const { entries } = ownSchedules.use();
+  const shown = entries.find(({ value }) => value.text === open.text);
   return (
-    <MenuItem
-      icon={last.text === open.text ? 'check' : 'clock'}
-      onSelect={() => changeSchedule(last)}
-    >
-      {t('Your last schedule')}
-    </MenuItem>
+    <>
+      {entries.map((own, i) => (
+        <MenuItem
+          key={own.key}
+          icon={own === shown ? 'check' : 'clock'}
+          onSelect={() => changeSchedule(own.value)}
+        >
+          {i === 0 ? (
+            t('Your last schedule')
+          ) : (
+            <span className="schedule-own ellipsis">{own.value.text}</span>
+          )}
+        </MenuItem>
+      ))}
+      {shown !== undefined && (
+        <MenuItem
+          icon="trash"
+          onSelect={() => {
+            removeSchedule(shown);
+            startNewSchedule();
+          }}
+        >
+          {t('Remove this schedule')}
+        </MenuItem>
+      )}
+    </>
   );
 }
 

@@ -24,7 +24,7 @@ import {
   routeNow,
   useNavigation,
 } from '../../navigation/navigate.ts';
-import { useKeptSchedule } from './last-schedule.ts';
+import { useKeptSchedule } from './own-schedules.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps } from '../../views/schedule/use-schedule-run.ts';
 

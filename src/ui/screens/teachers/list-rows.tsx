@@ -100,7 +100,7 @@ export function UnreadableRows({ say }: { say: ShowFeedback }) {
       <UnreadableIn list={storedScenes} file="unreadable-lesson.json" say={say} />
       <UnreadableIn list={storedExercises} file="unreadable-exercise.yaml" say={say} />
       <UnreadableIn list={storedPuzzles} file="unreadable-puzzle.yaml" say={say} />
-      <UnreadableIn list={storedRules} file="unreadable-rule.json" say={say} />
+      <UnreadableIn list={storedRules.items} file="unreadable-rule.json" say={say} />
       <UnreadableIn list={assignments} file="unreadable-assignment.json" say={say} />
       <UnreadableIn list={bookmarks} file="unreadable-place.json" say={say} />
       {progress !== null && (

@@ -4,21 +4,24 @@
 import { create } from 'zustand';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { stepShown, useScene } from './scene-store.ts';
+import { ownedNow, useOwnedName } from './task-store.ts';
 
 const KEY = 'found-orders';
 
-/** Each order is stored under the `text` of its step's schedule. */
+/** Each order is stored under the owned name of its step's schedule `text`. */
 const useFoundOrders = create<Readonly<Record<string, unknown>>>()(
   () => readLocal('sessionStorage', KEY) ?? {},
 );
 
 export function noteWrongOrder(text: string, order: string): void {
-  useFoundOrders.setState({ [text]: order });
+  useFoundOrders.setState({ [ownedNow(text)]: order });
   writeLocal('sessionStorage', KEY, useFoundOrders.getState());
 }
 
-export const useFoundOrder = (text: string): string | null =>
-  useFoundOrders(({ [text]: order }) => (typeof order === 'string' ? order : null));
+export function useFoundOrder(text: string): string | null {
+  const name = useOwnedName(text);
+  return useFoundOrders(({ [name]: order }) => (typeof order === 'string' ? order : null));
+}
 
 /** Whether the current step asks for an interleaving that gives a wrong result, and the student has not found one yet. */
 export function useAwaitsOrder(): boolean {

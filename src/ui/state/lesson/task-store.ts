@@ -2,8 +2,11 @@
 // assignment code. `screens/homework/open-task.ts` fills it.
 
 import { create } from 'zustand';
+import { BROWSER, ownedName } from './owners.ts';
 
 export interface OpenTask {
+  /** The student and assignment that the work on this screen belongs to. */
+  readonly owner: string;
   /** The task's number in the student's list. */
   readonly number: number;
   /** The ids of the steps whose prediction earns credit even if it is wrong. */
@@ -21,3 +24,9 @@ export interface OpenTask {
 
 /** The state is null on any screen that is not a task. */
 export const useOpenTask = create<OpenTask | null>()(() => null);
+
+/** The name under which the person on this screen stores their work on `name`. */
+export const ownedNow = (name: string, task = useOpenTask.getState()): string =>
+  ownedName(task?.owner ?? BROWSER, name);
+
+export const useOwnedName = (name: string): string => useOpenTask((task) => ownedNow(name, task));

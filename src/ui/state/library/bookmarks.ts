@@ -18,7 +18,7 @@ const LATEST = 'latest-bookmark';
 const entryNamed = (name: string) =>
   bookmarks.use.getState().entries.find((entry) => entry.name === name);
 
-/** `name` is a lesson's id, or identifies one student's homework task. */
+/** `name` is the lesson's `ownedName`. */
 export const bookmarkNamed = (name: string): Bookmark | undefined => entryNamed(name)?.value;
 
 export function saveBookmark(name: string, bookmark: Bookmark): void {
@@ -31,6 +31,13 @@ export function removeBookmark(name: string): void {
   const entry = entryNamed(name);
   if (entry !== undefined) bookmarks.remove([entry]);
   removeLocal(LATEST);
+}
+
+/** Moves a bookmark to another name, unless that name has one. */
+export function moveBookmark(from: string, to: string): void {
+  const entry = entryNamed(from);
+  if (entry !== undefined && entryNamed(to) === undefined)
+    bookmarks.put(entry.text, { name: to, replaces: [entry] });
 }
 
 /** The name of the bookmark in the lesson that the user worked on last, or null if they finished that lesson. */

@@ -46,7 +46,10 @@ export const useCustomExercises = (): CustomExercise[] =>
  */
 const assigned = new Map<string, CustomExercise>();
 
-/** Makes a task's exercise available, and returns the name under which it opens and the student's rule is stored. */
+/** The name under which a task's exercise opens. A custom exercise's name changes with its answer. */
+export const exerciseNameOf = ({ id, own }: RuleTask): string => own?.workName ?? id;
+
+/** Makes a task's exercise available, and returns its name. */
 export function registerExercise({ id, own }: RuleTask): string {
   if (own === null) return id;
   const { forStudents, workName: name } = own;

@@ -7,7 +7,7 @@ import { isText, type LocalizedText } from '../../../language/authored.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 export interface AssignedExercise {
-  /** The name under which the student's work is stored. */
+  /** The exercise's name, without an owner. */
   readonly name: string;
   readonly rule: string;
   /** The key of the assignment task that contains this exercise. */

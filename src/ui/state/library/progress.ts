@@ -23,7 +23,7 @@ export interface CourseProgress {
   readonly lessons: Readonly<Record<string, LessonStatus>>;
   /** For each challenge, the fewest actions that solved it. */
   readonly challenges: Readonly<Record<string, number>>;
-  /** For each challenge, the number of hints opened. */
+  /** For each challenge's `ownedName`, the number of hints opened. */
   readonly hints?: Readonly<Record<string, number>>;
   /** For each lesson, the fewest wrong first answers in a run that answered every question. */
   readonly missed?: Readonly<Record<string, number>>;

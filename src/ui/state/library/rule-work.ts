@@ -1,16 +1,15 @@
-// The student's work on each rule exercise. It is saved on every keystroke, under one storage key per exercise.
+// The work on each rule exercise, which is saved on every keystroke. It is stored under the exercise's `ownedName`, so
+// each student of each assignment has their own, apart from the course's.
 
 import { create } from 'zustand';
-import {
-  storedCollection,
-  type CollectionContents,
-  type ItemRead,
-} from '../../platform/stored-collection.ts';
+import type { ItemRead } from '../../platform/stored-collection.ts';
+import { storedRecords, type RecordsByName } from '../../platform/stored-records.ts';
 import { storageFullWords, parseJson } from '../../platform/web-storage.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { t } from '../../../language/translate.ts';
 import { isRecord } from '../../../base/plain.ts';
+import { withoutOwner } from '../lesson/owners.ts';
 
 export interface RuleWork {
   /** The current text in the editor, which may be untested or wrong. */
@@ -35,12 +34,12 @@ const textOf = (data: unknown): string | null => (typeof data === 'string' ? dat
 const countOf = (data: unknown): number => (typeof data === 'number' ? data : 0);
 
 /** Parses stored work. A damaged field falls back to its default, and the other fields are kept. */
-function readWork(stored: string, name: string): ItemRead<RuleWork> {
+function readWork(stored: string, name: string): ItemRead<Partial<RuleWork>> {
   const data = parseJson(stored);
   if (!isRecord(data))
     return {
       ok: false,
-      name: t('Your rule for {name}', { name }),
+      name: t('Your rule for {name}', { name: withoutOwner(name) }),
       reason: t('It is not a JSON object.'),
     };
   const last = isRecord(data['tested']) ? data['tested'] : {};
@@ -54,34 +53,59 @@ function readWork(stored: string, name: string): ItemRead<RuleWork> {
     solved: textOf(data['solved']),
     ...(typeof data['rule'] === 'string' && { rule: data['rule'] }),
   };
-  return { ok: true, value };
+  const present = Object.entries(value).filter(([field]) => Object.hasOwn(data, field));
+  return { ok: true, value: Object.fromEntries(present) };
 }
 
 type Works = Readonly<Record<string, RuleWork>>;
 
-export const storedRules = storedCollection('rule', readWork);
+export const storedRules = storedRecords<RuleWork>('rule', {
+  read: readWork,
+  merge(older, newer) {
+    const merged = { ...older, ...newer };
+    for (const count of ['tries', 'hints'] as const)
+      if (count in merged) merged[count] = Math.max(older[count] ?? 0, newer[count] ?? 0);
+    return merged;
+  },
+});
 
-const worksOf = ({ entries }: CollectionContents<RuleWork>): Works =>
-  Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+const worksOf = (records: RecordsByName<RuleWork>): Works =>
+  Object.fromEntries([...records].map(([name, fields]) => [name, { ...NO_WORK, ...fields }]));
 
-/** The student's work, keyed by exercise id. */
+/** All work in this browser, keyed by owned name. */
 export const useRuleWork = create<Works>()(() => worksOf(storedRules.use.getState()));
 
-storedRules.use.subscribe((contents) => useRuleWork.setState(worksOf(contents), true));
+storedRules.use.subscribe((records) => useRuleWork.setState(worksOf(records), true));
 
-export const workOn = (id: string, works: Works = useRuleWork.getState()): RuleWork =>
-  (Object.hasOwn(works, id) ? works[id] : undefined) ?? NO_WORK;
+export const workOn = (name: string, works: Works = useRuleWork.getState()): RuleWork =>
+  (Object.hasOwn(works, name) ? works[name] : undefined) ?? NO_WORK;
 
-export function noteWork(id: string, change: Partial<RuleWork>): void {
-  const work = { ...workOn(id), ...change };
-  const wasRefused = storedRules.use.getState().entries.some(({ isStored }) => !isStored);
-  if (storedRules.put(JSON.stringify(work), { name: id }).refusal === null) {
+export const isStarted = ({ text, tries }: RuleWork): boolean => tries > 0 || text.trim() !== '';
+
+/** Whether this exercise was solved in this browser, in the course or in any assignment. */
+export const wasSolvedHere = (exercise: string, works: Works = useRuleWork.getState()): boolean =>
+  Object.entries(works).some(
+    ([name, { solved }]) => withoutOwner(name) === exercise && solved !== null,
+  );
+
+export function noteWork(name: string, change: Partial<RuleWork>): void {
+  const wasStored = storedRules.isStored(name);
+  storedRules.change(name, change);
+  if (storedRules.isStored(name)) {
     if (change.tested !== undefined) askToPersist();
-  } else if (!wasRefused)
+  } else if (wasStored)
     showNotice({
       topic: 'progress',
       text: t('Your rule is not stored. {reason} It lasts until you close this tab.', {
         reason: storageFullWords(),
       }),
     });
+}
+
+/** Moves work to another name, unless that name has work of its own. */
+export function moveWork(from: string, to: string): void {
+  const work = storedRules.get(from);
+  if (work === undefined || isStarted(workOn(to))) return;
+  noteWork(to, work);
+  if (storedRules.isStored(to)) storedRules.removeFields(from, Object.keys(work));
 }

@@ -5,10 +5,12 @@ import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import { keyOf, type Assignment } from '../../../grading/assignment.ts';
 import { exerciseOfTask } from '../../../grading/custom-rule.ts';
+import { nameKey } from '../../../grading/names.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
 import type { Route } from '../../navigation/route.ts';
-import { storedExercises } from './custom-exercises.ts';
-import { useRuleWork, workOn } from './rule-work.ts';
+import { exerciseNameOf, storedExercises } from './custom-exercises.ts';
+import { ownedName, ownerOf, withoutOwner } from '../lesson/owners.ts';
+import { isStarted, useRuleWork, wasSolvedHere, workOn } from './rule-work.ts';
 import { isPackaged, routeNow } from '../../navigation/navigate.ts';
 import { assignments, type AssignedExercise } from './joined-assignments.ts';
 
@@ -27,17 +29,30 @@ export const exercisesIn = ({ tasks }: Pick<Assignment, 'tasks'>): AssignedExerc
   tasks
     .filter((task) => task.kind === 'rule')
     .map((task) => ({
-      name: task.own?.workName ?? task.id,
+      name: exerciseNameOf(task),
       rule: exerciseOfTask(task).rule,
       task: keyOf(task),
     }));
 
-const posedIn = (exercises: readonly AssignedExercise[], body: string): PosedExercise[] =>
-  exercises.map(({ name, rule, task }) => ({ name, rule, route: { screen: 'task', body, task } }));
+function posedIn(
+  exercises: readonly AssignedExercise[],
+  body: string,
+  owner: string,
+): PosedExercise[] {
+  return exercises.map(({ name, rule, task }) => ({
+    name: ownedName(owner, name),
+    rule,
+    route: { screen: 'task', body, task },
+  }));
+}
 
-/** `body` is the assignment as it is encoded in its link. */
-export function noteAssignment(assignment: Pick<Assignment, 'tasks'>, body: string): void {
-  useAssigned.setState({ exercises: posedIn(exercisesIn(assignment), body) });
+/** `body` is the assignment as it is encoded in its link, and `owner` is the student who has it open. */
+export function noteAssignment(
+  assignment: Pick<Assignment, 'tasks'>,
+  body: string,
+  owner: string,
+): void {
+  useAssigned.setState({ exercises: posedIn(exercisesIn(assignment), body, owner) });
 }
 
 /**
@@ -46,14 +61,16 @@ export function noteAssignment(assignment: Pick<Assignment, 'tasks'>, body: stri
  */
 function assignedInAnyTab(): PosedExercise[] {
   if (routeNow().present === true || isPackaged()) return [];
-  return assignments.use
-    .getState()
-    .entries.flatMap(({ value }) => posedIn(value.exercises, value.body));
+  return assignments.use.getState().entries.flatMap(({ name, value: { exercises, body, by } }) => {
+    const [id = ''] = name.split('@');
+    return posedIn(exercises, body, ownerOf(id, nameKey(by)));
+  });
 }
 
 /** Returns the route to this exercise within the open assignment, or null if it is not assigned. */
 export const assignedRoute = (name: string): Route | null =>
-  useAssigned.getState().exercises.find((exercise) => exercise.name === name)?.route ?? null;
+  useAssigned.getState().exercises.find((exercise) => withoutOwner(exercise.name) === name)
+    ?.route ?? null;
 
 /** Maps a rule's id to an exercise on a similar rule, whose answer this rule's code would give away. */
 const RELATED_EXERCISES: Readonly<Record<string, string>> = {
@@ -72,26 +89,22 @@ const withRoute = ({ name, rule }: Exercise): PosedExercise => ({
   route: { screen: 'rule', name },
 });
 
+/** The exercises that can have work outside assignments. */
 const knownExercises = (): PosedExercise[] => [
   ...builtInExercises().map(withRoute),
   ...storedExercises.use.getState().entries.map(({ value }) => withRoute(value.exercise)),
   ...Object.entries(useRuleWork.getState()).flatMap(([name, { rule }]) =>
-    rule === undefined ? [] : { name, rule, route: null },
+    rule === undefined || name !== withoutOwner(name) ? [] : { name, rule, route: null },
   ),
 ];
 
-function isStarted({ name }: PosedExercise): boolean {
-  const { text, tries } = workOn(name);
-  return tries > 0 || text.trim() !== '';
-}
-
 /** Returns an unsolved exercise, assigned or started, whose answer this rule's code would reveal, or null. */
 export function unsolvedExercise(id: string): PosedExercise | null {
-  const posed = [
-    ...useAssigned.getState().exercises,
-    ...assignedInAnyTab(),
-    ...knownExercises().filter(isStarted),
+  const unsolved = [
+    ...[...useAssigned.getState().exercises, ...assignedInAnyTab()].filter(
+      ({ name }) => workOn(name).solved === null,
+    ),
+    ...knownExercises().filter(({ name }) => isStarted(workOn(name)) && !wasSolvedHere(name)),
   ];
-  const isAboutRule = ({ rule }: PosedExercise): boolean => topicOf(rule) === topicOf(id);
-  return posed.find((each) => isAboutRule(each) && workOn(each.name).solved === null) ?? null;
+  return unsolved.find(({ rule }) => topicOf(rule) === topicOf(id)) ?? null;
 }

@@ -1,0 +1,94 @@
+// Keeps the schedules that the user has written. The URL holds only the open schedule, so without these copies, leaving
+// the screen or choosing an example would lose it.
+
+import { useEffect, useRef } from 'react';
+import { t } from '../../../language/translate.ts';
+import { printStep } from '../../../schedules/notation/print-schedule.ts';
+import {
+  planFrom,
+  readScheduleLink,
+  scheduleFragment,
+  type WrittenPlan,
+} from '../../../schedules/schedule-link.ts';
+import { offerUndo, showNotice } from '../../platform/notices.ts';
+import { storedCollection, type StoredEntry } from '../../platform/stored-collection.ts';
+import { readText, storageFullWords, type LocalItem } from '../../platform/web-storage.ts';
+import { hasSteps } from '../../views/schedule/use-schedule-run.ts';
+import type { OpenSchedule } from './use-open-schedule.ts';
+
+export type OwnSchedule = StoredEntry<WrittenPlan>;
+
+/** Release 1.1.0 kept only the last schedule, under this key. */
+function lastOfEarlierRelease(): LocalItem[] {
+  const key = 'last-schedule';
+  const text = readText('localStorage', key);
+  return text === null ? [] : [{ key, text }];
+}
+
+/** The most recently edited schedule comes first. */
+export const ownSchedules = storedCollection<WrittenPlan>(
+  'schedule',
+  (fragment) => {
+    const read = readScheduleLink(fragment);
+    return read.ok ? { ok: true, value: read } : { ...read, name: t('Your schedule') };
+  },
+  { earlier: { items: lastOfEarlierRelease } },
+);
+
+const ownWithText = (text: string): OwnSchedule | undefined =>
+  ownSchedules.use.getState().entries.find(({ value }) => value.text === text);
+
+/** Commits are left out, because Loom adds the missing ones. */
+function stepsOf(written: WrittenPlan): string[] {
+  const read = planFrom({ ...written, ok: true });
+  const steps = read.ok ? read.plan.schedule.steps : [];
+  return steps.filter(({ does }) => does !== 'commit').map(printStep);
+}
+
+/** An edit changes or removes at most one step. Anything more, such as a paste, starts another schedule. */
+function isEditOf(before: WrittenPlan, after: WrittenPlan): boolean {
+  const kept = new Set(stepsOf(after));
+  return stepsOf(before).filter((step) => !kept.has(step)).length <= 1;
+}
+
+/** Stores a schedule. `previousText` is the text of the user's own schedule that it was made from, if any. */
+export function keepSchedule(written: WrittenPlan, previousText: string | null = null): void {
+  const fragment = scheduleFragment(written);
+  const same = ownWithText(written.text);
+  if (same?.isStored && scheduleFragment(same.value) === fragment) return;
+  const previous = same ?? (previousText === null ? undefined : ownWithText(previousText));
+  const replaces = previous !== undefined && isEditOf(previous.value, written) ? [previous] : [];
+  if (ownSchedules.put(fragment, { replaces }).refusal !== null && previous?.isStored !== false)
+    showNotice({
+      topic: 'progress',
+      text: t('Your schedule is not stored. {reason} Copy its link before you close this tab.', {
+        reason: storageFullWords(),
+      }),
+    });
+}
+
+export function removeSchedule(own: OwnSchedule): void {
+  const copies = ownSchedules.use.getState().entries.filter(({ text }) => text === own.text);
+  offerUndo(t('Removed the schedule from your list.'), ownSchedules.remove(copies));
+}
+
+/**
+ * Stores the open schedule whenever it changes, if it is the user's own: either a stored one, or one that they edited.
+ * Examples are never stored. Returns a function to call with the text of each edit.
+ */
+export function useKeptSchedule({ text, plan, example }: OpenSchedule): (edited: string) => void {
+  const editedText = useRef<string>(null);
+  const keptText = useRef<string>(null);
+  useEffect(() => {
+    const previous = keptText.current;
+    const isOwn =
+      hasSteps(plan) &&
+      example === undefined &&
+      (previous !== null || text === editedText.current || ownWithText(text) !== undefined);
+    keptText.current = isOwn ? text : null;
+    if (isOwn) keepSchedule({ ...plan, text }, previous);
+  }, [text, plan, example]);
+  return (edited) => {
+    editedText.current = edited;
+  };
+}
