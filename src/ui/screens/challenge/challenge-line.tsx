@@ -1,10 +1,11 @@
-// Renders the status line above a challenge's tools: the active tool's instruction, a rejection, or why nothing moves.
+// Renders the status line above a challenge's tools: the active tool's instruction, a rejection, or why nothing
+// moves or can be done.
 
 import { t } from '../../../language/translate.ts';
 import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
-import { useSessionState } from '../../state/cluster/live.ts';
+import { useIsPast, useSessionState } from '../../state/cluster/live.ts';
 import { usePins } from '../../state/view/use-view.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 
@@ -31,7 +32,19 @@ function waitingWords(
     : t('All goals hold. They count once the cluster has settled.');
 }
 
-export function ChallengeLine() {
+/** Returns null while the user has actions left, and also once the goals hold or the attempt is over. */
+function noActionsWords(
+  { actions, goals, failed }: ChallengeAttempt,
+  budget: number | null,
+  playing: boolean,
+): string | null {
+  if (budget === null || actions < budget || failed !== null || !goals.includes(null)) return null;
+  return playing
+    ? t('No actions left. Wait for the result, or start again.')
+    : t('No actions left. Press Run to see the result, or start again.');
+}
+
+export function ChallengeLine({ budget }: { readonly budget: number | null }) {
   const tool = useViewer((viewer) => viewer.tool);
   const refusal = useViewer(({ consoleResult }) =>
     consoleResult?.refused === true ? consoleResult.answer : null,
@@ -39,16 +52,22 @@ export function ChallengeLine() {
   const { playing } = useSessionState();
   const waiting = useAttempt(({ attempt }) => attempt && waitingWords(attempt, playing));
   const isBank = usePins().length > 0;
-  const instruction = tool === 'cut' && isBank ? cutInBank() : tool && instructions()[tool];
+  // An action in the past needs only the budget that was left at that time.
+  const isPast = useIsPast();
+  const noActions = useAttempt(({ attempt }) =>
+    attempt === null || isPast ? null : noActionsWords(attempt, budget, playing),
+  );
+  const toolWords = tool === 'cut' && isBank ? cutInBank() : tool && instructions()[tool];
+  const instruction = noActions === null ? toolWords : null;
   return (
     <p
       className="challenge-line"
       role="status"
-      data-refused={(tool === null && refusal !== null) || undefined}
+      data-refused={(!instruction && refusal !== null) || undefined}
     >
       {instruction ??
         (refusal === null ? (
-          waiting
+          (noActions ?? waiting)
         ) : (
           <span>
             <Ticked>{refusal}</Ticked>

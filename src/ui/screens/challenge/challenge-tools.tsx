@@ -41,9 +41,9 @@ function requestsOf(world: World, _now: Micros, region: RegionId): readonly Clie
     .flatMap(({ request, startedAt }) =>
       request.type === 'put' ? [{ ...request, startedAt }] : [],
     );
-  const firstUserPut = puts.find(
-    ({ startedAt }) => perspectiveAt(useScene.getState(), startedAt).actor === 'you',
-  );
+  const userKeys = puts
+    .filter(({ startedAt }) => perspectiveAt(useScene.getState(), startedAt).actor === 'you')
+    .map(({ key }) => key);
   const stored = recentWrites(world, region, SUGGESTED_KEYS.length);
   const lastWrite = puts.at(-1) ?? stored.at(-1);
   const known = new Set([...stored, ...puts].map(({ key }) => key));
@@ -54,8 +54,8 @@ function requestsOf(world: World, _now: Micros, region: RegionId): readonly Clie
     const key = alone ? unusedKey : (lastWrite?.key ?? 'ann');
     const value = alone ? '30' : `${Number(lastWrite?.value ?? 0) + 100}`;
     const write = { type: 'put', key, value } as const;
-    const read = alone ? (firstUserPut?.key ?? null) : key;
-    return { client, alone, write, read, last: lastWrite?.key };
+    const reads = alone ? [...new Set([...userKeys.slice(0, 1), ...userKeys.slice(-1)])] : [key];
+    return { client, alone, write, reads, last: lastWrite?.key };
   });
 }
 
@@ -64,8 +64,8 @@ interface ClientRequests {
   /** Whether this is the only client, in which case its name is omitted. */
   readonly alone: boolean;
   readonly write: { readonly type: 'put'; readonly key: string; readonly value: string };
-  /** The key to read. A lone client reads back the student's first write, so this is null until there is one. */
-  readonly read: string | null;
+  /** The keys to read. A lone client reads back the student's first and latest writes, so it has none until then. */
+  readonly reads: readonly string[];
   /** The most recently written key. */
   readonly last: string | undefined;
 }
@@ -89,7 +89,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
       role="toolbar"
       aria-label={t('What you may do')}
     >
-      <ChallengeLine />
+      <ChallengeLine budget={challenge.budget.actions} />
       {hasConsole && <OperatorConsole allow={allow} />}
       {!isSolved && (
         <>
@@ -181,8 +181,7 @@ function KeyTools({ allow }: { allow: readonly string[] }) {
 function ClientTools({ allow }: { allow: readonly string[] }) {
   const session = useSession();
   const clients = useModel(requestsOf);
-  return clients.map(({ client, alone, write, read }) => {
-    const key = read ?? write.key;
+  return clients.map(({ client, alone, write, reads }) => {
     const prefix = alone ? '' : `${client}: `;
     const send = (request: ClientRequest) =>
       void act(session, { type: 'request', client, request });
@@ -196,12 +195,18 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
               : t('Write {key} = {value}', { key: write.key, value: write.value })}
           </Button>
         )}
-        {allow.includes('get') && (
-          <Button icon="eye" disabled={read === null} onClick={() => send({ type: 'get', key })}>
-            {prefix}
-            {t('Read {key}', { key })}
-          </Button>
-        )}
+        {allow.includes('get') &&
+          (reads.length > 0 ? reads : [write.key]).map((key) => (
+            <Button
+              key={key}
+              icon="eye"
+              disabled={reads.length === 0}
+              onClick={() => send({ type: 'get', key })}
+            >
+              {prefix}
+              {t('Read {key}', { key })}
+            </Button>
+          ))}
       </Fragment>
     );
   });

@@ -102,6 +102,31 @@ test('the page rejects an action beyond the budget, and one from a program fails
   ]);
 });
 
+test('the status line says that no actions are left as soon as, and only while, that is true', async () => {
+  const page = await openChallenge({ budget: { actions: 2 } });
+  const status = (): string => page.text(page.css('.challenge-line'));
+  await kill(page, 'S1');
+  expect(status()).not.toContain('No actions left');
+  await page.run('kill s2');
+  expect(status()).toBe('No actions left. Wait for the result, or start again.');
+  await page.click('Pause');
+  expect(status()).toBe('No actions left. Press Run to see the result, or start again.');
+
+  await page.click('Start again');
+  expect(status()).not.toContain('No actions left');
+  await page.run('kill s2', 'kill s3', 'wait 10ms');
+  expect(page.text()).toContain(CHALLENGE.solved);
+  expect(page.text()).not.toContain('No actions left');
+});
+
+test('a challenge offers to read the learner’s first key and the latest one', async () => {
+  const page = await openPage('?scene=lose-a-write&step=2&storage=memory');
+  for (const key of ['joe', 'max', 'pam']) await page.click(`Write ${key}`);
+  expect(page.texts('button', 'What you may do').filter((name) => name.startsWith('Read'))).toEqual(
+    ['Read joe', 'Read pam'],
+  );
+});
+
 test('a hand-in carries the name, hints and commands to another browser', async () => {
   const page = await openChallenge({ budget: { actions: 5 }, hints: ['A', 'B', 'C'] });
   await page.click('Show a hint');
