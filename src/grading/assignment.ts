@@ -18,6 +18,7 @@ import {
   packScene,
   studentsCopyWords,
   unpackScene,
+  withoutExplanations,
 } from '../scenes/for-students.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { readSceneText } from '../scenes/scene-yaml.ts';
@@ -515,7 +516,7 @@ function contentData(task: Task): object {
   return task.isOwn && task.answers === 'shown' ? { ...named, answers: 'shown' } : named;
 }
 
-/** Removes solutions and hidden answers. With `scoresItself`, answers are kept, because the student's page does the grading. */
+/** Removes solutions and hidden answers. With `scoresItself`, the bare answers stay, because the student's page does the grading. */
 export function studentsCopy(assignment: Assignment, { scoresItself = false } = {}): Assignment {
   const tasks = assignment.tasks.map((task): Task => {
     if (task.kind === 'rule') return { ...task, own: task.own && { ...task.own, file: null } };
@@ -524,8 +525,9 @@ export function studentsCopy(assignment: Assignment, { scoresItself = false } = 
     // A puzzle's afterword would give away the solution.
     if (task.kind === 'puzzle') return { ...task, puzzle: { ...task.puzzle, afterword: null } };
     if (task.kind === 'challenge') return { ...task, scene: forStudents(task.scene, 'hidden') };
-    const answers = scoresItself ? 'shown' : task.answers;
-    return { ...task, answers, scene: forStudents(task.scene, answers) };
+    if (scoresItself && task.answers === 'hidden')
+      return { ...task, answers: 'shown', scene: withoutExplanations(task.scene) };
+    return { ...task, scene: forStudents(task.scene, task.answers) };
   });
   return { ...assignment, tasks };
 }

@@ -7,6 +7,7 @@ import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import type { LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
+import { forStudents } from '../scenes/for-students.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { sceneFragment } from '../scenes/scene-link.ts';
 import { assignmentFragment } from './assignment-link.ts';
@@ -28,7 +29,13 @@ export function classContent(
   assignment: Assignment | null,
   scenes: readonly Scene[],
 ): ClassContent {
-  const lessons = scenes.map(sceneFragment);
+  const hidesAnswersOf = ({ id }: Scene): boolean =>
+    (assignment?.tasks ?? []).some(
+      (task) => task.kind === 'lesson' && task.id === id && task.answers === 'hidden',
+    );
+  const lessons = scenes.map((scene) =>
+    sceneFragment(hidesAnswersOf(scene) ? forStudents(scene, 'hidden') : scene),
+  );
   if (assignment !== null)
     return { opens: assignmentFragment(assignment), lessons, title: assignment.title };
   if (lessons.length > 1) return { opens: '?course', lessons };

@@ -2,7 +2,13 @@
 // exactly like the teacher's.
 
 import { t } from '../language/translate.ts';
-import { WITHHELD, WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';
+import {
+  UNEXPLAINED_SAY,
+  WITHHELD,
+  WITHHELD_SAY,
+  type Scene,
+  type SceneStep,
+} from './scene-format.ts';
 
 /** An empty placeholder for a stripped solution. It is needed because `readScene` rejects a challenge without one. */
 const NO_SOLUTION = [[]];
@@ -38,6 +44,16 @@ function withoutAnswer(step: SceneStep): SceneStep {
     title: null,
     say: WITHHELD_SAY,
   };
+}
+
+/** Removes all that `forStudents` hides of a lesson's questions, except for the bare answers, which a score needs. */
+export function withoutExplanations(scene: Scene): Scene {
+  const script = scene.script.map((step): SceneStep => {
+    const hidden = withoutAnswer(step);
+    if (step.ask === null || hidden.ask === null) return step;
+    return { ...hidden, ask: { ...hidden.ask, answer: step.ask.answer }, say: UNEXPLAINED_SAY };
+  });
+  return { ...scene, script };
 }
 
 export const hidesAnswers = ({ script }: Scene): boolean =>

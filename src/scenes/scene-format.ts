@@ -59,6 +59,9 @@ export const WITHHELD = 'null';
 // Untranslated: this is stored in the scene, which must be identical regardless of the teacher's language.
 export const WITHHELD_SAY = 'The picture shows what the cluster did. Your teacher has the answer.';
 
+// Untranslated: this is stored in the scene, as `WITHHELD_SAY` is. It is for a step whose answer is shown but not explained.
+export const UNEXPLAINED_SAY = 'The picture shows what the cluster did.';
+
 /** The longest that a single wait in a scene may take: one hour of virtual time. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 

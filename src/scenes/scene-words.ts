@@ -7,16 +7,18 @@ import { t } from '../language/translate.ts';
 import { commas, listed, nodeName } from '../projections/state/format.ts';
 import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
-import { WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';
+import { UNEXPLAINED_SAY, WITHHELD_SAY, type Scene, type SceneStep } from './scene-format.ts';
 
 /** The scene that a text belongs to. Its id is used to look up translations of built-in scenes. */
 type Owner = Pick<Scene, 'id'>;
 
 /** Returns one of a scene's texts in the reader's language, with its placeholders and highlight links still in place. */
-export const sceneText = ({ id }: Owner, text: LocalizedText): string =>
-  text === WITHHELD_SAY
-    ? t('The picture shows what the cluster did. Your teacher has the answer.')
-    : ownedText('scene', id, text);
+export function sceneText({ id }: Owner, text: LocalizedText): string {
+  if (text === WITHHELD_SAY)
+    return t('The picture shows what the cluster did. Your teacher has the answer.');
+  if (text === UNEXPLAINED_SAY) return t('The picture shows what the cluster did.');
+  return ownedText('scene', id, text);
+}
 
 export const sceneTitle = (scene: Pick<Scene, 'id' | 'title'>): string =>
   sceneText(scene, scene.title);
