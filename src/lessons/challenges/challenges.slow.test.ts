@@ -31,6 +31,14 @@ test.each([
     `${killClient} / ${killClient} / ${killClient} / kill s5 / restart s5 / wait 1s`,
   ],
   ['no-winner', 'isolate s3 / campaign s2 / campaign s3 / wait 300ms / campaign s4 / wait 300ms'],
+  [
+    'leave-a-lock',
+    'kill c2 at between-locks / c2: move 30 ann bob / wait 5s / restart c2 / c2: read ann bob / wait 3s',
+  ],
+  ['read-old', 'c2: put ann 100 / wait 1s / c1: get ann / wait 1s'],
+  ['read-old', 'c2: put bob 李 / c1: get bob / wait 1s / c1: get bob / c1: get ann / wait 1s'],
+  ['read-old', 'c1: put ann 1 / c2: put ann 2 / wait 1s / c1: get ann / c2: get ann / wait 1s'],
+  ['keep-the-promise', 'kill s2 / kill s3 / kill s4 / kill s5 / restart s5 / wait 500ms'],
 ])('%s is not solved by: %s', async (id, lines) => {
   expect(await outcomeOf(id, lines)).toBeNull();
 });
@@ -54,7 +62,7 @@ test.each([
   [
     'lose-a-write',
     `mutate M10 on / cut s2 s1 / cut s2 s3 / put joe 1 / wait 300ms / kill s2 / mutate M10 off / mutate M01 on / ${lostJoe}`,
-    'A store without joe became the leader',
+    'A store without the write became the leader',
   ],
   [
     'leave-a-lock',

@@ -10,6 +10,7 @@ const killAndRestart = (store: string) => [
 ];
 
 const FOUR_KILLED = "count('node/killed', e => stores().some(s => s.id == e.node)) >= 4";
+const LAST_IS_BACK = "store(last('node/killed', e => stores().some(s => s.id == e.node)).node).up";
 
 export const keepThePromise = defineScene({
   id: 'keep-the-promise',
@@ -46,7 +47,7 @@ export const keepThePromise = defineScene({
       { text: 'Four stores were killed', when: FOUR_KILLED },
       {
         text: 'The last one is back, and writes go on',
-        when: `${FOUR_KILLED} && stores().every(s => s.up) && leader('r1') != null`,
+        when: `${FOUR_KILLED} && ${LAST_IS_BACK} && stores().filter(s => s.up).length >= 3 && leader('r1') != null`,
       },
     ],
     never: [

@@ -1,6 +1,7 @@
 // A challenge to lose an acknowledged write, which is possible only if a safety rule is turned off.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { readMissesWrite, writeIsConfirmed } from './missed-write.ts';
 
 const ATTACK = [
   'cut s2 s1',
@@ -16,7 +17,7 @@ const ATTACK = [
 
 /** Holds if the rule was turned off before the write, and so caused the loss. Students may try several rules. */
 const offSinceWrite = (rule: string): string =>
-  `ruleOff('${rule}') && last('command/given', e => e.command.type == 'mutate').t <= ops().find(o => o.key == 'joe').started`;
+  `ruleOff('${rule}') && ${readMissesWrite("last('command/given', e => e.command.type == 'mutate').t <= w.started")}`;
 
 export const loseAWrite = defineScene({
   id: 'lose-a-write',
@@ -41,30 +42,24 @@ export const loseAWrite = defineScene({
     because: [
       {
         when: offSinceWrite('M01'),
-        text: 'A store voted for a candidate whose log lacked joe, and a new leader’s log replaces everyone else’s. With the rule on, stores that have joe refuse that vote, and every majority includes one of them.',
+        text: 'A store voted for a candidate whose log lacked the write, and a new leader’s log replaces everyone else’s. With the rule on, stores that have the write refuse that vote, and every majority includes one of them.',
       },
       {
         when: offSinceWrite('M10'),
-        text: 'The leader confirmed joe before a majority had it, so the stores without joe could elect a leader on their own. With the rule on, every majority of voters includes a store that has the write.',
+        text: 'The leader confirmed the write before a majority had it, so the stores without it could elect a leader on their own. With the rule on, every majority of voters includes a store that has the write.',
       },
       {
         when: offSinceWrite('M06'),
-        text: 'A store acknowledged joe before it was on its disk, so fewer stores had it than the leader had counted. With the rule on, a power cut cannot undo an acknowledgment.',
+        text: 'A store acknowledged the write before it was on its disk, so fewer stores had it than the leader had counted. With the rule on, a power cut cannot undo an acknowledgment.',
       },
       {
-        text: 'A store without joe became the leader, and only the leader answers reads. With every rule on, a confirmed write is on a majority of disks, and that majority never elects a store that lacks it.',
+        text: 'A store without the write became the leader, and only the leader answers reads. With every rule on, a confirmed write is on a majority of disks, and that majority never elects a store that lacks it.',
       },
     ],
     goals: [
-      {
-        text: 'The client hears that joe is saved',
-        when: "ops().some(o => o.type == 'put' && o.key == 'joe' && o.ok)",
-      },
-      { text: 'A store without joe becomes leader', when: "broken('leader-completeness')" },
-      {
-        text: 'The client reads joe and gets nothing',
-        when: "ops().some(o => o.type == 'get' && o.key == 'joe' && o.ok && o.value == null)",
-      },
+      { text: 'The client hears that a new write is saved', when: writeIsConfirmed(2) },
+      { text: 'A store without that write becomes leader', when: "broken('leader-completeness')" },
+      { text: 'The client reads the key, and the write is gone', when: readMissesWrite() },
     ],
     allow: ['kill', 'restart', 'cut', 'put', 'get', 'campaign'],
     rules: [

@@ -1,6 +1,7 @@
 // A challenge to cause a stale read from an old leader that does not check whether it is still the leader.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { readMissesWrite, writeIsConfirmed } from './missed-write.ts';
 
 const ATTACK = [
   'partition s1,c1|s2,s3,c2,pd1',
@@ -35,29 +36,19 @@ export const readOld = defineScene({
     because: [
       {
         when: "broken('leader-completeness')",
-        text: 'The change was lost: a store that did not have it became the leader. So c1 read the value from before the change.',
+        text: 'The change was lost: a store that did not have it became the leader. So the client read the value from before the change.',
       },
       {
         when: "ruleOff('M13') && broken()",
-        text: 'c1 asked a store that had been replaced as leader, and that store answered from its own old copy. With the rule on, a leader answers only while its lease lasts or after a majority has confirmed it.',
+        text: 'The client asked a store that had been replaced as leader, and that store answered from its own old copy. With the rule on, a leader answers only while its lease lasts or after a majority has confirmed it.',
       },
       {
-        when: '!broken()',
-        text: 'No promise was broken: ann was written with 100 again, so c1 read the newest value. Try to make it read a value that is really out of date.',
-      },
-      {
-        text: 'c1 was answered by a store that had not applied the change. With every rule on, a store answers only when it knows that it has every confirmed write.',
+        text: 'The client was answered by a store that had not applied the change. With every rule on, a store answers only when it knows that it has every confirmed write.',
       },
     ],
     goals: [
-      {
-        text: 'c2 changes ann',
-        when: "ops('c2').some(o => o.type == 'put' && o.key == 'ann' && o.ok)",
-      },
-      {
-        text: 'After that, c1 still reads 100',
-        when: "ops('c1').some(r => r.type == 'get' && r.ok && r.value == '100' && ops('c2').some(w => w.type == 'put' && w.ok && w.at <= r.started))",
-      },
+      { text: 'A client hears that a new write is saved', when: writeIsConfirmed(1) },
+      { text: 'After that, a client still reads the old value', when: readMissesWrite() },
     ],
     allow: ['kill', 'restart', 'pause', 'cut', 'put', 'get', 'campaign'],
     rules: [
@@ -67,7 +58,7 @@ export const readOld = defineScene({
     ],
     budget: { actions: 8 },
     hints: [
-      'c1 must talk to a store that has not heard of the change.',
+      'The reader must talk to a store that has not heard of the change.',
       'Keep S1 and c1 together, and cut both off from the others.',
       'S1 would notice that it has lost its majority. Which rule makes it look?',
     ],

@@ -42,7 +42,7 @@ export const wrongTotal = defineScene({
         when: "txns().some(t => t.name != 'setup' && t.committed)",
       },
       {
-        text: 'A client reads both accounts, and they do not add up to 200',
+        text: 'A client reads both accounts at once, and they do not add up to 200',
         when: "ops().some(o => o.type == 'read' && o.ok && o.pairs.length == 2 && o.sum != 200)",
       },
     ],

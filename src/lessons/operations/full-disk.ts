@@ -37,7 +37,7 @@ export const fullDisk = defineScene({
     },
   ],
   challenge: {
-    task: 'Get the cluster to take writes again.',
+    task: 'Get off the full disks, and take writes again.',
     solved: 'The cluster takes writes again.',
     because:
       'A write needs a majority with room. Membership changes are let through even without one, because they may bring room: PD used them to move the replicas to the new stores.',
