@@ -55,14 +55,17 @@ export function listSummary({ outcomes }: Gradebook): string {
   const count = (state: GradeStatus) =>
     outcomes.filter(({ diagnosis }) => gradeStatusOf(diagnosis) === state).length;
   const foreign = outcomes.filter(({ diagnosis }) => diagnosis.kind === 'other-version').length;
+  const assigned = outcomes.filter(({ diagnosis }) => diagnosis.kind === 'other-assignment').length;
   const equal = equalRuns(outcomes).filter((names) => names !== '').length;
   const parts = [
     `${plural(outcomes.length, 'run')}: ${count('solved')} solved`,
     `${count('attempted')} not solved`,
     ...(count('copied') === 0 ? [] : [`${count('copied')} copied`]),
+    ...(count('doubtful') === 0 ? [] : [`${count('doubtful')} in doubt`]),
+    ...(assigned === 0 ? [] : [`${assigned} for an assignment`]),
     `${count('edited')} edited`,
     `${foreign} made with another version of Loom`,
-    `${count('unreadable') - foreign} not readable or of another challenge`,
+    `${count('unreadable') + count('misdirected') - foreign - assigned} not readable or of another challenge`,
     `${equal} equal to another learner’s`,
   ];
   return `${parts.join(', ')}.`;

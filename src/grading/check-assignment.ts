@@ -92,6 +92,9 @@ const needsFixedSeed = (reason: string): TaskFinding[] => [
   },
 ];
 
+export const isSolvable = async (scene: Scene): Promise<boolean> =>
+  (await seedProblem(scene, '', false)) === null;
+
 /** Returns a clause that describes the problem, or null if the scene is fair. `seed` is a phrase for the scene's seed. */
 async function seedProblem(scene: Scene, seed: string, triesIdle: boolean): Promise<string | null> {
   const played = await playScene(scene);

@@ -9,6 +9,7 @@ import {
   goalsMet,
   isRun,
   type Diagnosis,
+  type GradeDoubt,
   type ExperimentDiagnosis,
   type PuzzleDiagnosis,
   type RuleJudgment,
@@ -26,7 +27,25 @@ export const STATE_WORDS: Readonly<Record<GradeStatus, () => string>> = {
   attempted: () => t('Not solved'),
   copied: () => t('Copied (context: from a classmate)'),
   edited: () => t('Edited'),
+  doubtful: () => t('In doubt'),
+  misdirected: () => t('For another assignment'),
   unreadable: () => t('Cannot be read'),
+};
+
+const DOUBT_LABELS: Readonly<Record<GradeDoubt, () => string>> = {
+  'task-changed': () => t('task changed'),
+  'unfair-seed': () => t('unfair seed'),
+};
+
+export const DOUBT_WORDS: Readonly<Record<GradeDoubt, () => string>> = {
+  'task-changed': () =>
+    t(
+      'The task has changed since this work was made, so the grade may be too low. Grade it with the version that the student got.',
+    ),
+  'unfair-seed': () =>
+    t(
+      'The challenge’s own solution fails with this student’s seed, so the grade may be too low. Grade it yourself, or set the challenge again with the same seed for everybody.',
+    ),
 };
 
 const RULE_WORDS: Readonly<Record<RuleJudgment['verdict'], (tries: number) => string>> = {
@@ -56,6 +75,7 @@ function countGoals(run: RunDiagnosis): { met: number; all: number } {
 
 /** A label short enough for a cell, such as `5 actions` or `2 of 3 right`. */
 export function diagnosisLabel(diagnosis: Diagnosis, shorten: Shorten): string {
+  if (diagnosis.doubt !== undefined) return DOUBT_LABELS[diagnosis.doubt]();
   switch (diagnosis.kind) {
     case 'solved':
       return t('{actions, plural, one {# action} other {# actions}}', {
@@ -87,6 +107,8 @@ export function diagnosisLabel(diagnosis: Diagnosis, shorten: Shorten): string {
       return t('older version');
     case 'too-long':
       return t('no replay');
+    case 'no-run':
+      return t('no run');
     case 'crashed':
       return t('crashed');
     case 'cut':
@@ -100,8 +122,9 @@ export function diagnosisLabel(diagnosis: Diagnosis, shorten: Shorten): string {
     case 'assignment':
       return t('the assignment');
     case 'other-assignment':
+      return diagnosis.assignment;
     case 'other-challenge':
-      return t('other homework');
+      return diagnosis.challenge ?? t('a run');
     case 'other-revision':
       return t('other revision');
   }
@@ -109,7 +132,7 @@ export function diagnosisLabel(diagnosis: Diagnosis, shorten: Shorten): string {
 
 /** A detail that the short label omits, such as `2 unanswered`. */
 export function detailWords(diagnosis: Diagnosis): string | null {
-  if (diagnosis.kind !== 'lesson') return null;
+  if (diagnosis.kind !== 'lesson' || diagnosis.doubt !== undefined) return null;
   const { right, credited, unanswered } = diagnosis;
   if (credited > right) return t('{count} credited', { count: credited });
   return unanswered > 0 ? t('{count} unanswered', { count: unanswered }) : null;
@@ -128,9 +151,16 @@ export const noteWords = (diagnosis: Diagnosis): string =>
   ]);
 
 function reasonWords(diagnosis: Diagnosis): string | null {
+  if (diagnosis.doubt !== undefined) return DOUBT_WORDS[diagnosis.doubt]();
   switch (diagnosis.kind) {
-    case 'solved':
+    case 'no-run':
       return null;
+    case 'solved':
+      return diagnosis.isContinued
+        ? t(
+            'It was saved just before it reached the challenge’s corrected goals, so Loom let time run on.',
+          )
+        : null;
     case 'lesson':
       return diagnosis.isUnknownRevision
         ? t(

@@ -20,6 +20,8 @@ export interface RunDiagnosis extends Omit<Grade, 'result'> {
   readonly scene: Scene;
   /** Whether the run was graded against an earlier revision of the challenge. */
   readonly isRetired: boolean;
+  /** Set if the run reaches the goals only after its recorded end (see `continued`). */
+  readonly isContinued?: true;
   /** The number of hints used, as counted by the student's page, or null if the submission omits it. */
   readonly hints: number | null;
 }
@@ -82,7 +84,12 @@ export type SubmissionProblem =
       readonly hints: number | null;
     };
 
-export type Diagnosis =
+/** Why a grade may be too low through no fault of the student's. */
+export type GradeDoubt = 'task-changed' | 'unfair-seed';
+
+export type Diagnosis = TaskResult & { readonly doubt?: GradeDoubt };
+
+type TaskResult =
   | RunDiagnosis
   | RuleDiagnosis
   | LessonDiagnosis
@@ -92,6 +99,8 @@ export type Diagnosis =
   | SubmissionProblem
   /** The submission carries the name of another student, `author`. `signature` is that name as written. */
   | { readonly kind: 'copied'; readonly author: string; readonly signature: string }
+  /** The submission has no run of a challenge. This is recorded only together with a doubt. */
+  | { readonly kind: 'no-run' }
   | { readonly kind: 'crashed' };
 
 /** A submission that has been graded on the assumption that its sender is the author. */
@@ -126,13 +135,28 @@ export function diagnose(
 }
 
 /** A simplified result for the gradebook. */
-export type GradeStatus = 'solved' | 'attempted' | 'copied' | 'edited' | 'unreadable';
+export type GradeStatus =
+  | 'solved'
+  | 'attempted'
+  | 'copied'
+  | 'edited'
+  | 'doubtful'
+  | 'misdirected'
+  | 'unreadable';
 
-export function gradeStatusOf(diagnosis: Diagnosis): GradeStatus {
+export const gradeStatusOf = (diagnosis: Diagnosis): GradeStatus =>
+  diagnosis.doubt === undefined ? statusWithoutDoubt(diagnosis) : 'doubtful';
+
+/** Checks whether there was work on this assignment to judge. */
+export const isJudged = (diagnosis: Diagnosis): boolean =>
+  !['misdirected', 'unreadable'].includes(gradeStatusOf(diagnosis));
+
+export function statusWithoutDoubt(diagnosis: TaskResult): GradeStatus {
   switch (diagnosis.kind) {
     case 'solved':
       return 'solved';
     case 'not-solved':
+    case 'no-run':
       return 'attempted';
     case 'rule':
     case 'experiment':
@@ -155,10 +179,11 @@ export function gradeStatusOf(diagnosis: Diagnosis): GradeStatus {
     case 'picture':
     case 'nothing':
     case 'assignment':
+      return 'unreadable';
     case 'other-assignment':
     case 'other-revision':
     case 'other-challenge':
-      return 'unreadable';
+      return 'misdirected';
   }
 }
 

@@ -1,8 +1,10 @@
 // Grades and formats a student's guess and answer in an experiment. A guess is required, but only the answer is judged.
 
-import type { CurveGuess } from '../experiments/experiment.ts';
+import { digestOf } from '../base/hash.ts';
+import { variedIn, type CurveGuess } from '../experiments/experiment.ts';
 import { labeledWords, measureWords } from '../experiments/value-words.ts';
 import { reworded } from '../experiments/experiment-file.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 import { withPlainSpaces } from '../scenes/yaml-text.ts';
 import type { AskingExperiment } from './experiment-task.ts';
@@ -42,6 +44,22 @@ export function responseIn({ x, ask }: AskingExperiment, work: TaskWork | undefi
   };
 }
 
+/**
+ * Returns a fingerprint of the runs, the measures and the options, which stored hand-ins depend on. It leaves out the
+ * wording, and the answer, which the students' copy lacks.
+ */
+export function experimentRevisionOf(experiment: AskingExperiment): string {
+  const { cluster, script, measures, ask } = experiment;
+  const decisive = {
+    cluster,
+    script,
+    varied: variedIn(experiment).map(({ name, values }) => [name, values]),
+    measures: measures.map(({ value, summary }) => [value, summary]),
+    options: ask.options.map(({ id }) => id).toSorted(),
+  };
+  return digestOf(canonicalJson(decisive)).slice(0, 8);
+}
+
 /** Merges a new response into the saved one. Only the first guess and answer count, so saved values take precedence. */
 export function withResponse(
   experiment: AskingExperiment,
@@ -49,7 +67,15 @@ export function withResponse(
   { guess = null, answer = null }: Partial<GuessAnswer>,
 ): ExperimentWork {
   const first = responseIn(experiment, saved);
-  return { kind: 'experiment', guess: first.guess ?? guess ?? [], answer: first.answer ?? answer };
+  // An answer that is kept still belongs to the version that it was given for.
+  const isKept = saved?.kind === 'experiment' && first.answer !== null;
+  const revision = isKept ? saved.revision : experimentRevisionOf(experiment);
+  return {
+    kind: 'experiment',
+    ...(revision && { revision }),
+    guess: first.guess ?? guess ?? [],
+    answer: first.answer ?? answer,
+  };
 }
 
 /** Formats a guess, as in `Replicas = 1: 80%; Replicas = 2: 85%`. Omits the labels if the x axis has changed since the guess. */

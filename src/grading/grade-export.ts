@@ -11,7 +11,7 @@ import {
   numberIn,
   type GradeColumn,
 } from './grade-columns.ts';
-import type { Gradebook } from './gradebook.ts';
+import { cellStatus, type Gradebook } from './gradebook.ts';
 import { columnLabel, columnLabels } from './roster-words.ts';
 import type { RosterTable } from './roster.ts';
 import { pointsIn } from './tables.ts';
@@ -95,6 +95,7 @@ export function exportGrades(
   const cellByRow = new Map<number | undefined, string>();
   const differing: string[] = [];
   const missing: string[] = [];
+  const doubtful: string[] = [];
   const rowless: string[] = [];
   const rowNumbers = new Set(column.rows.map(({ number }) => number));
   let count = 0;
@@ -110,6 +111,7 @@ export function exportGrades(
     const earlier = new Set(changing.map(({ cells }) => cells[column.at] ?? ''));
     const before = listed([...earlier].filter((cell) => !isUngraded(cell)));
     if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
+    else if (row.cells.some((cell) => cellStatus(cell) === 'doubtful')) doubtful.push(name);
     else if (studentRows.length === 0) rowless.push(name);
     else if (changing.length > 0) {
       if (before) differing.push(differenceWords(name, before, format(grade), replaces));
@@ -132,7 +134,7 @@ export function exportGrades(
       filled,
       ...otherColumnNotes(table, column),
       ...differing,
-      ...warningNotes(book, missing, rowless, formulas),
+      ...warningNotes(book, { missing, doubtful, rowless }, formulas),
     ],
     differs: differing.length > 0,
   };
@@ -175,13 +177,14 @@ function filledWords({ kind, heading }: GradeColumn, count: number, maximum: str
 
 function warningNotes(
   { waiting }: Gradebook,
-  missing: readonly string[],
-  rowless: readonly string[],
+  { missing, doubtful, rowless }: Record<'missing' | 'doubtful' | 'rowless', readonly string[]>,
   formulas: number,
 ): string[] {
   return [
     missing.length > 0 &&
       t('Left unchanged, with no work to grade: {names}.', { names: shortList(missing) }),
+    doubtful.length > 0 &&
+      t('Left unchanged, with a grade in doubt: {names}.', { names: shortList(doubtful) }),
     rowless.length > 0 &&
       t('Left out, with no row for this assignment: {names}.', { names: shortList(rowless) }),
     waiting.length > 0 &&

@@ -37,6 +37,16 @@ export interface Grade {
 /** The maximum virtual time that a run may last after the challenge begins: 30 minutes, in microseconds. */
 export const RUN_DURATION_MAX = 1_800_000_000;
 
+/** How long a continued run goes on after its recorded end: 30 seconds, in microseconds. */
+const CONTINUATION = 30_000_000;
+
+/** Lets time run on after the end of a run, without any further command. The recorded hash then no longer applies. */
+export const continued = ({ recording, build }: LinkedMoment): LinkedMoment => ({
+  recording: { ...recording, end: { at: (recording.end?.at ?? 0) + CONTINUATION, after: null } },
+  hash: '',
+  build,
+});
+
 interface Replayed extends RebaseCheck {
   readonly attempt: ChallengeAttempt;
 }

@@ -11,8 +11,10 @@ import {
   creditOf,
   diagnose,
   goalsMet,
+  isJudged,
   isRun,
   gradeStatusOf,
+  statusWithoutDoubt,
   type Authorship,
   type Diagnosis,
   type OtherSeed,
@@ -25,6 +27,7 @@ import { readFailure } from './files/read-failure.ts';
 import { isFullName, nameKey, resembles, seedFor } from './names.ts';
 import { gatherRoster, isSummary, Roster, resolveForwarders, type Student } from './roster.ts';
 import { percentOf } from './score-sheet.ts';
+import { suggestsChange } from './task-change.ts';
 
 export interface GradeCell {
   readonly task: Task;
@@ -94,7 +97,7 @@ export const hasWorkIn = ({ entries }: GradeRow): boolean =>
   entries.some(({ problem }) => problem === null);
 
 export const hasReadableWork = ({ cells }: GradeRow): boolean =>
-  cells.some(({ best }) => best !== null && gradeStatusOf(best.diagnosis) !== 'unreadable');
+  cells.some(({ best }) => best !== null && isJudged(best.diagnosis));
 
 export const solvedIn = ({ cells }: GradeRow): number =>
   cells.filter((cell) => cellStatus(cell) === 'solved').length;
@@ -204,6 +207,7 @@ function noteWaiting(row: GradeRow, waiting: Iterable<GradeRow>): void {
 }
 
 const WORST_FIRST: readonly GradeStatus[] = [
+  'misdirected',
   'unreadable',
   'edited',
   'copied',
@@ -213,7 +217,7 @@ const WORST_FIRST: readonly GradeStatus[] = [
 
 /** Ranks work by its status first, and then by its credit, whether it has an answer, and the number of goals met. */
 const rankOf = (diagnosis: Diagnosis): number =>
-  100 * WORST_FIRST.indexOf(gradeStatusOf(diagnosis)) +
+  100 * WORST_FIRST.indexOf(statusWithoutDoubt(diagnosis)) +
   creditOf(diagnosis) +
   Number(diagnosis.kind === 'experiment' && diagnosis.answer !== null) +
   (isRun(diagnosis) ? goalsMet(diagnosis).filter(Boolean).length : 0);
@@ -221,6 +225,11 @@ const rankOf = (diagnosis: Diagnosis): number =>
 function keepIfBetter(cell: GradeCell, diagnosis: Diagnosis, entry: GradeEntry): void {
   if (cell.best === null || rankOf(diagnosis) > rankOf(cell.best.diagnosis))
     cell.best = { diagnosis, entry };
+}
+
+function doubtIn({ task, best }: GradeCell): ReviewNote['kind'] | null {
+  if (best === null) return null;
+  return best.diagnosis.doubt ?? (suggestsChange(task, best.diagnosis) ? 'maybe-changed' : null);
 }
 
 /** The maximum number of names per note. Without a limit, the table would grow quadratically with class size. */
@@ -305,6 +314,7 @@ class RowGrader {
       else this.#recordProblem(row, { ...entry, problem: entry.problem }, diagnosed, hasWork);
     }
     this.#keepBest(row, byRevision);
+    this.#flagDoubts(row);
     for (const entry of row.entries) this.#noteForwarder(row, entry);
     if (row.unknown === null) return this.#flagSeveral(row);
     const note = waitingNote(row, row.unknown);
@@ -416,8 +426,9 @@ class RowGrader {
       return this.#addNote(row, { kind: 'aside', location: { path, place }, problem });
     const cells = hasWork && meantFor === null ? [] : cellsOf(found);
     for (const cell of cells) keepIfBetter(cell, problem, entry);
+    const kind = gradeStatusOf(problem) === 'misdirected' ? 'misdirected' : 'problem';
     if (row.unknown?.isStray !== true)
-      this.#addNote(row, { kind: 'problem', student: row.name, problem }, cells);
+      this.#addNote(row, { kind, student: row.name, problem }, cells);
   }
 
   #recordWork(
@@ -456,6 +467,15 @@ class RowGrader {
         this.#addNote(row, { ...where, ...other, kind: 'other-seed', run: diagnosis }, cells);
       } else if (status === 'edited') this.#addNote(row, { ...where, kind: 'edited' }, cells);
       else this.#addNote(row, { ...where, kind: 'unreadable-part', diagnosis }, cells);
+    }
+  }
+
+  /** Flags only the work that counts, because a doubt no longer matters once the student has handed in better work. */
+  #flagDoubts(row: GradeRow): void {
+    for (const kind of ['task-changed', 'unfair-seed', 'maybe-changed'] as const) {
+      const cells = row.cells.filter((cell) => doubtIn(cell) === kind);
+      const tasks = cells.map(({ task }) => task);
+      if (cells.length > 0) this.#addNote(row, { kind, student: row.name, tasks }, cells);
     }
   }
 

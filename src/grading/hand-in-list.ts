@@ -27,7 +27,8 @@ export function listedName({ entry: { owner, by }, row, diagnosis }: SubmissionR
 
 /** Returns the result label. Unlike the gradebook, the list has specific labels for a wrong Loom version or challenge. */
 export function listedResult(diagnosis: Diagnosis): string {
-  const { kind } = diagnosis;
+  const { kind, doubt } = diagnosis;
+  if (doubt !== undefined) return STATE_WORDS.doubtful();
   if (kind === 'other-version') return t('Made with another version of Loom');
   if (kind === 'other-start' || kind === 'other-challenge') return t('Another challenge');
   return STATE_WORDS[gradeStatusOf(diagnosis)]();

@@ -3,8 +3,8 @@
 import { paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
 import type { Task } from './assignment.ts';
-import { noteWords, type Shorten } from './diagnosis-words.ts';
-import type { Diagnosis, OtherSeed, SubmissionProblem } from './diagnosis.ts';
+import { DOUBT_WORDS, noteWords, type Shorten } from './diagnosis-words.ts';
+import type { Diagnosis, GradeDoubt, OtherSeed, SubmissionProblem } from './diagnosis.ts';
 import { locationWords, type Location } from './files/location.ts';
 import { taskTitle } from './custom-rule.ts';
 
@@ -29,10 +29,16 @@ interface OtherSeedNote extends TasksNote {
 export type ReviewNote =
   | OtherSeedNote
   | (TasksNote & { readonly kind: 'edited' })
+  | (TasksNote & { readonly kind: GradeDoubt })
+  /** Puzzle work without a fingerprint has a half that fails. */
+  | (TasksNote & { readonly kind: 'maybe-changed' })
   | (TasksNote & { readonly kind: 'unreadable-part'; readonly diagnosis: Diagnosis })
   | (StudentNote & { readonly kind: 'copied'; readonly author: string; readonly signature: string })
   | (StudentNote & { readonly kind: 'mailed'; readonly author: string })
-  | (StudentNote & { readonly kind: 'problem'; readonly problem: SubmissionProblem })
+  | (StudentNote & {
+      readonly kind: 'problem' | 'misdirected';
+      readonly problem: SubmissionProblem;
+    })
   | (StudentNote & { readonly kind: 'other-name'; readonly signature: string })
   | (StudentNote & { readonly kind: 'unknown'; readonly isShared: boolean })
   /** A file that contains no work and has no identifiable sender. */
@@ -64,6 +70,8 @@ export const REVIEW_ORDER = [
   'same-run',
   'copied',
   'edited',
+  'doubtful',
+  'misdirected',
   'unreadable',
   'other-name',
   'several',
@@ -79,6 +87,10 @@ export const REVIEW_KINDS: Readonly<Record<ReviewNote['kind'], ReviewKind | null
   mailed: 'copied',
   'other-seed': 'copied',
   edited: 'edited',
+  'task-changed': 'doubtful',
+  'unfair-seed': 'doubtful',
+  'maybe-changed': 'doubtful',
+  misdirected: 'misdirected',
   problem: 'unreadable',
   'unreadable-part': 'unreadable',
   'other-name': 'other-name',
@@ -155,12 +167,33 @@ export function reviewWords(
         title: t('{student}’s run was edited', { student }),
         text: paragraph([inTasks(note), lostRuns(note)]),
       };
+    case 'task-changed':
+      return {
+        title: t('{student} worked on another version of a task', { student }),
+        text: paragraph([inTasks(note), DOUBT_WORDS[note.kind]()]),
+      };
+    case 'unfair-seed':
+      return {
+        title: t('{student}’s seed may have made a challenge unsolvable', { student }),
+        text: paragraph([inTasks(note), DOUBT_WORDS[note.kind]()]),
+      };
+    case 'maybe-changed':
+      return {
+        title: t('{student} may have worked on another version of a puzzle', { student }),
+        text: paragraph([
+          inTasks(note),
+          t(
+            'Loom saves only answers that work, but this one does not. If you have changed the puzzle, grade it with the version that the student got.',
+          ),
+        ]),
+      };
     case 'unreadable-part':
       return {
         title: t('Part of {student}’s hand-in cannot be read', { student }),
         text: paragraph([inTasks(note), noteWords(note.diagnosis)]),
       };
     case 'problem':
+    case 'misdirected':
       return { title: PROBLEM_TITLES[note.problem.kind](student), text: noteWords(note.problem) };
     case 'other-name':
       return {

@@ -2,7 +2,7 @@
 // shown on a projector, so it contains no names, file names or scores. (teaching.md#review)
 
 import type { Assignment } from './assignment.ts';
-import { gradeStatusOf } from './diagnosis.ts';
+import { gradeStatusOf, isJudged } from './diagnosis.ts';
 import {
   gradebookOf,
   hasReadableWork,
@@ -41,9 +41,7 @@ export function reviewOf(
   const rows = peopleIn(book);
   const { tasks } = mostUsedRevision(book, rows);
   const questions = tasks.flatMap((task) => answeredQuestions(rows, task, played.get(task.id)));
-  const read = countHandIns(
-    book.outcomes.filter(({ diagnosis }) => gradeStatusOf(diagnosis) !== 'unreadable'),
-  );
+  const read = countHandIns(book.outcomes.filter(({ diagnosis }) => isJudged(diagnosis)));
   const otherAssignment = countHandIns(book.outcomes.filter(isForOtherTasks));
   const unreadable = countHandIns(book.outcomes) - read - otherAssignment;
   return {
@@ -79,5 +77,5 @@ function mostUsedRevision(
 const countHandIns = (outcomes: readonly SubmissionResult[]): number =>
   new Set(outcomes.map(({ entry }) => entry)).size;
 
-const isForOtherTasks = ({ diagnosis: { kind } }: SubmissionResult): boolean =>
-  kind === 'other-assignment' || kind === 'other-revision' || kind === 'other-challenge';
+const isForOtherTasks = ({ diagnosis }: SubmissionResult): boolean =>
+  gradeStatusOf(diagnosis) === 'misdirected';

@@ -8,6 +8,7 @@ import {
   checkExperimentTask,
   checkPuzzleTask,
   checkSceneTask,
+  isSolvable,
   type TaskFinding,
 } from './check-assignment.ts';
 import { Grader, type YieldHook } from './grade.ts';
@@ -28,6 +29,7 @@ export function judgesOf(build: string, onYield: YieldHook = () => undefined): T
       return grader.grade(moment, onYield);
     },
     questions: questionsOf,
+    isSolvable,
     puzzle: judgeAnswer,
     async rule(task, text) {
       const judged = await judgeRule(exerciseOfTask(task), text);

@@ -6,13 +6,13 @@ import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
 import type { LinkedMoment } from '../lab/recording/moment-link.ts';
 import { readRecording } from '../lab/recording/recording-format.ts';
+import { lacksSolution } from '../scenes/for-students.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import type { Scene } from '../scenes/scene-format.ts';
+import { editionOf, type Scene } from '../scenes/scene-format.ts';
 import { sceneTextRenderer } from '../scenes/scene-words.ts';
 import type { StepDone } from '../scenes/scene-run.ts';
 import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
 import type { Puzzle, PuzzleAnswer } from '../puzzles/puzzle.ts';
-import { FIRST_EDITION } from '../tikv/editions.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import {
   answerKeysFor,
@@ -28,16 +28,17 @@ import {
 } from './assignment.ts';
 import type { ExperimentTask } from './experiment-task.ts';
 import { revisionOf } from './challenge-revision.ts';
-import type { Diagnosis, RuleJudgment } from './diagnosis.ts';
+import { goalsMet, type Diagnosis, type RuleJudgment, type RunDiagnosis } from './diagnosis.ts';
 import { entryOf, type GradeEntry } from './entry.ts';
 import { verdictOn } from './experiment-work.ts';
 import type { Submission } from './files/collect.ts';
 import { tryRead, readFailure, type ReadFailure } from './files/read-failure.ts';
-import type { Grade } from './grade.ts';
+import { continued, type Grade } from './grade.ts';
 import { creditedAnswers, rightAnswers } from './lesson-credit.ts';
 import { earlierKeyOf, lessonRevisionOf, type KeyedQuestion } from './lesson-revision.ts';
 import { seededScene, seedFor } from './names.ts';
 import { fixKey } from './puzzle-work.ts';
+import { suffersFromChange } from './task-change.ts';
 import type {
   LessonWork,
   PuzzleWork,
@@ -70,6 +71,8 @@ export interface TaskJudges {
   rule(task: RuleTask, text: string): Promise<RuleJudgment>;
   readonly puzzle: (puzzle: Puzzle, answer: PuzzleAnswer) => Promise<PuzzleVerdict>;
   questions(scene: Scene): Promise<readonly PlayedQuestion[]>;
+  /** Checks that a challenge's script and one of its solutions work with the scene's seed. */
+  isSolvable(scene: Scene): Promise<boolean>;
 }
 
 export async function questionsOf(scene: Scene): Promise<PlayedQuestion[]> {
@@ -103,20 +106,23 @@ export function questionOf({ id, experiment }: ExperimentTask): WordedQuestion {
 }
 
 /**
- * Returns the challenge revisions to replay a run against: just the one that the run names, if known. Otherwise all are
- * tried newest first, or oldest first if the run predates revisions.
+ * Returns the revisions that may grade a run, newest first: the one that it was made with, and all later ones. A run that
+ * names no known revision may have been made with any that was offered in its edition.
  */
-function revisionsToTry(
-  revisions: readonly Scene[],
-  { revision, moment }: RunWork,
-): readonly Scene[] {
-  const named = revisions.findLast((scene) => revisionOf(scene) === revision);
-  if (named !== undefined) return [named];
-  const isEarly = revision === null && moment.recording.edition === FIRST_EDITION;
-  return isEarly ? revisions : revisions.toReversed();
+function revisionsToTry(revisions: readonly Scene[], { revision, moment }: RunWork): Scene[] {
+  const named = revisions.findLastIndex((scene) => revisionOf(scene) === revision);
+  const offered = revisions.findIndex((scene) => editionOf(scene) >= moment.recording.edition);
+  // If none was offered in that edition, -1 selects the newest.
+  return revisions.slice(named < 0 ? offered : named).toReversed();
 }
 
 const hasExpectedStart = ({ kind }: Diagnosis): boolean => kind !== 'other-start';
+
+/** Ranks the grades that several revisions gave an unsolved run. A revision that could judge it comes first. */
+const progressOf = (mark: RunDiagnosis): number =>
+  mark.kind === 'not-solved'
+    ? 2 + goalsMet(mark).filter(Boolean).length
+    : Number(hasExpectedStart(mark));
 
 function damagedPart(recording: unknown): ReadFailure {
   const read = recording === null ? null : tryRead(() => readRecording(recording));
@@ -162,11 +168,11 @@ export class WorkGrader {
     const marks: [key: string, mark: Diagnosis][] = [];
     for (const task of gradedBy.tasks) {
       const work = tasks[keyOf(task)];
-      if (work === undefined) continue;
-      const mark = await this.#markTask(gradedBy, task, work, by).catch(
+      if (work === undefined && assignment === null) continue;
+      const mark = await this.#markWithDoubt(gradedBy, task, work, by).catch(
         () => ({ kind: 'crashed' }) as const,
       );
-      marks.push([keyOf(task), mark]);
+      if (mark !== null) marks.push([keyOf(task), mark]);
     }
     if (assignment !== null) return Object.fromEntries(marks);
     // A standalone run may have been graded against several tasks. Credit it to only one, preferably one that it fits.
@@ -179,6 +185,32 @@ export class WorkGrader {
     const known = this.#questions.get(scene) ?? this.#judges.questions(scene);
     this.#questions.set(scene, known);
     return known;
+  }
+
+  /** Grades the work on a task, and notes any doubt about the grade. Returns null if there is neither work nor doubt. */
+  async #markWithDoubt(
+    gradedBy: Assignment,
+    task: Task,
+    work: TaskWork | undefined,
+    by: string,
+  ): Promise<Diagnosis | null> {
+    // A student whose seed breaks the challenge's script cannot even begin a run.
+    if (work === undefined)
+      return (await this.#hasUnfairSeed(task, by))
+        ? { kind: 'no-run', doubt: 'unfair-seed' }
+        : null;
+    const mark = await this.#markTask(gradedBy, task, work, by);
+    if (suffersFromChange(task, work, mark)) return { ...mark, doubt: 'task-changed' };
+    const isUnfair = mark.kind === 'not-solved' && (await this.#hasUnfairSeed(task, by));
+    return isUnfair ? { ...mark, doubt: 'unfair-seed' } : mark;
+  }
+
+  /** Only a sample of seeds is tried before a custom challenge is assigned, so a student's own may be one that fails. */
+  async #hasUnfairSeed(task: Task, by: string): Promise<boolean> {
+    if (task.kind !== 'challenge' || task.seed === 'fixed' || lacksSolution(task.scene))
+      return false;
+    if (!task.isOwn && task.needsFixedSeed !== true) return false;
+    return !(await this.#judges.isSolvable(seededScene(this.assignment, task, by)));
   }
 
   async #markTask(
@@ -205,15 +237,25 @@ export class WorkGrader {
     const { seed } = moment.recording;
     if (task.seed === 'name' && seed !== seedFor(this.assignment, task, by))
       return { kind: 'other-seed', seed, isOutside: seed === task.scene.seed, author: null };
-    let first: Diagnosis | undefined;
-    for (const revision of revisionsToTry(revisionsOf(task, this.library), work)) {
+    const revisions = revisionsToTry(revisionsOf(task, this.library), work);
+    const gradeBy = async (revision: Scene, replayed: LinkedMoment): Promise<RunDiagnosis> => {
       const scene = seededScene(this.assignment, task, by, revision);
-      const { result, attempt, run } = await this.#judges.run(scene, moment);
-      const mark = { kind: result, attempt, run, scene, hints, isRetired: revision !== task.scene };
-      if (hasExpectedStart(mark)) return mark;
-      first ??= { ...mark, isRetired: false };
+      const { result, attempt, run } = await this.#judges.run(scene, replayed);
+      return { kind: result, attempt, run, scene, hints, isRetired: revision !== task.scene };
+    };
+    const marks: RunDiagnosis[] = [];
+    for (const revision of revisions) {
+      const mark = await gradeBy(revision, moment);
+      if (mark.kind === 'solved') return mark;
+      marks.push(mark);
     }
-    return must(first, 'a revision');
+    // The page saves a run when its goals or actions change, so it stops before a result that only the newer goals notice.
+    const isEarlier = revisions.slice(1).some((scene) => revisionOf(scene) === work.revision);
+    if (isEarlier && marks[0]?.kind === 'not-solved') {
+      const mark = await gradeBy(task.scene, continued(moment));
+      if (mark.kind === 'solved') return { ...mark, isContinued: true };
+    }
+    return marks.reduce((best, mark) => (progressOf(mark) > progressOf(best) ? mark : best));
   }
 
   /** Correct rules are often identical, so each distinct text is judged only once. */

@@ -113,7 +113,7 @@ test('a score sheet keeps the first guess and answer, including through an LMS',
   const guessed = withResponse(experiment, undefined, { guess: [0.5, 9] });
   const right = withResponse(experiment, guessed, { guess: [1, 3], answer: 'all' });
   const wrong = withResponse(experiment, guessed, { answer: 'two' });
-  expect(right).toEqual({ kind: 'experiment', guess: [0.5, 9], answer: 'all' });
+  expect(right).toMatchObject({ kind: 'experiment', guess: [0.5, 9], answer: 'all' });
   expect(withResponse(experiment, wrong, { answer: 'all' })).toEqual(wrong);
   const sheets = [guessed, wrong, right].map((work) =>
     withWork(emptySheet(week, 'Bo'), KEY, work, progressOn(experiment, work)),

@@ -42,6 +42,7 @@ export function startJudges(): JudgePool {
       rule: (task, text) => inThread((call) => call.markRule(task, text)),
       puzzle: (puzzle, answer) => inThread((call) => call.markPuzzle(puzzle, answer)),
       questions: (scene) => inThread((call) => call.questionsOf(scene)),
+      isSolvable: (scene) => inThread((call) => call.isSolvable(scene)),
     },
     size: Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1)),
     endIdle() {

@@ -43,6 +43,7 @@ export interface ReplayCalls {
   markRule: TaskJudges['rule'];
   markPuzzle: TaskJudges['puzzle'];
   questionsOf: TaskJudges['questions'];
+  isSolvable: TaskJudges['isSolvable'];
   filmOf(scene: StudentRun['scene'], run: StudentRun | null): Film | null;
   checkTask: typeof checkTask;
   sceneFromRun: typeof sceneFromRun;
@@ -132,6 +133,7 @@ export function replayTable(): RpcHandlers<ReplayCalls> {
     markRule: async (...args) => (await judges()).rule(...args),
     markPuzzle: async (...args) => (await judges()).puzzle(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),
+    isSolvable: async (...args) => (await judges()).isSolvable(...args),
     filmOf: async (scene, run) =>
       (await import('../../grading/review-film.ts')).filmOf(scene, run, throttledYield()),
     checkTask: async (...args) => (await import('../../grading/task-judges.ts')).checkTask(...args),

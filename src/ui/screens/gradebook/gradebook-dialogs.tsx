@@ -116,8 +116,10 @@ function CellDetails({ book: { short }, cell }: { book: Gradebook; cell: GradeCe
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
   const { best, reviewItem } = cell;
   const work = best?.entry.work?.tasks[keyOf(cell.task)];
-  // Experiments and puzzles show full details below, so they need no short note.
-  const hasDetails = best?.diagnosis.kind === 'experiment' || best?.diagnosis.kind === 'puzzle';
+  // Experiments and puzzles show full details below, so they need no short note. Details would mislead if the task changed.
+  const hasDetails =
+    best?.diagnosis.doubt === undefined &&
+    (best?.diagnosis.kind === 'experiment' || best?.diagnosis.kind === 'puzzle');
   return (
     <>
       <p>
@@ -125,10 +127,12 @@ function CellDetails({ book: { short }, cell }: { book: Gradebook; cell: GradeCe
         {reviewItem?.kind === 'same-run' && reviewWords(reviewItem.concern, short).text}{' '}
         {best && !hasDetails && noteWords(best.diagnosis)}
       </p>
-      {cell.task.kind === 'experiment' && work?.kind === 'experiment' && (
-        <ExperimentAnswer task={cell.task} work={work} />
+      {best?.diagnosis.doubt === undefined &&
+        cell.task.kind === 'experiment' &&
+        work?.kind === 'experiment' && <ExperimentAnswer task={cell.task} work={work} />}
+      {hasDetails && best.diagnosis.kind === 'puzzle' && (
+        <PuzzleHalves diagnosis={best.diagnosis} />
       )}
-      {best?.diagnosis.kind === 'puzzle' && <PuzzleHalves diagnosis={best.diagnosis} />}
       {work?.kind === 'rule' && (
         <>
           <pre>{work.text}</pre>

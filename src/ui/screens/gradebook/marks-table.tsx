@@ -47,7 +47,7 @@ const isFlagged = (cell: GradeCell): boolean =>
 
 const stateWord = (state: string): string =>
   t(
-    '{state, select, solved {solved} attempted {attempted} missing {missing} copied {copied} edited {edited} other {unreadable}}',
+    '{state, select, solved {solved} attempted {attempted} missing {missing} copied {copied} edited {edited} doubtful {in doubt} misdirected {for another assignment} other {unreadable}}',
     { state },
   );
 
@@ -320,7 +320,9 @@ export function Legend({ book }: { book: Gradebook }) {
   const count = (state: string) => cells.filter((cell) => cellStatus(cell) === state).length;
   const flags = [
     [cells.filter(({ same }) => same.count > 0).length, t('same run as someone else')] as const,
-    ...['copied', 'edited', 'unreadable'].map((state) => [count(state), stateWord(state)] as const),
+    ...['copied', 'edited', 'doubtful', 'misdirected', 'unreadable'].map(
+      (state) => [count(state), stateWord(state)] as const,
+    ),
   ].filter(([number]) => number > 0);
   return (
     <div className="marks-legend">

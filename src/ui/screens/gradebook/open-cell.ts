@@ -5,6 +5,7 @@ import { keyOf, type Task } from '../../../grading/assignment.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import { isRun } from '../../../grading/diagnosis.ts';
 import type { GradeEntry } from '../../../grading/entry.ts';
+import { continued } from '../../../grading/grade.ts';
 import type { GradeCell, SubmissionResult, GradeRow } from '../../../grading/gradebook.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
 import { openHandIn } from '../../actions/lesson/scene-player.ts';
@@ -41,9 +42,10 @@ export function replayCell({ task, best }: GradeCell): void {
   const handIn = best && handInOf(best.entry, task);
   if (handIn === null || !isRun(best?.diagnosis)) return;
   // Recompute the scene's revision, because this copy of the scene uses the student's own seed.
-  const { scene } = best.diagnosis;
+  const { scene, isContinued } = best.diagnosis;
+  const moment = isContinued ? continued(handIn.moment) : handIn.moment;
   showDialog(null);
-  openHandIn(scene, { ...handIn, revision: revisionOf(scene) });
+  openHandIn(scene, { ...handIn, moment, revision: revisionOf(scene) });
 }
 
 /** Opens the run for a row in the table of individual challenges. */
