@@ -15,6 +15,7 @@ import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
+import { WhenSlow } from '../../components/when-slow.tsx';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { listenToPageKeys } from './page-keys.ts';
 import { optionKeys } from '../../actions/lesson/slide-text.ts';
@@ -102,7 +103,11 @@ function StepText(state: SceneState) {
   if (touched) return <Exploring at={Math.max(1, steps.length)} asking={asking} />;
   if (world !== null) return <AlternativeRun {...state} />;
   if (phase === 'coming' && step === undefined)
-    return <p className="lesson-say">{t('The lesson’s cluster is starting.')}</p>;
+    return (
+      <WhenSlow>
+        <p className="lesson-say">{t('The lesson’s cluster is starting.')}</p>
+      </WhenSlow>
+    );
   if (next?.ask && (asking || phase === 'running')) return <Question step={next} ask={next.ask} />;
   const scriptStep = scene.script[steps.length - 1];
   if (step !== undefined && scriptStep?.ask && step.answer !== null)

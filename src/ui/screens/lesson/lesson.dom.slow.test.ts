@@ -218,3 +218,17 @@ test('a step that fails names its expectation, and leads back to the step before
   await page.click('Back', { within: page.css('.lesson-words') });
   expect(headlineOf(page)).toBe('S1 leads.');
 });
+
+test('the next lesson, which starts at once, never says that it is starting', async () => {
+  const page = await openPage('?storage=memory&scene=elect&step=99');
+  const { body } = page.document;
+  const said = new Set<string>();
+  const observer = new page.window.MutationObserver(() =>
+    said.add(body.querySelector('.lesson-words')?.textContent ?? ''),
+  );
+  observer.observe(body, { childList: true, characterData: true, subtree: true });
+  await page.click([...body.querySelectorAll<HTMLElement>('.lesson .big-button')].at(-1)!);
+  observer.disconnect();
+  expect(said).toContain(page.css('.lesson-words').textContent);
+  expect(said).not.toContain('The lesson’s cluster is starting.');
+});
