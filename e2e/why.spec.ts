@@ -257,6 +257,21 @@ test('the current step stays in view on short screens', async ({ page }) => {
   }
 });
 
+test('a long answer leaves room for several steps on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await openStopped(page, `?bench${REST}`);
+  const lines =
+    'wait 4s; kill c1 at before-primary-commit; begin as T; put ann 1; put bob 1; commit; wait 1s';
+  for (const line of lines.split('; ')) await run(page, line);
+  await page.evaluate(() => {
+    history.pushState(null, '', `${location.search}&why=op-2`);
+    dispatchEvent(new PopStateEvent('popstate'));
+  });
+  await expect(why(page)).toContainText('Clients buffer their writes');
+  for (const step of [0, 1])
+    await expect(why(page).locator('.why-step').nth(step)).toBeInViewport({ ratio: 0.99 });
+});
+
 test('a tied election appears as a step, which links to the votes', async ({ page }) => {
   await openStopped(page, `?bench${REST}`);
   const led = ['wait 400ms', 'set-timer r1 s1 1000ms s2 1900ms s3 1900ms', 'wait 2s'];

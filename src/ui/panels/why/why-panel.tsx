@@ -110,13 +110,14 @@ function PausedNote(): ReactNode {
 /** The room below the current step for the arrow that indicates more steps. */
 const ARROW_ROOM = 20;
 
-/** Makes the steps' box tall enough for the current step, and scrolls that step into view. */
+/** Tells the steps' box how much room the current step and the whole list need, and scrolls that step into view. */
 function revealStep(list: HTMLElement, index: number): void {
   const box = list.parentElement;
   const step = list.children.item(index);
   if (box === null || step === null) return;
   const { height } = step.getBoundingClientRect();
   box.parentElement?.style.setProperty('--step-room', `${Math.ceil(height) + ARROW_ROOM}px`);
+  box.parentElement?.style.setProperty('--list-room', `${list.offsetHeight + ARROW_ROOM}px`);
   const top = step.getBoundingClientRect().top - box.getBoundingClientRect().top;
   box.scrollTop += Math.min(top, Math.max(0, top + height + ARROW_ROOM - box.clientHeight));
 }
