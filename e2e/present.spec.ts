@@ -267,3 +267,19 @@ test('an action’s button covers no client, and a closing gives its reason', as
   await page.goto(`/?${fast}&scene=log-closing&step=4`);
   await expect(page.getByText('Restarting S1 cannot help')).toBeVisible();
 });
+
+test('a presented write skew has steps in large type, and none is cut short', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  for (const slide of ['scene=isolation-closing&step=3', 'schedule=write-skew&step=99']) {
+    await openLoom(page, `?host=one&storage=memory&present&${slide}`);
+    const label = page.locator('.step-label', { hasText: 'Write amy' });
+    const { size, hidden } = await label.evaluate((text: HTMLElement) => ({
+      size:
+        (parseFloat(getComputedStyle(text).fontSize) * text.getBoundingClientRect().width) /
+        text.offsetWidth,
+      hidden: text.scrollWidth - text.clientWidth,
+    }));
+    expect.soft(size, slide).toBeGreaterThanOrEqual(17);
+    expect.soft(hidden, slide).toBe(0);
+  }
+});

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
-import { openPage, reload } from '../../../testing/dom/open-page.ts';
+import { openPage, PHONE, reload } from '../../../testing/dom/open-page.ts';
 import { addFiles, teacherOptions, savedBy } from '../../../testing/dom/teacher-fixtures.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import {
@@ -100,4 +100,15 @@ test('the review counts the halves, and the gradebook opens a student’s order'
   expect(book.text()).toMatch(/r1\(likes\) r2\(likes\) w1.*The hand-in has no fix/);
   await book.click('Open this order');
   expect(book.texts('h1').join()).toContain('Lost update');
+});
+
+test('a phone shows the roles of a teacher’s puzzle', async () => {
+  const week = assignmentWith([
+    { puzzle: { ...CUSTOM_PUZZLE, roles: ['Ann likes', 'Bob likes'] } },
+  ]);
+  const page = await openPage(`?storage=memory${assignmentFragment(week)}`, { size: PHONE });
+  await page.fill('Your name', 'Ann Lee');
+  await page.press('{Enter}');
+  await page.click(/^Two likes/);
+  expect(page.text('Transactions')).toMatch(/T1 Ann likes T2 Bob likes/);
 });

@@ -15,6 +15,7 @@ import { idsInFix, isAllowed, isLockable, isMovable, toggleLock } from '../../..
 import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
+import { rolesOf } from './half-parts.tsx';
 
 interface Props {
   readonly puzzle: Puzzle;
@@ -28,11 +29,14 @@ export function ProgramEditor(props: Props): ReactNode {
   const { puzzle, fix, schedule } = props;
   const ids = idsInFix(puzzle, fix);
   const defaultValues = defaultWriteValues(schedule);
+  // On a wider screen, the table's headers are right below the programs and give the roles.
+  const { phone } = useScreenKind();
   return (
     <div className="puzzle-programs">
       {txnsOf(schedule).map((txn, programIndex) => (
         <div key={txn} role="group" aria-label={t('{name}’s program', { name: nameOfTxn(txn) })}>
           <b className="step-name">{nameOfTxn(txn)}</b>
+          {phone && <span className="puzzle-role">{rolesOf(puzzle)[txn - 1]}</span>}
           <ol>
             {[...schedule.steps.entries()]
               .filter(([, step]) => step.txn === txn)

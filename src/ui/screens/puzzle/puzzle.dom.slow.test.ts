@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { queryOf, storedBy } from '../../../testing/dom/learner-page.ts';
-import { openPage, reload } from '../../../testing/dom/open-page.ts';
+import { openPage, PHONE, reload } from '../../../testing/dom/open-page.ts';
 import { textBeforeWork } from '../../../testing/dom/text-before-work.ts';
 
 const headline = (page: DomPage) => page.text(page.css('.schedule-headline h1'));
@@ -54,4 +54,15 @@ test('breaking a puzzle keeps the fix that another tab has stored', async () => 
   const localStorage = storedBy(stale);
   await stale.close();
   expect(headline(await openPage(address, { localStorage }))).toBe('You fixed it.');
+});
+
+test('a phone says what each transaction does, in both halves and in a schedule', async () => {
+  const page = await openPage('?storage=memory&puzzle=last-seat', { size: PHONE });
+  expect(page.text('Transactions')).toMatch(/T1 sells to Ann T2 sells to Bob/);
+  for (const key of '121122') await page.press(key);
+  await page.click('Now fix it');
+  expect(page.text('T2’s program')).toMatch(/^T2 sells to Bob/);
+
+  const schedule = await openPage('?storage=memory&schedule=write-skew', { size: PHONE });
+  expect(schedule.text('Transactions')).toMatch(/T1 Amy leaves T2 Ben leaves/);
 });

@@ -1,6 +1,6 @@
 // Renders the table of steps for a schedule's run, scaled to fit its container. Steps can be moved and added.
 
-import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { leaderText } from '../../../projections/pictures/steps/steps-text.ts';
 import { shown as shownKey } from '../../../projections/state/format.ts';
@@ -21,6 +21,7 @@ import { COMPACT_ROWS, REGULAR_ROWS, stepsLayout, type RowSize } from '../steps/
 import { StepsList } from '../steps/steps-list.tsx';
 import { SCALE_MIN, SCROLLBAR, type TableParts } from '../steps/table-parts.ts';
 import { MovableRow } from './movable-row.tsx';
+import { slideEnlargement } from './slide-type.ts';
 import { AddButton, AddPrompt, chooseKey, type Adder, type Adding } from './step-adder.tsx';
 import { TURN_FOOTER_HEIGHT, turnFooters, type TurnChoice } from './turn-buttons.tsx';
 import { asShown, useStepDrag } from './use-step-drag.ts';
@@ -129,6 +130,10 @@ export function ScheduleTableView(props: Props): ReactNode {
         .at(-1)
         ?.scrollIntoView({ block: 'nearest' });
   }, [table, canAdd, scrolls, takesTurns]);
+  const enlargement = slideEnlargement(
+    [table ?? NO_ROWS, ...(props.fits ?? [])],
+    props.onEdit !== undefined,
+  );
   const box = size &&
     scale !== null && { width: size.width / scale, height: size.height / scale, scale: `${scale}` };
   return (
@@ -136,6 +141,7 @@ export function ScheduleTableView(props: Props): ReactNode {
       ref={ref}
       className="schedule-sheet"
       data-outdated={props.isOutdated || undefined}
+      style={{ '--enlargement': enlargement } as CSSProperties}
       data-turns={takesTurns || undefined}
       data-dragging={drag.dragged !== null || undefined}
     >
@@ -175,6 +181,14 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   // If the table shows a fault, add the client and store names to the headers, because the fault's rows refer to them.
   const namesNodes = hasFault(table);
   const isInColumn = txns.includes(adding?.txn ?? -1);
+  const nameOf = (client: string): string | undefined => {
+    // With only one transaction, the second column is for adding steps, or for the client that reads after a crash.
+    const isUsed = adder !== undefined || txnsOf(schedule).includes(txnAt(client));
+    return isUsed ? nameOfTxn(txnAt(client)) : table.rows.find((row) => row.client === client)?.txn;
+  };
+  const roleOf = (client: string): string | undefined =>
+    nameOf(client) && (namesNodes ? client : roles?.[txnAt(client) - 1]);
+  const explained = clients.filter(roleOf);
   return {
     // The marks belong to a verdict, which leaves as soon as the run is outdated.
     table: {
@@ -182,6 +196,15 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
       clients,
       rows: props.isOutdated ? table.rows.map((row) => ({ ...row, isMarked: false })) : table.rows,
     },
+    legend: explained.length > 0 && (
+      <ul className="schedule-roles">
+        {explained.map((client) => (
+          <li key={client} data-client={client}>
+            <b>{nameOf(client)}</b> {roleOf(client)}
+          </li>
+        ))}
+      </ul>
+    ),
     row: (rowProps, index) => {
       const id = ids[table.stepAt[index] ?? -1];
       return id === undefined || onEdit === undefined ? (
@@ -199,21 +222,12 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
         />
       );
     },
-    clientHead: (client, style) => {
-      // With only one transaction, the second column is for adding steps, or for the client that reads after a crash.
-      const isUsed = adder !== undefined || txnsOf(schedule).includes(txnAt(client));
-      const name = isUsed
-        ? nameOfTxn(txnAt(client))
-        : table.rows.find((row) => row.client === client)?.txn;
-      return (
-        <div key={client} className="step-head" style={style}>
-          <b className="step-name">{name}</b>
-          <span className="ellipsis">
-            {name && (namesNodes ? client : roles?.[txnAt(client) - 1])}
-          </span>
-        </div>
-      );
-    },
+    clientHead: (client, style) => (
+      <div key={client} className="step-head" style={style}>
+        <b className="step-name">{nameOf(client)}</b>
+        <span className="ellipsis">{roleOf(client)}</span>
+      </div>
+    ),
     keyHead: (stack, style) => (
       <div key={stack.key} className="step-head step-key-head" style={style}>
         {adder ? (

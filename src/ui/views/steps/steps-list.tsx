@@ -5,10 +5,12 @@ import { t } from '../../../language/translate.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { TableParts } from './table-parts.ts';
 
-export function StepsList({ table, row, keyHead, older, after, footer }: TableParts): ReactNode {
+export function StepsList(parts: TableParts): ReactNode {
+  const { table, row, keyHead, legend, older, after, footer } = parts;
   const { stacks, rows } = table;
   return (
     <div className="steps-sheet" data-list>
+      {legend}
       <header className="steps-heads">
         {stacks.map((stack) => {
           const { value = null, stamp } = stack.versions.at(-1) ?? {};

@@ -21,6 +21,8 @@ export interface TableParts {
   readonly row: (props: StepRowProps, index: number) => ReactNode;
   readonly clientHead: (client: NodeId, style: CSSProperties) => ReactNode;
   readonly keyHead: (stack: KeyStack, style?: CSSProperties) => ReactNode;
+  /** Says who is who in the list layout, which has no column headers. */
+  readonly legend?: ReactNode;
   /** The note about omitted transactions and keys. */
   readonly older?: ReactNode;
   /** Shown after the newest row in the list layout. */
