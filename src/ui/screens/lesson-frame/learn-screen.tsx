@@ -10,7 +10,7 @@ import type { Challenge } from '../../../scenes/scene-format.ts';
 import { Button } from '../../components/button.tsx';
 import { lazily } from '../../components/lazy-component.ts';
 import { deferred } from '../../components/deferred.ts';
-import { useScreenKind } from '../../components/use-size.ts';
+import { isPhoneNow, useScreenKind } from '../../components/use-size.ts';
 import { openList, setMode } from '../../navigation/navigate.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
 import {
@@ -125,6 +125,23 @@ interface FrameProps {
   readonly children: ReactNode;
 }
 
+/**
+ * Scrolls to the deck whenever a notice or the timeline makes it taller, because on a short phone it may then reach below
+ * the screen's edge. Returns a function that stops doing so.
+ */
+function keepInView(deck: HTMLElement | null): (() => void) | undefined {
+  if (deck === null) return undefined;
+  let height = 0;
+  const sizes = new ResizeObserver(() => {
+    const screen = deck.parentElement;
+    // Scroll manually, because `scrollIntoView` would also scroll a page that has Loom in an iframe.
+    if (isPhoneNow() && deck.offsetHeight > height) screen?.scrollTo({ top: screen.scrollHeight });
+    height = deck.offsetHeight;
+  });
+  sizes.observe(deck);
+  return () => sizes.disconnect();
+}
+
 function Frame({ isTight, children }: FrameProps) {
   const isPlain = useScene((state) => state.scene === null);
   const { phone, low, lowPanel } = useScreenKind();
@@ -154,7 +171,7 @@ function Frame({ isTight, children }: FrameProps) {
       </main>
       {panelPlace !== undefined && <SidePanel />}
       {phone && <PanelButtons />}
-      <div className="learn-deck">
+      <div className="learn-deck" ref={keepInView}>
         <PictureNotices room={timeline && !phone && !lowPanel ? 'kept' : undefined} />
         {timeline && (
           <Loading withScreen>

@@ -1,0 +1,94 @@
+// Checks that the bars, sheets and notices around the cluster picture leave it whole on a phone, upright or on its side.
+
+import { fromShareMenu, noticeBar } from './support/bench.ts';
+import { openBench, SLOW_WRITE } from './support/bench-runs.ts';
+import { openLoom, openStopped, run } from './support/live-page.ts';
+import { openMoment } from './support/moments.ts';
+import { settled } from './support/settled.ts';
+import { faultsNow } from './support/sweep.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const TALL = { width: 390, height: 844 };
+const SHORT = { width: 360, height: 640 };
+const SIDEWAYS = { width: 844, height: 390 };
+const PHONES = [TALL, SHORT, SIDEWAYS];
+
+/** Names the cards that cannot be seen whole without scrolling. It runs in the page. */
+function cutCards(): string[] {
+  const cards = [...document.querySelectorAll('.replica-card')];
+  if (cards.length === 0) return ['There are no cards'];
+  return cards
+    .filter((card) => {
+      const { left, width, top, bottom } = card.getBoundingClientRect();
+      return [top + 2, bottom - 2].some(
+        (y) => !document.elementFromPoint(left + width / 2, y)?.closest('.cluster-scroll'),
+      );
+    })
+    .map((card) => `${card.getAttribute('aria-label')} is cut`);
+}
+
+async function expectWholePicture(page: Page, state: string, sizes = PHONES): Promise<void> {
+  await page.mouse.move(-1, -1);
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    const faults = (await faultsNow(page)).map(({ what }) => what);
+    const found = [...(await page.evaluate(cutCards)), ...faults];
+    expect.soft(found, `${state} at ${size.width}×${size.height}`).toEqual([]);
+  }
+  await page.setViewportSize(TALL);
+  await settled(page);
+}
+
+test('the workbench shows every replica under a headline, with Why, and from a link', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openBench(page, 3, SLOW_WRITE);
+  await expectWholePicture(page, 'A slow write');
+  await page.getByRole('button', { name: 'Why so slow?' }).click();
+  await expectWholePicture(page, 'Why');
+  await page.getByRole('button', { name: 'Close Why' }).click();
+
+  await fromShareMenu(page, /link/i);
+  const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
+  await openStopped(page, `?bench&host=one${hash}`);
+  await expect(noticeBar(page)).toContainText('This is a shared run.');
+  await expectWholePicture(page, 'A shared run');
+});
+
+test('a long headline leaves the picture whole', async ({ page }) => {
+  await openBench(page, 3, []);
+  await page.getByRole('button', { name: 'Move money' }).click();
+  await settled(page);
+  await run(page, 'wait 4s');
+  await expectWholePicture(page, 'A transfer');
+});
+
+test('Traffic shows its replicas beside a notice', async ({ page }) => {
+  await openLoom(page, '?traffic&host=one&storage=memory&seed=1');
+  await page.evaluate(() => window.lab.stop());
+  await run(page, 'wait 5s');
+  await expect(noticeBar(page)).toContainText('only in memory');
+  await expectWholePicture(page, 'Traffic');
+});
+
+test('a lesson’s timeline leaves the picture whole', async ({ page }) => {
+  await openMoment(page, { scene: 'wrong-total', place: 'step=1' });
+  await page.getByRole('button', { name: 'Timeline' }).click();
+  await expectWholePicture(page, 'A lesson', [TALL, SIDEWAYS]);
+});
+
+test('the bank challenge shows its task and its picture with the timeline', async ({ page }) => {
+  await openMoment(page, { scene: 'wrong-total', place: 'step=99' });
+  for (const size of PHONES) {
+    await page.setViewportSize(size);
+    const toggle = page.getByRole('button', { name: 'Timeline' });
+    await toggle.click();
+    await settled(page);
+    const task = page.locator('.challenge .lesson-head + *');
+    for (const part of [task, page.locator('.deck'), page.locator('.replica-card').first()])
+      await expect.soft(part, `at ${size.width}`).toBeInViewport({ ratio: 0.98 });
+    await toggle.click();
+  }
+});
