@@ -37,7 +37,7 @@ export function readExperiment(data: unknown): ExperimentRead {
     return { ok: true, experiment: reworded({ file }) };
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
-    return { ...refuse(problemWords(error, data)), path: error.path, problem: error.message };
+    return { ...refuse(problemWords(error, data)), path: error.path, problem: error.problem };
   }
 }
 

@@ -5,10 +5,13 @@ import type { FieldPath } from '../lab/syntax/field-path.ts';
 
 export class FieldError extends Error {
   readonly path: FieldPath;
+  /** The message without the point of the experiment at which the mistake was found. */
+  readonly problem: string;
 
-  constructor(path: FieldPath, message: string) {
+  constructor(path: FieldPath, message: string, problem: string = message) {
     super(message);
     this.path = path;
+    this.problem = problem;
   }
 }
 

@@ -56,6 +56,7 @@ function nodesIn({ cluster, points, script }: Experiment): string[] {
       throw new FieldError(
         error.path,
         t('With {point}: {problem}', { point: pointCode(point), problem: error.message }),
+        error.message,
       );
     }
   };

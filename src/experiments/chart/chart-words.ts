@@ -1,6 +1,5 @@
 // The translated text of an experiment's chart: reading instructions and labels.
 
-import { clippedTo } from '../../language/text-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import type { VariedParam } from '../experiment.ts';
 import { variedWords } from '../value-words.ts';
@@ -15,11 +14,11 @@ export const STRIP_NAMES: Readonly<Record<StripKind, () => string>> = {
   failed: () => t('Failed'),
 };
 
-/** Names a series. A numeric value is prefixed with the parameter's label, truncated so that the number stays visible. */
+/** Names a series. A numeric value is prefixed with the parameter's label. */
 export function seriesName(series: VariedParam, index: number): string {
   const value = variedWords(series, index);
   if (series.names !== null || typeof series.values[index] === 'string') return value;
-  return t('{label}: {value}', { label: clippedTo(series.label, 14, 130), value });
+  return t('{label}: {value}', { label: series.label, value });
 }
 
 export function scaleWords({ experiment, span }: PlotData): string {

@@ -1,4 +1,4 @@
-// Labels the lines of an experiment's chart: beside the end of each line, or in a legend if the chart is too small.
+// Labels the lines of an experiment's chart: beside the end of each line, or in a legend if they do not fit there.
 
 import { sum } from 'd3';
 import { clippedTo, textWidth, wrapped } from '../../language/text-width.ts';
@@ -87,20 +87,26 @@ export function resultLabels(plotted: PlotData): ChartLabel[] {
   return [...series, ...theories];
 }
 
-/** Wraps a label into at most three lines, truncating the rest. */
-function linesOf(text: string): string[] {
-  const maxWidth = LABELS_WIDTH - SWATCH - GAP;
-  const [first = '', second = '', ...rest] = wrapped(text, SIZE, maxWidth - 4);
-  return [first, second, rest.join(' ')]
-    .filter(Boolean)
-    .map((line) => clippedTo(line, SIZE, maxWidth + 1, true));
+const LABEL_WIDTH = LABELS_WIDTH - SWATCH - GAP;
+const LINES_MAX = 3;
+
+const linesOf = (text: string): string[] => wrapped(text, SIZE, LABEL_WIDTH - 4);
+
+function fitsInLines(text: string): boolean {
+  const lines = linesOf(text);
+  return (
+    lines.length <= LINES_MAX &&
+    lines.every((line) => textWidth(line, SIZE, true) <= LABEL_WIDTH + 1)
+  );
 }
 
 const heightOf = ({ name, note }: ChartLabel): number =>
   (linesOf(name).length + linesOf(note).length) * LINE + GAP;
 
 export const fitBeside = (labels: readonly ChartLabel[], { width, height }: ChartSize): boolean =>
-  width >= CHART_WIDTH_MIN && sum(labels, heightOf) <= height;
+  width >= CHART_WIDTH_MIN &&
+  labels.every(({ name, note }) => fitsInLines(name) && fitsInLines(note)) &&
+  sum(labels, heightOf) <= height;
 
 function labelMarks(label: ChartLabel, { x, y }: ChartPoint): ChartMark[] {
   const names = linesOf(label.name);
@@ -137,18 +143,24 @@ export function legendOf(
   let y = LINE / 2;
   const marks = labels.flatMap(({ name, note, paint, swatch }): ChartMark[] => {
     const words = note === '' ? name : t('{name} ({note})', { name, note });
-    const text = clippedTo(words, LEGEND_SIZE, width - SWATCH);
-    const needed = SWATCH + textWidth(text, LEGEND_SIZE);
+    const lines = wrapped(words, LEGEND_SIZE, width - SWATCH);
+    const needed = Math.min(width, SWATCH + textWidth(words, LEGEND_SIZE));
     if (x > 0 && x + needed > width) {
       x = 0;
       y += LINE;
     }
-    const start = x;
+    const start = { x, y };
     x += needed + 2 * GAP;
-    return [
-      swatch({ x: start + 9, y }),
-      { kind: 'text', x: start + SWATCH, y, text, size: LEGEND_SIZE, fill: paint },
-    ];
+    y += Math.max(0, lines.length - 1) * LINE;
+    const texts = lines.map((line, i): ChartMark => ({
+      kind: 'text',
+      x: start.x + SWATCH,
+      y: start.y + i * LINE,
+      text: clippedTo(line, LEGEND_SIZE, width - SWATCH),
+      size: LEGEND_SIZE,
+      fill: paint,
+    }));
+    return [swatch({ x: start.x + 9, y: start.y }), ...texts];
   });
   return { marks, height: y + LINE / 2 };
 }

@@ -2,7 +2,7 @@
 // like any other file, so the form gets the same validation and its result can be shared and saved.
 
 import { must } from '../../base/assert.ts';
-import { fieldOf, type FieldPath } from '../../lab/syntax/field-path.ts';
+import { fieldOf } from '../../lab/syntax/field-path.ts';
 import { ownedText, type LocalizedText } from '../../language/authored.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { readYaml } from '../../scenes/yaml-text.ts';
@@ -19,17 +19,12 @@ import { evaluateWith, fill } from '../placeholders.ts';
 import { settingValue } from '../point-cluster.ts';
 import { knobsOf, readValues, variedName, type Knob } from './knobs.ts';
 import { fixedRowsOf, knobOf, namesUsed, setupOf, type KnobRow, type Setup } from './setup.ts';
+import { kindProblem, valueProblem, withSubject, type Choice } from './setup-problems.ts';
 
 export type SetupResult =
   | { readonly ok: true; readonly experiment: Experiment }
   /** `field` is the top-level field of the experiment file that has the problem, such as `script`. */
   | { readonly ok: false; readonly field: string; readonly reason: string };
-
-/** A knob is a variable (kind `name`), a cluster size or a setting. The form gives it one value, or several to vary it. */
-interface Choice {
-  readonly knob: Knob;
-  readonly values: readonly VariedValue[];
-}
 
 const isSame = (one: unknown, other: unknown): boolean =>
   JSON.stringify(one) === JSON.stringify(other);
@@ -37,19 +32,16 @@ const isSame = (one: unknown, other: unknown): boolean =>
 export function applySetup(original: Experiment, setup: Setup): SetupResult {
   try {
     const read = readExperiment(fileOf(original, setup));
-    return read.ok ? read : refusalAt(read.path ?? [], read.problem ?? read.reason);
+    if (read.ok) return read;
+    const { path = [], problem = read.reason } = read;
+    const knobs = knobsOf(original);
+    const varied = setup.varied.map((row) => knobOf(knobs, row));
+    const reason = withSubject(path, problem, [...varied, ...knobs]);
+    return { ok: false, field: `${path[0] ?? ''}`, reason };
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
-    return refusalAt(error.path, error.message);
+    return { ok: false, field: `${error.path[0] ?? ''}`, reason: error.message };
   }
-}
-
-function refusalAt([field = '', step, part = '']: FieldPath, problem: string): SetupResult {
-  const isInStep = field === 'script' && typeof step === 'number';
-  const reason = isInStep
-    ? t('Step {number}, {part}: {problem}', { number: step + 1, part, problem })
-    : problem;
-  return { ok: false, field: `${field}`, reason };
 }
 
 function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
@@ -60,6 +52,9 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
   const varied = choicesOf(knobs, setup.varied, 'vary');
   const fixed = choicesOf(knobs, fixedRowsOf(original, knobs, setup), 'cluster');
   checkChoices(varied, fixed, namesUsed(original, setup));
+  const script = JSON.stringify([original.cluster, setup.steps, setup.measure.value]);
+  for (const choice of varied) refuseField(['vary'], kindProblem(choice, script));
+  for (const choice of fixed) refuseField(['cluster'], kindProblem(choice, script));
   // Keep the theory if only the varied values changed. Always drop the author's remarks, which may no longer be true.
   const withoutValues = (each: Setup): unknown => ({
     ...each,
@@ -69,7 +64,7 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
   const theory = isSame(withoutValues(setup), withoutValues(originalSetup))
     ? original.file['theory']
     : undefined;
-  return {
+  const file = {
     format: EXPERIMENT_FORMAT,
     // Derive the id from the original's, so that texts shared with a built-in experiment still find their translations.
     id: original.id.replace(/^(?:my-)?/, 'my-').slice(0, 40),
@@ -84,6 +79,8 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
     measure: inlineFixed(measureOf(original, setup), fixed),
     ...(theory !== undefined && { theory }),
   };
+  for (const choice of varied) refuseField(['vary'], valueProblem(original, file, choice));
+  return file;
 }
 
 const choicesOf = (knobs: readonly Knob[], rows: readonly KnobRow[], field: string): Choice[] =>

@@ -49,7 +49,8 @@ export function SetupDialog({ experiment, isCustom, tab, onClose }: SetupDialogP
   };
   const save = (): void => {
     const typed = draft.tab === 'script' ? draft.text : undefined;
-    if (read.ok) void saveExperiment(read.experiment, typed);
+    const newest = readDraft(draft);
+    if (newest.ok) void saveExperiment(newest.experiment, typed);
   };
   const run = (): void => {
     const newest = readDraft(draft);
