@@ -129,7 +129,7 @@ test('a run is exported for Mermaid, Perfetto and Playwright, and as a lesson', 
     `records ${traceEvents.filter(({ ph }: { ph: string }) => ph === 'X').length}\n`,
   );
   expect(await runCli('run', file('e.loom'), ...files, '--range', '5..3')).toBe(2);
-  expect(readFileSync(file('e.yaml'), 'utf8')).toContain('title: c1 writes a = 1, kill S3');
+  expect(readFileSync(file('e.yaml'), 'utf8')).toContain('title: What happens when S3 fails?');
   expect(await runCli('check', file('e.yaml'))).toBe(0);
 });
 

@@ -35,7 +35,7 @@ test('four clicks become four actions and two turning points, and any action can
   const { warnings, ...made } = result;
   const { title, script } = made.scene;
   expect(warnings).toEqual([]);
-  expect(title).toBe('c1 writes zoe = 100, split a Region, c1 moves 30 from ann to zoe, kill S2');
+  expect(title).toBe('What happens when S2 fails?');
   expect(script.map((step) => [step.id, ...step.do, step.title])).toEqual([
     ['start', 'Three computers keep the same data.'],
     ['c1-writes-zoe', 'try put zoe 100', 'A write counts once most disks have it.'],

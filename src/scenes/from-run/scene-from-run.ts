@@ -4,10 +4,8 @@
 import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { mainText } from '../../language/authored.ts';
 import { t } from '../../language/translate.ts';
 import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';
-import { series } from '../../projections/state/format.ts';
 import { actionsOf } from '../../sim/actions.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
@@ -20,7 +18,7 @@ import { pictureFor, regionHighlight } from './lesson-picture.ts';
 import { Reenactment, type OnProgress } from './reenact.ts';
 import { LessonDryRun } from './dry-run.ts';
 import { differences, fingerprintOf, type FingerprintAspect } from './fingerprint.ts';
-import { LONGEST_TITLE } from './step-texts.ts';
+import { titleOf } from './lesson-title.ts';
 import { playScene } from '../play-scene.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from '../scene-format.ts';
 import { readSceneData, STEPS_MAX } from '../scene-reader.ts';
@@ -37,7 +35,7 @@ const ACTIONS_MAX = STEPS_MAX - 2;
 
 export interface LessonOptions {
   readonly id: string;
-  /** The lesson's title. Defaults to a list of its actions. */
+  /** The lesson's title. By default it names what the run is about. */
   readonly title?: string;
   /** The lesson leaves out the actions after this moment. */
   readonly until?: Cut | null;
@@ -71,7 +69,7 @@ export async function sceneFromRun(
   const { setup, script } = draft;
   const generated = readSceneData({
     ...head,
-    title: title ?? titleOf(script),
+    title: title ?? titleOf(segments, isAboutSteps),
     ...(setup.length > 0 && { setup }),
     script: withUniqueIds(script),
   });
@@ -164,17 +162,6 @@ function bankAccounts([opening, ...actions]: readonly RunSegment[]): string[] {
       return accounts.includes(request.from) && accounts.includes(request.to);
     });
   return onlyMoves ? accounts.map(textOf) : [];
-}
-
-/** Builds a title from as many actions as fit, such as “c1 writes ann = 1, split a Region, kill S1”. */
-function titleOf(script: readonly StepSource[]): string {
-  const labels = [
-    ...new Set(script.flatMap(({ action }) => (action ? mainText(action.label) : []))),
-  ].map((label, i) =>
-    i === 0 ? label : label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase()),
-  );
-  const titles = labels.map((_, i) => series(labels.slice(0, i + 1)));
-  return titles.findLast(({ length }) => length <= LONGEST_TITLE) ?? t('My lesson');
 }
 
 const withUniqueIds = (script: readonly StepSource[]): StepSource[] =>

@@ -22,7 +22,7 @@ import {
 } from './table-words.ts';
 import { AS_USER } from '../../projections/topics/wording/perspective.ts';
 
-export const LONGEST_TITLE = 80;
+const LONGEST_TITLE = 80;
 
 /** These headlines describe the cluster without mentioning the action. */
 const GENERAL: ReadonlySet<NarrationKind> = new Set([
