@@ -1,6 +1,7 @@
 // Tests making a custom puzzle from a schedule, and opening one from a file.
 
 import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import { CUSTOM_PUZZLE } from '../../../testing/fixtures/custom-puzzle.ts';
@@ -53,14 +54,16 @@ test('an unknown name lists the puzzles', async () => {
   expect(page.text()).toMatch(/There is no puzzle nope. Use one of: lost-deposit/);
 });
 
-test('editing a stored puzzle replaces it, and keeps its hints and its other languages', async () => {
+test('editing a stored puzzle replaces it, and keeps its comments, its hints and its other languages', async () => {
   const page = await openPage('?storage=memory&teachers');
   const file = {
     ...CUSTOM_PUZZLE,
     title: { en: 'Two likes', zh: '两个赞' },
     hints: { fix: 'Lock it.' },
   };
-  await page.dropFiles({ 'good.yaml': JSON.stringify(file) });
+  await page.dropFiles({
+    'good.yaml': `# For week 3\n${stringify(file).replace('zh: 两个赞', '$& # Checked')}`,
+  });
   page.window.history.back();
   await page.settle();
   await page.click('Edit Two likes');
@@ -69,6 +72,22 @@ test('editing a stored puzzle replaces it, and keeps its hints and its other lan
   expect(page.text('Your own lessons')).not.toContain('Two likes');
   await page.click('Save Two votes as a file');
   const text = await page.downloads.at(-1)?.text();
-  for (const kept of [`id: ${CUSTOM_PUZZLE.id}`, '两个赞', 'Lock it.'])
+  for (const kept of [`id: ${CUSTOM_PUZZLE.id}`, '两个赞', 'Lock it.', '# For week 3', '# Checked'])
     expect(text).toContain(kept);
+}, 120_000);
+
+test('a puzzle from another schedule gets its own id, even with the same title', async () => {
+  const page = await openPage('?storage=memory&schedule=lost-update&mode=pessimistic', {
+    localStorage: { 'loom.puzzle.two-likes': stringify({ ...CUSTOM_PUZZLE, id: 'two-likes' }) },
+  });
+  await page.click('Make a puzzle');
+  await page.fill('Title', 'Two likes');
+  for (const story of ['First words.', 'Better words.']) {
+    await page.fill('Story', story);
+    await page.click('Save as a file');
+  }
+  const stored = (id: string) => page.window.localStorage.getItem(`loom.puzzle.${id}`);
+  expect(stored('two-likes')).toContain(CUSTOM_PUZZLE.story);
+  expect(stored('two-likes-2')).toContain('Better words.');
+  expect(stored('two-likes-3')).toBeNull();
 }, 120_000);

@@ -1,7 +1,7 @@
 // The dialog that makes a puzzle by adding a story, a goal and allowed changes to a schedule, or edits a stored one. A
 // background search checks that it is solvable.
 
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -16,13 +16,7 @@ import { planOfPuzzle } from '../../../puzzles/fixes.ts';
 import { checkPuzzle, type PuzzleCheck } from '../../../puzzles/judge-puzzle.ts';
 import { fixWords, goalWords, hazardWords, puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import { printHazard, type Puzzle } from '../../../puzzles/puzzle.ts';
-import {
-  HARM_MAX,
-  STORY_MAX,
-  TITLE_MAX,
-  writePuzzleText,
-  type PuzzleRead,
-} from '../../../puzzles/read-puzzle.ts';
+import { HARM_MAX, STORY_MAX, TITLE_MAX, type PuzzleRead } from '../../../puzzles/read-puzzle.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
@@ -33,7 +27,6 @@ import { Modal } from '../../components/modal.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { showNotice } from '../../platform/notices.ts';
-import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import {
   draftOf,
   hazardsIn,
@@ -42,6 +35,7 @@ import {
   type PuzzleRules,
   type PuzzleTexts,
 } from './maker-draft.ts';
+import { storeEditedPuzzle, storeNewPuzzle, type PuzzleFile } from './store-draft.ts';
 
 interface Props {
   readonly plan: RunPlan;
@@ -132,18 +126,48 @@ const Check = ({ words, isOn, isRequired = false, onToggle }: CheckProps): React
   </Checkbox>
 );
 
-export const PuzzleMaker = (props: Props): ReactNode => (
-  <PuzzleDialog {...props} draft={useDraft()} onDraft={useDraft.setState} />
-);
+/** The schedule from which the draft was last stored as a puzzle, until the draft is edited again. */
+let storedFrom: string | null = null;
+
+export function PuzzleMaker(props: Props): ReactNode {
+  const { typed, rules } = useDraft();
+  const schedule = printSchedule(serialForm(props.plan.schedule));
+  // The texts of a finished puzzle must not hide the title and story of another example.
+  const isLeftOver = props.example !== undefined && storedFrom !== null && storedFrom !== schedule;
+  const draft = { typed: isLeftOver ? {} : typed, rules };
+  const onDraft = (next: PuzzleDraft): void => {
+    storedFrom = null;
+    useDraft.setState(next);
+  };
+  const store = (puzzle: Puzzle): PuzzleFile => {
+    onDraft(draft);
+    storedFrom = schedule;
+    return storeNewPuzzle(puzzle);
+  };
+  return <PuzzleDialog {...props} draft={draft} onDraft={onDraft} store={store} />;
+}
 
 export function PuzzleEditor({
-  puzzle,
+  file,
   onClose,
-}: { readonly puzzle: Puzzle } & Pick<Props, 'onClose'>): ReactNode {
+}: { readonly file: PuzzleFile } & Pick<Props, 'onClose'>): ReactNode {
+  const { puzzle } = file;
   const plan = useMemo(() => planOfPuzzle(puzzle), [puzzle]);
   const [draft, setDraft] = useState(() => draftOf(puzzle));
+  const saved = useRef(file);
+  const store = (edited: Puzzle): PuzzleFile => {
+    saved.current = storeEditedPuzzle(edited, saved.current);
+    return saved.current;
+  };
   return (
-    <PuzzleDialog plan={plan} edited={puzzle} draft={draft} onDraft={setDraft} onClose={onClose} />
+    <PuzzleDialog
+      plan={plan}
+      edited={puzzle}
+      draft={draft}
+      onDraft={setDraft}
+      store={store}
+      onClose={onClose}
+    />
   );
 }
 
@@ -151,9 +175,11 @@ interface DialogProps extends Props {
   readonly edited?: Puzzle;
   readonly draft: PuzzleDraft;
   readonly onDraft: (draft: PuzzleDraft) => void;
+  readonly store: (puzzle: Puzzle) => PuzzleFile;
 }
 
-function PuzzleDialog({ plan, example, edited, draft, onDraft, onClose }: DialogProps): ReactNode {
+function PuzzleDialog(props: DialogProps): ReactNode {
+  const { plan, example, edited, draft, onDraft, store, onClose } = props;
   const { typed, rules } = draft;
   const texts: PuzzleTexts = {
     title: example?.title() ?? '',
@@ -172,10 +198,16 @@ function PuzzleDialog({ plan, example, edited, draft, onDraft, onClose }: Dialog
     value: inLanguage(texts[name]),
     onChange: (text) => onDraft({ rules, typed: { ...typed, [name]: retyped(texts[name], text) } }),
   });
-  const action = (words: string, act: (puzzle: Puzzle) => void, look = ''): ReactNode => {
+  const action = (
+    words: string,
+    act: (puzzle: Puzzle, text: string) => void,
+    look = '',
+  ): ReactNode => {
     const finish = (): void => {
       const read = readDraft(plan, rules, texts, edited);
-      if (read.ok && storedPuzzles.store(writePuzzleText(read.puzzle)).ok) act(read.puzzle);
+      if (!read.ok) return;
+      const { puzzle, text } = store(read.puzzle);
+      act(puzzle, text);
     };
     return (
       <Button look={look} disabled={!hasTexts || !isSolvable} onClick={finish}>

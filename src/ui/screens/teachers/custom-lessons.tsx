@@ -4,7 +4,6 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
-import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
 import { Button } from '../../components/button.tsx';
 import { lazily } from '../../components/lazy-component.ts';
@@ -31,11 +30,13 @@ import { openScene } from '../../actions/lesson/scene-player.ts';
 import { sceneAddress } from '../../actions/lesson/scene-address.ts';
 import { checkPersistence, usePersistence } from '../../platform/persistence.ts';
 import { showLessonLink } from '../../actions/lesson/share.ts';
+import type { PuzzleFile } from '../puzzle-maker/store-draft.ts';
 import { RowGroup } from '../course/row-group.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
 import { LessonNote } from './lesson-note.tsx';
 import { SaveForClass } from './save-for-class-button.tsx';
 import {
+  isRepeated,
   RowTitle,
   removedWords,
   RowButtons,
@@ -150,7 +151,9 @@ function CustomLessonRow({ lesson, say }: { lesson: CustomLesson; say: ShowFeedb
 }
 
 function CustomExerciseRows() {
-  return useCustomExercises().map((custom) => {
+  const exercises = useCustomExercises();
+  const titles = exercises.map(({ exercise }) => exercise.title);
+  return exercises.map((custom) => {
     const { name, title } = custom.exercise;
     const copyLink = () =>
       copy({
@@ -161,7 +164,9 @@ function CustomExerciseRows() {
     return (
       <li key={name}>
         <RowTitle icon="console" title={title} open={() => navigate({ screen: 'rule', name })} />
-        <span className="road-item-note">{t('Write the rule')}</span>
+        <span className="road-item-note">
+          {isRepeated(title, titles) ? name : t('Write the rule')}
+        </span>
         <RowButtons
           title={title}
           copyLink={() => void copyLink()}
@@ -172,20 +177,20 @@ function CustomExerciseRows() {
   });
 }
 
-function EditPuzzleButton({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
-  const [edited, edit] = useState<Puzzle | null>(null);
+function EditPuzzleButton({ file }: { readonly file: PuzzleFile }): ReactNode {
+  const [edited, edit] = useState<PuzzleFile | null>(null);
   const close = (): void => edit(null);
   return (
     <>
       <Button
         look="bare"
         icon="console"
-        hint={t('Edit {title}', { title: puzzleTitle(puzzle) })}
-        onClick={() => edit(puzzle)}
+        hint={t('Edit {title}', { title: puzzleTitle(file.puzzle) })}
+        onClick={() => edit(file)}
       />
       {edited !== null && (
         <Loading onClose={close}>
-          <PuzzleEditor puzzle={edited} onClose={close} />
+          <PuzzleEditor file={edited} onClose={close} />
         </Loading>
       )}
     </>
@@ -193,14 +198,18 @@ function EditPuzzleButton({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
 }
 
 function CustomPuzzleRows() {
-  return storedPuzzles.use().entries.map(({ value: custom }) => {
+  const { entries } = storedPuzzles.use();
+  const titles = entries.map(({ value }) => puzzleTitle(value.puzzle));
+  return entries.map(({ value: custom }) => {
     const { puzzle, text } = custom;
     const title = puzzleTitle(puzzle);
     return (
       <li key={puzzle.id}>
         <RowTitle icon="lock" title={title} open={() => openPuzzle(puzzle)} />
-        <span className="road-item-note">{t('Puzzle')}</span>
-        <EditPuzzleButton puzzle={puzzle} />
+        <span className="road-item-note">
+          {isRepeated(title, titles) ? puzzle.id : t('Puzzle')}
+        </span>
+        <EditPuzzleButton file={custom} />
         <RowButtons
           title={title}
           copyLink={() => copyPuzzleLink(puzzle)}

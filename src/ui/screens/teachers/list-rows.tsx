@@ -59,6 +59,10 @@ export const RowButtons = ({ title, copyLink, save, remove }: RowButtonsProps) =
   </>
 );
 
+/** Rows with the same title show their ids, so that they can be told apart. */
+export const isRepeated = (title: string, titles: readonly string[]): boolean =>
+  titles.indexOf(title) !== titles.lastIndexOf(title);
+
 export const removedWords = (name: string): string => t('Removed {name}.', { name });
 
 interface UnreadableProps {

@@ -13,6 +13,7 @@ import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
+import { withChanges } from '../../../scenes/edit-yaml.ts';
 import { fetchBeside } from '../../platform/read-body.ts';
 import { addressOf } from '../../platform/public-address.ts';
 import { storedFiles, type WithText } from './stored-files.ts';
@@ -27,6 +28,8 @@ export const storedExercises = storedFiles<ExerciseFile>('exercise', {
   read: readExerciseText,
   nameOf: ({ exercise }) => exercise.name,
   titleOf: ({ file }) => exerciseIn(file).title,
+  renamed: ({ text, file }, name) =>
+    withChanges(text, {}, { name }) ?? JSON.stringify({ ...file, name }),
   notStoredWords: (reason) => t('This exercise is not stored. {reason}', { reason }),
   removedWords: (title) => t('Removed the exercise “{title}”', { title }),
 });

@@ -4,12 +4,14 @@ import { t } from '../../../language/translate.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { readPuzzleText } from '../../../puzzles/read-puzzle.ts';
+import { rewritePuzzleText } from '../../../puzzles/rewrite-puzzle.ts';
 import { storedFiles } from './stored-files.ts';
 
 export const storedPuzzles = storedFiles<{ readonly puzzle: Puzzle }>('puzzle', {
   read: readPuzzleText,
   nameOf: ({ puzzle }) => puzzle.id,
   titleOf: ({ puzzle }) => puzzleTitle(puzzle),
+  renamed: ({ text, puzzle }, id) => rewritePuzzleText(text, { ...puzzle, id }),
   notStoredWords: (reason) => t('This puzzle is not stored. {reason}', { reason }),
   removedWords: (title) => t('Removed the puzzle “{title}”', { title }),
 });

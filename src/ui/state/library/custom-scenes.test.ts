@@ -29,7 +29,7 @@ const sceneIn = (text: string): Scene => accepted(readSceneText(text)).scene;
 const MINE = textOf('mine', 'Mine');
 const CHANGED = textOf('mine', 'Changed');
 
-/** Loads the library anew, because it reads localStorage when it is imported. */
+/** Loads the library again, because it reads localStorage when it is imported. */
 async function openLibrary(stored: Record<string, string> = {}) {
   for (const [name, value] of Object.entries(pageGlobals())) vi.stubGlobal(name, value);
   for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);

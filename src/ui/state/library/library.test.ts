@@ -11,14 +11,17 @@ const { noticesNow } = await import('../../platform/notices.ts');
 const { exerciseTitle, storeExercise } = await import('./custom-exercises.ts');
 const { noteExperiment, useProgress } = await import('./progress.ts');
 
-test('only a changed exercise offers to bring back its earlier version', () => {
+test('an exercise with the name of a different one keeps that one under another name', () => {
   for (const text of [EXERCISE, EXERCISE]) storeExercise(text);
   expect(noticesNow()).toEqual([]);
 
-  storeExercise(EXERCISE.replace('Which', 'What'));
+  const changed = EXERCISE.replace('Which', 'What');
+  storeExercise(changed);
   expect(exerciseTitle('own-term')).toMatch(/^What/);
+  expect(exerciseTitle('own-term-older-1')).toMatch(/^Which/);
   noticesNow()[0]?.buttons?.[0]?.run();
   expect(exerciseTitle('own-term')).toMatch(/^Which/);
+  expect(exerciseTitle('own-term-older-1')).toBeNull();
 });
 
 test('an experiment counts as seen even without an answer, and keeps its best answer', () => {

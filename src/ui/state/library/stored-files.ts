@@ -1,6 +1,6 @@
 // Stores one kind of teacher's file, such as puzzles, in this browser as its original text.
 
-import type { Read } from '../../../lab/recording/recording-format.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { offerUndo, showNotice } from '../../platform/notices.ts';
 import {
@@ -17,14 +17,16 @@ interface FileKind<Parsed> {
   /** The name that identifies a file among those of its kind. */
   readonly nameOf: (file: Parsed) => string;
   readonly titleOf: (file: Parsed) => string;
+  /** Returns the file's text with another name. */
+  readonly renamed: (file: WithText<Parsed>, name: string) => string;
   readonly notStoredWords: (reason: string) => string;
   readonly removedWords: (title: string) => string;
 }
 
 export interface StoredFiles<Parsed> extends Collection<WithText<Parsed>> {
   readonly entryNamed: (name: string) => StoredEntry<WithText<Parsed>> | undefined;
-  /** Stores a file, replacing any with the same name (with undo). */
-  readonly store: (text: string) => Read<Parsed>;
+  /** Stores a file. Another with its name is kept under a new one, unless it is the text that this one is `basedOn`. */
+  readonly store: (text: string, basedOn?: string) => Read<Parsed>;
   /** Removes a file (with undo). */
   readonly discard: (file: WithText<Parsed>) => void;
 }
@@ -38,18 +40,43 @@ export function storedFiles<Parsed>(key: string, kind: FileKind<Parsed>): Stored
   const entryNamed = (name: string) =>
     collection.use.getState().entries.find(({ value }) => kind.nameOf(value) === name);
 
-  function store(text: string): Read<Parsed> {
+  const entries = (): readonly StoredEntry<WithText<Parsed>>[] => collection.use.getState().entries;
+
+  function put(name: string, text: string): boolean {
+    const isStored = collection.put(text, { name }).refusal === null;
+    if (!isStored) showNotice({ topic: 'lesson', text: kind.notStoredWords(storageFullWords()) });
+    return isStored;
+  }
+
+  /** Stores a file under the first name that is free or already has it, and returns that name. */
+  function keepAsOlder(old: WithText<Parsed>): string | null {
+    for (let number = 1; ; number++) {
+      const name = `${kind.nameOf(old).slice(0, 30)}-older-${number}`;
+      const text = kind.renamed(old, name);
+      if ((entryNamed(name)?.text ?? text) === text) return put(name, text) ? name : null;
+    }
+  }
+
+  function store(text: string, basedOn?: string): Read<Parsed> {
     const file = kind.read(text);
     if (!file.ok) return file;
     const name = kind.nameOf(file);
     const old = entryNamed(name)?.value;
-    if (collection.put(text, { name }).refusal !== null)
-      showNotice({ topic: 'lesson', text: kind.notStoredWords(storageFullWords()) });
-    else if (old !== undefined && old.text !== text)
-      offerUndo(
-        t('This replaced your earlier version of “{title}”', { title: kind.titleOf(old) }),
-        () => store(old.text),
-      );
+    if (old === undefined || old.text === text || old.text === basedOn) {
+      put(name, text);
+      return file;
+    }
+    const olderName = keepAsOlder(old);
+    if (olderName === null) return refuse(kind.notStoredWords(storageFullWords()));
+    if (!put(name, text)) return file;
+    const words = { title: kind.titleOf(old), name, olderName };
+    offerUndo(
+      t('Your stored “{title}” was also called {name}, so it is now {olderName}.', words),
+      () => {
+        if (store(old.text, text).ok)
+          collection.remove(entries().filter((each) => each.name === olderName));
+      },
+    );
     return file;
   }
 

@@ -1,0 +1,16 @@
+// Writes a changed puzzle into the text of its file, so that its author's comments stay.
+
+import { equalPlain } from '../base/plain.ts';
+import { withChanges } from '../scenes/edit-yaml.ts';
+import type { Puzzle } from './puzzle.ts';
+import { puzzleData, readPuzzleText, writePuzzleText } from './read-puzzle.ts';
+
+/** If editing the text in place would not give this puzzle, as can happen with YAML aliases, the text is written from scratch. */
+export function rewritePuzzleText(text: string, puzzle: Puzzle): string {
+  const before = readPuzzleText(text);
+  const wanted = puzzleData(puzzle);
+  const edited = (before.ok ? withChanges(text, puzzleData(before.puzzle), wanted) : null) ?? '';
+  const after = readPuzzleText(edited);
+  const isRight = after.ok && equalPlain(puzzleData(after.puzzle), wanted);
+  return isRight ? edited : writePuzzleText(puzzle);
+}
