@@ -3,16 +3,19 @@
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import { writeAssignmentText } from '../../../grading/assignment-text.ts';
+import { assignmentData } from '../../../grading/assignment.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { CUSTOM_EXPERIMENT } from '../../../testing/fixtures/custom-experiment.ts';
+import { handInFile } from '../../../testing/fixtures/workshop-class.ts';
 import {
   addFiles,
   teacherOptions,
   OUTAGE,
   packedBy,
   QUIZ,
+  quizWork,
   savedBy,
 } from '../../../testing/dom/teacher-fixtures.ts';
 
@@ -117,4 +120,53 @@ test('an opened file replaces the assignment with the same id and is checked, an
   expect(titles()).toEqual([]);
   await page.click('Undo');
   expect(titles()).toEqual(['Harder']);
+});
+
+/** A teacher who assigned the quiz, and has since changed these of its fields. */
+function afterEditing(fields: object): ReturnType<typeof teacherOptions> {
+  const { localStorage } = teacherOptions([ONLY_QUIZ]);
+  return {
+    localStorage: { ...localStorage, 'loom.scene.2': JSON.stringify({ ...QUIZ, ...fields }) },
+  };
+}
+
+test('a lesson that was edited after it was assigned goes out as a new revision, and the old one still grades', async () => {
+  const script = QUIZ.script.slice(0, 2);
+  const page = await openFiltered(afterEditing({ script }), 'own tasks');
+  expect(page.text()).toContain('copy of “Quiz” differs');
+  expect(page.has('Save for my class')).toBe(false);
+
+  await page.click('Update the copy');
+  await page.click('Copy the link for the class');
+  expect(new URL(await page.clipboard()).hash).toBe(
+    assignmentFragment(assignmentWith([{ lesson: { ...QUIZ, script } }], { revision: 2 })),
+  );
+
+  await page.click('Open the gradebook');
+  const work = quizWork({ kill: 'no', restart: 'yes' });
+  await addFiles(page, { 'a.json': handInFile(ONLY_QUIZ, 'Ann Lee', work) });
+  expect(page.text('Students by tasks')).toMatch(/Ann Lee.*2 of 2/);
+});
+
+test.each([
+  ['Update the copy', 'Test'],
+  ['Keep the copy', 'Quiz'],
+])('after a rewording, “%s” hands out the same revision', async (choice, title) => {
+  const page = await openFiltered(afterEditing({ title: 'Test' }), 'own tasks');
+  await page.click(choice);
+  await page.click('Copy the link for the class');
+  expect(new URL(await page.clipboard()).hash).toBe(
+    assignmentFragment(assignmentWith([{ lesson: { ...QUIZ, title } }])),
+  );
+});
+
+test('an edit builds on what another tab has stored', async () => {
+  const page = await openFiltered(teacherOptions([ONLY_QUIZ]), 'own tasks');
+  const key = 'loom.assignment.week-1';
+  const newValue = JSON.stringify(assignmentData({ ...ONLY_QUIZ, about: 'By Friday.' }));
+  page.window.localStorage.setItem(key, newValue);
+  page.window.dispatchEvent(Object.assign(new page.window.Event('storage'), { key, newValue }));
+  await page.settle();
+  await page.fill('Title', 'Test');
+  expect((await savedBy(page, 'Save your file')).text).toMatch(/title: Test\nabout: By Friday/);
 });

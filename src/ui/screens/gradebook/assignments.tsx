@@ -5,6 +5,7 @@ import { shallow } from 'zustand/shallow';
 import { startReplays } from '../../../browser/page/replays.ts';
 import { withoutTask, withTask } from '../../../grading/arrange-tasks.ts';
 import { ruleTask, taskTitle } from '../../../grading/custom-rule.ts';
+import { canonicalJson } from '../../../lab/recording/recording-format.ts';
 import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { hasTestedSeeds, isSuperseded } from '../../../lessons/plan-copies.ts';
@@ -14,6 +15,7 @@ import { assignmentOf } from '../../../lessons/schedule.ts';
 import { isCustomTask, taskAt } from '../../../lessons/tasks.ts';
 import { capital, withPeriod } from '../../../projections/state/format.ts';
 import {
+  assignmentData,
   isPoints,
   keyOf,
   POINTS_MAX,
@@ -44,11 +46,13 @@ import {
   useAssignments,
   withTaskFiles,
 } from './assignments-store.ts';
+import { ChangedTasks } from './changed-tasks.tsx';
 import { FileButton } from './file-button.tsx';
 import { useGradebook } from './gradebook-store.ts';
 import { HandOut } from './hand-out.tsx';
 import { NewerPlan } from './newer-plan.tsx';
 import { TaskOrder } from './task-order.tsx';
+import { useChangedTasks, withTasks } from './task-versions.ts';
 import { chapterOf, isFoundBy, taskNote, totalWords } from './task-words.ts';
 
 /** The id is random and independent of the title, because the tasks' seeds are derived from it. */
@@ -66,9 +70,16 @@ const normalized = (draft: Assignment): Assignment => ({
   about: trimmed(draft.about ?? ''),
 });
 
+/** Every edit is stored at once, so a stored copy that differs comes from another tab or from Undo. */
+const isBehind = (draft: Assignment, stored: Assignment): boolean =>
+  draft.tasks.length > 0 &&
+  canonicalJson(assignmentData(normalized(draft))) !== canonicalJson(assignmentData(stored));
+
 export function Assignments() {
   const { unreadable } = useAssignments();
-  const [draft, setDraft] = useState(() => useGradebook.getState().assignment ?? blank());
+  const [typed, setDraft] = useState(() => useGradebook.getState().assignment ?? blank());
+  const stored = storedRevision(typed);
+  const draft = stored !== undefined && isBehind(typed, stored) ? stored : typed;
   const [message, setMessage] = useState('');
   const replace = (next: Assignment): void => {
     setDraft(next);
@@ -79,14 +90,13 @@ export function Assignments() {
     const added = await withTaskFiles(draft.tasks, files);
     if (added !== null) {
       setMessage(added.ok ? t('Added to your own tasks, below.') : added.reason);
-      if (added.ok) change({ tasks: added.tasks });
+      if (added.ok) replace(withTasks(draft, added.tasks));
       return;
     }
     const read = await openAssignmentFiles(files);
     setMessage(read.ok ? '' : read.reason);
     if (read.ok) setDraft(read.assignment);
   };
-  const stored = storedRevision(draft);
   const findings = useFindings(draft);
   return (
     <SplitPage
@@ -99,7 +109,12 @@ export function Assignments() {
           {draft.tasks.length === 0 ? (
             <p className="lesson-say">{t('Pick at least one task.')}</p>
           ) : (
-            <CheckedHandOut assignment={normalized(draft)} findings={findings} />
+            <CheckedHandOut
+              key={storageNameOf(draft)}
+              assignment={normalized(draft)}
+              findings={findings}
+              replace={replace}
+            />
           )}
         </>
       }
@@ -243,17 +258,36 @@ function useFindings(draft: Assignment): Findings {
 const needsCheck = (task: Task): boolean =>
   isCustomTask(task) || (task.kind === 'challenge' && task.seed === 'name');
 
-function CheckedHandOut({ assignment, findings }: { assignment: Assignment; findings: Findings }) {
+interface HandOutProps {
+  readonly assignment: Assignment;
+  readonly findings: Findings;
+  readonly replace: (next: Assignment) => void;
+}
+
+function CheckedHandOut({ assignment, findings, replace }: HandOutProps): ReactNode {
+  const { all } = useAssignments();
+  const [kept, setKept] = useState<readonly string[]>([]);
+  const changed = useChangedTasks(assignment).filter(({ task }) => !kept.includes(keyOf(task)));
+  const keep = (): void => setKept([...kept, ...changed.map(({ task }) => keyOf(task))]);
+  // An earlier revision is there to keep its earlier tasks.
+  const isUndecided = changed.length > 0 && !isSuperseded(assignment, all);
   const checked = assignment.tasks.filter(needsCheck);
   const failed = checked.find((task) => findings(task)?.some(({ ok }) => !ok));
-  const pending = checked.find((task) => findings(task) === undefined);
-  if (failed === undefined && pending === undefined) return <HandOut assignment={assignment} />;
+  const unready = failed ?? checked.find((task) => findings(task) === undefined);
+  if (unready === undefined && !isUndecided) return <HandOut assignment={assignment} />;
   return (
-    <p className="lesson-say" role="status">
-      {failed
-        ? t('“{task}” is not ready for a class.', { task: taskTitle(failed) })
-        : t('Checking “{task}”.', { task: pending ? taskTitle(pending) : '' })}
-    </p>
+    <>
+      {isUndecided && (
+        <ChangedTasks assignment={assignment} changed={changed} onUpdate={replace} onKeep={keep} />
+      )}
+      {unready !== undefined && (
+        <p className="lesson-say" role="status">
+          {failed
+            ? t('“{task}” is not ready for a class.', { task: taskTitle(failed) })
+            : t('Checking “{task}”.', { task: taskTitle(unready) })}
+        </p>
+      )}
+    </>
   );
 }
 
@@ -286,14 +320,8 @@ function useAvailableTasks(known: readonly Task[]): Task[] {
   );
 }
 
-/** Whether deselecting the task reloads it from the teacher's library, which may have a newer version. */
-function comesFromLibrary(task: Task): boolean {
-  if (task.kind === 'experiment' || !isCustomTask(task)) return false;
-  return task.kind !== 'puzzle' || storedPuzzles.entryNamed(task.id) !== undefined;
-}
-
 function Picker({ tasks, findings, change }: PickerProps) {
-  // Deselected tasks are remembered, so that they keep their block and points, and those from a file stay in the list.
+  // Deselected tasks are remembered, so that they keep their version, block and points, and stay in the list.
   const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const [filter, setFilter] = useState('');
   const [onlyChecked, setOnlyChecked] = useState(false);
@@ -303,7 +331,7 @@ function Picker({ tasks, findings, change }: PickerProps) {
   const update = (task: Task, next: Task): void => change(tasks.with(tasks.indexOf(task), next));
   const toggle = (task: Task): void => {
     if (!tasks.includes(task)) return change(withTask(tasks, task));
-    if (!comesFromLibrary(task)) setUnchecked([...unchecked, task]);
+    setUnchecked([...unchecked, task]);
     return change(withoutTask(tasks, task));
   };
   return (

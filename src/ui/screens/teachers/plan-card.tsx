@@ -13,8 +13,10 @@ import { Button } from '../../components/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
 import { storeAssignment, usePlanned } from '../gradebook/assignments-store.ts';
+import { ChangedTasks } from '../gradebook/changed-tasks.tsx';
 import { chooseAssignment } from '../gradebook/gradebook-store.ts';
 import { NewerPlan } from '../gradebook/newer-plan.tsx';
+import { useChangedTasks } from '../gradebook/task-versions.ts';
 import { totalWords } from '../gradebook/task-words.ts';
 import { forgetCountdowns } from '../workshop/countdown.ts';
 import { talkPlaceOf } from '../workshop/talk-place.ts';
@@ -35,6 +37,7 @@ export function PlanCard({ plan, children }: Props): ReactNode {
   const assignment = usePlanned(meeting);
   // Disable saving if the teacher changed the tasks, because only the Assignments page checks that they work.
   const isChanged = !isAsPlanned(assignment);
+  const changed = useChangedTasks(assignment);
   const left = talkPlaceOf(meeting.id);
   const adopt = (): void => {
     storeAssignment(assignment);
@@ -97,6 +100,7 @@ export function PlanCard({ plan, children }: Props): ReactNode {
         </div>
       )}
       <NewerPlan assignment={assignment} />
+      <ChangedTasks assignment={assignment} changed={changed} onUpdate={storeAssignment} />
     </div>
   );
 }
