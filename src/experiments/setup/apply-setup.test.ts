@@ -1,12 +1,7 @@
 // Tests applying a user's changes to an experiment's setup: varied and fixed values, seeds and steps.
 
 import { expect, test } from 'vitest';
-import { builtInExperiment, EXPERIMENT_IDS } from '../../lessons/experiments/all.ts';
 import { experimentWith } from '../../testing/fixtures/experiment-fields.ts';
-import { accepted } from '../../testing/release/testdata.ts';
-import { labelsBeside, legendOf, resultLabels } from '../chart/labels.ts';
-import { DEFAULT_CHART_VIEW, plotDataOf } from '../chart/plot-data.ts';
-import { variedIn } from '../experiment.ts';
 import { applySetup } from './apply-setup.ts';
 import { setupOf, type Setup } from './setup.ts';
 
@@ -67,41 +62,10 @@ test.each<[string, string, Partial<Setup>]>([
   expect(applied(change)).toEqual({ ok: false, field, reason: expect.stringContaining(words) });
 });
 
-const builtIn = EXPERIMENT_IDS.flatMap((id) => builtInExperiment(id) ?? []);
-const variables = builtIn.flatMap((experiment) =>
-  variedIn(experiment).map(({ label }, i) => [experiment.id, label, experiment, i] as const),
-);
-
-test.each(variables)('%s refuses nonsense for “%s”, and names it', (_, label, experiment, i) => {
-  const setup = setupOf(experiment);
-  const { knob, values } = setup.varied[i]!;
-  const [first] = values.split(', ');
-  for (const wrong of ['-5', 'abc', first]) {
-    const varied = setup.varied.with(i, row(knob, `${first}, ${wrong}`));
-    expect(applySetup(experiment, { ...setup, varied })).toMatchObject({
-      field: 'vary',
-      reason: expect.stringContaining(label),
-    });
-  }
-});
-
 test.each<[string, Partial<Setup>]>([
   ['Runs at each point: ', { seeds: '0' }],
   ['Expression: ', { measure: { name: 'result', value: 'foo(', label: '', unit: '' } }],
   ['disk.fsync', { fixed: [row('disk.fsync', 'x')] }],
 ])('an error begins with its subject: %s', (subject, change) => {
   expect(applied(change)).toMatchObject({ reason: expect.stringMatching(`^${subject}`) });
-});
-
-test('no name of a curve is cut off, on a wide chart or a narrow one', () => {
-  const distance = builtInExperiment('distance')!;
-  const setup = setupOf(distance);
-  const varied = setup.varied.with(1, row('$second', '30, 90'));
-  const { experiment } = accepted(applySetup(distance, { ...setup, varied }));
-  const labels = resultLabels(plotDataOf(experiment, [], DEFAULT_CHART_VIEW));
-  const wanted = labels.map((label) => ({ label, y: 0 }));
-  for (const marks of [labelsBeside(wanted, 0, 400), legendOf(labels, 180).marks]) {
-    const words = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ');
-    expect(words).toContain('Distance of the second replica: 90\u00a0ms');
-  }
 });

@@ -19,7 +19,7 @@ import { evaluateWith, fill } from '../placeholders.ts';
 import { settingValue } from '../point-cluster.ts';
 import { knobsOf, readValues, variedName, type Knob } from './knobs.ts';
 import { fixedRowsOf, knobOf, namesUsed, setupOf, type KnobRow, type Setup } from './setup.ts';
-import { kindProblem, valueProblem, withSubject, type Choice } from './setup-problems.ts';
+import { kindProblem, valueProblem, withSubject, type KnobChoice } from './setup-problems.ts';
 
 export type SetupResult =
   | { readonly ok: true; readonly experiment: Experiment }
@@ -83,7 +83,7 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
   return file;
 }
 
-const choicesOf = (knobs: readonly Knob[], rows: readonly KnobRow[], field: string): Choice[] =>
+const choicesOf = (knobs: readonly Knob[], rows: readonly KnobRow[], field: string): KnobChoice[] =>
   rows.map((row) => {
     const knob = knobOf(knobs, row);
     return { knob, values: accepted([field], readValues(knob, row.values)).values };
@@ -91,8 +91,8 @@ const choicesOf = (knobs: readonly Knob[], rows: readonly KnobRow[], field: stri
 
 /** Validates the form's choices. Varying an unused name is rejected, because its flat curve would look like a real result. */
 function checkChoices(
-  varied: readonly Choice[],
-  fixed: readonly Choice[],
+  varied: readonly KnobChoice[],
+  fixed: readonly KnobChoice[],
   used: ReadonlySet<string>,
 ): void {
   const names = varied.map(({ knob }) => variedName(knob));
@@ -124,7 +124,7 @@ function titleOf({ measure }: Setup, x: Knob): string {
 }
 
 /** Describes each varied setting, for people who open the link without having seen the form. */
-function aboutOf(varied: readonly Choice[]): { readonly about?: string } {
+function aboutOf(varied: readonly KnobChoice[]): { readonly about?: string } {
   const sentences = varied
     .filter(({ knob }) => knob.kind === 'setting')
     .map(({ knob }) => t('{name}: {note}', { name: knob.id, note: knob.about }));
@@ -133,8 +133,8 @@ function aboutOf(varied: readonly Choice[]): { readonly about?: string } {
 
 function clusterOf(
   original: ClusterTemplate,
-  fixed: readonly Choice[],
-  varied: readonly Choice[],
+  fixed: readonly KnobChoice[],
+  varied: readonly KnobChoice[],
 ): object {
   const { config: settings, mutations, accounts, ...counts } = original;
   // Copy only the placeholders from the original, because the form's rows supply the constant values.
@@ -163,7 +163,7 @@ function constantOr(placeholder: string): VariedValue {
 }
 
 /** Replaces each variable that is no longer varied with its fixed value, in every expression that uses it. */
-function inlineFixed<Data>(data: Data, fixed: readonly Choice[]): Data {
+function inlineFixed<Data>(data: Data, fixed: readonly KnobChoice[]): Data {
   const literal = (name: string): string => {
     const fixedValue = fixed.find(({ knob }) => knob.id === name)?.values[0];
     return fixedValue === undefined ? name : JSON.stringify(fixedValue);
@@ -191,7 +191,7 @@ const asWritten = (original: Experiment, words: string): LocalizedText =>
 /** Use a log axis if the values span more than this factor, because they would crowd one end of a linear axis. */
 const LOG_FROM_RATIO = 50;
 
-function axisOf(original: Experiment, { knob, values }: Choice): unknown {
+function axisOf(original: Experiment, { knob, values }: KnobChoice): unknown {
   const isUnchanged = variedIn(original).some(({ name, label, unit, values: old }) =>
     isSame([name, label, unit, old], [knob.id, knob.label, knob.unit, values]),
   );

@@ -9,7 +9,7 @@ import { withUnit } from '../value-words.ts';
 import { FREE_NAME, variedName, type Knob } from './knobs.ts';
 
 /** A knob is a variable (kind `name`), a cluster size or a setting. The form gives it one value, or several to vary it. */
-export interface Choice {
+export interface KnobChoice {
   readonly knob: Knob;
   readonly values: readonly VariedValue[];
 }
@@ -46,7 +46,7 @@ function subjectOf([field, key, part]: FieldPath, knobs: readonly Knob[]): strin
  * Checks that a variable's values are of the kind that it had. A script that only compares a word would otherwise treat
  * any other word like one of its cases, and draw that case's curve under the wrong name.
  */
-export function kindProblem({ knob, values }: Choice, script: string): string | null {
+export function kindProblem({ knob, values }: KnobChoice, script: string): string | null {
   if (knob.kind !== 'name' || knob.id === FREE_NAME) return null;
   const { label } = knob;
   if (knob.values.every((value) => typeof value === 'number')) {
@@ -73,7 +73,7 @@ export function kindProblem({ knob, values }: Choice, script: string): string | 
 export function valueProblem(
   original: Experiment,
   file: Experiment['file'],
-  { knob, values }: Choice,
+  { knob, values }: KnobChoice,
 ): string | null {
   const name = variedName(knob);
   const known = variedIn(original).find((varied) => varied.name === name)?.values ?? [];

@@ -69,9 +69,12 @@ export function storedFiles<Parsed>(key: string, kind: FileKind<Parsed>): Stored
     const olderName = keepAsOlder(old);
     if (olderName === null) return refuse(kind.notStoredWords(storageFullWords()));
     if (!put(name, text)) return file;
-    const words = { title: kind.titleOf(old), name, olderName };
     offerUndo(
-      t('Your stored “{title}” was also called {name}, so it is now {olderName}.', words),
+      t('Your stored “{title}” was also called {name}, so it is now {olderName}.', {
+        title: kind.titleOf(old),
+        name,
+        olderName,
+      }),
       () => {
         if (store(old.text, text).ok)
           collection.remove(entries().filter((each) => each.name === olderName));
