@@ -19,6 +19,7 @@ import { drawRun, recordSchedule, type RunPictureArgs } from './pictures/run-pic
 import { runEveryCrash, runEveryOrder } from './run-many.ts';
 import { findCrashPoints, playCrash, victimsOf } from './runs/crashes.ts';
 import type { OrderResult } from './runs/play-orders.ts';
+import { FAST_PATHS, type RunPlan } from './runs/prepared-cluster.ts';
 
 const COUNT = scheduleCount(10, 100);
 /** How many crash points to sample from each random schedule. */
@@ -111,4 +112,25 @@ test(
     }
   },
   TIMEOUT,
+);
+
+test.each(FAST_PATHS.flatMap((path) => MODES.map((mode) => [path, mode] as const)))(
+  'with %s commits in the mode %s, orders are judged as usual, and a commit is all or nothing',
+  async (path, mode) => {
+    const threads = thisThread(SCHEDULE_JOBS);
+    const usual = planOf('r1(x) r2(y) w1(y) w2(x)', mode);
+    const { orders } = listOrders(usual.schedule);
+    const outcomes = async (plan: RunPlan): Promise<Map<string, OrderResult['outcome']>> => {
+      const found = new Map<string, OrderResult['outcome']>();
+      await runEveryOrder(plan, orders, {
+        threads,
+        onResult: (order, { outcome }) => found.set(order, outcome),
+      });
+      return found;
+    };
+    expect(await outcomes({ ...usual, path })).toEqual(await outcomes(usual));
+    const { squares } = await runEveryCrash({ ...planOf(TRANSFER, mode), path }, 1, { threads });
+    expect(squares.flat().some((square) => square?.left === 'half')).toBe(mode === 'none');
+    expect(squares.flat().flatMap((square) => square?.broken)).toEqual([]);
+  },
 );
