@@ -26,12 +26,15 @@ interface OtherSeedNote extends TasksNote {
   readonly isIdentical: boolean;
 }
 
+interface DoubtNote extends TasksNote {
+  /** `maybe-changed` means that puzzle work without a fingerprint has a half that fails. */
+  readonly kind: GradeDoubt | 'maybe-changed';
+}
+
 export type ReviewNote =
   | OtherSeedNote
   | (TasksNote & { readonly kind: 'edited' })
-  | (TasksNote & { readonly kind: GradeDoubt })
-  /** Puzzle work without a fingerprint has a half that fails. */
-  | (TasksNote & { readonly kind: 'maybe-changed' })
+  | DoubtNote
   | (TasksNote & { readonly kind: 'unreadable-part'; readonly diagnosis: Diagnosis })
   | (StudentNote & { readonly kind: 'copied'; readonly author: string; readonly signature: string })
   | (StudentNote & { readonly kind: 'mailed'; readonly author: string })
@@ -168,25 +171,9 @@ export function reviewWords(
         text: paragraph([inTasks(note), lostRuns(note)]),
       };
     case 'task-changed':
-      return {
-        title: t('{student} worked on another version of a task', { student }),
-        text: paragraph([inTasks(note), DOUBT_WORDS[note.kind]()]),
-      };
     case 'unfair-seed':
-      return {
-        title: t('{student}’s seed may have made a challenge unsolvable', { student }),
-        text: paragraph([inTasks(note), DOUBT_WORDS[note.kind]()]),
-      };
     case 'maybe-changed':
-      return {
-        title: t('{student} may have worked on another version of a puzzle', { student }),
-        text: paragraph([
-          inTasks(note),
-          t(
-            'Loom saves only answers that work, but this one does not. If you have changed the puzzle, grade it with the version that the student got.',
-          ),
-        ]),
-      };
+      return doubtNoteWords(note, student);
     case 'unreadable-part':
       return {
         title: t('Part of {student}’s hand-in cannot be read', { student }),
@@ -254,6 +241,23 @@ export function reviewWords(
       return { title: '', text: t('{file} was sent by {sender}.', { file, sender: note.sender }) };
     }
   }
+}
+
+function doubtNoteWords(note: DoubtNote, student: string): ReturnType<typeof reviewWords> {
+  if (note.kind === 'maybe-changed') {
+    const advice = t(
+      'Loom saves only answers that work, but this one does not. If you have changed the puzzle, grade it with the version that the student got.',
+    );
+    return {
+      title: t('{student} may have worked on another version of a puzzle', { student }),
+      text: paragraph([inTasks(note), advice]),
+    };
+  }
+  const title =
+    note.kind === 'task-changed'
+      ? t('{student} worked on another version of a task', { student })
+      : t('{student}’s seed may have made a challenge unsolvable', { student });
+  return { title, text: paragraph([inTasks(note), DOUBT_WORDS[note.kind]()]) };
 }
 
 /** Formats the note for the student's row. */
