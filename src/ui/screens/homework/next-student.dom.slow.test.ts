@@ -67,23 +67,49 @@ test('the next student gets an empty editor, and a corrected name keeps its draf
   expect([await draftIn(page), marks(page)[0]]).toEqual(['', 'Not started']);
 });
 
-test('the next student has opened no hint', async () => {
+test('the next student has opened no hint and played no run', async () => {
   const page = await openWeek();
   await signIn(page, 'Ann Lee');
   await page.click(/^Outage/);
   await page.click('Show a hint');
+  await page.run('kill s1', 'kill s2', 'wait 10ms');
   await page.click('Assignment');
   await signIn(page, 'Bo Kim');
   await page.click(/^Outage/);
   expect(page.text()).not.toContain('Try S1 first');
   await page.run('kill s1', 'wait 10ms');
   await page.click('Assignment');
+  expect(marks(page)[1]).toBe('1 of 2 goals');
   const { text } = await savedBy(page, 'Save a file to hand in');
   expect(JSON.parse(text)).toMatchObject({ tasks: { 'challenge:outage': { hints: 0 } } });
 
   await signIn(page, 'Ann Lee');
   await page.click(/^Outage/);
   expect(page.text()).toContain('Try S1 first');
+});
+
+test('the next student gets no answer and no order from a lesson that the first one left open', async () => {
+  const schedule = { text: 'lost-update', mode: 'none', show: 'turns' };
+  const script = [{ id: 'order', schedule, say: 'Lose a withdrawal.' }, QUIZ.script[1]];
+  const week = assignmentWith([{ lesson: { ...QUIZ, edition: 6, script } }]);
+  const page = await openPage(`?storage=memory${assignmentFragment(week)}`);
+  const asksForOrder = (): boolean => !page.css('.scene-next').className.includes('primary');
+  await signIn(page, 'Ann Lee');
+  await page.click(/^Quiz/);
+  while (page.has(/^T[12]: /)) {
+    if (page.has(/^T1: /)) await page.click(/^T1: /);
+    if (page.has(/^T2: /)) await page.click(/^T2: /);
+  }
+  expect(asksForOrder()).toBe(false);
+  await page.click(page.css('.scene-next'));
+  await page.click(/^No\b/);
+  await page.click('Assignment');
+
+  await signIn(page, 'Bo Kim');
+  await page.click(/^Quiz/);
+  expect(asksForOrder()).toBe(true);
+  await page.click('Assignment');
+  expect(marks(page)).toEqual(['Not answered yet']);
 });
 
 test('a reload keeps the tab’s student after another has signed in elsewhere', async () => {

@@ -6,6 +6,7 @@ import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { bookmarks } from '../../state/library/bookmarks.ts';
 import { assignments } from '../../state/library/joined-assignments.ts';
+import { puzzleAnswers } from '../../state/library/puzzle-answers.ts';
 import { storedRules } from '../../state/library/rule-work.ts';
 import { storedExercises } from '../../state/library/custom-exercises.ts';
 import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
@@ -14,6 +15,9 @@ import type { Collection } from '../../platform/stored-collection.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { removeUnreadableProgress, useUnreadableProgress } from '../../state/library/progress.ts';
 import type { UnreadableItem } from '../../platform/web-storage.ts';
+import { storedClass } from '../gradebook/stored-class.ts';
+import { storedSheets } from '../homework/stored-sheets.ts';
+import { ownSchedules } from '../schedule/own-schedules.ts';
 
 export type ShowFeedback = (words: string, undo?: () => void) => void;
 
@@ -105,6 +109,10 @@ export function UnreadableRows({ say }: { say: ShowFeedback }) {
       <UnreadableIn list={storedExercises} file="unreadable-exercise.yaml" say={say} />
       <UnreadableIn list={storedPuzzles} file="unreadable-puzzle.yaml" say={say} />
       <UnreadableIn list={storedRules.items} file="unreadable-rule.json" say={say} />
+      <UnreadableIn list={puzzleAnswers.items} file="unreadable-answer.json" say={say} />
+      <UnreadableIn list={ownSchedules} file="unreadable-schedule.txt" say={say} />
+      <UnreadableIn list={storedSheets.items} file="unreadable-homework.json" say={say} />
+      <UnreadableIn list={storedClass.items} file="unreadable-gradebook.json" say={say} />
       <UnreadableIn list={assignments} file="unreadable-assignment.json" say={say} />
       <UnreadableIn list={bookmarks} file="unreadable-place.json" say={say} />
       {progress !== null && (
