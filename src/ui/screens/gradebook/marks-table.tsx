@@ -47,7 +47,7 @@ const isFlagged = (cell: GradeCell): boolean =>
 
 const stateWord = (state: string): string =>
   t(
-    '{state, select, solved {solved} attempted {attempted} missing {missing} copied {copied} edited {edited} doubtful {in doubt} misdirected {for another assignment} other {unreadable}}',
+    '{state, select, solved {solved} attempted {attempted} missing {missing} copied {copied} edited {edited} doubtful {in doubt} misdirected {misplaced} other {unreadable}}',
     { state },
   );
 
