@@ -87,6 +87,30 @@ test('40 Regions fit every size with every panel and in every view', async ({ pa
   ).toEqual([]);
 });
 
+test('long names of a history and a cluster push nothing over another part of the top bar', async ({
+  page,
+}) => {
+  await openBench(page, 3, ['back to 3s']);
+  await page.evaluate(async () => {
+    await window.lab.histories.rename(2, 'The leader dies before committing');
+    await window.lab.clusters.rename(window.lab.status().cluster!.id, 'The cluster of week three');
+  });
+  for (const width of [1240, 1280, 1400]) {
+    await page.setViewportSize({ width, height: 720 });
+    await settled(page);
+    const edges = await page
+      .locator('.bench-bar button')
+      .evaluateAll((buttons) =>
+        buttons
+          .map((button) => button.getBoundingClientRect())
+          .flatMap(({ left, right }) => [Math.round(left), Math.round(right)]),
+      );
+    expect([...edges, width], `at ${width} px`).toEqual(
+      [...edges, width].toSorted((a, b) => a - b),
+    );
+  }
+});
+
 test('on a short phone screen, the lost-majority notice does not cover the surviving store', async ({
   page,
 }) => {

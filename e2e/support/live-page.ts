@@ -29,7 +29,10 @@ export const BLANK = '/favicon.svg';
 /** Opens the page with the simulation paused from the first frame, because animating it takes a whole core. */
 export async function openStopped(page: Page, query = ''): Promise<SessionState> {
   if (!page.url().endsWith(BLANK)) await page.goto(BLANK);
-  await page.evaluate(() => sessionStorage.setItem('loom.clock', '{"playing":false}'));
+  await page.evaluate(() => {
+    for (const key of ['loom.clock', 'loom.traffic-clock'])
+      sessionStorage.setItem(key, '{"playing":false}');
+  });
   return openLoom(page, query);
 }
 

@@ -53,6 +53,7 @@ export class PageSession implements Session {
   /** A speed that overrides the user's choice, such as the narrator's, or null if there is none. */
   #tempo: number | null = null;
   #visible = true;
+  #isCovered = false;
   #drawn = true;
   /** Whether the engine is in the middle of a long call, such as `wait 10m`. */
   #isInLongCall = false;
@@ -247,7 +248,8 @@ export class PageSession implements Session {
 
   readonly noteDriven = (): void => void (this.#timesDriven += 1);
   readonly timesDriven = (): number => this.#timesDriven;
-  readonly runsByItself = (): boolean => this.#clockState.playing && !this.isScripted;
+  readonly runsByItself = (): boolean =>
+    this.#clockState.playing && !this.isScripted && (!this.#isCovered || this.#isFollowing);
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
     const runs = this.runsByItself() && this.#visible && this.#engine.phase.name === 'running';
@@ -262,12 +264,18 @@ export class PageSession implements Session {
   readonly rushes = (): boolean =>
     this.#isInLongCall || (this.#clockState.playing && isCatchingUp(this.#engine.playground));
   readonly setVisible: Session['setVisible'] = (visible) => {
-    const hasReturned = visible && !this.#visible && this.#clockState.playing;
+    const hasReturned = visible && !this.#visible && this.#clockState.playing && !this.#isCovered;
     this.#visible = visible;
     if (hasReturned && !this.#isFollowing) this.#addNotice(HIDDEN);
     if (visible) return;
     this.#clock.stop();
     this.#caller.call.leave().catch(this.#fail);
+  };
+
+  readonly setCovered: Session['setCovered'] = (isCovered) => {
+    if (isCovered === this.#isCovered) return;
+    this.#isCovered = isCovered;
+    this.#changed();
   };
 
   readonly play = (): void => this.#set({ playing: true });

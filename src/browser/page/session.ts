@@ -30,13 +30,13 @@ export interface OpenedSession {
 export async function openSession(
   search: string,
   fragment: string,
-  { filled, traffic }: { readonly filled: boolean } & Pick<OpenRequest, 'traffic'>,
+  { filled, ...opening }: { readonly filled: boolean } & Pick<OpenRequest, 'traffic' | 'isUnseen'>,
 ): Promise<OpenedSession> {
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
   const query = new URLSearchParams(search);
   const request = { ...requestOf(query, filled), ...playgroundOf(query) };
-  session.open({ ...request, traffic, link: isLink(fragment) ? fragment : null });
+  session.open({ ...request, ...opening, link: isLink(fragment) ? fragment : null });
   const lab = newPageLab(session, caller, VERSION);
   const shutdown = new AbortController();
   void restartOnCrash(conductor, { session, caller, request }, shutdown.signal);

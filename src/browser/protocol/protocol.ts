@@ -79,6 +79,8 @@ export interface OpenRequest {
   readonly edition?: string | null;
   /** The cluster to create if none exists yet. */
   readonly first: ClusterPlan;
+  /** Whether the page begins on a screen that does not show the user's cluster, such as a lesson or a puzzle. */
+  readonly isUnseen?: boolean | undefined;
   /** The cluster to open, or null for the one that was open last. */
   readonly cluster: string | null;
   /** The crash reason, if the thread keeps crashing. In that case, no cluster is opened. */

@@ -344,6 +344,8 @@ export interface Session {
   rushes(): boolean;
   /** Call with false when the page is hidden or closed, and with true when it is visible again. Time is paused in between. */
   setVisible(visible: boolean): void;
+  /** Holds time while a screen without a cluster covers this one. Unlike `stop`, it does not change the user's choice. */
+  setCovered(isCovered: boolean): void;
 
   play(): void;
   stop(): void;

@@ -7,9 +7,9 @@ import { type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
 import type { Opening } from '../../lab/sample-data/sample-writes.ts';
 import { t } from '../../language/translate.ts';
-import type { ClusterStart, Recording } from '../../sim/recording.ts';
+import type { ClusterStart, Recording, TimedCommand } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { SessionDb, type RecordingHeader } from './session-db.ts';
+import { SessionDb, type RecordingHeader, type StoredClock } from './session-db.ts';
 import type { ClusterInfo, ClusterPlan } from '../protocol/session-types.ts';
 import { databasesUnder, isEmptyUnder } from './stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
@@ -17,6 +17,15 @@ import { isClosed, openWithFormat, unlessDamaged } from '../protocol/open-databa
 
 /** Returns a default name for a cluster. The name is stored, so it does not change when the UI language does. */
 const numberedName = (number: number): string => t('Cluster {number}', { number });
+
+/** Where a cluster was when the page left it, so that it can resume without a power cut. */
+export interface ParkedPosition {
+  readonly generation: number;
+  readonly commands: readonly TimedCommand[];
+  /** The simulation's position in virtual time. */
+  readonly stand: StoredClock;
+  readonly hash: string;
+}
 
 export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   /** Identifies the cluster's current recording and disks. Starting over creates a new generation. */
@@ -29,6 +38,8 @@ export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   readonly starting?: true;
   /** Set if the cluster came from a link or file with a running traffic workload, which restarts after a reload. */
   readonly resumesTraffic?: true;
+  /** Set if the cluster was created behind another screen. Until it moves on from here, reopening it is not a power cut. */
+  readonly unseenAt?: ParkedPosition;
 }
 
 /** Identifies a stored cluster's current databases, and holds the connection to its session database. */

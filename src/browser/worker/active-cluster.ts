@@ -1,6 +1,6 @@
 // Defines the components of the cluster that is active in this thread, and helpers that update them.
 
-import type { ClusterEntry } from '../storage/cluster-list.ts';
+import type { ClusterEntry, ParkedPosition } from '../storage/cluster-list.ts';
 import type { LiveCluster } from './live-cluster.ts';
 import type { Playback } from './playback.ts';
 import type { WatchedCondition } from './watched-condition.ts';
@@ -44,4 +44,9 @@ export function replaceLive(running: ActiveCluster, live: LiveCluster): void {
   for (let call = 0; call < running.advancingCalls; call++) live.setAdvancing(true);
   if (running.playback === null) live.conductor.goLive(running.edition);
   else running.playback.attach(live.conductor);
+}
+
+export function parkedAt({ lab }: ActiveCluster, generation: number): ParkedPosition {
+  const { commands, position } = lab.conductor;
+  return { generation, commands: [...commands], stand: position, hash: lab.hash() };
 }

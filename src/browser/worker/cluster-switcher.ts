@@ -129,16 +129,16 @@ export class ClusterSwitcher {
     }
     if (moment !== null) return this.openMoment(moment);
     if (request.traffic !== undefined) return this.openTraffic(request.traffic);
-    if (request.feed === undefined) await this.#openRecent(cluster);
+    if (request.feed === undefined) await this.#openRecent(cluster, request.isUnseen);
     return DONE;
   }
 
   /** Opens the cluster with this id, or else the most recent one. Creates a cluster if there is none. */
-  async #openRecent(id: string | null = null): Promise<void> {
+  async #openRecent(id: string | null = null, isUnseen = false): Promise<void> {
     const entry =
       (id === null ? null : await this.#list?.get(id)) ?? (await recentOutsideTraffic(this.#list));
-    if (entry === null) await this.#createOrFallBack(this.#first);
-    else await this.#open(entry);
+    await (entry === null ? this.#createOrFallBack(this.#first) : this.#open(entry));
+    if (entry === null && isUnseen) await this.histories.markUnseen();
   }
 
   /** Opens the list of clusters. Returns null on success, or else the reason why storage is unavailable. */
@@ -188,6 +188,7 @@ export class ClusterSwitcher {
     if (this.#interruptions.has(kind)) return false;
     this.#interruptions.set(kind, where);
     if (kind === 'lost') {
+      this.histories.noteLoss();
       cluster.dismissAll('storage-lost');
       cluster.set({ isBehindOnStoring: true });
     } else if (cluster.running === null) cluster.endRerun('other');
@@ -263,6 +264,7 @@ export class ClusterSwitcher {
     const id = this.#entry?.id;
     if (this.#resources !== null && id !== undefined)
       await this.#watch.addIfThere(historyDbName(id));
+    await this.histories.forgetOutdatedUndo();
     const entries = (await this.#list?.all().catch(() => null)) ?? [];
     const otherClusters = entries.filter((entry) => entry.id !== id).length;
     if (otherClusters !== this.#cluster.state.otherClusters) this.#cluster.set({ otherClusters });
@@ -653,8 +655,7 @@ export class ClusterSwitcher {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const restarted = { ...nextGeneration(entry), aside: entry.generation };
-    // Without storage, Undo has no databases to reopen the old run from, so add that run to the saved histories instead.
-    await this.histories.saveCurrent(this.#list === null);
+    await this.histories.saveCurrent(this.#list === null || this.#cluster.hasUserRun);
     if (this.#list === null) {
       await this.#close();
       await this.#beginNew(nextGeneration(entry), filled);
@@ -681,7 +682,7 @@ export class ClusterSwitcher {
     const { phase } = this.#cluster.state;
     if (isLockedOut(phase)) return lockRefusal(entry, phase.name === 'elsewhere');
     const previousRun = { ...entry, generation: entry.aside, aside: entry.generation };
-    await this.histories.saveCurrent();
+    await this.histories.saveCurrent(this.#cluster.hasUserRun);
     return this.#openInstead(previousRun, () => this.#saveEntry(previousRun));
   }
 

@@ -5,7 +5,9 @@ import { must } from '../../base/assert.ts';
 import { listHistories, type History } from '../../lab/histories/history.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { SessionDb } from '../storage/session-db.ts';
+import { parkedAt } from './active-cluster.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
+import { dropGeneration } from './generations.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import type { storedHistories } from './saved-histories.ts';
 
@@ -20,6 +22,8 @@ export class HistoriesLoader {
   readonly #cluster: RunningCluster;
   readonly #open: OpenCluster;
   #cached: { readonly id: string; readonly histories: ClusterHistories } | null = null;
+  /** The open cluster's entry, if the run that “Undo start over” returns to was last seen among its histories. */
+  #listedUndo: ClusterEntry | null = null;
 
   constructor(cluster: RunningCluster, open: OpenCluster) {
     this.#cluster = cluster;
@@ -60,6 +64,37 @@ export class HistoriesLoader {
    */
   async saveCurrent(always = false): Promise<void> {
     await this.loaded?.store(always).catch(() => undefined);
+  }
+
+  /** Stores where the new cluster stands, so that reopening it there is not a power cut. A failure is harmless. */
+  async markUnseen(): Promise<void> {
+    const [entry, { running }] = [this.#open.entry(), this.#cluster];
+    if (entry === null || running === null) return;
+    const unseenAt = parkedAt(running, entry.generation);
+    await this.#open.keep({ ...entry, unseenAt }).catch(() => undefined);
+  }
+
+  /**
+   * Deletes the disks kept for “Undo start over” once the user has opened or deleted that run in the list of histories.
+   * Otherwise, the next start over would list the run again. That is also the only harm of a failure.
+   */
+  async forgetOutdatedUndo(): Promise<void> {
+    const [entry, session, before] = [this.#open.entry(), this.#open.session(), this.#listedUndo];
+    const { histories } = this.#cluster.state;
+    const isListed = histories.some(({ generation }) => generation === entry?.aside);
+    this.#listedUndo = isListed ? entry : null;
+    if (isListed || histories.length === 0 || !entry?.aside || session === null) return;
+    const { id, aside: generation } = entry;
+    if (before?.id !== id || before.aside !== generation) return;
+    await this.#open
+      .keep({ ...entry, aside: null })
+      .then(() => dropGeneration({ entry: { id, generation }, session }))
+      .catch(() => undefined);
+  }
+
+  /** Call this when the browser loses a database, because a history that goes missing then was not deleted by the user. */
+  noteLoss(): void {
+    this.#listedUndo = null;
   }
 
   /** Call this when the histories move to a different storage backend. */

@@ -10,17 +10,17 @@ import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
 import type { Hosts } from '../../sim/host.ts';
 import { compareKeys } from '../../sim/input-key.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
-import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import type { Recording } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Checkpoint, JournalReaders } from '../storage/checkpoints.ts';
-import type { StoredCluster } from '../storage/cluster-list.ts';
+import type { ParkedPosition, StoredCluster } from '../storage/cluster-list.ts';
 import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
 import { disksByName } from '../storage/fill-disks.ts';
 import type { Locks } from '../storage/locks.ts';
 import { lostDisksOf, repairDisks, expendableStores } from '../storage/lost-disks.ts';
-import type { StoredClock, StoredSession } from '../storage/session-db.ts';
+import type { StoredSession } from '../storage/session-db.ts';
 import {
   clusterParts,
   savepointHook,
@@ -43,14 +43,6 @@ export function disksOf(
 /** The cluster's configuration at the end of its recording, including added nodes and changed settings. */
 export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
   return clusterAfter(head.recording.cluster, commands);
-}
-
-/** Where a cluster was when this page switched away from it, so that it can resume without a power cut. */
-export interface ParkedPosition {
-  readonly commands: readonly TimedCommand[];
-  /** The simulation's position in virtual time. */
-  readonly stand: StoredClock;
-  readonly hash: string;
 }
 
 /**

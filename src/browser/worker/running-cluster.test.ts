@@ -71,3 +71,25 @@ test('duplicate notices are shown once, and a notice can be dismissed', () => {
   room.dismiss(room.state.notices[0]?.id ?? 0);
   expect(room.state.notices).toHaveLength(1);
 });
+
+test('a notice about a node leaves when it restarts, and one about a cluster when another opens', async () => {
+  const { room } = testRunningCluster({ build: 'today' });
+  const open = () => room.run((around) => startNew(null, freshPlan(entry), around));
+  const kinds = (): string[] => room.state.notices.map(({ kind }) => kind);
+  await open();
+  const { lab } = room.running!;
+  await lab.give({ type: 'kill', node: 's1' });
+  await lab.give({ type: 'kill', node: 's2' });
+  room.notice({ kind: 'storage-full', node: 's1', reason: '' });
+  room.notice({ kind: 'node-died', node: 's2', reason: '' });
+  room.notice({ kind: 'disks-restored', nodes: ['s3'] });
+  room.notice({ kind: 'storage-lost', cluster: 'stored' });
+
+  await lab.give({ type: 'restart', node: 's1' });
+  expect(kinds()).toEqual(['node-died', 'disks-restored', 'storage-lost']);
+
+  await room.end();
+  await open();
+  expect(kinds()).toEqual(['storage-lost']);
+  await room.end();
+});

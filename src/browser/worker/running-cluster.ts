@@ -5,10 +5,16 @@ import { LabCore, type LinkProgress } from '../../lab/core/lab-core.ts';
 import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
 import { isHeavy } from '../../projections/topics/traffic/loads.ts';
 import type { RebaseResult } from '../../sim/rebase.ts';
+import type { JournalRecord } from '../../sim/record.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { checkpointBefore } from '../storage/checkpoints.ts';
-import { freshPlan, type ClusterEntry, type StoredCluster } from '../storage/cluster-list.ts';
+import {
+  freshPlan,
+  type ClusterEntry,
+  type ParkedPosition,
+  type StoredCluster,
+} from '../storage/cluster-list.ts';
 import { LogRefused, redoLog } from '../storage/disk-log.ts';
 import { readStored, recordingOf } from './generations.ts';
 import { CannotStart, type NodeThread } from '../hosts/hosts.ts';
@@ -19,7 +25,7 @@ import {
   type LiveCluster,
   type ClusterEnv,
 } from './live-cluster.ts';
-import type { ReloadState, ParkedPosition } from './restart-cluster.ts';
+import type { ReloadState } from './restart-cluster.ts';
 import type * as deferredCode from './deferred-code.ts';
 import { Judging } from './judging.ts';
 import { RecordOutbox } from './outbox.ts';
@@ -34,7 +40,7 @@ import { Savepoints } from './savepoints.ts';
 import { must } from '../../base/assert.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { RerunEnded } from './switch-refusals.ts';
-import { goLive, type ActiveCluster } from './active-cluster.ts';
+import { parkedAt, goLive, type ActiveCluster } from './active-cluster.ts';
 
 export interface EngineOptions extends Pick<
   ClusterEnv,
@@ -58,6 +64,16 @@ type StartPlayback = (live: LiveCluster) => Playback;
 
 const PROGRESS_EVERY_MS = 80;
 
+/** The notices that would be false, or whose buttons would do harm, in another history or cluster. */
+const ABOUT_ONE_HISTORY: readonly Notice['kind'][] = [
+  'node-died',
+  'storage-full',
+  'history-begins-anew',
+  'disks-lost',
+  'disks-restored',
+  'link-refused',
+];
+
 export class RunningCluster {
   readonly outbox: RecordOutbox;
   /** Creates workers for nodes. If null, nodes run in this thread. */
@@ -73,7 +89,7 @@ export class RunningCluster {
   /** The exports of deferred-code.ts, or null until it has loaded. */
   deferred: typeof deferredCode | null = null;
   /** Where each cluster left off when the page switched away from it, by id. The rest of its state is in its databases. */
-  readonly left = new Map<string, ParkedPosition & Pick<ClusterEntry, 'generation'>>();
+  readonly left = new Map<string, ParkedPosition>();
   #state = STARTING;
   #lastNoticeId = 0;
   /** Set when the user cancels a replay, to the error that ends it. */
@@ -127,12 +143,28 @@ export class RunningCluster {
     await running.lab.serve(() => (this.running === running ? running.live.checkpoint() : null));
   }
 
+  /** Whether the running history holds anything that starting over would not reproduce. */
+  get hasUserRun(): boolean {
+    const recording = this.running?.lab.conductor.recording();
+    if (recording === undefined) return false;
+    return recording.base !== undefined || recording.commands.some(({ mark }) => !mark?.isOpening);
+  }
+
   dismiss(id: number): void {
     this.set({ notices: this.#state.notices.filter((notice) => notice.id !== id) });
   }
 
   dismissAll(...kinds: readonly Notice['kind'][]): void {
     for (const { id, kind } of this.#state.notices) if (kinds.includes(kind)) this.dismiss(id);
+  }
+
+  /** Dismisses the notices that say that a node has stopped, if these records show that it started again. */
+  #dismissRestarted(records: readonly JournalRecord[]): void {
+    for (const notice of this.#state.notices) {
+      if (!('node' in notice)) continue;
+      if (records.some(({ event }) => event.type === 'node/booted' && event.node === notice.node))
+        this.dismiss(notice.id);
+    }
   }
 
   async loadDeferred(): Promise<typeof deferredCode> {
@@ -241,6 +273,7 @@ export class RunningCluster {
         const violates = readers.take(records);
         this.outbox.take(records, readers.lab.isUnseen);
         if (violates) this.#reportViolation(readers);
+        this.#dismissRestarted(records);
       },
       waitForPage: () => this.outbox.waitForPage(),
       rushes: () => this.outbox.rushes,
@@ -264,6 +297,7 @@ export class RunningCluster {
       onNotStored: (reason) => this.notice({ kind: 'recording-not-stored', reason }),
       onBehind: (isBehindOnStoring) => {
         if (isBehindOnStoring !== this.#state.isBehindOnStoring) this.set({ isBehindOnStoring });
+        if (!isBehindOnStoring) this.dismissAll('recording-not-stored');
       },
       onInterrupted: this.onInterrupted,
       onStuck: (error) => this.#showStuck(error),
@@ -323,12 +357,12 @@ export class RunningCluster {
     await this.stop(running);
     if (running.parkedAs === undefined) return;
     const { id, generation } = running.parkedAs;
-    const { commands, position } = running.lab.conductor;
-    this.left.set(id, { generation, commands, stand: position, hash: running.lab.hash() });
+    this.left.set(id, parkedAt(running, generation));
   }
 
   /** Stops a cluster that the page no longer shows. */
   async stop(running: ActiveCluster): Promise<void> {
+    this.dismissAll(...ABOUT_ONE_HISTORY);
     running.lab.cancel();
     running.shown?.end();
     running.live.giveUp();
@@ -372,7 +406,7 @@ export class RunningCluster {
     ]);
     const found = { stored, disks: onDisks, checkpoint };
     const resumeFailure = read.ok
-      ? await this.#resumeHistory(databases, found)
+      ? await this.#resumeHistory(entry, databases, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
     if (resumeFailure === null) return;
     // The history cannot be resumed and is about to be archived, so update its clock to the end of its log.
@@ -423,6 +457,7 @@ export class RunningCluster {
 
   /** Resumes the stored history. Returns null on success, or else the reason why it failed. */
   async #resumeHistory(
+    entry: ClusterEntry,
     databases: StoredCluster,
     found: ReloadState,
   ): Promise<{ readonly why: NewHistoryReason; readonly reason: string | null } | null> {
@@ -432,8 +467,8 @@ export class RunningCluster {
     let reason = '';
     // If replaying from the checkpoint does not match the disks, fall back to replaying the whole history.
     const attempts: Partial<ReloadState>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
-    const parked = this.left.get(databases.entry.id);
-    if (parked?.generation === databases.entry.generation && isUnchangedSinceParked(found, parked))
+    const parked = this.left.get(entry.id) ?? entry.unseenAt;
+    if (parked?.generation === entry.generation && isUnchangedSinceParked(found, parked))
       attempts.unshift({ checkpoint, left: parked });
     for (const attempt of attempts)
       try {

@@ -14,7 +14,7 @@ import { mainCommandsOf, type Recording, type TimedCommand } from '../../sim/rec
 import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
-import { HISTORIES_MAX, HISTORY_NAME_MAX } from '../recording/limits.ts';
+import { HISTORIES_MAX } from '../recording/limits.ts';
 import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
 import type { HistoryRequest } from '../verbs/verb.ts';
@@ -28,6 +28,7 @@ import {
   historyName,
   type History,
 } from './history.ts';
+import { freeName, nameField, nameProblem } from './history-names.ts';
 import { begunWords, historiesText } from './history-words.ts';
 import {
   storeNumbers,
@@ -211,7 +212,8 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
         'other-cluster',
       );
     const drafted = await this.#host.draft({ recording });
-    return drafted.ok ? this.branch(drafted.draft, { from, ...nameField(name) }) : drafted;
+    if (!drafted.ok) return drafted;
+    return this.branch(drafted.draft, { from, ...nameField(freeName(name, await this.list())) });
   }
 
   /** Switches to a stored history, and continues from its end. */
@@ -278,6 +280,8 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
       const live = liveRow(this.#host, rows);
       const found = [live, ...rows].find((row) => row.number === number);
       if (found === undefined) return noSuchHistory(number);
+      const problem = nameProblem(name, number, [live, ...rows]);
+      if (problem !== null) return refuse(problem);
       const { name: _name, undone: _undone, ...row } = found;
       if (found === live) await this.#storeLive(storage, { ...row, ...nameField(name) });
       else await storage.put({ ...row, ...nameField(name) });
@@ -346,9 +350,6 @@ const LINE_MAX = 60;
 
 /** Formats a command as a console line, truncated to fit in a list. */
 export const shortLine = (command: Command): string => clipped(printCommand(command), LINE_MAX);
-
-const nameField = (name: string): { name?: string } =>
-  name.trim() === '' ? {} : { name: name.trim().slice(0, HISTORY_NAME_MAX) };
 
 const withText = <T>(done: Read<T>, words: (value: T) => string): Read<{ readonly text: string }> =>
   done.ok ? { ok: true, text: words(done) } : done;

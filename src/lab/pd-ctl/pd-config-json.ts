@@ -4,7 +4,7 @@
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { SchedulerName } from '../../tikv/pd/schedulers.ts';
 import type { PlacementRule } from '../../tikv/pd/placement-rules.ts';
-import { isPaused } from '../../projections/state/pd.ts';
+import { isPaused, settingsInUse } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 import { hex, print } from './pd-json.ts';
 import { CONSOLE_NOTATION, type PdNotation } from './pd-notation.ts';
@@ -45,7 +45,7 @@ function section(
 
 const replication = (world: World, notation: PdNotation) => ({
   ...section(world, 'replication.', notation),
-  'max-replicas': world.pd.maxReplicas ?? world.settings['replication.max-replicas'],
+  'max-replicas': settingsInUse(world)['replication.max-replicas'],
   'location-labels': world.pd.locationLabels.join(','),
   'isolation-level': world.pd.isolationLevel,
   'enable-placement-rules': 'true',
@@ -79,7 +79,7 @@ export function placementRulesJson({ pd, settings }: World): string {
     ...(labels.length > 0 && { location_labels: labels }),
     ...(pd.isolationLevel !== '' && { isolation_level: pd.isolationLevel }),
   };
-  const count = pd.maxReplicas ?? settings['replication.max-replicas'];
+  const count = settingsInUse({ settings, pd })['replication.max-replicas'];
   const custom = pd.rules.flatMap((group) =>
     group.rules.map((rule, i) => ({
       group_id: group.id,

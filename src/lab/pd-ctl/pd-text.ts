@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import { journalWords } from '../../projections/topics/journal/journal-sentences.ts';
-import { SETTINGS, type Setting, type SettingName, type Settings } from '../../tikv/config.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { hasSpace } from '../../tikv/pd/stores.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
@@ -14,6 +14,7 @@ import {
   storeCounts,
   storesAwaitingSpace,
   type OperatorState,
+  settingsInUse,
 } from '../../projections/state/pd.ts';
 import { mapped } from '../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -231,7 +232,7 @@ export const isolationLevelText = ({ pd: { isolationLevel } }: World): string =>
 
 /** Prints the rules in the syntax of the command that sets them. */
 export function placementRulesText({ pd, settings }: World): string {
-  const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
+  const replicas = settingsInUse({ settings, pd })['replication.max-replicas'];
   const rules = pd.rules.map(
     (group) => `${group.id}: ${details(ruleGroupWords(group), encodedRangeWords(group))}`,
   );
@@ -295,9 +296,7 @@ export function settingsText(
   const names = (Object.keys(SETTINGS) as SettingName[]).filter(
     (name) => which === null || name === which || name.startsWith(`${which}.`),
   );
-  // Prefer PD's replica count, because PD is the source of truth for this setting.
-  const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
-  const current: Settings = { ...settings, 'replication.max-replicas': replicas };
+  const current = settingsInUse({ settings, pd });
   return names.map((each) => settingLine(each, current[each])).join('\n');
 }
 

@@ -1,5 +1,6 @@
 // Defines PD's state at the current position in the journal: its view of the cluster, its operators and its timestamps.
 
+import type { Settings } from '../../tikv/config.ts';
 import {
   storeNode,
   type Micros,
@@ -180,3 +181,13 @@ export function storesAwaitingSpace(pd: PdState): { store: StoreInfo; regions: n
 /** Whether the operator makes up for a replica that is missing or down. Emptying a deleted store is a planned move. */
 export const isRepair = ({ reason }: OperatorPlan): boolean =>
   reason.type === 'too-few' || reason.type === 'store-down';
+
+/** The settings as the cluster applies them. PD owns the replica count, and caps it at the initial number of stores. */
+export const settingsInUse = ({
+  settings,
+  pd,
+}: {
+  settings: Settings;
+  pd: Pick<PdState, 'maxReplicas'>;
+}): Settings =>
+  pd.maxReplicas === null ? settings : { ...settings, 'replication.max-replicas': pd.maxReplicas };

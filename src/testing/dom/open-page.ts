@@ -15,6 +15,8 @@ export interface OpenPageOptions {
   readonly size?: Size;
   /** Defaults to the storage of a user who has reached the workbench. Pass `{}` for a new user. */
   readonly localStorage?: Record<string, string>;
+  /** Lets the cluster's time run whenever the page's clock advances. */
+  readonly isPlaying?: boolean;
   /** Changes the window before the page starts, as the script and the tags of index.html would. */
   readonly prepare?: (window: FakeWindow['window']) => void;
 }
@@ -22,20 +24,26 @@ export interface OpenPageOptions {
 const DESKTOP: Size = { width: 1440, height: 900 };
 export const PHONE: Size = { width: 390, height: 760 };
 
+function urlOf(address: string): string {
+  const url = new URL(address, 'https://loom.example/');
+  url.search += `${url.search === '' ? '' : '&'}host=one`;
+  return url.href;
+}
+
 /** Opens an address such as `?seed=1` with time stopped. The page closes when the test ends. */
 export function openPage(
   address: string,
   {
     size = DESKTOP,
     localStorage = { 'loom.tools': '{"all":true}' },
+    isPlaying = false,
     prepare,
   }: OpenPageOptions = {},
 ): Promise<DomPage> {
-  const url = new URL(address, 'https://loom.example/');
-  url.search += `${url.search === '' ? '' : '&'}host=one`;
-  const sessionStorage = { 'loom.clock': '{"playing":false}' };
+  const clock = JSON.stringify({ playing: isPlaying });
+  const sessionStorage = { 'loom.clock': clock, 'loom.traffic-clock': clock };
   return load(
-    url.href,
+    urlOf(address),
     size,
     { localStorage, sessionStorage, indexedDB: new IDBFactory() },
     prepare,
@@ -43,16 +51,22 @@ export function openPage(
 }
 
 /** Closes the page, and reopens its URL with everything that it stored. */
-export async function reload(page: DomPage): Promise<DomPage> {
+export const reload = (page: DomPage): Promise<DomPage> => reopen(page, null);
+
+/** Enters another address in the page's tab, which keeps everything that the page stored. */
+export const enterAddress = (page: DomPage, address: string): Promise<DomPage> =>
+  reopen(page, urlOf(address));
+
+async function reopen(page: DomPage, url: string | null): Promise<DomPage> {
   const { window } = page;
   window.dispatchEvent(new window.Event('pagehide'));
   await page.settle();
-  const { href } = window.location;
+  const href = url ?? window.location.href;
   const profile: BrowserProfile = {
     localStorage: Object.fromEntries(Object.entries(window.localStorage)),
     sessionStorage: Object.fromEntries(Object.entries(window.sessionStorage)),
     indexedDB: window.indexedDB,
-    historyState: window.history.state,
+    historyState: url === null ? window.history.state : null,
   };
   await page.close();
   return load(href, { width: window.innerWidth, height: window.innerHeight }, profile);

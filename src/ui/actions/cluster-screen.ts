@@ -13,7 +13,7 @@ import {
   useNavigation,
 } from '../navigation/navigate.ts';
 import type { ClusterScreen, Route } from '../navigation/route.ts';
-import { showNotice } from '../platform/notices.ts';
+import { showFileProblem } from '../platform/notices.ts';
 import { whenRunning } from '../state/cluster/live.ts';
 import { readLocal, writeLocal } from '../platform/web-storage.ts';
 import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
@@ -51,8 +51,7 @@ export function refuseAddress(name: string, reason: string): void {
 }
 
 export function showNotOpened(name: string, reason: string): void {
-  const text = t('Loom could not open {name}. {reason}', { name, reason });
-  showNotice({ topic: 'file', icon: 'close', tone: 'fault', text });
+  showFileProblem(t('Loom could not open {name}. {reason}', { name, reason }));
 }
 
 /** Closes the “Why?” or “What if” view with an error, when the URL refers to something that this run does not contain. */

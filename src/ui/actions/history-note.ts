@@ -48,7 +48,6 @@ export function noteSwitch(session: Session, kind: SwitchKind, switched: Switche
   showNotice({
     text: switchWords(kind, switched),
     icon: kind === 'undone' ? 'undo' : 'branch',
-    isAboutCluster: true,
     buttons: history === left ? [] : [{ label, run: () => void goBack() }, ...more],
   });
 }

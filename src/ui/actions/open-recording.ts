@@ -3,10 +3,9 @@
 import { t } from '../../language/translate.ts';
 import type { Done } from '../../browser/protocol/session-types.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { noticesNow, showNotice, type PageNotice } from '../platform/notices.ts';
+import { closeNotice, noticesNow, showNotice, type PageNotice } from '../platform/notices.ts';
 import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
 import { reportResult } from './report-and-save.ts';
-import { showStatus } from '../state/selection/viewer-store.ts';
 import { navigate, routeNow } from '../navigation/navigate.ts';
 import { routeKindOf } from '../navigation/route.ts';
 import { clusterScreen } from './cluster-screen.ts';
@@ -52,9 +51,9 @@ const openLine = (name: string): string => `open ${name}`;
 
 /** Runs a script to completion in a separate thread. */
 async function recordScript(name: string, text: string) {
-  showStatus(openLine(name), t('Running the script.'));
   const { startReplays } = await import('../../browser/page/replays.ts');
   const { call, end } = await startReplays();
+  showNotice({ topic: 'script', text: t('Running the script.') });
   try {
     const read = await call.recordingOfScript(text);
     const [note] = read.ok ? read.notes : [];
@@ -62,6 +61,7 @@ async function recordScript(name: string, text: string) {
       showNotice({ topic: 'quotes', text: t('{name}: {note}', { name, note }) });
     return read;
   } finally {
+    closeNotice('script');
     end();
   }
 }

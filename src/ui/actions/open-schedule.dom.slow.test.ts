@@ -26,7 +26,8 @@ test('the tab’s steps become a schedule, and the cluster stays as it was', asy
   expect(linked(page)).toMatchObject({ text: 'ann=100 r1(ann) w1(ann=ann+10) r2(ann) c1 c2' });
   expect(page.text()).toContain('A is now T1 and B is now T2');
   await back(page);
-  expect(page.lab.status().playing).toBe(false);
+  expect(page.lab.status().playing).toBe(true);
+  await page.lab.stop();
   expect(await page.newCommands()).toEqual([]);
 
   await page.run('try step commit --step', 'continue', 'settle', 'kill c1', 'settle');

@@ -77,7 +77,6 @@ function offerStartOver({ session, source }: Live): void {
   showNotice({
     text: t('This cluster goes on from your last visit.'),
     buttons: [{ label: t('Start over'), run: () => void startOver(session) }],
-    isAboutCluster: true,
     givesWay: true,
   });
 }

@@ -19,7 +19,7 @@ import {
 import { isOnBench, routeKindOf, type Route } from '../navigation/route.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { closeSide, showSide, usePanels } from '../state/selection/panels.ts';
-import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
+import { setViewer, showAnswer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
 import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
 import { useWhy, type WhyTarget } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
@@ -67,7 +67,11 @@ export function openWhy(live: Live, about: WhyTarget | null, step?: number): voi
   if (isProjected(routeNow()))
     return showStatus('why', t('To ask why, press Esc to leave the talk first.'), true);
   if (about === null)
-    return showStatus('why', t('Select something first, such as a store or a write.'), true);
+    return showAnswer(
+      t('Select something first, such as a store or a write.'),
+      true,
+      () => useViewer.getState().selection === null,
+    );
   if (context !== null && context.live.session !== live.session) closeWhy();
   const before = context;
   before?.stop();

@@ -24,8 +24,9 @@ export async function returnOffer(session: Session): Promise<ReturnOffer> {
   const goBack = async (): Promise<void> => {
     const opening =
       recording === null ? session.switchCluster(cluster.id) : session.importRecording(recording);
-    reportResult('open', await opening, '');
+    const done = await opening;
     chooseScreen('bench');
+    reportResult('open', done, '');
   };
   const buttons = [
     { label: t('Back to {cluster}', { cluster: cluster.name }), run: () => void goBack() },

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';
 import { useNavigation } from '../navigation/navigate.ts';
 import { noticesNow } from '../platform/notices.ts';
+import { closeOutdated } from '../panels/notices/close-outdated.ts';
 import { staticSession } from '../app/static-page.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
 import { runTyped } from './run-typed.ts';
@@ -25,6 +26,7 @@ test('a warning about a typed line disappears with the next line', async () => {
 });
 
 test('a warning about a typed line disappears when the screen changes', async () => {
+  closeOutdated(live);
   await runTyped(live, 'put a “你好”');
   useNavigation.setState({ route: { screen: 'scene', source: 'elect' }, visit: 'next' });
   expect(warnings()).toEqual([]);

@@ -9,7 +9,6 @@ import { quotesNote } from '../../lab/syntax/curly-quotes.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { World } from '../../projections/state/world.ts';
 import { storeNode } from '../../tikv/ids.ts';
-import { useNavigation } from '../navigation/navigate.ts';
 import { closeNotice, showNotice } from '../platform/notices.ts';
 import { closePalette } from '../state/selection/palette-store.ts';
 import { setViewer, type ViewerState } from '../state/selection/viewer-store.ts';
@@ -17,6 +16,7 @@ import type { Live } from '../state/cluster/live.ts';
 import { runLine, type LineOptions } from './tools.ts';
 import { mayAdvise } from '../../projections/topics/wording/advice.ts';
 
+/** A warning about a line has its own topic, so that the command's notice does not replace it. */
 const WARNING = 'typed';
 
 export async function runTyped(
@@ -38,18 +38,8 @@ export async function runTyped(
   const text = answer.ok
     ? (quotesNote(line) ?? lookAlikeNote(line, namesOf(source.world)) ?? otherKind)
     : null;
-  if (text !== null) warn(text);
+  if (text !== null) showNotice({ topic: WARNING, isPassing: true, text });
   return answer;
-}
-
-/** Shows a warning until the next line or screen. It has its own topic, so the command's notice does not replace it. */
-function warn(text: string): void {
-  showNotice({ topic: WARNING, text });
-  const stop = useNavigation.subscribe(({ visit }, before) => {
-    if (visit === before.visit) return;
-    closeNotice(WARNING);
-    stop();
-  });
 }
 
 /** The unsafe recovery that a typed line requests, if any. The page shows the data loss and asks for confirmation. */

@@ -38,14 +38,21 @@ export async function runLine(
   const closeSelection = selectionCloser();
   const completeLogEntry = logLine(session, line);
   const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
-  const consoleResult = consoleResultOf(line, answer);
+  const consoleResult = { ...consoleResultOf(line, answer), ...(await recheckOf(line, answer)) };
   completeLogEntry(answer, consoleResult.answer);
   if (answer.ok && answer.kind === 'command' && !keepsSelection) closeSelection(answer.command);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) illustrate(answer.look);
   setViewer({ consoleResult });
   if (!showsAnswer && needsNotice(answer, consoleResult))
-    showAnswer(consoleResult.answer, consoleResult.refused);
+    showAnswer(consoleResult.answer, consoleResult.refused, consoleResult.holds);
   return { consoleResult, answer };
+}
+
+/** Lets a refusal stay for exactly as long as its reason applies. */
+async function recheckOf(line: string, answer: RunAnswer): Promise<Pick<ConsoleResult, 'holds'>> {
+  if (answer.ok) return {};
+  const { isStillRefused } = await import('./still-refused.ts');
+  return { holds: (world) => isStillRefused(world, line, answer.reason) };
 }
 
 /** The maximum length of a console answer that is shown as a notice. Longer ones appear only in the command palette. */
@@ -90,7 +97,7 @@ const consoleResultOf = (line: string, answer: RunAnswer): ConsoleResult => ({
 
 function answerWords(answer: RunAnswer): string {
   if (!answer.ok && answer.kind === 'cannot-try') {
-    // Include the time, because the notice may stay on screen after the reason no longer applies.
+    // Include the time, because the console keeps the answer after the reason no longer applies.
     const when = t('Not possible at {time}\u00a0s.', { time: shortClock(answer.at * 1000) });
     return paragraph([when, answer.reason]);
   }

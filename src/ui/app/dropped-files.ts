@@ -1,7 +1,7 @@
 // Opens files that the user drops onto any screen.
 
 import { t } from '../../language/translate.ts';
-import { showNotice } from '../platform/notices.ts';
+import { showFileProblem } from '../platform/notices.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { takeFile } from '../actions/files/take-file.ts';
 
@@ -13,7 +13,7 @@ async function open(live: Live, files: FileList): Promise<void> {
     input.files = files;
     input.dispatchEvent(new Event('change', { bubbles: true }));
   } else if (file === undefined || another !== undefined)
-    showNotice({ topic: 'file', text: t('Loom opens one file at a time. Drop a single file.') });
+    showFileProblem(t('Loom opens one file at a time. Drop a single file.'));
   else await takeFile(live, file);
 }
 

@@ -17,7 +17,7 @@ import {
 } from '../navigation/navigate.ts';
 import { followRoute } from './follow-route.ts';
 import { drawClusters } from '../actions/lesson/scene-threads.ts';
-import { isInTraffic, isOnBench } from '../navigation/route.ts';
+import { isInTraffic, isOnBench, routeKindOf } from '../navigation/route.ts';
 import { App, Starting } from './app.tsx';
 import { persistPins } from '../state/view/pins.ts';
 import { holdLazyParts } from '../components/lazy-component.ts';
@@ -75,8 +75,10 @@ async function openPage(earlySession: EarlySession): Promise<Session> {
   const search = isPackaged() ? '?storage=memory' : pageSearch();
   const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficOptions() : undefined;
   const filled = clusterScreen().screen === 'first' || traffic !== undefined;
+  const isUnseen = routeKindOf(routeNow()) !== 'cluster';
   const { session, showLab, end } =
-    (await earlySession) ?? (await openSession(search, linkToOpen(), { filled, traffic }));
+    (await earlySession) ??
+    (await openSession(search, linkToOpen(), { filled, traffic, isUnseen }));
   showLab();
   endWhenCached(session, end);
   return session;
@@ -145,6 +147,7 @@ async function start(root: Root, earlySession: EarlySession): Promise<void> {
     window.loomRemote = async () => (await import('./demo/remote.ts')).remoteOf(live);
     followStalls(session);
     listenToDrops(live);
+    void import('../panels/notices/close-outdated.ts').then((code) => code.closeOutdated(live));
     followRoute();
     await draw(live, () => {
       stopWatching();

@@ -1,7 +1,14 @@
 // Tests which notices replace or outrank others. The last notice in the list is the one that the page shows.
 
 import { expect, test } from 'vitest';
-import { closeNotice, showCondition, showNotice, updateNotice, useNotices } from './notices.ts';
+import {
+  closeNotice,
+  offerUndo,
+  showCondition,
+  showNotice,
+  updateNotice,
+  useNotices,
+} from './notices.ts';
 
 const texts = (): string[] => useNotices.getState().notices.map(({ text }) => text);
 
@@ -53,4 +60,12 @@ test('an urgent condition is shown even ahead of an error', () => {
     showCondition({ text: 'not stored', topic: 'storage', ...urgent });
     expect(texts().at(-1)).toBe('not stored');
   }
+});
+
+test('an offer to undo is not replaced by a notice about other work', () => {
+  useNotices.setState({ notices: [] });
+  offerUndo('Removed A.', () => undefined);
+  offerUndo('Removed B.', () => undefined);
+  showNotice({ topic: 'lesson', text: 'C is not stored.' });
+  expect(texts()).toEqual(['Removed A.', 'Removed B.', 'C is not stored.']);
 });

@@ -3,6 +3,7 @@
 
 import { create } from 'zustand';
 import { t } from '../../language/translate.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { IconName } from '../components/icon.tsx';
 
@@ -32,15 +33,18 @@ export interface PageNotice {
   /** Lines under the text. */
   readonly list?: readonly string[];
   readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
-  /** Whether the notice closes when another cluster opens. */
-  readonly isAboutCluster?: boolean;
+  /**
+   * Checks that a notice without a topic is still true. Without this check, one that has no button leaves soon after the
+   * cluster's time moves.
+   */
+  readonly holds?: ((world: World) => boolean) | undefined;
   /** Marks a low-priority notice, which is queued behind the others instead of replacing one. */
   readonly givesWay?: boolean;
   /** The action that Ctrl+Z runs until the next notice appears. The bar also shows it as a button. */
   readonly undo?: Pick<NoticeButton, 'label' | 'run'>;
   /**
    * An id that makes the notice persistent: it stays until it is closed or replaced by one with the same topic. A notice
-   * without a topic stays only until the next notice or action.
+   * without a topic leaves with the next notice, action, history, cluster or screen (panels/notices/close-outdated.ts).
    */
   readonly topic?: string;
   /** Closes a notice with a topic as soon as the user moves on, like one without a topic. */
@@ -92,12 +96,21 @@ export function closeNotice(topic?: string): void {
   if (notices.length < noticesNow().length) useNotices.setState({ notices });
 }
 
-/** Closes the notices that only answered the user's previous action. */
-export function closePassingNotices(): void {
-  for (const { topic, isPassing } of noticesNow())
-    if (topic === undefined || isPassing) closeNotice(topic);
+/** Closes the notices that only answered the user's previous action, or those of them that `which` selects. */
+export function closePassingNotices(which: (notice: PageNotice) => boolean = () => true): void {
+  for (const notice of noticesNow())
+    if ((notice.topic === undefined || notice.isPassing) && which(notice))
+      closeNotice(notice.topic);
 }
 
-/** Reports that stored work was removed or replaced, with an “Undo” button. */
+/** Says why a file or an address could not be opened or saved. Neither time nor a confirmation closes this notice. */
+export const showFileProblem = (text: string): void =>
+  showNotice({ topic: 'file', isPassing: true, icon: 'close', tone: 'fault', text });
+
+/**
+ * Reports that stored work was removed or replaced, with an “Undo” button. Each offer has its own topic, because it may
+ * hold the only copy of that work.
+ */
 export const offerUndo = (text: string, undo: () => void): void =>
-  showNotice({ topic: 'lesson', text, buttons: [{ label: t('Undo'), run: undo }] });
+  // Untranslated: `topic` is an internal id.
+  showNotice({ topic: `undo ${text}`, text, buttons: [{ label: t('Undo'), run: undo }] });

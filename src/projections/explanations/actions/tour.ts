@@ -7,7 +7,7 @@ import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { pdLeader } from '../../topics/cluster/pd-group.ts';
 import {
   hasManyRegions,
@@ -21,6 +21,7 @@ import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { nodeNames, shown } from '../../state/format.ts';
 import { type TrackedTxn, versionsOn } from '../../state/mvcc.ts';
 import { operatorOn } from '../../state/pd.ts';
+import { isRecovering } from '../../state/recovery.ts';
 import { isSetupOp } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { shortfallsOf } from '../../topics/status/availability.ts';
@@ -28,6 +29,7 @@ import { regionStatus } from '../../topics/status/region-status.ts';
 import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { txnState } from '../../topics/transactions/transaction.ts';
 import { killLeaderWords } from './first-step.ts';
+import { recoveryWithout, type RecoveryRequest } from './lost-majority.ts';
 import { regionObstacle } from './obstacles.ts';
 import type { TryRequest } from './offer.ts';
 import { offerOf } from './offers.ts';
@@ -46,6 +48,8 @@ export type TourStep =
   | (Labeled & { readonly type: 'try'; readonly request: TryRequest })
   /** The previous step is still playing out, so there is nothing to click. */
   | { readonly type: 'watch'; readonly label: string }
+  /** A Region has lost its majority for good, which only unsafe recovery can repair. */
+  | (Labeled & { readonly type: 'recover'; readonly recovery: RecoveryRequest })
   /** No tour step can run, and no command would repair the cluster. */
   | { readonly type: 'stuck'; readonly reason: string }
   | { readonly type: 'end' };
@@ -174,7 +178,16 @@ function repairStep(world: World): TourStep | null {
 }
 
 const blocked = (world: World, reason: string): TourStep =>
-  repairStep(world) ?? { type: 'stuck', reason };
+  isRecovering(world.recovery)
+    ? { type: 'watch', label: t('Recovering…') }
+    : (repairStep(world) ?? recoverStep(world) ?? { type: 'stuck', reason });
+
+function recoverStep(world: World): TourStep | null {
+  const recovery = recoveryWithout(world, ['destroyed']);
+  if (recovery === null) return null;
+  const hint = t('Go on without {stores}', { stores: nodeNames(recovery.stores.map(storeNode)) });
+  return { type: 'recover', recovery, label: t('Recover…'), hint };
+}
 
 /** Returns a `watch` step, or a repair if a fault could block progress forever. A dead store alone needs no repair. */
 function watchStep(world: World, label: string): TourStep {

@@ -174,8 +174,12 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     t('While stale reads are on, how long a client trusts the GC safe point that it last heard.'),
   'network.zones': () =>
     t('How many zones a new cluster spreads its nodes over. With 1, they have no zone.'),
-  'network.latency': () => t('The average latency of a link, one way.'),
-  'network.jitter': () => t('How much the latency of a message can vary, up or down.'),
+  'network.latency': () =>
+    t('The average latency of a link, one way. Zones and links that you change have their own.'),
+  'network.jitter': () =>
+    t(
+      'How much the latency of a message can vary, up or down. Zones and links that you change have their own jitter.',
+    ),
   'cpu.request-time': () =>
     t(
       'How long a store’s processor takes for one request. Copying an entry takes half as long. With 0, work costs nothing.',

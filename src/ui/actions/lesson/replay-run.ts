@@ -35,7 +35,6 @@ export function offerReplay(live: Live): void {
     head: t('This is a shared run.'),
     text: t('See what led to this moment.'),
     buttons: [{ label: t('Replay'), icon: 'previous', isMain: true, run: () => replayRun(live) }],
-    isAboutCluster: true,
     givesWay: true,
   });
 }

@@ -199,10 +199,9 @@ export function drawClusters(cluster: Live): void {
   onVisit(({ visit }) => {
     const thread = threads.get(visit);
     const kind = routeKindOf(routeNow());
-    // Pause the user's cluster during a lesson. On other pages, pause it only if it runs traffic, which is expensive.
-    const isPaused =
-      kind === 'scene' || (kind === 'page' && cluster.session.state().cluster?.isTraffic);
-    const showsUserCluster = thread === undefined && !isPaused;
+    // A page keeps the frame loop, because it may have pictures of its own.
+    cluster.session.setCovered(kind === 'page');
+    const showsUserCluster = thread === undefined && kind !== 'scene';
     if (showsUserCluster && isUserClusterDrawn) return;
     pause();
     if (thread !== undefined) show(thread);

@@ -9,7 +9,7 @@ import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { actingInPast } from '../act-in-past.ts';
 import { isCurrent, navigate, revisit, useNavigation } from '../../navigation/navigate.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { showFileProblem } from '../../platform/notices.ts';
 import { showSide } from '../../state/selection/panels.ts';
 import { SPEEDS, stopOf } from '../../state/selection/speed.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
@@ -91,7 +91,7 @@ export async function watchRun(run: RunToWatch): Promise<void> {
     if (!isCurrent(thread.visit)) return;
     if (!shown.ok) {
       revisit(chart);
-      showNotice({ topic: 'file', text: shown.reason });
+      showFileProblem(shown.reason);
       return;
     }
     update(thread, { phase: 'standing' });
@@ -108,6 +108,6 @@ export async function repeatedRecording(text: Promise<string>): Promise<Recordin
     refuse(t('Loom could not repeat this run. Try again.')),
   );
   if (!isCurrent(visit)) return null;
-  if (!read.ok) showNotice({ topic: 'file', text: read.reason });
+  if (!read.ok) showFileProblem(read.reason);
   return read.ok ? read.recording : null;
 }

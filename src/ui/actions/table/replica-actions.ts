@@ -11,7 +11,7 @@ import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { AdminRequest, RequestedChange } from '../../../tikv/raftstore/admin-command.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { replicaMove } from '../drops.ts';
-import { recoveryWithout } from '../lost-majority.ts';
+import { recoveryWithout } from '../../../projections/explanations/actions/lost-majority.ts';
 import type { ActionDefs, ActionDef } from './action.ts';
 
 const adminCommands = (node: NodeId | null, region: RegionId, request: AdminRequest): Command[] =>

@@ -142,6 +142,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
         showNotice({
           icon: 'trash',
           text: deletedWords(row, session.state().cluster?.name),
+          holds: () => session.state().deleted !== null,
           undo: { label: t('Undo'), run: () => void restore(session, row.name) },
         });
       else setProblem(done.reason);

@@ -26,6 +26,7 @@ export function HistoriesMenu({ short }: { readonly short: boolean }) {
           look={short ? 'bare' : 'plain'}
           icon="branch"
           className="histories-trigger"
+          data-named={!short || undefined}
           aria-label={t('Histories: you are in {name}', { name: historyName(live) })}
         >
           {!short && <span className="ellipsis">{historyName(live)}</span>}

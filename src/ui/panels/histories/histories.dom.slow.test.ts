@@ -131,3 +131,58 @@ test('Share saves the history in the chosen format', async () => {
     expect((await page.downloads.at(-1)!.text()).includes(content), name).toBe(true);
   }
 });
+
+async function startOver(page: DomPage): Promise<void> {
+  await page.click('Cluster 1');
+  await page.click(/^Start over/, { role: 'menuitem' });
+}
+
+const commandCounts = (page: DomPage): unknown[] =>
+  page.lab.status().histories.map((history) => 'commands' in history && history.commands);
+
+test('Start over lists the stored run at once, and only once', async () => {
+  const page = await openPage('?bench&seed=1');
+  await page.run('kill s1', 'wait 1s');
+  await startOver(page);
+  expect(commandCounts(page)).toEqual([1, 0]);
+
+  await page.click('Histories: you are in History 2');
+  await page.click(/^History 1/);
+  expect(typesIn(await page.lab.export())).toEqual(['kill']);
+  await startOver(page);
+  expect(commandCounts(page)).toEqual([1, 0, 0]);
+});
+
+test('Undo start over lists the newer run, and a deleted run does not come back', async () => {
+  const page = await openPage('?bench&seed=1');
+  await page.run('kill s1');
+  await startOver(page);
+  await page.run('kill s2', 'kill s3');
+  await page.lab.clusters.undoStartOver();
+  expect([liveNumber(page), commandCounts(page)[1]]).toEqual([1, 2]);
+
+  await page.lab.histories.remove(2);
+  await page.lab.histories.list();
+  expect(page.lab.status().cluster?.canUndo).toBe(false);
+  await startOver(page);
+  expect(page.lab.status().histories).toHaveLength(2);
+});
+
+test('no two histories get the same name', async () => {
+  const page = await openRun();
+  const { histories } = page.lab;
+  await page.run('back to 3200ms');
+  await histories.rename(1, 'No bob');
+
+  expect(await histories.rename(2, ' no BOB ')).toMatchObject({
+    reason: 'History 1 is already called “No bob”. Choose another name.',
+  });
+  expect(await histories.rename(2, 'History 7')).toMatchObject({ ok: false });
+  expect(await histories.rename(1, 'no Bob')).toEqual({ ok: true });
+  await histories.adopt(JSON.parse(await page.lab.export()), 'No bob');
+  expect((await histories.list()).map(({ name }) => name)).toEqual([
+    'no Bob',
+    undefined,
+    'No bob (2)',
+  ]);
+});

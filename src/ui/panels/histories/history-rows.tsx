@@ -97,8 +97,14 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   const rename = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const typed = new FormData(event.currentTarget).get('name') as string;
-    setRenaming(false);
-    void session.histories.rename(number, typed).then(report);
+    void session.histories.rename(number, typed).then((done) => {
+      setRenaming(!done.ok);
+      report(done);
+    });
+  };
+  const toggleRenaming = (): void => {
+    setRenaming(!isRenaming);
+    setProblem(null);
   };
   const button = (label: string, run: () => unknown) => (
     <Button
@@ -150,7 +156,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
         >
           {isEarlier && !live && button(t('Open'), open)}
           {kind === 'original' && button(t('Replay'), replay)}
-          {isEarlier && isInOpenCluster && button(t('Rename'), () => setRenaming(!isRenaming))}
+          {isEarlier && isInOpenCluster && button(t('Rename'), toggleRenaming)}
           {isEarlier && isInOpenCluster && button(t('Copy link'), link)}
           {button(t('Save'), save)}
         </RowActions>

@@ -20,7 +20,7 @@ import { useOffline } from '../../platform/offline.ts';
 import { REFUSED, setViewer } from '../../state/selection/viewer-store.ts';
 import { useLiveModel, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
-import { recoveryWithout } from '../../actions/lost-majority.ts';
+import { recoveryWithout } from '../../../projections/explanations/actions/lost-majority.ts';
 import { PersistentNotice } from './persistent-notice.ts';
 import { sessionWords } from './session-words.ts';
 import { isAboutStorage, type StorageNotice } from './storage-words.ts';
@@ -102,7 +102,7 @@ function PowerCut(): null {
         : t(
             'Closing this cluster was a power cut. Stores that were running restarted from their disks.',
           );
-    showNotice({ text, icon: 'restart', isAboutCluster: true, givesWay: true });
+    showNotice({ text, icon: 'restart', givesWay: true });
   }, [isDue]);
   return null;
 }

@@ -1,12 +1,10 @@
 // Renders the notice bar: the newest notice, and a count of the others. An empty bar normally takes up no space.
 
-import { useEffect, useLayoutEffect, type ReactNode } from 'react';
+import { useLayoutEffect, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
 import { lazily } from '../../components/lazy-component.ts';
-import { useNavigation } from '../../navigation/navigate.ts';
-import { routeKindOf } from '../../navigation/route.ts';
-import { closePassingNotices, useNotices, type PageNotice } from '../../platform/notices.ts';
+import { useNotices, type PageNotice } from '../../platform/notices.ts';
 import { NoticeView } from './notice-view.tsx';
 import { Loading } from '../../components/loading.tsx';
 
@@ -60,18 +58,8 @@ export const NoticeBar = ({ notice, room, children }: BarProps) => (
   </section>
 );
 
-/** Closes the transient notice when a talk begins, and when the user navigates, unless both screens show their own cluster. */
-const closeOnLeaving = (): (() => void) =>
-  useNavigation.subscribe(({ route, visit }, before) => {
-    const staysInCluster =
-      routeKindOf(route) === 'cluster' && routeKindOf(before.route) === 'cluster';
-    const beginsTalk = route.present === true && before.route.present !== true;
-    if (beginsTalk || (visit !== before.visit && !staysInCluster)) closePassingNotices();
-  });
-
 /** The default bar, shown below a screen that does not position one itself. */
 export function PageNotices() {
   const notice = useNewestNotice();
-  useEffect(closeOnLeaving, []);
   return useBarSlots(({ count }) => count > 0) ? null : <NoticeBar notice={notice} />;
 }

@@ -5,7 +5,7 @@ import { useState, type FormEvent } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { commas } from '../../../projections/state/format.ts';
-import type { World } from '../../../projections/state/world.ts';
+import { settingsInUse } from '../../../projections/state/pd.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
@@ -14,8 +14,6 @@ import { issueLogged } from '../../actions/tools.ts';
 
 const NAMES = Object.keys(SETTINGS) as SettingName[];
 const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];
-
-const settingsOf = (world: World) => world.settings;
 
 export function SettingList() {
   const [filter, setFilter] = useState('');
@@ -63,8 +61,8 @@ function valueWords(setting: Setting, value: number | boolean): string {
 
 function SettingRow({ name }: { name: SettingName }) {
   const setting: Setting = SETTINGS[name];
-  const value = useModel(settingsOf)[name];
-  const isDefault = value === setting.teach;
+  const value = useModel((world) => settingsInUse(world)[name], [name]);
+  const isDefault = useModel(({ settings }) => settings[name] === setting.teach, [name]);
   return (
     <li className="setting">
       <div className="setting-words">
@@ -127,7 +125,10 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
             inputMode="decimal"
             aria-invalid={problem !== null}
             value={text}
-            onChange={({ target }) => setText(target.value)}
+            onChange={({ target }) => {
+              setText(target.value);
+              setProblem(null);
+            }}
             aria-describedby={problemId}
           />
           <span className="fine-print setting-unit">{unitOf(setting)}</span>

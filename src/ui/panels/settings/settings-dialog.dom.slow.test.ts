@@ -36,3 +36,17 @@ test('a setting is found by its name or meaning, and changes only if it is onlin
     expect(page.texts('.setting-switch')).toEqual([value ? 'on' : 'off']);
   }
 });
+
+test('max-replicas is the number that PD keeps, and can be raised to Loom’s default', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('wait 2s');
+  await page.click('Cluster 1');
+  await page.click('Settings', { role: 'menuitem' });
+  await page.fill(page.css('.settings-filter'), 'replication.max-replicas');
+  expect(page.css('.setting-value')).toHaveProperty('value', '3');
+  expect(page.texts('.setting-defaults')).toEqual(['TiKV: 3.']);
+
+  await page.fill(page.css('.setting-value'), '7');
+  await page.click(page.css('.setting-form button'));
+  expect(await page.newCommands()).toEqual(['config set replication.max-replicas 7']);
+});

@@ -4,7 +4,7 @@
 import type { Action, ActionDef } from '../../actions/table/action.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { recoveryWithout } from '../../actions/lost-majority.ts';
+import { recoveryWithout } from '../../../projections/explanations/actions/lost-majority.ts';
 import { clusterChanges } from '../../actions/table/cluster-changes.ts';
 import { recoveryEntries } from '../../actions/table/replica-actions.ts';
 import { section } from '../../actions/table/entity-action.ts';

@@ -19,7 +19,7 @@ const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 /** Switches from the exercise to the cluster, or reports why that failed. */
 function enter(done: Done, { warning }: ReturnOffer): boolean {
   if (!done.ok) {
-    showNotice({ topic: 'lesson', text: done.reason });
+    showStatus('rule', done.reason, true);
     return false;
   }
   chooseScreen('bench');

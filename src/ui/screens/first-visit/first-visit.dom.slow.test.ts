@@ -2,7 +2,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
-import { openPage } from '../../../testing/dom/open-page.ts';
+import { enterAddress, openPage, reload } from '../../../testing/dom/open-page.ts';
 import { lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
 
 const openFirst = (): Promise<DomPage> => openPage('?seed=1&storage=memory', { localStorage: {} });
@@ -59,4 +59,63 @@ test('after K kills the leader, the links explain that act or start over', async
   await page.click('Start over');
   expect(page.has(/^Kill the leader/)).toBe(true);
   expect(page.lab.status().histories).toHaveLength(2);
+});
+
+const headOf = (page: DomPage): string => page.text(page.css('.first-visit-head'));
+
+test.each(['?puzzle', '?schedule=lost-update', '?course', '?scene=lose-the-leader', '?teachers'])(
+  'a visitor who begins at %s still gets the first screen as new, with time running',
+  async (address) => {
+    const other = await openPage(address, { localStorage: {}, isPlaying: true });
+    await other.wait(500);
+
+    const page = await enterAddress(other, '');
+    expect(headOf(page)).toMatch(/^Three computers keep the same data/);
+    expect(page.text('Notices')).toBe('');
+    expect(page.lab.status().playing).toBe(true);
+
+    await page.wait(2000, 500);
+    expect(headOf(await reload(page))).toMatch(/^Every computer lost power/);
+  },
+);
+
+test('the cluster waits during a puzzle, and goes on afterward', async () => {
+  const page = await openPage('?puzzle&storage=memory', { localStorage: {}, isPlaying: true });
+  const opening = await page.lab.now();
+  await page.wait(500);
+  expect(await page.lab.now()).toBe(opening);
+
+  await page.click('Course');
+  await page.click(/^Loom/);
+  await page.wait(500);
+  expect(await page.lab.now()).toBeGreaterThan(opening);
+});
+
+test('Traffic and the visitor’s own cluster each remember whether their time was stopped', async () => {
+  const own = await openPage('?seed=1', { isPlaying: true });
+  await own.lab.stop();
+
+  const traffic = await enterAddress(own, '?traffic');
+  expect(traffic.lab.status().playing).toBe(true);
+  await traffic.lab.stop();
+  const reloaded = await reload(traffic);
+  expect(reloaded.lab.status().playing).toBe(false);
+  await reloaded.lab.play();
+
+  expect((await enterAddress(reloaded, '')).lab.status().playing).toBe(false);
+});
+
+test('once the majority is lost for good, the big button recovers it, and the tour goes on', async () => {
+  const page = await openFirst();
+  const big = (): string => page.text(page.css('.big-button'));
+  await page.run('destroy s1', 'destroy s2', 'wait 4s');
+  expect(big()).toMatch(/^Recover…/);
+
+  await page.click(page.css('.big-button'));
+  await page.click(/^Recover/, { within: page.css('[role=dialog]'), role: 'button' });
+  await page.lab.stop();
+  await page.run('wait 200ms');
+  expect(big()).not.toMatch(/^(Start over|Recover…)/);
+  await page.run('wait 30s');
+  expect(big()).not.toMatch(/^(Start over|Recover…)/);
 });

@@ -55,6 +55,8 @@ function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
       return isPlaying
         ? { icon: 'clock', label: step.label, hint: t('In slow motion'), isWaiting: true }
         : { icon: 'play', label: t('Go on'), hint: t('Let time run') };
+    case 'recover':
+      return { ...step, icon: 'heal' };
     case 'stuck':
       return { icon: 'restart', label: t('Start over'), hint: step.reason };
     case 'end':

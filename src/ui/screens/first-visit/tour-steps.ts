@@ -17,6 +17,7 @@ let isStepping = false;
 export async function takeStep({ session, source }: Live, step: TourStep): Promise<void> {
   if (step.type === 'end') return openList();
   if (step.type === 'stuck') return startTourOver(session);
+  if (step.type === 'recover') return setViewer({ recovery: step.recovery });
   // Ignore further clicks, because the button keeps its label until the cluster has answered.
   if (isStepping) return undefined;
   isStepping = true;

@@ -12,7 +12,6 @@ import type { NavLink } from '../../actions/lesson/exit-links.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { ownedNow } from '../../state/lesson/task-store.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
-import { useStoppedCluster } from '../schedule/use-stopped-cluster.ts';
 import { BreakHalf } from './break-half.tsx';
 import { FixHalf } from './fix-half.tsx';
 
@@ -32,7 +31,6 @@ interface Props {
 }
 
 export function PuzzleScreen({ back, group, children, ...props }: Props): ReactNode {
-  useStoppedCluster();
   return (
     <div className="plot-screen">
       <LearnBar back={back} group={group} title={puzzleTitle(props.puzzle)}>

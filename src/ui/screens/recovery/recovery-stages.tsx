@@ -14,7 +14,7 @@ import { Modal } from '../../components/modal.tsx';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
-import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
+import { ABORT_RECOVERY } from '../../../projections/explanations/actions/lost-majority.ts';
 import { lossSentences } from './recovery-model.ts';
 
 const close = (): void => setViewer({ recoveryStagesOpen: false });

@@ -29,7 +29,7 @@ import {
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import { storeNode, type Micros, type StoreId } from '../../../tikv/ids.ts';
-import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
+import { ABORT_RECOVERY } from '../../../projections/explanations/actions/lost-majority.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';

@@ -12,7 +12,7 @@ import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import { download } from '../../actions/report-and-save.ts';
 import type { ScheduleRoute } from '../../actions/schedule-address.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { showFileProblem } from '../../platform/notices.ts';
 import { stepsLayout } from '../../views/steps/steps-layout.ts';
 import { scheduleTitle } from './schedule-bars.tsx';
 import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
@@ -57,7 +57,7 @@ export function SchedulePicture(
     void asWork('picture', save(ref.current, name))
       .catch((error: unknown) => {
         const text = t('Loom could not save the picture: {problem}', { problem: errorText(error) });
-        showNotice({ topic: 'file', text });
+        showFileProblem(text);
       })
       .finally(onDone);
   }, [name, onDone]);

@@ -29,7 +29,6 @@ import { Headline, NextSteps, placeholderWords } from './schedule-words.tsx';
 import { LAST_STEP } from './slide-steps.ts';
 import { Squares } from './squares.tsx';
 import { useOpenSchedule, type OpenSchedule } from './use-open-schedule.ts';
-import { useStoppedCluster } from './use-stopped-cluster.ts';
 import {
   hasSteps,
   useScheduleRun,
@@ -43,7 +42,6 @@ interface Props {
 }
 
 export function ScheduleScreen({ route }: Props): ReactNode {
-  useStoppedCluster();
   // The page and its presentation share one run, so that the selected crash carries over.
   const open = useOpenSchedule(route);
   const run = useScheduleRun(open.plan, route.crashes);

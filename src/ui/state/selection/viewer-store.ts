@@ -3,14 +3,14 @@
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { PdCommand } from '../../../tikv/pd/command.ts';
+import type { RecoveryRequest } from '../../../projections/explanations/actions/lost-majority.ts';
 import {
   resolveView,
   type DemoView,
   type ViewName,
 } from '../../../projections/pictures/views/names.ts';
 import { readText, readLocal, writeLocal } from '../../platform/web-storage.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { showNotice, type PageNotice } from '../../platform/notices.ts';
 import { blankWhenDetached } from './detached.ts';
 
 /** The selected entity. `via` is the event list line it was selected from, which is what the “Why?” button explains. */
@@ -89,7 +89,7 @@ export interface ReadRequest {
 }
 
 /** The last console line and its result. */
-export interface ConsoleResult {
+export interface ConsoleResult extends Pick<PageNotice, 'holds'> {
   readonly line: string;
   readonly answer: string;
   readonly refused: boolean;
@@ -129,7 +129,7 @@ export interface ViewerState {
   /** Whether the panel beside a lesson or the first screen is open. The workbench's panels are in `panels.ts`. */
   readonly panelOpen: boolean;
   /** The unsafe recovery awaiting confirmation, or null while that screen is closed. */
-  readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
+  readonly recovery: RecoveryRequest | null;
   readonly recoveryStagesOpen: boolean;
   readonly consoleResult: ConsoleResult | null;
   /** An internal error thrown outside React, which the page reports instead of freezing. */
@@ -205,6 +205,6 @@ export function showStatus(line: string, answer: string, refused = false): void 
   showAnswer(answer, refused);
 }
 
-export function showAnswer(text: string, refused: boolean): void {
-  if (text !== '') showNotice({ text, ...(refused && REFUSED) });
+export function showAnswer(text: string, refused: boolean, holds?: PageNotice['holds']): void {
+  if (text !== '') showNotice({ text, holds, ...(refused && REFUSED) });
 }

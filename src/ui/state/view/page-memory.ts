@@ -6,7 +6,8 @@ import type {
   SessionState,
   TrafficRequest,
 } from '../../../browser/protocol/session-types.ts';
-import { pageSearch } from '../../navigation/navigate.ts';
+import { pageSearch, routeNow } from '../../navigation/navigate.ts';
+import { isInTraffic } from '../../navigation/route.ts';
 import { whenRunning } from '../cluster/live.ts';
 import { useScene } from '../lesson/scene-store.ts';
 import { SPEEDS } from '../selection/speed.ts';
@@ -32,7 +33,11 @@ export function persistClock(session: Session): void {
     clock: storedPace('clock', session.state()),
     'traffic-clock': storedPace('traffic-clock', { speed: REAL_SPEED, autoPace: false }),
   };
-  if (readLocal('sessionStorage', 'clock')?.['playing'] === false) session.stop();
+  const wasPlaying = (key: string): boolean =>
+    readLocal('sessionStorage', key)?.['playing'] !== false;
+  const opensTraffic = isInTraffic(routeNow());
+  let isOwnPlaying = wasPlaying('clock');
+  if (!(opensTraffic ? wasPlaying('traffic-clock') : isOwnPlaying)) session.stop();
   let inUse: keyof typeof paces | null = null;
   let lastSaved = session.state();
   const follow = (): void => {
@@ -45,12 +50,19 @@ export function persistClock(session: Session): void {
       return session.setAutoPace(pace.autoPace);
     }
     const isUnchanged =
-      playing === lastSaved.playing && speed === lastSaved.speed && autoPace === lastSaved.autoPace;
+      cluster?.isTraffic === lastSaved.cluster?.isTraffic &&
+      playing === lastSaved.playing &&
+      speed === lastSaved.speed &&
+      autoPace === lastSaved.autoPace;
     if (isUnchanged) return;
     lastSaved = session.state();
     paces[key] = { speed, autoPace };
-    for (const [name, pace] of Object.entries(paces))
-      writeLocal('sessionStorage', name, { playing, ...pace });
+    const isTraffic = cluster === null ? opensTraffic : cluster.isTraffic === true;
+    if (!isTraffic) isOwnPlaying = playing;
+    writeLocal('sessionStorage', 'clock', { playing: isOwnPlaying, ...paces.clock });
+    // Traffic always runs when it is entered, so only a reload there restores a stop.
+    const traffic = { playing: playing || !isTraffic, ...paces['traffic-clock'] };
+    writeLocal('sessionStorage', 'traffic-clock', traffic);
   };
   session.subscribe(follow);
   follow();

@@ -15,7 +15,7 @@ import { print } from '../../../navigation/address.ts';
 import { isCurrent, useNavigation } from '../../../navigation/navigate.ts';
 import type { RouteTo } from '../../../navigation/route.ts';
 import { copy, offerFileInstead } from '../../../platform/copy.ts';
-import { showNotice } from '../../../platform/notices.ts';
+import { showFileProblem } from '../../../platform/notices.ts';
 import { RECORDING_FILE } from '../../../actions/lesson/share.ts';
 import { watchRun } from '../../../actions/lesson/watch-run.ts';
 import { useScene } from '../../../state/lesson/scene-store.ts';
@@ -33,7 +33,7 @@ export async function watchAlternative(other: Continuation, actor: Actor): Promi
   const { visit } = useNavigation.getState();
   const read = readRecording(await experimentThreads().work('continuation', other));
   if (!isCurrent(visit)) return;
-  if (!read.ok) return showNotice({ topic: 'file', text: read.reason });
+  if (!read.ok) return showFileProblem(read.reason);
   const { at } = other.moment;
   const about = t(
     'This run is the same until {at}. Then it draws other numbers, and ends differently.',

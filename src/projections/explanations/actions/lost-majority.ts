@@ -1,13 +1,13 @@
 // Finds the failed stores whose loss leaves a Region without a majority, for the unsafe recovery controls.
 
-import type { World } from '../../projections/state/world.ts';
-import type { Command } from '../../sim/command.ts';
-import type { StoreId } from '../../tikv/ids.ts';
-import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
-import { canElect } from '../../tikv/raftstore/recovery.ts';
-import type { ViewerState } from '../state/selection/viewer-store.ts';
+import type { World } from '../../state/world.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { StoreId } from '../../../tikv/ids.ts';
+import { RECOVERY_TIMEOUT } from '../../../tikv/pd/recovery-plan.ts';
+import { canElect } from '../../../tikv/raftstore/recovery.ts';
+import type { PdCommand } from '../../../tikv/pd/command.ts';
 
-export type RecoveryRequest = NonNullable<ViewerState['recovery']>;
+export type RecoveryRequest = Extract<PdCommand, { type: 'remove-failed-stores' }>;
 
 export const ABORT_RECOVERY: Command = { type: 'pd', request: { type: 'abort-recovery' } };
 
