@@ -47,6 +47,8 @@ export function fakeWindow(url: string, size: Size, profile: BrowserProfile): Fa
     errors: [],
     async close() {
       for (const port of ports) port.close();
+      // Closing takes the document apart, and React would fail if it then rendered once more, as it does for a lost focus.
+      window.document.getElementById('root')?.remove();
       await happy.happyDOM.close();
     },
   };

@@ -68,7 +68,8 @@ function membersOf(type: DeclaredType | null): string[] {
 }
 
 /** Matches the calls that read a URL parameter: `URLSearchParams` methods, and their wrappers in address.ts and session.ts. */
-const READ = /(?<=\b(?:get|has|integerParam|clampedParam|ordinal|number|isOn)\(')[a-z-]+(?=')/g;
+const READ =
+  /(?<=\b(?:get|getAll|has|integerParam|clampedParam|ordinal|number|isOn)\(')[a-z-]+(?=')/g;
 
 /** The script in index.html runs before any module, and finds its parameters with regular expressions. */
 const READ_EARLY = /(?<=\[\?&\])[a-z-]+/g;

@@ -41,7 +41,6 @@ export function actingInPast(session: Session, source: WorldSource): Session {
   const isPresent = (): boolean => source.looking === null && queuedCount === 0;
   return {
     ...session,
-    link: (past) => session.link(past ?? cutOf(source)),
     async give(command, mark) {
       actedAt = wallClock.now();
       const answer = isPresent() ? null : await inPast({ command, mark });
@@ -51,8 +50,12 @@ export function actingInPast(session: Session, source: WorldSource): Session {
     },
     async run(line) {
       actedAt = wallClock.now();
-      if (isPresent() || (await isTimeless(line))) return session.run(line);
-      return (await inPast({ line })) ?? session.run(line);
+      const past = isPresent() || (await isTimeless(line)) ? null : await inPast({ line });
+      const answer = past ?? ((await session.run(line)) as RunAnswer);
+      if (!answer.ok || answer.kind !== 'link') return answer;
+      // The link of `share` shows what is on the screen, as that of the Share menu does.
+      const { withScreen } = await import('./screen-link.ts');
+      return withScreen({ session, source }, answer, await isTimeless(line));
     },
   };
 }

@@ -6,6 +6,8 @@ import type {
   ElectionLink,
   WhySummary,
 } from '../../projections/explanations/why/answer/summary.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
 import {
@@ -23,7 +25,7 @@ import { setViewer, showAnswer, showStatus, useViewer } from '../state/selection
 import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
 import { useWhy, type WhyTarget } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { answerAbout, operationIn } from './why-answer.ts';
+import { answerAbout, operationIn, usesFullHistory } from './why-answer.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 import { headlineWhy } from './headline-why.ts';
 import { onCommand } from './on-command.ts';
@@ -34,8 +36,8 @@ interface WhyContext {
   readonly live: Live;
   readonly visit: string;
   readonly wasPlaying: boolean;
-  /** The moment that was on the screen when the newest question was asked. */
-  readonly askedAt: Micros;
+  /** The past moment that was on the screen before the panel opened, or null for the present. */
+  readonly cameFrom: Cut | null;
   /** The element that had the focus before the panel opened. */
   readonly focus: Element | null;
   /** Removes the listeners that `watch` installed for the current question. */
@@ -49,6 +51,11 @@ let selectedStep: number | null = null;
 /** Whether the screen has no place for the panel. A presented challenge keeps its usual screen. */
 const isProjected = ({ present }: Route): boolean =>
   present === true && !useScene.getState().scene?.challenge;
+
+const cutAt = ({ at, records }: World, now: Micros): Cut => ({
+  at: Math.max(at, Math.floor(now)),
+  records,
+});
 
 /** Opens the “Why?” panel to explain `about` at the time being shown. The default is the selection, or else the headline. */
 export function askWhy(live: Live, about: WhyTarget | null = useViewer.getState().selection): void {
@@ -77,10 +84,13 @@ export function openWhy(live: Live, about: WhyTarget | null, step?: number): voi
   before?.stop();
   const wasPlaying = before?.wasPlaying ?? live.session.state().playing;
   live.session.stop();
-  const askedAt = live.source.shownAt();
+  const { source } = live;
+  const cameFrom = before === null ? source.lookBack.target : before.cameFrom;
+  const askedAt = cutAt(source.world, source.shownAt());
+  const knownUpTo = usesFullHistory(about) ? cutAt(source.live, source.liveAt()) : askedAt;
   const answer = answerAbout(live, about);
   const op = routeKindOf(routeNow()) === 'cluster' ? operationIn(about) : null;
-  useWhy.setState({ open: { about, answer, wasPlaying } });
+  useWhy.setState({ open: { about, answer, askedAt, knownUpTo, wasPlaying } });
   if (isOnBench(routeNow())) {
     setViewer({ selection: null, panelOpen: false });
     showSide('why');
@@ -95,7 +105,7 @@ export function openWhy(live: Live, about: WhyTarget | null, step?: number): voi
     live,
     visit: useNavigation.getState().visit,
     wasPlaying,
-    askedAt,
+    cameFrom,
     focus: before?.focus ?? document.activeElement,
     stop: watch(live, answer.brief, op),
   };
@@ -104,12 +114,12 @@ export function openWhy(live: Live, about: WhyTarget | null, step?: number): voi
 // Rebuild the explanation when the language changes, because it holds translated text. Showing a step has moved the
 // playhead, so first return to the time at which the question was asked.
 onLanguageChange(() => {
-  const about = useWhy.getState().open?.about;
-  if (context === null || about === undefined) return;
-  const { live, askedAt } = context;
-  live.source.lookBack.to(askedAt);
+  const { open } = useWhy.getState();
+  if (context === null || open === null) return;
+  const { live } = context;
+  live.source.lookBack.restore(open.askedAt);
   live.source.lookBack.frame(wallClock.now());
-  openWhy(live, about, selectedStep ?? undefined);
+  openWhy(live, open.about, selectedStep ?? undefined);
 });
 
 /** Pauses the simulation and shows the cluster as it was at the given step of the current answer. */
@@ -157,7 +167,7 @@ function watch({ source }: Live, summary: WhySummary, op: number | null): () => 
   const isBench = isOnBench(route);
   const stops = [
     source.subscribeStage(() => {
-      if (source.history !== history) return closeWhy();
+      if (source.history !== history) return closeAt(null);
       // A jump to the past has been requested but not drawn yet, so leave the highlight as it is.
       if (source.looking === null && !source.lookBack.isLive) return;
       const isAtStep =
@@ -177,7 +187,7 @@ function watch({ source }: Live, summary: WhySummary, op: number | null): () => 
       : useViewer.subscribe(({ panelOpen, selection }) => {
           if (!panelOpen || selection !== null) closeWhy();
         }),
-    onCommand(closeWhy),
+    onCommand(() => closeAt(null)),
     listenToKeys('why', (event) => (isEscapeFor(event) ? closeWhy : null)),
   ];
   return () => {
@@ -192,8 +202,11 @@ function isEscapeFor(event: KeyboardEvent): boolean {
   return selection === null && tool === null;
 }
 
-/** Closes the “Why?” panel, returns to the present, and resumes the simulation if it was playing before. */
-export function closeWhy(): void {
+/** Closes the “Why?” panel, and returns to the moment that was on the screen before it opened. */
+export const closeWhy = (): void => closeAt(context?.cameFrom ?? null);
+
+/** Closes the panel, shows `moment` (null for the present), and resumes the simulation if it was playing before. */
+function closeAt(moment: Cut | null): void {
   if (context === null) return;
   const { live, visit, wasPlaying, focus, stop } = context;
   context = null;
@@ -202,7 +215,7 @@ export function closeWhy(): void {
   useWhy.setState({ open: null });
   useWhyMarks.setState({ marks: null });
   useShownStep.setState({ step: null });
-  live.source.lookBack.backToNow();
+  live.source.lookBack.restore(moment);
   closeSide('why');
   if (useViewer.getState().selection === null) setViewer({ panelOpen: false });
   // Remove the question from the URL only on the same screen. A new screen's URL may contain a different question.

@@ -20,13 +20,16 @@ export function isPlaygroundRun(text: string): boolean {
 /** The end time of the most recently opened playground run. */
 export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: null }));
 
-/** Shows a playground run's calls or a Traffic run's charts on the workbench, without changing the saved preference. */
-export function showCallsIfAny(source: WorldSource): void {
+/**
+ * Shows a playground run's calls or a Traffic run's charts on the workbench, without changing the saved preference.
+ * `keepsView` is for a link that has already chosen a view of the workbench.
+ */
+export function showCallsIfAny(source: WorldSource, { keepsView = false } = {}): void {
   const isRun = source.live.cluster.program !== undefined;
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });
   const needsWorkbench =
     isRun || (source.live.settings['cpu.request-time'] > 0 && routeNow().screen === 'first');
-  if (!needsWorkbench || routeKindOf(routeNow()) !== 'cluster') return;
+  if (keepsView || !needsWorkbench || routeKindOf(routeNow()) !== 'cluster') return;
   replaceRoute({ screen: 'bench' });
   setViewer({ view: null });
 }

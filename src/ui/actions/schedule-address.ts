@@ -116,7 +116,7 @@ export function changeSchedule(change: Partial<WrittenPlan>, gesture: unknown = 
   const earlier = undos.visit === visit ? undos.earlier : [];
   if (gesture !== undos.gesture || earlier.length === 0)
     useScheduleUndos.setState({ visit, gesture, earlier: [...earlier, written].slice(-UNDOS_MAX) });
-  replaceRoute({ ...route, ...place });
+  replaceRoute({ ...route, ...place, crash: undefined });
 }
 
 export const showSchedule = (schedule: Schedule, gesture?: unknown): void =>
@@ -128,5 +128,5 @@ export function undoScheduleChange(): void {
   const last = earlier.at(-1);
   if (open === null || last === undefined || visit !== useNavigation.getState().visit) return;
   useScheduleUndos.setState({ earlier: earlier.slice(0, -1), gesture: null });
-  replaceRoute({ ...open.route, ...placeOfSchedule(last) });
+  replaceRoute({ ...open.route, ...placeOfSchedule(last), crash: undefined });
 }

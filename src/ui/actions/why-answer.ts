@@ -39,7 +39,7 @@ function subjectOf(selection: WhyTarget, world: World, region: RegionId): WhySub
   }
 }
 
-/** Returns the id of the selected operation, or null. Operations are the only “Why?” subjects that can be stored in the URL. */
+/** Returns the id of the selected operation, or null. Operations are the only “Why?” subjects that survive a reload. */
 export const operationIn = (selection: WhyTarget): number | null =>
   selection.type === 'operation' && selection.via === undefined ? selection.op : null;
 
@@ -51,17 +51,22 @@ export function queryAt({ session }: Live, world: World, now: Micros): Query {
   return { world, records, now, violations, firstEdition: session.state().edition };
 }
 
-/** Explains a selection: an event, an operation or a catch-up using the whole history, and anything else as of the moment shown. */
-export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
-  const { source } = live;
+/** Whether the answer uses the whole history, as for an event, an operation or a catch-up. Others use the moment shown. */
+export function usesFullHistory(selection: WhyTarget): boolean {
   const isCatchUp =
     selection.type === 'subject' &&
     selection.subject.type === 'catch-up' &&
     selection.subject.need !== undefined;
-  const usesFullHistory =
-    isCatchUp || selection.via !== undefined || ['operation', 'event'].includes(selection.type);
-  const world = usesFullHistory ? source.live : source.world;
-  const now = usesFullHistory ? source.liveAt() : source.shownAt();
+  return (
+    isCatchUp || selection.via !== undefined || ['operation', 'event'].includes(selection.type)
+  );
+}
+
+export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
+  const { source } = live;
+  const isFull = usesFullHistory(selection);
+  const world = isFull ? source.live : source.world;
+  const now = isFull ? source.liveAt() : source.shownAt();
   const query = queryAt(live, world, now);
   const subject = subjectOf(selection, world, regionNow(live));
   const answer = why(query, subject);

@@ -1,10 +1,11 @@
 // Opens links to a moment in a run, and removes them from the URL so that a reload or Forward does not reopen them.
 
-import type { Session } from '../../browser/protocol/session-types.ts';
+import { asWork } from '../../browser/protocol/pending-work.ts';
 import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
-import { whenRunning } from '../state/cluster/live.ts';
+import type { LinkedView } from '../navigation/route.ts';
+import { whenRunning, type Live } from '../state/cluster/live.ts';
 import { showCallsIfAny } from '../actions/program-run.ts';
-import type { WorldSource } from '../state/cluster/world-source.ts';
+import { reportFailure } from '../state/selection/viewer-store.ts';
 
 /** The `#m=` link in the URL, or an empty string. */
 export function linkToOpen(): string {
@@ -12,28 +13,42 @@ export function linkToOpen(): string {
   return route.screen === 'first' || route.screen === 'bench' ? (route.moment ?? '') : '';
 }
 
-function removeLink(): void {
+/** Removes the link from the URL, and returns the view that came with it. */
+function takeLink(): LinkedView | undefined {
   const route = routeNow();
-  if (route.screen === 'first' || route.screen === 'bench')
-    replaceRoute({ ...route, moment: undefined });
+  if (route.screen === 'first') replaceRoute({ ...route, moment: undefined });
+  if (route.screen !== 'bench') return undefined;
+  replaceRoute({ ...route, moment: undefined, linked: undefined });
+  return route.linked;
+}
+
+async function showOpened(live: Live, linked: LinkedView | undefined): Promise<void> {
+  showCallsIfAny(live.source, { keepsView: routeNow().screen === 'bench' });
+  const { offerReplay } = await import('../actions/lesson/replay-run.ts');
+  offerReplay(live);
+  if (linked !== undefined)
+    await (await import('./open-linked-view.ts')).openLinkedView(live, linked);
 }
 
 /** Opens run links that are pasted into the address bar later. The session has already opened the initial one. */
-export function followLinks(session: Session, source: WorldSource): void {
-  const onOpened = (): void => {
-    showCallsIfAny(source);
-    void import('../actions/lesson/replay-run.ts').then(({ offerReplay }) =>
-      offerReplay({ session, source }),
-    );
-  };
-  if (linkToOpen() !== '') whenRunning(session, onOpened);
-  removeLink();
+export function followLinks(live: Live): void {
+  const { session } = live;
+  const onOpened = (linked: LinkedView | undefined): void =>
+    void asWork('route', showOpened(live, linked)).catch(reportFailure);
+  if (linkToOpen() !== '') {
+    const linked = takeLink();
+    whenRunning(session, () => {
+      // The user's own cluster opens in place of a link that was refused, and the link's view is not about that one.
+      const isRefused = session.state().notices.some(({ kind }) => kind === 'link-refused');
+      if (!isRefused) onOpened(linked);
+    });
+  }
   useNavigation.subscribe(() => {
     const link = linkToOpen();
     if (link === '') return;
-    removeLink();
+    const linked = takeLink();
     void import('../actions/return-offer.ts')
       .then(({ withReturnOffer }) => withReturnOffer(session, () => session.openLink(link)))
-      .then(({ ok }) => ok && onOpened());
+      .then(({ ok }) => ok && onOpened(linked));
   });
 }

@@ -67,6 +67,12 @@ export function waterfallRows<S extends DrawnSpan<S>>(
   });
 }
 
+/** Finds the span of a row, even if that row is folded away. */
+export const spanWithId = <S extends DrawnSpan<S>>(
+  spans: readonly S[],
+  id: string,
+): S | undefined => waterfallRows(spans, () => true).find((row) => row.id === id)?.span;
+
 /** Maps a time to its position on the axis, from 0 to 1. */
 export const scaleOf = ([from, to]: Domain): ((at: Micros) => number) =>
   scaleLinear([from, Math.max(to, from + 1)], [0, 1]).clamp(true);

@@ -59,6 +59,36 @@ const ADDRESSES: readonly [string, Route][] = [
   ['?bench&what-if=6', { screen: 'bench', whatIf: 6 }],
   ['?course&help=views%23keyboard', { screen: 'course', help: 'views.md#keyboard' }],
   ['#m=1.a', { screen: 'first', moment: '#m=1.a' }],
+  [
+    '?bench=keys&at=20-7&region=r2&pin=a&pin=b+c&select=node-s1&why=op-4&step=2&focus=x#m=1.a',
+    {
+      screen: 'bench',
+      view: 'keys',
+      moment: '#m=1.a',
+      linked: {
+        at: { at: 20, records: 7 },
+        region: 2,
+        pins: ['a', 'b c'],
+        select: 'node-s1',
+        why: 'op-4',
+        whyStep: 2,
+        focus: 'x',
+      },
+    },
+  ],
+  [
+    '?scene=elect&step=3&bench=logs&why=traffic&why-step=1&picture=cluster&drag=late%3A2',
+    {
+      screen: 'scene',
+      source: 'elect',
+      place: { step: 3 },
+      linked: { view: 'logs', why: 'traffic', whyStep: 1, shows: 'cluster', moves: ['late:2'] },
+    },
+  ],
+  [
+    '?schedule=transfer&crashes&crash=pd-before-locks',
+    { screen: 'schedule', source: 'transfer', crashes: true, crash: 'pd-before-locks' },
+  ],
   ['#a=1.a', { screen: 'assignment', body: '1.a' }],
   [
     '?slides=raft-90&slide=lesson-elect&step=2',
@@ -92,6 +122,8 @@ test.each([
   ['?scene=elect&step=12&question=0&say=+', '?scene=elect&step=12'],
   ['?bench&what-if=raft/vote-log@2000000', '?bench&what-if=raft%2Fvote-log%402000000'],
   ['?bench=nothing&why=4&what-if=x&trace=9', '?bench'],
+  ['?bench&at=-1&region=2&select=&step=2&picture=x#m=1.a', '?bench#m=1.a'],
+  ['?bench&select=node-s1&crash=x', '?bench'],
   ['?course&trace=op-4', '?course'],
   ['?course=leaders&why=op-4&step=2#top', '?course=leaders'],
 ])('“%s” means “%s”', (address, same) => {

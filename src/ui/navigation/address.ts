@@ -7,6 +7,7 @@ import {
   TEACHERS_PAGES,
   tracedIn,
   type Layers,
+  type LinkedView,
   type Modes,
   type SceneAnchor,
   type Route,
@@ -23,7 +24,8 @@ export const ROUTE_PARAMETERS = new Set([
     ' ',
   ),
   ...'bench replica traffic bank odds watch tools present trace why what-if help'.split(' '),
-  ...'slides review slide join schedule mode crashes puzzle'.split(' '),
+  ...'slides review slide join schedule mode crashes crash puzzle'.split(' '),
+  ...'at region pin select why-step focus picture drag'.split(' '),
 ]);
 
 /** Splits a query string into its `name=value` pairs, without decoding them. */
@@ -47,7 +49,7 @@ function linkedScreen(search: string, link: string): Route | null {
   const task = query.get('task');
   switch (link.slice(0, 3)) {
     case '#s=':
-      return { screen: 'scene', source: link, place: placeOf(query) };
+      return sceneScreen(query, link);
     case '#e=':
       return { screen: 'experiment', source: link };
     case '#t=':
@@ -65,7 +67,11 @@ function linkedScreen(search: string, link: string): Route | null {
         return { screen: 'odds', outcome: query.get('odds') || undefined, link };
       if (query.has('challenge')) return { screen: 'hand-in', query: handIn.join('&'), link };
       return ['bench', 'bank', 'traffic'].some((name) => query.has(name))
-        ? { ...benchOf(query), moment: link }
+        ? {
+            ...benchOf(query),
+            moment: link,
+            linked: unlessEmpty(linkedViewOf(query, query.get('step'))),
+          }
         : { screen: 'first', moment: link };
     default:
       return null;
@@ -74,7 +80,7 @@ function linkedScreen(search: string, link: string): Route | null {
 
 function namedScreen(query: URLSearchParams, hash: string): Route {
   const source = query.get('scene') ?? query.get('challenge');
-  if (source !== null) return { screen: 'scene', source, place: placeOf(query) };
+  if (source !== null) return sceneScreen(query, source);
   const name = query.get('rule');
   const link = hash.startsWith('#x=') ? hash : undefined;
   if (name !== null)
@@ -97,6 +103,49 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   return query.has('bench') ? benchOf(query) : { screen: 'first' };
 }
 
+/** Returns the first group of `pattern` in a parameter's value, as a number. */
+function numberIn(text: string | null, pattern: RegExp): number | undefined {
+  const digits = pattern.exec(text ?? '')?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+const unlessEmpty = (linked: LinkedView): LinkedView | undefined =>
+  Object.values(linked).some((value) => value !== undefined) ? linked : undefined;
+
+/** The most values that are read from a parameter that can be repeated. */
+const REPEATS_MAX = 50;
+
+const allOf = (values: readonly string[]): readonly string[] | undefined =>
+  values.length === 0 ? undefined : values.slice(0, REPEATS_MAX);
+
+function linkedViewOf(query: URLSearchParams, whyStep: string | null): LinkedView {
+  const [, at, records] = /^(\d{1,15})(?:-(\d{1,15}))?$/.exec(query.get('at') ?? '') ?? [];
+  const why = query.get('why') || undefined;
+  return {
+    at:
+      at === undefined
+        ? undefined
+        : { at: Number(at), records: records === undefined ? null : Number(records) },
+    region: numberIn(query.get('region'), /^r(\d{1,9})$/),
+    pins: allOf(query.getAll('pin')),
+    select: query.get('select') || undefined,
+    why,
+    whyStep: why === undefined ? undefined : numberIn(whyStep, /^([1-9])$/),
+    focus: query.get('focus') || undefined,
+  };
+}
+
+function sceneScreen(query: URLSearchParams, source: string): Route {
+  // A lesson's own step has taken the name `step`.
+  const linked = unlessEmpty({
+    ...linkedViewOf(query, query.get('why-step')),
+    view: addressOfView(viewAt(query.get('bench'))),
+    shows: (['figure', 'cluster'] as const).find((kind) => kind === query.get('picture')),
+    moves: allOf(query.getAll('drag')),
+  });
+  return { screen: 'scene', source, place: placeOf(query), linked };
+}
+
 function crashesOf(value: string | null): true | number | undefined {
   if (value === null) return undefined;
   return /^T\d{1,9}$/i.test(value) ? Number(value.slice(1)) : true;
@@ -108,6 +157,7 @@ const scheduleScreen = (query: URLSearchParams, source: string): Route => ({
   mode: query.get('mode') ?? undefined,
   step: placeOf(query).step,
   crashes: crashesOf(query.get('crashes')),
+  crash: (query.has('crashes') && query.get('crash')) || undefined,
 });
 
 const slidesScreen = (query: URLSearchParams): Route => ({
@@ -149,10 +199,10 @@ function placeOf(query: URLSearchParams): SceneAnchor {
 
 function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
   const kind = routeKindOf(screen);
-  const number = (name: string, pattern: RegExp): number | undefined => {
-    const digits = pattern.exec(query.get(name) ?? '')?.[1];
-    return digits === undefined ? undefined : Number(digits);
-  };
+  const number = (name: string, pattern: RegExp): number | undefined =>
+    numberIn(query.get(name), pattern);
+  // In a link to a moment, the question is part of the linked view, because its run is not open yet.
+  const hasWhy = kind === 'cluster' && !(screen.screen === 'bench' && screen.moment !== undefined);
   const isOn = (name: string): true | undefined => (query.get(name) ?? '0') !== '0' || undefined;
   const op = number('trace', /^op-(\d{1,15})$/);
   const txnName = /^txn-(.{1,80})$/.exec(query.get('trace') ?? '')?.[1];
@@ -165,22 +215,36 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
     trace: tracedIn({ ...screen, tools, trace }),
     present: isOn('present'),
     tools,
-    why: kind === 'cluster' ? number('why', /^op-(\d{1,15})$/) : undefined,
-    whyStep: kind === 'cluster' && query.has('why') ? number('step', /^([1-9])$/) : undefined,
+    why: hasWhy ? number('why', /^op-(\d{1,15})$/) : undefined,
+    whyStep: hasWhy && query.has('why') ? number('step', /^([1-9])$/) : undefined,
     whatIf: kind === 'page' ? undefined : whatIf,
     // The URL names a manual page without its `.md` extension, so add the extension back.
     help: query.get('help')?.replace(/^([\w-]+)(?=#|$)/, '$1.md'),
   };
 }
 
-/** Query parameters to write to a URL. `true` writes only the name, and `false` or undefined omits the parameter. */
-type Parameters = Readonly<Record<string, string | number | boolean | undefined>>;
+/** Query parameters to write to a URL. `true` writes only the name, and `false` or undefined omits the parameter. A list repeats it. */
+type Parameters = Readonly<
+  Record<string, string | number | boolean | readonly string[] | undefined>
+>;
 
 interface UrlParts {
   readonly parameters?: Parameters;
   readonly pairs?: readonly string[];
   readonly link?: string | undefined;
 }
+
+const linkedParameters = (stepName: string, linked: LinkedView = {}): Parameters => ({
+  at: linked.at && [linked.at.at, linked.at.records ?? []].flat().join('-'),
+  region: linked.region === undefined ? undefined : `r${linked.region}`,
+  pin: linked.pins,
+  select: linked.select,
+  why: linked.why,
+  [stepName]: linked.whyStep,
+  focus: linked.focus,
+  picture: linked.shows,
+  drag: linked.moves,
+});
 
 function urlPartsOf(route: Route): UrlParts {
   switch (route.screen) {
@@ -189,8 +253,9 @@ function urlPartsOf(route: Route): UrlParts {
     case 'bench': {
       const replica = route.view === 'inside' && route.replica;
       const { traffic } = route;
+      const linked = linkedParameters('step', route.linked);
       return {
-        parameters: { traffic, bench: route.view ?? !traffic, replica },
+        parameters: { traffic, bench: route.view ?? !traffic, replica, ...linked },
         link: route.moment,
       };
     }
@@ -209,10 +274,13 @@ function urlPartsOf(route: Route): UrlParts {
       return { parameters: { teachers: 'write' } };
     case 'run':
       return { parameters: { teachers: route.table ?? true, run: true } };
-    case 'scene':
-      return route.source.startsWith('#s=')
-        ? { parameters: { ...route.place }, link: route.source }
-        : { parameters: { scene: route.source, ...route.place } };
+    case 'scene': {
+      const { source, place, linked } = route;
+      const rest = { ...place, bench: linked?.view, ...linkedParameters('why-step', linked) };
+      return source.startsWith('#s=')
+        ? { parameters: rest, link: source }
+        : { parameters: { scene: source, ...rest } };
+    }
     case 'rule':
       return { parameters: { rule: route.name, answer: route.answer }, link: route.link };
     case 'experiment':
@@ -222,9 +290,10 @@ function urlPartsOf(route: Route): UrlParts {
     case 'schedule': {
       const { source, mode, step } = route;
       const crashes = typeof route.crashes === 'number' ? `T${route.crashes}` : route.crashes;
+      const crash = crashes && route.crash;
       return source.startsWith('#t=')
-        ? { parameters: { mode, crashes, step }, link: source }
-        : { parameters: { schedule: source || true, mode, crashes, step } };
+        ? { parameters: { mode, crashes, crash, step }, link: source }
+        : { parameters: { schedule: source || true, mode, crashes, crash, step } };
     }
     case 'puzzle':
       return route.source.startsWith('#p=')
@@ -251,7 +320,8 @@ function urlPartsOf(route: Route): UrlParts {
 const toPairs = (parameters: Parameters): string[] =>
   Object.entries(parameters).flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
-    return value === true ? [name] : [`${new URLSearchParams({ [name]: `${value}` })}`];
+    if (value === true) return [name];
+    return [value].flat().map((each) => `${new URLSearchParams({ [name]: `${each}` })}`);
   });
 
 /** Returns the query and fragment for a route. Parameters that no route owns, such as `host`, are kept from `search`. */

@@ -1,9 +1,17 @@
-// The router: holds the current route, and is the only code that touches the browser's URL and history. Each navigation
+// The router: holds the current route, and is the only code that reads the browser's URL or decides what its history holds. Each navigation
 // to a screen gets an id, `visit`, which lasts through changes within the screen and through overlays such as Help.
 // History entries store that id, so Back and Forward can restore the screen's state.
 
 import { create } from 'zustand';
+import { equalPlain } from '../../base/plain.ts';
 import { parseRoute, print } from './address.ts';
+import {
+  currentEntry,
+  forgetRefusedWrites,
+  isBehind,
+  writeHistory,
+  type HistoryMethod,
+} from './history-writes.ts';
 import type { Layers, Modes, Route } from './route.ts';
 
 export interface Navigation {
@@ -21,8 +29,6 @@ interface HistoryState {
   /** Data that must survive a reload on a page without storage. */
   readonly note?: object;
 }
-
-type HistoryMethod = 'pushState' | 'replaceState';
 
 export const useNavigation = create<Navigation>()(() => ({
   route: { screen: 'first' },
@@ -65,6 +71,7 @@ export function startNavigation(assignment: string | undefined, opening?: string
   readAddress();
   // Pasting a link into the address bar of the open page also fires this event.
   addEventListener('popstate', () => {
+    forgetRefusedWrites();
     const writes = queuedWrites;
     queuedWrites = null;
     if (writes === null) readAddress();
@@ -85,20 +92,10 @@ function readAddress(): void {
   useNavigation.setState({ route, visit, by: 'address' });
 }
 
-function writeHistory(how: HistoryMethod, entry: HistoryState | null, address: string): boolean {
-  try {
-    history[how](entry, '', address);
-    return true;
-  } catch {
-    // Safari throws after 100 history changes in a short time. The app still navigates, and only the URL falls behind.
-    return false;
-  }
-}
-
 function show(next: Navigation, how: HistoryMethod): void {
-  const entry = { visit: next.visit, layers };
+  const entry: HistoryState = { visit: next.visit, layers };
   const write = (): void => {
-    const address = location.pathname + print(next.route, location.search);
+    const address = location.pathname + print(next.route, pageSearch());
     // An iframe shares its history with the host page, and Loom must not hijack that page's Back button.
     writeHistory(isEmbedded() ? 'replaceState' : how, entry, address);
   };
@@ -154,7 +151,8 @@ export function openLayer<Name extends keyof Layers>(
 /** Closes an overlay and pops its history entry, so that the next press of Back leaves the screen. */
 export function closeLayer(name: keyof Layers): void {
   if (routeNow()[name] === undefined) return;
-  const goesBack = layers.at(-1) === name && hasAddress && !isEmbedded() && queuedWrites === null;
+  const canGoBack = hasAddress && !isEmbedded() && queuedWrites === null && !isBehind();
+  const goesBack = layers.at(-1) === name && canGoBack;
   if (goesBack) {
     queuedWrites = [];
     history.back();
@@ -190,21 +188,24 @@ export const isPackaged = (): boolean => packaged !== null;
 export const isCurrent = (visit: string): boolean => useNavigation.getState().visit === visit;
 
 /** The page's query, for the parameters that are not part of the route. */
-export const pageSearch = (): string => location.search;
+export const pageSearch = (): string => currentEntry().url.search;
 
 /** Changes a parameter that is not part of the route, if the URL has it. */
 export function updatePageParameter(name: string, value: string): void {
-  const search = location.search.replace(new RegExp(`([?&]${name}=)[^&]*`), `$1${value}`);
-  if (!hasAddress || search === location.search) return;
-  const address = location.pathname + search + location.hash;
-  writeHistory('replaceState', history.state as HistoryState, address);
+  const { state, url } = currentEntry();
+  const search = url.search.replace(new RegExp(`([?&]${name}=)[^&]*`), `$1${value}`);
+  if (!hasAddress || search === url.search) return;
+  writeHistory('replaceState', state, url.pathname + search + url.hash);
 }
 
 /** Stores a note in the history entry until the route changes. Returns whether the browser accepted it. */
-export const saveHistoryNote = (note: object): boolean =>
-  writeHistory('replaceState', { ...(history.state as HistoryState), note }, location.href);
+export function saveHistoryNote(note: object): boolean {
+  if (equalPlain(note, historyNote())) return !isBehind();
+  const { state, url } = currentEntry();
+  return writeHistory('replaceState', { ...state, note }, url.href);
+}
 
-export const historyNote = (): object => (history.state as HistoryState | null)?.note ?? {};
+export const historyNote = (): object => (currentEntry().state as HistoryState | null)?.note ?? {};
 
 export const reloadPage = (): void => location.reload();
 

@@ -2,6 +2,7 @@
 
 import type { TraceSubject } from '../../projections/explanations/why/explained-trace.ts';
 import type { ViewAddress } from '../../projections/pictures/views/names.ts';
+import type { Cut } from '../../sim/replay.ts';
 
 /** The pages for teachers. `hand-ins` is the gradebook, opened at the submissions for individual challenges. */
 export const TEACHERS_PAGES = [
@@ -24,6 +25,31 @@ export interface SceneAnchor {
 
 export const SAY_MAX = 200;
 
+/**
+ * What the sender of a link had on the screen, besides the run or lesson. It is shown once, when that has opened, and then
+ * removed from the URL. Its names mean something only in that run, so they are checked there.
+ */
+export interface LinkedView {
+  /** The past moment that is shown, if the run goes on after it. */
+  readonly at?: Cut | undefined;
+  /** The Region that the views focus on. */
+  readonly region?: number | undefined;
+  /** The keys that are shown as accounts. */
+  readonly pins?: readonly string[] | undefined;
+  /** The selection and the subject of “Why?”, as `state/selection/subject-names.ts` names them. */
+  readonly select?: string | undefined;
+  readonly why?: string | undefined;
+  /** The marked step of that answer, counted from 1. */
+  readonly whyStep?: number | undefined;
+  /** What was chosen inside the view, such as the key of a Seek. (state/view/view-focus.ts) */
+  readonly focus?: string | undefined;
+  /** In a lesson: the view and the kind of picture that replace the step's own. */
+  readonly view?: ViewAddress | undefined;
+  readonly shows?: 'figure' | 'cluster' | undefined;
+  /** In a lesson: the handles that were dragged, each as `NAME:VALUE`. */
+  readonly moves?: readonly string[] | undefined;
+}
+
 /** The screens that show the user's own cluster. `moment` is a link (`#m=`) to a recorded run that has not loaded yet. */
 export type ClusterScreen =
   | { readonly screen: 'first'; readonly moment?: string | undefined }
@@ -35,6 +61,7 @@ export type ClusterScreen =
       /** If set, the workbench shows the Traffic cluster instead of the user's usual one. */
       readonly traffic?: true | undefined;
       readonly moment?: string | undefined;
+      readonly linked?: LinkedView | undefined;
     }
   | { readonly screen: 'bank' };
 
@@ -61,7 +88,12 @@ type Screen =
     }
   | { readonly screen: 'editor' }
   /** A lesson or a challenge. `source` is the scene's name, the path of its file, or its `#s=` link. */
-  | { readonly screen: 'scene'; readonly source: string; readonly place?: SceneAnchor | undefined }
+  | {
+      readonly screen: 'scene';
+      readonly source: string;
+      readonly place?: SceneAnchor | undefined;
+      readonly linked?: LinkedView | undefined;
+    }
   /**
    * An exercise in which the student writes a rule. `link` is an `#x=` link that contains the exercise, and `answer` is
    * the text of a rule to offer in the editor.
@@ -77,7 +109,7 @@ type Screen =
   /**
    * An interleaving of transaction steps. `source` is an example's name, the schedule's text, or a `#t=` link, which
    * includes the mode. `step` counts the steps shown so far in a presentation. `crashes` shows the outcome of every crash
-   * point; a number selects the transaction whose commit crashes.
+   * point; a number selects the transaction whose commit crashes. `crash` names the selected square among them.
    */
   | {
       readonly screen: 'schedule';
@@ -85,6 +117,7 @@ type Screen =
       readonly mode?: string | undefined;
       readonly step?: number | undefined;
       readonly crashes?: true | number | undefined;
+      readonly crash?: string | undefined;
     }
   /** `source` is a puzzle's name, the path of its file, or its `#p=` link. An empty string means the first puzzle. */
   | { readonly screen: 'puzzle'; readonly source: string }

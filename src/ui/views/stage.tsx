@@ -27,7 +27,7 @@ export const Stage = memo(function Stage({ phone, tools }: StageProps) {
         <div className="picture-head" ref={setHead} />
         {tools}
       </div>
-      <div className="stage" ref={ref} data-tool-on={targets}>
+      <div className="stage" ref={ref} data-view={view} data-tool-on={targets}>
         <SceneMarks />
         {size !== null && (
           <View

@@ -48,7 +48,7 @@ export interface ViewAlias extends NameOptions {
 export interface ViewRow extends NameOptions {
   /** Views in the same family share a surrounding frame. The `cluster` views are zoom levels of one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
-  /** The value of the `?bench=` URL parameter that opens this view. If several views share it, the first opens. */
+  /** The value of the `?bench=` URL parameter that opens this view. */
   readonly address?: string;
   /** Where Help opens the manual. */
   readonly manual: string;
@@ -58,6 +58,8 @@ export interface ViewRow extends NameOptions {
   readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
   /** Set if the view is available only while an external program uses the cluster. */
   readonly needsProgram?: true;
+  /** Set if the view also draws what happened after the moment on the screen, so that a link must hold that too. */
+  readonly readsWholeRun?: true;
   /** Other names for the view. When one view replaces another, the old name is kept here. */
   readonly aliases?: Readonly<Record<string, ViewAlias>>;
 }

@@ -8,7 +8,6 @@ import type { ViewMenuEntry, ViewRow } from './view-row.ts';
 const KEYS_VIEW = {
   family: 'keys',
   namedIn: 'lessons',
-  address: 'keys',
   manual: 'views.md#keys',
 } as const;
 
@@ -206,6 +205,7 @@ export const VIEWS = {
   },
   map: {
     ...KEYS_VIEW,
+    address: 'keys',
     about: () => t('all keys in order'),
     entry: () => ({ label: t('Keys'), title: t('Keys: all of them in order, with their Regions') }),
     // Untranslated: the old name was only ever used in English.
@@ -235,6 +235,7 @@ export const VIEWS = {
   },
   'range-or-hash': {
     ...KEYS_VIEW,
+    address: 'range-or-hash',
     about: () => t('the keys beside a cluster that hashes them'),
     marks: {
       range: () => t('the cluster that places keys by range'),
@@ -246,6 +247,7 @@ export const VIEWS = {
   },
   'client-map': {
     ...KEYS_VIEW,
+    address: 'client-map',
     about: () => t('a client’s cached Regions'),
     marks: {
       epoch: () => t('the epochs of the true Regions'),
@@ -270,6 +272,7 @@ export const VIEWS = {
     address: 'calls',
     manual: 'views.md#calls',
     needsProgram: true,
+    readsWholeRun: true,
     entry: () => ({
       label: t('Calls'),
       title: t('Calls: what your program asked, and the requests behind it'),
@@ -283,6 +286,7 @@ export const VIEWS = {
     namedIn: 'lessons',
     address: 'trace',
     manual: 'views.md#trace',
+    readsWholeRun: true,
     about: () => t('where an operation’s time went'),
   },
   compare: { manual: 'views.md#commit-paths' },

@@ -26,9 +26,7 @@ export function replayRun(live: Live): void {
 export const useSharedHistory = create<number | null>()(() => null);
 
 export function offerReplay(live: Live): void {
-  // Offer no replay if the link was rejected, because the user's own cluster was opened instead.
-  const isRefused = live.session.state().notices.some(({ kind }) => kind === 'link-refused');
-  if (isRefused || !hasActions(live.source.live) || routeNow().present) return;
+  if (!hasActions(live.source.live) || routeNow().present) return;
   useSharedHistory.setState(live.source.history);
   showNotice({
     icon: 'link',

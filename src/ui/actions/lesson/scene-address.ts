@@ -18,6 +18,7 @@ import {
 import { editedScene } from '../../state/library/editor-store.ts';
 import { isQuestionShown } from './slide-text.ts';
 import { placeNow } from '../../state/lesson/scene-places.ts';
+import type { LessonView } from '../screen-link.ts';
 import { addressOf } from '../../platform/public-address.ts';
 
 export function keepAddress(): void {
@@ -60,11 +61,18 @@ export const sceneToShare = (shown: Scene): Read<{ readonly scene: Scene }> =>
   routeNow().screen === 'editor' ? editedScene(shown) : { ok: true, scene: shown };
 
 /** Returns a URL that opens the scene at `place`. */
-export function sceneAddress(scene: Scene, place: SceneAnchor): Read<{ readonly address: string }> {
+export function sceneAddress(
+  scene: Scene,
+  place: SceneAnchor,
+  view: LessonView = {},
+): Read<{ readonly address: string }> {
   const lesson = customLesson(scene.id);
   if (lesson?.scene === scene && hasMistake(lesson))
     return refuse(mistakeWords(lessonTitle(lesson)));
   const result = sourceOf(scene);
   if (!result.ok) return result;
-  return { ok: true, address: addressOf(print({ screen: 'scene', source: result.source, place })) };
+  return {
+    ok: true,
+    address: addressOf(print({ screen: 'scene', source: result.source, place, ...view })),
+  };
 }

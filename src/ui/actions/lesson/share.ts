@@ -1,4 +1,4 @@
-// Copies a link or embed code for the open lesson, or for the cluster at the time on screen. A run that is too long for a
+// Copies a link or embed code for the open lesson, or for the cluster as it is on the screen. A run that is too long for a
 // link is offered as a file.
 
 import { create } from 'zustand';
@@ -17,6 +17,8 @@ import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { showStatus } from '../../state/selection/viewer-store.ts';
 import { t } from '../../../language/translate.ts';
 import { noticesNow, showNotice, updateNotice } from '../../platform/notices.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { lessonView, linkToScreen } from '../screen-link.ts';
 import { addressOf } from '../../platform/public-address.ts';
 
 export interface TooLongProps {
@@ -31,9 +33,9 @@ export const RECORDING_FILE = 'moment.loom.json';
 export const embedLesson = (scene: Scene, address: string): void =>
   copyEmbedCode(address, sceneTitle(scene));
 
-export function embedMoment(fragment: string, at: number, warning: string | null = null): void {
+export function embedMoment(query: string, at: number, warning: string | null = null): void {
   const title = t('A TiKV cluster at {time}\u00a0s', { time: clock(at) });
-  copyEmbedCode(addressOf(fragment), title, warning);
+  copyEmbedCode(addressOf(query), title, warning);
 }
 
 export function showLessonLink(scene: Scene, address: string): void {
@@ -46,9 +48,9 @@ export function showLessonLink(scene: Scene, address: string): void {
   });
 }
 
-/** Copies a link to the cluster at time `at`. Saving it as a file uses the link's recording, even if the cluster has moved on. */
+/** Copies a link from `screen-link.ts` to the cluster at time `at`. Saving it as a file uses the link's recording, even if the cluster has moved on. */
 export function copyMoment(
-  fragment: string,
+  query: string,
   at: number,
   feedback: 'note' | 'caller',
   warning: string | null = null,
@@ -58,15 +60,15 @@ export function copyMoment(
       import('../../../lab/recording/moment-link.ts'),
       import('../../../lab/recording/recording-format.ts'),
     ]);
-    const read = readLink(fragment);
+    const read = readLink(query);
     if (read.ok) download(writeRecording(read.moment.recording, read.moment.hash), RECORDING_FILE);
     else showStatus('share', read.reason, true);
   };
   return copy({
-    text: addressOf(fragment),
+    text: addressOf(query),
     title: t('Link to {time}\u00a0s', { time: clock(at) }),
     about: t('This link opens the cluster at {time}\u00a0s.', { time: clock(at) }),
-    link: { save: () => void save(), embed: () => embedMoment(fragment, at, warning), warning },
+    link: { save: () => void save(), embed: () => embedMoment(query, at, warning), warning },
     feedback,
   });
 }
@@ -79,26 +81,28 @@ export function unchangedLesson(): Scene | null {
 }
 
 /** Shares the open lesson or, if the user has changed its cluster, the cluster's current state. */
-export async function share(session: Session, form: 'link' | 'embed' = 'link'): Promise<void> {
+export async function share(live: Live, form: 'link' | 'embed' = 'link'): Promise<void> {
+  const { session } = live;
   const shown = unchangedLesson();
-  if (shown !== null) {
+  const view = shown && lessonView(live);
+  if (shown !== null && view !== null) {
     const { sceneAddress, sceneToShare } = await import('./scene-address.ts');
     const current = sceneToShare(shown);
     if (!current.ok) return showNotice({ text: current.reason });
     const { scene } = current;
-    const lesson = sceneAddress(scene, placeNow(useScene.getState()));
+    const lesson = sceneAddress(scene, placeNow(useScene.getState()), view);
     const show = form === 'link' ? showLessonLink : embedLesson;
     if (lesson.ok) return show(scene, lesson.address);
   }
-  const link = await session.link();
+  const link = await linkToScreen(live);
   if (!link.ok) {
     const { reason, recording } = link;
     if (recording === null) return showStatus('share', reason, true);
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
-  const { at, fragment } = link;
-  if (form === 'embed') return embedMoment(fragment, at, expiryWarning(session));
-  if (!(await copyMoment(fragment, at, 'caller', expiryWarning(session)))) return;
+  const { at, query } = link;
+  if (form === 'embed') return embedMoment(query, at, expiryWarning(session));
+  if (!(await copyMoment(query, at, 'caller', expiryWarning(session)))) return;
   const time = clock(at);
   const warning = noticesNow().find(({ topic }) => topic === 'copy');
   // If a warning about the link is showing, add the confirmation to it instead of covering it.
@@ -107,7 +111,7 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
   showNotice({
     text: t(
       'Copied a link to {time}\u00a0s ({length} characters). It opens this cluster at that moment.',
-      { time, length: addressOf(fragment).length },
+      { time, length: addressOf(query).length },
     ),
   });
 }

@@ -21,14 +21,14 @@ export const shareActions = (live: Live): Action[] => [
       shortcut: 'C',
       hint: t('Copies a link to the moment on the screen.'),
       keywords: [t('Share this moment')],
-      run: ({ session }) => void share(session),
+      run: (current) => void share(current),
     },
     embed: {
       label: t('Copy embed code'),
       icon: 'stage',
       hint: t('Copies the HTML for a live figure in an article or a slide.'),
       keywords: [t('Share'), 'iframe', 'slides', 'article'],
-      run: ({ session }) => void share(session, 'embed'),
+      run: (current) => void share(current, 'embed'),
     },
     replay: {
       label: t('Replay'),

@@ -13,6 +13,7 @@ import { useSession, useSessionState } from '../../state/cluster/live.ts';
 import { download, saveHistory } from '../../actions/report-and-save.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
+import { onWorkbench } from '../../actions/screen-link.ts';
 import { copyMoment } from '../../actions/lesson/share.ts';
 import { replayOriginal } from '../../actions/replay-original.ts';
 
@@ -88,7 +89,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   const link = async () => {
     const result = await session.histories.link(number);
     report(result);
-    if (result.ok) await copyMoment(result.fragment, result.at, 'note');
+    if (result.ok) await copyMoment(onWorkbench(result.fragment), result.at, 'note');
   };
   const save = async () => {
     if (!live) return saveHistory(session, cluster.id, key);

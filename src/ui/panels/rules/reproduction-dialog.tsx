@@ -19,6 +19,7 @@ import { copyEmbedCode } from '../../platform/embed-code.ts';
 import { copy } from '../../platform/copy.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { asActor } from '../../state/lesson/staged-commands.ts';
+import { onWorkbench } from '../../actions/screen-link.ts';
 import { addressOf } from '../../platform/public-address.ts';
 import { withReturnOffer } from '../../actions/return-offer.ts';
 import { useRuleTools } from '../../state/selection/rule-tools.ts';
@@ -193,7 +194,7 @@ function Steps({ reproduction, onOpen }: { reproduction: Reproduction; onOpen: (
   const [isCopied, setCopied] = useState(false);
   const { cluster, steps, harm, link } = reproduction;
   const copyLink = async (fragment: string): Promise<void> => {
-    const text = addressOf(fragment);
+    const text = addressOf(onWorkbench(fragment));
     setCopied(
       await copy({ text, title: t('Link to this reproduction'), link: {}, feedback: 'caller' }),
     );
@@ -221,7 +222,9 @@ function Steps({ reproduction, onOpen }: { reproduction: Reproduction; onOpen: (
       </ol>
       {link.ok ? (
         <div className="dialog-actions">
-          <Button onClick={() => copyEmbedCode(addressOf(link.fragment), harm.headline)}>
+          <Button
+            onClick={() => copyEmbedCode(addressOf(onWorkbench(link.fragment)), harm.headline)}
+          >
             {t('Copy embed code')}
           </Button>
           <Button aria-live="polite" onClick={() => void copyLink(link.fragment)}>

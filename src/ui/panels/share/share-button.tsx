@@ -15,7 +15,7 @@ import {
 import { lazily } from '../../components/lazy-component.ts';
 import { renderNothing, Loading } from '../../components/loading.tsx';
 import { TopButton } from '../../components/top-button.tsx';
-import { useLiveModel, useSession } from '../../state/cluster/live.ts';
+import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/world-queries.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
@@ -24,7 +24,7 @@ const ActionMenu = lazily(() => import('../action-bar/action-menu.tsx'), 'Action
 
 /** Copies a link to the lesson if it is unchanged. Once the user has acted, it opens the full “Share” menu instead. */
 export function ShareButton(): ReactNode {
-  const session = useSession();
+  const live = useLive();
   const isInScene = useInScene();
   const hasRun = useLiveModel(hasActions);
   // Subscribe to both state stores, because either can mark the lesson as changed.
@@ -37,7 +37,7 @@ export function ShareButton(): ReactNode {
         words={t('Share')}
         hint={t('Copy a link to the moment on the screen')}
         shortcut="C"
-        onClick={() => void share(session)}
+        onClick={() => void share(live)}
       />
     );
   if (!isInScene && !hasRun) return null;

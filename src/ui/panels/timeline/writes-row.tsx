@@ -24,11 +24,7 @@ interface RowProps extends TimelineFrame {
   readonly phone: boolean;
 }
 
-/** Explains a write. It first returns to the present, because the time on screen may be before the write. */
-function explain(live: Live, op: number): void {
-  live.source.lookBack.backToNow();
-  askWhy(live, { type: 'operation', op });
-}
+const explain = (live: Live, op: number): void => askWhy(live, { type: 'operation', op });
 
 export function WritesRow(props: RowProps) {
   const { model, layout, rows, explained } = props;

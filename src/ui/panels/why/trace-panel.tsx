@@ -14,6 +14,7 @@ import { routeKindOf, tracedIn } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showSide } from '../../state/selection/panels.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { useWhy } from '../../state/selection/why-store.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { absenceWords } from '../../views/trace/trace-view.tsx';
 import { useStep, useTrace } from '../../views/trace/use-trace.ts';
@@ -77,12 +78,15 @@ export function TracePanel() {
 export function TraceLayer(): null {
   const { source } = useLive();
   useEffect(() => {
-    showSide('now');
+    const { history } = source;
+    const cameFrom = source.lookBack.target;
+    // A link can have opened Why or a selection over the trace.
+    if (useWhy.getState().open === null && useViewer.getState().selection === null) showSide('now');
     if (routeKindOf(routeNow()) !== 'cluster') setViewer({ view: 'trace' });
     return () => {
       const route = routeNow();
       if (tracedIn(route) !== undefined) return;
-      source.lookBack.backToNow();
+      source.lookBack.restore(source.history === history ? cameFrom : null);
       const isWanted = route.screen === 'bench' && route.view === 'trace';
       if (!isWanted && useViewer.getState().view === 'trace') setViewer({ view: null });
     };

@@ -4,6 +4,7 @@
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { routeNow } from '../../navigation/navigate.ts';
+import type { Route } from '../../navigation/route.ts';
 import { linkFile } from '../../platform/link-file.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 
@@ -16,9 +17,15 @@ const extractUrl = (name: string, extension: string): string =>
 
 export const allStyles = (): Promise<unknown> => import('../../styles.ts');
 
-/** Loads the embed's reduced style sheet if possible. The schedule screen needs the full one. */
+/** A schedule, and a view that a link has chosen, can use classes that the reduced style sheet lacks. */
+const needsAllStyles = (route: Route): boolean =>
+  route.screen === 'schedule' ||
+  (route.screen === 'bench' && route.view !== undefined) ||
+  (route.screen === 'scene' && route.linked?.view !== undefined);
+
+/** Loads the embed's reduced style sheet if possible. */
 export const loadStyles = async (): Promise<unknown> =>
-  hasExtracts() && routeNow().screen !== 'schedule'
+  hasExtracts() && !needsAllStyles(routeNow())
     ? linkFile(extractUrl('styles', 'css'))?.catch(allStyles)
     : allStyles();
 

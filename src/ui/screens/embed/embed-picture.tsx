@@ -40,7 +40,9 @@ export function EmbedPicture(): ReactNode {
   const chosenView = useView();
   const isPast = useIsPast();
   // The list of calls is too large for an embed, so show the whole cluster (`weave`) or its one Region (`ring`).
-  const view = chosenView === 'calls' ? (hasMany ? 'weave' : 'ring') : chosenView;
+  // “Choose a store to kill” does the same for a view that came with the link.
+  const needsCluster = useScene(({ shows }) => shows === 'cluster' && replacesCluster(chosenView));
+  const view = chosenView === 'calls' || needsCluster ? (hasMany ? 'weave' : 'ring') : chosenView;
   const scale = useFittingScale(ref, size, `${view} ${step}`);
   const maxWidth = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;
   const space = size && {
@@ -57,7 +59,12 @@ export function EmbedPicture(): ReactNode {
       ) : (
         <ClickHint hidesStores={replacesCluster(view)} />
       )}
-      <div className="embed-picture stage" ref={ref} data-layout={phone ? 'phone' : 'desk'}>
+      <div
+        className="embed-picture stage"
+        ref={ref}
+        data-view={view}
+        data-layout={phone ? 'phone' : 'desk'}
+      >
         {!isPast && <SceneMarks isAlone />}
         {space !== null && space.height > 0 && (
           <div className="embed-scaled" style={{ ...space, scale: `${scale}` }}>

@@ -165,7 +165,11 @@ export function OpenInLoom(): ReactNode {
   const step = useScene(({ steps }) => steps.length);
   const query = new URLSearchParams(pageSearch());
   query.delete('embed');
-  const atStep = route.screen === 'scene' && step > 0 ? { ...route, place: { step } } : route;
+  // What the link added to its step, such as a dragged handle, does not apply to another step.
+  const atStep =
+    route.screen === 'scene' && step > 0
+      ? { ...route, place: { step }, linked: route.place?.step === step ? route.linked : undefined }
+      : route;
   // Drop the step from the link, because the full schedule screen shows all steps at once.
   const target = route.screen === 'schedule' ? { ...route, step: undefined } : atStep;
   return (

@@ -5,20 +5,23 @@ import type { ReactNode } from 'react';
 import { create } from 'zustand';
 import { openSession } from '../../../browser/page/session.ts';
 import { t } from '../../../language/translate.ts';
+import { viewAt } from '../../../projections/pictures/views/names.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { actingInPast } from '../../actions/act-in-past.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
 import { shownThread } from '../../actions/lesson/scene-threads.ts';
 import { stopOrStart } from '../../actions/stop-start.ts';
 import { pageSearch, routeNow } from '../../navigation/navigate.ts';
+import type { LinkedView } from '../../navigation/route.ts';
 import { startFrames } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { persistClock } from '../../state/view/page-memory.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
-import { setScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { setScene, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { reportFailure, setViewer } from '../../state/selection/viewer-store.ts';
 import { regionNow } from '../../state/view/use-view.ts';
+import { requestFocus } from '../../state/view/view-focus.ts';
 import { allStyles, findScene } from './embed-files.ts';
 
 interface EmbedState {
@@ -67,13 +70,28 @@ async function openCluster(link: string): Promise<void> {
     end();
   };
   showLab();
-  setScene({ scene: null, live: null });
+  setScene({ scene: null, live: null, shows: null });
   useEmbed.setState({ cluster: { session: actingInPast(session, source), source } });
+}
+
+/** Shows the picture of the link's sender. An embed has no panel for a selection or for Why. */
+async function showLinked(live: Live | null, linked: LinkedView | undefined): Promise<void> {
+  if (live === null || linked === undefined) return;
+  const { showLinkedPicture } = await import('../../actions/lesson/show-linked-picture.ts');
+  // Make a round trip to the cluster first, so that all of its records have arrived.
+  await live.session.run('hash');
+  showLinkedPicture(live, linked);
+  requestFocus(linked.focus);
 }
 
 async function openRoute(step: number | undefined): Promise<void> {
   const route = routeNow();
-  if (route.screen === 'first' || route.screen === 'bench') return openCluster(route.moment ?? '');
+  if (route.screen === 'first') return openCluster(route.moment ?? '');
+  if (route.screen === 'bench') {
+    setViewer({ view: viewAt(route.view) });
+    await openCluster(route.moment ?? '');
+    return showLinked(useEmbed.getState().cluster, route.linked);
+  }
   if (route.screen === 'schedule') {
     const opened = (await import('../schedule/schedule-embed.tsx')).openScheduleEmbed(route);
     return useEmbed.setState(opened.ok ? { figure: opened.figure } : { problem: opened.reason });
@@ -93,7 +111,9 @@ async function openRoute(step: number | undefined): Promise<void> {
   const isStart = step === undefined || step === stepsAt(found.scene, start);
   const request = opening;
   await playScene(found.scene, isStart ? start : { step });
-  if (opening === request) opening = null;
+  if (opening !== request) return;
+  opening = null;
+  if (isStart) await showLinked(useScene.getState().live, route.linked);
 }
 
 /** Opens the embed's original URL, so it also serves as Start over. */

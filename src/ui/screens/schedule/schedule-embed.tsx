@@ -11,9 +11,9 @@ import { Button } from '../../components/button.tsx';
 import { isPhoneNow, useMedia } from '../../components/use-size.ts';
 import { listenToPageKeys } from '../../navigation/keys.ts';
 import { replaceRoute, useRoute } from '../../navigation/navigate.ts';
-import { useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { ScheduleSlideView } from './schedule-slide.tsx';
 import { LAST_STEP, VERDICT_STEP } from './slide-steps.ts';
+import { useAddressedRun } from './use-addressed-run.ts';
 import { useOpenSchedule } from './use-open-schedule.ts';
 
 // Untranslated: this is a media query, as in schedule-wall.css.
@@ -55,7 +55,7 @@ interface SlideProps {
 
 function EmbeddedSlide({ route, ...embed }: SlideProps): ReactNode {
   const open = useOpenSchedule(route);
-  const run = useScheduleRun(open.plan, route.crashes, route.step === LAST_STEP);
+  const run = useAddressedRun(open.plan, route, route.step === LAST_STEP);
   return <ScheduleSlideView route={route} open={open} run={run} Controls={Player} embed={embed} />;
 }
 

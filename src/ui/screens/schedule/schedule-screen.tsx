@@ -28,12 +28,9 @@ import { ScheduleSlideView } from './schedule-slide.tsx';
 import { Headline, NextSteps, placeholderWords } from './schedule-words.tsx';
 import { LAST_STEP } from './slide-steps.ts';
 import { Squares } from './squares.tsx';
+import { useAddressedRun } from './use-addressed-run.ts';
 import { useOpenSchedule, type OpenSchedule } from './use-open-schedule.ts';
-import {
-  hasSteps,
-  useScheduleRun,
-  type ScheduleRun,
-} from '../../views/schedule/use-schedule-run.ts';
+import { hasSteps, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
 const PuzzleMaker = lazily(() => import('../puzzle-maker/puzzle-maker.tsx'), 'PuzzleMaker');
 
@@ -44,7 +41,7 @@ interface Props {
 export function ScheduleScreen({ route }: Props): ReactNode {
   // The page and its presentation share one run, so that the selected crash carries over.
   const open = useOpenSchedule(route);
-  const run = useScheduleRun(open.plan, route.crashes);
+  const run = useAddressedRun(open.plan, route);
   const shared = { route, open, run };
   if (route.present) return <ScheduleSlideView {...shared} Controls={PresentationControls} />;
   return <SchedulePage {...shared} />;

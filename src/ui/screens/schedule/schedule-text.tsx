@@ -47,7 +47,8 @@ export function useTypedText(open: OpenSchedule): TypedText {
   if (saved !== null && saved.baseText !== text) setSaved(null);
   const draft = saved?.draft ?? null;
   useEffect(() => {
-    const saveDraft = (): boolean => routeNow().screen === 'schedule' && saveHistoryNote({ draft });
+    const saveDraft = (): boolean =>
+      routeNow().screen === 'schedule' && saveHistoryNote(draft === null ? {} : { draft });
     saveDraft();
     // Save the draft again after every navigation, because a URL change clears the state in the history entry.
     return useNavigation.subscribe(saveDraft);

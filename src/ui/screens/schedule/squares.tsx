@@ -65,10 +65,7 @@ export function Squares({ run, route, isWide }: Props): ReactNode {
                 key={txn}
                 look="small"
                 aria-pressed={txn === crashes.txn}
-                onClick={() => {
-                  crashes.pick(undefined);
-                  replaceRoute({ ...route, crashes: txn });
-                }}
+                onClick={() => replaceRoute({ ...route, crashes: txn, crash: undefined })}
               >
                 {nameOfTxn(txn)}
               </Button>

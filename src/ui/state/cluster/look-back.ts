@@ -133,6 +133,16 @@ export class LookBack {
     return this.#request({ at: record.at, records: n + 1 });
   }
 
+  /** Returns to a position that was shown before, possibly in another browser. Null is the present. */
+  restore(cut: Cut | null): void {
+    if (cut === null) return this.backToNow();
+    const kept = this.#session.kept();
+    const next = (cut.records ?? NaN) - (kept[0]?.n ?? 0);
+    const isBetweenRecords =
+      (kept[next - 1]?.at ?? Infinity) <= cut.at && cut.at <= (kept[next]?.at ?? -Infinity);
+    return isBetweenRecords ? this.#request(cut) : this.to(cut.at);
+  }
+
   /** Moves by this much time, backward if it is negative. */
   moveBy(micros: Micros): void {
     this.to((this.targetAt ?? this.#session.shownAt()) + micros);
@@ -166,9 +176,15 @@ export class LookBack {
     this.#show({ at: excerpt.from, records: null }, true);
   }
 
+  /** The position that the next frame draws, or null for the present. */
+  get target(): Cut | null {
+    const cut = this.#pending ?? this.looking;
+    return cut && { at: cut.at, records: cut.records };
+  }
+
   /** The past instant that the next frame draws, or null for the present. */
   get targetAt(): Micros | null {
-    return (this.#pending ?? this.looking)?.at ?? null;
+    return this.target?.at ?? null;
   }
 
   /** Set while the narrated replay of the whole run is playing or paused. */

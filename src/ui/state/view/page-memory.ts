@@ -1,4 +1,4 @@
-// Persists this tab's state across a reload: the speed, the Traffic cluster, the Region, and the Keys tab's picture.
+// Persists this tab's state across a reload: the speed, the Traffic cluster and the Region.
 
 import { REAL_SPEED } from '../../../browser/protocol/pace.ts';
 import type {
@@ -12,7 +12,7 @@ import { whenRunning } from '../cluster/live.ts';
 import { useScene } from '../lesson/scene-store.ts';
 import { SPEEDS } from '../selection/speed.ts';
 import { readText, readLocal, writeLocal, writeText } from '../../platform/web-storage.ts';
-import { setViewer, useViewer, type ViewerState } from '../selection/viewer-store.ts';
+import { setViewer, useViewer } from '../selection/viewer-store.ts';
 
 type Pace = Pick<SessionState, 'speed' | 'autoPace'>;
 
@@ -78,28 +78,15 @@ export function trafficOptions(): TrafficRequest {
   };
 }
 
-/** Restores the view and Region from before the reload once the cluster is running, and saves each later choice. */
-export function persistView(session: Session): void {
+/** Restores the Region from before the reload once the cluster is running, and saves each later choice. */
+export function persistRegion(session: Session): void {
   whenRunning(session, () => {
-    const { cluster } = session.state();
-    if (cluster !== null) setViewer(storedView(cluster.id));
-    useViewer.subscribe(({ view, region }, before) => {
-      const isUnchanged = view === before.view && region === before.region;
-      if (isUnchanged || useScene.getState().live !== null) return;
-      writeLocal('sessionStorage', 'view', { cluster: session.state().cluster?.id, view, region });
+    const { cluster, region: stored } = readLocal('sessionStorage', 'view') ?? {};
+    if (cluster === session.state().cluster?.id && typeof stored === 'number')
+      setViewer({ region: stored });
+    useViewer.subscribe(({ region }, before) => {
+      if (region === before.region || useScene.getState().live !== null) return;
+      writeLocal('sessionStorage', 'view', { cluster: session.state().cluster?.id, region });
     });
   });
-}
-
-/** Two of the Keys tab's pictures. They are stored here because the URL calls both of them `keys`. */
-const STORED_VIEWS = ['map', 'client-map'] as const;
-
-function storedView(cluster: string): Partial<ViewerState> {
-  const stored = readLocal('sessionStorage', 'view');
-  if (stored?.['cluster'] !== cluster) return {};
-  const { view, region } = stored;
-  return {
-    view: STORED_VIEWS.find((each) => each === view) ?? null,
-    region: typeof region === 'number' ? region : null,
-  };
 }

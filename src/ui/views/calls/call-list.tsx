@@ -11,6 +11,8 @@ import {
 } from '../../../projections/topics/programs/program-words.ts';
 import { Button } from '../../components/button.tsx';
 import { Waterfall } from '../../drawing/waterfall.tsx';
+import { spanWithId } from '../../drawing/waterfall-layout.ts';
+import { useViewFocus } from '../../state/view/view-focus.ts';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';
 import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { domainAround, OTHERS, othersSpan, callSpanOf, type CallSpan } from './call-spans.ts';
@@ -62,6 +64,16 @@ export const CallList = memo(function CallList({ phone }: { readonly phone: bool
   const select = ({ call, request, at }: CallSpan, row: string) => {
     if (row !== OTHERS) selectCallRow(live, { call, request, row }, at);
   };
+  useViewFocus(
+    chosen === null ? undefined : `call-${chosen.row}`,
+    /^call-((\d+).*)$/,
+    (row, id) => {
+      const item = log.items.find((each) => `${each.id}` === id);
+      const span = item && spanWithId([callSpanOf(item, source)], row);
+      if (span)
+        selectCallRow(live, { call: span.call, request: span.request, row }, live.source.shownAt());
+    },
+  );
   const startsUnfolded = ({ call, request }: CallSpan) =>
     call !== null &&
     request === null &&

@@ -1,6 +1,7 @@
 // Hooks that choose the replica for the Inside view, and load its disk contents as of the displayed time.
 
 import { useEffect, useState } from 'react';
+import { bytesOfHex, hexOf } from '../../../base/bytes.ts';
 import { equalPlain } from '../../../base/plain.ts';
 import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
 import { replicaHighlighted, storeToOpen } from '../../../projections/pictures/inside/inside.ts';
@@ -14,6 +15,7 @@ import { replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { highlightShown, pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { useViewFocus } from '../../state/view/view-focus.ts';
 import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
@@ -33,6 +35,9 @@ export function useReplica(): ReplicaChoice {
   const request = useViewer((viewer) => viewer.inside);
   const [switched, setSwitched] = useState({ highlight: '', store: '' });
   const around = isInLesson ? undefined : request?.key;
+  useViewFocus(around && `rows-${hexOf(around)}`, /^rows-(\w+)$/, (hex) =>
+    setViewer({ inside: { ...request, key: bytesOfHex(hex) ?? undefined } }),
+  );
   const query = useModel(
     (world, _now, focus): ReplicaQuery => {
       const [, store = request?.store, urlRegion] = /^(s\d+)-r(\d+)$/.exec(address ?? '') ?? [];

@@ -39,6 +39,7 @@ import {
   type PictureProps,
 } from './picture-parts.tsx';
 import { RegionStatusLabel, NamedRegion } from './region-parts.tsx';
+import { useViewFocus } from '../../state/view/view-focus.ts';
 import { useHeadline } from '../../state/selection/view-words.ts';
 import { clientMapVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -52,6 +53,7 @@ function useClient(step: string) {
     clients.find((each) => steps.at(-1)?.highlight.includes(`client:${each}`)),
   );
   const [chosen, choose] = useChoice<NodeId>(step);
+  useViewFocus(chosen === null ? undefined : `cache-${chosen}`, /^cache-(c\d+)$/, choose);
   const client = clients.find((each) => each === chosen) ?? highlighted ?? clients[0] ?? 'c1';
   return { clients, client, choose };
 }

@@ -28,7 +28,7 @@ import {
 } from './map-model.ts';
 import { KeyField, RunButton, ScrollingList, useScrollWindow } from './picture-parts.tsx';
 import type { PictureProps, ScrollWindow } from './picture-parts.tsx';
-import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
+import { Heading, RowsFrame, SeekArrows, useSeek, type SeekForm } from './sorted-rows.tsx';
 import { figureHandlesOf } from '../figures/use-figure.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
@@ -97,11 +97,21 @@ function useScanHandles(): [Cursor, (to: Cursor) => void] | null {
   }, [state]);
 }
 
+const SCAN_FORM: SeekForm<Cursor> = {
+  name: ({ space, count, key }) => `seek-${space}-${count}-${key}`,
+  pattern: /^seek-(raw|txn)-([1-9]\d{0,5})-([^\u0100-\uffff]*)$/,
+  read: (space, count, key) => ({
+    space: space === 'raw' ? 'raw' : 'txn',
+    count: Number(count),
+    key,
+  }),
+};
+
 export function MapView(props: PictureProps) {
   const map = useModel(orderedMap);
   const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
   const atFirst = useMemo(() => (first ? { ...first, count: 1 } : null), [first]);
-  const userScan = useSeek<Cursor>(props, useModel(newestScan), atFirst);
+  const userScan = useSeek<Cursor>(props, useModel(newestScan), atFirst, SCAN_FORM);
   const lessonScan = useScanHandles();
   const [cursor, choose] = lessonScan ?? userScan;
   const hasRegions = !useIsAhead('mark:range');

@@ -16,7 +16,14 @@ import { EmptyPicture } from '../controls/empty-picture.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useIsAhead } from '../../state/lesson/scene-store.ts';
 import { RunButton, ScrollingList, useScrollWindow, type PictureProps } from './picture-parts.tsx';
-import { Heading, RowsFrame, rowFontSize, SeekArrows, useSeek } from './sorted-rows.tsx';
+import {
+  Heading,
+  RowsFrame,
+  rowFontSize,
+  SeekArrows,
+  useSeek,
+  type SeekForm,
+} from './sorted-rows.tsx';
 import {
   hasBar,
   versionsVerdict,
@@ -97,12 +104,23 @@ function measuresOf(
   return { size, margin, left, rowWidth, head, pitch, rowHeight, axis } as const;
 }
 
+const READ_FORM: SeekForm<VersionRead> = {
+  name: ({ at, key }) => `read-${at}-${key}`,
+  pattern: /^read-(\d{1,6})-([^\u0100-\uffff]*)$/,
+  read: (at, key) => ({ at: Number(at), key }),
+};
+
 export function RowsOnDiskView(props: PictureProps) {
   const model = useModel(rowsOnDiskModel);
   const { safePoint, newest } = model;
   const defaultRead = model.rows[0] ? { key: model.rows[0].key, at: newest } : null;
   const clientRead = useModel(newestRead);
-  const [shownRead, setRead] = useSeek<VersionRead>(props, defaultRead && clientRead, defaultRead);
+  const [shownRead, setRead] = useSeek<VersionRead>(
+    props,
+    defaultRead && clientRead,
+    defaultRead,
+    READ_FORM,
+  );
   const key = shownRead?.key ?? null;
   useRequestedRead(key, setRead);
   const readAt = shownRead?.at ?? 0;

@@ -2,6 +2,7 @@
 // arrows on the left.
 
 import type { CSSProperties, ReactNode } from 'react';
+import { useViewFocus } from '../../state/view/view-focus.ts';
 import { useChoice, type PictureProps } from './picture-parts.tsx';
 
 export interface RowMeasures {
@@ -49,6 +50,13 @@ export function RowsFrame({ dims, gap, children }: FrameProps): ReactNode {
   );
 }
 
+/** How a link names a Seek. `read` gets the groups of `pattern`. */
+export interface SeekForm<T> {
+  readonly name: (seek: T) => string;
+  readonly pattern: RegExp;
+  readonly read: (...fields: string[]) => T;
+}
+
 /**
  * Returns the Seek to draw, and its setter. The user's Seek applies until a client performs a newer one. The default
  * (`first`) is not drawn while a lesson question is still to come.
@@ -57,8 +65,12 @@ export function useSeek<T>(
   { question, step }: PictureProps,
   clientSeek: (T & { readonly op: number }) | null,
   first: T | null,
+  form: SeekForm<T>,
 ): [T | null, (seek: T) => void] {
   const [chosen, choose] = useChoice<T>(`${step} ${clientSeek?.op}`);
+  useViewFocus(chosen === null ? undefined : form.name(chosen), form.pattern, (...fields) =>
+    choose(form.read(...fields)),
+  );
   const isHidden = question === 'open' || (question === 'ahead' && clientSeek === null);
   return [isHidden ? null : (chosen ?? clientSeek ?? first), choose];
 }

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import { onLanguageChange } from '../../../language/translate.ts';
-import { Diagram } from '../../../projections/pictures/spacetime/diagram.ts';
+import { Diagram, itemWords, recordOf } from '../../../projections/pictures/spacetime/diagram.ts';
 import {
   excerptOf,
   rangeUpTo,
@@ -13,6 +13,7 @@ import type { Interval } from '../../../projections/topics/journal/search.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { useViewer, type Selection } from '../../state/selection/viewer-store.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';
+import { useViewFocus } from '../../state/view/view-focus.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 
 /** The maximum number of messages and marks that the diagram draws. */
@@ -72,6 +73,47 @@ export function setRange(live: Live, requested: Interval): void {
 /** The selected journal record's number. */
 export const selectedRecord = (selection: Selection | null): number | null =>
   selection?.via?.n ?? null;
+
+/** Says what the view would call the message or mark of this record. */
+export function recordWords({ session, source }: Live, n: number): string | undefined {
+  const records = session.kept();
+  const { items } = new Diagram(filterFor(ALL, records), true).take(records, source.live);
+  const item = items.find((each) => each.n === n) ?? items.find((each) => recordOf(each) === n);
+  return item && itemWords(item);
+}
+
+const FOCUS_NAME =
+  /^(all|region|operation|transaction)-(\d{1,16})(?:-from-(\d{1,15})-to-(\d{1,15}))?(-routine)?$/;
+
+function numberOf(focus: DiagramFocus): number {
+  if (focus.type === 'region') return focus.region;
+  if (focus.type === 'operation') return focus.op;
+  return focus.type === 'transaction' ? focus.startTs : 0;
+}
+
+function focusOf(type: string, number: number): DiagramFocus {
+  if (type === 'region') return { type, region: number };
+  if (type === 'operation') return { type, op: number };
+  return type === 'transaction' ? { type, startTs: number } : ALL;
+}
+
+/** Lets a link carry the subject, a range that the user chose, and whether routine messages are drawn. */
+export function useLinkedOptions(): void {
+  const live = useLive();
+  const { focus, range, isFrozen } = useMessagesOptions();
+  const heartbeats = useMessagesView((state) => state.heartbeats);
+  // A frozen range depends on the width of the window, so the receiver finds the selection in its own.
+  const span =
+    range === null || isFrozen ? '' : `-from-${Math.round(range.from)}-to-${Math.round(range.to)}`;
+  const rest = span + (heartbeats ? '-routine' : '');
+  const name =
+    focus.type === 'all' && rest === '' ? undefined : `${focus.type}-${numberOf(focus)}${rest}`;
+  useViewFocus(name, FOCUS_NAME, (type, number, from, to, routine) => {
+    setMessagesOptions(live, { focus: focusOf(type, Number(number)) });
+    if (from !== '') setRange(live, { from: Number(from), to: Number(to) });
+    useMessagesView.setState({ heartbeats: routine !== '' });
+  });
+}
 
 let cached: { history: number; focus: DiagramFocus; heartbeats: boolean; diagram: Diagram } | null =
   null;

@@ -33,6 +33,7 @@ import {
   setRange,
   setMessagesOptions,
   visibleMessages,
+  useLinkedOptions,
   useMessagesOptions,
   type VisibleMessages,
 } from './messages-options.ts';
@@ -62,6 +63,7 @@ export function MessagesView({
   const { source } = live;
   useSyncExternalStore(source.subscribe, () => source.version + source.liveVersion);
   const { focus, range } = useMessagesOptions();
+  useLinkedOptions();
   const heartbeats = useMessagesView((state) => state.heartbeats);
   const capacity = Math.max(12, Math.round((width - 150) / ITEM_WIDTH));
   useEffect(() => setMessagesOptions(live, { capacity }), [live, capacity]);

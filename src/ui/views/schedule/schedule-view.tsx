@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import type { Wording } from '../../../projections/explanations/narrator/narration.ts';
 import { editionOf, type StepSchedule } from '../../../scenes/scene-format.ts';
 import { notationOf, planOfStep } from '../../../scenes/step-schedule.ts';
-import { inOrder, isOrderOf } from '../../../schedules/notation/orders.ts';
+import { inOrder, interleavingOf, isOrderOf } from '../../../schedules/notation/orders.ts';
 import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
 import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import type { ScheduleCrash } from '../../../schedules/runs/crashes.ts';
@@ -22,6 +22,8 @@ import { isPackaged, useRoute } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { noteWrongOrder, useFoundOrder } from '../../state/lesson/found-orders.ts';
 import { isQuestionOpen, stepShown, useScene } from '../../state/lesson/scene-store.ts';
+import { useViewFocus } from '../../state/view/view-focus.ts';
+import { crashNamed, nameOfCrash } from './crash-names.ts';
 import { CrashRows } from './crash-rows.tsx';
 import { OrderRows, OutcomeLegend } from './order-rows.tsx';
 import { ScheduleTableView } from './schedule-table-view.tsx';
@@ -180,6 +182,20 @@ function RunsPicture(props: PictureProps): ReactNode {
     if (crash !== undefined) setTried([...tried, crash]);
     crashes.pick(crash);
   };
+  const order =
+    plan === props.plan ? undefined : `order-${plan.mode}-${interleavingOf(plan.schedule)}`;
+  const restore = (crash: string, chosenMode: string, chosenOrder: string): void => {
+    const known = modes.find((each) => each === chosenMode);
+    if (crash !== '') pick(crashNamed(crashes, crash));
+    else if (known !== undefined && isOrderOf(plan.schedule, chosenOrder))
+      choose({ ...plan, mode: known, schedule: inOrder(plan.schedule, chosenOrder) });
+  };
+  useViewFocus(
+    crashes.picked ? `crash-${nameOfCrash(crashes.picked)}` : order,
+    /^(?:crash-(.+)|order-([a-z-]+)-([^a-z]+))$/,
+    restore,
+    !hasCrashes || crashes.grid !== null,
+  );
   const wasTried = ({ point, victim }: ScheduleCrash): boolean =>
     tried.some((crash) => crash.point === point && crash.victim === victim);
   const { what, then } = wordsOf(shownRun);

@@ -19,7 +19,9 @@ import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { Crumb } from '../controls/picture-switch.tsx';
 import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
-import { selectStep, useStep, useTrace } from './use-trace.ts';
+import { spanWithId } from '../../drawing/waterfall-layout.ts';
+import { useViewFocus } from '../../state/view/view-focus.ts';
+import { markStep, selectStep, useStep, useTrace } from './use-trace.ts';
 
 const ROW_HEIGHT = 34;
 /** Assume at least this many rows, so that the trace of a single call starts expanded even on a phone. */
@@ -109,6 +111,10 @@ function Spans({ trace, traceKey: key, maxRows }: SpansProps) {
       box.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
   }, [isRequested]);
   const { spans } = trace;
+  useViewFocus(selected === null ? undefined : `step-${selected}`, /^step-(.+)$/, (id) => {
+    const span = spanWithId(spans, id);
+    if (span !== undefined) markStep({ key, id, span });
+  });
   const end = Math.max(trace.to, ...spans.map(({ to }) => to));
   // A span that took most of the time starts expanded, unless that would push the response out of view.
   const isMain = (span: TraceSpan): boolean =>

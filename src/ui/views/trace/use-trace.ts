@@ -111,8 +111,10 @@ const useSelected = create<{ readonly step: Step | null }>()(() => ({ step: null
 export const useStep = (key: string): Step | null =>
   useSelected(({ step }) => (step?.key === key ? step : null));
 
+export const markStep = (step: Step): void => useSelected.setState({ step });
+
 export function selectStep({ session, source }: Live, step: Step): void {
-  useSelected.setState({ step });
+  markStep(step);
   session.stop();
   source.lookBack.to(step.span.from);
 }
