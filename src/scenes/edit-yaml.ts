@@ -21,7 +21,8 @@ export function withChanges(text: string, before: Fields, after: Fields): string
 function changeFields(document: Document, parent: string[], before: Fields, after: Fields): void {
   for (const name of new Set([...Object.keys(before), ...Object.keys(after)])) {
     const path = [...parent, name];
-    const [old, value] = [before[name], after[name]];
+    const old = before[name];
+    const value = after[name];
     if (equalPlain(old, value)) continue;
     if (value === undefined) document.deleteIn(path);
     else if (isRecord(old) && isRecord(value) && isCollection(document.getIn(path)))

@@ -68,7 +68,8 @@ export class HistoriesLoader {
 
   /** Stores where the new cluster stands, so that reopening it there is not a power cut. A failure is harmless. */
   async markUnseen(): Promise<void> {
-    const [entry, { running }] = [this.#open.entry(), this.#cluster];
+    const entry = this.#open.entry();
+    const { running } = this.#cluster;
     if (entry === null || running === null) return;
     const unseenAt = parkedAt(running, entry.generation);
     await this.#open.keep({ ...entry, unseenAt }).catch(() => undefined);
@@ -79,7 +80,9 @@ export class HistoriesLoader {
    * Otherwise, the next start over would list the run again. That is also the only harm of a failure.
    */
   async forgetOutdatedUndo(): Promise<void> {
-    const [entry, session, before] = [this.#open.entry(), this.#open.session(), this.#listedUndo];
+    const entry = this.#open.entry();
+    const session = this.#open.session();
+    const before = this.#listedUndo;
     const { histories } = this.#cluster.state;
     const isListed = histories.some(({ generation }) => generation === entry?.aside);
     this.#listedUndo = isListed ? entry : null;

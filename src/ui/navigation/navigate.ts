@@ -1,6 +1,6 @@
-// The router: holds the current route, and is the only code that reads the browser's URL or decides what its history holds. Each navigation
-// to a screen gets an id, `visit`, which lasts through changes within the screen and through overlays such as Help.
-// History entries store that id, so Back and Forward can restore the screen's state.
+// The router: holds the current route, and decides what the browser's URL and history hold. Each navigation to a screen
+// gets an id, `visit`, which lasts through changes within the screen and through overlays such as Help. History entries
+// store that id, so Back and Forward can restore the screen's state.
 
 import { create } from 'zustand';
 import { equalPlain } from '../../base/plain.ts';

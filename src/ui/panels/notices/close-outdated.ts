@@ -84,7 +84,8 @@ const requestsTo = ({ session, source }: Live): string =>
 function watchStatement(live: Live, { holds }: Statement, close: () => void): () => void {
   const { session, source } = live;
   const check = holds?.(source.world) === true ? holds : undefined;
-  const [madeAt, requests] = [source.shownAt(), requestsTo(live)];
+  const madeAt = source.shownAt();
+  const requests = requestsTo(live);
   let isRead = false;
   const review = (): void => {
     const isOutdated = check

@@ -152,7 +152,8 @@ export function correctName(name: string): void {
   const { assignment, sheet, owner } = useHomework.getState();
   if (assignment === null || sheet === null) return;
   const { renamed, left, taken } = renamingTo(assignment, sheet, name);
-  const [from, to] = [sheetNameOf(assignment, sheet), sheetNameOf(assignment, renamed)];
+  const from = sheetNameOf(assignment, sheet);
+  const to = sheetNameOf(assignment, renamed);
   const moving = assignment.tasks.filter((task) => !taken.includes(task));
   if (from !== to) moveDrafts(moving, owner, ownerOf(assignment.id, nameKey(renamed.work.by)));
   storedSheets.change(to, byTask(renamed));

@@ -46,7 +46,8 @@ export const withTasks = (
 
 /** Combines two versions of one task, as if the student had done both in one tab. */
 function mergedTask(key: string, older: ScoreSheet, newer: ScoreSheet): ScoreSheet {
-  const [first, second] = [older.work.tasks[key], newer.work.tasks[key]];
+  const first = older.work.tasks[key];
+  const second = newer.work.tasks[key];
   const [firstReached = 0] = older.standings[key] ?? [];
   const [secondReached = 0] = newer.standings[key] ?? [];
   const better = firstReached > secondReached ? older : newer;

@@ -108,7 +108,8 @@ export function useLinkedOptions(): void {
   const rest = span + (heartbeats ? '-routine' : '');
   const name =
     focus.type === 'all' && rest === '' ? undefined : `${focus.type}-${numberOf(focus)}${rest}`;
-  useViewFocus(name, FOCUS_NAME, (type, number, from, to, routine) => {
+  useViewFocus(name, FOCUS_NAME, (...fields) => {
+    const [type = '', number, from, to, routine] = fields;
     setMessagesOptions(live, { focus: focusOf(type, Number(number)) });
     if (from !== '') setRange(live, { from: Number(from), to: Number(to) });
     useMessagesView.setState({ heartbeats: routine !== '' });

@@ -205,12 +205,13 @@ export function deletionAnswer(
   truncation: RecordOf<'raft/truncated'>,
   target: EntryRef,
 ): AnswerRoot {
-  const names = { store: nodeName(truncation.id.node), entry: entryName(query, target) };
+  const store = nodeName(truncation.id.node);
+  const entry = entryName(query, target);
   const decision = ruleStatus(query, 'raft/append-truncate', truncation);
-  const heading = t('{store} deleted {entry}.', names);
+  const heading = t('{store} deleted {entry}.', { store, entry });
   const sentence = t(
     '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
-    names,
+    { store, entry },
   );
   return { ...answer(truncation, decision.override ? heading : sentence), decision, heading };
 }
