@@ -1,11 +1,14 @@
 // Tests the progress marks on the road (the course map), and where Continue leads.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { ITEMS, placeOf, type ItemFamily } from '../../../lessons/road.ts';
 import type { CourseProgress } from '../../state/library/progress.ts';
 import { STOPS, titleOf } from './items.ts';
 import { noteOf, nextInCourse, type Achievements } from './item-progress.ts';
+
+// The store of a student's rules listens for other tabs as soon as it is imported.
+vi.hoisted(() => vi.stubGlobal('addEventListener', () => undefined));
 
 const earned = (
   progress: Partial<CourseProgress>,
