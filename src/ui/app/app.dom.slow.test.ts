@@ -143,7 +143,7 @@ test('a link to a local Loom comes with a warning, and takes the address that ot
   expect(page.text(page.css('.dialog'))).toContain('copy this again');
 
   await page.click('Copy');
-  expect(await page.clipboard()).toBe(`https://example.org/loom/${hash}`);
+  expect(await page.clipboard()).toBe(`https://example.org/loom/?bench${hash}`);
   expect(page.text(page.css('.dialog'))).toContain('It is copied.');
 });
 

@@ -52,7 +52,7 @@ test('Find the harm reproduces the chosen bug, and shares or opens that run', as
   await page.click('Copy embed code');
   expect(await page.clipboard()).toMatch(/^<iframe/);
   await page.click('Copy link');
-  expect(await page.clipboard()).toMatch(/^https:\/\/loom.example\/#m=/);
+  expect(await page.clipboard()).toMatch(/^https:\/\/loom.example\/\?bench#m=/);
 
   await page.click('Open');
   expect(page.texts('.harm, .invariants-chip')).toEqual(['1 safety check failed']);

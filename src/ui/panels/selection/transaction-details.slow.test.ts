@@ -189,6 +189,7 @@ test('a selected transaction has its timestamps, what it read, and what becomes 
   await runAll(lab, ['commit', 'wait 1s']);
   expect(rows().slice(4)).toMatchInlineSnapshot(`
     [
+      "B: Commit",
       "B: Lock ann, bob (prewrite)",
       "B: Commit ann, bob at 5 (B is committed)",
     ]
