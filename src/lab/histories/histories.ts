@@ -108,8 +108,12 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     const row = always
       ? liveRow(this.#host, rows)
       : rows.find(({ generation }) => generation === live);
-    if (row !== undefined)
-      await this.#host.historyStore('write', (storage) => this.#storeLive(storage, row));
+    if (row === undefined) return;
+    await this.#host.historyStore('write', async (storage) => {
+      // An earlier history without a stored number would otherwise be renumbered after this one.
+      await storeNumbers(storage);
+      await this.#storeLive(storage, row);
+    });
   }
 
   /** Creates a separate copy of the cluster by replaying the live history up to `cut`. */

@@ -90,7 +90,7 @@ test('the next student has opened no hint and played no run', async () => {
 
 test('the next student gets no answer and no order from a lesson that the first one left open', async () => {
   const schedule = { text: 'lost-update', mode: 'none', show: 'turns' };
-  const script = [{ id: 'order', schedule, say: 'Lose a withdrawal.' }, QUIZ.script[1]];
+  const script = [{ id: 'order', schedule, say: 'Lose a withdrawal.' }, ...QUIZ.script];
   const week = assignmentWith([{ lesson: { ...QUIZ, edition: 6, script } }]);
   const page = await openPage(`?storage=memory${assignmentFragment(week)}`);
   const asksForOrder = (): boolean => !page.css('.scene-next').className.includes('primary');
@@ -101,7 +101,8 @@ test('the next student gets no answer and no order from a lesson that the first 
     if (page.has(/^T2: /)) await page.click(/^T2: /);
   }
   expect(asksForOrder()).toBe(false);
-  await page.click(page.css('.scene-next'));
+  await page.click('Next');
+  await page.click('Speed up');
   await page.click(/^No\b/);
   await page.click('Assignment');
 
