@@ -1,10 +1,18 @@
 // Tests saving a film's frames, subtitles and chapters, and how ffmpeg failures are handled.
 
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { saveFilm } from './film-files.ts';
+import { checkFilmFiles, saveFilm } from './film-files.ts';
 
 /** Creates a short test film and a temporary folder, and sets `PATH` to that folder alone. */
 function setUpFilm() {
@@ -44,12 +52,21 @@ function setUpFilm() {
 
 test('a subtitle ends at the next chapter, and saving again replaces only the generated frames', () => {
   const { folder, pictures, footage, output } = setUpFilm();
-  expect(saveFilm(footage, { ...output, format: null })).toBe(`${pictures}: 1 pictures.`);
+  expect(saveFilm(footage, { ...output, format: null })).toBe(`${pictures}: 1 picture.`);
   expect(readFileSync(join(folder, 'talk.vtt'), 'utf8')).toBe(
     'WEBVTT\n\n00:00:02.000 --> 00:00:05.000\nBefore.\n\n00:00:08.000 --> 00:00:09.000\na &lt; b\n',
   );
   expect(readFileSync(join(pictures, 'chapters.txt'), 'utf8')).toContain('END=9000\ntitle=a \\= 1');
   expect(readdirSync(pictures)).toEqual(['00001.jpg', 'chapters.txt', 'list.txt', 'mine.jpg']);
+});
+
+test('a frame that was edited is not replaced', () => {
+  const { pictures, footage, output } = setUpFilm();
+  saveFilm(footage, { ...output, format: null });
+  checkFilmFiles(output);
+  const later = new Date(Date.now() + 60_000);
+  utimesSync(join(pictures, '00001.jpg'), later, later);
+  expect(() => checkFilmFiles(output)).toThrow(/00001\.jpg.*your own work/);
 });
 
 test('a film without ffmpeg fails, and keeps its frames', () => {

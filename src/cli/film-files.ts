@@ -13,8 +13,10 @@ import { dirname, join } from 'node:path';
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { Demo } from '../package/demo.ts';
 import { PICTURE_SIZE } from '../package/stage.ts';
-import { ExitError } from './exit-error.ts';
+import { plural } from '../projections/state/format.ts';
+import { ExitError, usageError } from './exit-error.ts';
 import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
+import { MAY_BE_WORK } from './overwrite.ts';
 import { draftOf, ensureWritable, writeOut } from './write-file.ts';
 
 /** All times are milliseconds from the film's start. */
@@ -46,10 +48,24 @@ export interface FilmOutput {
   readonly keepsPictures: boolean;
 }
 
-/** Exits if the film would replace someone's video or subtitles. A folder that does not exist yet has neither. */
+const FRAME_NAME = /^\d{5,}\.jpg$/;
+
+/** Exits if the film would replace someone's video, subtitles or edited frame. A folder that does not exist yet has none. */
 export function checkFilmFiles({ to, format }: Pick<FilmOutput, 'to' | 'format'>): void {
-  if (existsSync(dirname(to)))
-    ensureWritable(`${to}.vtt`, format === null ? undefined : `${to}.${format}`);
+  if (!existsSync(dirname(to))) return;
+  ensureWritable(`${to}.vtt`, format === null ? undefined : `${to}.${format}`);
+  const edited = editedFrameIn(`${to}-pictures`);
+  if (edited !== undefined) throw usageError(`Cannot write ${edited}: ${MAY_BE_WORK}`);
+}
+
+/** The list of frames is written after all of them, so a frame that is newer than the list was changed by someone else. */
+function editedFrameIn(folder: string): string | undefined {
+  const list = statSync(join(folder, 'list.txt'), { throwIfNoEntry: false });
+  if (list === undefined) return undefined;
+  return readdirSync(folder)
+    .filter((name) => FRAME_NAME.test(name))
+    .map((name) => join(folder, name))
+    .find((frame) => statSync(frame).mtimeMs > list.mtimeMs);
 }
 
 /** Saves the film and returns a message for the user. If no video is produced, the captured frames are always kept. */
@@ -69,7 +85,7 @@ export function saveFilm(footage: Footage, output: FilmOutput): string {
   writeFileSync(join(folder, 'list.txt'), `${list.join('\n')}\n`);
   writeFileSync(join(folder, 'chapters.txt'), chapterMarks(footage));
   writeOut(`${to}.vtt`, subtitles(footage));
-  const kept = `${folder}: ${pictures.length} pictures.`;
+  const kept = `${folder}: ${plural(pictures.length, 'picture')}.`;
   if (format === null) return kept;
   // Pass fixed-rate frames as an image sequence, because ffmpeg rounds list times to 1/25 s, which would cause stutter.
   const frames = isExact
@@ -100,7 +116,8 @@ export function saveFilm(footage: Footage, output: FilmOutput): string {
 
 function removeOwnFiles(folder: string): void {
   for (const name of readdirSync(folder))
-    if (/^(?:\d{5,}\.jpg|list\.txt|chapters\.txt)$/.test(name)) rmSync(join(folder, name));
+    if (FRAME_NAME.test(name) || ['list.txt', 'chapters.txt'].includes(name))
+      rmSync(join(folder, name));
 }
 
 /** Builds ffmpeg's filter chain. A GIF stores only changed pixels, so few colors and no dithering keep it small. */

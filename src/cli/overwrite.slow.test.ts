@@ -101,7 +101,7 @@ test('two outputs cannot share a file', () =>
 test('a command replaces what it wrote before, until someone edits that', async () => {
   const all = RUN_OUTPUTS.map((option) => `--${option} @${option}.out`).join(' ');
   for (const [line, edited] of [
-    [`run @mine.loom ${all}`, ['lesson.out', 'demo.out', 'mermaid.out']],
+    [`run @mine.loom ${all}`, ['lesson.out', 'demo.out', 'mermaid.out', 'save.out']],
     ['grade @week.yaml @in --roster @roster.csv --out @grades.csv', ['grades.csv']],
   ] as const) {
     expect([await loom(line), await loom(line)]).toMatchObject([{ code: 0 }, { code: 0 }]);
@@ -112,6 +112,13 @@ test('a command replaces what it wrote before, until someone edits that', async 
       rmSync(file(name));
     }
   }
+});
+
+test('a table of grades among the hand-ins is not graded', async () => {
+  await loom('grade @week.yaml @in --roster @roster.csv --out @in/grades.csv');
+  const first = textOf('in/grades.csv');
+  await loom('grade @week.yaml @in --roster @roster.csv --out @in/grades.csv');
+  expect(textOf('in/grades.csv')).toBe(first);
 });
 
 test('recordings and traces from another computer are replaced, and so is an empty file', async () => {

@@ -11,6 +11,7 @@ import {
   readFileSync,
   readSync,
   realpathSync,
+  rmSync,
   statSync,
   writeFileSync,
   type BigIntStats,
@@ -34,16 +35,18 @@ export function inputProblem(file: string): string | null {
     : null;
 }
 
+export const MAY_BE_WORK =
+  'it exists, and may contain your own work. Delete it, or choose another name.';
+
 /** Returns why an existing, ordinary file must not be replaced, or null if it may be. */
 export function overwriteProblem(file: string): string | null {
-  const isExpendable = statSync(file).size === 0 || isRunData(file) || isAsWritten(file);
-  const edited = 'it exists, and may contain your own work. Delete it, or choose another name.';
-  return inputProblem(file) ?? (isExpendable ? null : edited);
+  const isUnedited = existsSync(checksumPathOf(file)) ? isAsWritten(file) : isRunData(file);
+  return inputProblem(file) ?? (isUnedited || statSync(file).size === 0 ? null : MAY_BE_WORK);
 }
 
 /**
  * How Loom begins a recording, an operation history, a journal and a Perfetto trace. These are for programs to read, so
- * they may be replaced even if another computer wrote them, or a run was interrupted while writing them.
+ * they may be replaced without a checksum, as when another computer wrote them or a run was interrupted.
  */
 const RUN_DATA_STARTS = [
   /^\{"(?:base|cluster)":\{/,
@@ -72,15 +75,17 @@ function checksumPathOf(file: string): string {
   return join(cache, 'loom', 'written', digestOf(realpathSync.native(file)));
 }
 
-function isAsWritten(file: string): boolean {
+export function isAsWritten(file: string): boolean {
   const path = checksumPathOf(file);
   return existsSync(path) && readFileSync(path, 'utf8') === digestOf(readFileSync(file));
 }
 
+/** Drops the checksum of a file that is written bit by bit, and so has no moment at which it is complete. */
+export const forgetWritten = (file: string): void => rmSync(checksumPathOf(file), { force: true });
+
 /** Caches the checksum of a file that Loom has just written, so that a later command can tell whether it was edited. */
 export function noteWritten(file: string): void {
   try {
-    if (isRunData(file)) return;
     const path = checksumPathOf(file);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, digestOf(readFileSync(file)));

@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import type { Source } from '../grading/files/collect.ts';
 import { isHidden, personOfPath } from '../grading/files/people.ts';
 import { usageError } from './exit-error.ts';
+import { isAsWritten } from './overwrite.ts';
 import { readBytes } from './read-file.ts';
 
 /** Lists the files, sorted, with paths relative to `root` (`-` is standard input). Fails only if `root` is unreadable. */
@@ -41,6 +42,8 @@ function inFolder(folder: string, prefix: string, seen: Set<string>): Source[] {
     try {
       const stats = statSync(file);
       if (stats.isDirectory()) return inFolder(file, `${path}/`, seen);
+      // A table that Loom itself wrote holds grades, and is no hand-in.
+      if (stats.isFile() && name.endsWith('.csv') && isAsWritten(file)) return [];
       return [{ path, size: stats.size, read: stats.isFile() ? () => readFileSync(file) : fail }];
     } catch (error) {
       return [{ path, size: 0, read: () => Promise.reject(error) }];

@@ -18,7 +18,7 @@ import {
 import { writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { usageError } from './exit-error.ts';
-import { noteWritten, overwriteProblem } from './overwrite.ts';
+import { forgetWritten, noteWritten, overwriteProblem } from './overwrite.ts';
 
 interface Draft {
   readonly path: string;
@@ -138,5 +138,8 @@ export async function writeChunks(file: string, chunks: Iterable<string>): Promi
 /** Opens the file directly instead of atomically, so that a partial trace survives an interrupted run. */
 export function openForWriting(file: string): number {
   ensureWritable(file);
-  return orCannotWrite(file, () => openSync(file, 'w'));
+  return orCannotWrite(file, () => {
+    if (existsSync(file) && !isFolderOrStream(file)) forgetWritten(file);
+    return openSync(file, 'w');
+  });
 }
