@@ -40,7 +40,7 @@ const DOUBT_LABELS: Readonly<Record<GradeDoubt, () => string>> = {
 export const DOUBT_WORDS: Readonly<Record<GradeDoubt, () => string>> = {
   'task-changed': () =>
     t(
-      'The task has changed since this work was made, so the grade may be too low. Grade it with the version that the student got.',
+      'The task has changed since this work was made, so the grade may be too low. Grade it with the version that the student got. In the page, open that file under Assignments.',
     ),
   'unfair-seed': () =>
     t(

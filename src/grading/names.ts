@@ -165,6 +165,10 @@ export function resembles(one: string, other: string): boolean {
   return names.find(other).length > 0 || names.suggest(other) !== null;
 }
 
+/** Whether `longer` has every word of `name`, as after adding a surname or a student ID. */
+export const includesName = (longer: string, name: string): boolean =>
+  wordsOf(name).every((word) => wordsOf(longer).includes(word));
+
 /** Checks for at least two words longer than one letter, which rules out nicknames, user names and initials. */
 export const isFullName = (name: string): boolean =>
   name.includes(' ') && wordsOf(name).filter(({ length }) => length > 1).length > 1;

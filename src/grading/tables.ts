@@ -78,10 +78,12 @@ const revisionCell = (book: Gradebook, row: GradeRow): string[] =>
 function responseCells(row: GradeRow, task: Task): string[] {
   const best = cellFor(row, task)?.best;
   if (best?.diagnosis.kind === 'puzzle') {
-    const { puzzle, order, fix } = best.diagnosis;
+    const { puzzle, order, fix, isBroken, isFixed, doubt } = best.diagnosis;
+    // A half that fails on a changed puzzle cannot be described in that puzzle's steps.
+    const isChanged = doubt !== undefined;
     return [
-      order === null ? '' : orderWords(puzzle, order),
-      fix === null ? '' : fixWords(puzzle, fix),
+      order === null || (isChanged && !isBroken) ? '' : orderWords(puzzle, order),
+      fix === null || (isChanged && !isFixed) ? '' : fixWords(puzzle, fix),
     ];
   }
   if (best?.diagnosis.kind !== 'experiment') return responseHeadings(task).fill('');

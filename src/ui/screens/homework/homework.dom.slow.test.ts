@@ -72,11 +72,11 @@ test('a lesson’s first answer is handed in, also under a corrected name', asyn
   expect(await handedIn(page)).toMatchObject({ by: 'Ann Lee', tasks: quizWork({ kill: 'yes' }) });
 
   await page.click('Change the name');
-  await page.fill('Your name', 'Li');
+  await page.fill('Your name', 'Ann Lee Li');
   await page.press('{Enter}');
   expect(marks(page)).toEqual(['0 of 1 right']);
   await page.click('Copy the link to hand in');
-  expect(await page.clipboard()).toContain('?by=Li#w=');
+  expect(await page.clipboard()).toContain('?by=Ann%20Lee%20Li#w=');
 
   await page.click('Course');
   await page.click('Week 1');

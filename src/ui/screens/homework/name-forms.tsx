@@ -1,9 +1,10 @@
 // Forms where a student enters or corrects their name, or hands a shared computer to the next student.
 
-import { useState, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import { assignmentTitle, type Assignment, type Task } from '../../../grading/assignment.ts';
 import { NAME_MAX } from '../../../grading/hand-in.ts';
 import { taskTitle } from '../../../grading/custom-rule.ts';
+import { includesName } from '../../../grading/names.ts';
 import type { Renaming } from '../../../grading/rename.ts';
 import type { ScoreSheet } from '../../../grading/score-sheet.ts';
 import { tidyName } from '../../../grading/work.ts';
@@ -32,7 +33,12 @@ const NameField = ({ name, change, submit, autoFocus }: FieldProps): ReactNode =
     autoComplete="name"
     autoFocus={autoFocus}
     onChange={change}
-    onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && submit()}
+    onKeyDown={(event) => {
+      if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+      // The same key press must not also click a button that receives the focus.
+      event.preventDefault();
+      submit();
+    }}
   />
 );
 
@@ -100,13 +106,16 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
   const [name, setName] = useState(by);
   const isStored = useHomework((state) => state.isStored);
   const isNew = ![by, ''].includes(tidyName(name));
+  // A classmate's name can look like a corrected one, so only a click moves work to a name that drops a word.
+  const mayBeClassmate = isNew && !includesName(name, by);
+  const switchButton = useRef<HTMLButtonElement>(null);
   const correct = (): void => {
     if (!isNew) return;
     correctName(name);
     close();
   };
   const switchStudent = (): void => {
-    signInAs('');
+    signInAs(mayBeClassmate ? name : '');
     close();
   };
   return (
@@ -118,11 +127,19 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
         </Button>
       </p>
       <h1 className="lesson-head">{t('Change the name')}</h1>
-      <NameField name={name} change={setName} submit={correct} autoFocus />
+      <NameField
+        name={name}
+        change={setName}
+        submit={mayBeClassmate ? () => switchButton.current?.focus() : correct}
+        autoFocus
+      />
       <p className="desk-note" role="status">
-        {isNew && renamingWords(renamingTo(assignment, sheet, name), by)}
+        {paragraph([
+          mayBeClassmate ? t('Are you “{name}”? Then correct your name.', { name: by }) : null,
+          isNew ? renamingWords(renamingTo(assignment, sheet, name), by) : null,
+        ])}
       </p>
-      <BigButton isPrimary aria-disabled={!isNew} onClick={correct}>
+      <BigButton isPrimary={!mayBeClassmate} aria-disabled={!isNew} onClick={correct}>
         {t('Correct my name')}
       </BigButton>
       <p className="desk-note">
@@ -132,7 +149,9 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
               name: by,
             })}
       </p>
-      <BigButton onClick={switchStudent}>{t('Start as another person')}</BigButton>
+      <BigButton ref={switchButton} isPrimary={mayBeClassmate} onClick={switchStudent}>
+        {t('Start as another person')}
+      </BigButton>
     </>
   );
 }

@@ -61,10 +61,24 @@ test('the next student gets an empty editor, and a corrected name keeps its draf
   await signIn(page, 'Ann Lee');
   await page.click('Change the name');
   await page.fill('Your name', 'Ann Li');
-  await page.press('{Enter}');
+  await page.click('Correct my name');
   expect([await draftIn(page), marks(page)[0]]).toEqual(['true', 'Not solved yet']);
   await signIn(page, 'Ann Lee');
   expect([await draftIn(page), marks(page)[0]]).toEqual(['', 'Not started']);
+});
+
+test('Enter after a classmate’s name moves no work', async () => {
+  const page = await openWeek();
+  await signIn(page, 'Ann Lee');
+  await testRule(page, RIGHT);
+  await page.click('Change the name');
+  await page.fill('Your name', 'Dan Lee');
+  await page.press('{Enter}');
+  expect(page.text()).toContain('Are you “Ann Lee”?');
+  await page.press('{Enter}');
+  expect([page.text().includes('Dan Lee'), marks(page)[0]]).toEqual([true, 'Not started']);
+  await signIn(page, 'Ann Lee');
+  expect(marks(page)[0]).toBe('Solved');
 });
 
 test('the next student has opened no hint and played no run', async () => {
