@@ -103,7 +103,9 @@ export const nextGeneration = (entry: ClusterEntry): ClusterEntry => ({
 
 export function infoOf(entry: ClusterEntry): ClusterInfo {
   const { id, name, created, seed, stores, clients, settings, aside, isTraffic } = entry;
-  const info = { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };
+  // After an undo, the run that is set aside is the newer one, and returning to it would undo nothing.
+  const canUndo = aside !== null && aside < entry.generation;
+  const info = { id, name, created, seed, stores, clients, settings, canUndo };
   return isTraffic ? { ...info, isTraffic } : info;
 }
 

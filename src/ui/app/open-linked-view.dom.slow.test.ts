@@ -44,6 +44,28 @@ test('a link opens Why at its marked step, in a run that ends where Why was aske
   expect(clockOf(receiver)).toBe('6.03 s');
 });
 
+test('a link that is pasted into a page with the same view keeps that view', async () => {
+  const page = await openPage('?bench=transactions&seed=1&storage=memory');
+  await page.run('wait 2s');
+  const { hash } = new URL(await copyLink(page));
+  page.window.history.pushState(null, '', hash);
+  page.window.dispatchEvent(new page.window.Event('popstate'));
+  await page.settle();
+  expect(page.lab.status().cluster?.name).toBe('From a link');
+  expect(page.css('.stage').dataset['view']).toBe('steps');
+});
+
+test('time stands at a link’s moment until the receiver acts, unless they stop it themselves', async () => {
+  const link = await copyLink(await openRun(['wait 2s']));
+  for (const keys of ['', '  ']) {
+    const receiver = await asNewcomer(link);
+    expect(receiver.lab.status().playing).toBe(false);
+    for (const key of keys) await receiver.press(key);
+    await receiver.click('Write a key');
+    expect(receiver.lab.status().playing).toBe(keys === '');
+  }
+});
+
 test('Why returns to the past moment at which it was asked, for its sender and its receiver', async () => {
   const sender = await openRun();
   await sender.click(/You killed S1/);

@@ -4,6 +4,7 @@ import { asWork } from '../../browser/protocol/pending-work.ts';
 import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
 import type { LinkedView } from '../navigation/route.ts';
 import { whenRunning, type Live } from '../state/cluster/live.ts';
+import { onCommand } from '../actions/on-command.ts';
 import { showCallsIfAny } from '../actions/program-run.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 
@@ -22,12 +23,25 @@ function takeLink(): LinkedView | undefined {
   return route.linked;
 }
 
+/** A link opens with time stopped, where an action would seem to do nothing. So the receiver's first action starts time. */
+function playOnFirstCommand({ session }: Live): void {
+  const opened = session.state().cluster?.id;
+  const stops = [
+    onCommand(() => session.play()),
+    session.subscribe(() => {
+      const { playing, cluster } = session.state();
+      if (playing || cluster?.id !== opened) for (const stop of stops) stop();
+    }),
+  ];
+}
+
 async function showOpened(live: Live, linked: LinkedView | undefined): Promise<void> {
   showCallsIfAny(live.source, { keepsView: routeNow().screen === 'bench' });
   const { offerReplay } = await import('../actions/lesson/replay-run.ts');
   offerReplay(live);
   if (linked !== undefined)
     await (await import('./open-linked-view.ts')).openLinkedView(live, linked);
+  if (routeNow().screen === 'bench') playOnFirstCommand(live);
 }
 
 /** Opens run links that are pasted into the address bar later. The session has already opened the initial one. */
@@ -46,7 +60,9 @@ export function followLinks(live: Live): void {
   useNavigation.subscribe(() => {
     const link = linkToOpen();
     if (link === '') return;
-    const linked = takeLink();
+    // Opening another cluster resets the view, so the one that the link names must be shown again.
+    const route = routeNow();
+    const linked = { ...takeLink(), view: route.screen === 'bench' ? route.view : undefined };
     void import('../actions/return-offer.ts')
       .then(({ withReturnOffer }) => withReturnOffer(session, () => session.openLink(link)))
       .then(({ ok }) => ok && onOpened(linked));

@@ -160,6 +160,8 @@ test('Undo start over lists the newer run, and a deleted run does not come back'
   await page.run('kill s2', 'kill s3');
   await page.lab.clusters.undoStartOver();
   expect([liveNumber(page), commandCounts(page)[1]]).toEqual([1, 2]);
+  // A second undo would swap the runs again.
+  expect(page.lab.status().cluster?.canUndo).toBe(false);
 
   await page.lab.histories.remove(2);
   await page.lab.histories.list();

@@ -129,6 +129,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
               defaultValue={name}
               maxLength={HISTORY_NAME_MAX}
               ref={selectAll}
+              onChange={() => setProblem(null)}
             />
             <Button look="small primary" type="submit">
               {t('OK')}

@@ -82,6 +82,15 @@ test('Ctrl+Z in another cluster does not undo the earlier cluster’s Start over
   expect(page.has('Undo start over')).toBe(false);
 });
 
+test('the notice about a copied link leaves with its schedule', async () => {
+  const page = await openPage('http://localhost:4000/?storage=memory&schedule=lost-update');
+  for (const name of ['Share', 'Copy a link']) await page.click(name);
+  expect(page.text()).toContain('Copied.');
+  await page.fill('As a textbook writes it', 'w1(x) c1');
+  await page.wait(1000);
+  expect(page.text()).not.toContain('Copied.');
+});
+
 test('a file’s refusal leaves with the screen', async () => {
   const page = await openPage('?bench&seed=1');
   await page.dropFiles({ 'broken.json': '{' });

@@ -7,7 +7,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { useCommandLog } from '../../actions/command-log.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
-import { routeKindOf } from '../../navigation/route.ts';
+import { routeKindOf, type Route } from '../../navigation/route.ts';
 import {
   closeNotice,
   closePassingNotices,
@@ -139,9 +139,15 @@ function refusedLine(): Statement | undefined {
   return consoleResult?.refused ? consoleResult : undefined;
 }
 
+const scheduleIn = (route: Route): string | null =>
+  route.screen === 'schedule' ? route.source : null;
+
+const isAboutLink = ({ icon }: PageNotice): boolean => icon === 'link';
+
 /** A refusal leaves with its screen or view. Other answers stay among the screens that show the user's own cluster. */
 function followScreens(): void {
   useNavigation.subscribe(({ route, visit }, before) => {
+    if (scheduleIn(route) !== scheduleIn(before.route)) closePassingNotices(isAboutLink);
     const beginsTalk = route.present === true && before.route.present !== true;
     if (!beginsTalk && visit === before.visit) return;
     const staysInCluster = [route, before.route].every((each) => routeKindOf(each) === 'cluster');

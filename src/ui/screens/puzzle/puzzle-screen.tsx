@@ -1,6 +1,8 @@
 // The puzzle screen, where the student finds an order of steps that causes an anomaly, and then fixes the transactions.
 
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
+import { equalPlain } from '../../../base/plain.ts';
+import { isAllowed, unchangedFix } from '../../../puzzles/fixes.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import {
@@ -48,6 +50,14 @@ function useStoredAttempt(puzzle: Puzzle, answer: PuzzleAnswer) {
     resumeAttempt(puzzle, answer, readLocal('sessionStorage', key)),
   );
   useEffect(() => void writeLocal('sessionStorage', key, attempt), [key, attempt]);
+  // Show a fix that another tab has stored, unless the student has begun one here.
+  const { fix } = answer;
+  useEffect(() => {
+    if (fix === null || !isAllowed(puzzle, fix)) return;
+    setAttempt((before) =>
+      equalPlain(before.fix, unchangedFix(puzzle)) ? { ...before, fix } : before,
+    );
+  }, [puzzle, fix]);
   const change = useCallback(
     (fields: Partial<PuzzleAttempt>) => setAttempt((before) => ({ ...before, ...fields })),
     [],

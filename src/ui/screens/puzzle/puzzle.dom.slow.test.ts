@@ -51,6 +51,8 @@ test('breaking a puzzle keeps the fix that another tab has stored', async () => 
   for (const [key, text] of Object.entries(stored)) stale.window.localStorage.setItem(key, text);
   for (const key of '211122') await stale.press(key);
   expect(headline(stale)).toBe('You broke it.');
+  await stale.click('Now fix it');
+  expect(headline(stale)).toBe('You fixed it.');
   const localStorage = storedBy(stale);
   await stale.close();
   expect(headline(await openPage(address, { localStorage }))).toBe('You fixed it.');
