@@ -1,6 +1,8 @@
 // Tests `?embed` pages, served by Loom's own server, inside an article from another origin.
 
-import type { Socket } from 'node:net';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo, Socket } from 'node:net';
 import { join } from 'node:path';
 import { serveFolder } from '../src/package/server.ts';
 import { scheduleFragment } from '../src/schedules/schedule-link.ts';
@@ -14,6 +16,8 @@ const BUDGET_KB = 750;
 interface Article {
   /** Shows an article with these embeds. Each address is the part of the URL after `?embed`. */
   open(...addresses: string[]): Promise<[Frame, ...Frame[]]>;
+  /** Like `open`, but on Loom's own site. A browser may deny all storage to another site's frame, which would hide a write. */
+  openWithStorage(...addresses: string[]): Promise<[Frame, ...Frame[]]>;
   /** Waits until Loom's server has been idle for a while, and returns the total size sent, including headers. */
   sentKb(): Promise<number>;
 }
@@ -24,35 +28,43 @@ const test = freshTest.extend<{ article: Article }>({
     const errors: Error[] = [];
     let html = '';
     const served = await serveFolder(join(root, 'dist'), 0, '127.0.0.1', {
-      answers({ headers, socket }, response) {
-        const isArticle = headers.host?.startsWith('localhost') === true;
-        if (isArticle) response.setHeader('Content-Type', 'text/html').end(html);
-        else sockets.add(socket);
-        return isArticle;
+      answers({ socket }) {
+        sockets.add(socket);
+        return false;
       },
       upgrade: () => undefined,
     });
+    const publisher = createServer((_, response) =>
+      response.setHeader('Content-Type', 'text/html').end(html),
+    ).listen(0, '127.0.0.1');
+    await once(publisher, 'listening');
     const sent = (): number => [...sockets].reduce((sum, each) => sum + each.bytesWritten, 0);
     page.on('pageerror', (error) => errors.push(error));
-    await provide({
-      async open(...addresses) {
+    const openAt =
+      (host: string): Article['open'] =>
+      async (...addresses) => {
         const frames = addresses.map(
           (each, i) =>
             `<iframe name="${i}" src="${served.address}?embed${each.replaceAll('&', '&amp;')}"></iframe>`,
         );
         html = `<!doctype html><style>iframe { display: block; width: 700px; height: 490px; border: 0 }</style>
           <input autofocus>${frames.join('')}<p style="height: 3000px">`;
-        await page.goto(`http://localhost:${served.port}/`);
+        await page.goto(`http://${host}:${(publisher.address() as AddressInfo).port}/`);
         const opened = addresses.map((_, i) => page.frame(`${i}`)) as [Frame, ...Frame[]];
         for (const frame of opened) await expect(headline(frame)).toBeVisible();
         return opened;
-      },
+      };
+    await provide({
+      open: openAt('localhost'),
+      openWithStorage: openAt('127.0.0.1'),
       async sentKb() {
         for (let before = -1; before !== sent(); await page.waitForTimeout(2000)) before = sent();
         return sent() / 1000;
       },
     });
     served.close();
+    publisher.close();
+    publisher.closeAllConnections();
     expect(errors).toEqual([]);
   },
 });
@@ -112,7 +124,7 @@ for (const [name, mix] of Object.entries(MIXES))
     article,
   }) => {
     const moment = mix.some((each) => each === null) ? await momentLink(page) : '';
-    const frames = await article.open(...mix.map((each) => each ?? moment));
+    const frames = await article.openWithStorage(...mix.map((each) => each ?? moment));
     const entries = await page.evaluate(() => history.length);
     const quiet = await article.sentKb();
     await expect(page.locator('input')).toBeFocused();
@@ -263,7 +275,7 @@ test('an embedded schedule opens at its result, and responds to the reader using
 }) => {
   let workers = 0;
   page.on('worker', () => (workers += 1));
-  const [frame] = await article.open('&schedule=lost-update');
+  const [frame] = await article.openWithStorage('&schedule=lost-update');
   const verdict = 'T2 fails, so nothing is lost.';
   await expect(headline(frame)).toHaveText(verdict);
   await expect(frame.locator('.key-stack')).toBeVisible();
