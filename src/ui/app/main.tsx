@@ -147,7 +147,6 @@ async function start(root: Root, earlySession: EarlySession): Promise<void> {
     window.loomRemote = async () => (await import('./demo/remote.ts')).remoteOf(live);
     followStalls(session);
     listenToDrops(live);
-    void import('../panels/notices/close-outdated.ts').then((code) => code.closeOutdated(live));
     followRoute();
     await draw(live, () => {
       stopWatching();
@@ -161,6 +160,7 @@ async function start(root: Root, earlySession: EarlySession): Promise<void> {
       void import('../actions/open-bank.ts').then((bank) => bank.openBankAddress(live));
     void import('../actions/bank-pace.ts').then(({ followBankPace }) => followBankPace(session));
     void import('../actions/open-traffic.ts').then(({ followTraffic }) => followTraffic(live));
+    void import('../panels/notices/close-outdated.ts').then((code) => code.closeOutdated(live));
     void import('./tab-title.ts').then(({ followTitle }) => followTitle());
     void import('../screens/lesson/follow-runs.ts').then(({ followRuns }) => followRuns());
     void import('../actions/lesson/scene-address.ts').then(({ keepAddress }) => keepAddress());

@@ -170,6 +170,8 @@ export function closeOutdated(own: Live): void {
     if (before.live !== null) closeAnswers();
   });
   followScreens();
-  useNotices.subscribe(followStatement(shown, statedNotice, () => closeNotice()));
+  const followNotice = followStatement(shown, statedNotice, () => closeNotice());
+  useNotices.subscribe(followNotice);
+  followNotice();
   useViewer.subscribe(followStatement(shown, refusedLine, clearRefusedLine));
 }
